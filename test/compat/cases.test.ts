@@ -33,20 +33,26 @@ test.each(['namesakes', 'shared-identifiers', 'user-agents'])(
 test.each([
   ['0.2.0', '50e81d61', 1],
   ['0.3.0', '6bffcfcf', 3],
-])('a client of %s runs a meeting in rounds', async (_, commit, wireVersion) => {
-  const name = `rounds-${commit}`;
-  const replayed = await replay(parseLines(read(`${name}.jsonl`)) as Step[], { ...VERSION_1, wireVersion });
-  expect(unexplained(name, 'wire', replayed.differences)).toEqual([]);
-});
+])(
+  'a client of release %s gets the recorded answers when it runs a class meeting with several rounds',
+  async (_, commit, wireVersion) => {
+    const name = `rounds-${commit}`;
+    const replayed = await replay(parseLines(read(`${name}.jsonl`)) as Step[], { ...VERSION_1, wireVersion });
+    expect(unexplained(name, 'wire', replayed.differences)).toEqual([]);
+  },
+);
 
 test.each([
   ['0.2.0', '50e81d61', 1],
   ['0.3.0', '6bffcfcf', 3],
-])('requests of %s have the same effect on students, marks and discussions', async (_, commit, wireVersion) => {
-  const name = `effects-${commit}`;
-  const replayed = await replay(parseLines(read(`${name}.jsonl`)) as Step[], { ...VERSION_1, wireVersion });
-  expect(unexplained(name, 'wire', replayed.differences)).toEqual([]);
-});
+])(
+  'requests from a client of release %s still have the same effect on students, marks and discussions',
+  async (_, commit, wireVersion) => {
+    const name = `effects-${commit}`;
+    const replayed = await replay(parseLines(read(`${name}.jsonl`)) as Step[], { ...VERSION_1, wireVersion });
+    expect(unexplained(name, 'wire', replayed.differences)).toEqual([]);
+  },
+);
 
 test("today's dashboard finishes a meeting that was stored in the middle of a poll", async () => {
   const folder = temporaryFolder();

@@ -157,7 +157,7 @@ describe.each(RELEASES.map((one) => [numberOf(one.name), one] as const))('releas
     });
   }
 
-  test('its class plays the campaign at its next missions', async () => {
+  test('its stored class starts the campaign’s first night at a new “missions” step', async () => {
     const folder = temporaryFolder();
     cpSync(fixture('sqlite'), folder, { recursive: true });
     const store = await openDataFolder(folder, console);
@@ -185,7 +185,7 @@ describe.each(RELEASES.map((one) => [numberOf(one.name), one] as const))('releas
   const isSampled = isLong || wireVersion === 1 || wireVersion === LATEST_WIRE;
 
   if (isSampled) {
-    test('its data folder is recovered with nothing lost when the first page is destroyed', async () => {
+    test('its data folder is recovered with nothing lost when the SQLite file’s first page is zeroed', async () => {
       const folder = temporaryFolder();
       cpSync(fixture('sqlite'), folder, { recursive: true });
       writeFileSync(databaseFileIn(folder), readFileSync(databaseFileIn(folder)).fill(0, 0, 4096));
@@ -314,7 +314,7 @@ describe.each(RELEASES.map((one) => [numberOf(one.name), one] as const))('releas
   }
 
   if (release.stages !== undefined) {
-    test('check still has each of its stages', () => {
+    test('the lab’s “check” command still has each of its stages', () => {
       for (const [role, stages] of Object.entries(release.stages ?? {}))
         expect(LAB_ROLES.filter((one) => one.name === role).flatMap(areasOf), role).toEqual(
           expect.arrayContaining(stages),
@@ -323,13 +323,13 @@ describe.each(RELEASES.map((one) => [numberOf(one.name), one] as const))('releas
   }
 
   if (release.graded !== undefined) {
-    test('grade writes the same columns, scores and statuses', () => {
+    test('the lab’s “grade” command writes the same columns, scores and statuses', () => {
       expect(differences(release.graded, gradedIn(ROOT, temporaryFolder()), 'graded')).toEqual([]);
     });
   }
 
   for (const [args, printed] of Object.entries(release.explored)) {
-    test(`explore ${args} prints the same game`, () => {
+    test(`the command “explore ${args}” prints the same game`, () => {
       const command = ['tools/run.mjs', 'tools/explore.ts', ...args.split(' ')];
       expect(execFileSync(process.execPath, command, { cwd: ROOT, encoding: 'utf8', stdio: 'pipe' })).toBe(printed);
     });

@@ -90,21 +90,24 @@ function changes(before: Files, after: Files): string[] {
   });
 }
 
-describe.each(Object.entries(DAYS))('%s', (day, start) => {
+describe.each(Object.entries(DAYS))('marks exported %s', (day, start) => {
   const releases = readReleases().map(({ name }) => [numberOf(name), name]);
-  test.each(releases)('a class of %s has its meetings, and exports the same marks', async (_, name) => {
-    const [before, after] = [stored(name).files[day], await exportedToday(name, start)];
-    expect(changes(before, after)).toEqual([]);
+  test.each(releases)(
+    'a class stored by release %s keeps its meetings, and exports the same marks',
+    async (_, name) => {
+      const [before, after] = [stored(name).files[day], await exportedToday(name, start)];
+      expect(changes(before, after)).toEqual([]);
 
-    const roster = ROSTER.map((student) => student.name);
-    for (const [file, text] of Object.entries(after)) {
-      const order = rowsIn(text).map(whose);
-      if (file.startsWith('attempts')) expect(order, file).toEqual(rowsIn(before[file] ?? text).map(whose));
-      else if (file === 'moodle')
-        expect(order, file).toEqual(name === '56be35dc' ? [] : ROSTER.map(({ email }) => email));
-      else expect(order.slice(file === 'canvas' ? 1 : 0).slice(0, roster.length), file).toEqual(roster);
-    }
-  });
+      const roster = ROSTER.map((student) => student.name);
+      for (const [file, text] of Object.entries(after)) {
+        const order = rowsIn(text).map(whose);
+        if (file.startsWith('attempts')) expect(order, file).toEqual(rowsIn(before[file] ?? text).map(whose));
+        else if (file === 'moodle')
+          expect(order, file).toEqual(name === '56be35dc' ? [] : ROSTER.map(({ email }) => email));
+        else expect(order.slice(file === 'canvas' ? 1 : 0).slice(0, roster.length), file).toEqual(roster);
+      }
+    },
+  );
 
   test('a class begun on 0.3.0 and continued on 0.4.0 keeps the marks that each release gave', async () => {
     // The first start replaces the snapshot of 0.4.0, and the second reads today's.

@@ -42,8 +42,8 @@ function failing(first: number, count: number, options: RandomGameOptions, holds
   return seedsFrom(first, count).filter((seed) => !holds(randomGame(seed, { ...settingsOf(seed), ...options })));
 }
 
-describe('the referee and its naive twin agree', () => {
-  test.each([0, 1, 2, 3])('on short games with slips of every kind, part %i of 4', (part) => {
+describe('the referee and the naive reference referee agree', () => {
+  test.each([0, 1, 2, 3])('on short games with mistakes of every kind, part %i of 4', (part) => {
     expect(failing(1 + part * 5000, 5000, { length: 20 }, agreeOn)).toEqual([]);
   });
 
@@ -78,7 +78,7 @@ describe('theorems', () => {
     expect(failing(1, 1500, { slips: 0 }, isSound)).toEqual([]);
   });
 
-  test('choosable: once a value is chosen by lawful play, it is exactly that value', () => {
+  test('once a value is chosen in play that follows the rules, it is the only value that can still be chosen', () => {
     let moments = 0;
     const isExact = (game: RandomGame) =>
       [...timeline(recordOf(game))].every(({ chosen, choosable }) => {

@@ -15,11 +15,14 @@ function sourcesIn(folder: string): readonly string[] {
 }
 
 describe('SPEC.md has a table row for every rule', () => {
-  test.each(RULES.map(({ id, name, severity }) => [id, name, severity]))('%s %s, %s', (id, name, severity) => {
-    const row = spec.split('\n').find((line) => line.startsWith(`| ${id} |`)) ?? '';
-    const [, rowName, , rowSeverity] = row.split(' | ').map((cell) => cell.replaceAll(/[|`*]/g, '').trim());
-    expect([rowName, rowSeverity?.split(' ')[0]]).toEqual([name, severity]);
-  });
+  test.each(RULES.map(({ id, name, severity }) => [id, name, severity]))(
+    'the row of rule %s gives the name %s and the severity %s',
+    (id, name, severity) => {
+      const row = spec.split('\n').find((line) => line.startsWith(`| ${id} |`)) ?? '';
+      const [, rowName, , rowSeverity] = row.split(' | ').map((cell) => cell.replaceAll(/[|`*]/g, '').trim());
+      expect([rowName, rowSeverity?.split(' ')[0]]).toEqual([name, severity]);
+    },
+  );
 });
 
 test('every scene that SPEC.md names exists, and it names every break-* scene', () => {
@@ -50,6 +53,6 @@ test('SPEC.md lists every error code for an invalid record', () => {
     expect(spec).toContain(`\`${code.replaceAll('_', '-')}\``);
 });
 
-test('the section on blame names each rule that is not repaired', () => {
+test('SPEC.md’s section on blame lists exactly the rules whose violation never invalidates a move', () => {
   expect(/\.([^.]+) never invalidate a move/.exec(spec)?.[1]?.match(/D\d+/g)).toEqual([...UNREPAIRED_RULES]);
 });

@@ -10,7 +10,9 @@ const PHONE = { width: 360, height: 780 };
 
 test.use({ contextOptions: { reducedMotion: 'no-preference' } });
 
-test('a campaign with bots survives a reload and leaves the name empty', async ({ page }) => {
+test('a campaign with bots survives a reload, and the home page’s name field stays empty afterwards', async ({
+  page,
+}) => {
   const player = new Person(page, 'Player');
   await page.goto('/');
   await player.button('Play with bots').click();
@@ -33,9 +35,7 @@ test('a campaign with bots survives a reload and leaves the name empty', async (
 test.describe('by touch', () => {
   test.use({ viewport: PHONE, hasTouch: true, isMobile: true, locale: 'en-US' });
 
-  test('an officer proposes to bots, proves what they accepted, orders, and reads the verdict @ci', async ({
-    page,
-  }) => {
+  test('an officer gets a time chosen by bot generals, announces it, and reads the verdict @ci', async ({ page }) => {
     await page.goto('/');
     await page.getByLabel('Your name').fill('Li');
     await page.getByRole('button', { name: 'Create room' }).tap();

@@ -20,7 +20,9 @@ const lettersIn = ({ events }) =>
       fate: events.findLast((one) => one.letter === letter.id).type,
     }));
 
-test('the story’s crossing scene is acted out on the empty board, letter for letter', async ({ page }) => {
+test('the example game of two crossing proposals can be re-entered on an empty replay board, letter for letter', async ({
+  page,
+}) => {
   const moves = page.getByRole('region', { name: 'Another move…' });
   const press = (row, name) => moves.getByRole('group', { name: row }).getByRole('button', { name }).click();
   async function answer(letter, reply, ...generals) {

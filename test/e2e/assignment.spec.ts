@@ -99,7 +99,7 @@ test('an assignment is handed out, played at home, judged, exported as CSV and c
   await expect(phone.getByRole('heading', { name: '找不到这份作业' })).toBeVisible();
 });
 
-test('the homework form, and the page behind the link, look right', async ({ browser }) => {
+test('the homework form and the student’s assignment page pass the visual checks', async ({ browser }) => {
   const { page } = await Person.arrive(browser, 'Ms Wu', NARROW);
   await page.goto('/desk');
   await page.getByRole('button', { name: /^(Start a class|创建课堂)$/ }).click();

@@ -105,7 +105,10 @@ test('two people go from the home page to a verdict, and the guest replays it fr
   await expect(bo.page.getByLabel('View as').getByRole('option')).toHaveCount(7);
 });
 
-test('two people in two tabs play the crossing scene, letter for letter @ci', async ({ page, context }) => {
+test('two people in two tabs play the scripted scene of two crossing proposals, letter for letter @ci', async ({
+  page,
+  context,
+}) => {
   const ann = new Person(page, 'Ann');
   await ann.createRoom();
   await ann.choose('The story');

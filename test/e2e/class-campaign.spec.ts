@@ -10,7 +10,10 @@ import { Person } from './table/person.ts';
 const steps = (['arrive', 'missions', 'end'] as const).map((kind) => ({ kind, minutes: 10 }));
 const TO_MISSIONS = { type: 'go', from: 0, to: 1 } as const;
 
-test('each meeting opens with the first night of its own protocol', async ({ browser, baseURL: origin }) => {
+test('each class meeting starts the campaign of its own protocol, when Paxos and two-phase commit alternate', async ({
+  browser,
+  baseURL: origin,
+}) => {
   const baseURL = origin ?? '';
   const instructor = new LiveInstructor(baseURL, 'instructor');
   const code = await instructor.openClass(CLASS_DEFAULTS);
@@ -31,7 +34,7 @@ test('each meeting opens with the first night of its own protocol', async ({ bro
   await page.context().close();
 });
 
-test('a class sees each room’s road and rank, and a latecomer joins people', async ({
+test('the dashboard and projector show each room’s campaign progress, and a latecomer is seated with classmates', async ({
   browser,
   page,
   baseURL: origin,
@@ -92,7 +95,7 @@ test('a class sees each room’s road and rank, and a latecomer joins people', a
   for (const one of [student, late]) await one.page.context().close();
 });
 
-test('a rehearsal marches at the chosen pace, and its nights can be discussed, debriefed and replayed', async ({
+test('a rehearsal plays the march at the chosen pace, and its nights can be discussed, debriefed and replayed', async ({
   page,
   context,
 }) => {

@@ -33,7 +33,7 @@ async function projectorOf(page) {
   return wall;
 }
 
-test('the grid remembers each battle’s mistakes, and the projector sums them up without names @picture', async ({
+test('the dashboard’s concept grid keeps each battle’s mistakes, and the projector sums them up without names @picture', async ({
   page,
   baseURL,
 }) => {
@@ -101,7 +101,7 @@ test('a pause covers a student’s controls, and the instructor sees her warning
   await ben.page.context().close();
 });
 
-test('the usual homework explains a mistake and goes on, and the instructor sees the tries', async ({
+test('the default homework explains a wrong answer and continues, and the instructor sees the attempts', async ({
   browser,
   page,
 }) => {

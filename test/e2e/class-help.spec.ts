@@ -12,7 +12,7 @@ const steps = [
   { kind: 'end', minutes: null },
 ] as const;
 
-test('idle and offline students are told apart, and one press excuses a night @ci', async ({
+test('the dashboard tells idle students from offline ones, and one press excuses a student from a game @ci', async ({
   browser,
   page,
   baseURL,

@@ -18,7 +18,7 @@ async function moveTo(instructor: Instructor, key: string): Promise<number> {
   return Number(/\d+/.exec(words ?? '')?.[0]);
 }
 
-test('an instructor leads three students; one wanders off and comes back, one reloads, and it ends for all', async ({
+test('three students follow an instructor’s debrief; one explores and returns, one reloads, and it ends for all', async ({
   browser,
   page,
 }) => {
@@ -128,7 +128,10 @@ test('an instructor leads three students; one wanders off and comes back, one re
   });
 });
 
-test('a host without a class leads whoever is in the room @ci', async ({ browser, page }) => {
+test('the host of a room outside any class can lead a debrief, which the guest follows @ci', async ({
+  browser,
+  page,
+}) => {
   const host = new Person(page, 'Ms Wu');
   const code = await host.open();
   const guest = await Person.arrive(browser, 'Ann', {});

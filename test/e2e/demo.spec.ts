@@ -4,7 +4,9 @@ import { picture } from './table/picture.ts';
 
 test.use({ locale: 'en-US', colorScheme: 'light', viewport: { width: 1280, height: 880 }, deviceScaleFactor: 1.5 });
 
-test('the demo has a stuck student, an offline one and a broken room @picture @journey', async ({ page }) => {
+test('the demo dashboard shows a stuck student, an offline one and a room that chose two times @picture @journey', async ({
+  page,
+}) => {
   await page.goto('/');
   await page.getByRole('button', { name: 'See a live dashboard' }).click();
   const list = page.getByRole('region', { name: 'Go and see' });

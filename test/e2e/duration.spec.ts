@@ -5,7 +5,9 @@ import { expect, test } from './fixtures.ts';
 
 test.use(PHONE);
 
-test('the core path’s presses, words and film seconds match the counts behind its time estimate', async ({ page }) => {
+test('the core path’s presses, words and seconds of animation match the counts behind its time estimate', async ({
+  page,
+}) => {
   for (const [id, visit] of await walkCourse(page, '/')) {
     for (const count of ['presses', 'words', 'filmSeconds'] as const) {
       const stored = CORE_COUNTS[id]?.[count] ?? 0;

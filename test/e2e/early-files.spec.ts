@@ -10,7 +10,7 @@ for (const [address, part, shared] of [
   ['/puzzles/accept-everything', 'PuzzlePage', 'paxos-puzzles.js'],
   ['/replay/some-game', 'ReplayPage', 'paxos-viewer.js'],
 ] as const) {
-  test(`${address} asks early for its script and for one language's catalogue`, async ({ page, tolerate }) => {
+  test(`${address} preloads its script and the translations of only one language`, async ({ page, tolerate }) => {
     tolerate(NO_NETWORK);
     const asked: string[] = [];
     page.on('request', (request) => asked.push(request.url().replace(/^.*\/(.*)-[\w-]{8}\.([\w.]+)$/, '$1.$2')));
@@ -45,7 +45,7 @@ test('a tap on Create room before the script arrives is carried out @ci', async 
   await expect(page).toHaveURL(/\/room\//);
 });
 
-test('on a first visit the fonts wait for the join form', async ({ page, baseURL }) => {
+test('on a first visit, fonts are not downloaded until the join form is shown', async ({ page, baseURL }) => {
   const instructor = new LiveInstructor(baseURL, 'instructor');
   const code = await instructor.openClass();
   instructor.close();

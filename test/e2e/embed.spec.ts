@@ -37,7 +37,7 @@ function serveNotes(info: TestInfo, html: string): Promise<StaticHost> {
 const CAPTION = '.caption .words';
 
 for (const host of ['a server', 'a static site']) {
-  test(`course notes frame the crossing scene from ${host}, without storage or sockets @ci`, async ({
+  test(`course notes embed a replay from ${host} in an iframe, without storage or sockets @ci`, async ({
     page,
     browser,
   }, info) => {
@@ -84,7 +84,7 @@ for (const host of ['a server', 'a static site']) {
 const SANDBOXES = ['allow-scripts', 'allow-scripts allow-popups', 'allow-scripts allow-popups allow-same-origin'];
 
 for (const host of ['a server', 'a static site that allows any origin']) {
-  test(`an embed from ${host} works in a sandbox, and opens the board or says why it can’t`, async ({
+  test(`an embed from ${host} works in a sandboxed iframe, and opens the full replay in a tab or says why it can’t`, async ({
     page,
     tolerate,
   }, info) => {

@@ -28,7 +28,7 @@ test('an idle player reaches no goal, sees the result and what to do next, and t
   }
 });
 
-test('a lone army falls in full view before the result is given, and the guests get the record', async ({
+test('the ending shows a lone attacking army’s defeat in full before the result, and the guests get the record', async ({
   browser,
   baseURL,
 }) => {
@@ -59,7 +59,9 @@ test('a lone army falls in full view before the result is given, and the guests 
   guest.close();
 });
 
-test('the ending leads to the tour, whose diagram fits a laptop, and back', async ({ page }) => {
+test('a lesson’s result leads to its replay, whose diagram fits a laptop, and a button leads back', async ({
+  page,
+}) => {
   const player = new Person(page, 'Player');
   await startLesson(page, 'five-armies');
   await endNow(page);

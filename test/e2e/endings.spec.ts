@@ -81,7 +81,7 @@ const ENDINGS = {
 
 test.use({ contextOptions: { reducedMotion: 'no-preference' } });
 
-test('every ending fits its screen, and its table covers no scenery', async ({ page }, info) => {
+test('every end-of-game animation fits the screen, and nothing covers its scenery', async ({ page }, info) => {
   await openBarePage(page, info, 'endings', 'showDawn');
   for (const [ending, make] of Object.entries(ENDINGS)) {
     const game = await make();

@@ -60,7 +60,7 @@ test('a student completes the proof and takes the exam', async ({ page }) => {
   expect(Object.keys(items).sort()).toEqual(['exam', 'why-highest']);
 });
 
-test('on a small phone, an attack stops at its decisive move, on a board that hasn’t changed its layout', async ({
+test('on a small phone, skipping a workshop attack to its result shows the cause without resizing the board', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 360, height: 640 });
@@ -80,7 +80,7 @@ test('on a small phone, an attack stops at its decisive move, on a board that ha
   await expect(page.locator('.compact')).toHaveCount(0);
 });
 
-test('a student writes a design from blank lines, and repairs it until the red army is beaten @picture @ci', async ({
+test('a student fills in a blank protocol design, and repairs it until the red army can’t break it @picture @ci', async ({
   page,
 }) => {
   const press = async (...names: readonly (string | RegExp)[]): Promise<void> => {

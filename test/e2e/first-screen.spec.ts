@@ -59,7 +59,7 @@ test('each lesson’s first game screen stays within its limits of words and con
   }
 });
 
-test('a letter, the notebook and the stamps fit one screen, and so does a warning', async ({ page }) => {
+test('a letter, the notebook, the move buttons and a warning all fit one small screen', async ({ page }) => {
   await startLesson(page, 'one-general');
   await page.getByRole('button', { name: '承诺', exact: true }).click();
   const parts = [

@@ -28,7 +28,9 @@ async function drawnIn(page, text, face) {
 }
 
 for (const language of ['en', 'zh'])
-  test(`in ${language}, a name has one face, and Western names need no further file`, async ({ page }) => {
+  test(`in ${language}, a name is drawn in a single font, and Western names need no extra font file`, async ({
+    page,
+  }) => {
     const asked = [];
     page.on('request', (request) => FURTHER.test(request.url()) && asked.push(request.url()));
     await page.goto(`/?language=${language}`);
@@ -39,7 +41,7 @@ for (const language of ['en', 'zh'])
     }
   });
 
-test('the static site keeps a further font offline only once a name has needed it', async ({ page }, info) => {
+test('the static site caches an extra font for offline use only once a name has needed it', async ({ page }, info) => {
   const { server, home } = await serveSite(info.outputPath('site'));
   const served = [];
   server.on('request', ({ url }) => FURTHER.test(url) && served.push(url));

@@ -23,7 +23,9 @@ async function download(page, name) {
   return readFileSync(await file.path());
 }
 
-test('a night’s file shows its road, and each fort is an ordinary replay', async ({ page }) => {
+test('the record of a night of the march lists its forts (log slots), and each opens as an ordinary replay', async ({
+  page,
+}) => {
   const reader = new Person(page, 'Ann');
   await page.goto('/judge');
   await page.setInputFiles('input[type=file]', {
@@ -61,7 +63,9 @@ test('a night’s file shows its road, and each fort is an ordinary replay', asy
   await lookAround(page, 'night-road');
 });
 
-test('a fort that split can be corrected, exported and tried again', async ({ page }) => {
+test('a fort (log slot) where agreement broke can be replayed with a correction, exported and retried', async ({
+  page,
+}) => {
   const reader = new Person(page, 'Ann');
   const buffer = Buffer.from(playedNight('road', { forgetful: true }).text);
   await page.goto('/judge');
@@ -88,7 +92,10 @@ test('a fort that split can be corrected, exported and tried again', async ({ pa
   await expect(page.getByRole('navigation', { name: 'Retry my mistakes' })).toContainText('1 of');
 });
 
-test('a host watches the forts, and then leads a player through them', async ({ browser, page }) => {
+test('a host watches the march’s forts (log slots) live, and then leads a player through their replays', async ({
+  browser,
+  page,
+}) => {
   const host = new Person(page, 'Ms Wu');
   const code = await host.open();
   await host.choose('The march');

@@ -53,7 +53,10 @@ test('an error in a code or a name appears beside its field @ci', async ({ page,
   ada.close();
 });
 
-test('a code may be typed in any form, and everyone sees the seats fill @ci', async ({ page, browser }) => {
+test('a guest joins by room code and sits down, and the host sees the seat fill and starts the battle @ci', async ({
+  page,
+  browser,
+}) => {
   const host = new Person(page, 'Ada');
   const code = await host.open();
   const guest = await Person.arrive(browser, 'Bob', {});
@@ -111,7 +114,10 @@ test('a removed player is told, and can return once the host agrees @ci', async 
   await expect(guest.page.getByRole('region', { name: 'Seats' })).toBeVisible();
 });
 
-test('two people at one browser have a place each, and the host keeps theirs', async ({ page, context }) => {
+test('two people in tabs of one browser join as separate members, and the host is still the host after a reload', async ({
+  page,
+  context,
+}) => {
   const code = await new Person(page, 'Ada').open();
   const other = new Person(await context.newPage(), 'Bob');
   await other.join(code);

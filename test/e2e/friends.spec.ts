@@ -24,7 +24,9 @@ const watchScenes = ({ page }: Person) =>
     }).observe(document.body, { subtree: true, childList: true, attributeFilter: ['data-scene'] });
   });
 
-test('four friends share each dawn of a set, and then one of them commands the red army', async ({ browser }) => {
+test('four friends all see the ending of each battle in a set, and then one of them commands the red army', async ({
+  browser,
+}) => {
   test.setTimeout(8 * BATTLE_MS);
   const friends = [];
   for (const name of ['Ann', 'Ben', 'Cat', 'Dev']) friends.push(await Person.arrive(browser, name, PHONE));

@@ -41,7 +41,7 @@ test('a failed game opens straight in the replay, with no game server, until Ctr
   });
 });
 
-test('a failed game of Raft is told on the board', async ({ page }) => {
+test('a failed game of the Raft lab opens in the replay, which shows the move that broke a rule', async ({ page }) => {
   await withReplay(page, ['raft', 'raft.mjs', 'commitsAtOnce', 'logs'], async () => {
     await expect(page.getByRole('heading', { name: 'A treated index 1 as committed' })).toBeVisible();
     await page.getByRole('button', { name: 'A client gives A the command c1' }).click();

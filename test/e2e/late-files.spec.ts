@@ -69,7 +69,11 @@ const documentsOf = ({ asked }: Line) => asked.filter((path) => !/^\/(assets|soc
 const nameField = (page: Page) => page.locator('input#name');
 
 for (const how of ['cut', 'stall'] as const) {
-  test(`the game’s code loads behind the join form, through a ${how}`, async ({ page, line, classLink }) => {
+  test(`the game’s code loads while the join form is shown, and recovers from a network ${how} without a reload`, async ({
+    page,
+    line,
+    classLink,
+  }) => {
     const failed = line.failAt(/\/(game|paxos-live|InRoom|InClass)-/, how);
     await page.goto(classLink, { waitUntil: 'commit' });
     await nameField(page).fill('Mei');
@@ -83,7 +87,10 @@ for (const how of ['cut', 'stall'] as const) {
     expect([documentsOf(line).length, scripts().length]).toEqual([1, 1]);
   });
 
-  test(`a solo game starts after a ${how} in its worker’s script`, async ({ page, line }) => {
+  test(`a solo game starts after a network ${how} interrupts the download of its worker’s script`, async ({
+    page,
+    line,
+  }) => {
     const failed = line.failAt(/solo-host\.worker/, how);
     await page.goto(`${line.origin}/lessons/one-officer`);
     await page.getByRole('button', { name: 'Start', exact: true }).click();
@@ -125,7 +132,10 @@ test('a language, a protocol and the socket library each load after a network fa
   expect(documentsOf(line)).toHaveLength(1);
 });
 
-test('a part of a page says that it is waiting, and then appears', async ({ page, line }) => {
+test('a page section whose download fails shows an offline note, and appears once the network is back', async ({
+  page,
+  line,
+}) => {
   void line.failAt(/WhoKnows/, 'cut');
   await page.goto(`${line.origin}/course/who-knows`);
   await expect(page.getByText('This loads once you’re back online.')).toBeVisible();
@@ -136,7 +146,11 @@ test('a part of a page says that it is waiting, and then appears', async ({ page
 });
 
 for (const file of [/\/index-/, /\/join-.*\.js$/, /\/esm-/]) {
-  test(`a first page starts after a cut at ${file}`, async ({ page, line, classLink }) => {
+  test(`the join form still appears on a first visit if the connection drops while loading ${file}`, async ({
+    page,
+    line,
+    classLink,
+  }) => {
     void line.failAt(file, 'cut').then(line.restore);
     await page.goto(classLink, { waitUntil: 'commit' });
     await expect(nameField(page)).toBeVisible();

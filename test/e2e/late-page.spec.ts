@@ -14,7 +14,10 @@ test('a page that cannot be fetched says so, and opens once the network is back 
   await expect(page.getByText(/^This page can’t be loaded right now/)).toBeHidden();
 });
 
-test('after an update of the server, a page whose old files are gone is loaded whole', async ({ page, tolerate }) => {
+test('after a server update, navigating to a page whose old files are gone falls back to a full page load', async ({
+  page,
+  tolerate,
+}) => {
   tolerate(/status of 404/);
   await page.goto('/glossary');
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible();

@@ -88,7 +88,7 @@ test('a custom lesson is imported with errors, fixed in the editor and played in
   student.close();
 });
 
-test('a copy is changed in the form, and the changed scene is played', async ({ page }) => {
+test('a copy of a lesson is edited in the form, and trying it with bots plays the edited version', async ({ page }) => {
   await page.goto('/lessons/edit');
   await page.getByLabel('Start from a copy of').selectOption('retry');
   await page.getByRole('button', { name: 'Copy lesson' }).click();

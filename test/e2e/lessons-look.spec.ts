@@ -5,7 +5,7 @@ import { laptopPicture } from './table/picture.ts';
 
 test.use(NARROW);
 
-test('lessons look right @picture', async ({ page }) => {
+test('the lesson screens pass the visual checks @picture', async ({ page }) => {
   await page.goto('/');
   await page.getByRole('link', { name: /Chapters|全部章节/ }).click();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^(Course|课程)$/);

@@ -7,7 +7,7 @@ import { serveSite } from './table/site.ts';
 
 const PHONE = { width: 390, height: 664 };
 
-test('a scanner that opens altered links changes nothing, and a person gets in with one press @ci', async ({
+test('opening a sign-in link that mail has mangled changes nothing until a person presses its button @ci', async ({
   page,
   browser,
   baseURL,
@@ -49,7 +49,7 @@ test('a scanner that opens altered links changes nothing, and a person gets in w
   instructor.close();
 });
 
-test('a phone that was left open joins the next meeting by a press or a reload, but not by an update', async ({
+test('a phone left open joins the next meeting on a press or a manual reload, but not on an app update’s reload', async ({
   browser,
   baseURL,
 }) => {
@@ -76,7 +76,7 @@ test('a phone that was left open joins the next meeting by a press or a reload, 
   instructor.close();
 });
 
-test('the static site opens a link that has taken in the punctuation after it', async ({ browser, tolerate }, info) => {
+test('the static site opens a link that ends in stray punctuation', async ({ browser, tolerate }, info) => {
   // The host answers with its 404 page, which has to search for the site's root.
   tolerate(/status of 404.*one-officer/, NO_NETWORK);
   const { server, home } = await serveSite(info.outputPath('site'));

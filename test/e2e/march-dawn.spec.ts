@@ -6,7 +6,7 @@ import { IPHONE } from './table/table.ts';
 
 test.use({ viewport: IPHONE.viewport });
 
-test('a march from a road-code link goes through dawn and the council, sets a best, and can be raced again', async ({
+test('a march opened from a link with a route code is played to its end, sets a best score, and can be raced again', async ({
   page,
   baseURL,
 }) => {

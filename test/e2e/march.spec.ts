@@ -40,7 +40,7 @@ async function playUntil(friends, holds) {
   await expect.poll(step, { intervals: [100] }).toBe(true);
 }
 
-test('a guest marches two nights, in both seats, through a reload and a dropout @picture @ci', async ({
+test('a guest plays two nights of the march, in both roles, through a reload and a dropout @picture @ci', async ({
   page,
   baseURL,
 }) => {
@@ -136,7 +136,10 @@ test('a newcomer’s first screen has at most 45 words and 8 controls', async ({
   }
 });
 
-test('a desk that has just changed ignores a tap on a reply, but not one that writes', async ({ browser, baseURL }) => {
+test('just after a general’s screen changes, a tap on a reply is ignored, but a tap that writes in the notebook works', async ({
+  browser,
+  baseURL,
+}) => {
   const { others, general } = await tableOf(browser, baseURL, 3, 1, (seat) => `Ann${seat}`);
   await general.page.evaluate(() => document.documentElement.style.setProperty('--t-settle', '1000s'));
   await others.P1.do({ type: 'prepare', fort: 1, n: 22, to: ['A2'] });

@@ -10,7 +10,11 @@ import { picture } from './table/picture.ts';
 const NAMES = 'Ada Ben Cem Dara Eli Fay Gus Hana'.split(' ');
 const LIGHT = { viewport: LAPTOP, locale: 'en-US', colorScheme: 'light' } as const;
 
-test('a term is planned, taught from its rows and copied @picture', async ({ page, browser, baseURL }) => {
+test('a term’s meetings are planned, started from the Meetings table and copied @picture', async ({
+  page,
+  browser,
+  baseURL,
+}) => {
   await page.setViewportSize(LAPTOP);
   const instructor = await instructorAt(page);
   const row = (meeting: number) => page.getByRole('row').nth(meeting);

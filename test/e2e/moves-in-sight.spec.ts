@@ -19,7 +19,7 @@ const SEATS = [
 
 test.use({ viewport: { width: 360, height: 640 } });
 
-test('every offered move is in sight, and no stamp moves', async ({ page }, info) => {
+test('every offered move is visible on screen, and no move button changes position', async ({ page }, info) => {
   await openBarePage(page, info, 'seats', 'playSeat');
   const run = (name: string, input: object) =>
     expect.soft(page.evaluate(`${name}(${JSON.stringify(input)})`), JSON.stringify(input)).resolves;

@@ -15,7 +15,7 @@ test.use({
 
 const TELL = '我们在 06:00 进攻';
 
-test('a newcomer climbs through the first lessons', async ({ page }) => {
+test('a newcomer completes the first lessons one after another', async ({ page }) => {
   const newcomer = new Person(page, 'Player');
   newcomer.hands = 'tap';
   const stamp = (name: string) => newcomer.move(newcomer.stamp(name));

@@ -64,7 +64,11 @@ async function interpose(page: Page) {
 
 for (const [screen, options] of Object.entries(SCREENS)) {
   for (const seat of ['P1', 'A1']) {
-    test(`notices pile up clear of the letters of ${seat} on a ${screen}`, async ({ browser, baseURL, tolerate }) => {
+    test(`stacked notices never cover the letters of ${seat} on a ${screen}`, async ({
+      browser,
+      baseURL,
+      tolerate,
+    }) => {
       tolerate(NO_NETWORK);
       const { host, at, close } = await seatTable({ origin: baseURL });
       for (const n of [1, 4]) {
@@ -108,7 +112,7 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     });
   }
 
-  test(`the host’s notices keep clear too on a ${screen}`, async ({ browser, baseURL }) => {
+  test(`the host’s notices never cover the letters on a ${screen}`, async ({ browser, baseURL }) => {
     const host = await new LivePlayer(baseURL, 'Ann').open(battleSettings(outline));
     await host.sit('A2');
     const officers = proposersOf(3).map((seat) => new LivePlayer(baseURL, seat));

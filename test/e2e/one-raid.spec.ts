@@ -14,7 +14,7 @@ const isOfPage = (address: string): boolean => address.endsWith('.js') && !addre
 
 test.use({ viewport: { width: 390, height: 844 }, locale: 'en-US' });
 
-test('two-phase commit blocks, Paxos carries on without downloading it, and the replays are compared', async ({
+test('a raid blocks two-phase commit but not Paxos, whose lesson loads no 2PC code, and the replays are compared', async ({
   page,
   context,
 }) => {

@@ -13,7 +13,7 @@ async function press(page: Page, ...names: readonly (string | RegExp)[]): Promis
   }
 }
 
-test('the home page addresses three visitors, and the opening works by keyboard without scrolling @ci', async ({
+test('the home page shows its main actions, and the course’s first page works by keyboard without scrolling @ci', async ({
   page,
 }) => {
   const picture = page.getByRole('main').getByRole('img').first();
@@ -43,7 +43,7 @@ test('the home page addresses three visitors, and the opening works by keyboard 
   await expect(page.getByRole('progressbar')).toHaveAttribute('value', '1');
 });
 
-test('who knows and the log work by keyboard without scrolling', async ({ page }) => {
+test('the course pages who-knows and replicated-log work by keyboard without scrolling', async ({ page }) => {
   const next = page.getByRole('link', { name: /^Next: / });
   await page.goto('/course/who-knows');
   await press(page, /to general 1/, /to general 2/, 'my answer', /from general 1/, /from general 2/);

@@ -3,7 +3,7 @@ import { expect, test } from './fixtures.ts';
 import { attend, besideDesk, instructorAt } from './table/class.ts';
 import { look } from './table/look.ts';
 
-test('a personal link signs in on two devices, and a nickname is merged and separated again @ci', async ({
+test('a personal link signs in on two devices, and a nickname is merged with a roster entry and unmerged @ci', async ({
   page,
   browser,
 }) => {

@@ -46,7 +46,9 @@ const SOLVED = PUZZLE_IDS.filter(
   (id) => isLong || ['one-reply', 'first-report'].includes(id) || PUZZLES[id].isImpossible || PUZZLES[id].repeats,
 );
 
-test('offline, puzzles are solved on par and repaired, and an attack opens in the replay', async ({ page }, info) => {
+test('offline, puzzles are solved in the target number of moves and repaired, and an attack opens in the replay', async ({
+  page,
+}, info) => {
   const { server, home } = await serveSite(info.outputPath('site'));
   await page.goto(home);
   await goOffline(page, server);
@@ -172,7 +174,10 @@ test('a puzzle is solved by keyboard alone, on a short screen, with a mistake, h
   await expect(page.getByRole('heading', { name: 'Rewrite one line' })).toBeVisible();
 });
 
-test('the sandbox finds a break, and a position survives as a link', async ({ page, context }) => {
+test('the sandbox’s search finds an attack on a flawed plan, and a shared link restores the position', async ({
+  page,
+  context,
+}) => {
   await page.goto('/sandbox');
   await button(page, 'Face the red army').click();
   await expect(page.getByText('The red army tried every attack')).toBeVisible();
@@ -204,7 +209,7 @@ test('the most crowded board and the longest plan fit the screen', async ({ page
   await lookAround(page, 'sandbox-rules');
 });
 
-test('the stale accept’s scene and the attack on Paxos fit the screen', async ({ page }) => {
+test('the no-promise puzzle’s repair step and the Paxos puzzle fit the screen', async ({ page }) => {
   await page.goto('/puzzles/no-promise');
   await move(page, solutionOf('no-promise'));
   await button(page, 'Repair the plan').click();
@@ -238,7 +243,7 @@ test('no move covers another or needs scrolling, on a phone held either way or o
   }
 });
 
-test('on a small phone, a repair’s new line stays in view with its verdict', async ({ page }) => {
+test('on a small phone, a repaired puzzle shows its result without scrolling', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 640 });
   for (const id of ['memory-only', 'no-promise'] as const) {
     await page.goto(`/puzzles/${id}`);
@@ -249,7 +254,7 @@ test('on a small phone, a repair’s new line stays in view with its verdict', a
   }
 });
 
-test('a letter’s badge stays above its words', async ({ page }) => {
+test('on a small phone, a letter’s badge doesn’t overlap its title', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 640 });
   await page.goto('/puzzles/first-report');
   await move(page, 's20');
@@ -277,7 +282,9 @@ test('a reply travels back to its officer, and the focus moves to the next lette
   await expect(reply).toHaveCount(0);
 });
 
-test('leaving after yes splits the armies, the repair blocks, and Practice asks about it', async ({ page }) => {
+test('the two-phase commit puzzle leave-after-yes is solved, its repair shows blocking, and Practice asks about it', async ({
+  page,
+}) => {
   await page.goto('/puzzles/leave-after-yes');
   await page.setViewportSize({ width: 360, height: 740 });
   await move(page, 'd1');

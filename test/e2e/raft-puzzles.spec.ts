@@ -3,7 +3,9 @@ import { look } from './table/look.ts';
 
 test.use({ locale: 'en-US', viewport: { width: 390, height: 664 }, reducedMotion: 'reduce' });
 
-test('Figure 8 is broken without scrolling, repaired, and set beside the paper’s @ci', async ({ page }) => {
+test('the Figure 8 puzzle is solved without scrolling and repaired, and the Raft paper’s figure can be viewed @ci', async ({
+  page,
+}) => {
   const press = (name) => page.getByRole('button', { name, exact: true }).click();
   await page.goto('/puzzles/figure-8');
   for (const name of ['How we got here', 'Skip to the result', 'Attack this plan']) await press(name);
@@ -28,7 +30,7 @@ test('Figure 8 is broken without scrolling, repaired, and set beside the paper�
   await expect(page.locator('[data-server]', { hasText: 'S1' })).toContainText('term 3');
 });
 
-test('a prediction is tapped on the board, and the picture of five generals is played, by keyboard', async ({
+test('a Raft puzzle’s prediction and the five-server explanation after a repair both work by keyboard', async ({
   page,
 }) => {
   async function press(...names) {
@@ -74,7 +76,9 @@ test('on a phone, an append is large enough to read, with its heading clear of t
 test.describe('in Chinese', () => {
   test.use({ locale: 'zh-CN' });
 
-  test('a role, an entry and a letter have room for the whole height of their characters', async ({ page }) => {
+  test('the labels of roles, log entries and letters are tall enough not to clip their characters', async ({
+    page,
+  }) => {
     await page.goto('/puzzles/late-copy');
     await page.locator('.leader').waitFor();
     const cramped = await page.locator('.leader, .entry > *').evaluateAll((labels) =>

@@ -3,7 +3,7 @@ import { look } from './table/look.ts';
 
 test.use({ locale: 'en-US', viewport: { width: 390, height: 664 }, reducedMotion: 'reduce' });
 
-test('the played pages lead on to puzzles, and in the workshop a design of Raft falls, is repaired, and passes both tests', async ({
+test('Raft’s course pages link on to puzzles, and a workshop design fails, is repaired, and passes both tests', async ({
   page,
 }) => {
   async function press(...names) {

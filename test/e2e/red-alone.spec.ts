@@ -31,7 +31,7 @@ test('the red army’s board fits a phone either way up, and a messenger is capt
   await expect(page.getByText('Captures left: 19 of 20')).toBeVisible();
 });
 
-test('a red army that captures only accept letters holds out within its budget, and reads why it worked', async ({
+test('a red army that captures only accept letters blocks consensus within its budget, and is told why it worked', async ({
   page,
 }) => {
   const red = new Person(page, 'Player');
@@ -52,7 +52,7 @@ test('a red army that captures only accept letters holds out within its budget, 
   await look(page, 'red-alone', 'debrief');
 });
 
-test('a red army that captures every messenger holds out, but misses its goal', async ({ page }) => {
+test('a red army that captures every messenger blocks consensus, but misses the lesson’s goal', async ({ page }) => {
   const pass = await startOnStoppedClock(page, 'red-army');
   const overBudget = page.getByText(/^Over budget: \d+ stopped, 20 allowed$/);
   await captureUntil(page, pass, '', overBudget);

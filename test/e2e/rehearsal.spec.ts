@@ -8,7 +8,7 @@ test.use({ locale: 'en-US' });
 
 const titleWith = (code: string): RegExp => new RegExp(`${code.slice(0, 3)}.?${code.slice(3)}`);
 
-test('a rehearsal has its own students and says what it is, and the projector follows it there and back @ci', async ({
+test('a rehearsal has simulated students and a Rehearsal badge, and the projector switches to it and back @ci', async ({
   page,
   context,
   browser,
@@ -57,7 +57,7 @@ test('a rehearsal has its own students and says what it is, and the projector fo
   await expect(phone.getByRole('heading', { name: 'This rehearsal has ended' })).toBeVisible();
 });
 
-test('a rehearsal gets the lessons that its plan names, and closing it frees the projector', async ({
+test('a rehearsal gets the custom lessons in its plan, and closing it returns the projector to the real class', async ({
   page,
   context,
 }) => {
@@ -81,7 +81,7 @@ test('a rehearsal gets the lessons that its plan names, and closing it frees the
   await expect(wall).toHaveTitle(titleWith(instructor.code));
 });
 
-test('one press shows a live dashboard, which leads to a real class, whose own demo plays its protocol @ci', async ({
+test('one press opens the demo dashboard, which leads to a real class, whose own demo uses the class’s protocol @ci', async ({
   page,
 }) => {
   await page.goto('/');

@@ -94,7 +94,10 @@ test('a phone shows the table, the caption and the timeline whole, and the rest 
   await expect(page.locator('.rounds')).toBeInViewport();
 });
 
-test('the address bar opens the same moment and side line in a friend’s browser @ci', async ({ page, browser }) => {
+test('a replay’s URL opens the same move and the same what-if moves in a friend’s browser @ci', async ({
+  page,
+  browser,
+}) => {
   await open(page, exampleText('story-stubborn').replace(/"id":"[^"]+"/, '"id":"ours"'));
   await tab(page, 'What if?').tap();
   await page.locator('.question').first().tap();
@@ -108,7 +111,9 @@ test('the address bar opens the same moment and side line in a friend’s browse
   await friend.context().close();
 });
 
-test('both pictures show the current move after the diagram changes its width @ci', async ({ page }) => {
+test('the diagram keeps the current move in view when switching between the Diagram and Both views @ci', async ({
+  page,
+}) => {
   await page.setViewportSize(LAPTOP);
   await open(page, await longBattle());
   await page.getByRole('slider').fill('26');

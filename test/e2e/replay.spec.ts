@@ -15,7 +15,9 @@ async function drop(page: Page, name: string): Promise<void> {
   await expect(page.getByRole('slider').last()).toBeVisible();
 }
 
-test('a record that is dropped opens, a damaged one says why, and both outlast a reload @ci', async ({ page }) => {
+test('an uploaded record is still listed after a reload, and a damaged one gets an error and is not kept @ci', async ({
+  page,
+}) => {
   await page.goto('/replay');
   await page.setInputFiles('input[type=file]', [
     file('crossing.jsonl', example('story-crossing')),
@@ -44,7 +46,9 @@ test('the keyboard scrubs, the URL keeps the position, and “View as” hides w
   await expect(page.getByText('06:00')).toHaveCount(0);
 });
 
-test('O4: the list leads to the mistake, one press corrects it, and another plays on @journey', async ({ page }) => {
+test('the move list leads to an officer’s wrong proposal, one press corrects it, and another plays on live @journey', async ({
+  page,
+}) => {
   await drop(page, 'story-stubborn');
   await page.keyboard.press('Home');
   await page.getByRole('button', { name: /^Officer 1 proposes #3/ }).click();

@@ -59,7 +59,7 @@ for (const [index, lesson] of LESSONS.entries()) {
     // The red army has no rules to follow, and red-alone.spec.ts plays it.
     if (role === 'red' || (!isLong && role !== lesson.seats[0])) continue;
 
-    test(`the rule follower reaches all goals: ${part}`, async ({ page }) => {
+    test(`a robot that follows the rules reaches all goals: ${part}`, async ({ page }) => {
       await recordGame(page);
       await startLesson(page, lesson.id, role);
       const player = new RuleFollower(new Person(page, 'Player'), lesson);

@@ -6,7 +6,7 @@ import { attend } from './table/class.ts';
 import { skipDawn } from './table/dawn.ts';
 import { Person } from './table/person.ts';
 
-test('a guest’s replay survives a reload, and the next battle brings them back from it or from a fork @ci', async ({
+test('a guest’s replay survives a reload, and the next battle recalls them from it or from a game forked from it @ci', async ({
   browser,
   page,
 }) => {

@@ -8,7 +8,7 @@ const NOT_TOLERATED = 'These rules are called Paxos.';
 
 test.use({ locale: 'en-US' });
 
-test('O4: a saboteur is told in secret, breaks agreement by hand, and is named with the rule and the blame', async ({
+test('an officer secretly told to ignore reports breaks agreement, and the verdict names them and the rule', async ({
   page,
 }) => {
   const saboteur = new Person(page, 'Player');

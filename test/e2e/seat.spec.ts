@@ -67,7 +67,7 @@ async function expectToFit({ page }: Person, state: string): Promise<void> {
   await change(page, { viewport: IPHONE.viewport, locale: 'en-US', colorScheme: 'light' });
 }
 
-test('a general’s stamps keep their places, and a tap just after the next letter has come is ignored @ci', async ({
+test('a general’s move buttons stay in place, and a tap just after the next letter has come is ignored @ci', async ({
   browser,
   baseURL,
 }) => {
@@ -102,7 +102,7 @@ test('a general’s stamps keep their places, and a tap just after the next lett
   table.close();
 });
 
-test('five armies and twelve rounds fit a small phone, and a stamp that a letter has just changed ignores a tap @ci', async ({
+test('five armies and twelve rounds fit a small phone, and a button that a letter has just changed ignores a tap @ci', async ({
   browser,
   baseURL,
 }) => {

@@ -192,7 +192,7 @@ test('a server without a provider has no sign-in @ci', async ({ page, request: h
   await expect(page.getByText(/sign in/i)).toHaveCount(0);
 });
 
-test('on a shared computer, the last person isn’t let back in by a provider that doesn’t ask', async ({
+test('on a shared computer, the previous user’s login is refused if the provider skips the login prompt', async ({
   page,
   startSite,
 }) => {
@@ -220,7 +220,7 @@ test('on a shared computer, the last person isn’t let back in by a provider th
   await expect(page.getByText('Signed in as ada@example.edu')).toBeVisible();
 });
 
-test('a sign-in that has expired is renewed before a class starts, so signing out closes the class', async ({
+test('an expired sign-in must be renewed to start a class, and signing out then removes access to that class', async ({
   page,
   startSite,
 }) => {

@@ -44,7 +44,7 @@ async function countLines(picture: HTMLImageElement): Promise<number> {
   return reds.filter((red, x) => red > 70 && reds[x - 1] <= 70).length;
 }
 
-test('a slide takes formulas, cells and a pasted photo, refuses bad files, and is saved with its picture', async ({
+test('a slide takes formulas, pasted spreadsheet cells and a photo, refuses bad files, and is saved with its picture', async ({
   page,
 }) => {
   const fetched = [];

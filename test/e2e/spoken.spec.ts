@@ -120,7 +120,7 @@ test('in a class, a screen reader hears the seat, the game, the question, the vo
   ann.close();
 });
 
-test('a phone says each slide and each of its moves, and is sent no notes or later slides', async ({
+test('a phone’s screen reader hears each slide and each animation step, and is sent no notes or later slides', async ({
   page,
   browser,
 }) => {

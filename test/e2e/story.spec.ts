@@ -45,7 +45,7 @@ async function playOut(person: Person, isGeneral: boolean): Promise<void> {
   }
 }
 
-test('the story’s second scene on six phones, one by keyboard: no typing, no scrolling, nothing through the fog @ci', async ({
+test('six phones play the second scripted scene, one by keyboard, with no typing, scrolling or leaked information @ci', async ({
   browser,
   baseURL,
 }) => {
@@ -115,7 +115,9 @@ test('the story’s second scene on six phones, one by keyboard: no typing, no s
   expect(page).toEqual(record.ok ? record.verdict : null);
 });
 
-test('the story’s first scene: one officer after the other, to consensus', async ({ browser }) => {
+test('the first scripted scene, in which the officers propose one after the other, reaches consensus', async ({
+  browser,
+}) => {
   // In the story, each officer finds out alone.
   const script = [{ match: { kind: 'announce' }, do: 'capture' }] as const;
   const table = await sitDown(await sixPeople(browser), { level: 'Silent', script });
@@ -147,7 +149,7 @@ test('the story’s first scene: one officer after the other, to consensus', asy
   await expect(dawnOn(table.at('A3').page)).toContainText('Too few armies attacked at 06:00');
 });
 
-test('O4: the stubborn officer writes freely, is warned, insists, breaks agreement, and bears the blame', async ({
+test('an officer who ignores the highest report is warned, insists, breaks agreement, and is blamed in the verdict', async ({
   browser,
 }) => {
   const table = await sitDown(await sixPeople(browser), { level: 'Warns', script: CAPTURES });

@@ -153,7 +153,7 @@ test('two meetings and a homework, from the home page to the gradebook @picture 
   });
 });
 
-test('homework that two pages assign exists once, and opens by the code after the instructor has left', async ({
+test('homework assigned from two dashboards is created once, and opens by class code after the instructor has left', async ({
   page,
   browser,
   tolerate,

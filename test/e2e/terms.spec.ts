@@ -4,7 +4,7 @@ import { check, NARROW } from './table/look.ts';
 
 test.use({ ...NARROW, locale: 'en-US' });
 
-test('the switch works during a game, and outlasts a reload', async ({ page }) => {
+test('the Textbook terms switch renames the roles during a game, and survives a reload', async ({ page }) => {
   const fetched: string[] = [];
   page.on('request', (request) => fetched.push(request.url()));
   await page.goto('/lessons/one-general');

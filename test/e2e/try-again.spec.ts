@@ -35,7 +35,7 @@ test('bots play on from a position in a replay, and reach a different verdict', 
   await expect(page.locator('.result h2')).toHaveText('Consensus reached: 07:00');
 });
 
-test('O4: the wrong act is refused with the reason, the right one solves it, and it stays solved @ci', async ({
+test('retrying an officer’s mistake: the wrong time is refused with a reason, and the right one stays solved @ci', async ({
   page,
 }) => {
   await open(page, '/retry?as=P1');

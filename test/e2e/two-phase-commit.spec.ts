@@ -28,7 +28,7 @@ async function inspectWritingFreely(person, state) {
   await drawer.getByRole('button', { name: 'Close' }).click();
 }
 
-test('four phones commit, one by keyboard: no typing, no scrolling, nothing through the fog', async ({
+test('four phones reach a commit, one by keyboard, with no typing, scrolling or leaked information', async ({
   browser,
   baseURL,
 }) => {
@@ -141,7 +141,9 @@ test('four browsers play a blocked game to its verdict', async ({ browser, page 
   ]);
 });
 
-test('one person plays it with bots, from the home page and without a network', async ({ browser }, info) => {
+test('one person plays two-phase commit with bots, from the home page and without a network', async ({
+  browser,
+}, info) => {
   const officer = await Person.arrive(browser, 'Olga', { viewport: { width: 390, height: 844 } });
   const { page } = officer;
   const { server, home } = await serveSite(info.outputPath('site'));

@@ -121,7 +121,10 @@ test('copies of the site keep to their own files and caches', async ({ page, hos
   await expectVersion(page, 'v1');
 });
 
-test('a browser that the released worker left blank recovers by itself @ci', async ({ page, host }) => {
+test('a browser left with a blank page by an earlier release’s service worker recovers by itself @ci', async ({
+  page,
+  host,
+}) => {
   publishReleased(host.folder, 'v1');
   const oldHome = readFileSync(path.join(host.folder, 'index.html'));
   publishReleased(host.folder, 'v2');

@@ -157,15 +157,18 @@ for (const [kind, create, isThere] of DATABASES)
       ['a record whose key is damaged too', `${GARBLE}, member = '~~~~~~~~~' ${ROBERT}`, 'Robert Lee'],
       ['a record that has vanished', `DELETE FROM names ${ROBERT}`, 'Robert Lee'],
       ['a typed name', `UPDATE names SET name = 'Ann ~~~' WHERE name = 'Ann Wu'`, 'Ann Wu'],
-    ])('the dashboard names %s, and deleting the student erases the remains', async (_what, damage, name) => {
-      await whileStopped(damage);
-      const { damaged } = await term.desk();
-      expect(damaged).toMatchObject([{ name }]);
-      await term.records({ type: 'delete', record: damaged[0].record });
-      await term.restart(db.open);
-      expect((await term.desk()).damaged).toBeUndefined();
-      expect(await everything()).not.toMatch(new RegExp(`~~~|${name}`));
-    });
+    ])(
+      'the dashboard reports damage for %s, and deleting the student erases the damaged data',
+      async (_what, damage, name) => {
+        await whileStopped(damage);
+        const { damaged } = await term.desk();
+        expect(damaged).toMatchObject([{ name }]);
+        await term.records({ type: 'delete', record: damaged[0].record });
+        await term.restart(db.open);
+        expect((await term.desk()).damaged).toBeUndefined();
+        expect(await everything()).not.toMatch(new RegExp(`~~~|${name}`));
+      },
+    );
   });
 
 for (const [kind, create, isThere] of DATABASES)

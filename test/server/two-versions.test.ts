@@ -95,7 +95,7 @@ test.runIf(isInstalled('nginx') && isInstalled('PostgreSQL'))(
   },
 );
 
-test('an older server that finds a class’s room too new turns away that class, and no other', async () => {
+test('an older server that cannot read a room written by a newer one turns away only that room’s class', async () => {
   const store = memoryStore(Date.now);
   const latest = await startServer({ store, shared: true });
   onTestFinished(latest.close);

@@ -53,11 +53,14 @@ test('a battle is played to an agreement', async () => {
   expect(verdict.verdict).toMatchObject({ violations: [], chosen: expect.arrayContaining([expect.anything()]) });
 });
 
-test.each(['one-after-another', 'crossing', 'stubborn-officer'])('the story is played: %s', async (story) => {
-  const { verdict, moves } = await playOut(storySettings(paxos.outline, story), 'A2');
-  expect(moves).toBeGreaterThan(1);
-  expect(verdict.verdict.violations.map(({ rule }) => rule).includes('O4')).toBe(story === 'stubborn-officer');
-});
+test.each(['one-after-another', 'crossing', 'stubborn-officer'])(
+  'the scripted scene %s can be played to its verdict',
+  async (story) => {
+    const { verdict, moves } = await playOut(storySettings(paxos.outline, story), 'A2');
+    expect(moves).toBeGreaterThan(1);
+    expect(verdict.verdict.violations.map(({ rule }) => rule).includes('O4')).toBe(story === 'stubborn-officer');
+  },
+);
 
 test('a night of the march is played', async () => {
   const { room, verdict, moves } = await playOut(campaignSettings(march.outline, 3), 'P1');
@@ -102,7 +105,7 @@ test('a whole meeting is held and marked, and opens again after a restart', asyn
   expect(marks).toMatchObject({ participation: 100, understanding: 100 });
 });
 
-test('the retired requests are unknown', async () => {
+test('requests and commands that only older clients send are refused', async () => {
   const line = newServer().connect();
   expect(await line.ask('sheets', {})).toMatchObject({ code: 'unknown-request' });
   const command = { type: 'next-round', rotate: true };

@@ -51,7 +51,7 @@ test('every message that a built script names comes with that script, in both la
   }
 });
 
-test('every message comes with some script', () => {
+test('every UI message is shipped with at least one built script', () => {
   const shipped = new Set(scripts().flatMap((script) => messagesOf(script)));
   expect(Object.keys(en).filter((key) => !shipped.has(key))).toEqual([]);
 });
@@ -69,13 +69,13 @@ test('every import() waits for the messages of all that it loads', () => {
   }
 });
 
-test('the home page and the opening need less than a fifth of the messages', () => {
+test('the home page and the course’s opening need less than a fifth of the UI messages', () => {
   const needed = neededBy('start').flatMap((script) => messagesOf(script));
   expect(needed).toContain('course_start');
   expect(needed.length).toBeLessThan(Object.keys(en).length / 5);
 });
 
-test('a replay finds its questions without the code of a live game', () => {
+test('the replay analyser’s bundle does not load the code of a live Paxos game', () => {
   expect(neededBy('analyser').filter((name) => /^paxos-(index|live)-/.test(name))).toEqual([]);
 });
 
@@ -92,7 +92,7 @@ test('only Raft’s own files have its code and messages, apart from titles', ()
   expect(others.flatMap((script) => messagesOf(script)).filter((key) => /^raft_(?!.*title$)/.test(key))).toEqual([]);
 });
 
-test('Western letters take two fonts of about 50 kB together, which come with their licences', () => {
+test('Latin text needs two fonts of about 50 kB together, which come with their licences', () => {
   const fonts = [...texts.keys()].filter((name) => /-latin-(?!ext).*\.woff2$/.test(name));
   expect(fonts).toHaveLength(2);
   expect(fonts.reduce((sum, name) => sum + statSync(path.join(ASSETS, name)).size, 0)).toBeLessThan(52_000);
@@ -118,7 +118,7 @@ test.each([
   ['LessonPage', ['join', 'InRoom', 'paxos-index']],
   ['InRoom', ['InClass', 'paxos-index']],
   ['StudentPages', ['paxos-index', 'DashboardPage']],
-])('%s does not wait for %s', (page, later) => {
+])('the bundle %s loads without the bundles %s', (page, later) => {
   expect(scripts().map(stem)).toEqual(expect.arrayContaining([page, ...later]));
   expect(
     neededBy(page)

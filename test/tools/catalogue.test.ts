@@ -21,7 +21,7 @@ const FILES = {
   'game/room/zh.json': '{ "no": "否" }',
 };
 
-test('joins the files of every folder', () => {
+test('readMessages merges the message files of every folder', () => {
   expect(readMessages('zh', 'story', folderWith(FILES))).toEqual({ yes: '是', no: '否' });
 });
 
@@ -35,7 +35,7 @@ test.each([
   expect(() => readMessages('en', 'story', folderWith({ ...FILES, ...changes }))).toThrow(error);
 });
 
-test('a protocol’s folder has its own terms', () => {
+test('messages in a protocol’s folder use that protocol’s textbook terms', () => {
   const root = folderWith({
     ...FILES,
     'ui/en.json': '{ "yes": "[A general]" }',
@@ -45,7 +45,7 @@ test('a protocol’s folder has its own terms', () => {
   expect(readMessages('en', 'textbook', root)).toMatchObject({ yes: 'An acceptor', raft: 'A server’s message' });
 });
 
-test('refuses the marked copy of a lesson’s text once either language has changed', () => {
+test('refuses the textbook-term version of a lesson’s text once the original has changed in either language', () => {
   const root = folderWith({ 'lesson-texts.json': '[{ "en": "A [letter]", "zh": "[信]" }]' });
   const story = { en: 'A letter', zh: '信' };
   expect(readLessonTexts([story], root)).toEqual([{ story, textbook: { en: 'A message', zh: '消息' } }]);

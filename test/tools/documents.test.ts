@@ -19,7 +19,7 @@ const documents = markdown.filter((file) => file.startsWith('/docs/') || path.di
 const NAMED =
   /`((?:[\w-]+\/)*[a-z][\w.-]*\.(?:ts|mjs|svelte)|(?:bench|client|server|shared|test|tools)\/[\w/-]*(?:\.md)?)`/g;
 
-test.each(documents)('%s', (document) => {
+test.each(documents)('every source file and folder that %s names exists', (document) => {
   const names = [...readFileSync(path.join(root, document), 'utf8').matchAll(NAMED)].map(([, name = '']) => name);
   const missing = names.filter((name) => !files.some((file) => `${file}/`.endsWith(`/${name.replace(/\/$/, '')}/`)));
   expect(missing).toEqual([]);
@@ -48,7 +48,7 @@ test('the changelog has every release, with the newest first', () => {
   expect(readFileSync(path.join(root, 'CHANGELOG.md'), 'utf8').match(/(?<=^## )\S+/gm)).toEqual(releases.toReversed());
 });
 
-test('the table of releases ends with today’s formats, and a new log version has a new SQLite schema', () => {
+test('the last row of the releases table has the current format versions, and a new log version bumps the SQLite schema', () => {
   const [before, now] = readFileSync(path.join(root, 'docs/reference/releases.md'), 'utf8')
     .match(/^\| \d+\.\d+\.\d+ .*/gm)
     .slice(-2)

@@ -70,7 +70,7 @@ describe('oxlint keeps the core pure', () => {
     ['the page', 'shared/uses-page.ts', "Unexpected use of 'document'"],
     ['console', 'shared/uses-timer.ts', "Unexpected use of 'console'"],
     ['node modules', 'shared/uses-node.ts', 'also runs in a browser'],
-  ])('%s', (_, file, complaint) => {
+  ])('rejects the use of %s in shared/', (_, file, complaint) => {
     expect(about(file)).toContain(complaint);
   });
 });
@@ -84,7 +84,7 @@ describe('oxlint reports APIs that older browsers lack', () => {
   });
 });
 
-test('eslint keeps Node, and links without the base path, out of components', () => {
+test('eslint rejects Node imports, and links without the base path, in Svelte components', () => {
   const { text } = output('eslint/bin/eslint.js', 'client/UsesNode.svelte', 'client/BareLinks.svelte');
   expect(text).toContain('also runs in a browser');
   expect([...text.matchAll(/(\d+):\d+.*under a path/g)].map(([, line]) => Number(line))).toEqual([1, 2, 3, 4]);
@@ -96,7 +96,7 @@ describe('oxlint applies type-aware rules', () => {
   });
 });
 
-test('tsc refuses the page and Node in shared/', () => {
+test('tsc rejects DOM globals and Node modules in shared/', () => {
   const { text, status } = output('@typescript/native/bin/tsc', '-p', 'shared');
   expect(status).not.toBe(0);
   expect(text).toMatch(/uses-page\.ts.*Cannot find name 'document'/);

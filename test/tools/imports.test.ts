@@ -45,7 +45,7 @@ test.each([
 });
 
 test.each(['shared', 'shared/host/class', 'shared/protocols/paxos', 'server/socket', 'client/pages'])(
-  '%s may not import compat, which may import it',
+  '%s may not import the compat folder, though compat may import it',
   (folder) => {
     const compat = `${folder.split('/')[0]}/compat`;
     expect(faultOf(folder, compat)).toContain("doesn't import compat");
@@ -53,12 +53,12 @@ test.each(['shared', 'shared/host/class', 'shared/protocols/paxos', 'server/sock
   },
 );
 
-test('every file that may import compat still does', () => {
+test('every file on the allow-list for importing compat still imports it', () => {
   const imports = importsIn('shared', 'client', 'server').filter(([, to]) => to.includes('/compat/'));
   expect(COMPAT_USERS.filter((file) => !imports.some(([from]) => from === file))).toEqual([]);
 });
 
-test('a new folder has to be given its place', () => {
+test('a folder that is missing from layers.js is reported', () => {
   expect(faultOf('client/chat', 'client/ui/parts')).toContain('Add chat to layers.js');
 });
 
@@ -68,7 +68,7 @@ test.each([
   ["import '../a/One.svelte';", 2, 2],
   ["import { other } from '../a/other.ts';", 0, 2],
   ["import { other } from './other.ts';", 0, 0],
-])('%s puts %i imports in a circle of files, and %i in one of folders', (text, files, folders) => {
+])('with %s, %i imports are reported as a cycle of files, and %i as a cycle of folders', (text, files, folders) => {
   const faults = faultsIn([['server/a/One.svelte', 'server/b/two.ts'], ...importsOf('server/b/two.ts', text)]);
   expect(['files.', 'folders.'].map((end) => faults.filter((one) => one.endsWith(end)).length)).toEqual([
     files,

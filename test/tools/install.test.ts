@@ -34,16 +34,19 @@ function runOn(version: string, env: NodeJS.ProcessEnv = {}) {
   });
 }
 
-test.each(['22.14.0', '23.0.0', '23.6.0', '24.0.0'])('Node %s runs a script with the locked driver', (version) => {
-  expect(runOn(version)).toMatchObject({ status: 0, stdout: 'started\n', stderr: '' });
-});
+test.each(['22.14.0', '23.0.0', '23.6.0', '24.0.0'])(
+  'Node %s runs a script with the lockfile’s SQLite driver, installing nothing',
+  (version) => {
+    expect(runOn(version)).toMatchObject({ status: 0, stdout: 'started\n', stderr: '' });
+  },
+);
 
 test.each([
   ['23.0.0', expect.stringContaining('Node 23.0.0 lacks Node-API 10. Install')],
   ['23.5.0', expect.stringContaining('Node 23.5.0 lacks Node-API 10. Install')],
   ['23.6.0', null],
   ['23.11.0', null],
-])('Node %s is told whether it can load the driver', (node, failure) => {
+])('on Node %s, driverFailure reports whether the SQLite driver can load', (node, failure) => {
   const versions = vi.spyOn(process, 'versions', 'get').mockReturnValue({ ...process.versions, node });
   onTestFinished(() => versions.mockRestore());
   expect(driverFailure()).toEqual(failure);
@@ -54,7 +57,7 @@ test.each(['20.18.3', '21.7.3', '22.13.1'])('Node %s is refused', (version) => {
   expect(runOn(version)).toMatchObject({ status: 1, stdout: '', stderr });
 });
 
-test('on Node 20, a clone gets the same driver as the package, and compiles it with -O1 unless told otherwise', () => {
+test('on Node 20, a clone gets the same SQLite driver as the package, compiled with -O1 unless CFLAGS overrides it', () => {
   const { dependencies } = JSON.parse(readFileSync(path.join(ROOT, 'package.json'), 'utf8'));
   const [older] = dependencies['better-sqlite3'].split(' || ');
   expect(runOn('20.19.0').stderr).toContain(`CFLAGS="-O1 " npm install --no-save better-sqlite3@${older} `);

@@ -36,19 +36,19 @@ describe.each([
   ['en', en],
   ['zh', zh],
 ] as const)('%s', (language, catalogue) => {
-  test('only the messages listed here have jargon', () => {
+  test('only allow-listed messages contain a rule id, “claim” or “par”', () => {
     const keys = Object.entries(catalogue).flatMap(([key, text]) => (hasJargon(text) ? [key] : []));
     expect(keys.sort()).toEqual(Object.values(ELSEWHERE).flat().sort());
   });
 
-  test('no built-in lesson has jargon, or speaks of forms', () => {
+  test('no built-in lesson contains a rule id, “claim” or “par”, or speaks of filling in forms', () => {
     const texts = ALL_LESSONS.flatMap(textsOf).map((text) => text[language] ?? '');
     const forms = /\b(seal(s|ed)?|forms?|pencils?|typed?|open the letter)\b|盖印|拆信|铅笔|表单/i;
     expect(texts.filter((text) => hasJargon(text) || forms.test(text))).toEqual([]);
   });
 });
 
-test('a step’s narration fits above the desk on a phone', () => {
+test('each lesson step’s narration has at most 25 English words or 55 Chinese characters, to fit on a phone', () => {
   const isLong = ({ en: english = '', zh: chinese = '' }: Text) =>
     english.split(' ').length > 25 || chinese.length > 55;
   expect(ALL_LESSONS.flatMap(narrationOf).filter(isLong)).toEqual([]);

@@ -11,12 +11,12 @@ test.each([
   ["messageFor(`rule_${ids['first']}_${part}`, facts)", ['rule_A1_name', 'rule_A1_why']],
   ["messageFor('lobby-road')", ['lobby_road']],
   ["const row = { label: 'lobby_road' };", ['lobby_road', 'lobby_road_hint']],
-])('%s uses %j', (code, keys) => {
+])('the code %s is found to use the message keys %j', (code, keys) => {
   expect(keysUsedBy(IMPORTS + code, KEYS)).toEqual(keys);
 });
 
 test.each(['m[key]()', 'const { title } = m;', 'messageFor(key)', "messageFor('rule_' + id)", 'ids.map(messageFor)'])(
-  '%s stops the build',
+  '%s stops the build, because the messages that it uses cannot be determined',
   (code) => {
     expect(() => keysUsedBy(IMPORTS + code, KEYS)).toThrow('Cannot tell which messages');
   },

@@ -187,7 +187,7 @@ test.each([['a tarball', fromTarball] as const, ...(isLong ? [['a git URL', inst
   },
 );
 
-test('it writes the starters, which fail only for making no progress, and passes a correct program', () => {
+test('the installed command writes lab starters that fail only for making no progress, and passes a correct program', () => {
   const cwd = temporaryFolder();
   const { run } = commandIn(cwd);
   const next = 'three-armies check acceptor -- node acceptor.mjs';
@@ -265,7 +265,7 @@ test('the students’ package and the starters’ handouts have no dead links', 
   }
 });
 
-test('site refuses a folder with other files, and updates its own without deleting what was added', () => {
+test('the site command refuses a folder with other files, and updates its own without deleting what was added', () => {
   const cwd = temporaryFolder();
   const { run } = commandIn(cwd);
   mkdirSync(path.join(cwd, 'www/.git'), { recursive: true });

@@ -26,7 +26,7 @@ test.runIf(process.platform !== 'darwin').each([
   expect(path.resolve(chromiumPath(env))).toBe(file);
 });
 
-test('a run knows which missing programs its tests need', () => {
+test('missingFor lists the external programs that the selected tests need but that are not installed', () => {
   vi.stubEnv('PATH', temporaryFolder());
   expect(missingFor(['test/client/class/dashboard/grade-files.test.ts'])).toEqual(['LibreOffice']);
   expect(missingFor(['test/shared/class/marks.test.ts'])).toEqual([]);

@@ -50,7 +50,7 @@ test('the exit code is that of the server', async () => {
 });
 
 test.each(isLong ? Array.from({ length: 20 }, (_, i) => SIGNALS[i % 2]) : ['SIGINT'])(
-  '%s to the whole group, which npm repeats, stops the server in good order',
+  '%s sent to the whole process group, which npm forwards again, stops the server cleanly',
   async (signal) => {
     const port = await freePort();
     const options = ['--port', String(port), '--data', temporaryFolder(), '--public-url', 'https://paxos.example.org'];

@@ -24,7 +24,7 @@ test('CI has every test of trust, access, fog, sign-in and compatibility', () =>
   expect(CI_RUNS.flatMap(({ files }) => files)).toEqual(expect.arrayContaining(testFiles(kept)));
 });
 
-test('the browser tests fit their budgets, so a new one displaces another', () => {
+test('at most 6 browser tests have the journey tag, and at most 70 the ci tag', () => {
   const text = testFiles(['e2e/*']).map(read).join('');
   expect(text.match(/ @journey\b/g).length).toBeLessThanOrEqual(6);
   expect(text.match(/ @ci\b/g).length).toBeLessThanOrEqual(70);
@@ -51,7 +51,7 @@ test.each([
   expect(selected.length).toBeLessThan(IN_NODE.length / 2);
 });
 
-test('a selection of both kinds of test goes to both runners', () => {
+test('a selection of Node and browser tests is split between the two runners', () => {
   expect(splitByRunner(['shared/engine', 'e2e/seat', '-g', 'phone'])).toEqual({
     inNode: ['shared/engine'],
     inBrowser: ['e2e/seat', '-g', 'phone'],

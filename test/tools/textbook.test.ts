@@ -11,11 +11,11 @@ test.each([
   ['[蓝军][在 {value} 进攻|执行 {value}]', '蓝军在 {value} 进攻', '节点执行 {value}'],
   ['A round[ (a ballot)|]', 'A round (a ballot)', 'A round'],
   ['log[[i]', 'log[i]', 'log[i]'],
-])('reads %s in both vocabularies', (marked, story, textbook) => {
+])('renders the marked-up text %s in both story words and textbook terms', (marked, story, textbook) => {
   expect([inVocabulary('story', marked), inVocabulary('textbook', marked)]).toEqual([story, textbook]);
 });
 
-test.each(['[genral]', '[general', '[a|b|c]', '[a [general]|b]'])('refuses the mark %s', (marked) => {
+test.each(['[genral]', '[general', '[a|b|c]', '[a [general]|b]'])('refuses the invalid term markup %s', (marked) => {
   expect(() => inVocabulary('textbook', marked)).toThrow(marked);
 });
 
@@ -46,15 +46,15 @@ describe.each(['en', 'zh'] as const)('every message and lesson text in %s', (lan
     ...LESSON_TEXTS.map((text) => marked.get(text[language]) ?? text[language]),
   ].map((text) => text.replaceAll(/\{\w+(?:\}|, )/g, '…').replaceAll(ALLOWED, '…'));
 
-  test('marks the story’s words', () => {
+  test('has no story word left when shown in textbook terms', () => {
     expect(prose.filter((text) => STORY[language].test(text))).toEqual([]);
   });
 
-  test('keeps its grammar', () => {
+  test('stays grammatical when shown in textbook terms', () => {
     expect(prose.filter((text) => MANGLED[language].test(text))).toEqual([]);
   });
 
-  test('keeps its parameters', () => {
+  test('has the same parameters in textbook terms as in story words', () => {
     const parameters = (text: string): string => [...parametersOf(text).keys()].sort().join();
     expect(messages.filter(([key, text]) => parameters(text) !== parameters(story[key] ?? ''))).toEqual([]);
   });

@@ -155,7 +155,7 @@ test('a student skips questions of the exit ticket, and can go back to them afte
   expect(line().take('evidence').request.who).toBe(studentView().student);
 });
 
-test('the wrap-up shows the ticket’s mark and explains its last answer, instead of the last game', async () => {
+test('the wrap-up shows the exit ticket’s mark and explains its last answer, instead of showing the last game', async () => {
   const question = generateQuestion('progress', 'a seed');
   const graded = { size: 5, answered: 5, right: 4 };
   const marks = { ...studentView().marks, understanding: 73, graded, activities: { done: 1, offered: 1 } };
@@ -264,7 +264,7 @@ describe('waiting and being seated', () => {
     expect(screen.queryByText(/from before you took this seat/)).toBeNull();
   });
 
-  test('in a guided game without a lesson, whether to promise is for the general to decide', async () => {
+  test('in a guided game without a lesson, a general is offered Promise and Hint, but not “Show me”', async () => {
     await come(seatedView(ROOM, { place: { room: ROOM, seat: 'A1', role: 'player' } }));
     const letter = { id: 'L1', from: 'P1', to: 'A1', kind: 'prepare', n: 1 } as const;
     const { header } = gameView('g1', 'A1');
@@ -379,7 +379,7 @@ describe('while a game is on', () => {
     expect(prompt()).toMatch(/^[^“]*1, 4, 7/);
   });
 
-  test('an instructor’s hint opens the puzzle, and isn’t reported as a hint that the student took', async () => {
+  test('an instructor’s hint opens the puzzle’s own hint, and isn’t reported as a hint that the student took', async () => {
     const puzzle = {
       activity: { kind: 'warm-up', games: 'none' },
       warmUp: { puzzle: 'accept-everything', moves: null },
@@ -399,7 +399,7 @@ describe('while a game is on', () => {
     expect(line().take('puzzleProgress').request.hinted).toBe(false);
   });
 
-  test('a partner reads the desk, is told who plays, and can make no move', async () => {
+  test('a partner who shares a seat sees its screen, is told who plays it, and can make no move', async () => {
     await come(seatedView(ROOM, { place: { room: ROOM, seat: 'A1', role: 'partner' } }));
     const room = inRoom({ seat: 'A1', role: 'partner' });
     const seats = room.seats.map((one) => (one.seat === 'A1' ? { ...one, name: 'Bea', member: 'm7' } : one));
@@ -412,7 +412,7 @@ describe('while a game is on', () => {
     expect(line().asked).toEqual([]);
   });
 
-  test('a seat that a bot keeps is taken back by its player, not by the partner', async () => {
+  test('“Take my seat back” from a bot is offered to the seat’s player, but not to their partner', async () => {
     await come(seatedView(ROOM));
     const kept = (role: 'player' | 'partner'): RoomView => {
       const room = inRoom({ seat: 'A1', role });
@@ -432,7 +432,7 @@ describe('during a discussion', () => {
   const discussing = (rest: Partial<StudentDiscussion> = {}): StudentView =>
     seatedView(ROOM, { activity: { kind: 'discuss', games: 'none' }, discussion: studentDiscussion(question, rest) });
 
-  test('the question takes the focus, and the room leaves the page', async () => {
+  test('the question replaces the room’s screen and takes the focus, without showing its explanation', async () => {
     await come(seatedView(ROOM));
     await sit(inRoom({ phase: 'lobby' }));
     expect(screen.getByRole('heading', { level: 1 }).textContent).toContain('Room');
@@ -442,7 +442,7 @@ describe('during a discussion', () => {
     expect(document.body.textContent).not.toContain(explanationWords(OFFERED_PROTOCOLS, question));
   });
 
-  test('one press votes, and there is no vote while students talk', async () => {
+  test('one press casts a vote, and voting is disabled during the talking stage', async () => {
     await come(discussing());
     await sit(inRoom());
     await press(button(/^B/));
@@ -457,7 +457,7 @@ describe('during a discussion', () => {
     expect(new Set(stamps.map((stamp) => stamp.getAttribute('aria-disabled')))).toEqual(new Set(['true']));
   });
 
-  test('the second vote starts blank, and recalls the first', async () => {
+  test('the second vote starts with nothing selected, and reminds the student of their first vote', async () => {
     await come(discussing({ stage: 'second-vote', first: first?.id ?? null }));
     expect(screen.queryByRole('button', { pressed: true })).toBeNull();
     expect(screen.getByText('Your first vote was A.')).toBeTruthy();

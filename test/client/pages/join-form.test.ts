@@ -170,7 +170,7 @@ test.each([
   ['name-taken', { expectsStudents: true }, /ask to rejoin/],
   ['which-student', {}, /Student ID, email/],
   ['class-locked', {}, /locked/],
-])('after %s in a class with %j, every open homework is offered by its own link', async (refusal, card, words) => {
+])('after the refusal %s from a class with %j, the form links to every open homework', async (refusal, card, words) => {
   await turnedAway({ homework: HOMEWORK, ...card }, refusal);
   expect(screen.getByText(words)).toBeTruthy();
   expect(links()).toEqual([2, 1].map((number) => `/class/${CODE}/assignment/${number}`));
@@ -195,17 +195,20 @@ test('the homework stays on offer while a request to rejoin waits', async () => 
 test.each([
   ['Bo', null, null],
   ['Ann', 'Ann', 'sheet'],
-])('homework opens under the typed name in a browser that %s last used', async (last, person, sheet) => {
-  rememberHomeworkName(CODE, last);
-  tabStorage.remember(`worksheet/${CODE}/1`, 'sheet');
-  await turnedAway({ homework: HOMEWORK }, 'name-taken');
-  classCredentials.remember({ code: CODE, token: TOKEN }, 'Cy');
-  addEventListener('click', (event) => event.preventDefault(), { once: true });
-  await fireEvent.click(screen.getByRole('link', { name: 'Week 1' }));
-  expect([recallName(), recallHomeworkName(CODE), tabStorage.recall(`worksheet/${CODE}/1`)]).toEqual([
-    'Ann',
-    person,
-    sheet,
-  ]);
-  expect(classCredentials.recall(CODE)).toBeNull();
-});
+])(
+  'homework opens under the newly typed name, in a browser where %s last did homework',
+  async (last, person, sheet) => {
+    rememberHomeworkName(CODE, last);
+    tabStorage.remember(`worksheet/${CODE}/1`, 'sheet');
+    await turnedAway({ homework: HOMEWORK }, 'name-taken');
+    classCredentials.remember({ code: CODE, token: TOKEN }, 'Cy');
+    addEventListener('click', (event) => event.preventDefault(), { once: true });
+    await fireEvent.click(screen.getByRole('link', { name: 'Week 1' }));
+    expect([recallName(), recallHomeworkName(CODE), tabStorage.recall(`worksheet/${CODE}/1`)]).toEqual([
+      'Ann',
+      person,
+      sheet,
+    ]);
+    expect(classCredentials.recall(CODE)).toBeNull();
+  },
+);

@@ -52,7 +52,7 @@ beforeEach(async () => {
 });
 afterEach(cleanup);
 
-test('of 200 games, only those that come into view are judged', async () => {
+test('of 200 listed games, only those that scroll into view have their verdict computed', async () => {
   for (let day = 0; day < 200; day += 1)
     await keep(recordOf(`g${day}`), { ...ROOM, savedAt: Date.now() - day * 864e5 });
   const judge = vi.spyOn(await OFFERED_PROTOCOLS[0].full.load(), 'judge');
@@ -62,7 +62,7 @@ test('of 200 games, only those that come into view are judged', async () => {
   expect([document.querySelectorAll('li.game').length, judge.mock.calls.length]).toEqual([200, 6]);
 });
 
-test('games are named and grouped by occasion, and one without a move isn’t listed', async () => {
+test('games are named and grouped by day and fellow players, and one without a move isn’t listed', async () => {
   const players = [
     { place: 'P1', name: 'Ada' },
     { place: 'A2', name: '<b>Bo</b>' },
@@ -80,7 +80,7 @@ test('games are named and grouped by occasion, and one without a move isn’t li
   expect(headings(3)).toEqual(['Solo game', 'Room K7Q 4MX', 'Crossing proposals']);
 });
 
-test('the table of one seat’s view shows only what that seat knows', async () => {
+test('the preview table of a game saved from one seat’s view shows only what that seat knows', async () => {
   inView();
   await keepSeat('g1', 'A3');
   await open();
@@ -110,7 +110,7 @@ test.each([
 });
 
 describe('an imported game', () => {
-  test('has one card, however often and with whatever line endings it comes', async () => {
+  test('is listed once, even if it is imported twice with different line endings', async () => {
     await open();
     await bring(['a.jsonl', recordOf('g1')], ['b.jsonl', recordOf('g1').replaceAll('\n', '\r\n')]);
     await waitFor(() => expect(document.activeElement?.getAttribute('href')).toBe('/replay/g1'));
@@ -126,7 +126,7 @@ describe('an imported game', () => {
     expect(headings(3).sort()).toEqual(['3', 'Room K7Q 4MX', 'Room K7Q 4MX', 'Room K7Q 4MX']);
   });
 
-  test('that is damaged or has no move says so, and stops no other', async () => {
+  test('that is damaged or has no move shows an error, and doesn’t stop other files from being imported', async () => {
     await open();
     await bring(
       ['bad', recordOf('g1').replace('"seq":1,', '"seq":7,')],
@@ -167,7 +167,7 @@ describe('a class’s games', () => {
     expect(await library.list()).toEqual([]);
   });
 
-  test('can be searched by student, time, trick and result, and Back returns to the search', async () => {
+  test('can be searched by student, attack time, red army tactic and result, and Back returns to the search', async () => {
     rememberOwnClass(CLASS);
     const about = {
       trick: 'capture',
@@ -197,7 +197,7 @@ describe('a class’s games', () => {
     await waitFor(() => expect([screen.getByLabelText('Search').value, links()]).toEqual(['broken', ['/replay/g2']]));
   });
 
-  test('give a student no second card for a stored game, and no card for a withheld one', async () => {
+  test('aren’t listed twice for a student who has a stored copy, or at all if the class withholds the record', async () => {
     classCredentials.remember(CLASS);
     await keepSeat('g2', 'A3', { origin: 'class', name: 'ROOM22', codes: ['ROOM22', CLASS.code] });
     serve(() => refusal('record-closed'));

@@ -36,7 +36,7 @@ function firstQuestion(concept: Concept, fits: (question: Question) => boolean):
 describe('a question card', () => {
   const question = firstQuestion('knowing', ({ prompt, key }) => prompt.form === 'has-accepted' && key === 'unknown');
 
-  test('offers equal options, and explains nothing before an answer', async () => {
+  test('styles all options alike, and explains nothing before an answer', async () => {
     const onanswer = vi.fn<(id: string) => void>();
     render(QuestionCard, { question, answer: null, onanswer });
     expect(new Set(options().map(({ className }) => className)).size).toBe(1);
@@ -46,7 +46,7 @@ describe('a question card', () => {
     expect(onanswer.mock.calls).toEqual([['no']]);
   });
 
-  test('after a wrong answer it names the right one and the misconception, shows two games and takes no other answer', async () => {
+  test('after a wrong answer, shows the right one, the misconception and two example games, and locks the options', async () => {
     const onanswer = vi.fn<(id: string) => void>();
     render(QuestionCard, { question, answer: 'no', onanswer });
     const { textContent } = screen.getByRole('status');
@@ -65,7 +65,7 @@ describe('a question card', () => {
   });
 });
 
-describe('the next set', () => {
+describe('the next set of practice questions', () => {
   const next = (): readonly Concept[] => nextSet(masteryByConcept(paxos.outline, progress.kept));
 
   test('starts with broken rules and wrong answers, and goes on to untried concepts', () => {
@@ -90,7 +90,7 @@ describe('the Practice page', () => {
     render(PracticePage);
   }
 
-  test('asks five questions on a linked concept, and then shows the score and the standing', async () => {
+  test('asks five questions on the concept in the URL, and then shows the score and the concept’s recent results', async () => {
     open('/practice?concept=chosen');
     await screen.findByRole('list', { name: 'Answers' });
     let right = 0;

@@ -42,14 +42,14 @@ test('a room’s page counts down to the game that its host has started', async 
   expect(await noticeAfter(3000)).toBe('The next game is about to start. 2 s');
 });
 
-test('a class’s room shows only the last seconds, and nothing while the class holds the next battle', async () => {
+test('a class’s room shows only the countdown’s last seconds, and hides it if the battle is then delayed', async () => {
   await enter({ class: 'CLASS', series: { number: 1, ready: [], nextIn: 45_000 } });
   render(RoomPages, { model });
   const notices = [await noticeAfter(39_000), await noticeAfter(2000), await noticeAfter(5000)];
   expect(notices).toEqual([undefined, 'The next game is about to start. 4 s', undefined]);
 });
 
-test('a retry or a replay on another page shows the countdown until the detour ends', async () => {
+test('a player on a replay or retry page sees the next game’s countdown, until they are removed from the room', async () => {
   vi.spyOn(navigation.route, 'pathname', 'get').mockReturnValue('/replay/g1/retry');
   await enter({ nextGame: { ready: [], nextIn: 5000 } });
   beginDetour(PLACE, model);

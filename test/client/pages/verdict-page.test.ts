@@ -86,13 +86,13 @@ test('without the record, the cause and the stars are taken from the verdict', a
   expect(stars.textContent).toContain('More than one attack time was chosen.');
 });
 
-test('without the record the board shows the battle, and no notebook', async () => {
+test('without the game record, the board shows the armies’ orders but no ballot numbers', async () => {
   await over(roomView({ seat: 'P2', phase: 'over' }));
   await waitFor(() => expect(document.querySelector('[data-seat=P1]')?.textContent).toContain('stays in camp'));
   expect(document.querySelector('.board')?.textContent).not.toMatch(/#\d/);
 });
 
-describe('the film', () => {
+describe('the animated recap before the verdict', () => {
   const room = roomView({ seat: 'P2', phase: 'over', rest: { record: true } });
   const tick = (ms: number) => vi.advanceTimersByTimeAsync(ms);
   const withClock = () => vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
@@ -107,7 +107,7 @@ describe('the film', () => {
   const opened = () =>
     waitFor(() => expect(document.querySelector('.ending table, .ending [role=table]')).not.toBeNull());
 
-  test('lifts the fog, plays the turning points and the charge, and only then gives the result', async () => {
+  test('lifts the fog, plays the turning points and the armies’ attack, and only then gives the result', async () => {
     withClock();
     const said = vi.fn();
     await giveRecord(await over(room, room.seats, said));
@@ -135,7 +135,7 @@ describe('the film', () => {
     expect(film()).toBeNull();
   });
 
-  test('gives way to a list if motion is reduced', async () => {
+  test('is replaced by a list of turning points if motion is reduced', async () => {
     motion.isReduced = true;
     await giveRecord(await over(room, room.seats));
     expect(film()).toBeNull();
@@ -154,7 +154,7 @@ describe('the film', () => {
     expect(result()).toBeTruthy();
   });
 
-  test('shows only the charge if a class withholds the record', async () => {
+  test('shows only the armies’ attack if a class withholds the game record', async () => {
     withClock();
     await over({ ...room, record: false, class: 'CLASS' }, room.seats);
     await tick(2500);
@@ -173,7 +173,7 @@ describe('the film', () => {
 test.each([
   ['shares the record by itself', null, 1],
   ['in a class, leaves the record closed', 'CLASS', 0],
-])('the host’s page %s', async (_, ofClass, count) => {
+])('after a game, the host’s page %s', async (_, ofClass, count) => {
   const room = roomView({ seat: 'P1', phase: 'over', rest: { record: true, class: ofClass } });
   const line = await over({ ...room, you: { ...room.you, host: true } });
   await line.flush();
@@ -208,14 +208,14 @@ test('the replay is one press away', async () => {
 test.each([
   ['among friends', {}, 'Ready'],
   ['in a class', { class: 'CLASS', series: { number: 1, ready: [], nextIn: null } }, 'Ready'],
-])('a battle %s leads to Ready, and has one quiet button for its replay', async (_, rest, name) => {
+])('after a battle %s, Ready is the only primary button, and the replay button is plain', async (_, rest, name) => {
   const room = roomView({ phase: 'over', rest: { record: true, battle: true, ...rest } });
   await over({ ...room, game: { ...room.game, header: { ...room.game.header, battle: true } } });
   expect([...document.querySelectorAll('.primary')]).toEqual([screen.getByRole('button', { name })]);
   expect(screen.getByRole('button', { name: 'Replay the game' }).classList).toContain('plain');
 });
 
-describe('a battle of a set', () => {
+describe('the verdict of a battle in a series against the red army', () => {
   /** The last of these winners is this battle's. */
   function inSet(winners, rest = {}) {
     const sessionOf = (i) => (i === winners.length - 1 ? 'g1' : `earlier${i}`);
@@ -228,13 +228,13 @@ describe('a battle of a set', () => {
   test.each([
     ['red', HEADLINE, 'You 1, red army 1'],
     [null, 'The battle was stopped after agreement broke', 'You 1, red army 0'],
-  ])('has a red headline only if the red army scores: %s', async (winner, name, score) => {
+  ])('has a red headline only if the red army scores (winner: %s)', async (winner, name, score) => {
     await over(inSet(['blue', winner]));
     expect(screen.getByRole('heading', { name }).closest('.broken') !== null).toBe(winner === 'red');
     expect(screen.queryByText(score)).not.toBeNull();
   });
 
-  test('that is the last leads to the final score, with a table for each battle whose record is open', async () => {
+  test('leads to the final score after the last battle, with a table for each battle whose record is available', async () => {
     const line = await over(inSet(['blue', null, 'blue', 'red']));
     await fireEvent.click(screen.getByRole('button', { name: 'See the final score' }));
     await settled();
@@ -248,13 +248,16 @@ describe('a battle of a set', () => {
   test.each([
     [600_000, false],
     [10_000, true],
-  ])('in a class, %i ms before the next battle, skips to its result: %s', async (nextIn, isResting) => {
-    const room = inSet(['red'], { class: 'CLASS', series: { number: 1, ready: [], nextIn }, sinceDawn: 0 });
-    await over(room, room.seats);
-    expect(result() !== null).toBe(isResting);
-  });
+  ])(
+    'in a class, skips the animation only if the next battle is near (%i ms away, skipped: %s)',
+    async (nextIn, isResting) => {
+      const room = inSet(['red'], { class: 'CLASS', series: { number: 1, ready: [], nextIn }, sinceDawn: 0 });
+      await over(room, room.seats);
+      expect(result() !== null).toBe(isResting);
+    },
+  );
 
-  describe('has a reveal that', () => {
+  describe('has an animation that', () => {
     const sceneNow = () => film().dataset.scene ?? 'rest';
     const tick = (ms) => vi.advanceTimersByTimeAsync(ms);
     const press = (name) => fireEvent.click(screen.getByRole('button', { name }));
@@ -277,10 +280,13 @@ describe('a battle of a set', () => {
       [2000, 'row'],
       [4000, 'rest'],
       [null, 'rest'],
-    ])('keeps to the server’s clock: %s ms after the end, a page is at “%s”', async (sinceDawn, scene) => {
-      await reveal(sinceDawn);
-      expect(sceneNow()).toBe(scene);
-    });
+    ])(
+      'follows the server’s clock: a page opened %s ms after the battle ends is at the scene “%s”',
+      async (sinceDawn, scene) => {
+        await reveal(sinceDawn);
+        expect(sceneNow()).toBe(scene);
+      },
+    );
 
     test('can be paused, resumed where it stood, and skipped', async () => {
       await reveal(0);
@@ -295,7 +301,7 @@ describe('a battle of a set', () => {
   });
 });
 
-test('the red army reads its own result', async () => {
+test('the red army’s player sees the result from their side: “You win” if agreement broke', async () => {
   await over(roomView({ seat: null, role: 'red', phase: 'over' }));
   expect(screen.getByRole('heading', { name: 'You win: their agreement broke' })).toBeTruthy();
 });

@@ -89,7 +89,7 @@ test('a game against the bot is played from the desk, and ends with its verdict'
   await screen.findAllByText('No mistakes got through');
 });
 
-test('the ending tells of a broken rule', async () => {
+test('the final screen reports a broken rule', async () => {
   const { model } = await startGame();
   await press('Attack');
   await model.rule({ type: 'end' });

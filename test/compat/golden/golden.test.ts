@@ -64,7 +64,7 @@ test.each(EARLY_CLASSES)('the log of a class still loads: %s', async (name) => {
   await expectClass(name, { ...state, played, plans: undefined, planEdits: undefined, tallies: undefined });
 });
 
-test.each(CLASSES)('the log of a later class still loads: %s', async (name) => {
+test.each(CLASSES)('the log of a class with newer features still loads: %s', async (name) => {
   await expectClass(name, eventsOf<StoredEvent>(name).reduce(withEvent, NO_CLASS));
 });
 

@@ -71,7 +71,7 @@ describe.each(RELEASES)('release $name', ({ wire, leads }) => {
 });
 
 test.each(RELEASES.filter(({ wire }) => wire >= 9))(
-  'the instructor and a student of $name have a step of battles with today’s students',
+  'an instructor and a student on release $name can run a battles step with students on today’s client',
   async ({ wire }) => {
     const plan = HOUR.map((step) => (step.kind === 'missions' ? { ...step, kind: 'battles' } : step));
     const one = await openMixedClass(plan, wire);
@@ -90,7 +90,7 @@ test.each(RELEASES.filter(({ wire }) => wire >= 9))(
 
 describe('a student who stays connected into the next meeting', () => {
   test.each([1, 2, 3, 4, 5, 7, 8, 9, 10])(
-    'with version %i is seated, or else told of their absence',
+    'with a version-%i client is seated, or else told that they are marked absent',
     async (version) => {
       const one = await openMixedClass(AGENDAS.free, Math.max(4, version));
       const ada = await one.addOlder('Ada', version);
@@ -118,7 +118,7 @@ describe('a student who stays connected into the next meeting', () => {
   });
 });
 
-describe('on the march', () => {
+describe('older clients in a class that is playing the march (the Multi-Paxos campaign)', () => {
   async function marching() {
     const one = await openMixedClass(AGENDAS[50]);
     await one.addMarchers(5);
@@ -133,7 +133,7 @@ describe('on the march', () => {
     return { ...one, endNights };
   }
 
-  test('older latecomers share a new room, and the others march on', async () => {
+  test('latecomers with older clients share a new room, and the other students continue the march', async () => {
     const one = await marching();
     const late = await Promise.all([one.addOlder('Ada', 4), one.addOlder('Bo', 6)]);
     await one.pass(3);
@@ -156,7 +156,7 @@ describe('on the march', () => {
     expect(swapped.code === 'older-client').toBe(version === 7);
   });
 
-  test('regrouping keeps older students together', async () => {
+  test('regrouping keeps students with older clients together', async () => {
     const one = await marching();
     const older = [await one.addOlder('Ada', 4), await one.addOlder('Bo', 4)];
     await one.addMarchers(5);
@@ -166,7 +166,7 @@ describe('on the march', () => {
     expect(older.flatMap(({ refusals }) => refusals)).toEqual([]);
   });
 
-  test('an older student can be moved only between nights, and each room then plays what it can', async () => {
+  test('a student with an older client can be moved only between nights, and each room gets a game it supports', async () => {
     const one = await marching();
     const ada = await one.addOlder('Ada', 4);
     await one.pass(2);
@@ -193,7 +193,7 @@ describe('on the march', () => {
     expect(await again.enter(room, token)).toMatchObject({ room: { phase: 'playing', you: { role: 'player' } } });
   });
 
-  test('a room keeps its campaign through a restart, before its older student is back', async () => {
+  test('a room keeps its campaign through a restart, before its student with an older client reconnects', async () => {
     const one = await marching();
     const ada = await one.addOlder('Ada', 4);
     await one.pass(2);
@@ -207,7 +207,7 @@ describe('on the march', () => {
   });
 
   test.each([3, 4])(
-    'a game that is cut short costs the classmates of a version-%i student nothing',
+    'a game that is cut short doesn’t count against the classmates of a student with a version-%i client',
     async (version) => {
       const one = await openMixedClass(AGENDAS[50]);
       await one.addOlder('Ada', version);

@@ -34,7 +34,7 @@ describe('a battle step that an older client starts uses only the fields that it
   }
 
   test.each(cases(VERSIONS.filter((one) => knows(one, 'battles'))))(
-    'version %s moves a student who is left alone only if it knows sets: seed %s',
+    'version %s moves a student left alone to another room only if it supports sets of battles: seed %s',
     async (version, seed) => {
       const { live, room, alone } = await leftAlone(version, seed);
       const hasSets = knows(version, 'sets');
@@ -45,7 +45,7 @@ describe('a battle step that an older client starts uses only the fields that it
     },
   );
 
-  test('version 9 can still edit the step that it has started, and the next meeting keeps its sets', async () => {
+  test('version 9 can still edit the step that it started, and the next meeting keeps the step’s “sets” option', async () => {
     const live = await BattleClass.open('edited', { sets: true });
     const [idle] = await live.arrive(1, 'idle');
     const { view, teach, go } = await programOf(live, 9);
@@ -60,7 +60,7 @@ describe('a battle step that an older client starts uses only the fields that it
   });
 });
 
-describe('when a page takes the first step while a student is offline', () => {
+describe('when today’s dashboard starts a meeting’s first step while a student is offline', () => {
   async function arrived(seed, version) {
     const [live, dice] = [await BattleClass.open(`${seed}`), new Dice(`${seed} ${version}`)];
     const first = dice.pick(['brief', 'warm-up', 'battles', 'play', 'vote']);
@@ -75,7 +75,7 @@ describe('when a page takes the first step while a student is offline', () => {
   }
 
   test.each(cases([...VERSIONS, undefined]))(
-    'the seat that version %s gave her is kept for her: seed %s',
+    'the student keeps the seat that a version-%s client gave them: seed %s',
     async (version, seed) => {
       const { live, dice, begin, program } = await arrived(seed, version);
       await program.teach({ type: 'seat', all: false });
@@ -94,7 +94,7 @@ describe('when a page takes the first step while a student is offline', () => {
   );
 
   test.each(cases(VERSIONS))(
-    'she is absent if she has no seat, but version %s can still move her unless it knows that rule: seed %s',
+    'an unseated student is marked absent, and version %s can move them only if it predates that rule: seed %s',
     async (version, seed) => {
       const { live, begin, program } = await arrived(seed, version);
       const [{ student }] = live.people;

@@ -26,7 +26,7 @@ test('the generated test classes cover every field of every kind of step', () =>
 const MEETINGS = [['battles'], ['ticket'], ['warm-up', 'ticket'], ['vote'], ['missions'], ['battles', 'ticket']];
 const taught = (seed) => taughtClass(new Dice(`${seed}`), MEETINGS[seed % MEETINGS.length]);
 
-describe('an older client that reads and writes back loses nothing', () => {
+describe('an older client that reads a class’s data and writes it back loses no newer fields', () => {
   async function asPagesSee({ desk }) {
     const { settings, agenda, drafts, assignments } = desk.view;
     const answers = ['material', 'gradebook', 'records'].map((name) =>
@@ -97,7 +97,7 @@ describe('an older client that reads and writes back loses nothing', () => {
     }
   });
 
-  test.each(seedsFrom(0, 50))('beside the program’s own change to the plan: seed %s', async (seed) => {
+  test.each(seedsFrom(0, 50))('when it also makes a change of its own to the plan: seed %s', async (seed) => {
     const [live, dice] = [await BattleClass.open(`${seed}`), new Dice(`${seed}`)];
     await prepare(live, dice);
     for (const version of VERSIONS) {
@@ -118,23 +118,26 @@ describe('an older client that reads and writes back loses nothing', () => {
     }
   });
 
-  test.each(seedsFrom(0, 30))('in a copy of a meeting whose steps have another’s ids: seed %s', async (seed) => {
-    const [live, dice] = [await BattleClass.open(`${seed}`), new Dice(`${seed}`)];
-    const plans = ['battles', 'play'].map((kind, i) =>
-      withIds(['arrive', kind, 'ticket', 'end'].map((one) => ({ ...anyStep(dice, one), minutes: 5 + i }))),
-    );
-    await live.teach({ type: 'set-steps', steps: plans[0] });
-    await live.teach({ type: 'add-meeting', id: 'second', topic: null, protocol: 'paxos', steps: plans[1] });
-    const { ask, teach } = await programOf(live, 8);
-    const added = { kind: 'discuss', minutes: 3, id: 'added' };
-    for (const [i, meeting] of [1, 'second'].entries()) {
-      const { steps } = (await ask('meeting', { meeting })).meeting;
-      await teach({ type: 'add-meeting', id: `copy-${i}`, topic: null, protocol: 'paxos', steps: [...steps, added] });
-      expect((await live.desk.ask('meeting', { meeting: `copy-${i}` })).meeting.steps).toEqual([...plans[i], added]);
-    }
-  });
+  test.each(seedsFrom(0, 30))(
+    'when it copies a meeting whose steps have the same ids as another meeting’s: seed %s',
+    async (seed) => {
+      const [live, dice] = [await BattleClass.open(`${seed}`), new Dice(`${seed}`)];
+      const plans = ['battles', 'play'].map((kind, i) =>
+        withIds(['arrive', kind, 'ticket', 'end'].map((one) => ({ ...anyStep(dice, one), minutes: 5 + i }))),
+      );
+      await live.teach({ type: 'set-steps', steps: plans[0] });
+      await live.teach({ type: 'add-meeting', id: 'second', topic: null, protocol: 'paxos', steps: plans[1] });
+      const { ask, teach } = await programOf(live, 8);
+      const added = { kind: 'discuss', minutes: 3, id: 'added' };
+      for (const [i, meeting] of [1, 'second'].entries()) {
+        const { steps } = (await ask('meeting', { meeting })).meeting;
+        await teach({ type: 'add-meeting', id: `copy-${i}`, topic: null, protocol: 'paxos', steps: [...steps, added] });
+        expect((await live.desk.ask('meeting', { meeting: `copy-${i}` })).meeting.steps).toEqual([...plans[i], added]);
+      }
+    },
+  );
 
-  test('in a copy that the program rearranges, or uses for another protocol', async () => {
+  test('when it rearranges the copied steps, or uses them for another protocol', async () => {
     const live = await BattleClass.open('rearranged', { story: true });
     const { ask, teach } = await programOf(live, 8);
     const [arrive, game, ...rest] = (await ask('material', { part: 0 })).material.meetings[0].steps;
@@ -172,7 +175,7 @@ describe('an older client that reads and writes back loses nothing', () => {
   });
 });
 
-describe('a copy of a meeting’s steps can be edited while it runs', () => {
+describe('steps that an older client copied from a meeting can be edited while the meeting runs', () => {
   /** The ways in which a program may give ids to the steps of `material`, which had none in its release. */
   const WAYS = {
     'as a default': (step, i) => ({ id: `own-${i}`, ...step }),
@@ -212,7 +215,7 @@ describe('a copy of a meeting’s steps can be edited while it runs', () => {
     }
   });
 
-  test('by a page, whose changes to a copied step last', async () => {
+  test('by today’s dashboard, whose edit survives when the older client writes the steps back', async () => {
     const live = await BattleClass.open('edited', { story: true, sets: true });
     const { ask, view, teach } = await programOf(live, 8);
     const { steps } = (await ask('material', { part: 0 })).material.meetings[0];
@@ -256,7 +259,7 @@ describe('older clients read each mark as the same number or blank as today’s'
     }
   });
 
-  test.each(seedsFrom(0, 30))('in the marks of one meeting, and in what is behind them: seed %s', async (seed) => {
+  test.each(seedsFrom(0, 30))('in one meeting’s marks, and in the evidence for them: seed %s', async (seed) => {
     const live = await taught(seed);
     const scope = { meeting: 1 };
     const { marks } = await live.desk.ask('marks', { scope });
@@ -351,7 +354,7 @@ describe('an older client’s accepted command has the effect that it had in its
   });
 
   test.each(cases(BEFORE_BATTLES))(
-    'version %s closes a room, and its students wait: seed %s',
+    'when version %s closes a room, its students are left unseated: seed %s',
     async (version, seed) => {
       const { live, program } = await arrived(seed, version);
       await live.next();
@@ -364,23 +367,26 @@ describe('an older client’s accepted command has the effect that it had in its
     },
   );
 
-  test.each(cases([4, 7, 8]))('version %s keeps the pair that it has made: seed %s', async (version, seed) => {
-    const { live, program } = await arrived(seed, version);
-    await program.go(1);
-    await endGames(live, program);
-    const [player, partner] = live.people.filter((one) => live.placeOf(one).room === live.rooms[0].code);
-    await program.teach({
-      type: 'move',
-      student: partner.student,
-      place: { ...live.placeOf(player), role: 'partner' },
-    });
-    for (const game of ['second game', 'third game']) {
+  test.each(cases([4, 7, 8]))(
+    'two students whom version %s paired on one seat stay paired in later games: seed %s',
+    async (version, seed) => {
+      const { live, program } = await arrived(seed, version);
       await program.go(1);
-      const partners = placesIn(live).filter(({ role }) => role === 'partner');
-      expect(partners, game).toHaveLength(1);
       await endGames(live, program);
-    }
-  });
+      const [player, partner] = live.people.filter((one) => live.placeOf(one).room === live.rooms[0].code);
+      await program.teach({
+        type: 'move',
+        student: partner.student,
+        place: { ...live.placeOf(player), role: 'partner' },
+      });
+      for (const game of ['second game', 'third game']) {
+        await program.go(1);
+        const partners = placesIn(live).filter(({ role }) => role === 'partner');
+        expect(partners, game).toHaveLength(1);
+        await endGames(live, program);
+      }
+    },
+  );
 
   test.each(cases([4, 8]))(
     'version %s sees a battle step as a play step, in the next meeting and another protocol: seed %s',
@@ -405,17 +411,20 @@ describe('an older client’s accepted command has the effect that it had in its
     },
   );
 
-  test.each(cases([4, 8]))('version %s gives the current step a lesson: seed %s', async (version, seed) => {
-    const { live, program } = await arrived(seed, version);
-    await program.go(1);
-    const { steps } = (await program.view()).agenda;
-    const edited = steps.with(1, { ...steps[1], lesson: null });
-    await program.teach({ type: 'set-steps', steps: edited, replaces: digestOf(steps) });
-    expect([live.desk.view.agenda.steps, live.rooms[0].playing]).toEqual([edited, true]);
-  });
+  test.each(cases([4, 8]))(
+    'version %s can add a lesson field to the running step without stopping its game: seed %s',
+    async (version, seed) => {
+      const { live, program } = await arrived(seed, version);
+      await program.go(1);
+      const { steps } = (await program.view()).agenda;
+      const edited = steps.with(1, { ...steps[1], lesson: null });
+      await program.teach({ type: 'set-steps', steps: edited, replaces: digestOf(steps) });
+      expect([live.desk.view.agenda.steps, live.rooms[0].playing]).toEqual([edited, true]);
+    },
+  );
 
   test.each(VERSIONS.filter((one) => one >= 3))(
-    'version %s answers the questions that a page has skipped',
+    'a student on version %s can answer the quiz questions that they skipped on today’s client',
     async (version) => {
       const live = await BattleClass.open('skipped');
       const [student] = await live.arrive(1, 'idle');
@@ -434,7 +443,7 @@ describe('an older client’s accepted command has the effect that it had in its
     },
   );
 
-  test('battles that become the current step by a change of agenda are played as they are shown', async () => {
+  test('a battles step that becomes current when an older client edits the plan runs as the plain game it was shown', async () => {
     const { live, program } = await arrived(0, 3);
     await live.teach({
       type: 'set-steps',
@@ -446,7 +455,7 @@ describe('an older client’s accepted command has the effect that it had in its
     expect([live.desk.view.agenda.steps[1].kind, live.rooms[0].state.series]).toEqual(['battles', undefined]);
   });
 
-  test('an optional step that a program starts counts only if the instructor says so', async () => {
+  test('an optional step that an older client starts counts for marks only if the instructor says so', async () => {
     const live = await BattleClass.open('optional');
     const [arrive, battles, ...rest] = live.desk.view.agenda.steps;
     await live.teach({ type: 'set-steps', steps: [arrive, rest[0], { ...battles, optional: true }, rest.at(-1)] });
@@ -462,19 +471,22 @@ describe('an older client’s accepted command has the effect that it had in its
     expect(await live.activitiesOf(idle)).toEqual(['play false']);
   });
 
-  test.each(cases([8, 9]))('version %s assigns a draft after meetings are swapped: seed %s', async (version, seed) => {
-    const { live, dice, program } = await arrived(seed, version);
-    await prepare(live, dice);
-    const { drafts, agenda } = await program.view();
-    const swap = { type: 'swap-meeting', meeting: 'later', current: 1 };
-    await (version === 8 ? program.teach({ ...swap, replaces: digestOf(agenda.steps) }) : live.teach(swap));
-    await live.teach({ type: 'save-draft', homework: { title: 'Third', until: null, task: drafts[0].task } });
-    for (const { id, title, task } of drafts)
-      await program.teach({ type: 'assign', draft: id, title, task, until: null });
-    expect(live.desk.view.assignments.map(({ title, meeting }) => [title, meeting])).toEqual([
-      ['First', 'later'],
-      ['Second', 1],
-    ]);
-    expect(live.desk.view.drafts).toMatchObject([{ id: 3, title: 'Third' }]);
-  });
+  test.each(cases([8, 9]))(
+    'homework drafts that version %s assigns after meetings are swapped go to the right meetings: seed %s',
+    async (version, seed) => {
+      const { live, dice, program } = await arrived(seed, version);
+      await prepare(live, dice);
+      const { drafts, agenda } = await program.view();
+      const swap = { type: 'swap-meeting', meeting: 'later', current: 1 };
+      await (version === 8 ? program.teach({ ...swap, replaces: digestOf(agenda.steps) }) : live.teach(swap));
+      await live.teach({ type: 'save-draft', homework: { title: 'Third', until: null, task: drafts[0].task } });
+      for (const { id, title, task } of drafts)
+        await program.teach({ type: 'assign', draft: id, title, task, until: null });
+      expect(live.desk.view.assignments.map(({ title, meeting }) => [title, meeting])).toEqual([
+        ['First', 'later'],
+        ['Second', 1],
+      ]);
+      expect(live.desk.view.drafts).toMatchObject([{ id: 3, title: 'Third' }]);
+    },
+  );
 });

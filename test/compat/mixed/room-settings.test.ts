@@ -68,7 +68,7 @@ const cases = VERSIONS.flatMap((version) =>
 );
 
 test.each(cases)(
-  'version %s changes %s to %s, and passes on the settings that it doesn’t know',
+  'version %s can change the room “%s” to %s while sending back settings that it doesn’t know',
   async (version, room, change) => {
     const [, dropped, added] = CHANGES[change];
     const { program, read, stored } = await hostedBy(version, ROOMS[room]);

@@ -29,7 +29,7 @@ async function openRoom(settings: object) {
 }
 
 describe.each([...PROGRAMS, { name: 'today’s play', version: WIRE_VERSION, isPlay: true }])(
-  '$name',
+  'a bot program ($name) in a room',
   ({ version, isPlay }) => {
     /** `told`: the answer at which it gives up, if it does. */
     async function run({ server, code }: Awaited<ReturnType<typeof openRoom>>) {
@@ -60,7 +60,7 @@ describe.each([...PROGRAMS, { name: 'today’s play', version: WIRE_VERSION, isP
       expect(room.host.room?.turnedAway).toBe(false);
     });
 
-    test('is turned away from the march, the host is told, and it is seated once the host chooses a battle', async () => {
+    test('is refused by a campaign room, the host is told, and it is seated once the host chooses a battle', async () => {
       const room = await openRoom(MARCH);
       await room.arrange({ type: 'start' });
       await room.host.command('act', { type: 'end' });
@@ -72,7 +72,7 @@ describe.each([...PROGRAMS, { name: 'today’s play', version: WIRE_VERSION, isP
       expect((await run(room)).program).toMatchObject({ room: { you: { seat: 'A1' } }, refusals: [] });
     });
 
-    test('gives up its seat when the host switches to the march, and can be started again', async () => {
+    test('loses its seat when the host switches to the campaign, and can rejoin after a switch back to battles', async () => {
       const room = await openRoom(BATTLE);
       const { program } = await run(room);
       await room.arrange({ type: 'settle', settings: MARCH });
@@ -90,7 +90,7 @@ describe.each([...PROGRAMS, { name: 'today’s play', version: WIRE_VERSION, isP
   },
 );
 
-test('a program that looks at the march and then enters it leaves no notice', async () => {
+test('the host isn’t told that a program was turned away if it looks up a campaign room and then enters it', async () => {
   const { server, host, code } = await openRoom(MARCH);
   const program = new Client(server, 7, { home: code });
   await program.ask('look', { code });
@@ -105,7 +105,7 @@ test.each([
   [8, 2],
   [WIRE_VERSION, 2],
 ])(
-  'a general of version %i gets a night of edition %s, and answers a long letter page by page',
+  'a version-%i general gets campaign rules of edition %s, and answers a prepare for many forts fort by fort',
   async (wire, edition) => {
     const { server, host, code, arrange } = await openRoom(campaignSettings(march, 3, 4));
     const general = new Client(server, wire, { home: code });
@@ -133,7 +133,7 @@ test.each([
   },
 );
 
-describe('a program that comes during a night of the second edition', () => {
+describe('an older program that joins a campaign night that is running under the newer rules', () => {
   async function arriveAt(night: number, wire: number) {
     const room = await openRoom(campaignSettings(march, 3, night));
     const { server, host, code, arrange } = room;
@@ -147,7 +147,7 @@ describe('a program that comes during a night of the second edition', () => {
   }
   const TOLD = { code: 'old-version', params: { advice: expect.stringContaining('turncoat') as unknown } };
 
-  test('of version 7 is told to wait out the turncoat’s night, and then gets its own rules', async () => {
+  test('with version 7, is refused a seat on the night with a traitor, and gets the older rules on the next night', async () => {
     const { server, host, code, token, program, sit, arrange } = await arriveAt(5, 7);
     expect(await sit()).toMatchObject(TOLD);
     const inHostsSeat = new Client(server, 7, { home: code });
@@ -163,21 +163,24 @@ describe('a program that comes during a night of the second edition', () => {
     expect(program.room?.game?.header.march).not.toHaveProperty('edition');
   });
 
-  test('of version 8 takes a seat on the turncoat’s night', async () => {
+  test('with version 8, can take a seat on the night with a traitor', async () => {
     expect(await (await arriveAt(5, 8)).sit()).toEqual({ ok: true });
   });
 
   test.each([
     [7, true],
     [8, false],
-  ])('of version %i has an order without proof obeyed on another night: %s', async (wire, isObeyed) => {
-    const { server, host, code, token, program, sit } = await arriveAt(2, wire);
-    await sit();
-    await program.command('act', { type: 'attack', fort: 1, value: '06:00', n: 1, evidence: [] });
-    const { log } = await program.enter(code);
-    expect(log.events.some(({ type }) => type === 'ordered')).toBe(isObeyed);
-    await host.command('act', { type: 'end' });
-    await server.settle();
-    expect(await host.enter(code, token)).toMatchObject({ verdict: { verdict: { taken: 0 } } });
-  });
+  ])(
+    'with version %i, on a night without a traitor, has its unproven attack order obeyed: %s',
+    async (wire, isObeyed) => {
+      const { server, host, code, token, program, sit } = await arriveAt(2, wire);
+      await sit();
+      await program.command('act', { type: 'attack', fort: 1, value: '06:00', n: 1, evidence: [] });
+      const { log } = await program.enter(code);
+      expect(log.events.some(({ type }) => type === 'ordered')).toBe(isObeyed);
+      await host.command('act', { type: 'end' });
+      await server.settle();
+      expect(await host.enter(code, token)).toMatchObject({ verdict: { verdict: { taken: 0 } } });
+    },
+  );
 });

@@ -34,9 +34,9 @@ const BREAKING: readonly (readonly [slip: SlipId, numbers: number, acts: number]
 
 const HARMLESS: readonly SlipId[] = ['G1-odd', 'G11', 'O6', 'L1', 'L2', 'D1', 'D2', 'D3', 'D4'];
 
-describe('a slip that breaks agreement by itself', () => {
+describe('the search for a game in which one rule violation alone breaks agreement', () => {
   test.each(BREAKING.filter(([slip]) => isLong || slip === 'O1'))(
-    '%s breaks it with %i numbers in %i moves, and is to blame',
+    'finds one for rule %s with %i ballot numbers in %i moves, and the judge blames that violation',
     (slip, numbers, acts) => {
       const result = shortestBreak(numbers, [slip]);
       expect(result).toMatchObject({ found: true, acts });
@@ -52,14 +52,17 @@ describe('a slip that breaks agreement by itself', () => {
   );
 
   if (isLong)
-    test.each(BREAKING.filter(([, numbers]) => numbers === 3))('%s needs three numbers', (slip) => {
-      expect(shortestBreak(2, [slip])).toMatchObject({ found: false });
-    });
+    test.each(BREAKING.filter(([, numbers]) => numbers === 3))(
+      'finds none for rule %s with only two ballot numbers',
+      (slip) => {
+        expect(shortestBreak(2, [slip])).toMatchObject({ found: false });
+      },
+    );
 });
 
-describe('a slip that breaks nothing by itself', () => {
+describe('a rule violation that is harmless by itself', () => {
   test.each(isLong ? HARMLESS : (['D4'] as const))(
-    '%s leaves agreement intact in every state with two numbers',
+    'violating rule %s leaves agreement intact in every state with two ballot numbers',
     (slip) => {
       expect(shortestBreak(2, [slip])).toMatchObject({ found: false });
     },

@@ -3,7 +3,7 @@ import { NOON, SIX, opened } from './openings.ts';
 import { Story, book, pair } from './story.ts';
 
 describe('a general', () => {
-  test('G1: to promise less than was promised is unsafe when the notebook is lowered with it', () => {
+  test('G1: promising a lower number than before is unsafe if the notebook’s number is lowered too', () => {
     const story = new Story();
     story.promised('P1', 'A1', 5);
     story.promised('P2', 'A1', 3);
@@ -18,7 +18,7 @@ describe('a general', () => {
     expect(story.verdict.violations).toMatchObject([{ rule: 'G1', severity: 'odd', root: true }]);
   });
 
-  test('G1: a lower promise is a consequence when the notebook had lost the higher one', () => {
+  test('G1: a lower promise after the notebook lost the higher one is reported as a consequence of that loss', () => {
     const story = new Story();
     story.promised('P1', 'A1', 5);
     story.write('A1', book(0));
@@ -26,7 +26,7 @@ describe('a general', () => {
     expect(story.violations).toEqual(['A1 G10', 'A1 G1 consequence']);
   });
 
-  test('G1: a captured promise binds all the same', () => {
+  test('G1: promising a lower number is a violation even if the earlier promise was captured on its way', () => {
     const story = new Story();
     const letter = story.prepare('P1', 'A1', 5);
     story.answer(letter, book(5), { promise: null });
@@ -41,7 +41,7 @@ describe('a general', () => {
     expect(story.violations).toEqual(['A1 G2']);
   });
 
-  test('G2: an unwritten promise that also lowers the written number is not also a G10', () => {
+  test('G2: an unwritten promise that also lowers the written number isn’t also reported as a lost notebook (G10)', () => {
     const story = new Story();
     story.promised('P1', 'A1', 3);
     story.answer(story.prepare('P2', 'A1', 5), book(1), { promise: null });
@@ -55,14 +55,14 @@ describe('a general', () => {
     expect(story.violations).toEqual(['A1 G3']);
   });
 
-  test('G3: a vote below the promise counts even without a reply, and is not also a G8, G9 or G10', () => {
+  test('G3: a vote below the promise is a violation even without a reply, and adds no notebook violation (G8–G10)', () => {
     const story = opened();
     story.promised('P2', 'A1', 2);
     story.answer(story.accept('P1', 'A1', 1, SIX), book(1, pair(1, SIX)), null);
     expect(story.violations).toEqual(['A1 G3', 'A1 D2']);
   });
 
-  test('G3: to repeat an old vote is right', () => {
+  test('G3: repeating an old vote after a higher promise is not a violation', () => {
     const story = opened();
     const letter = story.voted('P1', 'A1', 1, SIX);
     story.promised('P2', 'A1', 2, pair(1, SIX));
@@ -77,7 +77,7 @@ describe('a general', () => {
     expect(story.violations).toEqual(['A1 G4']);
   });
 
-  test('G4: a vote hidden after the notebook was erased is a consequence of that G10', () => {
+  test('G4: a vote hidden after the notebook was erased is reported as a consequence of the erasure (G10)', () => {
     const story = opened();
     story.voted('P1', 'A1', 1, SIX);
     story.write('A1', book(1));
@@ -134,13 +134,13 @@ describe('a general', () => {
     expect(story.violations).toEqual(['A1 G8']);
   });
 
-  test('G8: writing a different pair from the one accepted is not also a G7', () => {
+  test('G8: writing a different pair from the one accepted is an unwritten vote, not also a changed vote (G7)', () => {
     const story = opened();
     story.answer(story.accept('P1', 'A1', 1, SIX), book(1, pair(1, NOON)), 'accepted');
     expect(story.violations).toEqual(['A1 G8']);
   });
 
-  test('G9: a vote above the promise that doesn’t raise the promise is a violation', () => {
+  test('G9: voting above the promised number without raising it in the notebook is a violation', () => {
     const story = opened();
     story.answer(story.accept('P1', 'A3', 1, SIX), book(0, pair(1, SIX)), 'accepted');
     expect(story.violations).toEqual(['A3 G9']);
@@ -155,7 +155,7 @@ describe('a general', () => {
     expect(story.violations).toEqual(['A1 G10', 'A1 G10']);
   });
 
-  test('G10: erasing the accepted pair is reported even alongside a G1', () => {
+  test('G10: erasing the accepted pair is reported even alongside a lower promise (G1)', () => {
     const story = opened(5);
     story.voted('P1', 'A1', 5, SIX);
     story.answer(story.prepare('P2', 'A1', 3), book(3), { promise: pair(5, SIX) });
@@ -193,7 +193,7 @@ describe('a general', () => {
     expect(refusal('seed').violations).toEqual([]);
   });
 
-  test('L1: the second value at a number may be refused', () => {
+  test('L1: refusing a second value at the same number is not a violation', () => {
     const story = opened();
     story.voted('P1', 'A1', 1, SIX);
     story.answer(story.accept('P1', 'A1', 1, NOON), book(1, pair(1, SIX)), { reject: 1 });

@@ -52,7 +52,7 @@ describe('an officer', () => {
     expect(story.violations).toEqual(['P1 O4']);
   });
 
-  test('O5: proposing two values at one number is a violation, and is not also an O3', () => {
+  test('O5: proposing two values at one number is a violation, and isn’t also reported as ignoring reports (O3)', () => {
     const story = chosen();
     story.promised('P2', 'A1', 2, pair(1, SIX));
     story.promised('P2', 'A2', 2, pair(1, SIX));
@@ -107,7 +107,7 @@ describe('an officer', () => {
     expect(story.violations).toEqual(['P1 D3']);
   });
 
-  test('D4: ignoring the highest report is only a D4 if some quorum of promises allows the value', () => {
+  test('D4: ignoring the highest report is merely unconventional if some quorum of promises allows the value', () => {
     const story = opened();
     story.voted('P1', 'A1', 1, SIX);
     story.promised('P2', 'A1', 2, pair(1, SIX));
@@ -141,7 +141,7 @@ describe('an army', () => {
     expect(story.verdict.battle).toMatchObject({ outcome: 'victory', value: SIX, earned: false });
   });
 
-  test('X1: a time that was told may be ordered, and earns the victory', () => {
+  test('X1: ordering an attack at an announced time is no violation, and the victory counts as earned', () => {
     const story = chosen();
     story.announce('P1', 'A2', SIX);
     story.order(1, SIX);
@@ -161,7 +161,7 @@ describe('what is chosen, and who knows', () => {
     expect(story.verdict).toMatchObject({ outcome: 'undecided', quadrant: 'stuck', chosen: [] });
   });
 
-  test('a chosen pair stays chosen when notebooks move on', () => {
+  test('a chosen number and value stay chosen after generals promise and accept higher numbers', () => {
     const story = chosen();
     story.promised('P2', 'A2', 2, pair(1, SIX));
     story.promised('P2', 'A3', 2);
@@ -176,7 +176,7 @@ describe('what is chosen, and who knows', () => {
     expect(knows).toEqual({ P1: { value: SIX, seq: 16 }, P2: null, P3: null, A1: null, A2: null, A3: null });
   });
 
-  test('a shared tent lets the officer see the votes of its own general', () => {
+  test('with the shared-tent setting, an officer knows the votes of their own army’s general without a letter', () => {
     const story = opened(1, { tent: 'shared' });
     story.voted('P1', 'A2', 1, SIX);
     story.answer(story.accept('P1', 'A1', 1, SIX), book(1, pair(1, SIX)), 'accepted');
@@ -184,7 +184,7 @@ describe('what is chosen, and who knows', () => {
     expect(story.verdict.knows.P1).toEqual({ value: SIX, seq: 15 });
   });
 
-  test('in the beginning anything may be chosen; a proposal under way narrows nothing yet', () => {
+  test('at first any value can be chosen, and a proposal under way doesn’t yet rule out other values', () => {
     expect(new Story().moment).toBeUndefined();
     const story = opened();
     expect(story.moment?.choosable).toEqual(['open']);

@@ -44,13 +44,16 @@ describe.each(scenes.map((scene) => [[...scene.checks, scene.name].join(' '), sc
 
 const UNSAFE_ALONE = ['G1', 'G2', 'G3', 'G4', 'G5', 'G6', 'G7', 'G8', 'G9', 'G10', 'O1', 'O2', 'O3', 'O4', 'O5'];
 
-test.each(UNSAFE_ALONE)('%s alone breaks agreement: it is the only root violation in its scene', (rule) => {
-  const scene = scenes.find(({ name }) => name === `break-${rule.toLowerCase()}`);
-  if (!scene) expect.fail('there is no such scene');
-  const { outcome, violations } = judgeRecord(playScene(scene).record);
-  expect(outcome).toBe('broken');
-  expect(violations.filter(({ root }) => root)).toMatchObject([{ rule, severity: 'unsafe' }]);
-});
+test.each(UNSAFE_ALONE)(
+  'violating rule %s alone breaks agreement: it is the only root violation in its scene',
+  (rule) => {
+    const scene = scenes.find(({ name }) => name === `break-${rule.toLowerCase()}`);
+    if (!scene) expect.fail('there is no such scene');
+    const { outcome, violations } = judgeRecord(playScene(scene).record);
+    expect(outcome).toBe('broken');
+    expect(violations.filter(({ root }) => root)).toMatchObject([{ rule, severity: 'unsafe' }]);
+  },
+);
 
 test('every rule is broken in some scene', () => {
   const found = new Set(

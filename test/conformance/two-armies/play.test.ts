@@ -77,7 +77,7 @@ test('a lost acknowledgement leaves the bot to attack alone', async () => {
   expect((await endGame(ada)).verdict).toMatchObject({ outcome: 'broken', quadrant: 'stuck', violations: [] });
 });
 
-test('a broken rule is judged, and malformed or impossible moves are refused', async () => {
+test('the verdict reports a broken rule, and malformed or impossible moves are refused', async () => {
   const { ada } = await startGame();
   expect(await ada.act({ type: 'propose', time: 'never' })).toMatchObject({ ok: false });
   expect(await ada.act({ type: 'acknowledge', re: 'unsent' })).toMatchObject({ code: 'letter-unknown' });

@@ -78,7 +78,7 @@ test.each([
   ['does not flush', shell('read a; echo {}; cat >/dev/null; echo {}'), SECOND_LINE_LATE, /line 2[^]*Flush stdout/],
   ['hangs', shell('read a; echo {}; sleep 600'), { ...SECOND_LINE_LATE, grace: 50 }, /line 2[^]*endless loop/],
   ['exits and leaves a child', shell('sleep 600 & exit 0'), PROMPT, /exited with code 0[^]*line 1/],
-])('a program that %s is told so', async (_, command, patience, message) => {
+])('the error for a program that %s explains that cause', async (_, command, patience, message) => {
   const program = new Program(command, { readOutput, cwd, log: () => undefined, patience });
   const talk = async () => {
     await program.ask(initFor('A1', 3, null));

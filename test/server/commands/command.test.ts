@@ -26,9 +26,12 @@ test.each([
   ['check raft python3 raft.py --seed 2', { seed: '2' }, 'raft python3 raft.py'],
   ['check raft python3 --json -- -u raft.py', { json: true }, 'raft python3 -u raft.py'],
   ['check raft -- java -jar raft.jar --json', {}, 'raft java -jar raft.jar --json'],
-])('%s', async (line, values, operands) => {
-  expect(await read(line)).toEqual([values, operands]);
-});
+])(
+  'the command line “%s” is split into its own options and the program’s arguments',
+  async (line, values, operands) => {
+    expect(await read(line)).toEqual([values, operands]);
+  },
+);
 
 test('an unknown option before the program is refused', async () => {
   expect(await read('check raft --sede 2 java -jar raft.jar')).toContain('Unknown option "--sede"');

@@ -26,7 +26,7 @@ test.each([
   ['floods stdout', 'yes {}', PATIENT, /too many lines.* server B\./],
   ['never ends its line', 'yes | tr -d "\\n"', PATIENT, /never ends.* server B\./],
   ['hangs and floods stderr', 'yes noise >&2', ['--startup=2'], /did not answer.* server B\.[^]*noise/],
-])('a server that %s is named, and no process is left', async (_, act, options, message) => {
+])('the error names the Raft server that %s, and no process is left running', async (_, act, options, message) => {
   const cwd = folderWith({});
   const { code, stderr } = await checkIn(cwd, 'raft', ...options, ...unruly(act));
   expect([code, stderr]).toEqual([2, expect.stringMatching(message)]);
@@ -71,7 +71,7 @@ test('a stage whose games an exception cuts short keeps its point, but is not sa
 
 const ELECTS = [process.execPath, '--no-warnings', path.resolve('test/support/programs/raft.mjs'), 'commitsAtOnce'];
 
-test('the scores come before the failure', async () => {
+test('the report prints the scores before it explains the failure', async () => {
   const { stdout } = await checkIn(folderWith({}), 'raft', ...PATIENT, '--', ...ELECTS);
   expect(stdout).toMatch(/^Scores: 1 of 5\n +Election +passed\n[^]*Rule R8[^]*--stage replication/);
 });
@@ -84,7 +84,7 @@ test('--stage passes a finished stage, and gives no scores', async () => {
 test.each([
   [['--stage=basic'], 'Name election, replication'],
   [['--stage=election', '--gradescope=results.json'], 'gives no scores'],
-])('%j is refused', async (options, message) => {
+])('check raft refuses the options %j', async (options, message) => {
   const { code, stderr } = await checkIn(folderWith({}), 'raft', ...options, '--', ...ELECTS);
   expect([code, stderr]).toEqual([2, expect.stringContaining(message)]);
 });
@@ -106,7 +106,7 @@ test.each(['SIGINT', 'SIGKILL'])('--verbose names each server, and %s ends them 
   await expectNoneLeft(cwd);
 });
 
-test('`grade raft` gives elections a point, keeps edits, and is not replaced by a run for Paxos', async () => {
+test('grade raft scores elections, keeps the instructor’s edits, and its file can’t be overwritten by a Paxos run', async () => {
   const sample = path.resolve('test/support/programs/raft.mjs');
   const files = {
     'Ann_1_assignsubmission_file/raft/raft.sh': `#!/bin/sh\nexec "${process.execPath}" "${sample}" throwsOnCommands\n`,

@@ -168,7 +168,7 @@ test.each([
   [['K7Q4MX', '--url', 'example.edu'], /^2 --url needs an address/],
   [['K7Q4MX'], /^1 There is no database in /],
   [['--list'], /^1 There is no database in /],
-])('%j is refused, and creates nothing', async (args, said) => {
+])('the arguments %j are refused, and no data folder is created', async (args, said) => {
   const DATA = path.join(temporaryFolder(), 'data');
   expect(await run({ DATA }, ...args)).toMatch(said);
   expect(existsSync(DATA)).toBe(false);

@@ -14,8 +14,8 @@ import { folderWith } from '../../support/programs/uploads.ts';
 describe.each([
   ['acceptor', 'paxos.mjs', 'invents-vote', 'G6', (bug) => firstFailure('acceptor', sampleOf(bug))],
   ['raft', 'raft.mjs', 'commitsAtOnce', 'R8', async (bug) => (await checkVariant(bug)).failed],
-])('%s', (name, file, bug, rule, failureOf) => {
-  test('the suggested command fails until the program is corrected, and gives no scores', async () => {
+])('check %s --replay', (name, file, bug, rule, failureOf) => {
+  test('the suggested --replay command fails until the program is corrected, and gives no scores', async () => {
     const cwd = folderWith({});
     const program = ['--', process.execPath, path.resolve('test/support/programs', file)];
     const { stdout } = await checkIn(cwd, name, ...PATIENT, ...program, bug);
@@ -35,7 +35,7 @@ describe.each([
     });
   });
 
-  test('an exception saves its game too', async () => {
+  test('a game in which the program throws is also saved, and can be replayed', async () => {
     const sample = path.resolve('test/support/programs', file);
     const cwd = folderWith({
       'throws.mjs': `const parse = JSON.parse;

@@ -53,7 +53,7 @@ test.for([
   },
 );
 
-test('it creates the folder, keeps a student’s work, and quotes the next command', () => {
+test('the starter command creates the folder, keeps existing files, and prints the next command with its path quoted', () => {
   const cwd = temporaryFolder();
   expect(starter(cwd, 'python', 'my lab').stdout).toContain("acceptor -- python3 'my lab/acceptor.py'");
   const folder = path.join(cwd, 'my lab');
@@ -63,7 +63,7 @@ test('it creates the folder, keeps a student’s work, and quotes the next comma
   expect(readFileSync(path.join(folder, 'acceptor.py'), 'utf8')).toBe('mine');
 });
 
-test('after the language, "raft" is a folder for the Paxos lab', () => {
+test('“raft” given after the language argument is read as a folder name, and gets the Paxos starters', () => {
   const cwd = temporaryFolder();
   expect(starter(cwd, 'python', 'raft').stdout).toContain('three-armies starter raft python');
   expect(readdirSync(path.join(cwd, 'raft')).sort()).toEqual(['LAB.md', 'LAB.zh.md', 'acceptor.py', 'proposer.py']);

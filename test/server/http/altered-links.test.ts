@@ -15,7 +15,7 @@ async function start(options) {
 }
 
 test.each(['', '/paxos'])(
-  'under "%s", a secret in the path goes back into the fragment, and is never logged',
+  'under the base path “%s”, a secret after an encoded # is redirected into the fragment, and is never logged',
   async (base) => {
     const lines = [];
     const { origin } = await start({ base, log: newLog('trace', { write: (line) => void lines.push(line) }) });

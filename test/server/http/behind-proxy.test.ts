@@ -59,7 +59,7 @@ test('everything is served under the base path, and at the root for a proxy that
   expect((await fetch(`${server.origin}/paxosroom`)).status).toBe(404);
 });
 
-test('a client of a proxy gets the metrics under the exact path only, so any rule that blocks it is enough', async () => {
+test('through a proxy, only the exact path /metrics serves metrics, so one rule is enough to block them', async () => {
   const status = async (where: string) =>
     (await fetch(server.origin + where, { headers: { 'X-Forwarded-For': '203.0.113.9' } })).status;
   expect(await Promise.all(['/metrics', '/metrics/', '/Metrics'].map(status))).toEqual([200, 404, 404]);

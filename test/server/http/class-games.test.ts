@@ -39,7 +39,7 @@ test('students get their own room’s finished games, and only their own seat du
   expect(JSON.stringify([all, await open(live.token, own[0])])).toMatch(/^(?!.*Student s).*"text"/);
 });
 
-test('a game’s summary has its trick, times and result, names players only to staff, and hides the result during a vote', async () => {
+test('a game’s summary gives the red army’s tactic, times and result; only staff get names, and a vote hides the result', async () => {
   const live = await BattleClass.open('described', { sets: true });
   const [ada] = await live.arrive(7);
   await live.next();

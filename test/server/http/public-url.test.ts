@@ -43,7 +43,7 @@ test('an address with a password is refused without repeating it', () => {
 test.each([
   [PUBLIC_URL, '/game', `Set PUBLIC_URL=${PUBLIC_URL}/game`],
   [`${PUBLIC_URL}/game`, '/', `Set PUBLIC_URL=${PUBLIC_URL},`],
-])('%s does not agree with BASE=%s', (url, BASE, advice) => {
+])('PUBLIC_URL=%s is refused with advice when it conflicts with BASE=%s', (url, BASE, advice) => {
   expect(() => config({ PUBLIC_URL: url, BASE })).toThrow(advice);
 });
 

@@ -160,7 +160,7 @@ describe('in a given game', () => {
     expect(causesIn(text), text).toEqual([cause]);
   });
 
-  test('memory is mentioned only if the process really restarted', async () => {
+  test('the report blames state kept in memory only if the process really restarted', async () => {
     const explained = async (restarts) =>
       explainFailure(await play('never stores', [...first, ...again], { restarts }));
     expect(await explained(true)).toContain('only in memory');

@@ -24,7 +24,7 @@ test.each([
   ['1.0', 1],
   ['1e3', 1000],
   ['9007199254740991', Number.MAX_SAFE_INTEGER],
-])('%s is an integer', (written, n) => {
+])('the JSON number %s is accepted as an integer', (written, n) => {
   expect(fromProposer(prepare(written)).send).toEqual([{ to: 'A1', type: 'prepare', n }]);
 });
 
@@ -41,7 +41,7 @@ test.each([
 });
 
 test.each(['1766814293123456789', '{"at":[-9223372036854775808,1e999,2.5],"note":"\\"12345678901234567890"}'])(
-  'the store %s comes back digit for digit',
+  'the stored value %s is handed back to the program digit for digit',
   (stored) => {
     const { store } = fromProposer(`{"store":${stored}}`);
     expect(writeInput(initFor('P1', 3, store, PROPOSER))).toContain(`"stored":${stored},`);
@@ -54,6 +54,6 @@ test('a null store changes nothing for an acceptor, and erases the storage of a 
   expect(fromProposer(line)).toStrictEqual({ ...NOTHING, store: null });
 });
 
-test.each(['[]', '{"send":{}}'])('%s is an empty answer', (line) => {
+test.each(['[]', '{"send":{}}'])('the line %s is read as an answer that does nothing', (line) => {
   expect([fromAcceptor(line), fromProposer(line)]).toStrictEqual([NOTHING, NOTHING]);
 });

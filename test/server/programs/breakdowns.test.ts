@@ -71,7 +71,7 @@ test('an exception is explained by the shortest game that raises it', async () =
   ).toBe('← init, ← timeout, crashes, ← init, ← promise, no valid answer');
 });
 
-test('an exception that no single game repeats stops the check', async () => {
+test('an exception that can’t be reproduced in a single game aborts the check', async () => {
   let inputs = 0;
   const once = () => (inputs += 1) === 500;
   await expect(run('acceptor', throwing([once]))).rejects.toThrow('once');
@@ -95,10 +95,13 @@ test.each([
   ['proposer', 'store', 'stored', 'Did you mean "store"?'],
   ['acceptor', 'store', 'state', 'Did you mean "store"?'],
   ['acceptor', 'send', 'Send', 'Did you mean "send"?'],
-])('the %s that writes "%s" as "%s" is told so', async (role, right, wrong, advice) => {
-  const text = explainFailure(await firstFailure(role, misspelling(right, wrong)));
-  expect(text).toContain(`Ignored the unknown field "${wrong}". ${advice}`);
-});
+])(
+  'the %s that misspells the field “%s” as “%s” is told that it was ignored, with advice',
+  async (role, right, wrong, advice) => {
+    const text = explainFailure(await firstFailure(role, misspelling(right, wrong)));
+    expect(text).toContain(`Ignored the unknown field "${wrong}". ${advice}`);
+  },
+);
 
 test('a missing field is reported with those that are there', async () => {
   const { breakdown } = await firstFailure('acceptor', misspelling('promised', 'promise'));

@@ -26,7 +26,7 @@ describe('a correct program passes', () => {
     ['proposer', 'ignores-rejects', []],
     ['proposer', 'eager ignores-rejects restless resends', []],
     ['proposer', 'resumes leaps thrifty', []],
-  ])('%s: %s', async (role, traits, remarks) => {
+  ])('as %s, with the behaviours “%s”', async (role, traits, remarks) => {
     const checked = await run(role, traits, shareOf(600), traits);
     expect(checked.failed && explainFailure(checked.failed)).toBeNull();
     // Only some random games make a resumed round propose after a further report has arrived.
@@ -93,7 +93,7 @@ describe.each(BUGS)('the %s bug "%s" breaks %s', (role, bug, rules) => {
     );
   });
 
-  test('the bug is found even if it shows only after a crash, and only with five acceptors', async () => {
+  test('the checker finds the bug even if it shows only after a crash, and only with five acceptors', async () => {
     const failed = await firstFailure(role, sampleOf(`${bug} five crashed`));
     expect([brokenRules(failed).join(' '), failed.setup.armies]).toEqual([rules, 5]);
     expect(explainFailure(failed)).toContain('crashes and restarts');
@@ -104,7 +104,7 @@ test.each([
   ['acceptor', 'never-accepts'],
   ['proposer', 'never-decides'],
   ['proposer', 'tries-once'],
-])('the %s that %s makes no progress', async (role, bug) => {
+])('the checker fails the %s with the bug “%s”, and reports no progress', async (role, bug) => {
   const failed = await firstFailure(role, sampleOf(bug));
   expect(brokenRules(failed)).toEqual(role === 'acceptor' ? ['L1'] : []);
   expect(explainFailure(failed)).toMatch(/^No progress/);
@@ -125,7 +125,7 @@ test('a seed repeats its games, and another seed plays others', async () => {
   expect(await inputsWith('a')).not.toEqual(await inputsWith('b'));
 });
 
-describe('an answer', () => {
+describe('a program’s answer line', () => {
   const acceptor = initFor('A1', 3, null);
   const proposer = initFor('P1', 3, null, { value: 'x', first: 1, step: 3 });
   const prepare = { type: 'prepare', from: 'P2', n: 2 };
@@ -150,7 +150,7 @@ describe('an answer', () => {
     [proposer, proposer, send({ type: 'prepare', to: 'A4' }), '"A1" or "A2" or "A3"'],
     [proposer, proposer, send({ type: 'prepare', to: 'A1', n: 0 }), 'a positive integer'],
     [proposer, proposer, '{"decide":"x"}', 'decide to be null or'],
-  ])('%#: is refused with what was expected', (init, input, line, expected) => {
+  ])('is refused with a message that says what was expected, case %#', (init, input, line, expected) => {
     expect(readOutput(line, init, input)).toContain(expected);
   });
 

@@ -79,9 +79,12 @@ test.each([
   ],
   ['another name', { 'main.sh': '' }, 'sh acceptor.sh', 'unclear', 'main.sh'],
   ['no program', { 'proposer.sh': '' }, 'sh acceptor.sh', 'missing', 'no acceptor.sh'],
-])('%s is not taken for a crash', async (_, files, line, status, words) => {
-  expect(await obstacleOf(files, line)).toEqual({ status, reason: expect.stringContaining(words) });
-});
+])(
+  'a submission with %s gets its own status and reason, and is not reported as a crash',
+  async (_, files, line, status, words) => {
+    expect(await obstacleOf(files, line)).toEqual({ status, reason: expect.stringContaining(words) });
+  },
+);
 
 test.each([
   ['exits with 127', script('exit 127'), null],
@@ -102,7 +105,7 @@ test.each([
     { 'acceptor.c': '' },
     'echo "acceptor.c:1: error: x.h: No such file" >&2 && false && ./acceptor',
   ],
-])('a program that %s is itself to blame', async (_, files, line) => {
+])('a program that %s is blamed for its failure, not the grading machine', async (_, files, line) => {
   expect(await obstacleOf(files, line)).toBeNull();
 });
 
@@ -110,7 +113,7 @@ test.each([
   [['java', 'Acceptor'], 'The program exited\n  Input line 1:', 'Could not find or load main class', 'Run javac first'],
   [['java'], 'The program did not answer\n  Input line 1:', '', 'no program to run'],
   [['java Acceptor.java'], 'Cannot run', '', 'in quotes'],
-])('the command %j is blamed, and not the student', async (command, error, stderr, words) => {
+])('a faulty grading command %j leaves the submission ungraded, with advice', async (command, error, stderr, words) => {
   const copy = await uploaded({ 'Acceptor.java': '' }, command);
   const obstacle = diagnoseFailure({
     copy,

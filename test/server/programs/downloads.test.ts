@@ -154,7 +154,7 @@ const DOWNLOADS = [
   ['a zip file from Windows', empty('ann\\lab\\a.py', 'bo\\', 'bo\\b.py'), ['ann #: lab/a.py', 'bo #: b.py']],
 ];
 
-describe.each(DOWNLOADS)('%s', (_, files, students) => {
+describe.each(DOWNLOADS)('a download of submissions: %s', (_, files, students) => {
   test('has one entry for each student when it is unpacked', async () => {
     expect(await studentsIn(folderWith(files))).toEqual(students);
   });
@@ -203,7 +203,7 @@ test.each([
   ['第3组_44_991_a.py', true],
   ['Lab Team B_31_assignsubmission_file_a.py', true],
   ['whiteamy_44_991_a.py', false],
-])('whether %s looks like a group: %s', async (file, seemsGroup) => {
+])('for the file %s, the guess that it is a group’s submission is %s', async (file, seemsGroup) => {
   expect((await open(folderWith(empty(file)))).submissions).toMatchObject([{ seemsGroup }]);
 });
 

@@ -38,12 +38,12 @@ describe('a proposer that retries after a reject', () => {
     ['timeout', 'O5'],
     ['reject', 'O5'],
     ['promise', 'passes'],
-  ])('and stores its number only on a %s: %s', async (type, expected) => {
+  ])('and stores its number only on a %s gets the checker’s result: %s', async (type, expected) => {
     expect(await verdict('proposer', storingOn([type]))).toBe(expected);
   });
 });
 
-describe('state that is kept in memory', () => {
+describe('state that a program keeps only in memory', () => {
   /** The program reads these fields from its memory, which only a new game clears, instead of from `stored`. */
   const remembering = (traits, fields, blank) =>
     altered(traits, (answer) => {
@@ -62,14 +62,14 @@ describe('state that is kept in memory', () => {
     ['acceptor', 'accepted', '', /G4/],
     ['proposer', 'n', '', /O5/],
     ['proposer', 'proposed', 'resumes', /O5/],
-  ])("is lost in a real restart: the %s's %s", async (role, field, traits, rule) => {
+  ])('is exposed by a real restart, which fails the check: the %s’s %s', async (role, field, traits, rule) => {
     const blank = { promised: 0, accepted: null, n: 0, proposed: null };
     const failed = await firstFailure(role, remembering(traits, [field], blank));
     expect(verdictOf(failed)).toMatch(rule);
     expect(failed.setup.restarts).toBe(true);
   });
 
-  test('is lost by a proposer that counts its rounds in a variable and never stores', async () => {
+  test('fails a proposer that counts its rounds in a variable and never stores', async () => {
     const counting = altered('', (answer) => {
       let round = 0;
       return (input) => {
@@ -82,7 +82,7 @@ describe('state that is kept in memory', () => {
     expect(verdictOf(await Trial.play(games[0].setup, counting, games[0].steps))).toBe('O5');
   });
 
-  test.each(PAXOS_ROLES)('costs a correct %s at most 15 restarts', async (role) => {
+  test.each(PAXOS_ROLES)('is checked for with at most 15 restarts of a correct %s', async (role) => {
     const sample = sampleOf('');
     let restarts = 0;
     const subject = { ...sample, restart: () => ((restarts += 1), sample.restart()) };
@@ -106,13 +106,13 @@ describe('with a minority down', () => {
     ['the first majority', (all) => all.slice(0, Math.floor(all.length / 2) + 1)],
     ['all but the first', (all) => (all.length > 2 ? all.slice(1) : all)],
     ['all but the last of seven', (all) => all.slice(0, 6)],
-  ])('a proposer that writes only to %s stalls', async (_, choose) => {
+  ])('the checker reports a stall for a proposer that sends only to %s', async (_, choose) => {
     const failed = await firstFailure('proposer', writingTo(choose));
     expect(verdictOf(failed)).toBe('stalls');
     expect(failed.steps).toEqual([{ do: 'settle', down: expect.arrayContaining([expect.any(String)]) }]);
   });
 
-  test('every choice of the largest minority is played', () => {
+  test('the checker tries every largest minority of acceptors that can be down', () => {
     const choices = sceneGames('proposer').flatMap(({ setup, steps }) => {
       const played = steps.length === 0 ? steps() : [];
       return [...played].map(({ down }) => `${setup.armies} ${down}`);
@@ -124,7 +124,7 @@ describe('with a minority down', () => {
 describe.each([
   ['promise', 'O1'],
   ['accepted', 'O7'],
-])('a wrong majority of "%s" replies', (type, rule) => {
+])('a proposer that needs the wrong number of “%s” replies', (type, rule) => {
   /** The sample hears from every acceptor at once, as soon as `needed` of them have really replied. */
   const needing = (needed) =>
     altered('', (answer) => {
@@ -145,7 +145,7 @@ describe.each([
     ['N / 2', (size) => Math.floor(size / 2), rule],
     ['at most 3', (size) => Math.min(3, Math.floor(size / 2) + 1), rule],
     ['N', (size) => size, 'stalls'],
-  ])('is caught: %s', async (_, needed, expected) => {
+  ])('is caught by the checker when it waits for %s', async (_, needed, expected) => {
     expect(await verdict('proposer', needing(needed))).toBe(expected);
   });
 });
@@ -200,7 +200,7 @@ test.each([
   ['that "0" is no value', 'O3', ({ accepted }) => accepted?.value === '0' && { accepted: null }],
   ['that its first number is the one in its id', 'O6', ({ id }) => id && { first: Number(id[1]) }],
   ['that its step is the number of acceptors', 'O6', ({ acceptors }) => acceptors && { step: acceptors.length }],
-])('a proposer is caught assuming %s', async (_, rule, misread) => {
+])('the checker fails a proposer that assumes %s', async (_, rule, misread) => {
   const subject = altered('', (answer) => (input) => answer({ ...input, ...misread(input) }));
   expect(await verdict('proposer', subject)).toBe(rule);
 });

@@ -85,7 +85,7 @@ test.each([
   ['in/ann/grades.csv', /inside the submission "ann"/],
   ['roster.csv', /already exists/],
   ['roster.csv/grades.csv', /Cannot write.*--out/],
-])('the output may not go to %s', async (out, message) => {
+])('grade refuses --out %s, and writes nothing', async (out, message) => {
   const cwd = folderWith({ 'in/ann/': '', 'roster.csv': 'name' });
   expect(await start(cwd, 'grade', 'in', '--out', out).ended).toMatchObject({
     code: 1,
@@ -125,7 +125,7 @@ test("Canvas's zip file is graded as it comes, and a second run keeps a typed to
   expect(rowsIn(cwd)).toMatchObject([{ total: '4', edited: 'total', computed_total: '' }]);
 });
 
-test('a program that throws after a restart loses one point, and its remarks are explained', async () => {
+test('a program that throws after a restart loses one point, and its harmless rule deviations are explained', async () => {
   const program = `import { createInterface } from 'node:readline';
     import { paxos } from '${ROOT}/test/support/programs/paxos.mjs';
     const answer = paxos('strict', 'exact');
@@ -149,7 +149,7 @@ test('a command with a Windows path runs the program', async () => {
   expect(rowsIn(cwd)).toMatchObject([{ reason: expect.stringMatching(/It ran$/) }]);
 });
 
-test('an ignored copy of the program is named, and a run in which nothing answers ends with a warning', async () => {
+test('grade names a second copy of the program that it ignored, and warns if no program ever answered', async () => {
   const cwd = folderWith({ 'in/ann/acceptor.sh': shell('exit 1'), 'in/ann/old/acceptor.sh': '' });
   const { stdout } = await start(cwd, 'grade', 'acceptor', 'in', ...PATIENT).ended;
   expect(stdout).toContain('Warning: every acceptor that ran failed before its first answer');

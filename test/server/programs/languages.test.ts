@@ -27,10 +27,10 @@ describe.each([
   ['JavaScript', true, (role) => [process.execPath, source(`javascript/${role}.mjs`)]],
   ['Perl', isInstalled('Perl'), (role) => ['perl', source(`perl/${role}.pl`)]],
   ['Java', isInstalled('Java'), java],
-])('%s', (language, isAvailable, build) => {
+])('the sample solution in %s', (language, isAvailable, build) => {
   const roles = ['acceptor', 'proposer', ...(language === 'Python' ? ['raft'] : [])];
   describe.runIf(isAvailable).each(isLong ? roles : SAMPLE[language])('as %s', (role) => {
-    test.each(isLong ? [1, 2] : [1])('passes with seed %i', async (seed) => {
+    test.each(isLong ? [1, 2] : [1])('passes the check with seed %i', async (seed) => {
       const folder = temporaryFolder();
       const seconds = PATIENCE_MS / 1000;
       const options = [`--seed=${seed}`, '--json', `--startup=${seconds}`, `--per-line=${seconds}`];

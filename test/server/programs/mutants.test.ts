@@ -27,26 +27,29 @@ async function fails(role, start) {
   }
 }
 
-describe.each(PAXOS_ROLES)('the %s', (role) => {
+describe.each(PAXOS_ROLES)('checking mutants of a correct %s', (role) => {
   const mutants = mutantsOf(role);
 
-  test('passes as it is', async () => {
+  test('the unchanged program passes', async () => {
     expect(await fails(role, originalOf(role))).toBe(false);
   });
 
   test.each(mutants.filter(({ change }) => !(change in SURVIVORS)))(
-    'fails with $change in line $line',
+    'the mutation $change in line $line is caught',
     async (mutant) => {
       expect(await fails(role, mutant.start)).toBe(true);
     },
   );
 
-  test.each(mutants.filter(({ change }) => change in SURVIVORS))('passes with $change', async (mutant) => {
-    expect(await fails(role, mutant.start)).toBe(false);
-  });
+  test.each(mutants.filter(({ change }) => change in SURVIVORS))(
+    'the harmless mutation $change passes',
+    async (mutant) => {
+      expect(await fails(role, mutant.start)).toBe(false);
+    },
+  );
 });
 
-test('the manual says how many are caught', () => {
+test('the manual gives the right number of mutants that the checker catches', () => {
   const mutants = PAXOS_ROLES.flatMap(mutantsOf);
   const caught = mutants.length - Object.keys(SURVIVORS).length;
   expect(mutants.filter(({ change }) => !(change in SURVIVORS))).toHaveLength(caught);

@@ -150,7 +150,7 @@ describe('a game', () => {
     await program.says('Claimed that (4, 06:00) is chosen.');
   });
 
-  test('a blocked answer is explained, and the program plays on', async () => {
+  test('a program whose answer the referee blocks is told which rule it broke, and plays on', async () => {
     const host = await hostOf(settingsWith({}, { level: 'guided', pace: NEVER }), 'P1');
     const program = await seated(host, 'A1', { traits: ['promise-unstored'] });
     await start(host);
@@ -161,7 +161,7 @@ describe('a game', () => {
     expect(repliesTo(host)).toEqual([]);
   });
 
-  test('an acceptor whose store was refused restarts from its previous one', async () => {
+  test('an acceptor whose state change the referee blocked is restarted with its previous stored state', async () => {
     const host = await hostOf(settingsWith({}, { level: 'guided', pace: NEVER }), 'P1');
     const program = await seated(host, 'A1', { traits: ['promises-lower'] });
     const rival = await new LivePlayer(server.origin, 'rival').join(host.code);
@@ -277,7 +277,7 @@ describe('reconnecting', () => {
   });
 });
 
-test('a raided proposer waits, and then starts again with a higher number', async () => {
+test('a proposer crashed by a raid waits until it recovers, and then starts again with a higher number', async () => {
   const host = await hostOf();
   const program = await seated(host, 'P1');
   await start(host);
@@ -299,7 +299,7 @@ test('a program leaves a room that changes to another protocol, and cannot join 
   expect(await launch(host.code, 'A2').ended).toContain('programs play only Paxos');
 });
 
-test('a program is told to ask for a single game in place of a march, and can then sit', async () => {
+test('a program can’t sit in a march and is told to ask for One battle, in which it can', async () => {
   const host = await hostOf(campaignSettings(march));
   expect(await launch(host.code, 'A1').ended).toContain('"One battle"');
   await host.arrange({ type: 'settle', settings: settingsWith() });
@@ -309,7 +309,7 @@ test('a program is told to ask for a single game in place of a march, and can th
 });
 
 describe('lessons', () => {
-  test('a raided program restarts with what it stored', async () => {
+  test('a program crashed by a raid restarts with what it stored', async () => {
     const steps = [
       { do: 'prepare', by: 'P1' },
       { do: 'raid', on: 'A1' },
@@ -328,7 +328,7 @@ describe('lessons', () => {
     ['one-general', 'A2'],
     ['lost-notebook', 'A2'],
     ['retry', 'P1'],
-  ])('%s is played to its end from %s', async (id, seat) => {
+  ])('a program plays the lesson %s to its end from seat %s', async (id, seat) => {
     const host = await hostOf(quickLesson(id));
     const program = await seated(host, seat);
     await start(host);
@@ -338,7 +338,7 @@ describe('lessons', () => {
   test.each([
     ['two-armies', 'only announcements'],
     ['duel', 'continue an old round'],
-  ])('%s is refused', async (id, reason) => {
+  ])('a program refuses the lesson %s, and says why', async (id, reason) => {
     const host = await hostOf(quickLesson(id));
     const program = await seated(host, 'P1');
     await start(host);

@@ -21,7 +21,7 @@ const CORRECT = [
 test.each([
   ...CORRECT.flatMap((names) => seeds(10).map((seed) => [names, seed])),
   ...[...mixtures, 'dropsLateVotes'].map((names) => [names, names]),
-])('%s passes (seed %s)', async (names, seed) => {
+])('the correct Raft server “%s” passes the check (seed %s)', async (names, seed) => {
   // The scripted games don't depend on the seed, so each server plays them once.
   const role = Number(seed) > 1 ? { ...raft, scriptedGames: () => [] } : raft;
   const { failed, scores, remarks } = await checkVariant(names, { role, seed });
@@ -41,7 +41,7 @@ function untilFailure() {
 }
 
 // Only random games are given the seed, and they come last. A server that fails without them fails alike with every seed.
-test.each(sample(BUGS))('%s fails with %s in the stage %s', async (names, kind, area) => {
+test.each(sample(BUGS))('the Raft bug “%s” is reported as %s in the stage %s', async (names, kind, area) => {
   const { failed, failures } = await checkVariant(names, { randomGames: 0, ...untilFailure() });
   expect([failed.fault?.kind ?? 'exception', ...failures.keys()]).toEqual([kind, area]);
   expect(movesIn(failed)).toBeLessThanOrEqual(30);
@@ -61,7 +61,7 @@ test.each(sample(BUGS))('%s fails with %s in the stage %s', async (names, kind, 
 const LEADERS = ['', 'backsUpFully', 'hints', 'pipelines', 'hints noOps buffers sendsOnHeartbeats emptyHeartbeats'];
 
 test.each(sample([5, 10, 16, 20, 32, 50, 100, 128].flatMap((size) => LEADERS.map((way) => `batchesOf${size} ${way}`))))(
-  'with %s, long logs fail only a follower that commits beyond an append',
+  'the server “%s” passes the long-log games, but fails if its follower commits beyond the appended entries',
   async (names) => {
     const faultsOf = async (program) => {
       const faults = new Set();
@@ -89,7 +89,7 @@ test('a follower that is silent when its log is too short is told to refuse', as
   expect(raft.explainFailure(failed)).toMatch(/The rule: .*send a refusal if the log is too short/);
 });
 
-test('shrinking tries one step of a long run, not each of them', async () => {
+test('shrinking a failed game of over 200 steps takes fewer than 400 replays', async () => {
   let plays = 0;
   const play = (...args) => ((plays += 1), raft.play(...args));
   const game = {
@@ -107,25 +107,28 @@ const MISUSED_COMMANDS = [
   [['c1', 'c1'], 'repeated'],
 ];
 
-test.each(MISUSED_COMMANDS)('a leader that is given c1 and commits %j has %s a command', (commands, kind) => {
-  const entries = commands.map((command) => ({ term: 1, command }));
-  const append = { type: 'appendEntries', term: 1, prevLogIndex: 0, prevLogTerm: 0, entries, leaderCommit: 0 };
-  const ack = { type: 'appendEntriesReply', term: 1, success: true, matchIndex: entries.length };
-  const referee = new Referee(['A', 'B', 'C']);
-  const judge = (server, input, send = [], apply = []) => referee.judge({ server, input, output: { send, apply } });
-  const fault =
-    judge('A', { type: 'timeout' }, [{ type: 'requestVote', term: 1, lastLogIndex: 0, lastLogTerm: 0 }]) ??
-    judge('A', { type: 'requestVoteReply', from: 'B', term: 1, voteGranted: true }) ??
-    judge('A', { type: 'command', command: 'c1' }, [append]) ??
-    judge('B', { ...append, from: 'A' }, [ack]) ??
-    judge(
-      'A',
-      { ...ack, from: 'B' },
-      [],
-      commands.map((command, i) => ({ index: i + 1, command })),
-    );
-  expect(fault.kind).toBe(kind);
-});
+test.each(MISUSED_COMMANDS)(
+  'a leader that is given only c1 but commits %j is reported for the fault: %s command',
+  (commands, kind) => {
+    const entries = commands.map((command) => ({ term: 1, command }));
+    const append = { type: 'appendEntries', term: 1, prevLogIndex: 0, prevLogTerm: 0, entries, leaderCommit: 0 };
+    const ack = { type: 'appendEntriesReply', term: 1, success: true, matchIndex: entries.length };
+    const referee = new Referee(['A', 'B', 'C']);
+    const judge = (server, input, send = [], apply = []) => referee.judge({ server, input, output: { send, apply } });
+    const fault =
+      judge('A', { type: 'timeout' }, [{ type: 'requestVote', term: 1, lastLogIndex: 0, lastLogTerm: 0 }]) ??
+      judge('A', { type: 'requestVoteReply', from: 'B', term: 1, voteGranted: true }) ??
+      judge('A', { type: 'command', command: 'c1' }, [append]) ??
+      judge('B', { ...append, from: 'A' }, [ack]) ??
+      judge(
+        'A',
+        { ...ack, from: 'B' },
+        [],
+        commands.map((command, i) => ({ index: i + 1, command })),
+      );
+    expect(fault.kind).toBe(kind);
+  },
+);
 
 test('the bugs in this file together violate every clause that the checker cites', () => {
   const cited = new Set([...BUGS, ...MISUSED_COMMANDS].map(([, kind]) => FAULTS[kind]?.[1]));
@@ -152,7 +155,7 @@ test.each(
     ['countsUnstoredCopy storesOnHeartbeats', '11101'],
     ['appendKeepsTimer alwaysTruncates', '11010'],
   ]),
-)('%s scores %s', async (names, expected) => {
+)('the Raft server “%s” gets the stage scores %s', async (names, expected) => {
   const { scores } = await checkVariant(names, isLong ? {} : { randomGames: 10 });
   expect(Object.values(scores).join('')).toBe(expected);
 });
@@ -163,7 +166,7 @@ test.each([
   ['unstoredVote', 'crashes', ['crashes']],
   ['matchesOwnLength', 'network', []],
   ['voteKeepsTimer', 'progress', ['progress']],
-])('%s, checked for %s alone, fails %j', async (names, stage, areas) => {
+])('the Raft server “%s”, checked with --stage %s, fails the stages %j', async (names, stage, areas) => {
   const { failures } = await checkVariant(names, { stage, randomGames: 0 });
   expect([...failures.keys()]).toEqual(areas);
 });

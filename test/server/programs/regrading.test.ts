@@ -44,14 +44,14 @@ function edit(file, change, options = {}) {
   writeFileSync(file, Papa.unparse(change(rows) ?? rows, options));
 }
 
-test('files that nobody has touched are replaced without copies', () => {
+test('regrading replaces unedited files without making backups', () => {
   const file = graded();
   expect(grade(file, { '007': 5, team: 2 }).backups).toEqual([]);
   expect(readdirSync(path.dirname(file))).toEqual(['grades-feedback', 'grades.csv']);
   expect(totalsIn(file)).toEqual(["'=Bo 5", 'Mara 2', '李娜 2']);
 });
 
-test('totals that a run leaves blank are kept in a copy', () => {
+test('a run that blanks earlier totals first makes a backup of the grades file', () => {
   const file = graded();
   const before = read(file);
   const output = new GradesWriter(file, paxosLab, [roleNamed('acceptor')], '1');
@@ -84,7 +84,7 @@ test.each([
     ],
     ['', '', '4'],
   ],
-])('a typed total moves to %s', (_, earlier, later, totals) => {
+])('when a submission is renamed, a total that the instructor typed moves to %s', (_, earlier, later, totals) => {
   const file = path.join(temporaryFolder(), 'grades.csv');
   const resultOf = ([submission, name, id]) => ({
     submission: { name: submission, students: [{ name, id, email: '' }] },
@@ -96,7 +96,7 @@ test.each([
   expect(rowsIn(file).map(({ total }) => total)).toEqual(totals);
 });
 
-test('typed totals outlast any number of runs, until their rows are deleted', () => {
+test('totals that the instructor typed survive any number of runs, until their rows are deleted', () => {
   const file = graded();
   edit(file, (rows) => void ([rows[0].total, rows[2].total] = ['4', '']));
   const typed = read(file);
@@ -143,7 +143,7 @@ test("a spreadsheet that was open during a run doesn't bring old totals back", (
   expect(totalsIn(file)).toEqual(["'=Bo 3", 'Mara 5', '李娜 5']);
 });
 
-test('a file from an earlier release is copied, and keeps a total that is not the sum of its scores', () => {
+test('a grades file from an earlier release is backed up, and keeps a total that is not the sum of its scores', () => {
   const file = path.join(temporaryFolder(), 'grades.csv');
   const header = `submission,total,max,status,${PAXOS_AREAS.map((area) => `acceptor_${area}`).join()}`;
   const earlier = `\uFEFF${header}\r\n007,1,5,failed,1,0,0,0,0\r\nteam,4,5,missing,0,0,0,0,0`;
@@ -163,7 +163,7 @@ test.each([
   expect(readFileSync(file)).toEqual(before);
 });
 
-test('edited feedback is copied, and added files stay', () => {
+test('regrading backs up feedback files that were edited, and leaves added files alone', () => {
   const file = graded();
   const folder = path.join(path.dirname(file), 'grades-feedback/team');
   writeFileSync(path.join(folder, 'notes.md'), 'Mine');

@@ -21,7 +21,7 @@ test.each([
   ['proposer', 'tries-once', 'progress'],
   ['proposer', 'first-report counts-vote-copies forgets-number', 'rivals network crashes'],
   ['proposer', 'votes-one', PAXOS_AREAS.join(' ')],
-])('the %s "%s" loses "%s"', async (role, traits, areas) => {
+])('the %s with the bugs “%s” loses the points for “%s”', async (role, traits, areas) => {
   const checked = await run(role, sampleOf(traits));
   expect(lost(checked)).toBe(areas);
   expect(checked.failed === null).toBe(areas === '');
@@ -62,7 +62,7 @@ test('a failure is explained with the message and the store that broke the rule'
   );
 });
 
-test('a program that breaks a rule and later writes nonsense fails for the rule, and keeps only basic play', async () => {
+test('a program that breaks a rule and later writes invalid output fails for the rule, and scores only for basic play', async () => {
   let hasFailed = false;
   const subject = subjectOf(() => {
     const answer = paxos('hides-vote');

@@ -51,7 +51,9 @@ test.each([
   ['a byte-order mark before #!', ['./a'], '\uFEFF#!/usr/bin/env python3\nprint({})\n', 'byte-order mark'],
   ['a script without #!', ['./a'], 'print({})\n', 'no #! line'],
   ['a sound script that exits', ['./a'], '#!/usr/bin/env sh\nexit 3\n', 'keep reading until stdin closes'],
-])('%s is named as the cause', (_, command, text, words) => expectFromBoth(command, { a: text }, words));
+])('when a program fails to start, %s is named as the cause', (_, command, text, words) =>
+  expectFromBoth(command, { a: text }, words),
+);
 
 test('a kind of file that the system refuses is named as the cause', () => {
   const error = Object.assign(new Error('spawn EINVAL'), { code: 'EINVAL' });

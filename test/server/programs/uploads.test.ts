@@ -110,9 +110,12 @@ test.each([
   [{ 'lab/part-1.py': 'a', 'lab/part-2.py': 'b' }, ['python3', 'part-1.py'], { file: 'lab/part-1.py' }],
   [{ 'acceptor.py': 'a', 'b/acceptor.py': 'b' }, null, { file: 'acceptor.py' }],
   [{ 'lab.zip': '' }, ['make', 'run'], { status: 'unopened' }],
-])('the command and its folder are chosen, case %#', async (files, command, expected) => {
-  expect(await find(files, command)).toMatchObject(expected);
-});
+])(
+  'the grader picks the right file or folder to run for an upload and a command, case %#',
+  async (files, command, expected) => {
+    expect(await find(files, command)).toMatchObject(expected);
+  },
+);
 
 test.each([
   'acceptor_old.py',
@@ -140,7 +143,7 @@ test.each([
   expect(await find(files)).toMatchObject({ note });
 });
 
-test("a numbered helper gets its name back, unless the number is the student's own", async () => {
+test('a helper file renamed to util-3.js gets its name back, unless the student’s code uses the numbered name', async () => {
   const { levels } = await uploaded({ 'acceptor.js': "require('./phase-1')", 'phase-1.js': '', 'util-3.js': '' });
   expect(levels.flat()).toEqual(['acceptor.js', 'phase-1.js', 'util.js']);
 });

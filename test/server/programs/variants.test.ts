@@ -184,7 +184,7 @@ const UNSAFE = [
   ],
 ] as const;
 
-test.each(UNSAFE)('the %s that %s fails', async (role, _name, options, rules) => {
+test.each(UNSAFE)('the checker fails the %s that %s', async (role, _name, options, rules) => {
   const failed = await firstFailure(role, programOf(role, options), 1000);
   expect(failed && brokenRules(failed).join(' ')).toMatch(rules);
 });
@@ -195,7 +195,7 @@ test('a proposer that never runs phase 1 scores nothing', async () => {
   expect(Object.values(scores)).not.toContain(1);
 });
 
-describe('number 1 without phase 1', () => {
+describe('a proposer that skips phase 1 for proposal number 1', () => {
   /** Proposes these values under number 1, one in each life. */
   async function rulesOf(seat, values) {
     const lives = values.values();
@@ -208,14 +208,13 @@ describe('number 1 without phase 1', () => {
     return brokenRules(await Trial.play(setup, { ask, restart: () => Promise.resolve() }, () => crashes));
   }
 
-  test('is allowed only for the proposer that owns the number', async () =>
-    expect(await rulesOf('P2', ['a'])).toEqual(['O1', 'O6']));
-  test('may be repeated after a crash', async () => expect(await rulesOf('P1', ['a', 'a'])).toEqual([]));
-  test('may not be used for a second value after a crash', async () =>
+  test('passes only if it owns that number', async () => expect(await rulesOf('P2', ['a'])).toEqual(['O1', 'O6']));
+  test('may send the same value again after a crash', async () => expect(await rulesOf('P1', ['a', 'a'])).toEqual([]));
+  test('fails if it sends a different value after a crash', async () =>
     expect(await rulesOf('P1', ['a', 'b'])).toEqual(['O5']));
 });
 
-test('each variant has a remark of its own', () => {
+test('each safe variant of Paxos has its own explanation, which calls it harmless', () => {
   for (const [id, text] of Object.entries(SAFE_VARIANTS)) {
     expect(isSafeVariant(id) && explainRemark(id)).toBe(`Harmless (${id}): ${text}`);
   }

@@ -26,12 +26,12 @@ test.each([
   expect(settings(env)).toContain(sentence);
 });
 
-test('the address of the discovery document stands for its issuer', () => {
+test('OIDC_ISSUER may be the discovery document’s URL, from which the issuer is derived', () => {
   const OIDC_ISSUER = 'https://login.example.edu/realms/a/.well-known/openid-configuration';
   expect(settings({ OIDC_ISSUER }).issuer.href).toBe('https://login.example.edu/realms/a');
 });
 
-test('an email counts only if its own source has verified it', () => {
+test('an email counts as verified only if email_verified comes in the same set of claims', () => {
   const email = 'ada@example.edu';
   for (const email_verified of [true, 'true']) expect(vouched({ email, email_verified })).toEqual([email]);
   for (const email_verified of [false, 'false', undefined, null])
@@ -42,7 +42,7 @@ test('an email counts only if its own source has verified it', () => {
   expect(vouched(mergeClaims({ email: 'bob@example.edu' }, { email, email_verified: true }))).toEqual([email]);
 });
 
-test('Entra’s claims match only once the operator vouches for one', () => {
+test('an Entra account is matched to the roster only once OIDC_MATCH_CLAIM names a claim to trust', () => {
   const claims = { sub: 'x', name: 'Ada', preferred_username: 'ada@example.edu', tid: 't' };
   const env = { OIDC_MATCH_CLAIM: 'preferred_username' };
   expect(accountIn(claims, 'p', settings())).toEqual({

@@ -84,7 +84,7 @@ test('only a page of this site, under its base, can be returned to', async () =>
   accepted(await ask('beginSignIn', { to: HOME }));
 });
 
-test('a flow or a proof that is old, altered or of the other kind is refused', async () => {
+test('a sign-in’s flow token or proof token is refused if it is expired, altered or used in place of the other', async () => {
   const { term, ask, begin, proofOf } = await campusClass();
   const [{ flow, url }, proof] = [await begin(), await proofOf('prof')];
   for (const wrong of [flow, '', `${proof.slice(0, 30)}${proof[30] === 'A' ? 'B' : 'A'}${proof.slice(31)}`])
@@ -192,7 +192,7 @@ test('a provider that takes the secret only in the body gets one request, and a 
   expect(term.logged.at(-1).reason).toContain('invalid_client');
 });
 
-test('a code is sent only once if anything but the client is refused', async () => {
+test('the authorization code is not sent again after any failure other than client authentication', async () => {
   const { campus, finish } = await campusClass();
   const methods = refuseTokens(campus, 'post', 400, JSON_TYPE, '{"error":"invalid_grant"}');
   expect([(await finish('ada')).code, methods]).toEqual(['sign-in-failed', ['post']]);

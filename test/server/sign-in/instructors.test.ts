@@ -50,7 +50,7 @@ test('an owner finds a class that is tied to their account on any device, until 
   expect((await device(found.token)).entered).toMatchObject({ code: 'bad-token' });
 });
 
-test('a relink that is written to the log while the server is stopped unties the owner', async () => {
+test('replacing the instructor link while the server is stopped detaches the owner’s account from the class', async () => {
   const { term, proofOf, classesOf } = await scene();
   const proof = await proofOf('prof');
   accepted(await term.instructor.request('tieAccount', { proof }));
@@ -80,25 +80,28 @@ test('tying an account fails if the instructor’s link is replaced while the ti
   expect(await classesOf(proof)).toEqual([]);
 });
 
-test.each(['revoke', 'forget', 'relink'])('a colleague signs in with their own role, until %s', async (type) => {
-  const { term, proofOf, device, classesOf, rowsAbout } = await scene();
-  const team = async (command) => accepted(await term.instructor.request('team', { command }));
-  const [token, proof, position] = [newToken(), await proofOf('ada'), { name: 'Ada', sections: null }];
-  await team({ type: 'invite', token, role: 'co-instructor', ...position });
-  accepted(await (await device(token)).request('tieAccount', { proof }));
-  expect(await term.instructor.request('tieAccount', {})).toEqual({ ok: true, labels: [] });
-  await team({ type: 'change', colleague: 't1', role: 'assistant', ...position });
-  const [found] = await classesOf(proof);
-  const phone = await device(found.token);
-  expect(phone.entered.class.you).toMatchObject({ id: 't1', role: 'assistant' });
+test.each(['revoke', 'forget', 'relink'])(
+  'a colleague’s account signs in with their own role, until the team command “%s” ends their access',
+  async (type) => {
+    const { term, proofOf, device, classesOf, rowsAbout } = await scene();
+    const team = async (command) => accepted(await term.instructor.request('team', { command }));
+    const [token, proof, position] = [newToken(), await proofOf('ada'), { name: 'Ada', sections: null }];
+    await team({ type: 'invite', token, role: 'co-instructor', ...position });
+    accepted(await (await device(token)).request('tieAccount', { proof }));
+    expect(await term.instructor.request('tieAccount', {})).toEqual({ ok: true, labels: [] });
+    await team({ type: 'change', colleague: 't1', role: 'assistant', ...position });
+    const [found] = await classesOf(proof);
+    const phone = await device(found.token);
+    expect(phone.entered.class.you).toMatchObject({ id: 't1', role: 'assistant' });
 
-  await team({ type, colleague: 't1', ...(type === 'relink' && { token: newToken() }) });
-  expect(await phone.request('gradebook', {})).toMatchObject({ code: 'not-entered' });
-  await eventually(async () => (await rowsAbout('ada')) === 0, 'the rows to go');
-  await team({ type: 'relink', colleague: 't1', token });
-  expect(await classesOf(proof)).toEqual([]);
-  expect((await device(found.token)).entered).toMatchObject({ code: 'bad-token' });
-});
+    await team({ type, colleague: 't1', ...(type === 'relink' && { token: newToken() }) });
+    expect(await phone.request('gradebook', {})).toMatchObject({ code: 'not-entered' });
+    await eventually(async () => (await rowsAbout('ada')) === 0, 'the rows to go');
+    await team({ type: 'relink', colleague: 't1', token });
+    expect(await classesOf(proof)).toEqual([]);
+    expect((await device(found.token)).entered).toMatchObject({ code: 'bad-token' });
+  },
+);
 
 test('deleting a class deletes its ties to accounts', async () => {
   const { term, proofOf, rowsAbout } = await scene();
@@ -131,7 +134,7 @@ test('only a listed account starts a class or a rehearsal, with the password too
   accepted(await open({ proof, password: 'sesame' }));
 });
 
-test('an expired sign-in starts a class that is tied to no account, unless the request requires a tie', async () => {
+test('with an expired sign-in, a new class belongs to no account, or is refused if the request sets mustTie', async () => {
   const { term, ask, proofOf } = await scene();
   const proof = await proofOf('prof');
   const open = (fields) => ask('openClass', { token: newToken(), ...fields });

@@ -54,7 +54,7 @@ test('a provider without a sign-out page has its old login refused too', async (
   expect(await signIn('bob')).toEqual({ ok: false, code: 'old-login', params: {} });
 });
 
-test('a provider that doesn’t say when somebody logged in is believed', async () => {
+test('a login is accepted if the provider doesn’t say when it happened', async () => {
   const { campus, wait, signIn } = await computer({});
   accepted(await signIn('ada'));
   wait(MINUTE);

@@ -20,7 +20,7 @@ async function scene(env = {}) {
   return { ...all, code, askAs, linkOf, waiting, answer, stored };
 }
 
-test('a verified email yields the personal link, also in a locked class that requires links, and then only the sub counts', async () => {
+test('a verified email gets the student’s personal link even in a locked class, and later sign-ins match by sub alone', async () => {
   const { campus, term, ask, code, linkOf } = await scene();
   const sent = await term.linkOf('r1');
   await term.assign();
@@ -97,7 +97,7 @@ test('the instructor matches, adds or turns down whoever waits, and a later rost
   expect(await term.desk()).not.toHaveProperty('waitingAccounts');
 });
 
-test('replacing a link unties its account, which then waits, and so does giving the student to another account', async () => {
+test('replacing a student’s link, or matching them to another account, sends the old account back to waiting', async () => {
   const { term, ask, code, linkOf, answer } = await scene();
   const first = await linkOf('ada');
   await term.records({ type: 'replace-link', record: 'r1' });
@@ -113,7 +113,7 @@ test('replacing a link unties its account, which then waits, and so does giving 
   expect([await linkOf('prof'), await linkOf('ada')]).toEqual([await term.linkOf('r1'), null]);
 });
 
-test('an account follows its link through a merge and back, and stays when somebody else is split off', async () => {
+test('an account stays with its student through a merge and its undoing, and when somebody else is split off', async () => {
   const { term, ask, code, linkOf, answer } = await scene();
   const nameOf = async (sub: string) =>
     accepted(await ask('signIn', { code, link: await linkOf(sub), preview: true })).name;

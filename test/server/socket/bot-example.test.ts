@@ -25,7 +25,7 @@ afterEach(async () => {
 test.each([
   ['a free game', { pace: [40, 60] }],
   ['a lesson that asks it a question', { scene: oneGeneral.scene }],
-] as const)('the example bot plays %s to a sound consensus', async (_, settings) => {
+] as const)('the example bot plays %s to consensus, with no rule broken', async (_, settings) => {
   const host = await new LivePlayer(server.origin, 'host').open(settingsWith({}, settings));
   const bot = spawn(process.execPath, ['tools/run.mjs', 'examples/bot.ts', server.origin, host.code, 'A2'], {
     cwd: ROOT,

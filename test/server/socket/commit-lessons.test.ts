@@ -63,22 +63,25 @@ test('a room plays a built-in lesson, and refuses any other scene', async () => 
   expect(player.verdict?.verdict).toMatchObject({ outcome: 'blocked', violations: [] });
 });
 
-test.each(lessons.builtIn)('$id is marked as an assignment', async ({ id, seats: [role], expect: { outcome } }) => {
-  const instructor = instructorAt(server);
-  open.push(instructor);
-  const code = await instructor.openClass();
-  const command = { type: 'assign', lesson: id, own: false, title: null, until: null } as const;
-  expect(await instructor.request('teach', { id: instructor.newId(), command })).toMatchObject({ ok: true });
-  const player = arrive('Li');
-  const token = newToken();
-  const begun = await player.request('attempt', { code, assignment: 1, name: 'Li', role, token });
-  if (!begun.ok) expect.fail(begun.code);
-  Object.assign(player, { code: begun.code, token: begun.token });
-  await player.enter();
-  await finish(player);
-  await expect
-    .poll(() => instructor.request('results', { assignment: 1 }), { timeout: PATIENCE_MS })
-    .toMatchObject({
-      attempts: [{ result: { outcome: outcome[0], goals: [true, true, true, true], broken: [] } }],
-    });
-});
+test.each(lessons.builtIn)(
+  'the lesson $id can be assigned as homework, and is marked when it is finished',
+  async ({ id, seats: [role], expect: { outcome } }) => {
+    const instructor = instructorAt(server);
+    open.push(instructor);
+    const code = await instructor.openClass();
+    const command = { type: 'assign', lesson: id, own: false, title: null, until: null } as const;
+    expect(await instructor.request('teach', { id: instructor.newId(), command })).toMatchObject({ ok: true });
+    const player = arrive('Li');
+    const token = newToken();
+    const begun = await player.request('attempt', { code, assignment: 1, name: 'Li', role, token });
+    if (!begun.ok) expect.fail(begun.code);
+    Object.assign(player, { code: begun.code, token: begun.token });
+    await player.enter();
+    await finish(player);
+    await expect
+      .poll(() => instructor.request('results', { assignment: 1 }), { timeout: PATIENCE_MS })
+      .toMatchObject({
+        attempts: [{ result: { outcome: outcome[0], goals: [true, true, true, true], broken: [] } }],
+      });
+  },
+);

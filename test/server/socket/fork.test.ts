@@ -43,7 +43,7 @@ function firstAccept(text: string): number {
   return text.split('\n').findIndex((line) => line.includes('"accept"'));
 }
 
-describe('a fork', () => {
+describe('a fork (a new room that continues a recorded game)', () => {
   test('continues from the chosen moment in a new room, paused and with bots on all seats', async () => {
     const text = await played();
     const seq = firstAccept(text) - 1;
@@ -98,7 +98,7 @@ describe('a fork', () => {
     for (const field of Object.keys(lesson)) expect(record.header).not.toHaveProperty(field);
   });
 
-  test('somebody may join and take the seat of a bot; the host who watches may not', async () => {
+  test('lets a newcomer take a bot’s seat, but not the host who has been watching', async () => {
     const text = await played();
     const host = await openFork(server, upTo(text, 8), null);
     expect(await host.arrange({ type: 'sit', seat: 'A2' })).toMatchObject({ code: 'seen-too-much' });
@@ -108,7 +108,7 @@ describe('a fork', () => {
     expect(friend.room?.you.seat).toBe('A2');
   });
 
-  test('survives the server, and a fork can be forked', async () => {
+  test('survives a server restart, and can itself be forked', async () => {
     const text = await played();
     const seq = firstAccept(text) - 1;
     const before = await openFork(server, upTo(text, seq), 'P1');
@@ -125,7 +125,7 @@ describe('a fork', () => {
     expect(second.room?.fork).toEqual({ session: record.header.id, seq: record.events.length });
   });
 
-  test('a game that begins anew in the room is no fork', async () => {
+  test('is no longer labelled as a fork once a new game starts in its room', async () => {
     const host = await openFork(server, exampleText('story-crossing'), null);
     await host.do({ type: 'end' });
     await host.until(() => host.room?.phase === 'over', 'the end');

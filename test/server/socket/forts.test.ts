@@ -25,14 +25,14 @@ async function end() {
 }
 const lead = (session) => host.request('lead', { cursor: { session, seq: 0, at: 0, eyes: 'all' } });
 
-test('a fort’s record cannot be fetched, presented or shared while its night is being played', async () => {
+test('the record of one fort (Multi-Paxos slot) cannot be fetched, presented or shared while its night is being played', async () => {
   const session = `${night}.2`;
   expect(await late.request('record', { session })).toMatchObject({ code: 'record-closed' });
   expect(await lead(session)).toMatchObject({ code: 'game-on' });
   expect((await wishFor(server, askingAs(host, session), null)).body.code).toBe('record-closed');
 });
 
-test('a latecomer is sent nothing about the forts', async () => {
+test('a latecomer who watches a running night is sent nothing about the state of its forts (Multi-Paxos slots)', async () => {
   const watcher = await new LivePlayer(server.origin, 'Cem').joinLate(host);
   await Promise.all([watcher.enter(true), host.enter(true)]);
   expect(host.log.length).toBeGreaterThan(0);
@@ -53,7 +53,7 @@ test('after its night, a fort’s record can be fetched, presented and shared li
   expect((await open('A1')).log).toMatchObject({ seat: 'A1', header: { id: session } });
 });
 
-test('a fort that the night doesn’t have is refused', async () => {
+test('a request for the record of a fort (Multi-Paxos slot) that the night doesn’t have is refused', async () => {
   await end();
   const session = `${night}.13`;
   expect(await host.request('record', { session })).toMatchObject({ code: 'unknown-session' });

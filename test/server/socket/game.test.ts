@@ -54,7 +54,7 @@ describe('a game over real sockets', () => {
     table.close();
   });
 
-  test('is played to a verdict, and the judge says the same of its record', async () => {
+  test('is played to a verdict, and judging its record again gives the same verdict', async () => {
     const table = await seatTable(server);
     await round(table, 'P1', 1, '06:00');
     await round(table, 'P2', 2, '06:00');
@@ -85,7 +85,7 @@ describe('a game over real sockets', () => {
     table.close();
   });
 
-  test('the record is the host’s alone until it is released', async () => {
+  test('only the host can fetch a finished game’s record until the host releases it', async () => {
     const table = await seatTable(server);
     expect(await table.host.request('record', {})).toMatchObject({ ok: false, code: 'record-closed' });
     await table.host.do({ type: 'end' });
@@ -119,7 +119,7 @@ describe('a game over real sockets', () => {
     table.close();
   });
 
-  test('guided: a wrong act is blocked with its rule, and nothing of it is logged', async () => {
+  test('at the guided level, a move that breaks a rule is blocked with that rule, and is not logged', async () => {
     const table = await seatTable(server, settingsWith({}, { level: 'guided' }));
     const early = await table.at('P1').act({ type: 'accept', to: ['A1'], n: 1, value: '06:00' });
     expect(early).toEqual({ ok: false, code: 'blocked', params: { rule: 'O1' } });

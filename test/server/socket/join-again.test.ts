@@ -50,18 +50,21 @@ test('many concurrent joins with one token make one member, even before anything
   expect(names()).toEqual(['guest', 'Ann']);
 });
 
-test('name-taken: another token does not get the name, nor a place', async () => {
+test('joining under a taken name with another token is refused', async () => {
   await guest().request('join', { code: host.code, name: 'Ann', token: newToken() });
   const other = await guest().request('join', { code: host.code, name: 'Ann', token: newToken() });
   expect(other).toMatchObject({ ok: false, code: 'name-taken' });
 });
 
-test('without a token the server makes one', async () => {
+test('a join without a token is given one by the server', async () => {
   const answer = await guest().request('join', { code: host.code, name: 'Ann' });
   expect(answer).toMatchObject({ ok: true, token: expect.stringMatching(/^[\w-]{32}$/) as string });
 });
 
-test.each(['', 'short', 'x'.repeat(33), `${'x'.repeat(31)} `])('bad-request: the token "%s"', async (token) => {
-  const answer = await guest().request('join', { code: host.code, name: 'Ann', token });
-  expect(answer).toMatchObject({ ok: false, code: 'bad-request' });
-});
+test.each(['', 'short', 'x'.repeat(33), `${'x'.repeat(31)} `])(
+  'a join with the malformed token “%s” is refused',
+  async (token) => {
+    const answer = await guest().request('join', { code: host.code, name: 'Ann', token });
+    expect(answer).toMatchObject({ ok: false, code: 'bad-request' });
+  },
+);

@@ -65,7 +65,7 @@ describe('a lesson in a room', () => {
     await player.until(() => player.room?.you.part?.done === 1, 'the cue to be done');
   });
 
-  test('bots act at their cues and rest after them, and nobody sees the part of another', async () => {
+  test('bots make their scripted moves on cue and no others, and nobody sees another seat’s script', async () => {
     const player = await alone('A1', { stage: HELD_BACK });
     expect(player.room?.you.part).toBeNull();
     const other = await new LivePlayer(server.origin, 'Bob').joinLate(player);
@@ -83,7 +83,7 @@ describe('a lesson in a room', () => {
   test.each([
     ['exam', 'errs by its temper', ['07:00'], []],
     ['guided', 'drops a part whose act is blocked, and plays on honestly', [], ['06:00']],
-  ] as const)('O3: at the level %s a stubborn bot %s', async (level, _, proposed, claimed) => {
+  ] as const)('at the level %s, a bot scripted to insist on its own value %s', async (level, _, proposed, claimed) => {
     const accepts = { type: 'answered', kind: 'accept', n: 1, times: 3 } as const;
     const player = await alone('P3', {
       level,
@@ -103,7 +103,7 @@ describe('a lesson in a room', () => {
     expect(claims.filter((value) => value === '06:00')).toEqual(claimed);
   });
 
-  test('a part goes on where it was after the server has been started anew', async () => {
+  test('a player’s scripted part resumes where it was after a server restart', async () => {
     const player = await alone('P2', { stage: HELD_BACK });
     await passTime(clock, 3500, [player], 500);
     await server.close();
@@ -113,7 +113,7 @@ describe('a lesson in a room', () => {
     expect(again.room?.you.part).toMatchObject({ done: 0, due: true });
   });
 
-  test('O4: the secret of a saboteur is told to its seat alone, and to everybody once the game is over', async () => {
+  test('the rule that a saboteur is to break is told only to that seat, and to everybody once the game is over', async () => {
     const secret: LessonScript = { P1: { breaks: 'O4' } };
     const player = await alone('P1', { stage: secret });
     const other = await new LivePlayer(server.origin, 'Bob').joinLate(player);
@@ -143,7 +143,7 @@ describe('a lesson in a room', () => {
     expect(other.room?.lesson).toEqual({ id: 'the-next', own: null, played: 'the-next', saboteurs: [] });
   });
 
-  test('the secret is not told in the lobby, not even to its seat', async () => {
+  test('the rule that a saboteur is to break is not told in the lobby, not even to that seat', async () => {
     const player = await new LivePlayer(server.origin, 'Ada').open(
       settingsWith({}, { lesson: { id: 'a-lesson' }, stage: { P1: { breaks: 'O4' } } }),
     );

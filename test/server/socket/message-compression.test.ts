@@ -64,7 +64,7 @@ test.each([
   ['client_no_context_takeover', { clientNoContextTakeover: true }],
   ...[8, 9, 12, 15].map((bits) => [`server_max_window_bits=${bits}`, { serverMaxWindowBits: bits }]),
   ['client_max_window_bits=9', { clientMaxWindowBits: 9 }],
-])('messages arrive whole in both directions after %s', async (_, offer) => {
+])('compressed messages arrive intact in both directions when the client negotiates with %s', async (_, offer) => {
   const { client, ours, tcp, atClient, atServer } = await connect(offer);
   for (const text of CONVERSATION) for (const end of [ours, client]) end.send(text);
   expect(textsOf(await atClient(CONVERSATION.length))).toEqual(CONVERSATION);
@@ -83,7 +83,7 @@ test('a frame that repeats an earlier one takes only a few bytes', async () => {
   expect(tcp.bytesWritten - before).toBeLessThan(50);
 });
 
-test('a ping behind 200 frames is written in the same turn', async () => {
+test('a ping queued behind 200 frames is written in the same event loop turn', async () => {
   const { ours, tcp, atClient } = await connect();
   for (let i = 0; i < 200; i += 1) ours.send(`42["log",${i}]`);
   ours.send('2');
@@ -93,7 +93,7 @@ test('a ping behind 200 frames is written in the same turn', async () => {
   expect(tcp.bytesWritten).toBe(written);
 });
 
-test("a pong behind the requests to enter a full class's rooms is read within two turns", async () => {
+test('a pong queued behind the requests to enter a full class’s rooms is read within two event loop turns', async () => {
   const { sendAtOnce, atServer } = await connect();
   await sendAtOnce([...Array.from({ length: 67 }, (_, i) => `42${i}["enter",{"code":"${i}"}]`), '3']);
   expect(turnsOf(await atServer(68))).toBeLessThanOrEqual(2);

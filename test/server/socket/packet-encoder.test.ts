@@ -17,7 +17,7 @@ const PACKETS: readonly Packet[] = [
   { type: PacketType.ACK, nsp: '/', data: [], id: 13 },
 ];
 
-test.each(PACKETS)('%j', (packet) => {
+test.each(PACKETS)('the packet %j is encoded exactly as the Socket.IO encoder does it', (packet) => {
   expect(new parser.Encoder().encode(packet)).toEqual(new Encoder().encode(packet));
 });
 

@@ -53,7 +53,7 @@ async function botsPlay(settings, seat = '') {
 describe.each(PROTOCOLS)('a room of %s', (protocol) => {
   const other = PROTOCOLS.find((id) => id !== protocol);
 
-  test('names its protocol, and refuses the moves of the other', async () => {
+  test('reports its protocol, and refuses the moves of the other protocol', async () => {
     const { host, at } = await seatTable(server, settingsOf(protocol));
     expect(at('A1').room.protocol).toBe(protocol);
     expect((await host.request('look', { code: host.code })).room.protocol).toBe(protocol);
@@ -67,7 +67,7 @@ describe.each(PROTOCOLS)('a room of %s', (protocol) => {
     expect((await endAndRead(host)).events.filter(({ type }) => type === 'sent' || type === 'wrote')).toHaveLength(1);
   });
 
-  test("bots sit out a raid and a restart, and the verdict is the judge's", async () => {
+  test('a crashed bot sends nothing until it recovers, even across a server restart, and the verdict matches the record', async () => {
     const first = await botsPlay(settingsOf(protocol, { pace: [500, 500] }));
     await passTime(clock, 1000, [first], 500);
     await first.do({ type: 'raid', seat: 'P1' });
@@ -86,7 +86,7 @@ describe.each(PROTOCOLS)('a room of %s', (protocol) => {
     expect(host.verdict.verdict).toMatchObject({ quadrant: 'sound', violations: [] });
   });
 
-  test('the red army and the instructor raid, and a pause stops the countdown', async () => {
+  test('the red army and the instructor can crash a seat, and a pause stops the countdown to its recovery', async () => {
     const red = new LivePlayer(server.origin, 'red');
     const { host, at } = await seatTable(server, settingsOf(protocol), { red });
     const everyone = [host, red, at('P1'), at('A1'), at('A2')];
@@ -108,7 +108,7 @@ describe.each(PROTOCOLS)('a room of %s', (protocol) => {
     ]);
   });
 
-  test('a host who plays cannot raid', async () => {
+  test('a host who also plays cannot crash a seat', async () => {
     const host = await botsPlay(settingsOf(protocol), 'A1');
     expect(await host.act({ type: 'raid', seat: 'P1' })).toMatchObject({ code: 'not-your-act' });
   });
@@ -138,7 +138,7 @@ test.each([
 });
 
 describe('forks', () => {
-  test('keep a raid: its letters stay burnt, and the seat recovers when it was due to', async () => {
+  test('keep a crashed seat down until it was due to recover, and its unanswered letters stay lost', async () => {
     const { host, at } = await seatTable(server, settingsOf('paxos', { pace: [600_000, 600_000] }));
     await at('P1').do(PREPARE.paxos);
     await passTime(clock, 1000, [host]);
@@ -169,7 +169,7 @@ describe.each([1, 2])('a client of wire version %i', (version) => {
     expect(await old().request('join', { code, name: 'Old' })).toMatchObject({ code: 'old-version' });
   });
 
-  test('is never shown a room that has changed to it, and learns why when it enters again', async () => {
+  test('is disconnected when its room changes to two-phase commit, and is told that it is too old when it re-enters', async () => {
     const host = await new LivePlayer(server.origin, 'host').open();
     const guest = await old().join(host.code);
     await host.arrange({ type: 'settle', settings: settingsOf(COMMIT) });
@@ -179,7 +179,7 @@ describe.each([1, 2])('a client of wire version %i', (version) => {
     expect(await again.enter()).toMatchObject({ code: 'old-version' });
   });
 
-  test('is refused its moves during a raid, and plays on afterwards', async () => {
+  test('has its moves refused while its seat is crashed, and plays on after recovery', async () => {
     const host = await new LivePlayer(server.origin, 'host').open(settingsOf('paxos'));
     const guest = await old().join(host.code);
     await guest.sit('P1');

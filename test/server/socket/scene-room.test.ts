@@ -114,7 +114,7 @@ describe('the ending of a scene', () => {
   });
 });
 
-describe('a scene goes on', () => {
+describe('a scripted scene can still be finished', () => {
   test('after a restart with letters under way, and after another at a question', async () => {
     const restart = async (player: LivePlayer, name: string): Promise<LivePlayer> => {
       await server.close();
@@ -131,7 +131,7 @@ describe('a scene goes on', () => {
     expect(third.log).toEqual(redacted(await endAndRead(third), { role: 'player', seat: 'P1' }));
   });
 
-  test('after a restart in the middle of a raid on the player', async () => {
+  test('after a restart while the player’s seat is crashed', async () => {
     const steps = [prepare('P1'), { do: 'raid', on: 'P1' }, ask('chosen'), { do: 'recover', on: 'P1' }] as const;
     const scene = { officers: ['P1'], steps: [...steps, accept('P1'), announce('P1')] } as const;
     const player = await alone('P1', settingsWith({}, { scene }));
@@ -206,7 +206,7 @@ describe('a fork of a scene is an ordinary game', () => {
     return host;
   };
 
-  test('the held letters arrive, and the raided seat plays on', async () => {
+  test('letters that the script held back arrive, and the crashed seat recovers and plays on', async () => {
     const held = { ...prepare('P1'), letters: [{ match: { kind: 'promise' }, do: 'hold' }] } as const;
     const scene = { officers: ['P1'], steps: [held, { do: 'raid', on: 'P1' }, ask('chosen')] } as const;
     const host = await forkOf(new SceneTable(sceneHeader(scene), 'P1').followToQuestion(), 'P1');
@@ -219,7 +219,7 @@ describe('a fork of a scene is an ordinary game', () => {
     expect((await endAndRead(host)).header).not.toHaveProperty('scene');
   });
 
-  test('violations that the rain caused are still blamed on the world, not on the player', async () => {
+  test('violations caused by a notebook that the script erased are still not blamed on the player', async () => {
     const table = new SceneTable(lessonHeader(lostNotebook), 'A2');
     const host = await forkOf(
       table.follow(() => table.view.mishap === 'rain'),

@@ -13,7 +13,7 @@ test.each([
   ['log', 'internal'],
   ['heads', 'leaf'],
 ])(
-  'the tree of %s is broken: the server starts with all games, deletes none, and keeps the broken file',
+  'with a corrupt B-tree page in %s, the server starts with all games, deletes none, and keeps the broken file',
   async (...args) => {
     const folder = temporaryFolder();
     const file = path.join(folder, 'three-armies.db');

@@ -11,7 +11,7 @@ test.each([
   ['serve --port 0', "/lib64/libm.so.6: version `GLIBC_2.29' not found", 'newer C or C++ library'],
   ['backup b.db', 'was compiled against NODE_MODULE_VERSION 115.', 'another version of Node'],
   ['restore three-armies.db', 'invalid ELF header', 'does not run on this system'],
-])('"%s" says how to build the driver after: %s', (command, message, cause) => {
+])('“%s” explains how to rebuild the SQLite driver when loading it fails with: %s', (command, message, cause) => {
   const mock = `const { dlopen } = process;
     process.dlopen = (...args) => {
       if (args[1].includes('better-sqlite3')) throw new Error(${JSON.stringify(message)});

@@ -21,7 +21,7 @@ function tamper(sql: string): void {
 }
 
 describe('a file that cannot be a store', () => {
-  test('of a newer version is refused, with both versions, and stays as it is', async () => {
+  test('from a newer schema is refused with an error that names both versions, and is left unchanged', async () => {
     await sqliteStore(file).close();
     tamper(`PRAGMA user_version = ${SCHEMA_VERSION + 1}`);
     const bytes = readFileSync(file);
@@ -69,7 +69,7 @@ describe('a damaged stream', () => {
     ['a part leads to itself', `UPDATE log SET prev = id WHERE ${PART}`],
     ['a part leads nowhere', `UPDATE log SET prev = 1000 WHERE ${PART}`],
     ['the parts before are cut off', `UPDATE log SET prev = NULL WHERE ${PART}`],
-  ])('%s: reading it is rejected and names it; the other stream is read', async (_what, sql) => {
+  ])('when %s, reading fails with the stream’s name, and another stream is still readable', async (_what, sql) => {
     tamper(sql);
     const store = sqliteStore(file);
     await expect(store.read('a')).rejects.toThrow(/^stream a cannot be read: /);
@@ -82,15 +82,18 @@ describe('a damaged stream', () => {
     ['is longer than its parts', 'length = 7'],
     ['seems empty', 'length = 0'],
     ['ends in another stream', 'last = (SELECT max(id) FROM log)'],
-  ])('a head that %s is rebuilt before the stream is read or continued', async (_what, change) => {
-    const store = sqliteStore(file);
-    tamper(`UPDATE heads SET ${change} WHERE stream = 'a'`);
-    expect(await linesOf(store, 'a')).toHaveLength(6);
-    tamper(`UPDATE heads SET ${change} WHERE stream = 'a'`);
-    expect(await store.commit([append('a', 6)])).toEqual(['kept']);
-    expect(await linesOf(store, 'a')).toEqual([0, 1, 2, 3, 4, 5, 6].map((at) => lineAt('a', at)));
-    await store.close();
-  });
+  ])(
+    'a head (the stream’s index row) that %s is rebuilt before the stream is read or appended to',
+    async (_what, change) => {
+      const store = sqliteStore(file);
+      tamper(`UPDATE heads SET ${change} WHERE stream = 'a'`);
+      expect(await linesOf(store, 'a')).toHaveLength(6);
+      tamper(`UPDATE heads SET ${change} WHERE stream = 'a'`);
+      expect(await store.commit([append('a', 6)])).toEqual(['kept']);
+      expect(await linesOf(store, 'a')).toEqual([0, 1, 2, 3, 4, 5, 6].map((at) => lineAt('a', at)));
+      await store.close();
+    },
+  );
 
   test('an old row without a checksum is read, unless it is not valid JSON', async () => {
     tamper('UPDATE log SET sum = NULL');

@@ -83,7 +83,7 @@ test(`seed ${SEED}: with a byte corrupted in each of ${FLIPS} places, no altered
   }
 });
 
-test('a head whose columns have shifted is not taken for an old one without a checksum', async () => {
+test('a stream’s index row whose columns were shifted by corruption is not mistaken for an old row without a checksum', async () => {
   const begun = Date.now();
   const file = path.join(temporaryFolder(), 'games.db');
   const { store: first, db } = openWithConnection(file);
@@ -108,7 +108,7 @@ test('a head whose columns have shifted is not taken for an old one without a ch
   }
 });
 
-test('a stream survives when the pointer to its head is damaged and leads to another head', async () => {
+test('repair keeps a stream when the pointer to its index row is corrupted and leads to another stream’s row', async () => {
   const file = path.join(temporaryFolder(), 'games.db');
   const { store: first, db } = openWithConnection(file);
   await grow(first, STREAMS, 0);

@@ -94,7 +94,7 @@ describe.runIf(isInstalled('PostgreSQL'))('the store in PostgreSQL', () => {
       ['all of it is gone', `DELETE FROM LOG WHERE stream = 'a'`],
       ['it is longer than its parts', `UPDATE three_armies.heads SET length = 7 WHERE stream = 'a'`],
       ['it is shorter than its parts', `UPDATE three_armies.heads SET length = 5 WHERE stream = 'a'`],
-    ])('%s: reading it is rejected and names it; the other stream is read', async (_what, change) => {
+    ])('when %s, reading fails with the stream’s name, and another stream is still readable', async (_what, change) => {
       await sql(address, EMPTY);
       await store.commit([append('a', 0, 2), append('b', 0)]);
       await store.commit([append('a', 2, 3), append('b', 1)]);
@@ -225,7 +225,7 @@ describe.runIf(isInstalled('PostgreSQL'))('the store in PostgreSQL', () => {
 });
 
 test.runIf(isInstalled('PostgreSQL'))(
-  'the migration adds checksums to heads and names, and an older server keeps them valid',
+  'the migration adds checksums to stream index rows and names, and an older server keeps them valid',
   async () => {
     const address = await newDatabase();
     const old = await opened(address);
@@ -260,7 +260,7 @@ describe.runIf(isInstalled('PostgreSQL'))('names from before schema 5', () => {
   ] as const;
 
   test.each(BACK.map(([version]) => version))(
-    'those of schema %i are kept, and can then be corrected',
+    'those of schema %i survive the migration, and a later flipped bit in one is corrected',
     async (version) => {
       const address = await newDatabase();
       const old = await opened(address);

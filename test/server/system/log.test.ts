@@ -44,7 +44,7 @@ test.each([
   ['info', false],
   ['debug', true],
 ] as const)(
-  'at the level %s the log has IP addresses: %s; it has no names, and there are no cookies',
+  'at level %s the log includes IP addresses: %s; it never has player names, and the server sets no cookies',
   async (level, has) => {
     const lines: string[] = [];
     const log = newLog(level, { write: (line) => void lines.push(line) });

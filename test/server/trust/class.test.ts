@@ -128,7 +128,7 @@ describe('acting for others', () => {
     expect([await logs(here), await logs(elsewhere)]).toEqual(before);
   });
 
-  test('an instructor has no say in another class', async () => {
+  test('an instructor cannot act on the rooms or games of another class', async () => {
     const [here, elsewhere] = [await school(), await school()];
     const before = await logs(elsewhere);
     const foreign = { room: elsewhere.room, session: elsewhere.session };
@@ -156,7 +156,7 @@ describe('acting for others', () => {
     expect(await logs(elsewhere)).toEqual(before);
   });
 
-  test('not-student: the instructor answers no question', async () => {
+  test('the instructor is refused when answering a question as a student', async () => {
     const { instructor } = await school();
     const guess = { chosen: false, value: null, open: true, known: [] };
     const answer = await instructor.request('study', { id: 'a-guess-by-hand', command: { type: 'guess', guess } });
@@ -277,7 +277,7 @@ describe('the instructor’s link', () => {
     expect(answer).toMatchObject({ ok: false, code: 'wrong-passphrase' });
   });
 
-  test('wrong-password: a server that asks for one opens no class without it', async () => {
+  test('a server that has a class password opens no class without it', async () => {
     const guarded = await startServer({ classPassword: 'school' });
     const instructor = instructorAt(guarded);
     const token = newToken();

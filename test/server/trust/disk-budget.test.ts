@@ -19,7 +19,7 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 const FULL = { ok: false, code: 'storage-full' };
 const quiet = { warn: () => undefined };
 
-test('new rooms stop first, then rooms outside classes; a class goes on, and all resumes when space is freed', async () => {
+test('as the disk fills, new rooms are refused, then moves outside classes; classes go on, and freeing space restores all', async () => {
   let used = 0;
   const store = { ...memoryStore(Date.now), diskUse: () => Promise.resolve({ used, free: Infinity }) };
   const server = await startServer({ store, limits: { diskBytes: 100 } });
@@ -66,7 +66,7 @@ const STORES = {
   PostgreSQL: async () => openPostgres(await newDatabase(), quiet, TEST_LIMITS),
 };
 
-test.for(Object.keys(STORES))('%s reports what it has written', async (kind, { skip }) => {
+test.for(Object.keys(STORES))('the disk use reported by %s grows with the data written', async (kind, { skip }) => {
   skip(kind === 'PostgreSQL' && !isInstalled('PostgreSQL'));
   const store = await STORES[kind]();
   if (typeof store === 'string') throw new Error(store);

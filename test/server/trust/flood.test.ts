@@ -74,7 +74,7 @@ test('one address gets only its share of sockets, and players in a room keep the
   for (const one of [player, ...others, elsewhere]) one.close();
 });
 
-test('idle sockets that fill the server shut nobody out: the address with the most gives way', async () => {
+test('when idle sockets fill the server, a newcomer gets in and the address with the most sockets loses one', async () => {
   server = await startServer({ limits: { sockets: 3 } });
   const from = (last: number) => ({ headers: { 'x-forwarded-for': `203.0.113.${last}` } });
   const idle: RawSocket[] = [];
@@ -85,8 +85,8 @@ test('idle sockets that fill the server shut nobody out: the address with the mo
   for (const one of [...idle, late]) one.close();
 });
 
-describe('10 MB at once', () => {
-  test('over a WebSocket, closes only that socket', async () => {
+describe('the message size limit', () => {
+  test('a 10 MB message over a WebSocket closes only that socket', async () => {
     server = await startServer();
     const { host, at, close } = await seatTable(server);
     const heard = at('A2').received.length;
@@ -100,7 +100,7 @@ describe('10 MB at once', () => {
     close();
   });
 
-  test('is read just below the limit, and not just above it', async () => {
+  test('a message at the limit is read, and one a byte longer closes its socket', async () => {
     server = await startServer();
     const frame = (size: number) => `421["act","${'x'.repeat(size - '421["act",""]'.length)}"]`;
     const small = await RawSocket.connect(server.origin);
@@ -114,7 +114,7 @@ describe('10 MB at once', () => {
     small.close();
   });
 
-  test('over polling, is refused, and the server keeps running', async () => {
+  test('a 10 MB message over polling is refused, and the server keeps running', async () => {
     server = await startServer();
     const { at, close } = await seatTable(server);
     const url = `${server.origin}/socket.io/?EIO=4&transport=polling`;

@@ -12,7 +12,7 @@ afterEach(async () => {
   await server.close();
 });
 
-test('a full room ends its game and takes no more changes, also after a restart; its record can be read', async () => {
+test('a room whose log is full ends its game and refuses changes, also after a restart; its record can be read', async () => {
   const store = memoryStore(Date.now);
   const limits = { roomLog: 12_000 };
   server = await startServer({ store, limits });
@@ -36,7 +36,7 @@ test('a full room ends its game and takes no more changes, also after a restart;
   expect(await again.request('record', {})).toMatchObject({ ok: true });
 });
 
-test('a full class warns and takes no more work, but its people still get in, and its instructor can tidy up', async () => {
+test('a class whose log is full warns and refuses more work, but people still get in, and its instructor can tidy up', async () => {
   server = await startServer({ limits: { classLog: 12_000 } });
   const instructor = instructorAt(server);
   const code = await instructor.openClass(QUICK, 'a passphrase');

@@ -161,7 +161,7 @@ describe('requests with a missing or invalid callback', () => {
     ['two arguments', [well, well]],
     ['null as callback', [well, 'null']],
     ['many arguments', Array<string>(500).fill('1')],
-  ])('%s', async (_what, args) => {
+  ])('a move request with %s is refused', async (_what, args) => {
     expectRefusal(await fuzzer.request('act', ...args), 'act');
   });
 

@@ -42,8 +42,8 @@ async function fromElsewhere({ origin }: LiveServer, code: string): Promise<RawA
 }
 const elsewhere = process.platform === 'linux';
 
-describe('guessing', () => {
-  test('however many wrong codes come from a school, a right one opens there at once', async () => {
+describe('guessing room codes, class codes and tokens', () => {
+  test('after many wrong codes from one shared address, a right code from that address still works at once', async () => {
     server = await startServer();
     const teacher = instructorAt(server);
     const code = await teacher.openClass(undefined, 'correct horse');
@@ -75,7 +75,7 @@ describe('guessing', () => {
     await Promise.allSettled(more);
   });
 
-  test('a guesser with a new socket for each wrong code keeps nobody at the school from a room or class', async () => {
+  test('a guesser with a new socket for each wrong code does not lock others at the same address out of a room or class', async () => {
     // The clock stands still: whoever waits for a turn waits for ever.
     server = await startServer({ clock: fakeClock(), limits: { missesPerAddress: 1 } });
     const [teacher, host, token] = [stranger(), await stranger().open(), newToken()];
@@ -122,7 +122,7 @@ describe('guessing', () => {
     await Promise.all(asked);
   });
 
-  test('tokens: an unknown room answers like a known one, and however many were wrong, the right one opens', async () => {
+  test('a wrong token gets the same error whether or not the room exists, and the right token works after many wrong ones', async () => {
     server = await startServer();
     const { host, close } = await seatTable(server);
     const { code, token } = host;
@@ -160,8 +160,8 @@ test.each([
   expect(networkOf(address)).toBe(counted);
 });
 
-describe('a code alone', () => {
-  test('shows the protocol and how many seats are free, and nothing else', async () => {
+describe('a client with a room code but no token', () => {
+  test('is shown the protocol and how many seats are free, and nothing else', async () => {
     server = await startServer();
     const { host, close } = await seatTable(server);
     const code = host.code.toLowerCase().replace(/(...)/, '$1-');
@@ -173,7 +173,7 @@ describe('a code alone', () => {
     close();
   });
 
-  test('takes no seat that is taken, and opens neither log nor record', async () => {
+  test('cannot take an occupied seat, or read the game’s log or record', async () => {
     server = await startServer();
     const { host, at, close } = await seatTable(server);
     await at('P1').do({ type: 'prepare', to: ['A2'], n: 1 });
@@ -199,7 +199,7 @@ describe('a code alone', () => {
     expect((await one.enter()).ok).toBe(true);
   });
 
-  test('before it has entered, a socket may do nothing', async () => {
+  test('cannot move, sit or fetch the record before it has entered the room', async () => {
     server = await startServer();
     const nobody = stranger();
     const answers = [
@@ -211,7 +211,7 @@ describe('a code alone', () => {
   });
 });
 
-test('joining a room is limited', async () => {
+test('a join beyond a room’s join limit is refused with too-many', async () => {
   server = await startServer({ limits: { joinsPerRoom: 3, members: 4 } });
   const host = await stranger().open();
   for (const name of ['a', 'b', 'c']) await stranger().request('join', { code: host.code, name });

@@ -15,7 +15,7 @@ afterAll(async () => {
 });
 
 describe('a host who plays', () => {
-  test('neither plays the red army nor is shown what it would see', async () => {
+  test('can neither make the red army’s moves nor see the red army’s events', async () => {
     const host = await new LivePlayer(server.origin, 'playing host').open(settingsWith({ walk: [HOUR, HOUR] }));
     await host.sit('A1');
     await host.arrange({ type: 'fill' });

@@ -26,7 +26,7 @@ describe('normalising a name', () => {
     ['an emoji', '🐼', '🐼'],
     ['60 characters', 'x'.repeat(60), 'x'.repeat(60)],
     ['60 characters beyond the basic plane', '🐼'.repeat(60), '🐼'.repeat(60)],
-  ])('%s', (_what, raw, kept) => {
+  ])('gives the expected name for this input: %s', (_what, raw, kept) => {
     expect(tidyName(raw)).toBe(kept);
   });
 
@@ -50,7 +50,7 @@ describe('normalising a name', () => {
     [`Rene${hex(0x301)}`, `Ren${hex(0xe9)}`],
     [`${hex(0xfb01)}n`, 'Fin'],
     [hex(0x2160), 'I'],
-  ])('%s and %s are the same', (a, b) => {
+  ])('%s and %s count as the same name', (a, b) => {
     expect(sameName(a, b)).toBe(true);
     expect(sameName(a, `${b}2`)).toBe(false);
   });
@@ -76,18 +76,21 @@ describe('over the wire', () => {
   });
 
   test.each(['ann', ' ANN ', `a${hex(0x200b)}nn`, hex(0xff21, 0xff4e, 0xff4e), `ann${hex(0x3164)}`])(
-    'name-taken: %s looks like Ann',
+    'joining as %s is refused with name-taken when Ann is in the room',
     async (name) => {
       const answer = await guest(name).request('join', { code: host.code, name });
       expect(answer).toMatchObject({ ok: false, code: 'name-taken' });
     },
   );
 
-  test.each(['', hex(0x200b), 'x'.repeat(61)])('bad-name: "%s"', async (name) => {
-    const player = guest('nobody');
-    expect(await player.request('join', { code: host.code, name })).toMatchObject({ code: 'bad-name' });
-    expect(await player.request('open', { name })).toMatchObject({ ok: false, code: 'bad-name' });
-  });
+  test.each(['', hex(0x200b), 'x'.repeat(61)])(
+    'joining or opening a room as “%s” is refused with bad-name',
+    async (name) => {
+      const player = guest('nobody');
+      expect(await player.request('join', { code: host.code, name })).toMatchObject({ code: 'bad-name' });
+      expect(await player.request('open', { name })).toMatchObject({ ok: false, code: 'bad-name' });
+    },
+  );
 
   test('of two concurrent joins with the same name, one gets name-taken', async () => {
     const answers = await Promise.all(
@@ -103,18 +106,21 @@ describe('over the wire', () => {
     expect(second.room?.you.name).toBe('Cem');
   });
 
-  test.each(['leave', 'remove'] as const)('after "%s" the name is not kept', async (type) => {
-    host = await guest('Ann').open(settingsWith());
-    const guests = async () => [...(await store.names(roomStream(host.code))).values()];
-    const player = await guest('Eva').join(host.code);
-    expect(await guests()).toContain('Eva');
-    if (type === 'leave') await player.arrange({ type });
-    else await host.arrange({ type, member: player.room?.you.member ?? '' });
-    await eventually(async () => !(await guests()).includes('Eva'), 'the name to be forgotten');
-    expect(await guests()).toContain('Ann');
-  });
+  test.each(['leave', 'remove'] as const)(
+    'after a “%s” command, the member’s name is deleted from the store',
+    async (type) => {
+      host = await guest('Ann').open(settingsWith());
+      const guests = async () => [...(await store.names(roomStream(host.code))).values()];
+      const player = await guest('Eva').join(host.code);
+      expect(await guests()).toContain('Eva');
+      if (type === 'leave') await player.arrange({ type });
+      else await host.arrange({ type, member: player.room?.you.member ?? '' });
+      await eventually(async () => !(await guests()).includes('Eva'), 'the name to be forgotten');
+      expect(await guests()).toContain('Ann');
+    },
+  );
 
-  test('names are in no record', async () => {
+  test('a game’s record contains no player names', async () => {
     const name = '<i>Dora</i>';
     host = await guest('Ann').open(settingsWith());
     const player = await guest(name).join(host.code);

@@ -45,7 +45,7 @@ describe.each([
   ['polling', byPolling, 200, 403],
   // Engine.IO turns every upgrade away with the same status.
   ['a websocket', byWebSocket, 101, 400],
-] as const)('by %s', (_name, knock, open, refused) => {
+] as const)('the origin check when connecting by %s', (_name, knock, open, refused) => {
   const FOREIGN: readonly (readonly [string, () => Record<string, string>])[] = [
     ['another site', () => ({ Origin: 'https://evil.example' })],
     ['another port of this host', () => ({ Origin: `http://${host.split(':')[0]}:1` })],
@@ -89,7 +89,7 @@ test.each([
   ['a version-1 program connects', 1, {}, CONNECTED],
   ['so does one that calls itself a browser', 1, BROWSER, CONNECTED, '&home=&version=1'],
   ['a version-1 program in a browser connects', 1, { ...BROWSER, Origin: 'https://play.example.org' }, CONNECTED],
-])('%s', async (_what, version, headers, response, query = '') => {
+])('the handshake’s version check: %s', async (_what, version, headers, response, query = '') => {
   const ws = new WebSocket(`ws://${host}${PATH}websocket${query}`, { headers });
   const frames: string[] = [];
   await new Promise<void>((resolve) => {

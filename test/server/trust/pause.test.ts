@@ -66,7 +66,7 @@ describe('a pause', () => {
     ]);
   });
 
-  test('holds dawn back as well', async () => {
+  test('also stops the countdown to dawn, when the game ends', async () => {
     const { host } = table;
     await host.do({ type: 'dawn', within: 5000 });
     expect(await host.act({ type: 'dawn', within: 5000 })).toMatchObject({ ok: false, code: 'dawn-called' });
@@ -142,7 +142,7 @@ describe('a restarted server', () => {
     again.close();
   });
 
-  test('tells a room that its game has ended, if it had not been told', async () => {
+  test('marks a room’s game as over if the server died between ending the game and updating the room', async () => {
     const { host } = table;
     const log = store.commit;
     // The server dies between the end of the game and the room's own line about it.

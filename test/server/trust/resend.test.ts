@@ -26,7 +26,7 @@ describe('a command that is sent again', () => {
     close();
   });
 
-  test('has one effect if two sockets of one place send it at once', async () => {
+  test('has one effect if two tabs of one player send it at once', async () => {
     const { host, at, close } = await seatTable(server);
     const tabs = [at('P1'), await secondTab(server.origin, at('P1'), 'other tab')];
     const answers = await Promise.all([...tabs, ...tabs].map((tab) => tab.act(prepare(1), ID)));
@@ -50,7 +50,7 @@ describe('a command that is sent again', () => {
     close();
   });
 
-  test('is reported to a client that resumes its log', async () => {
+  test('a client that reconnects gets the event that it missed exactly once', async () => {
     const { at, close } = await seatTable(server);
     const general = at('A1');
     const before = general.log.length;
@@ -85,7 +85,7 @@ describe('a command that is sent again', () => {
     close();
   });
 
-  test.each(['__proto__', 'constructor', 'hasOwnProperty'])('may have the id %s', async (id) => {
+  test.each(['__proto__', 'constructor', 'hasOwnProperty'])('has one effect even if its id is %s', async (id) => {
     const { host, at, close } = await seatTable(server);
     const answers = [await at('P1').act(prepare(1), id), await at('P1').act(prepare(1), id)];
     expect(answers).toMatchObject([{ ok: true }, { ok: true }]);

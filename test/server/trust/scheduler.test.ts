@@ -63,7 +63,7 @@ test('a quiet server starts every kind of request at once', () => {
   expect(served).toEqual(['look', 'roster', 'act']);
 });
 
-test('a flood gets only its share of the time, while people and quick programs at its address hardly wait', () => {
+test('a flood of requests gets only its share of server time, and light users at the same address hardly wait', () => {
   const { clock, run, connect } = floodedServer();
   const waits = [
     connect().repeat('act', 0.1, 1000),
@@ -88,7 +88,7 @@ test('400 students join at once from the address of a flood, and moves go on mea
   expect(Math.max(...moves)).toBeLessThan(25);
 });
 
-test('work that a handler does after an await counts towards the slice', async () => {
+test('work that a handler does after an await counts towards the scheduler’s time slice', async () => {
   let [busy, served, longestTurn] = [0, 0, 0];
   const scheduler = new Scheduler({ now: () => busy, busy: () => busy, soon: setImmediate }, LIMITS.busyShare);
   const attend = () => queueMicrotask(() => ([busy, served] = [busy + 2, served + 1]));
@@ -110,7 +110,7 @@ test.each([1, 400])("an instructor's command does not wait behind 400 students a
   expect(Math.max(...instructor.waits)).toBeLessThan(25);
 });
 
-test('when moves fill every turn, 400 other requests get a fifth of the time, and not just one request a turn', () => {
+test('when moves saturate the server, 400 other requests still get a fifth of its time', () => {
   const { clock, run, connect } = simulatedServer();
   (function moveAll() {
     clock.soon(moveAll);
@@ -130,14 +130,14 @@ test('bulk work from another address does not wait behind the whole flood', () =
   expect([near.served, far.served]).toEqual([[], ['roster']]);
 });
 
-test('an address that is flooding can send only one fork of the largest size at a time', async () => {
+test('an address that is flooding can upload only one forked game of the largest size at a time', async () => {
   const { rateLimits } = floodedServer();
   const maySend = async (address) => (await rateLimits.sendFork(address, LIMITS.forkBytes)) === 0;
   expect([await maySend('school'), await maySend('school')]).toEqual([true, false]);
   expect([await maySend('elsewhere'), await maySend('elsewhere')]).toEqual([true, true]);
 });
 
-test('on a server that is never idle, background work starts before a page would give up', () => {
+test('on a server that is never idle, background requests are still served within five seconds', () => {
   const { run, connect } = simulatedServer();
   connect().repeat('act', 5, 0);
   const teachers = Array.from({ length: 400 }, () => connect());

@@ -64,7 +64,7 @@ describe('a seat', () => {
     expect(answersBy('A1')).toHaveLength(3);
   });
 
-  test('may be taken by somebody else once its person has left, with all that it knows', async () => {
+  test('can be taken by a newcomer once its player has left, and the newcomer gets the seat’s whole log', async () => {
     const { host, at } = table;
     await at('P2').do({ type: 'prepare', to: ['A1'], n: 2 });
     await at('A1').letter('prepare', 'P2');
@@ -83,7 +83,7 @@ describe('a seat', () => {
     heir.close();
   });
 
-  test('keeps a bot that is on it when its person only closes the page', async () => {
+  test('is still played by its bot after its player closes the page', async () => {
     const { host, at } = table;
     await host.arrange({ type: 'bot', seat: 'A2', on: true });
     await host.until(() => seatOf('A2')?.bot === true, 'the bot');

@@ -61,7 +61,7 @@ test('only the hash of a token is kept, and no token is logged or shown to anybo
   table.close();
 });
 
-test('nothing that anybody is sent before the end holds the seed', async () => {
+test('the game’s random seed is not sent to any client before the game ends', async () => {
   server = await startServer({ ids: { seed: () => 'the-seed-of-this-game' } });
   const table = await seatTable(server);
   const watcher = await new LivePlayer(server.origin, 'watcher').joinLate(table.host);

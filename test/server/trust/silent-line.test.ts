@@ -41,7 +41,7 @@ test('the ping interval and timeout detect a dead connection within ten seconds'
   await server.close();
 });
 
-test('presence says that the player is away, the player notices, and the letter is sent exactly once', async () => {
+test('when a connection dies silently, the player is shown as away and disconnects, and a resent move counts once', async () => {
   const server = await startServer({
     limits: { ...LIMITS, pongMs: Math.min(LIMITS.pongMs * measureSlowness(), PATIENCE_MS / 2) },
   });

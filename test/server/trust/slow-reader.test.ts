@@ -61,7 +61,7 @@ describe('a socket that keeps asking and reads nothing', () => {
     table = await seatTable(server);
   });
 
-  test('has its queued answers capped over a WebSocket too', async () => {
+  test('is disconnected once too many answers are queued on its WebSocket', async () => {
     const { host, at } = table;
     // A log of some hundred kilobytes, which each entering brings anew.
     for (let n = 1; n <= 800; n += 1) await at('P1').do({ type: 'prepare', to: ['A1', 'A2', 'A3'], n });

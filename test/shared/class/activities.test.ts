@@ -24,7 +24,7 @@ const workOf = (events, who = 's1', scope = MEETING) =>
   studentMarksView(PROTOCOLS, events.reduce(withEvent, NO_CLASS), scope, who);
 const ended = (marks) => ({ type: 'meeting-ended', meeting: 1, marks, steps: [] });
 
-test('the evidence lists what was missed beside what was done, and adds up to the mark', () => {
+test('a student’s activity list shows missed and completed activities, and matches the participation mark', () => {
   expect(workOf(EVENTS)).toMatchObject({
     marks: { participation: 50 },
     activities: [
@@ -53,7 +53,7 @@ test('a game that was marked after its meeting had ended is left out, as it is f
   expect(workOf(events, 's3').activities.some(({ done }) => done)).toBe(false);
 });
 
-test('homework lists its start and its end, even if it was never begun', () => {
+test('homework is listed as two activities, starting and finishing, even for a student who never began it', () => {
   const scope = { assignment: 1 };
   const events = [offered('homework', true, ['p1'], scope), offered('homework end', false, ['p1'], scope)];
   expect(workOf(events, 'p1', scope).activities).toEqual([

@@ -40,7 +40,7 @@ test('a broken rule counts once per game, and only if it is unsafe, a root cause
   expect(count([broken(first?.seq, 'O1')], { P1: { breaks: 'O1' } })).toBe(0);
 });
 
-test('a partner shares what was done on the seat; somebody whom the class does not know is left out', () => {
+test('a student who shares a seat is credited with its moves, and a player who is not in the class is left out', () => {
   const game = activity([seated('P1', 'm2'), seated('P2', 'm9')], [broken(first?.seq, 'O1')]);
   const students = new Map([
     ['m2', 's1'],

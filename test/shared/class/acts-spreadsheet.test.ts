@@ -20,7 +20,7 @@ const rowsOf = (record: SessionRecord) => actRows(record, judgeRecord(record).vi
 const accept = { id: 'L1', from: 'P1', to: 'A2', kind: 'accept', n: 1, value: '06:00' };
 const vote = { id: 'L2', from: 'A2', to: 'P1', kind: 'accepted', n: 1, value: '06:00', re: 'L1' };
 
-describe('the acts of a game as rows', () => {
+describe('a game’s moves as spreadsheet rows', () => {
   test('each move is a row with its seat, its letter and the notebook after it, and other events are omitted', () => {
     const record = recordOf(
       { type: 'sent', letter: { id: 'L0', from: 'P1', to: 'A2', kind: 'prepare', n: 1 } },
@@ -91,7 +91,7 @@ describe('the acts of a game as rows', () => {
     expect(rowsOf(record)[0]).toMatchObject({ player: null, bot: false });
   });
 
-  test('in whole games every violation of the verdict stands in the row of its event', () => {
+  test('in whole games, every move has a row, and every violation is listed in the row of its move', () => {
     for (let seed = 1; seed <= 5; seed += 1) {
       const { header, events } = playWithBots(newPlay(headerFor(`rows ${seed}`, { capture: 0.2 })), { until: 120_000 });
       const acts = events.filter(({ type }) => ['sent', 'answered', 'wrote', 'claimed', 'ordered'].includes(type));

@@ -50,7 +50,7 @@ test('a file has no ids, and one written by hand may leave out the minutes, prot
   });
 });
 
-describe('pictures and formulas', () => {
+describe('pictures and formulas in an agenda file', () => {
   const { id, data } = testPicture(1);
   const steps = [
     { kind: 'slides', minutes: 1, slides: [`$x$ ![A dot](picture:${id})`] },
@@ -66,7 +66,7 @@ describe('pictures and formulas', () => {
     expect(read(changed({ steps })).plan.steps).toEqual(rich);
   });
 
-  test('are saved and loaded beside older text, without the pictures that no step shows', () => {
+  test('survive saving and loading alongside plain-text steps, and unused pictures are dropped', () => {
     const plan = { ...PLAN, steps: [...PLAN.steps, ...rich] };
     expect(read(writeAgendaFile(plan, { [id]: data, unused: '' }))).toEqual({
       ok: true,
@@ -108,11 +108,11 @@ describe('a file is refused', () => {
     ['too-many-steps', changed({ steps: Array.from({ length: 41 }, () => AGENDAS[20][0]) })],
     ['too-big', changed({ steps: [slides] })],
     ['bad-lesson', changed({ lessons: [{ id: 'mine' }] })],
-  ])('as %s (%#)', (code, content) => {
+  ])('with the error code %s (%#)', (code, content) => {
     expect(read(content)).toMatchObject({ ok: false, fault: { code } });
   });
 
-  test('as cut short, wherever it ends', () => {
+  test('with the error code cut-short, wherever it is truncated', () => {
     const text = writeAgendaFile({ ...PLAN, lessons: [] });
     for (let end = text.indexOf('"version"'); end < text.length; end += 1)
       expect(read(text.slice(0, end))).toMatchObject({ fault: { code: 'cut-short' } });
@@ -132,7 +132,7 @@ describe('a file is refused', () => {
     ['other-protocol', [], { kind: 'play', lesson: commitLesson?.id }],
     ['unknown-lesson', [], { kind: 'play', lesson: 'theirs' }],
     ['other-protocol', [], { kind: 'play', settings: defaultSettings(twoPhaseCommit.outline) }],
-  ])('with the step and the field: %s', (code, path, step) => {
+  ])('with the position of the invalid step and field, and the error code %s', (code, path, step) => {
     expect(read(changed({ steps: [AGENDAS[20][0], step] }))).toMatchObject({ fault: { code, path: [1, ...path] } });
   });
 });

@@ -42,7 +42,7 @@ describe('the agendas', () => {
     },
   );
 
-  test('a class opens with the agenda that it asks for, and otherwise with the one that stored logs refer to', () => {
+  test('a class opens with the requested agenda, or else with the default agenda that old stored logs rely on', () => {
     const opened = (plan?: typeof AGENDAS.free) => {
       const decision = decideAnyClassInternal(PROTOCOLS, NO_CLASS, { ...OPENED, type: 'open', plan }, 1);
       return after(NO_CLASS, decision.ok ? decision.events : []).plan.steps;
@@ -93,7 +93,7 @@ describe('moving to a step', () => {
     expect(types(taken(given(), go(0)))).toEqual(['tickets-graded', 'settled', 'stepped']);
   });
 
-  test('advances once if it is pressed twice, or on two pages', () => {
+  test('advances only one step if the same command is sent twice', () => {
     const state = after(given(), taken(given(), go(0)));
     expect(taken(state, go(0))).toEqual([]);
   });
@@ -146,7 +146,7 @@ describe('moving to a step', () => {
     expect(types(taken(byHand, { type: 'thaw' }, around([], 'R1')))).toEqual(['thawed']);
   });
 
-  test('asks nobody where all games are over', () => {
+  test('a question step asks nobody if all games are already over', () => {
     const playing = after(given(...HERE), taken(given(...HERE), go(0, 2), around(['R1'])));
     expect(taken(playing, go(2))).toEqual([{ type: 'stepped', step: 4, at: 5000 }]);
   });

@@ -46,8 +46,8 @@ const places = (state) => placesIn(state, state.rooms[0]);
 const withRole = (state, wanted) => [...places(state)].filter(([, { role }]) => role === wanted).map(([one]) => one);
 const seats = (state) => withRole(state, 'player').map((student) => places(state).get(student).seat);
 
-describe('the red army’s night', () => {
-  test.each([4, 5, 6])('takes an officer from a room of %i, who has a seat again on the next night', (count) => {
+describe('choosing a student to command the red army on the campaign’s fifth night', () => {
+  test.each([4, 5, 6])('picks a would-be officer in a room of %i, who gets a seat again on the next night', (count) => {
     const fourth = played(stepped(opened(count), 1), 4);
     expect(withRole(fourth, 'red')).toEqual([]);
     const fifth = played(fourth, 1);
@@ -59,7 +59,7 @@ describe('the red army’s night', () => {
     expect(withRole(played(fifth, 5), 'red')).toHaveLength(1);
   });
 
-  test.each(['pairs', 'watch'])('takes a seventh student who has no seat (%s)', (leftovers) => {
+  test.each(['pairs', 'watch'])('picks the seventh student, who has no seat (spare students: %s)', (leftovers) => {
     const fifth = played(stepped(opened(7, leftovers), 1), 5);
     const [commander] = withRole(fifth, 'red');
     expect(new Set(seats(fifth)).size).toBe(6);
@@ -67,7 +67,7 @@ describe('the red army’s night', () => {
     expect([places(sixth).get(commander).role, new Set(seats(sixth)).size]).toEqual(['player', 6]);
   });
 
-  test('takes nobody from a room of three, and nobody who is away', () => {
+  test('picks nobody in a room of three, and never a student who is away', () => {
     expect(withRole(played(stepped(opened(3), 1), 5), 'red')).toEqual([]);
     const fourth = played(stepped(opened(6), 1), 4);
     const [usual] = withRole(played(fourth, 1), 'red');
@@ -82,20 +82,20 @@ describe('the red army’s night', () => {
     expect([4, 5].map((count) => withRole(played(chosen, count), 'red'))).toEqual([['s2'], ['s2']]);
   });
 
-  test('gives its commander a seat in a single game that follows it', () => {
+  test('gives the commander a seat again in a single game that follows', () => {
     const fifth = played(stepped(opened(6), 1), 5);
     expect(new Set(seats(stepped(fifth, 4, {}))).size).toBe(6);
   });
 });
 
-test('a second step goes on with the next night, and a new meeting starts at the first', () => {
+test('a second campaign step in the agenda continues with the next night, and a new meeting starts at night 1', () => {
   const second = played(stepped(stepped(played(stepped(opened(6), 1), 2), 2, {}), 3), 1);
   expect(missionIn(second)).toMatchObject({ number: 3, campaign: true });
   const next = opened(2, 'bots', taught(second, { type: 'next-meeting', from: 1 }));
   expect(missionIn(played(stepped(next, 1), 1))).toMatchObject({ number: 1, campaign: true });
 });
 
-test('an older client’s step plays single missions with predictions, and a current one then starts at night 1', () => {
+test('a campaign step started by an older client plays standalone games; a current client then starts at night 1', () => {
   const ladder = played(stepped(opened(6), 1, {}), 5);
   expect(Object.keys(missionIn(ladder))).toEqual(['type', 'room', 'number', 'after']);
   expect([withRole(ladder, 'red'), quizAtStep(paxos.outline, ladder, 's1').purpose]).toEqual([[], 'prediction']);

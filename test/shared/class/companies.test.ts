@@ -36,7 +36,7 @@ test.each([
   [4, 'P1 A1 A2 A3', 3],
   [5, 'P1 A1 A2 A3 red', 3],
   [6, 'P1 A1 A2 A3 A4 red', 4],
-])('%i students play %s with %i armies', (count, roles, armies) => {
+])('in two-phase commit, %i students get the roles %s, with %i armies', (count, roles, armies) => {
   const state = seated(count);
   expect(state.rooms.map((room) => rolesIn(state, room).join(' '))).toEqual([roles]);
   expect(settingsIn(twoPhaseCommit.outline, COMMIT, state.students.values(), 'R1').armies).toBe(armies);
@@ -51,16 +51,19 @@ test('from 3 to 60 students, everybody has a role of their own in a room of thre
   }
 });
 
-test.each([3, 4, 5, 6, 9])('in a company of %i, everybody is the officer once before anybody is again', (size) => {
-  let company = new Map(Array.from({ length: size }, (_, i) => [`s${i}`, null]));
-  const officers = Array.from({ length: size }, () => {
-    company = seatGroup(twoPhaseCommit.outline, 'R1', company, true);
-    return [...company].find(([, { seat, role }]) => seat === 'P1' && role === 'player')[0];
-  });
-  expect(new Set(officers).size).toBe(size);
-});
+test.each([3, 4, 5, 6, 9])(
+  'in a group of %i, everybody is the officer once before anybody is the officer twice',
+  (size) => {
+    let company = new Map(Array.from({ length: size }, (_, i) => [`s${i}`, null]));
+    const officers = Array.from({ length: size }, () => {
+      company = seatGroup(twoPhaseCommit.outline, 'R1', company, true);
+      return [...company].find(([, { seat, role }]) => seat === 'P1' && role === 'player')[0];
+    });
+    expect(new Set(officers).size).toBe(size);
+  },
+);
 
-test('a latecomer sits beside a player until the next mission, and a room that loses students shrinks', () => {
+test('a latecomer shares a seat until the next game, and a room that loses students gets fewer seats', () => {
   let state = arrived(taught(opened(4), { type: 'step', from: 0, to: 3 }), 1);
   expect(rolesIn(state, 'R1').at(-1)).toBe('partner');
   state = internal(state, { type: 'next-mission', room: 'R1', after: 'first', present: [] });

@@ -47,7 +47,7 @@ const refused = (decision: ClassDecision, code: ClassRefusal): void => {
 const ruled = (state: ClassState, command: ClassCommand, fresh?: readonly string[]): readonly ClassEvent[] =>
   events(decideAnyClass(PROTOCOLS, state, command, around(fresh)));
 
-describe('arriving', () => {
+describe('joining a class', () => {
   test('each student gets the next pseudonym, also after somebody has left', () => {
     const state = given(...arrived(1, 2), { type: 'left', student: 's2' });
     expect(events(decideAnyClassInternal(PROTOCOLS, state, { type: 'arrive', token: 't' }, 9))).toEqual([
@@ -88,7 +88,7 @@ describe('arriving', () => {
   });
 });
 
-describe('seat', () => {
+describe('the seat command', () => {
   test('opens as many rooms as are needed, and puts everyone who waits in one', () => {
     const state = given(...arrived(1, 2, 3, 4, 5, 6, 7));
     const command: ClassCommand = { type: 'seat', all: false };
@@ -112,7 +112,7 @@ describe('seat', () => {
     expect(ruled(state, { type: 'seat', all: false })).toEqual([placed('s3', at('R1', 'P2'))]);
   });
 
-  test('with all, everyone is seated anew in new rooms', () => {
+  test('with the option all, reseats every student in new rooms', () => {
     const after = ruled(given(...TWO), { type: 'seat', all: true }, ['R2']).reduce(withEvent, given(...TWO));
     expect(after.rooms).toEqual(['R2']);
     expect([...after.students.values()].map(({ place }) => place?.seat)).toEqual(['P1', 'P2', 'P3']);
@@ -124,7 +124,7 @@ describe('seat', () => {
   });
 });
 
-describe('move', () => {
+describe('moving students', () => {
   const move = (student: string, place: SeatPlace | null): ClassCommand => ({ type: 'move', student, place });
 
   test('can put a student on a free seat, beside a player, among the watchers or in the waiting room', () => {
@@ -154,7 +154,7 @@ describe('move', () => {
     ['no-such-seat', 's3', at('R1', 'A4')],
     ['no-such-seat', 's3', { room: 'R1', seat: null, role: 'player' }],
     ['no-such-seat', 's3', { room: 'R1', seat: 'A3', role: 'watcher' }],
-  ] as const)('%s', (code, student, place) => {
+  ] as const)('an invalid move of a student is refused with %s', (code, student, place) => {
     refused(decideAnyClass(PROTOCOLS, given(...TWO), move(student, place), around()), code);
   });
 
@@ -248,7 +248,7 @@ describe('rounds', () => {
   });
 });
 
-describe('freeze and ask', () => {
+describe('pausing the games to ask the class a question', () => {
   test('a student can change their guess until the answer is shown, and the last guess counts', () => {
     let state = given(...TWO, FROZEN);
     for (const chosen of [false, true]) {
@@ -291,7 +291,7 @@ describe('freeze and ask', () => {
     refused(decideAnyClass(PROTOCOLS, state, command, { ...around(), playing: new Set(['R1']) }), 'nothing-runs');
   });
 
-  test('the ground truth is computed only for a pause', () => {
+  test('the right answers are not computed for a command that does not pause the games', () => {
     const context = { ...around([], 'R1'), truths: { R1: () => expect.fail('computed the ground truth') } };
     expect(decideAnyClass(PROTOCOLS, given(...TWO), { type: 'lock', on: true }, context).ok).toBe(true);
   });
@@ -310,7 +310,7 @@ describe('freeze and ask', () => {
     expect(state.asks[0]?.guesses.get('s1')).toEqual({ guess: GUESS, grades });
   });
 
-  test('an answer counts in the room where it was asked for, wherever its student sits afterwards', () => {
+  test('a question remembers each student’s room and seat, even after they move or leave', () => {
     const state = given(...TWO, roomed('R2'), FROZEN, { type: 'guessed', ask: 1, student: 's1', guess: GUESS });
     const moved = [placed('s1', at('R2', 'A1')), { type: 'left', student: 's2' } as const].reduce(withEvent, state);
     expect(moved.asks[0]?.asked).toEqual(

@@ -6,20 +6,26 @@ import { ALL_PROTOCOLS } from '../../../shared/protocols/registry.ts';
 
 const PUZZLES = ALL_PROTOCOLS.flatMap((one) => (one.outline.classPuzzles ?? []).map((id) => [id, one] as const));
 
-test.each(PUZZLES)('the belief that %s refutes gives a wrong answer in the vote after it', (id, protocol) => {
-  const belief = protocol.outline.refutes[id];
-  for (let seed = 0; seed < 5; seed += 1) {
-    const { options, key, explanation } = questionAgainst(protocol, belief, () => `${id} ${seed}`);
-    const wrong = options.filter((option) => option.id !== key);
-    expect(wrong.map((option) => explanation.misconceptions[option.id])).toContain(belief);
-  }
-});
+test.each(PUZZLES)(
+  'the vote after the puzzle %s has a wrong option for the misconception that the puzzle refutes',
+  (id, protocol) => {
+    const belief = protocol.outline.refutes[id];
+    for (let seed = 0; seed < 5; seed += 1) {
+      const { options, key, explanation } = questionAgainst(protocol, belief, () => `${id} ${seed}`);
+      const wrong = options.filter((option) => option.id !== key);
+      expect(wrong.map((option) => explanation.misconceptions[option.id])).toContain(belief);
+    }
+  },
+);
 
 test.each([
   ['slides', 'old-entries-count'],
   ['discuss', undefined],
   ['missions', undefined],
-])('with %s between Figure 8 and a vote, the vote tests for %s', (kind, belief) => {
-  const steps = [{ kind: 'warm-up', puzzle: 'figure-8' }, { kind }, { kind: 'discuss' }];
-  expect(refutedBefore(outline, { ...NO_CLASS, plan: { steps, at: 2 } })).toBe(belief);
-});
+])(
+  'with a %s step between Raft’s Figure 8 puzzle and a vote, the misconception that the vote targets is %s',
+  (kind, belief) => {
+    const steps = [{ kind: 'warm-up', puzzle: 'figure-8' }, { kind }, { kind: 'discuss' }];
+    expect(refutedBefore(outline, { ...NO_CLASS, plan: { steps, at: 2 } })).toBe(belief);
+  },
+);

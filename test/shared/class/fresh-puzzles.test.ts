@@ -45,13 +45,16 @@ test.each([
     { type: 'add-meeting', id: 'a', topic: null, protocol: 'paxos', steps: planWith({ puzzle: 'accept-everything' }) },
     'first-order-wins',
   ],
-])('a puzzle that is %s is passed over, except for an older client', (_, command, expected) => {
-  const [today, older] = [classOf(planWith()), classOf(planWith(), 8)];
-  for (const { teach } of [today, older]) teach(command);
-  expect([today.go(), older.go()]).toEqual([expected, 'accept-everything']);
-});
+])(
+  'the automatic choice of a warm-up puzzle skips one that is %s, except for an older client',
+  (_, command, expected) => {
+    const [today, older] = [classOf(planWith()), classOf(planWith(), 8)];
+    for (const { teach } of [today, older]) teach(command);
+    expect([today.go(), older.go()]).toEqual([expected, 'accept-everything']);
+  },
+);
 
-test('earlier meetings’ puzzles are passed over too', () => {
+test('the automatic choice of a warm-up puzzle skips the puzzles of earlier meetings', () => {
   const { teach, go } = classOf(planWith());
   expect(go()).toBe('accept-everything');
   teach({ type: 'assign', ...homework('first-order-wins') });
@@ -62,7 +65,7 @@ test('earlier meetings’ puzzles are passed over too', () => {
   expect(go()).toBe('one-reply');
 });
 
-test('a meeting keeps its puzzle on the way back, and when it is held again', () => {
+test('a meeting keeps its warm-up puzzle when the instructor returns to that step or holds the meeting again', () => {
   const { teach, go } = classOf(planWith());
   go();
   go(2);
@@ -75,9 +78,12 @@ test('a meeting keeps its puzzle on the way back, and when it is held again', ()
 test.each([
   [WIRE_VERSION, 'first-report'],
   [8, 'no-promise'],
-])('in version %i, the meeting after one that names its puzzle has %s', (version, expected) => {
-  const { teach, go } = classOf(planWith({ puzzle: 'no-promise' }), version);
-  go();
-  teach({ type: 'next-meeting', from: 1 });
-  expect(go()).toBe(expected);
-});
+])(
+  'with client version %i, the meeting after one with a hand-picked warm-up puzzle gets the puzzle %s',
+  (version, expected) => {
+    const { teach, go } = classOf(planWith({ puzzle: 'no-promise' }), version);
+    go();
+    teach({ type: 'next-meeting', from: 1 });
+    expect(go()).toBe(expected);
+  },
+);

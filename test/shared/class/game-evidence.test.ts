@@ -48,7 +48,7 @@ test("the same moves earn nothing if a student's program makes them", () => {
   expect(evidenceInGame(paxos, { header: table.play.header, events }, [], []).size).toBe(0);
 });
 
-test('a blocked move in a march is attributed to its fort, and positioned among that fort’s events', () => {
+test('a blocked move in a march is attributed to its Paxos instance, and positioned among that instance’s events', () => {
   const { record } = readRecord(PROTOCOLS, playedNight('turncoat').text);
   const { player: member } = record.events.find(({ type, seat }) => type === 'seated' && seat === 'P1');
   const command = { type: 'accept', fort: 2, to: ['A1'], n: 1000, value: '06:00' };
@@ -58,7 +58,7 @@ test('a blocked move in a march is attributed to its fort, and positioned among 
   expect(blocked[0].seq).toBeLessThan(seq / 2);
 });
 
-describe('an officer who is told of an earlier vote', () => {
+describe('grading an officer whose promises report an earlier vote', () => {
   const scene = {
     officers: ['P1', 'P2'],
     prologue: [prepare('P1'), accept('P1')],
@@ -73,13 +73,13 @@ describe('an officer who is told of an earlier vote', () => {
     return { table, wrong: { ...right, value: '23:00' } };
   }
 
-  test('earns the mark with one right proposal, however many generals it goes to', () => {
+  test('one right proposal earns full marks and counts once, however many generals it goes to', () => {
     const { evidence, marks } = found(atTheDecision().table.follow());
     expect(evidence).toMatchObject([{ concept: 'choosing', right: true, helped: false }]);
     expect(marks.understanding).toBe(100);
   });
 
-  test('is marked on a stopped move, and not on its correction', () => {
+  test('a wrong move that was blocked counts as wrong, and its correction does not count', () => {
     const { table, wrong } = atTheDecision();
     const aids = [now(table, { type: 'stopped', command: wrong }), now(table, { type: 'helped', re: null })];
     expect(found(table.follow(), aids).evidence).toMatchObject([
@@ -87,7 +87,7 @@ describe('an officer who is told of an earlier vote', () => {
     ]);
   });
 
-  test('has a blocked move listed once, unless they sent it anyway', () => {
+  test('a blocked move is listed once, and not at all if the officer sent it anyway', () => {
     const { table, wrong } = atTheDecision();
     const aid = now(table, { type: 'stopped', command: wrong });
     expect(blockedMoves(PROTOCOLS, table.follow().play, [aid, aid])).toEqual([
@@ -98,7 +98,7 @@ describe('an officer who is told of an earlier vote', () => {
     expect(blockedMoves(PROTOCOLS, insisting.play, [aid])).toEqual([]);
   });
 
-  test('earns nothing after a hint', () => {
+  test('a right move after a hint earns nothing', () => {
     const { table } = atTheDecision();
     const aids = [now(table, { type: 'helped', re: null })];
     expect(found(table.follow(), aids).marks).toMatchObject({
@@ -107,13 +107,13 @@ describe('an officer who is told of an earlier vote', () => {
     });
   });
 
-  test('is marked on a wrong move that was sent', () => {
+  test('a wrong move that was sent counts as wrong', () => {
     const { table, wrong } = atTheDecision();
     table.do(wrong);
     expect(found(table).evidence).toMatchObject([{ right: false, source: { rule: 'O3', stopped: false } }]);
   });
 
-  test('is shown to have sent a move despite the warning, with the promises that they held', () => {
+  test('a move sent despite the warning is shown as such, with the promises that the officer held', () => {
     const { table, wrong } = atTheDecision();
     const aid = now(table, { type: 'stopped', command: wrong });
     table.do(wrong);
@@ -127,12 +127,12 @@ describe('an officer who is told of an earlier vote', () => {
     });
   });
 
-  test('has left early if the game ends before the proposal', () => {
+  test('the officer counts as having left early if the game ends before the proposal', () => {
     expect(found(atTheDecision().table)).toMatchObject({ evidence: [], leftEarly: true });
   });
 });
 
-test('a general’s routine moves count once, and every report of a vote counts', () => {
+test('in grading, a general’s routine promises and acceptances count once each, but every report of a vote counts', () => {
   const steps = (['P1', 'P2', 'P1'] as const).flatMap((by) => [prepare(by), accept(by)]);
   const { byConcept } = found(new SceneTable(sceneHeader({ officers: ['P1', 'P2'], steps }), 'A3').follow()).marks;
   expect(byConcept).toMatchObject({ promising: { asked: 1 }, accepting: { asked: 1 }, reporting: { asked: 2 } });

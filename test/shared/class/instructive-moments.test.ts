@@ -112,7 +112,7 @@ const split = (session: string): FinishedGame =>
 const hasty = (session: string): FinishedGame =>
   gameOf(session, [...exchange('P1', 'A1', 1, null), ...exchange('P1', 'A1', 1, '06:00')]);
 
-test('the game that broke agreement leads, although another mistake was commoner', () => {
+test('the game that broke agreement is ranked first for discussion, although another mistake was commoner', () => {
   const games = [...['a', 'b', 'c', 'd', 'e'].map(hasty), split('split'), FLAWLESS];
   expect(listOf(games).slice(0, 2)).toMatchObject([
     { upset: 'split', erring: 1, origin: { session: 'split', seat: 'P2', rule: 'O3', similar: false } },
@@ -153,7 +153,7 @@ test('an army that attacked alone on an unproven announcement puts the blame on 
   expect(upset).toMatchObject({ kind: 'alone', causes: [{ seat: 'P1', rule: 'O8' }] });
 });
 
-test('many rooms that broke the same way leave space for other concepts', () => {
+test('when many rooms made the same mistake, the discussion list still includes other mistakes', () => {
   const list = listOf([...['a', 'b', 'c', 'd', 'e', 'f', 'g'].map(split), hasty('hasty'), ALONE]);
   expect(list.map(({ origin }) => origin?.rule)).toEqual(['O3', 'O3', 'O3', 'O3', 'X1', 'O1']);
   expect(new Set(list.map(({ origin }) => origin?.session)).size).toBe(6);
@@ -163,30 +163,33 @@ const EXAMPLES = ['', 'two-phase-commit/'].flatMap((folder) =>
   readdirSync(`examples/${folder}`).flatMap((file) => (file.endsWith('.jsonl') ? folder + file : [])),
 );
 
-test.each(EXAMPLES)('%s gives three to six different moments, led by what broke agreement', (name) => {
-  const game = example(name);
-  const { header, events, verdict } = game;
-  const { discussing } = protocolIn(PROTOCOLS, header).teaching;
-  const list = listOf([game]);
-  expect(list.length).toBeGreaterThanOrEqual(3);
-  expect(list.length).toBeLessThanOrEqual(6);
-  expect(new Set(list.map(momentId)).size).toBe(list.length);
-  expect(list[0].upset === 'split').toBe(verdict.outcome === 'broken');
-  const blamed = discussing.upsetIn(header, events, verdict)?.causes.flatMap(({ rule }) => rule ?? []) ?? [];
-  const [{ origin }] = list;
-  expect(
-    blamed.length === 0 ||
-      blamed.map((rule) => conceptOfRule(PROTOCOLS, rule)).includes(conceptOfRule(PROTOCOLS, origin?.rule ?? 'D3')),
-  ).toBe(true);
+test.each(EXAMPLES)(
+  'the example game %s yields three to six distinct moments to discuss, starting with any that broke agreement',
+  (name) => {
+    const game = example(name);
+    const { header, events, verdict } = game;
+    const { discussing } = protocolIn(PROTOCOLS, header).teaching;
+    const list = listOf([game]);
+    expect(list.length).toBeGreaterThanOrEqual(3);
+    expect(list.length).toBeLessThanOrEqual(6);
+    expect(new Set(list.map(momentId)).size).toBe(list.length);
+    expect(list[0].upset === 'split').toBe(verdict.outcome === 'broken');
+    const blamed = discussing.upsetIn(header, events, verdict)?.causes.flatMap(({ rule }) => rule ?? []) ?? [];
+    const [{ origin }] = list;
+    expect(
+      blamed.length === 0 ||
+        blamed.map((rule) => conceptOfRule(PROTOCOLS, rule)).includes(conceptOfRule(PROTOCOLS, origin?.rule ?? 'D3')),
+    ).toBe(true);
 
-  const points = discussing.pointsIn(game, verdict);
-  for (const moment of list.flatMap((one) => one.origin ?? [])) {
-    const { before } = filmAround(moment, points);
-    expect(before.filter((shot) => (points[Number(shot)]?.seq ?? 0) > moment.seq)).toEqual([]);
-  }
-});
+    const points = discussing.pointsIn(game, verdict);
+    for (const moment of list.flatMap((one) => one.origin ?? [])) {
+      const { before } = filmAround(moment, points);
+      expect(before.filter((shot) => (points[Number(shot)]?.seq ?? 0) > moment.seq)).toEqual([]);
+    }
+  },
+);
 
-test('a broken rule comes before a flawless game, and the move that was made is a wrong option', () => {
+test('a broken rule ranks above a flawless game, and its question offers the student’s move as a wrong option', () => {
   const { origin, question } = pick([FLAWLESS, OWN_VALUE, FLAWLESS]);
   expect(origin).toMatchObject({
     session: 'own-value',
@@ -215,12 +218,12 @@ test('a move that the referee stopped comes before a flawless game', () => {
   expect(question.explanation.misconceptions['time-09:00']).toBe('own-value');
 });
 
-test('a mistake whose position makes no question gets a generated one on its concept', () => {
+test('a mistake that cannot be turned into a question is replaced by a generated question on the same concept', () => {
   const { origin, question } = pick([stoppedAt('A1', { type: 'write', entry: { promised: 0 } }, 'G10')]);
   expect([origin?.similar, question.concept]).toEqual([true, 'unreliable']);
 });
 
-test('a general’s mistake after a slip in the notebook is asked about with the same seat and letter', () => {
+test('a general’s mistake that follows a wrong notebook entry yields a question with the same seat and letter', () => {
   const unwritten = exchange('P2', 'A2', 2, null).map((one) =>
     'notebook' in one ? { ...one, notebook: { promised: 1, accepted: null } } : one,
   );
@@ -244,7 +247,7 @@ test('in a flawless game, the officer who had to adopt a time is the most instru
   expect(pick([FLAWLESS])).toMatchObject({ origin: { seat: 'P2', what: 'correct' }, question: { key: 'time-06:00' } });
 });
 
-test('no moment comes twice, and generated positions follow the last one', () => {
+test('no game moment is picked twice, and generated questions are used once the moments run out', () => {
   const subjects: Subject[] = [];
   while (subjects.length < 16) subjects.push(pick([FLAWLESS, OWN_VALUE, ALONE], subjects));
   const moments = subjects.flatMap(({ origin }) => (origin === null ? [] : `${origin.session} ${origin.seq}`));
@@ -253,7 +256,7 @@ test('no moment comes twice, and generated positions follow the last one', () =>
   expect(subjects.at(-1)?.origin).toBeNull();
 });
 
-test('without games, each generated position is on another concept', () => {
+test('without games, each generated question is on a different concept', () => {
   const first = pick([]);
   expect([first.origin, first.question.concept, pick([], [first]).question.concept]).toEqual([
     null,

@@ -38,7 +38,7 @@ beforeEach(() => {
   for (let i = 0; i < 12; i += 1) internal({ type: 'arrive', token: `t${i}` });
 });
 
-test('a meeting that has begun the old campaign carries on with it, and the next one marches', () => {
+test('a meeting that began the older Paxos campaign continues it, and the next meeting plays the march', () => {
   go(1, OLD);
   nextNight('R1');
   for (const to of [0, 1, 2, 3]) go(to);
@@ -57,7 +57,7 @@ test('an older client resumes a paused march, but starts the old campaign from i
   expect([inPlay(), nextNight('R1', 'first').number]).toEqual(['paxos', 1]);
 });
 
-test('a new instructor’s link doesn’t change the road', () => {
+test('replacing the instructor’s link does not change the march’s road code', () => {
   go(1);
   const { road } = nextNight('R1');
   internal({ type: 'relink', link: 'another' });
@@ -65,7 +65,7 @@ test('a new instructor’s link doesn’t change the road', () => {
   expect(nextNight('R2').road).toBe(road);
 });
 
-test('the march takes at least three armies', () => {
+test('a class set to two armies plays the march with three, and cannot go back to two during it', () => {
   const room = { ...CLASS_DEFAULTS.room, armies: 2 };
   settle(room);
   teach({ type: 'seat', all: true });
@@ -76,7 +76,7 @@ test('the march takes at least three armies', () => {
   expect(settle(room)).toBe('not-offered');
 });
 
-test('the red army’s commander gets a seat, and nobody can take their place', () => {
+test('the march has no red army commander: that student gets a seat, and nobody can be moved to the role', () => {
   const toRed = { type: 'move', student: 's1', place: { room: 'R1', seat: null, role: 'red' } };
   teach({ type: 'seat', all: true });
   expect(teach(toRed)).toBeUndefined();
@@ -91,7 +91,7 @@ test('the march cannot be chosen as a meeting’s protocol or as a class’s roo
   expect(teach({ type: 'set-steps', steps, protocol: 'march' })).toBe('not-offered');
 });
 
-test('a step’s first night is played once, on one road, wherever each room had got to', () => {
+test('a step with firstNight set starts every room at that night, with the same road code, and then moves on', () => {
   teach({ type: 'set-steps', steps: steps.with(3, { ...steps[3], firstNight: 4 }) });
   go(1);
   nextNight('R1');
@@ -101,7 +101,7 @@ test('a step’s first night is played once, on one road, wherever each room had
   expect(nextNight('R2')).toMatchObject({ number, road });
 });
 
-test('the old campaign ignores a step’s first night', () => {
+test('the older Paxos campaign ignores a step’s firstNight setting', () => {
   teach({ type: 'set-steps', steps: steps.with(1, { ...steps[1], firstNight: 4 }) });
   go(1, OLD);
   expect(nextNight('R1').number).toBe(1);

@@ -20,13 +20,13 @@ const viewAfter = (...events: EvidenceEvent[]) =>
   studentMarksView(PROTOCOLS, { ...NO_CLASS, portfolio: events.reduce(evolvePortfolio, new Map()) }, scope, 's1');
 const stored = (...events: EvidenceEvent[]) => workIn(events.reduce(evolvePortfolio, new Map()), scope).get('s1');
 
-describe('understanding', () => {
+describe('the understanding mark', () => {
   test('counts only what was asked, and is 0 for a student who did nothing', () => {
     expect(marksFor(many('choosing', 1, true))).toMatchObject({ understanding: 100, weakest: [] });
     expect(marksOf(PROTOCOLS)).toMatchObject({ understanding: 0, participation: 0, byConcept: {} });
   });
 
-  test('help earns nothing, and a wrong attempt costs a third', () => {
+  test('a right answer given with help earns nothing, and a wrong one costs a third of a right one', () => {
     expect(marksFor(many('choosing', 3, true), many('choosing', 1, true, true)).understanding).toBe(75);
     expect(marksFor(many('choosing', 3, true), many('choosing', 1, false)).understanding).toBe(67);
     expect(marksFor(many('choosing', 2, false)).understanding).toBe(0);
@@ -53,7 +53,7 @@ test('the weakest concept has repeated misses rather than a single slip, and a t
   expect(marksFor(slip, many('choosing', 1, false)).weakest).toEqual(['choosing', 'chosen']);
 });
 
-test('an answer replaces its open question, which shows neither seed nor key, and a second answer is ignored', () => {
+test('an unanswered question hides its seed and answer key, and only the first answer to it is recorded', () => {
   const question = generateQuestion('choosing', 'secret');
   const observed = (option: string | null): EvidenceEvent => ({
     ...{ type: 'observed', scope, who: 's1' },

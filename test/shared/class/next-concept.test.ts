@@ -24,7 +24,7 @@ test('every concept is asked once before any is repeated', () => {
   expect(concepts.toSorted()).toEqual(CONCEPTS.toSorted());
 });
 
-test('a ticket and one homework find the misunderstood concept for nine students in ten', () => {
+test('an exit ticket and one homework identify the misunderstood concept for nine students in ten', () => {
   const students = CONCEPTS.flatMap((weak) => Array.from({ length: 20 }, (_, i) => [weak, `${weak} ${i}`] as const));
   const found = students.filter(([weak, student]) => {
     const { weakest } = marksOf(PROTOCOLS, { evidence: quizzed(weak, 8 + 18, student), activities: {} });

@@ -95,39 +95,43 @@ test('a pair that the instructor has made plays the next game together, and a wa
   expect(meeting.roles()).toEqual(['player', 'player', 'watcher']);
 });
 
-test.each(['paxos', 'two-phase-commit'])('%s: people come before bots, whoever arrives or leaves at any step', (id) => {
-  const { outline, lessons } = PROTOCOLS.find((one) => one.outline.id === id);
-  for (const seed of seedsFrom(0, 400)) {
-    const dice = new Dice(`${id} ${seed}`);
-    const steps = Array.from({ length: 5 }, () =>
-      dice.pick([
-        NIGHTS,
-        GUIDED,
-        { kind: 'play', lesson: dice.pick(lessons.builtIn).id },
-        { kind: 'play', settings: { ...defaultSettings(outline), armies: 2 + dice.below(4) } },
-      ]),
-    );
-    const meeting = new Meeting(steps, id);
-    const expectSeated = (roles, rooms?) => {
-      const seatless = meeting.bots(rooms).length === 0 ? [] : roles.filter((one) => one !== 'player' && one !== 'red');
-      expect(seatless, `seed ${seed}, step ${meeting.state.plan.at}`).toEqual([]);
-    };
-    const leftovers = dice.pick(['bots', 'pairs', 'watch']);
-    meeting.teach({ type: 'settle', settings: { ...meeting.state.settings, leftovers } });
-    meeting.arrive(1 + dice.below(16));
-    for (const step of steps) {
-      meeting.next();
-      expectSeated(meeting.roles());
-      for (let late = dice.below(6); late > 0; late -= 1) {
-        meeting.arrive(1);
-        expectSeated(meeting.roles().slice(-1));
+test.each(['paxos', 'two-phase-commit'])(
+  '%s: no student is left without a seat while a bot has one, whoever arrives or leaves at any step',
+  (id) => {
+    const { outline, lessons } = PROTOCOLS.find((one) => one.outline.id === id);
+    for (const seed of seedsFrom(0, 400)) {
+      const dice = new Dice(`${id} ${seed}`);
+      const steps = Array.from({ length: 5 }, () =>
+        dice.pick([
+          NIGHTS,
+          GUIDED,
+          { kind: 'play', lesson: dice.pick(lessons.builtIn).id },
+          { kind: 'play', settings: { ...defaultSettings(outline), armies: 2 + dice.below(4) } },
+        ]),
+      );
+      const meeting = new Meeting(steps, id);
+      const expectSeated = (roles, rooms?) => {
+        const seatless =
+          meeting.bots(rooms).length === 0 ? [] : roles.filter((one) => one !== 'player' && one !== 'red');
+        expect(seatless, `seed ${seed}, step ${meeting.state.plan.at}`).toEqual([]);
+      };
+      const leftovers = dice.pick(['bots', 'pairs', 'watch']);
+      meeting.teach({ type: 'settle', settings: { ...meeting.state.settings, leftovers } });
+      meeting.arrive(1 + dice.below(16));
+      for (const step of steps) {
+        meeting.next();
+        expectSeated(meeting.roles());
+        for (let late = dice.below(6); late > 0; late -= 1) {
+          meeting.arrive(1);
+          expectSeated(meeting.roles().slice(-1));
+        }
+        for (const student of dice.shuffled([...meeting.state.students.keys()]).slice(1, dice.below(5)))
+          meeting.teach({ type: 'dismiss', student });
+        if (step !== NIGHTS) continue;
+        const room = dice.pick(meeting.state.rooms);
+        meeting.begin(room);
+        expectSeated(meeting.roles(), [room]);
       }
-      for (const student of dice.shuffled([...meeting.state.students.keys()]).slice(1, dice.below(5)))
-        meeting.teach({ type: 'dismiss', student });
-      if (step !== NIGHTS) continue;
-      const room = dice.pick(meeting.state.rooms);
-      meeting.begin(room);
-      expectSeated(meeting.roles(), [room]);
     }
-  }
-});
+  },
+);

@@ -31,7 +31,7 @@ function marksOf(lesson: Pick<Lesson, 'goals' | 'decisions'>, { play, view }: Sc
   };
 }
 
-describe('the lost notebook', () => {
+describe('the scene in which rain erases a general’s notebook', () => {
   const BLAMELESS = {
     verdict: { outcome: 'broken' },
     result: { broken: [] },
@@ -58,7 +58,7 @@ describe('the lost notebook', () => {
   });
 });
 
-describe('the moves of a prologue', () => {
+describe('the scripted moves that set up a scene', () => {
   test.each(['P1', 'A1'] as const)('are not credited to a student at %s who does nothing', (seat) => {
     const table = new SceneTable(lessonHeader(retryLesson), seat);
     table.do({ type: 'end' }, { role: 'host' });
@@ -74,7 +74,7 @@ describe('the moves of a prologue', () => {
     expect(hasActed(paxos, 'red', play)).toBe(false);
   });
 
-  test('O3: are not held against the student who takes the seat afterwards', () => {
+  test('are not held against the student who takes the seat afterwards, even if they break a rule', () => {
     const prologue = [prepare('P1'), accept('P1'), prepare('P2'), accept('P2')];
     const header = sceneHeader(
       { officers: ['P1', 'P2'], prologue, steps: [prepare('P2'), ask('chosen')] },

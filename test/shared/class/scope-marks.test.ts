@@ -92,7 +92,7 @@ class Course {
 const conceptsIn = (questions: readonly Question[]) => questions.map(({ concept }) => concept);
 
 describe('a meeting', () => {
-  test('is graded by its ticket alone, and its moves only diagnose', () => {
+  test('is graded by its exit ticket alone, and game moves only help to find weak concepts', () => {
     const course = new Course();
     for (const who of ['s1', 's3']) course.slip(who);
     expect(course.meeting).toMatchObject({ ticket: 'none', marks: { s1: { understanding: 0 } } });
@@ -113,7 +113,7 @@ describe('a meeting', () => {
     expect(evidence.filter(({ graded }) => !graded)).toMatchObject([{ source: { kind: 'move' } }]);
   });
 
-  test('needs four answers, and stopping after them pays no more than getting the rest wrong', () => {
+  test('needs four exit ticket answers for a mark, and stopping there scores the same as getting the rest wrong', () => {
     const course = new Course();
     course.step('ticket');
     for (const [who, results] of Object.entries({ s1: 'rrr', s2: 'rrrr', s3: 'rrrrwwww' })) course.answer(who, results);
@@ -124,7 +124,7 @@ describe('a meeting', () => {
     });
   });
 
-  test('lets those who ran out of time finish early in the wrap-up, but lets nobody begin', () => {
+  test('lets students finish a started exit ticket in the first minutes of the closing step, but not start one', () => {
     const course = new Course();
     course.step('ticket');
     for (const who of ['s1', 's2']) course.answer(who, 'rr');
@@ -166,7 +166,7 @@ describe('homework', () => {
     expect([marksOf(course).understanding, marksOf(course).participation]).toEqual(marks);
   });
 
-  test('from the course weighs the whole exam as one item', () => {
+  test('made of course items gives the whole exam the same weight as one puzzle', () => {
     const items = ['no-report', 'one-reply', 'no-promise'];
     const course = courseWith({ kind: 'course', items, concepts: PAXOS.slice(0, 4) });
     course.answer('p1', 'rr');
@@ -176,29 +176,32 @@ describe('homework', () => {
   });
 });
 
-describe('after an upgrade', () => {
+describe('after an upgrade that changes the grading rule', () => {
   test.each<ClassEvent>([
     { type: 'stepped', step: 1, at: 5 },
     { type: 'played', room: 'R1', session: 'game', scope },
-  ])('a meeting that has $type keeps its rule, and the next one has the new rule', (begun) => {
-    const course = new Course([begun]);
-    course.step('ticket');
-    course.slip('s1');
-    course.answer('s1', 'rr');
-    expect(course.meeting?.marks).toEqual({ s1: { participation: 100, understanding: 56 } });
-    course.teach({ type: 'next-meeting', from: 1 });
-    expect(sittingResultsOf(PROTOCOLS, course.state).map(({ ticket }) => ticket)).toEqual([undefined, 'none']);
-    expect(studentMarksIn(PROTOCOLS, course.state, scope, 's1').understanding).toBe(56);
-  });
+  ])(
+    'a meeting that already has a $type event keeps the old grading rule, and the next one uses the new rule',
+    (begun) => {
+      const course = new Course([begun]);
+      course.step('ticket');
+      course.slip('s1');
+      course.answer('s1', 'rr');
+      expect(course.meeting?.marks).toEqual({ s1: { participation: 100, understanding: 56 } });
+      course.teach({ type: 'next-meeting', from: 1 });
+      expect(sittingResultsOf(PROTOCOLS, course.state).map(({ ticket }) => ticket)).toEqual([undefined, 'none']);
+      expect(studentMarksIn(PROTOCOLS, course.state, scope, 's1').understanding).toBe(56);
+    },
+  );
 
-  test('a meeting that has not begun has the new rule', () => {
+  test('a meeting that has not begun uses the new grading rule', () => {
     const course = new Course([]);
     course.step('ticket');
     course.answer('s1', 'rr');
     expect(course.meeting?.marks['s1']?.incomplete).toBe(true);
   });
 
-  test('homework that was assigned before keeps its rule', () => {
+  test('homework that was assigned before the upgrade keeps the old grading rule', () => {
     const task = { kind: 'questions', concepts: ['choosing'], count: 4 } as const;
     const [before, after] = [
       new Course([{ type: 'assigned', assignment: 1, task, title: null, until: null }]),
@@ -222,7 +225,7 @@ describe('a graded set', () => {
     }
   });
 
-  test('covers every concept over three tickets, and in any homework that has room', () => {
+  test('covers every concept over three exit tickets, and in any homework with enough questions', () => {
     expect(new Set([0, 1, 2].flatMap((turn) => conceptBlueprint(PROTOCOLS, PAXOS, 5, turn)))).toEqual(new Set(PAXOS));
     for (const concepts of [PAXOS, COMMIT, PAXOS.slice(4), PAXOS.slice(5), PAXOS.slice(1, 3)]) {
       for (const size of [concepts.length, concepts.length + 2, questionSet(concepts).count]) {
@@ -238,7 +241,7 @@ describe('a graded set', () => {
   });
 
   test.each([...allConcepts(PROTOCOLS).map((concept) => [[concept]]), [COMMIT]])(
-    'of 40 on %s repeats no question',
+    'of 40 questions on %s has no duplicates',
     (concepts) => {
       const course = new Course();
       course.assign(concepts, 40);
@@ -250,7 +253,7 @@ describe('a graded set', () => {
   );
 });
 
-describe('a ticket that names its concepts', () => {
+describe('an exit ticket whose concepts the instructor chose', () => {
   const planWith = (fields) => STEPS.map((step) => (step.kind === 'ticket' ? { ...step, ...fields } : step));
   const own = (count: number) =>
     Array.from({ length: count }, (_, i) => ({ text: `Question ${i}`, options: ['yes', 'no'], answer: 0 }));
@@ -276,7 +279,7 @@ describe('a ticket that names its concepts', () => {
     [{ concepts: [], questions: own(2) }, 5],
     [{ concepts: [] }, 5],
     [{ concepts: COMMIT }, 8],
-  ])('%j has %i questions', (fields, size) => {
+  ])('with the settings %j has %i questions', (fields, size) => {
     expect(quizAtStep(paxos.outline, courseWith(fields).state, 's1', 0)).toMatchObject({ size, concepts: PAXOS });
   });
 

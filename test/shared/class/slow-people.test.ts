@@ -67,7 +67,7 @@ describe('slow people agree on a time before the shortest game of a class is ove
     ['15 to 45 seconds an act', SLOW, 0],
     ['15 to 45 seconds an act, one messenger of ten captured', SLOW, 0.1],
     ['25 to 60 seconds an act', [25_000, 60_000], 0],
-  ] as const)('%s', (_, pace, capture) => {
+  ] as const)('at a pace of %s', (_, pace, capture) => {
     const settings = { ...FREE, valley: { ...FREE.valley, capture } };
     const stuck = others('consensus', (seed) => played(settings, seed, pace, SHORTEST));
     expect(stuck.length, `of ${SEEDS.length} games these seeds chose nothing: ${stuck.join(' ')}`).toBeLessThan(3);

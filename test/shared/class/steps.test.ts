@@ -64,7 +64,7 @@ describe('going forwards and back', () => {
     [[2, 3, 4, 3, 2, 2], 'on'],
     [[2, 3, 4, 3, 2, 3, 4], 'on'],
     [[6, 4], 'none'],
-  ])('after steps %j, the games are %s', (path, games) => {
+  ])('after visiting the agenda steps %j, the state of the games is %s', (path, games) => {
     expect(gamesOf(walk(start, ...path).plan)).toBe(games);
   });
 
@@ -113,7 +113,7 @@ describe('going forwards and back', () => {
     ]);
   });
 
-  test('nights stay held while the games are paused, but not beyond their step', () => {
+  test('a hold on starting the next night survives going back and pausing, but ends at a later step', () => {
     const held = after(walk(start, 2), { type: 'hold-nights', on: true });
     expect([walk(held, 1, 0, 1, 2), walk(held, 1, 3)].map(({ plan }) => plan.nightsHeld)).toEqual([true, undefined]);
   });
@@ -146,7 +146,7 @@ describe('a step in which everyone plays', () => {
     expect(walk(given([step('arrive'), other]), 1).settings).toEqual(CLASS_DEFAULTS);
   });
 
-  test('does not leave its lesson to the missions', () => {
+  test('does not pass its lesson on to a campaign step that follows', () => {
     const lesson = walk(given([step('arrive'), step('play', { lesson: 'crossing' }), step('missions')]), 1);
     expect(lesson.settings.room.lesson).toMatchObject({ id: 'crossing' });
     expect(walk(lesson, 2).settings.room).toEqual(defaultSettings(paxos.outline));
@@ -163,7 +163,7 @@ describe('editing the agenda', () => {
     expect([plan.at, plan.slide, gamesOf(plan)]).toEqual([2, 2, 'paused']);
   });
 
-  test('never leaves the class at a slide or with games that are gone', () => {
+  test('resets the current slide and games if the edit removed them', () => {
     const { plan } = edited(arrive, { ...slides, slides: ['only'] });
     expect([plan.slide, gamesOf(plan)]).toEqual([0, 'none']);
   });
@@ -201,7 +201,7 @@ describe('editing the agenda', () => {
     expect(JSON.stringify(shown)).not.toContain('Because');
   });
 
-  test("a copied step's id keeps its meaning, because users' files hold it", () => {
+  test('step ids that encode newer fields for older clients keep their format, because users’ files contain them', () => {
     const concepts = `majorities promising accepting reporting choosing chosen knowing unreliable progress
       unanimity doubt asking recovery blocking`.split(/\s+/);
     const steps = [step('battles', { story: true, optional: true, sets: true }), step('ticket', { concepts })];
@@ -228,10 +228,10 @@ test("the next meeting keeps the instructor's notes, but not questions whose ans
   expect(plan.previous).toEqual(steps);
 });
 
-describe('a stored agenda of rounds', () => {
+describe('a stored agenda in the old format of rounds', () => {
   const at = (steps, index) => evolveClass(PROTOCOLS, given(steps), { type: 'stepped', step: index, at: 1 });
 
-  test('is upgraded at any of its steps to what the pages were already shown', () => {
+  test('is upgraded, whichever step it is at, to the same agenda that clients were already shown', () => {
     const upgraded = FALLBACK_STEPS.map((_, index) => {
       const state = at(FALLBACK_STEPS, index);
       const { plan } = upgradeAgenda(state).reduce(withEvent, state);
@@ -241,19 +241,19 @@ describe('a stored agenda of rounds', () => {
     expect(upgraded).toEqual([0, 0, 1, 1, 2, 3, 3, 4, 5]);
   });
 
-  test('becomes an agenda that can be saved again, however odd it was', () => {
+  test('is upgraded to a valid agenda even if its steps are in an unusual order', () => {
     const odd = ['ask', 'sit', 'end', 'look-back'].map((kind) => step(kind, { lesson: 'crossing' }));
     const { steps } = shownAgenda(at(odd, 1).plan);
     expect(steps.map(({ kind }) => kind)).toEqual(['arrive', 'end', 'discuss']);
     expect(v.is(agendaSchema(PROTOCOLS), steps)).toBe(true);
   });
 
-  test("leaves today's agendas alone", () => {
+  test('an agenda in the current format is not changed by the upgrade', () => {
     expect(Object.values(AGENDAS).flatMap((steps) => upgradeAgenda(given(steps)))).toEqual([]);
   });
 });
 
-test('a class refuses a meeting or homework on a protocol without teaching', () => {
+test('a class refuses a meeting or homework on a protocol that has no teaching material', () => {
   const protocols = [paxos, { ...twoPhaseCommit, teaching: undefined }].filter(isTeachable);
   const state = { ...NO_CLASS, settings: CLASS_DEFAULTS };
   const context = { fresh: [], playing: new Set(), now: 0 };

@@ -16,7 +16,7 @@ test('one miss, or a few among many right attempts, is no cause for concern', ()
   expect(struggle([VOTE, MOVE, ...times(8, RIGHT)])).toBeNull();
 });
 
-test('moves, votes, the ticket and the warm-up all count, and each is told apart', () => {
+test('misses in moves, votes and the exit ticket are counted separately, and a skipped warm-up is listed', () => {
   expect(struggle([MOVE, VOTE, RIGHT, TICKET], { 'warm-up': false, 'vote 1': true })).toMatchObject({
     attempts: [
       { kind: 'move', missed: 1, made: 1 },
@@ -56,6 +56,6 @@ test.each([
   ['was abandoned', answers(2, 0), { ticket: true }, true, true],
   ['was left blank', [], { ticket: false }, true, true],
   ['closed before the student came', [], {}, true, false],
-])('a ticket that %s', (_, given, activities, isDue, isFailed) => {
+])('decides whether an exit ticket counts as failed when it %s', (_, given, activities, isDue, isFailed) => {
   expect(struggle([...GOOD_GAME, ...given], activities, { size: 8, isDue })?.failedTicket !== undefined).toBe(isFailed);
 });

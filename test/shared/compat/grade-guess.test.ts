@@ -20,8 +20,8 @@ const grades = (guess: PollGuess, truth: GroundTruth, seat: Seat | null) => {
   return POLL_QUESTIONS.map((question) => all[question]);
 };
 
-describe('no time is chosen', () => {
-  test('“cannot tell” is right, and an unfounded “no” is lucky', () => {
+describe('grading a student’s guess when no time is chosen', () => {
+  test('“cannot tell” is graded right, and a “no” without evidence is graded lucky', () => {
     expect(grades(CANNOT, OPEN, 'P1')).toEqual(['right', null, 'right', null]);
     expect(grades(NO, OPEN, 'P1')).toEqual(['lucky', null, 'lucky', null]);
   });
@@ -32,12 +32,12 @@ describe('no time is chosen', () => {
     expect([NO, CANNOT].map((guess) => gradeGuess(guess, seen, 'A2').chosen)).toEqual(['lucky', 'right']);
   });
 
-  test('a time that is named is wrong', () => {
+  test('naming a chosen time is graded wrong', () => {
     expect(grades(YES, OPEN, 'P1')).toEqual(['wrong', 'wrong', 'wrong', 'wrong']);
   });
 });
 
-describe('a time is chosen', () => {
+describe('grading a student’s guess when a time is chosen', () => {
   test.each<[string, PollGuess, Seat | null, readonly unknown[]]>([
     ['who has the proof is right', YES, 'P1', ['right', 'right', 'right', 'right']],
     ['who has it, and cannot tell, has missed it', CANNOT, 'P1', ['missed', null, 'missed', null]],
@@ -78,7 +78,7 @@ describe('a time is chosen', () => {
 describe('deductions', () => {
   const NONE = { chosen: null, open: null, value: null, toldBy: [] };
 
-  test('a student who can deduce whether the choice is open is graded right, not lucky', () => {
+  test('a student who can deduce whether more than one time can still be chosen is graded right, not lucky', () => {
     for (const open of [true, false]) {
       const truth = { ...OPEN, open, deduced: { P1: { ...NONE, open } } };
       const graded = [open, null, !open].map((answer) => gradeGuess({ ...CANNOT, open: answer }, truth, 'P1').open);
@@ -86,7 +86,7 @@ describe('deductions', () => {
     }
   });
 
-  test('a choice that the letters imply counts without the votes of a quorum', () => {
+  test('“a time is chosen” is graded right if the student’s letters imply it, even without a quorum of votes', () => {
     const truth = { ...CHOSEN, known: [], deduced: { P1: { ...NONE, chosen: true, open: false } } };
     expect(grades(YES, truth, 'P1')).toEqual(['right', 'lucky', 'right', 'right']);
   });
@@ -104,12 +104,12 @@ describe('deductions', () => {
     expect(grades(NO, truth, 'P1')).toEqual(['lucky', null, 'lucky', null]);
   });
 
-  test('a pause that an earlier release began keeps its rules', () => {
+  test('a pause question begun by an earlier release is graded by that release’s rules', () => {
     expect(gradeAgainst(NO, { ...OPEN, ruledOut: ['A1'] }, 'A1')).toMatchObject({ chosen: 'right', open: 'lucky' });
   });
 });
 
-test('only what was asked and answered is counted', () => {
+test('the grade totals count only the questions that were asked and answered', () => {
   const all = [gradeGuess(NO, OPEN, 'P1'), gradeGuess(CANNOT, OPEN, 'P2'), gradeGuess(YES, OPEN, 'P3')];
   expect(countGrades(all)).toEqual({
     given: { chosen: 3, value: 1, open: 3, known: 1 },

@@ -35,7 +35,7 @@ describe('the legacy grade for a class', () => {
     ['each broken rule costs a quarter', [game(1, { broken: 1 })], [ask(RIGHT)], [40, 40, 15]],
     ['never less than nothing', [game(1, { broken: 9 })], [ask(RIGHT)], [40, 40, 0]],
     ['nothing was asked', [game(1), game(2, { acted: false })], [], [33, 0, 33]],
-  ])('%s', (_, games, asks, points) => {
+  ])('gives the expected points in this case: %s', (_, games, asks, points) => {
     const { grade, parts } = classGrade('s1', games, asks);
     expect(parts.map((part) => part.points)).toEqual(points);
     expect(grade).toBe(points.reduce((one, other) => one + other));

@@ -37,7 +37,7 @@ function truth(settings: RuleSettings, events: readonly ProtocolEvent[] = [], st
 
 const ruledOut = (...of: Parameters<typeof truth>) => truth(...of).ruledOut;
 
-test('an announcement of the chosen time counts as told, not known, and one of another time as neither', () => {
+test('a player who gets an announcement of the chosen time counts as told, not as knowing; of another time, as neither', () => {
   const told = (value: string) => {
     const letter = { id: 'news', from: 'P1', to: 'P2', kind: 'announce', value } as const;
     const { known, told } = truth(TWO, [
@@ -55,7 +55,7 @@ test('of three armies nobody can know that no time is chosen: two others may hav
   expect(ruledOut({ ...TWO, armies: 3 })).toEqual([]);
 });
 
-test('with two armies, a general without a vote knows that no time is chosen, as does an officer in their tent', () => {
+test('with two armies, a general who has not voted knows that no time is chosen, as does an officer sharing their tent', () => {
   expect(ruledOut(TWO)).toEqual(['A1', 'A2']);
   expect(ruledOut(TWO, ACCEPTED)).toEqual(['A2']);
   expect(ruledOut({ ...TWO, tent: 'shared' }, ASKED)).toEqual(['P2', 'A2']);
@@ -74,7 +74,7 @@ test('a lesson’s only officer knows that no time is chosen until a majority ma
   expect(ruledOut({ ...TWO, armies: 3 }, ASKED, stage)).toEqual([]);
 });
 
-test('the choice is closed once only one time is left, even before it is chosen', () => {
+test('the outcome counts as settled once only one time can still be chosen, even before it is chosen', () => {
   expect(truth(TWO, ACCEPTED)).toMatchObject({
     ...{ chosen: [], open: false },
     deduced: { A1: { chosen: null, open: false, value: '06:00' }, A2: { chosen: false } },
@@ -82,7 +82,7 @@ test('the choice is closed once only one time is left, even before it is chosen'
   expect(truth({ ...TWO, armies: 3 }, ACCEPTED)).toMatchObject({ open: true, deduced: {} });
 });
 
-test('of two armies, a general who has promised nothing knows that the choice is open', () => {
+test('with two armies, a general who has promised nothing knows that the outcome is not yet settled', () => {
   expect(truth(TWO).deduced?.A1).toEqual({ chosen: false, open: true, value: null, toldBy: [] });
 });
 

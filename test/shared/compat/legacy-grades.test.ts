@@ -67,6 +67,6 @@ test.each([
   },
 );
 
-test('"cannot tell" comes from the second release, even if the first one began the pause', () => {
+test('“cannot tell”, which the second release added, is graded by its rules even if the first release began the pause', () => {
   expect(row([CANNOT_TELL], TRUTHS.open, 'P1')).toBe('R-R-');
 });

@@ -206,7 +206,7 @@ describe('leaving the script', () => {
   });
 });
 
-test('an officer with cues does nothing else before the last one, and then plays on or rests', () => {
+test('a scripted officer makes only its scripted moves until the last one, and then plays freely or stops', () => {
   const vanishes: LessonScript = {
     P1: {
       cues: [
@@ -253,7 +253,7 @@ test('a bot general uses its scripted answer where it has one, and otherwise fol
   expect(answers[1]).toMatchObject({ reply: { kind: 'promise', n: 3 } });
 });
 
-test('O4: a stubborn officer proposes its own wish against what the promises report', () => {
+test('a stubborn bot officer proposes its own time instead of the reported one, which breaks agreement', () => {
   const stage: LessonScript = {
     P3: { then: 'rest' },
     P2: {
@@ -268,7 +268,7 @@ test('O4: a stubborn officer proposes its own wish against what the promises rep
   expect(verdict.violations.map(({ rule, by: culprit }) => [rule, culprit])).toContainEqual(['O3', 'P2']);
 });
 
-test('G10: a general who relies on the notebook alone forgets the vote when it is erased', () => {
+test('a bot general that relies on its notebook alone forgets its vote when the notebook is erased', () => {
   const stage: LessonScript = {
     A1: {
       temper: 'notebook',
@@ -295,14 +295,14 @@ test('G10: a general who relies on the notebook alone forgets the vote when it i
   ]);
 });
 
-test('an officer who used numbers before the game begins above them', () => {
+test('a bot officer that used proposal numbers before the game starts with a higher one', () => {
   const play = begin({ P1: { used: 7 } });
   playStage(play);
   const first = play.events.find((event) => event.type === 'sent' && event.letter.from === 'P1');
   expect(first).toMatchObject({ letter: { kind: 'prepare', n: 10 } });
 });
 
-test('two officers who echo each other confirm every announcement, and each dares the attack once it is confirmed', () => {
+test('two bot officers set to echo confirm each other’s announcements, and each orders the attack once confirmed', () => {
   const stage: LessonScript = { P1: { temper: 'echo' }, P2: { temper: 'echo' } };
   const play = newPlay(
     headerFor('echo', { walk: [1000, 1000] }, { stage, armies: 2, night: { at: 9000, within: 1000 } }),

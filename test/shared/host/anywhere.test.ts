@@ -38,7 +38,7 @@ async function hostWithoutNode(): Promise<{ readonly module: HostModule; readonl
   return { module, files: Object.keys(chunk.modules) };
 }
 
-test('a game of six without server, socket or Node has the very record that the server writes', async () => {
+test('a six-player game hosted without server, socket or Node gives the same record as on the server', async () => {
   const { module, files } = await hostWithoutNode();
   expect(files.filter((file) => /node:|__vite-browser-external|\/server\//.test(file))).toEqual([]);
 

@@ -84,7 +84,7 @@ describe('a battle', () => {
   ];
 
   it.each(companies.flatMap((seats) => paces.map((pace) => [seats, pace])))(
-    'involves %s in a rejection and a reported vote, at a pace of %j ms',
+    'lets the people at %s see a rejection and a reported vote, when a move takes %j ms',
     async (seats, pace) => {
       const people = seats.split(' ');
       const { start, finish } = await table(people, { seed: [seats, pace[0]].join(' '), pace });
@@ -108,7 +108,7 @@ describe('a battle', () => {
       'reports nothing',
       (move) => (move?.reply?.accepted ? { ...move, reply: { kind: 'promise', accepted: null } } : move),
     ],
-  ])('breaks if %s %s, and its corrected game ends in victory', async (seat, _, twist) => {
+  ])('breaks agreement if %s %s, and ends in victory once that move is corrected', async (seat, _, twist) => {
     const { start, finish } = await table([seat], { twist });
     await start();
     const {
@@ -120,7 +120,7 @@ describe('a battle', () => {
     expect(corrected).toMatchObject({ violations: [], battle: { outcome: 'victory', value: '07:00', earned: true } });
   });
 
-  it('names both players if it took a mistake of each to break it', async () => {
+  it('blames both players if it took a mistake by each to break agreement', async () => {
     const twist = (move, { seat, sent, received }) => {
       if (seat === 'P1')
         return sent.length === 3 && received.size === 1
@@ -154,7 +154,7 @@ describe('a battle', () => {
   });
 
   it.each(seedsFrom(1, 200))(
-    'ends in consensus in any valley, with any company and a restart (seed %i)',
+    'ends in consensus with random network faults, any mix of people and bots, and a restart (seed %i)',
     async (seed) => {
       const chance = prngOf(seed);
       const armies = chance.pick([2, 3, 3, 5]);
@@ -195,7 +195,7 @@ describe('a battle', () => {
     expect((await finish(20)).verdict.outcome).toBe('undecided');
   });
 
-  it('waits for an officer who is reading, and covers for one who has gone', async () => {
+  it('waits for an idle officer who is still connected, and lets a bot take over once they leave', async () => {
     const { start, wait, finish, friends, record } = await table(['A1', 'P1']);
     friends[1].idle = true;
     await start();
@@ -205,7 +205,7 @@ describe('a battle', () => {
     expect((await finish(200)).verdict.outcome).toBe('consensus');
   });
 
-  it('waits while everyone is offline, and gives a covered seat back on return', async () => {
+  it('waits while everyone is offline, and gives a seat back from its bot when the player returns', async () => {
     const { start, wait, friends, state, enter } = await table(['P1', 'A1']);
     const covered = () => ['P1', 'A1'].filter((seat) => state().chairs.get(seat).bot);
     await start();
@@ -233,7 +233,7 @@ describe('a battle', () => {
     await finish();
   });
 
-  it('opens its record to those who were there, from its end and through later games', async () => {
+  it('lets its players, and nobody else, open its record once it ends, even during later games', async () => {
     const { start, finish, friends, state, wait } = await table(2);
     await start();
     const { session } = state();
@@ -246,7 +246,7 @@ describe('a battle', () => {
     expect(mayOpenGame(state(), 'm1', state().session)).toBe(false);
   });
 
-  it('leaves the release of its record to a class', async () => {
+  it('does not release its record automatically if the room belongs to a class', async () => {
     const { start, state } = await table(2);
     await start();
     const isOpenIn = (room) => mayOpenGame(evolveRoom(PROTOCOLS, room, { type: 'over' }), 'm2', room.session);
@@ -259,7 +259,7 @@ describe('a battle', () => {
     for (const { view } of friends) expect(JSON.stringify(view)).not.toMatch(/rival|"match"/);
   });
 
-  it('fills the seats of two-phase commit too', async () => {
+  it('of two-phase commit fills its empty seats with bots, and ends with no broken rule', async () => {
     const { start, finish } = await table([null], { settings: battleSettings(twoPhaseCommit) });
     await start();
     expect((await finish(60)).verdict.violations).toEqual([]);
@@ -268,7 +268,7 @@ describe('a battle', () => {
   it.each([
     [{ battle: true }, 'over'],
     [{}, 'playing'],
-  ])('is forked with %j, and later is %s', async (kind, phase) => {
+  ])('forked with the options %j is in the phase %s five minutes later', async (kind, phase) => {
     const world = new SimulatedHost('fork');
     const text = exampleText('story-crossing').split('\n').slice(0, 25).join('\n');
     const opening = world.host.forks.open({ name: 'Ann', seat: null, token: 'token', text, ...kind });
@@ -292,7 +292,7 @@ describe('a battle', () => {
   });
 });
 
-describe('a start with notice', () => {
+describe('starting the next battle with a countdown', () => {
   /** The host and two friends have just ended a battle. */
   async function afterBattle() {
     const game = await table(['P1', 'A2', null]);
@@ -349,7 +349,7 @@ describe('a start with notice', () => {
     expect([state().phase, friends[1].refusals.at(-1).code]).toEqual(['over', 'not-host']);
   });
 
-  it('is overtaken by a plain start, and doesn’t start a later game', async () => {
+  it('is cancelled by an immediate start, and doesn’t start another game later', async () => {
     const { start, wait, state, friends } = await afterBattle();
     await start({ notice: true });
     await start();
@@ -361,16 +361,19 @@ describe('a start with notice', () => {
 });
 
 describe('a person who commands the red army', () => {
-  it.each([outline, twoPhaseCommit])('has four seconds for every messenger of a battle of $id', async (played) => {
-    const { start, finish, friends } = await table([null], { settings: battleSettings(played) });
-    friends[0].arrange({ type: 'command' });
-    await start();
-    const { events } = await finish();
-    const leftAt = (letter) => events.find((one) => one.type === 'departed' && one.letter === letter).at;
-    const walks = events.flatMap(({ type, letter, at }) => (type === 'delivered' ? at - leftAt(letter) : []));
-    expect(walks.length).toBeGreaterThan(5);
-    expect(Math.min(...walks)).toBeGreaterThanOrEqual(4000);
-  });
+  it.each([outline, twoPhaseCommit])(
+    'gets at least four seconds to act on each messenger in a battle of $id',
+    async (played) => {
+      const { start, finish, friends } = await table([null], { settings: battleSettings(played) });
+      friends[0].arrange({ type: 'command' });
+      await start();
+      const { events } = await finish();
+      const leftAt = (letter) => events.find((one) => one.type === 'departed' && one.letter === letter).at;
+      const walks = events.flatMap(({ type, letter, at }) => (type === 'delivered' ? at - leftAt(letter) : []));
+      expect(walks.length).toBeGreaterThan(5);
+      expect(Math.min(...walks)).toBeGreaterThanOrEqual(4000);
+    },
+  );
 
   it('does not slow the messengers of the next battle once they step down', async () => {
     const { start, finish, friends, header } = await table([null]);
@@ -401,7 +404,7 @@ describe.each(outline.story.scenes)('the story’s scene %s', (scene) => {
   const settings = { ...storySettings(outline, scene), wishes: ['23:00'], valley: { ...BATTLE.valley, capture: 0.4 } };
 
   it.each(casts.filter(({ length }) => isLong || length <= 2 || length === 5).map((cast) => [cast]))(
-    'has exactly the story’s letters and captures with people in %j',
+    'produces exactly the scripted letters and captures when people sit at %j',
     async (cast) => {
       const { start, finish, record } = await table([null, ...cast], { settings, twist, pace: [500, 5000] });
       await start();
@@ -410,7 +413,7 @@ describe.each(outline.story.scenes)('the story’s scene %s', (scene) => {
     },
   );
 
-  it('gives officer 3 a part, unless all five are taken', async () => {
+  it('moves the player at officer 3 to one of the scene’s five roles, unless all are taken', async () => {
     const [few, many] = [await table(['P3', 'P1'], { settings }), await table(7, { settings })];
     await Promise.all([few.start(), many.start()]);
     expect(few.places()).toEqual(['P2', 'P1']);

@@ -48,16 +48,16 @@ function writingTimes(stage: LessonScript, used: number[] = [], company = false)
   return times;
 }
 
-test('a bot waits a second at least, whatever the stage of an older game says', () => {
+test('a bot waits at least a second between retries, even if an older game’s script sets its patience to 0', () => {
   expect(writingTimes({ P1: { patience: 0 } })).toEqual([0, 1000, 2000, 3000]);
 });
 
-test('a bot is as patient as its part says, and begins above the numbers that it used before', () => {
+test('a scripted bot retries at the interval that its script sets, with proposal numbers above those already used', () => {
   const used: number[] = [];
   expect(writingTimes({ P1: { patience: 1500, used: 7 } }, used)).toEqual([0, 1500, 3000]);
   expect(used).toEqual([10, 13, 16]);
 });
 
-test('a bot without a part gives people a minute to answer', () => {
+test('an unscripted bot waits a minute for people to answer before it retries', () => {
   expect(writingTimes({}, [], true)).toEqual([0, 60_000, 120_000]);
 });

@@ -54,7 +54,7 @@ const codesOf = (friend: Friend) => friend.refusals.map(({ code }) => code);
 
 describe('a whole campaign', () => {
   it.each(isLong ? [1, 2, 3, 4, 5, 6, 7, 8, 9, 10] : [1, 3, 4, 10])(
-    'gives each of %i people a place and work in all five nights',
+    'gives each of %i people a role, and every seated player moves to make, in all five nights',
     async (count) => {
       const { world, friends, host, room, start, untilDawn, allReady } = await company(count);
       await start();
@@ -100,7 +100,7 @@ describe('a whole campaign', () => {
     expect(room.viewFor({ member: 'm1', atServer: false }).campaign).toMatchObject({ night: 4, length: 4 });
   });
 
-  it('generates each night from its seed, and reveals none of it to the host', async () => {
+  it('generates each night’s faults and preferred times from its seed, and hides them from the host', async () => {
     const plots = new Set<string>();
     for (const seed of ['a', 'b', 'c', 'd']) {
       const { host, room, start } = await company(6, { mission: 4, seed });
@@ -156,7 +156,7 @@ describe('seats', () => {
     expect([...room().state.chairs.values()].filter(({ bot }) => !bot)).toHaveLength(4);
   });
 
-  it('a red army from the lobby takes an officer’s place every night, and passes from friend to friend', async () => {
+  it('if the lobby has a red army player, that role replaces an officer every night and rotates among friends', async () => {
     const { at, room, start, untilDawn, allReady } = await company(6);
     at('P2').arrange({ type: 'command' });
     await start();
@@ -199,8 +199,8 @@ it.each(isLong ? ['a', 'b', 'c', 'd', 'e', 'f'] : ['a', 'b'])(
   },
 );
 
-describe('moving on', () => {
-  it('waits for as long as nobody is ready, and then only for a while', async () => {
+describe('starting a campaign’s next night', () => {
+  it('waits indefinitely while nobody is ready, and for a limited time once somebody is', async () => {
     const { host, start, untilDawn, wait, isOn } = await company(3);
     await start();
     await untilDawn();
@@ -278,14 +278,17 @@ describe('during a night', () => {
   it.each([
     [1, ['blocked']],
     [2, []],
-  ])('in night %i, a proposal without promises gets the refusals %j', async (mission, codes) => {
-    const { at, wait } = await idleCompany(mission);
-    at('P3').act({ type: 'accept', to, n: 3, value: '06:00' });
-    await wait(1);
-    expect(codesOf(at('P3'))).toEqual(codes);
-  });
+  ])(
+    'in night %i, a proposal without promises is refused with the codes %j (none means allowed)',
+    async (mission, codes) => {
+      const { at, wait } = await idleCompany(mission);
+      at('P3').act({ type: 'accept', to, n: 3, value: '06:00' });
+      await wait(1);
+      expect(codesOf(at('P3'))).toEqual(codes);
+    },
+  );
 
-  it('a hunch sends nothing to the others, and is scored only at dawn', async () => {
+  it('a player’s guess about the game sends nothing to the others, and is scored only when the night ends', async () => {
     const { at, friends, room, start, wait, untilDawn } = await company(6);
     await start();
     const guesser = at('P3');
@@ -312,7 +315,7 @@ describe('during a night', () => {
     expect(codesOf(red)).toEqual(expect.arrayContaining(['not-your-act', 'no-catches']));
   });
 
-  it('the red army’s clock gives a slow team more time', async () => {
+  it('the night against the red army has a later deadline if the team was slow the night before', async () => {
     const clocks = [];
     for (const pace of [HABITS.pace, [10_000, 20_000] as const]) {
       const world = new SimulatedHost('clock');

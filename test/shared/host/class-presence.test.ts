@@ -95,7 +95,7 @@ test.each([
   [0, 80],
   [5, 150],
   [100, 400],
-])('after an update that took %i ms, the next one waits %i ms', (took, gap) => {
+])('after a class view update that took %i ms to build, the next update waits %i ms', (took, gap) => {
   let updates = 0;
   const slow = new ClassPresence(clock, () => {
     clock.jump(took);

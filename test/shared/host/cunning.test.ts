@@ -60,7 +60,7 @@ function deliveredTo(battle, seat) {
   return all.filter(({ to }) => to === seat);
 }
 
-describe('a first battle', () => {
+describe('a first battle against the automatic red army', () => {
   it.each(['P1', 'P3', 'A2', 'P2 A1', 'P1 P2 A1 A3'])(
     'makes generals reject and report, and officers choose between reports, with people at %s',
     async (names) => {
@@ -98,7 +98,7 @@ describe('a first battle', () => {
     },
   );
 
-  it('leaves an army alone if its officer announces a time without proof', async () => {
+  it('makes an army attack alone if its officer announces a time without proof', async () => {
     const table = await afterBattles(0, { seed: 'rash', seats: ['P1'] });
     const [officer] = table.friends;
     while (officer.play.proposer.accepts.size === 0) await table.wait(1);
@@ -109,7 +109,7 @@ describe('a first battle', () => {
     expect(armies.map(({ value }) => value)).toEqual(['06:00', '07:00', '07:00']);
   });
 
-  it('spares the generals the letters of rounds that eager officers have abandoned', async () => {
+  it('withholds from generals the prepares of rounds that officers have already abandoned', async () => {
     const battle = await playBattle({ seed: 'eager', seats: seatsOf(3), patience: 12_000 });
     const told = deliveredTo(battle, 'A1').map(({ kind }) => kind);
     const sent = [...lettersIn(battle).values()].filter(({ to, kind }) => to === 'A1' && kind === 'prepare');
@@ -136,7 +136,7 @@ describe('a first battle', () => {
   });
 
   it.each(['P2 P3 A3', 'P1 P2 A1', 'P1 P3 A2', 'P1 P2 P3 A1'])(
-    "does not keep a bot's report waiting for a person's that would be a proof, with %s",
+    'ends within 170 s, without holding a bot’s report for a person’s that would prove the choice, with %s',
     async (names) => {
       for (const seed of ['a', 'b', 'c'])
         expect(secondsOf(await playBattle({ seed, seats: names.split(' ') })), seed).toBeLessThan(170);
@@ -189,7 +189,7 @@ describe('a first battle', () => {
   });
 });
 
-describe('an officer who follows the advice', () => {
+describe('an officer who follows the game’s suggested moves', () => {
   it('finds out the time after missing the announcement, although their idle general was told', async () => {
     const table = await afterBattles(0, { seed: 'missed', seats: ['P1', 'P2', 'A2'] });
     const [first, officer, general] = table.friends;
@@ -202,11 +202,14 @@ describe('an officer who follows the advice', () => {
     expect(table.room.state.phase).toBe('over');
   });
 
-  it.each([true, false])('comes to wait long enough for slow generals, with cunning %s', async (cunning) => {
-    const seats = ['P1', 'P2', 'A1', 'A2', 'A3'];
-    const battle = await playBattle({ seed: 's', seats, settings: { cunning }, dawdling: 70_000, resends: false });
-    expect(judgeRecord(battle).battle.outcome).toBe('victory');
-  });
+  it.each([true, false])(
+    'ends up waiting long enough for slow generals, and wins (automatic red army: %s)',
+    async (cunning) => {
+      const seats = ['P1', 'P2', 'A1', 'A2', 'A3'];
+      const battle = await playBattle({ seed: 's', seats, settings: { cunning }, dawdling: 70_000, resends: false });
+      expect(judgeRecord(battle).battle.outcome).toBe('victory');
+    },
+  );
 
   it('gets answers after overlooking a proof and asking again', async () => {
     const table = await afterBattles(3, { seed: 'overlooked', seats: ['A1', 'P2'], sets: true });
@@ -220,7 +223,7 @@ describe('an officer who follows the advice', () => {
     expect(promises.get(highest)?.size).toBeGreaterThanOrEqual(2);
   });
 
-  it('does not bury a slow general by resending', async () => {
+  it('can resend many times, and a slow general still receives the letter only once', async () => {
     const table = await afterBattles(0, { seed: 'buried', seats: ['P1', 'A1', 'A2'], patience: 600_000 });
     const [officer, ...generals] = table.friends;
     for (const general of generals) general.idle = true;
@@ -246,34 +249,40 @@ async function duel(table, officers, seconds) {
   }
 }
 
-describe('a duel of hasty officers', () => {
+describe('a duel of officers who keep outbidding each other', () => {
   it.each([
     ['P1 P2 P3 A1 A2 A3', 3, 900],
     ['P3 P1 P2 A1 A2 A3', 3, 240],
     ['P2 P1 A3', 3, 400],
     ['P5 P1 P2 P3 P4 A1 A2 A3 A4 A5', 5, 240],
-  ])('among %s ends once the first sees a round through, with %i armies after %i s', async (names, armies, seconds) => {
-    const table = await afterBattles(0, { seed: names, seats: names.split(' '), settings: { armies } });
-    const [patient, ...others] = officersAt(table);
-    await duel(table, [patient, ...others], seconds);
-    expect(table.room.state.phase).toBe('playing');
-    patient.idle = false;
-    await duel(table, others, 120);
-    expect(table.room.state.phase).toBe('over');
-    expect(judgeRecord(await table.finish())).toMatchObject({ violations: [], battle: { outcome: 'victory' } });
-  });
+  ])(
+    'among %s ends once the first officer completes a round, with %i armies after %i s of duelling',
+    async (names, armies, seconds) => {
+      const table = await afterBattles(0, { seed: names, seats: names.split(' '), settings: { armies } });
+      const [patient, ...others] = officersAt(table);
+      await duel(table, [patient, ...others], seconds);
+      expect(table.room.state.phase).toBe('playing');
+      patient.idle = false;
+      await duel(table, others, 120);
+      expect(table.room.state.phase).toBe('over');
+      expect(judgeRecord(await table.finish())).toMatchObject({ violations: [], battle: { outcome: 'victory' } });
+    },
+  );
 
-  it.each([0, 1, 2, 3])('ends in the same way after %i battles of a set', async (earlier) => {
-    const table = await afterBattles(earlier, { seed: 'set duel', seats: seatsOf(3), sets: true });
-    await table.wait(20 * earlier);
-    const [patient, ...others] = officersAt(table);
-    await duel(table, [patient, ...others], 150);
-    patient.idle = false;
-    await duel(table, others, 150);
-    expect(table.room.state.sets.battles[earlier]).toMatchObject({ winner: 'blue' });
-  });
+  it.each([0, 1, 2, 3])(
+    'ends once one officer completes a round, after %i earlier battles of a four-battle set',
+    async (earlier) => {
+      const table = await afterBattles(earlier, { seed: 'set duel', seats: seatsOf(3), sets: true });
+      await table.wait(20 * earlier);
+      const [patient, ...others] = officersAt(table);
+      await duel(table, [patient, ...others], 150);
+      patient.idle = false;
+      await duel(table, others, 150);
+      expect(table.room.state.sets.battles[earlier]).toMatchObject({ winner: 'blue' });
+    },
+  );
 
-  it('does not starve a patient officer while the trap waits for slow people', async () => {
+  it('does not starve a patient officer while the red army holds letters back for slow players', async () => {
     const table = await afterBattles(0, { seed: 'slow duel', seats: ['P1', 'P2', 'P3'], slowness: 3 });
     const [patient, ...others] = officersAt(table);
     while (table.room.game.state.memory.thinking.length === 0) await table.wait(1);
@@ -283,7 +292,7 @@ describe('a duel of hasty officers', () => {
     expect(table.room.state.phase).toBe('over');
   });
 
-  it('waits for a patient officer who has to be refused first', async () => {
+  it('ends once an officer who was idle joins in, is refused, and then completes a round', async () => {
     const table = await afterBattles(0, { seed: 'latecomer', seats: seatsOf(3) });
     const [late, ...others] = officersAt(table);
     late.idle = true;
@@ -293,7 +302,7 @@ describe('a duel of hasty officers', () => {
     expect(table.room.state.phase).toBe('over');
   });
 
-  it("swamps neither the generals nor the red army's survey, and is the same after a restart", async () => {
+  it('leaves the red army few rounds and open letters to track, and its state is the same after a restart', async () => {
     const table = await afterBattles(0, { seed: 'long duel', seats: seatsOf(3) });
     await duel(table, officersAt(table), 400);
     const before = table.room.game.state;
@@ -326,7 +335,7 @@ describe('the red army’s analysis of the game', () => {
     expect(new Set(looks.map(({ survey }) => survey)).size).toBe(new Set(looks.map(({ seq }) => seq)).size);
   });
 
-  it('stops while a person thinks, although the bots and the host keep asking', async () => {
+  it('does not run again while a person thinks, although the bots and the host keep polling', async () => {
     const table = await afterBattles(0, { seed: 'thinking', seats: ['P1'] });
     while (heldIn(table).length === 0) await table.wait(1);
     table.friends[0].idle = true;
@@ -337,7 +346,7 @@ describe('the red army’s analysis of the game', () => {
     expect(looks.length).toBe(0);
   });
 
-  it('stops for good in a flood of letters, and releases those but not the earlier duel’s', async () => {
+  it('stops for good in a flood of letters, and holds no new letters, but keeps those it held before', async () => {
     const table = await afterBattles(0, { seed: 'flood', seats: ['P1', 'P2', 'A1', 'A2', 'A3'] });
     const officers = officersAt(table);
     await duel(table, officers, 60);
@@ -352,7 +361,7 @@ describe('the red army’s analysis of the game', () => {
   });
 });
 
-describe('the red army stands down', () => {
+describe('the automatic red army is switched off', () => {
   const script = [{ match: { kind: 'prepare', nth: 1 }, do: 'capture' }];
   it.each([{ armies: 2 }, { armies: 6 }, { story: 'crossing' }, { valley: { ...valley, script } }])(
     'with the settings %j',
@@ -363,7 +372,7 @@ describe('the red army stands down', () => {
     },
   );
 
-  it('for a person who commands it', async () => {
+  it('when a person commands the red army', async () => {
     const table = await BattleTable.open({ seed: 'red', seats: ['P1', 'A1'] });
     table.friends[1].arrange({ type: 'command' });
     await table.start();
@@ -384,14 +393,14 @@ describe('later battles', () => {
   });
 
   it.each([{ level: 'guided' }, { level: 'coached', keepLevel: true }])(
-    'keep the chosen level %j',
+    'keep the help level that the host chose: %j',
     async (settings) => {
       const table = await afterBattles(2, { ...coached, settings });
       expect(toldIn(table)[0]).toEqual([settings.level, undefined, true]);
     },
   );
 
-  it('keep the coach for a latecomer', async () => {
+  it('keep coaching on for a latecomer, while it is off for the others', async () => {
     const table = await BattleTable.open(coached);
     table.friends[1].arrange({ type: 'stand' });
     await table.start();
@@ -401,14 +410,17 @@ describe('later battles', () => {
     expect(toldIn(table).map(([level]) => level)).toEqual(['exam', 'coached']);
   });
 
-  it.each(['P1', 'P2', 'P3'])('begin with other times for %s, who has three to choose from', async (seat) => {
-    const battle = await (await afterBattles(2, { seed: seat, seats: [seat] })).finish();
-    const reported = deliveredTo(battle, seat).flatMap(({ accepted }) => accepted?.value ?? []);
-    expect(new Set([...reported, battle.header.wishes[seat]]).size).toBe(3);
-    expect(Object.values(battle.header.wishes)).not.toEqual(['06:00', '07:00', '08:00']);
-  });
+  it.each(['P1', 'P2', 'P3'])(
+    'use new preferred times, and give officer %s three different times to choose from',
+    async (seat) => {
+      const battle = await (await afterBattles(2, { seed: seat, seats: [seat] })).finish();
+      const reported = deliveredTo(battle, seat).flatMap(({ accepted }) => accepted?.value ?? []);
+      expect(new Set([...reported, battle.header.wishes[seat]]).size).toBe(3);
+      expect(Object.values(battle.header.wishes)).not.toEqual(['06:00', '07:00', '08:00']);
+    },
+  );
 
-  it('never repeat the last opening', async () => {
+  it('never use the same scenario twice in a row', async () => {
     const table = await afterBattles(2, coached);
     const openings = [];
     for (let i = 0; i < 16; i += 1) {
@@ -432,20 +444,20 @@ describe('later battles', () => {
     return { promises, proposal: accept.letter, battle };
   }
 
-  describe.each(['P1', 'P2', 'P3'])('show the officer %s', (seat) => {
-    it('the right report first', async () => {
+  describe.each(['P1', 'P2', 'P3'])('have scenarios in which officer %s', (seat) => {
+    it('receives the report that must be adopted first, and a different one after it', async () => {
       const { promises, proposal } = await lastPromises('earlier-report', seat);
       expect(promises.map(({ accepted }) => accepted.value === proposal.value)).toEqual([true, false]);
     });
 
-    it('no report, so that their own time wins', async () => {
+    it('receives no report of an earlier vote, so that their own time wins', async () => {
       const { promises, battle } = await lastPromises('own-time', seat);
       expect(promises.map(({ accepted }) => accepted)).toEqual([null, null]);
       expect(deliveredTo(battle, seat).filter(({ accepted }) => accepted)).toEqual([]);
       expect(judgeRecord(battle).battle.value).toBe(battle.header.wishes[seat]);
     });
 
-    it('that even their own time needs a majority of promises', async () => {
+    it('splits the armies by proposing their own time without a majority of promises', async () => {
       expect(
         isParted(
           await withOpening('own-time', {
@@ -458,19 +470,19 @@ describe('later battles', () => {
       ).toBe(true);
     });
 
-    it('one promise twice', async () => {
+    it('receives the same promise twice', async () => {
       const { promises } = await lastPromises('copied-promise', seat);
       expect(promises.map(({ id }) => id === promises[0].id)).toEqual([true, true, false]);
     });
 
-    it('a promise for an earlier round', async () => {
+    it('receives a stale promise from an earlier round', async () => {
       const { promises, proposal } = await lastPromises('stale-promise', seat);
       expect(promises.map(({ n }) => n === proposal.n)).toEqual([true, false, true]);
     });
   });
 
   it.each(['earlier-report', 'own-time', 'copied-promise', 'stale-promise'])(
-    'make two friends rivals in %s',
+    'let two human officers both propose, and one of their times wins, in the scenario %s',
     async (opening) => {
       const battle = await withOpening(opening, { seed: opening, seats: ['P1', 'P2', 'A1', 'A3'] });
       expect([battle.header.wishes.P1, battle.header.wishes.P2]).toContain(judgeRecord(battle).battle.value);
@@ -478,7 +490,7 @@ describe('later battles', () => {
     },
   );
 
-  it('give a general different things to answer in each opening', async () => {
+  it('give a general a different sequence of letters to answer in each scenario', async () => {
     const answers = [];
     for (const opening of ['earlier-report', 'own-time', 'copied-promise', 'stale-promise']) {
       const battle = await withOpening(opening, { seed: opening, seats: ['A1'] });
@@ -495,7 +507,7 @@ describe('later battles', () => {
 
 describe.each(seedsFrom(1, 300))('any correct battle, seed %i', (seed) => {
   it.each([false, true])(
-    'ends in agreement with no letter held, and is the same after a restart; sets: %s',
+    'ends in agreement with no letter held, and is the same after a restart (in a four-battle set: %s)',
     async (sets) => {
       const dice = new Dice(`any ${seed}`);
       const armies = dice.pick([3, 3, 4, 5]);
@@ -541,16 +553,19 @@ describe.each(seedsFrom(1, 300))('any correct battle, seed %i', (seed) => {
   );
 });
 
-it.each(seedsFrom(1, 40))('lets every letter go if everyone stops playing, seed %i', async (seed) => {
-  const dice = new Dice(`stop ${seed}`);
-  const seats = dice.shuffled(seatsOf(3)).slice(0, 1 + dice.below(6));
-  const table = await afterBattles(seed % 5, { seed: `stop ${seed}`, seats, sets: seed % 5 > 0 });
-  while (heldIn(table).length === 0) await table.wait(1);
-  await table.wait(dice.below(30));
-  for (const friend of table.friends) friend.idle = true;
-  await table.wait(420);
-  expect(heldIn(table)).toEqual([]);
-});
+it.each(seedsFrom(1, 40))(
+  'the automatic red army releases every held letter if everyone stops playing, seed %i',
+  async (seed) => {
+    const dice = new Dice(`stop ${seed}`);
+    const seats = dice.shuffled(seatsOf(3)).slice(0, 1 + dice.below(6));
+    const table = await afterBattles(seed % 5, { seed: `stop ${seed}`, seats, sets: seed % 5 > 0 });
+    while (heldIn(table).length === 0) await table.wait(1);
+    await table.wait(dice.below(30));
+    for (const friend of table.friends) friend.idle = true;
+    await table.wait(420);
+    expect(heldIn(table)).toEqual([]);
+  },
+);
 
 it.each([
   [3, 0],
@@ -559,29 +574,32 @@ it.each([
   [3, 1],
   [3, 2],
   [3, 3],
-])('gives a seat the same bytes for the same deliveries, with %i armies after %i battles', async (armies, earlier) => {
-  const company = { seed: 'bytes', seats: ['P1', 'A2'], settings: { armies }, sets: earlier > 0 };
-  const battle = await (await afterBattles(earlier, company)).finish();
-  const bytesOf = ({ header, events }, seat) => {
-    const state = newGame(hosted, header);
-    const redact = newRedactor(hosted, state.referee);
-    const seen = events.flatMap((event) => {
-      const part = redact(event, { role: 'player', seat });
-      evolve(hosted, state, event);
-      return part ?? [];
-    });
-    return JSON.stringify([hosted.playerHeader(header, seat), seen]);
-  };
-  const { ambush } = battle.header;
-  const header = {
-    ...battle.header,
-    ambush: { ...ambush, few: ambush.many, many: ambush.few, officers: [], hero: 'P9' },
-  };
-  for (const seat of seatsOf(armies)) {
-    const isUnseen = (event) =>
-      ['diverted', 'captured', 'crashed', 'recovered'].includes(event.type) && event.seat !== seat;
-    const events = battle.events.filter((event) => !isUnseen(event)).map((event, i) => ({ ...event, seq: i + 1 }));
-    expect(events.length).toBeLessThan(battle.events.length);
-    expect(bytesOf({ header, events }, seat)).toBe(bytesOf(battle, seat));
-  }
-});
+])(
+  'what a seat is sent reveals nothing of the red army’s plan, with %i armies after %i battles',
+  async (armies, earlier) => {
+    const company = { seed: 'bytes', seats: ['P1', 'A2'], settings: { armies }, sets: earlier > 0 };
+    const battle = await (await afterBattles(earlier, company)).finish();
+    const bytesOf = ({ header, events }, seat) => {
+      const state = newGame(hosted, header);
+      const redact = newRedactor(hosted, state.referee);
+      const seen = events.flatMap((event) => {
+        const part = redact(event, { role: 'player', seat });
+        evolve(hosted, state, event);
+        return part ?? [];
+      });
+      return JSON.stringify([hosted.playerHeader(header, seat), seen]);
+    };
+    const { ambush } = battle.header;
+    const header = {
+      ...battle.header,
+      ambush: { ...ambush, few: ambush.many, many: ambush.few, officers: [], hero: 'P9' },
+    };
+    for (const seat of seatsOf(armies)) {
+      const isUnseen = (event) =>
+        ['diverted', 'captured', 'crashed', 'recovered'].includes(event.type) && event.seat !== seat;
+      const events = battle.events.filter((event) => !isUnseen(event)).map((event, i) => ({ ...event, seq: i + 1 }));
+      expect(events.length).toBeLessThan(battle.events.length);
+      expect(bytesOf({ header, events }, seat)).toBe(bytesOf(battle, seat));
+    }
+  },
+);

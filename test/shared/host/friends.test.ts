@@ -24,8 +24,8 @@ async function stopped(table, start = { swap: true }) {
   return header;
 }
 
-describe('later sets', () => {
-  it('follow a first set that is the same as without the setting', async () => {
+describe('four-battle sets after the first, with shuffling on', () => {
+  it('follow a first set that is the same as with shuffling off', async () => {
     const [drawn, usual] = [await open('P1 A2 P3'), await open('P1 A2 P3', { settings: {} })];
     for (let battle = 0; battle < 4; battle += 1) {
       const [one, other] = [await stopped(drawn), await stopped(usual)];
@@ -33,7 +33,7 @@ describe('later sets', () => {
     }
   });
 
-  it('have every trick once, in an order that changes, and tell players only the next one', async () => {
+  it('use capture, copy, delay and raid once each, in a changing order, and tell players only the next one', async () => {
     const table = await open('P1 A2');
     const orders = [];
     for (let set = 0; set < 6; set += 1) {
@@ -129,7 +129,7 @@ describe('a friend who commands the red army', () => {
     expect(events.some(({ type }) => type === 'recovered')).toBe(true);
   });
 
-  it('sends the armies no view when making a move', async () => {
+  it('triggers no view update for the other players by making a move', async () => {
     const { table, walking, order } = await inGame();
     const views = table.friends.map(({ view }) => view);
     await order({ type: 'capture', ...walking()[0] });
@@ -153,7 +153,7 @@ describe('a friend who commands the red army', () => {
   });
 
   it.each(['P1 A2', 'P1 A2 P3', 'P1 A2 P3 A1', 'P1 A2 P3 A1 P2 A3'])(
-    'is each of %s in turn, and nobody is a general three times running',
+    'rotates through the players at %s, and nobody is a general three times running',
     async (names) => {
       const table = await open(names);
       const roles = table.friends.map(() => '');
@@ -172,7 +172,7 @@ describe('a friend who commands the red army', () => {
     },
   );
 
-  it.each(TACTICS)('never parts armies that keep the rules, playing %s', async (tactic) => {
+  it.each(TACTICS)('never splits armies that keep the rules, with the tactic %s', async (tactic) => {
     let commander;
     const table = await open('P1 A2 P3 A1', { command: (event, friend) => commander.see(event, friend) });
     for (let game = 0; game < 2; game += 1) {
@@ -183,10 +183,10 @@ describe('a friend who commands the red army', () => {
   });
 });
 
-describe('a prediction', () => {
+describe('a general’s prediction of the battle’s outcome', () => {
   const PREDICTION = { type: 'predict', value: '06:00', stands: true };
 
-  it('reaches nobody before dawn, not even as an unchanged view, and everyone at dawn', async () => {
+  it('is hidden from the others during the battle, triggers no update for them, and is shown to all at the end', async () => {
     const table = await open('P1 A2 A3');
     await table.start();
     await table.wait(1);
@@ -216,7 +216,7 @@ describe('a prediction', () => {
   });
 });
 
-it('gives the order for a player who has obeyed an announcement before, and counts it as nobody’s move', async () => {
+it('the attack is ordered automatically for a player who has obeyed an announcement before, as nobody’s move', async () => {
   const table = await open('A1 A2');
   const ordersOf = ({ events }) => events.filter(({ type, by }) => type === 'ordered' && ['A1', 'A2'].includes(by));
   await table.start();
@@ -233,7 +233,7 @@ describe.each([
   ['a client of wire 10', (table) => table.friends[1].enter(table.room, 10)],
   ['a program', (table) => table.friends[1].arrange({ type: 'sit', seat: 'A2', program: true })],
 ])('with %s in a seat', (_name, seat) => {
-  it('sets keep their order, and nobody has a prediction or a standing order', async () => {
+  it('sets of battles are not shuffled, and predictions and automatic attack orders are off', async () => {
     const table = await open('P1 A2');
     await table.playSet();
     seat(table);
@@ -244,7 +244,7 @@ describe.each([
     expect(table.friends[0].view.predictions).toBeNull();
   });
 
-  it('the red army’s commander has no allowance and no deadline', async () => {
+  it('the red army’s commander has no move limit and no deadline', async () => {
     const table = await open('P1 A2 P3');
     await table.world.settle();
     seat(table);

@@ -18,7 +18,7 @@ async function begin(people, { mission = 1, seed = 'march', think = nextMarchMov
 const scoreIn = (room) => room.state.nights.at(-1).score;
 
 test.each([1, 2, 3, 4, 6, 7, 10])(
-  '%i people march five nights on one road, and each has work every night',
+  '%i people play all five nights of a march on the same road, and each makes moves every night',
   async (people) => {
     const { world, room, players } = await begin(people);
     for (const night of outline.nights) {
@@ -77,7 +77,7 @@ test('a bot covers for a dropout, who takes the seat back on returning', async (
   expect(scoreIn(room).stars.agreed).toBe(true);
 });
 
-test('a road deals the same vanguard, wishes and raids in any room', async () => {
+test('the same road code gives the same initial notebooks, preferred times and raids in any room', async () => {
   async function dealt(seed, road) {
     const { room, players } = await begin(2, { mission: 4, seed, road });
     return [room.game.header.wishes, room.game.header.raids, players[1].play.pages.map(({ view }) => view.notebook)];
@@ -97,7 +97,7 @@ test.each([
   expect(room.state.nights.at(-1)?.score.length).toBe(length);
 });
 
-test('a night with a split fort is played again in the same seats, even after a restart', async () => {
+test('a night in which two times were chosen for a fort can be repeated in the same seats, even after a restart', async () => {
   const { world, room, players } = await begin(4, { mission: 2, think: () => null });
   for (const seat of ['A1', 'A2']) players[0].arrange({ type: 'bot', seat, on: true });
   const act = (seat, id, command) => room.act(room.state.chairs.get(seat).member, id, command, () => undefined);
@@ -123,7 +123,7 @@ test('a night with a split fort is played again in the same seats, even after a 
   expect(players[1].view.campaign).toMatchObject({ night: 2, nights: [], replaced: [{ session, open: true }] });
 });
 
-test('bots leave the citadel to a slow beginner, whose first fort has a report', async () => {
+test('bots leave the fort that all officers race for to a slow beginner, who is also sent a report of an earlier vote', async () => {
   const think = (view, now) => (view.pages[0].order === null ? nextMarchMove(view, now) : null);
   const { world, room, players } = await begin(1, { think });
   await march(world, room, players, 120);

@@ -83,7 +83,7 @@ async function friends(seats: readonly Seat[], settings: RoomSettings = ladderSe
 
 const SIX: readonly Seat[] = ['P1', 'P2', 'P3', 'A1', 'A2', 'A3'];
 
-describe('a room of friends', () => {
+describe('a room of friends playing a series of games (missions)', () => {
   it('ends its mission on agreement, shows the result, and starts the next with rotated seats', async () => {
     const { world, room, isOver } = await friends(SIX);
     expect(await world.pass(400, isOver)).toBeLessThan(300);
@@ -131,7 +131,7 @@ describe('a room of friends', () => {
     expect(isCovered('P2')).toBe(false);
   });
 
-  it('stops once everybody has gone', async () => {
+  it('does not start the next mission once everybody has gone', async () => {
     const world = new World();
     world.idle.add('P1');
     const { isOver } = await friends(['P1'], ladderSettings(1), world);
@@ -139,7 +139,7 @@ describe('a room of friends', () => {
     expect(await world.pass(30, () => !isOver())).toBe(30);
   });
 
-  it('leaves a game that is no mission running, with its seats untouched', async () => {
+  it('neither ends an ordinary game nor gives its idle seats to bots', async () => {
     const world = new World();
     world.idle.add('A1');
     const { room, isOver } = await friends(['A1'], ROOM_DEFAULTS, world);
@@ -170,8 +170,8 @@ async function classOf(size: number) {
   return { world, classroom, arrive, step, missions, placeOf };
 }
 
-describe('a class on missions', () => {
-  it('goes on after a restart during the result, swaps every role, and stops with the step', async () => {
+describe('a class playing a series of games (missions)', () => {
+  it('continues after a restart between missions, swaps every role, and stops when the instructor moves on', async () => {
     const { world, classroom, step, missions, placeOf } = await classOf(3);
     const generals = () => ['s1', 's2', 's3'].map((student) => isAcceptor(placeOf(student)?.seat ?? ''));
     expect([missions(), generals()]).toEqual([[1], [false, false, false]]);

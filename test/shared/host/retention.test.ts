@@ -85,7 +85,7 @@ describe('retention', () => {
     expect(await deletedOn(400)).toEqual(['session/over']);
   });
 
-  test('the room of an attempt stays as long as its class, begun or not', async () => {
+  test('the room of a homework attempt is kept as long as its class, even if its game never began', async () => {
     await append('room/X', {});
     const attempt = {
       type: 'attempted',
@@ -168,7 +168,7 @@ describe('retention as the instructor has chosen it', () => {
     expect(await deletedOn(60, { limits })).toEqual(['class/C', 'session/over']);
   });
 
-  test('the class stays as long as one of its games does, and its rooms as long as the class may', async () => {
+  test('a class is kept past its retention period while one of its games is kept, but its rooms are not', async () => {
     await teach(played('over'));
     await append('room/R', {});
     now = 155 * DAY;

@@ -37,9 +37,9 @@ async function restart(table, friends = table.friends) {
   await table.world.settle();
 }
 
-describe('a correct set', () => {
+describe('a set of four battles played without mistakes', () => {
   it.each(['P1', 'A2', 'P1 A2', 'P1 P3', 'P1 A2 P3', 'P1 A2 P3 A1'])(
-    'gives every key situation to each of %s',
+    'puts each of the players at %s in every situation that the set is meant to teach',
     async (names) => {
       const table = await open(names);
       const battles = await table.playSet();
@@ -59,7 +59,7 @@ describe('a correct set', () => {
     ['P1', ['late', 'lost-', 'copied-promise', 'raid']],
     ['A3', ['late', 'copied-promise', 'lost-', 'raid']],
   ])(
-    'targets a lone player who begins as %s in every battle, and the summary at dawn shows where',
+    'aims the red army’s attack at a lone player who begins as %s in every battle, and the summary shows where',
     async (name, blows) => {
       for (const [i, battle] of (await (await open(name)).playSet()).entries()) {
         const [{ game, account }, [{ seat }]] = [judged(battle), battle.people];
@@ -71,7 +71,7 @@ describe('a correct set', () => {
     },
   );
 
-  it('gives each of six people both parts within two sets, across a restart', async () => {
+  it('lets each of six people be the winning officer and the minority general within two sets, across a restart', async () => {
     const table = await open('P1 P2 P3 A1 A2 A3');
     const first = await table.playSet();
     await restart(table);
@@ -90,15 +90,18 @@ it.each([
   ['capture', 'A1', 'reports-nothing'],
   ['raid', 'P1', 'reports-nothing'],
   ['raid', 'P1', 'accepts-all'],
-])('the red army scores with its %s against a lone player from %s who %s', async (trick, seat, belief) => {
-  const table = await open(seat, { mistaken: { [seat]: belief }, slowness: 0.3 });
-  const battles = await table.playSet();
-  expect(battles.filter(isParted).map(trickOf)).toContain(trick);
-  expect(winnersAt(table)).toEqual(battles.map((one) => (judged(one).account.won ? 'blue' : 'red')));
-});
+])(
+  'the red army’s %s splits the armies when a lone player who begins as %s has the misconception %s',
+  async (trick, seat, belief) => {
+    const table = await open(seat, { mistaken: { [seat]: belief }, slowness: 0.3 });
+    const battles = await table.playSet();
+    expect(battles.filter(isParted).map(trickOf)).toContain(trick);
+    expect(winnersAt(table)).toEqual(battles.map((one) => (judged(one).account.won ? 'blue' : 'red')));
+  },
+);
 
 it.each(['a', 'b', 'c'])(
-  'shows every army attacking together once a broken promise is put right, seed %s',
+  'the what-if replay that corrects a broken promise shows every army attacking together, seed %s',
   async (seed) => {
     const table = await open('P1 A2 P3', { seed, mistaken: { A2: 'accepts-all' } });
     await table.start();
@@ -111,7 +114,7 @@ it.each(['a', 'b', 'c'])(
   },
 );
 
-it('counts a stopped battle for neither side, keeps the score through a restart, and then begins again', async () => {
+it('a set’s score counts a stopped battle for neither side, survives a restart, and resets for the next set', async () => {
   const table = await open('P1 A2');
   await table.start();
   await table.finish();
@@ -128,7 +131,7 @@ it('counts a stopped battle for neither side, keeps the score through a restart,
   expect(table.friends[1].view.set).toEqual({ trick: 'delay', battles: [], next: null });
 });
 
-it('credits each person with a different correct move of their own, even one who errs', async () => {
+it('a set’s summary credits each person with a different correct move of their own, even one who errs', async () => {
   const table = await open('P1 A2 P3 A1', { mistaken: { A2: 'reports-nothing' } });
   const battles = await table.playSet();
   const games = battles.map(judged);
@@ -143,7 +146,7 @@ it('credits each person with a different correct move of their own, even one who
 });
 
 describe('the red army only delays and copies', () => {
-  it('while a seat has a client of wire 9, which a restart doesn’t forget', async () => {
+  it('while a seat has an old client (wire version 9), even after a restart', async () => {
     const table = await open('P1 A2');
     const [host, older] = table.friends;
     older.enter(table.room, 9);
@@ -160,14 +163,17 @@ describe('the red army only delays and copies', () => {
   it.each([
     [2, 'capture'],
     [3, 'raid'],
-  ])('once such a client enters after %i battles, during the %s', async (count, trick) => {
-    const table = await open('P1 A2');
-    await stop(table, count);
-    await table.start();
-    table.friends[1].enter(table.room, 9);
-    const battle = await table.finish();
-    expect([trickOf(battle), lossesIn(battle), winnersAt(table).at(-1)]).toEqual([trick, [], 'blue']);
-  });
+  ])(
+    'once an old client (wire version 9) enters after %i battles, during the battle planned with a %s',
+    async (count, trick) => {
+      const table = await open('P1 A2');
+      await stop(table, count);
+      await table.start();
+      table.friends[1].enter(table.room, 9);
+      const battle = await table.finish();
+      expect([trickOf(battle), lossesIn(battle), winnersAt(table).at(-1)]).toEqual([trick, [], 'blue']);
+    },
+  );
 
   it('in a room that doesn’t ask for sets, which keeps no score', async () => {
     const table = await open('P1 A2', { sets: undefined });

@@ -53,7 +53,7 @@ const logOf = (length: number): readonly string[] => [
 test.each([
   ['a large class', [3000]],
   ['many small ones, all at the same moment', Array.from({ length: 300 }, () => 10)],
-])('%s', async (_, lengths) => {
+])('loading class logs does not block the event loop: %s', async (_, lengths) => {
   const logs = lengths.map(logOf);
   expect(logs.flat().join('').length).toBeGreaterThan(5 * MOST);
   const longest = await longestStep(() =>

@@ -22,7 +22,7 @@ function example(name, padding = 0) {
   return { lines: asPlayed(text).toSpliced(-1, 0, ...idle), ...judgeGame(PROTOCOLS, text) };
 }
 
-test('the oldest game leads if it broke agreement, and the games are searched only once', async () => {
+test('a class’s shortlist of games to discuss starts with one that broke agreement, even the oldest, and is cached', async () => {
   const long = example('order-unproven', 25_000);
   const games = [example('two-to-blame'), ...Array.from({ length: 10 }, () => long)];
   const streams = new Map(games.map((game, i) => [sessionStream(`${i}`), game]));

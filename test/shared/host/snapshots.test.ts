@@ -208,7 +208,7 @@ describe('a snapshot', () => {
   });
 });
 
-test('packed text keeps maps and sets at any depth, and text as it was', () => {
+test('packToLines and unpackFromLines round-trip nested maps, sets and strings', () => {
   const large = new Map(Array.from({ length: 200 }, (_, i) => [i, { members: new Map([['m1', `🏕\n"${i}"`]]) }]));
   const meetings = [{ marks: Object.fromEntries([...large.keys()].map((i) => [`s${i}`, i])), began: 1 }];
   const value = { list: [{ set: new Set(['a']) }, null], outer: new Map([['large', large]]), meetings };

@@ -76,7 +76,7 @@ test('a command is published and answered only once it is durable, and a duplica
   expect([stream.durable, answers, await kept()]).toEqual([['a'], ['a: ok', 'a: ok'], ['{"said":"a"}']]);
 });
 
-test('a copy that is out of date writes nothing more, not even what was decided meanwhile', async () => {
+test('once another server has written to the stream, pending and later commands are refused as moved and not stored', async () => {
   const { store, commit, say, answers, outdated, kept } = writerOn();
   store.slowCommits = true;
   say('a');

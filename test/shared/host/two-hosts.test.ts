@@ -132,7 +132,7 @@ test('dropStale unloads a stale copy and tells its watchers, but keeps a current
   expect(there.rooms.running(first.code)).toBeNull();
 });
 
-test('a stale copy of a class undoes nothing in a room that it does not know', async () => {
+test('a server with a stale copy of a class removes nobody from a room that another server has added to it', async () => {
   const store = memoryStore(() => 0);
   const [here, there] = [hostOn(store), hostOn(store)];
   const opened = await here.classes.open('teacher', () => Promise.resolve(''));
@@ -148,7 +148,7 @@ test('a stale copy of a class undoes nothing in a room that it does not know', a
   expect((await find(hostOn(store), code)).state.members.size).toBe(2);
 });
 
-test('bots and messengers of two copies never act twice', async () => {
+test('when two servers have the same room loaded, no letter is delivered or answered twice', async () => {
   const store = memoryStore(() => 0);
   const hosts = [hostOn(store), hostOn(store)] as const;
   const room = await hosts[0].rooms.open(settingsWith({ walk: [500, 900] }));
@@ -173,7 +173,7 @@ test('bots and messengers of two copies never act twice', async () => {
   expect(new Set(answered).size).toBe(answered.length);
 });
 
-test('a loaded copy runs neither its bots nor its clock until somebody enters', async () => {
+test('a room loaded on a second server runs neither its bots nor its clock until somebody enters', async () => {
   const store = memoryStore(() => 0);
   const [here, there] = [hostOn(store), hostOn(store)];
   const room = await here.rooms.open(settingsWith({ walk: [500, 900] }));

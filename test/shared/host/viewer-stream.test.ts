@@ -41,7 +41,7 @@ test('a feed keeps at most twice the configured number of old events', () => {
   expect(feed.after(feed.count - 3)).toHaveLength(3);
 });
 
-test('a live page misses nothing of a commit that is longer than the tail', async () => {
+test('a connected client misses no event when one commit has more events than the tailEvents buffer', async () => {
   server = await startServer({ limits: { tailEvents: 1 } });
   const { host, at, close } = await seatTable(server);
   for (let n = 1; n <= 5; n += 1) await at('P1').do({ type: 'prepare', to: ['A1', 'A2', 'A3'], n });

@@ -32,12 +32,15 @@ test.each(LINKS)('%s is left alone, and is restored after percent-encoding', (li
 });
 
 // A page finds its code among other text by itself.
-test.each(LINKS.filter((link) => !link.endsWith('K7Q4MX')))('%s loses the punctuation after it', (link) => {
-  for (const end of ['.', ').', ',', '!', '%3E', '%22', '%E3%80%82', '%EF%BC%89']) {
-    expect(repairAddress(link + end)).toBe(link);
-    expect(repairAddress(link.replace('#', '%23') + end)).toBe(link);
-  }
-});
+test.each(LINKS.filter((link) => !link.endsWith('K7Q4MX')))(
+  'punctuation that trails the link %s is stripped',
+  (link) => {
+    for (const end of ['.', ').', ',', '!', '%3E', '%22', '%E3%80%82', '%EF%BC%89']) {
+      expect(repairAddress(link + end)).toBe(link);
+      expect(repairAddress(link.replace('#', '%23') + end)).toBe(link);
+    }
+  },
+);
 
 test.each([
   [`/class/K7Q4MX%23${SECRET}?utm_source=mail`, `/class/K7Q4MX?utm_source=mail#${SECRET}`],
@@ -52,7 +55,7 @@ test.each([
   ['/board?at=4&line=1?utm_source=chat#1ab', '/board?at=4&line=1&utm_source=chat#1ab'],
   [`/class/K7Q4MX#${SECRET}%20is%20yours`, `/class/K7Q4MX#${SECRET}`],
   ['/replay/abc?at=4&amp;as=P1', '/replay/abc?at=4&as=P1'],
-])('%s becomes %s, and then stays', (altered, repaired) => {
+])('%s is repaired to %s, which a second repair leaves unchanged', (altered, repaired) => {
   expect([repairAddress(altered), repairAddress(repaired)]).toEqual([repaired, repaired]);
 });
 

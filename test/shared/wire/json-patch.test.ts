@@ -41,7 +41,7 @@ test.each([
   expect([isSameJson(a, b), isSameJson(b, a)]).toEqual([isSame, isSame]);
 });
 
-test('a long list costs only what was added, removed, moved or changed, and the rest is shared', () => {
+test('a patch to a long list holds only what was added, removed, moved or changed, and unchanged items are reused', () => {
   const before = Array.from({ length: 400 }, (_, i) => ({ student: `s${i}`, is: 'away' }));
   const after = [
     ...[before[399], ...before.slice(0, 10), { student: 'new', is: 'here' }],

@@ -145,7 +145,7 @@ describe('numbers', () => {
 });
 
 describe('texts', () => {
-  test('values are times of the day', () => {
+  test('an attack time must be a valid HH:MM or null', () => {
     const order = (value: unknown) => act({ type: 'order', value });
     for (const value of ['00:00', '06:00', '23:59', null]) expect(order(value), String(value)).toBe(true);
     for (const value of ['24:00', '6:00', '06:60', '06:00 ', '06:00\n', '٠٦:٠٠', '', 600, undefined]) {
@@ -179,7 +179,7 @@ describe('texts', () => {
     expect(['m0', 'm01', 'm', '1', 'm1234567890', 'host'].some(remove)).toBe(false);
   });
 
-  test('codes are read as people type them', () => {
+  test('room codes are accepted in any case, with spaces, hyphens or full-width characters; malformed ones are not', () => {
     const codeOf = (code: unknown): unknown => {
       const parsed = v.safeParse(REQUESTS.look, { code });
       return parsed.success ? parsed.output.code : null;
@@ -219,7 +219,7 @@ describe('the lesson of a room', () => {
       expect(settle(lessonRoomSettings(protocolIn(PROTOCOLS, lesson), lesson, isOwn))).toBe(true);
   });
 
-  test('is no larger than its file may be, in bytes', () => {
+  test('is refused if it exceeds the byte limit of a lesson file', () => {
     const long = (letters: string, count: number) => {
       const paragraph = { en: 'x'.repeat(600), zh: letters.repeat(600) };
       return { ...own, before: Array(count).fill(paragraph), after: Array(count).fill(paragraph) };
@@ -276,10 +276,13 @@ describe('a request with many faults', () => {
 });
 
 describe('commands that nobody may send', () => {
-  test.each(['arrive', 'seat', 'join', 'open', 'close', 'constructor', '__proto__', '', null])('%s', (type) => {
-    expect(act({ type })).toBe(false);
-    expect(arrange({ type })).toBe(false);
-  });
+  test.each(['arrive', 'seat', 'join', 'open', 'close', 'constructor', '__proto__', '', null])(
+    'a command of type %s is refused',
+    (type) => {
+      expect(act({ type })).toBe(false);
+      expect(arrange({ type })).toBe(false);
+    },
+  );
 
   test('a command cannot name its own sender, seat, role or time', () => {
     for (const key of ['by', 'seat', 'actor', 'at', 'role'])

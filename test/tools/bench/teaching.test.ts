@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { teachClass } from '../../../bench/support/simulated-class.ts';
 
-test('the marks tell understanding from guessing, help and idleness', async () => {
+test('in a simulated class, a student who understands gets higher marks than one who guesses, relies on help or idles', async () => {
   const students = await teachClass(['correct', 'guesser', 'help-only', 'idle', 'choosing', 'leaves'], 'small', 20);
   const of = (habit: string) => students.find((one) => one.habit === habit);
   expect(of('correct')?.understanding).toBeGreaterThan(80);

@@ -17,7 +17,7 @@ const wait = [line('one', 'Wait for one'), { id: 'two', text: 'Wait for two', no
 const accept = [line('all', 'Accept all'), line('first', 'Accept once')];
 const button = (name: string | RegExp) => screen.getByRole('button', { name });
 
-test('a line opens its choices in place, and a pick or Escape returns the focus to it', async () => {
+test('a line of a plan shows its choices when pressed, and gets the focus back after a pick or Escape', async () => {
   const onpick = vi.fn<(line: string, choice: string) => void>();
   render(PlanEditor, { plan, choices: { wait, accept }, onpick });
   expect(screen.getAllByRole('button')).toHaveLength(2);
@@ -35,7 +35,7 @@ test('a line opens its choices in place, and a pick or Escape returns the focus 
   expect([screen.queryByRole('group'), document.activeElement]).toEqual([null, accepts]);
 });
 
-test('the only editable line starts open, and a phone shows the other lines on request', async () => {
+test('a plan’s only editable line shows its choices at once, and a phone hides the rest until “Whole plan”', async () => {
   vi.spyOn(window, 'matchMedia').mockReturnValue(
     Object.assign(new EventTarget(), { matches: false }) as MediaQueryList,
   );

@@ -48,7 +48,7 @@ function comeBack(): void {
   history.replaceState(null, '', '/sign-in?code=a');
 }
 
-test('with a stale sign-in, a class starts untied to the account only if the instructor chooses so each time', async () => {
+test('with an expired sign-in, starting a class that isn’t linked to the account must be confirmed each time', async () => {
   rememberAccount({ label: 'prof', proof: 'old', classes: [], started: [] });
   render(OpenClass);
   for (const times of [1, 2]) {

@@ -94,13 +94,16 @@ test('the recovery form appears when the instructor link is replaced elsewhere',
 test.each([
   ['bad-token', 1],
   ['unknown-class', 0],
-] as const)('entering the class refused with %s shows the recovery form %i time(s)', async (code, times) => {
-  line.take('enterClass').answer(refused(code));
-  await line.flush();
-  await tick();
-  expect(onlost).toHaveBeenCalledTimes(times);
-  expect(screen.queryAllByRole('form', { name: 'Recover class' })).toHaveLength(times);
-});
+] as const)(
+  'when entering the class is refused with %s, the recovery form is shown %i time(s)',
+  async (code, times) => {
+    line.take('enterClass').answer(refused(code));
+    await line.flush();
+    await tick();
+    expect(onlost).toHaveBeenCalledTimes(times);
+    expect(screen.queryAllByRole('form', { name: 'Recover class' })).toHaveLength(times);
+  },
+);
 
 test('opening a room and closing it again updates the address, and stays on the Teach tab', async () => {
   const where = new DashboardAddress(PLACE.code);

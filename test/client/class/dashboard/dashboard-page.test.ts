@@ -85,7 +85,7 @@ test('those who have arrived are listed in natural order', () => {
   expect(document.body.textContent.match(/(?<=Student )\d+/g)).toEqual(['1', '2', '10', '11']);
 });
 
-test('a room on the server’s own machine has a link that others can open, in the network that its host chooses', async () => {
+test('a room opened on localhost is shared by a link with a LAN address, which its host can choose', async () => {
   expect(location.hostname).toBe('localhost');
   render(CodePlate, { code: 'K7Q4MX', share: true, lan: ['192.168.1.5', '10.0.0.1'] });
   const link = () => screen.getByRole<HTMLInputElement>('textbox', { name: 'Link to this room' }).value;
@@ -295,7 +295,7 @@ test('a refused replacement keeps the old instructor link, and the retry sends t
   expect(request.mock.calls[1]).toEqual(request.mock.calls[0]);
 });
 
-test('the projector shows who has come', () => {
+test('the projector shows how many students are online, and lists them', () => {
   render(WallCode, { view: deskView() });
   expect(screen.getByText(`${STUDENTS.length} students are online`)).toBeTruthy();
   expect(screen.getAllByRole('listitem')).toHaveLength(STUDENTS.length);

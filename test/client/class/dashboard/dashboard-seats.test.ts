@@ -45,7 +45,7 @@ function movesOf(name: string, students = STUDENTS): readonly string[] {
   return movesFor(paxos.cast, deskView({ students }), one)[0]?.options.map(({ label }) => label) ?? [];
 }
 
-test('a student can move to every place but their own, and a room has one red army', () => {
+test('a student can be moved to any place but their current one, and to the red army only if nobody has it', () => {
   const all = movesOf('Eve');
   expect(all).toEqual([
     ...['officer 1, with Ann', 'officer 2', 'officer 3'],
@@ -57,7 +57,7 @@ test('a student can move to every place but their own, and a room has one red ar
   expect(movesOf('Eve', [...STUDENTS, red])).toEqual(all.slice(0, -1));
 });
 
-test('the time away keeps counting after it was reported', () => {
+test('a student’s “away for” time keeps increasing after the server reported it', () => {
   const away = student('s1', 'Ann', null, { is: 'away', awayFor: 50 });
   expect([0, 10, 70].map((since) => presenceWords(away, since))).toEqual(['away', 'away for 1 min', 'away for 2 min']);
   expect(presenceWords({ ...away, is: 'gone', awayFor: 600 }, 0)).toBe('gone for 10 min');
@@ -117,7 +117,7 @@ test('reseating and closing a room need two presses in a row, which a double cli
   ]);
 });
 
-test('a change of settings builds on one that is under way, but not on one that was refused', async () => {
+test('a settings change includes the earlier changes that are still pending, but not one that was refused', async () => {
   const { taught, refusals } = await board();
   await choose('Room size', '5 armies, 10 seats');
   await choose('If the class doesn’t divide evenly', 'Extra students share seats');
@@ -137,7 +137,7 @@ test.each([
   ['general 2, with Cem', 'A2', 'partner'],
   ['watch', null, 'watcher'],
   ['red army', null, 'red'],
-])('the dialog moves a student once a place is chosen, and closes: %s', async (option, seat, role) => {
+])('a student’s dialog moves them once a place is chosen, and closes: %s', async (option, seat, role) => {
   const { taught } = await board();
   await press(/^Eve/);
   await press('Move');
@@ -147,7 +147,7 @@ test.each([
   await closed();
 });
 
-test('the dialog swaps, unseats and dismisses', async () => {
+test('a student’s dialog can swap their seat, send them to the waiting room and remove them from the meeting', async () => {
   const { taught } = await board();
   await press(/^Ann/);
   await choose('Swap seats with', 'Eve');
@@ -166,7 +166,7 @@ test('the dialog swaps, unseats and dismisses', async () => {
   ]);
 });
 
-test('the dialog reminds and renames, and stays open to explain a refusal', async () => {
+test('a student’s dialog can send a reminder and rename them, and stays open to explain a refusal', async () => {
   const { request, refusals } = await board();
   await press(/^Ann/);
   const dialog = within(screen.getByRole('dialog', { name: 'Ann' }));

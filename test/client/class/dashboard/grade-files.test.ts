@@ -50,7 +50,7 @@ describe('for Moodle', () => {
     ]);
   });
 
-  test('only the chosen columns are exported, under the same name unless an earlier one is asked for', () => {
+  test('only the chosen columns are exported, and a custom heading is used only when there is a single column', () => {
     const one = { columns: ['homework_1'] };
     expect(fileOf('moodle', TERM, one).text).toBe('ID number,Three Armies C homework 1\r\n0014,\r\n0012,80');
     expect(cells(fileOf('moodle', TERM, { ...one, title: '18 questions' }).text)[0]?.[1]).toBe('18 questions');
@@ -108,30 +108,36 @@ describe('for Canvas', () => {
     ['José Paz', 'Jose Paz'],
     ['李娜', '李 娜'],
     ['李娜', '娜, 李'],
-  ])('%s and %s cannot be matched by name when Canvas knows neither address nor student number', (one, other) => {
+  ])('%s and %s are marked as namesakes when Canvas has no ID to tell them apart', (one, other) => {
     const { text, omissions } = fileOf('canvas', bookOf([row(one, { email: 'a@x.edu' }), row(other, { id: '2' })]));
     const names = cells(text).map(([name]) => name);
     expect(names.slice(2).toSorted()).toEqual([`${one} (?)`, `${other} (?)`].toSorted());
     expect(omissions.map(({ why }) => why)).toEqual(['namesake', 'namesake']);
   });
 
-  test.each(['Li Na', 'Li Na (2)'])('%s counts as a namesake without being in the file', (name) => {
-    const rows = [row('Li Na', { email: 'a@x.edu' }), row(name, { key: undefined })];
-    expect(exported('canvas', ...rows).lines).toEqual(['Li Na (?),,,a@x.edu,,50']);
-  });
+  test.each(['Li Na', 'Li Na (2)'])(
+    'a student is marked as a namesake of %s, even though that student isn’t exported',
+    (name) => {
+      const rows = [row('Li Na', { email: 'a@x.edu' }), row(name, { key: undefined })];
+      expect(exported('canvas', ...rows).lines).toEqual(['Li Na (?),,,a@x.edu,,50']);
+    },
+  );
 
   test('a Canvas ID that is shared, or is not a number, does not tell namesakes apart', () => {
     const rows = ['7', '7', '12-B'].map((canvasId) => row('Li', { canvasId }));
     expect(exported('canvas', ...rows).lines).toEqual(rows.map(() => 'Li (?),,,,,50'));
   });
 
-  test.each(['Points Possible', 'Mr Points Possible Jr', '=1+1'])('the name %j is never written', (name) => {
-    expect(exported('canvas', row(name))).toEqual({ lines: [], omitted: [`${name}: unsafe`] });
-    expect(exported('canvas', row(name, { canvasId: '7' }))).toEqual({
-      lines: [',7,,,,50'],
-      omitted: [`${name}: blanked`],
-    });
-  });
+  test.each(['Points Possible', 'Mr Points Possible Jr', '=1+1'])(
+    'the unsafe name %j is left blank, and its row is omitted if it has no Canvas ID',
+    (name) => {
+      expect(exported('canvas', row(name))).toEqual({ lines: [], omitted: [`${name}: unsafe`] });
+      expect(exported('canvas', row(name, { canvasId: '7' }))).toEqual({
+        lines: [',7,,,,50'],
+        omitted: [`${name}: blanked`],
+      });
+    },
+  );
 
   test('an identifier that is shared or begins like a formula is left blank, with a warning', () => {
     const rows = [
@@ -159,11 +165,14 @@ describe('after the role of a roster’s column is changed', () => {
     [2, 'canvasId', 'Bo Lee,4410,20240041,blee,Lab A,50'],
     [3, 'canvasId', 'Bo Lee,4410,20240041,blee,Lab A,50'],
     [3, 'email', 'Bo Lee,4410,20240041,blee,Lab A,50'],
-  ] as const)('Canvas gets only its own numbers under ID: column %i as %s', (column, role, line) => {
-    expect(exported('canvas', ...rowsOf(CANVAS, column, role)).lines).toEqual([line]);
-  });
+  ] as const)(
+    'the Canvas export’s ID column holds only Canvas IDs, with roster column %i set to %s',
+    (column, role, line) => {
+      expect(exported('canvas', ...rowsOf(CANVAS, column, role)).lines).toEqual([line]);
+    },
+  );
 
-  test('Canvas’s numbers can serve as the students’ IDs', () => {
+  test('the column of Canvas IDs can be chosen as the students’ IDs', () => {
     expect(rowsOf(CANVAS, 1, 'id')).toMatchObject([{ id: '4410' }]);
   });
 
@@ -172,10 +181,13 @@ describe('after the role of a roster’s column is changed', () => {
     [MOODLE, 3, 'id', 'Email address,bo@x.edu'],
     [MOODLE.replace('bo@x.edu', ''), 2, 'username', 'ID number,20240041'],
     [MOODLE.replace('bo@x.edu', ''), 2, 'canvasId', 'ID number,20240041'],
-  ] as const)('Moodle gets an identifier under the heading that it came with: %#', (text, column, role, first) => {
-    const file = fileOf('moodle', bookOf(rowsOf(text, column, role)));
-    expect(String(cells(file.text).map(([cell]) => cell))).toBe(first);
-  });
+  ] as const)(
+    'the Moodle export keeps an identifier under the heading that it was imported with: %#',
+    (text, column, role, first) => {
+      const file = fileOf('moodle', bookOf(rowsOf(text, column, role)));
+      expect(String(cells(file.text).map(([cell]) => cell))).toBe(first);
+    },
+  );
 });
 
 describe('as a spreadsheet', () => {
@@ -227,7 +239,7 @@ describe('as a spreadsheet', () => {
     expect(zoe).toMatchObject({ grade: '0', state: 'absent', status: 'missing' });
   });
 
-  test('one homework joins the attempts of all of a record’s pseudonyms', async () => {
+  test('a homework’s export combines the attempts that a student made under different pseudonyms', async () => {
     const result = { lasted: 1000, goals: [true], broken: [], answers: [], acted: true };
     const attempts = [null, result, null].map((its, i) => ({ person: `p${i + 1}`, result: its }));
     const aliases = (...all: string[]) => ({ aliases: all.map((who) => ({ who, name: who })) });

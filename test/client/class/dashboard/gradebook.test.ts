@@ -104,7 +104,7 @@ test('a row shows its weights, and which columns are left out, so that its avera
   await screen.findByText('286.25 ÷ 3.5');
 });
 
-test('looking at participation changes no average', async () => {
+test('switching the gradebook to participation marks leaves the averages unchanged', async () => {
   const { taught } = await open(bookOf([row('Ann', { marks: [{ understanding: 40, participation: 90 }] })]));
   await tick('Participation');
   expect(table()).toEqual([
@@ -114,7 +114,7 @@ test('looking at participation changes no average', async () => {
   expect(taught).toEqual([]);
 });
 
-test('a student’s dialog shows average and attendance, a cell’s shows both marks, and both the weakest concept', async () => {
+test('a student’s dialog shows average and attendance, a cell’s shows its two marks, and each the weakest concept', async () => {
   const sittings = [
     [1, 'A'],
     [1, 'B'],
@@ -134,7 +134,7 @@ test('a student’s dialog shows average and attendance, a cell’s shows both m
   expect(screen.getByRole('dialog').querySelector('details[open]')).toBeNull();
 });
 
-test('a late student’s missed work is excused together, and a dropped one is neither behind nor in the mean', async () => {
+test('one press excuses all of a late joiner’s missed work, and a dropped student isn’t in “Behind” or the mean', async () => {
   const none = { marks: [null, null] };
   const rows = [
     row('Ann', { marks: [pair(80, 80), pair(80, 80)] }),
@@ -195,7 +195,7 @@ describe('a meeting that is still running', () => {
     expect(screen.queryByText('Meeting 1 · B is still running.') !== null).toBe(cells !== OVER);
   });
 
-  test('is ended from the export, which warns of running games and then has the final marks', async () => {
+  test('can be ended from the export dialog, which warns of running games and then shows the final marks', async () => {
     const { taught, answers, model } = await open(
       BOOK,
       viewAt(2, { finishing: 2, countables: [{ kind: 'ticket', activity: 'ticket', counts: true, countsIn: null }] }),
@@ -215,7 +215,7 @@ describe('a meeting that is still running', () => {
     ]);
   });
 
-  test('the export warns another section’s assistant about it, without offering to end it', async () => {
+  test('is flagged in the export dialog for another section’s assistant, who isn’t offered to end it', async () => {
     await open(BOOK, viewAt(2, { otherSection: true, you: { id: 't1', role: 'assistant', sections: ['A'] } }));
     expect(means()[0]).toBe('Mean of A');
     await press('Export grades');
@@ -327,7 +327,7 @@ test('namesakes are told apart, and homework that a student wasn’t given says 
   screen.getByRole('dialog', { name: 'Wang Wei · 2: Homework 1' });
 });
 
-describe('assigning', () => {
+describe('assigning homework', () => {
   const chosen = () =>
     within(screen.getByRole('group', { name: 'Chosen students' }))
       .queryAllByRole('checkbox', { checked: true })
@@ -522,7 +522,7 @@ describe('the export dialog', () => {
     },
   );
 
-  test('a meeting’s topic heads its column, and stays out of the file', async () => {
+  test('a meeting’s topic is in its column heading on screen, but not in the exported file', async () => {
     await open(bookOf([row('Ann')], [{ ...meeting(1), topic: 'Leader election' }]));
     expect(table()[0][2]).toBe('Meeting 1 Leader election');
     await press('Export grades');
@@ -552,7 +552,7 @@ describe('the export dialog', () => {
     screen.getByText('Left out because they share an identifier: Ann · 7001, Bo · 7001');
   });
 
-  test('a homework’s column has one name in every language, and its earlier name on request', async () => {
+  test('a homework’s column keeps its English name on a Chinese page, or takes the homework’s title on request', async () => {
     await open();
     await press(/^Homework 1/);
     await press('Export grades');
@@ -579,7 +579,7 @@ describe('the export dialog', () => {
   test.each([
     [row('Ann', { key: undefined }), /^Only students on the roster are exported/],
     [row('Ann'), /Moodle needs a roster with IDs/],
-  ])('explains what Moodle needs: %#', async (student, words) => {
+  ])('explains why there is no Moodle download when the roster or its IDs are missing: %#', async (student, words) => {
     await open(bookOf([student]));
     await press('Export grades');
     await tick('Moodle');

@@ -50,7 +50,7 @@ async function answer(...replies) {
 test.each([
   ['dashboard', DashboardPage],
   ['projector', WallPage],
-])('the %s sends and stores nothing until the link is confirmed', async (_, page) => {
+])('the %s sends and stores nothing until “Continue as the instructor” is pressed', async (_, page) => {
   open(`#${TOKEN}`, page);
   await settled();
   expect([lines.length, recallOwnClass(code)]).toEqual([0, null]);
@@ -111,7 +111,7 @@ test.each([
   [`#${TOKEN}x`, null],
   ['#content', null],
   ['', null],
-])('the secret in "%s" is %s', (text, secret) => {
+])('the token extracted from the link ending “%s” is %s', (text, secret) => {
   expect(secretIn(text)).toBe(secret);
 });
 

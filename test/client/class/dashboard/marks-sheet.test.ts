@@ -111,7 +111,7 @@ test.each([
   expect(outcome(text, { outOf })).toBe('mara 75, zoe 100');
 });
 
-test('a row that may be somebody else’s gives no mark until the instructor chooses', () => {
+test('a row that matches a student doubtfully or ambiguously gives no mark until the instructor picks the student', () => {
   const text = 'name,id,mark /100\nZoe ODell,555555,1\nMara van Holt,4410,2\n王伟,,3\nNobody,777,4';
   expect(outcome(text)).toBe('mismatch, mismatch, ambiguous, stranger');
   expect(outcome(text, { studentColumn: 0, picked: new Map([[4, 'wei2']]) })).toBe('zoe 1, mara 2, wei2 3, stranger');
@@ -135,7 +135,7 @@ test.each([
   expect(outcome(`${head}\n${rows}\nZoë O’Dell,,4410,7`)).toBe('zoe 70');
 });
 
-test('a mark without a student stays for the instructor to place, and words don’t hide the column of marks', () => {
+test('a mark with no student is kept as unmatched, and cells such as “absent” don’t stop detection of the mark column', () => {
   expect(outcome('login,Lab /10\n,5\nzoe,7\nmara,Missing\nwei1,缺交\nwei2,absent')).toBe(
     'stranger, zoe 70, unreadable, unreadable, unreadable',
   );
@@ -146,7 +146,7 @@ test('a username that looks like a total is still a student’s', () => {
   expect(outcome('login,mark /100\nsum2,70\nSum,70', { students })).toBe('mara 70');
 });
 
-test('an unquoted decimal comma is not cut off', () => {
+test('a row with an unquoted decimal comma (7,5) is flagged as shifted, and not read as 7', () => {
   expect(outcome('login,mark /100,comment\nzoe,7,5,\nmara,"7,5",\nwei1,7,5,Good')).toBe('shifted, mara 7.5, shifted');
 });
 
@@ -185,7 +185,7 @@ test.each([
   'login,Grade/60.00\nzoe,45',
   'login,Lab 2 (out of 60)\nzoe,45',
   'login,实验1（60分）\nzoe,45',
-])('%j plainly states its scale', (text) => {
+])('the maximum mark is detected in %j', (text) => {
   expect([readMarks(text).stated, outcome(text)]).toEqual([60, 'zoe 75']);
 });
 

@@ -122,7 +122,7 @@ test('a new step goes before the exit ticket', async () => {
   expect(screen.getByRole('button', { name: /^7\W+Exit ticket/ })).toBeTruthy();
 });
 
-test('a meeting keeps its length through changes of protocol, and says when it can’t', async () => {
+test('changing a meeting’s protocol keeps its duration, or says how long the closest agenda takes', async () => {
   const { stored } = await open('a', [add('a', 'paxos', withIds(AGENDAS[90]))]);
   await fireEvent.change(await field('Protocol of this meeting'), { target: { value: 'raft' } });
   await soon(() => screen.getByText(/closest agenda takes 50 minutes/));
@@ -159,7 +159,7 @@ test('“Teach this first” swaps two meetings’ topics, protocols, steps and 
 test.each([
   ['a new class', []],
   ['a class that has met', [next(1)]],
-])('the unit is added once to %s, although a second page has not yet seen it', async (_, before) => {
+])('the five-week unit is added only once to %s, even if a second, stale page adds it again', async (_, before) => {
   const { teach, state } = await open(null, before);
   const plan = withIds(state().plan.steps);
   const view = deskView({ meeting: state().meeting, meetings: meetingSummaries(state()), agenda: agenda({}, plan) });
@@ -192,7 +192,7 @@ test.each([
   ],
   ['ended', [next(1)], {}, 'changed-meanwhile'],
   ['edited', [], { replaces: 'earlier' }, 'changed-meanwhile'],
-])('a meeting that has been %s is not swapped', async (_, meanwhile, seen, code) => {
+])('swapping two meetings is refused if the current one has been %s', async (_, meanwhile, seen, code) => {
   const { teach } = await open(null, [add('a'), add('b'), ...meanwhile]);
   expect(await teach({ type: 'swap-meeting', meeting: 'b', current: 1, ...seen })).toMatchObject({ code });
 });
@@ -202,7 +202,7 @@ test('an empty list of weak concepts explains that questions without a concept a
   expect((await soon(() => screen.getByText(/^No concepts/))).textContent).toContain('questions without a concept');
 });
 
-test('the unit is offered until the class has it', async () => {
+test('“Add the five-week unit” is offered only until the class has that unit', async () => {
   const { state } = await open(null, [add('a')]);
   await press('Add the five-week unit');
   cleanup();
@@ -234,7 +234,7 @@ test('the list adds and moves meetings', async () => {
   expect(state()).toMatchObject({ upcoming: [{ topic: null }, { topic: 'a' }] });
 });
 
-test('an old release’s draft agenda goes to the current meeting, and a rehearsal’s edits to the rehearsed one', () => {
+test('a draft agenda from an old release moves to the current meeting, and rehearsal edits to the rehearsed meeting', () => {
   localStorage.setItem('plan-draft/REAL', JSON.stringify({ base: STEPS, steps: [SLIDE] }));
   adoptEarlierDraft('REAL', 2);
   [rehearsedSteps('TRIAL').value, rehearsedMeeting('TRIAL').value] = [STEPS, 'a'];
@@ -299,7 +299,7 @@ test('the first meeting’s date fills in the others weekly, and an incomplete y
   expect(state().schedule.map(([{ day }]) => day)).toEqual(['2027-01-11', '2027-01-18', '2027-01-25']);
 });
 
-test('a day that was set in Los Angeles is the same in this zone, in the table and in its field', async () => {
+test('a meeting date set in Los Angeles shows as the same day in the local time zone, in the table and the field', async () => {
   const monday = { meeting: 'a', section: null, at: Date.parse('2027-01-11T12:00-08:00'), day: '2027-01-11' };
   await open(null, [add('a'), { type: 'set-dates', dates: [monday] }]);
   screen.getByText(/^(Jan 11|11 Jan)$/);

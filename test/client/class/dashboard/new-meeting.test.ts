@@ -31,7 +31,7 @@ describe('starting a game from the arrival step', () => {
     ['Start a battle', BATTLE],
     [/^Play the story/, { ...BATTLE, story: true }],
     [/^Play the march/, { kind: 'missions', minutes: null, optional: true }],
-  ])('%s replaces a prepared plan with a short one, and starts its game', async (name, game) => {
+  ])('pressing %s replaces the ready-made agenda with a short one, and starts its game', async (name, game) => {
     const { taught, view } = arrive();
     await click(name);
     await waitFor(() => expect(taught).toMatchObject([{ type: 'set-steps' }, GO]));
@@ -55,7 +55,7 @@ describe('starting a game from the arrival step', () => {
         ],
       },
     ],
-  ])('a plan that %s keeps all its steps when a battle is inserted', async (_, steps, rest) => {
+  ])('an agenda that %s keeps all its steps when a battle is inserted', async (_, steps, rest) => {
     const { taught, view } = arrive(steps, rest);
     await click('Start a battle');
     expect(taught[0].steps[1]).toMatchObject(BATTLE);
@@ -76,7 +76,7 @@ describe('starting a game from the arrival step', () => {
     expect(taught).toMatchObject([{ type: 'set-steps' }]);
   });
 
-  test('the offer says how many rooms the students need', () => {
+  test('the “Start a battle” button says how many rooms the students need', () => {
     arrive(undefined, { students: Array.from({ length: 13 }, (_, i) => student(`s${i}`, `Student ${i}`)) });
     expect(screen.getByRole('button', { description: /3 rooms of 6/ }).textContent).toContain('Start a battle');
     expect(button(/^Play the story/).textContent).toContain('5 to a room');
@@ -100,7 +100,7 @@ describe('teaching a meeting', () => {
     expect([...document.querySelectorAll('.primary')].map((one) => one.textContent.trim())).toEqual(['Start briefing']);
   });
 
-  test('another protocol comes with an agenda that is prepared for it, under new ids', async () => {
+  test('choosing another protocol loads its ready-made agenda, with new step ids', async () => {
     const { taught, view } = arrive();
     expect(button('50 min').getAttribute('aria-pressed')).toBe('true');
     await fireEvent.change(screen.getByRole('combobox'), { target: { value: 'two-phase-commit' } });
@@ -108,7 +108,7 @@ describe('teaching a meeting', () => {
     expect(JSON.stringify(taught)).not.toContain(`"id":"${view.agenda.steps[1]?.id}"`);
   });
 
-  test('own material is discarded only after a warning', async () => {
+  test('an agenda with the instructor’s own steps is replaced only after a confirmation', async () => {
     const { taught } = arrive(OWN);
     await click('90 min');
     expect(taught).toEqual([]);
@@ -116,7 +116,7 @@ describe('teaching a meeting', () => {
     expect(taught).toMatchObject([{ steps: BATTLE_AGENDAS[90] }]);
   });
 
-  test('an agenda that was only for playing is replaced without a warning', async () => {
+  test('a free-play agenda is replaced by a ready-made one without a confirmation', async () => {
     const { taught } = arrive(BATTLE_AGENDAS.free.with(1, BATTLE));
     await click('90 min');
     expect(taught).toMatchObject([{ steps: BATTLE_AGENDAS[90] }]);

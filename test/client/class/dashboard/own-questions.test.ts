@@ -35,7 +35,7 @@ const type = (label: string | RegExp, value: string) =>
 const press = (label: string) => fireEvent.click(screen.getByLabelText(label));
 const faults = () => screen.queryAllByRole('alert').map(({ textContent }) => textContent);
 
-test('a new question shows its faults once the form is left, and the schema accepts it when they are gone', async () => {
+test('a new question shows validation errors once the form loses focus, and passes the schema when they are fixed', async () => {
   const draft = formFor(BLANK_QUESTION);
   expect(faults()).toEqual([]);
   await fireEvent.focusOut(screen.getByLabelText(/^Question/), { relatedTarget: document.body });
@@ -59,7 +59,7 @@ test('a new question shows its faults once the form is left, and the schema acce
   });
 });
 
-test('a missing key is marked in the form, and only a file gets advice about numbers', () => {
+test('a missing right answer is flagged in the form, and only the error for a file explains how options are numbered', () => {
   const question = { ...QUESTION, answer: BLANK_QUESTION.answer };
   formFor(question);
   expect(screen.getByRole('radiogroup').getAttribute('aria-invalid')).toBe('true');
@@ -68,7 +68,7 @@ test('a missing key is marked in the form, and only a file gets advice about num
   expect(agendaFaultWords(fault)).toMatch(/“answer”.*counting from 0/);
 });
 
-test('removing an option keeps the right answer, and removing that one marks no other', async () => {
+test('removing a wrong option keeps the right answer selected, and removing the right one leaves none selected', async () => {
   const draft = formFor(QUESTION);
   await press('Remove option A');
   expect(draft.question.options[draft.question.answer]).toBe('three');
@@ -84,7 +84,7 @@ test.each([
   ['Is `n` new?', '', 'Is `n` new?'],
   ['1. one', '', '1. one'],
   ['Title\n=====', '', 'Title\n====='],
-])('only a plain first paragraph becomes the heading: %j', (text, lead, rest) => {
+])('a question’s first paragraph becomes its heading only if it is plain text: %j', (text, lead, rest) => {
   expect(splitText({ text })).toEqual({ lead, rest });
 });
 

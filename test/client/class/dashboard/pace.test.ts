@@ -30,7 +30,7 @@ const key = (name: string, rest = {}) => fireEvent.keyDown(document.activeElemen
 const wait = (milliseconds: number) => vi.advanceTimersByTimeAsync(milliseconds);
 const go = (from: number, to: number) => ({ type: 'go', from, to });
 
-describe('Back', () => {
+describe('the Back button', () => {
   test('is shown at the very start, but does nothing', async () => {
     const { taught } = barAt({});
     await click('Back');
@@ -89,7 +89,7 @@ describe('two presses in a row', () => {
     expect(taught).toEqual([{ ...go(2, 3), preview: true }]);
   });
 
-  test('a bouncing or held key takes one step, although the view has changed', async () => {
+  test('a key that is pressed twice quickly or held down advances one step only, even after the view updates', async () => {
     const { taught, moveTo } = barAt({ at: 0 });
     await key('PageDown');
     await moveTo({ at: 1 });
@@ -100,7 +100,7 @@ describe('two presses in a row', () => {
     expect(taught).toEqual([go(0, 1)]);
   });
 
-  test('a press is ignored until a moment after a slow answer', async () => {
+  test('a key press just after a slow server reply to the previous one is ignored', async () => {
     const { model, moveTo } = barAt({ at: 0 });
     const teach = vi.fn(() => new Promise((resolve) => setTimeout(resolve, 2000, null)));
     Object.assign(model, { teach });
@@ -137,7 +137,7 @@ describe('ending the games', () => {
     expect(taught).toEqual([go(3, 4)]);
   });
 
-  test('the delayed press is dropped if another page moves the class', async () => {
+  test('the pending Next is cancelled if another page moves the class to another step during the countdown', async () => {
     const { taught, moveTo } = barAt(MISSIONS);
     await click(/^Next/);
     await moveTo({ at: 4 });
@@ -163,7 +163,7 @@ describe('ending the games', () => {
   });
 });
 
-describe('while a game is presented', () => {
+describe('while a finished game is replayed to the class in a debrief', () => {
   async function presenting(halts: unknown) {
     const { model, taught, moveTo } = barAt({ at: 2 });
     const debrief = {
@@ -179,7 +179,7 @@ describe('while a game is presented', () => {
     return { debrief, taught };
   }
 
-  test('Next goes to its next turning point, and Back from the first one ends it', async () => {
+  test('Next goes to the game’s next turning point, and Back from the first one ends the debrief', async () => {
     const { debrief, taught } = await presenting({ session: 'a', places: [{ seq: 9, at: 0 }] });
     await click(/^Next: Next turning point/);
     expect(debrief.step).toHaveBeenCalledExactlyOnceWith(1);
@@ -188,14 +188,14 @@ describe('while a game is presented', () => {
     expect([debrief.finish.mock.calls.length, taught]).toEqual([1, []]);
   });
 
-  test('a page that has not loaded it says that Next skips it', async () => {
+  test('a page that hasn’t loaded the game warns that Next skips the rest of the debrief', async () => {
     const { debrief, taught } = await presenting(null);
     await click(/Skips the rest of the debrief/);
     expect([debrief.finish.mock.calls.length, taught]).toEqual([1, [{ ...go(2, 3), preview: true }]]);
   });
 });
 
-test('Page Down is left to a text field', async () => {
+test('Page Down doesn’t advance the class while a text field has the focus', async () => {
   const { taught } = barAt({});
   const field = document.body.appendChild(document.createElement('textarea'));
   field.focus();
@@ -288,15 +288,15 @@ describe.each([
   );
 });
 
-test('between two meetings, a clicker starts nothing', async () => {
+test('between two meetings, Page Down from a presentation clicker sends no command', async () => {
   const { view, rerender, taught } = barAt({});
   await rerender({ view: { ...view, recess: { meeting: 1, section: null } } });
   await key('PageDown');
   expect(taught).toEqual([]);
 });
 
-describe('the steps', () => {
-  test('an offer to jump closes on Escape, and nothing is sent', async () => {
+describe('the agenda bar’s list of steps', () => {
+  test('Escape closes the “Go to this step” prompt without sending a command', async () => {
     const { taught } = barAt({ at: 1 });
     await click('Exit ticket');
     button('Go to this step').focus();
@@ -313,7 +313,7 @@ describe('the steps', () => {
     expect(screen.getByRole('button', { name: /^Discussion 1:0[01]$/ })).toBeTruthy();
   });
 
-  test('an instructor’s title stays text', () => {
+  test('HTML in a step’s title is shown as plain text', () => {
     barAt({}, [...AGENDAS[20], { kind: 'slides', minutes: 2, title: '<b>Raft</b>', slides: ['Hi'] }]);
     expect(within(screen.getByRole('list')).getByText('<b>Raft</b>')).toBeTruthy();
   });

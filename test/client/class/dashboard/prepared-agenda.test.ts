@@ -35,7 +35,7 @@ test('the notes follow the slide, and any slide is one press away', async () => 
   expect(taught).toEqual([{ type: 'slide', slide: 1 }]);
 });
 
-test('the meeting on Multi-Paxos begins at night 4, which has notes of its own', async () => {
+test('the Multi-Paxos agenda starts the march at night 4, and has its own questions and speaker notes', async () => {
   const view = viewAt(0);
   const { model, taught } = fakeModel(view);
   render(AgendaChoice, { model, view });

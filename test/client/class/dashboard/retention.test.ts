@@ -23,7 +23,7 @@ test('the setting says when games are deleted, and offers no period beyond the s
   expect(screen.queryByRole('button', { name: /^Store games for/ })).toBeNull();
 });
 
-test('another period shows its effect, and applies once it is confirmed', async () => {
+test('choosing another retention period previews what will be deleted, and applies only after a confirmation', async () => {
   const taught = open();
   await choose('90 days');
   expect(screen.getByText(/^Nothing has changed yet/)).toBeTruthy();

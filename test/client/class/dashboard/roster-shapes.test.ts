@@ -30,7 +30,7 @@ function reads(cases: readonly Case[]): void {
   });
 }
 
-describe('titles, totals and row numbers', () => {
+describe('parsing a roster with title rows, totals and row numbers', () => {
   reads([
     ['a title', 'CS 101 Spring / Name,Student ID / Ida Moss,7001 / Raj Rao,7002', TWO, '1 no-student'],
     [
@@ -84,7 +84,7 @@ describe('titles, totals and row numbers', () => {
   ]);
 });
 
-describe('exports', () => {
+describe('parsing rosters exported by other systems', () => {
   reads([
     [
       'Moodle participants with usernames',
@@ -300,7 +300,7 @@ describe('warnings about a missing first or last name', () => {
   });
 });
 
-describe('names', () => {
+describe('parsing students’ names', () => {
   reads([
     ['Japanese', '名字,名前 / 田中,さくら / 佐々木,健', '田中さくら; 佐々木健'],
     ['Korean', '성,이름,학번 / 김,민준,7001', '김민준 7001'],
@@ -328,7 +328,7 @@ describe('names', () => {
   ]);
 });
 
-describe('ids', () => {
+describe('parsing students’ IDs', () => {
   reads([
     ['namesakes are two students', '姓名,学号 / 陈静,7001 / 陈静,7002', '陈静 7001; 陈静 7002'],
     ['namesakes without ids are, too, with a warning', 'Ann / ＡＮＮ', 'Ann; ＡＮＮ', '', '2 namesake'],
@@ -384,7 +384,7 @@ test('400 students are read, and more are too many', () => {
   expect(parseRoster(list(401)).tooMany).toBe(true);
 });
 
-test('a stored ID that turns out to be Canvas’s still finds its student, if the name is the same', () => {
+test('a student stored under a Canvas ID is matched on a later upload with real IDs, but only if the name agrees', () => {
   const before = parseRoster('Student Name,Student ID\nIda Moss,5001\nRaj Rao,5002').students;
   const { students } = parseRoster('Student Name,Student ID,Student SIS ID\nIda Moss,5001,7001\nKim Wu,5002,7002');
   expect(rosterChange(before, students, 'add').roster.map(({ id }) => id)).toEqual(['7001', '5002', '7002']);

@@ -94,7 +94,7 @@ test.each([
   '7001 Ann Wu Enrolled\n7002 Bo Lee Dropped\n7003 Cy Ray Enrolled',
   'Ann Wu\nBo Lee (dropped)\nCy Ray',
   table('Drop Date', '', '2026-09-12'),
-])('a status is found in %j', (text) => {
+])('the student who dropped is detected and left out in %j', (text) => {
   expect(read(text)).toEqual({ students: ['Ann Wu', 'Cy Ray'], flagged: [[expect.any(String), 'Bo Lee', true]] });
 });
 

@@ -33,7 +33,7 @@ import {
 beforeEach(begin);
 afterEach(end);
 
-describe('a game', () => {
+describe('a finished game in the list', () => {
   const game = { room: 'K7Q4MX', at: null, lesson: 'one-officer', gone: false, round: 1, session: 'g1' } as const;
 
   test('shows its result, and its debrief begins at its turning point', async () => {
@@ -63,7 +63,7 @@ describe('a game', () => {
     screen.getByText('goal missed');
   });
 
-  test('is named by its meeting or homework, which can be listed and downloaded alone', async () => {
+  test('is labelled with its meeting or homework, by which the list and its download can be filtered', async () => {
     const closed = { ...game, room: 'ZZZ222' };
     const all = [closed, { ...closed, session: 'g2', assignment: 3 }, { ...game, session: 'g3', meeting: 2 }];
     open(desk({ played: all }));

@@ -159,7 +159,7 @@ describe('the CSV of moves', () => {
 });
 
 describe('the archive', () => {
-  test('has a folder for each game with record and verdict, and the acts of all', () => {
+  test('has a folder with the record and verdict of each game, and one acts.csv with the moves of all games', () => {
     const games = [game('abc'), game('def', 'other')];
     const files = unzipSync(gamesZip(PROTOCOLS, games, null));
     expect(Object.keys(files).sort()).toEqual([

@@ -56,13 +56,16 @@ test.each([
   ['UTF-16', Buffer.from('\uFEFFJürgen Müller', 'utf16le'), false],
   ['a guessed encoding', Buffer.from('Jürgen Müller', 'latin1'), true],
   ['damaged UTF-8', Buffer.from('\xEF\xBB\xBFJürgen Müller', 'latin1'), true],
-])('the menu of encodings is folded only for a clean file: %s', async (_, bytes, isOpen) => {
-  show();
-  const input = screen.getByLabelText(/^Choose a file/);
-  Object.defineProperty(input, 'files', { value: [new File([bytes], 'list.csv')] });
-  await fireEvent.change(input);
-  expect((await screen.findByLabelText(/another encoding|encoding is a guess/)).closest('details').open).toBe(isOpen);
-});
+])(
+  'the encoding menu starts collapsed for a cleanly decoded file, and open otherwise: %s',
+  async (_, bytes, isOpen) => {
+    show();
+    const input = screen.getByLabelText(/^Choose a file/);
+    Object.defineProperty(input, 'files', { value: [new File([bytes], 'list.csv')] });
+    await fireEvent.change(input);
+    expect((await screen.findByLabelText(/another encoding|encoding is a guess/)).closest('details').open).toBe(isOpen);
+  },
+);
 
 test('a workbook’s hidden rows are listed, and once left out stay out while the text is edited', async () => {
   const { field, onchange } = show();

@@ -74,18 +74,21 @@ describe('a mark’s dialog', () => {
     await waitFor(() => expect(server.adjustment).toEqual({ understanding: 85, note: 'Was ill' }));
   });
 
-  test.each([true, false])('shows a colleague’s override and keeps its own (arrived: %s)', async (hasArrived) => {
-    const { server, tell } = await open();
-    await type(UNDERSTANDING, '70');
-    server.adjustment = { understanding: 85, note: 'Regraded' };
-    if (hasArrived)
-      await tell().then(() => vi.waitFor(() => expect(field(/^Note/).value).toBe('Regraded'), PATIENCE_MS));
-    await press('Save');
-    await screen.findByText('Understanding set to 85');
-    expect([field(UNDERSTANDING).value, server.adjustment.understanding]).toEqual(['70', 85]);
-    await press('Save');
-    await waitFor(() => expect(server.adjustment).toEqual({ understanding: 70, note: 'Regraded' }));
-  });
+  test.each([true, false])(
+    'shows a colleague’s conflicting override, and replaces it only on a second save (already received: %s)',
+    async (hasArrived) => {
+      const { server, tell } = await open();
+      await type(UNDERSTANDING, '70');
+      server.adjustment = { understanding: 85, note: 'Regraded' };
+      if (hasArrived)
+        await tell().then(() => vi.waitFor(() => expect(field(/^Note/).value).toBe('Regraded'), PATIENCE_MS));
+      await press('Save');
+      await screen.findByText('Understanding set to 85');
+      expect([field(UNDERSTANDING).value, server.adjustment.understanding]).toEqual(['70', 85]);
+      await press('Save');
+      await waitFor(() => expect(server.adjustment).toEqual({ understanding: 70, note: 'Regraded' }));
+    },
+  );
 
   test('saves what was typed to the merged record if the student is merged meanwhile', async () => {
     const { server, tell } = await open();
@@ -126,13 +129,13 @@ async function unfold(heading: string) {
   await fireEvent(fold, new Event('toggle'));
 }
 
-test('a student sees what they missed', async () => {
+test('a student’s own marks list their missed work under “What you missed”', async () => {
   render(OwnMarks, { work: WORK });
   await unfold('What you missed');
   expect(screen.getAllByText('Missed')).toHaveLength(2);
 });
 
-test('a student’s record says before a merge what will stop counting, and can restart a homework', async () => {
+test('a student’s dialog warns which overrides a merge will drop, and can restart their homework', async () => {
   const { model, request } = fakeModel(deskView({ assignments: [ASSIGNMENT] }));
   const records = [
     row('Leo Diaz', { adjustments: { homework_1: { understanding: 70 }, meeting_2: { excused: true } } }),

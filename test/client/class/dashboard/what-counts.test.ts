@@ -26,7 +26,7 @@ test.each([
   },
 );
 
-test('two battle steps get distinct labels, and a ticket that marks only finishers can count for everyone', async () => {
+test('two game steps get distinct labels, and an exit ticket graded only for finishers can be set to count for all', async () => {
   const taught = ask(
     { kind: 'play', activity: 'play a', counts: true },
     { kind: 'play', activity: 'play b', counts: false },

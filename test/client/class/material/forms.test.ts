@@ -42,7 +42,7 @@ test.each([
   { task: { kind: 'puzzles', puzzles: ['no-report'] } },
   { task: { kind: 'own', questions: [{ text: 'Is it?', options: ['Yes', 'No'], answer: 1 }], sealed: false } },
   { lesson: 'crossing', own: false },
-])('a draft is assigned as it was saved, in one press or from its form: %j', async (work) => {
+])('a homework draft is assigned as it was saved, in one press or from its form: %j', async (work) => {
   const { taught } = await openDraft({ ...terms, ...work });
   await press('Assign');
   await press('Assign homework: Week 2');
@@ -99,7 +99,7 @@ test('a form that was closed reopens with its kind and title, until it is saved'
   expect(screen.queryByDisplayValue('Quorums')).toBeNull();
 });
 
-test('after a colleague’s edit, saving again keeps both versions', async () => {
+test('when a colleague has changed a homework draft, saving a second time stores a separate draft', async () => {
   const { taught, refusals } = await openDraft({ ...terms, task });
   refusals.push(refused('changed-meanwhile'));
   await press('Save as draft');
@@ -108,7 +108,7 @@ test('after a colleague’s edit, saving again keeps both versions', async () =>
   expect(taught.map(({ replaces }) => replaces)).toEqual([7, undefined]);
 });
 
-test('one press adds the unit, whose third meeting begins at the long letter’s night', async () => {
+test('one press adds the five-week unit, whose third meeting starts at the march’s Multi-Paxos night', async () => {
   const { model, taught } = fakeModel(deskView());
   render(AddUnit, { model, view: deskView(), isSpare: true });
   await press('Add the five-week unit');
@@ -119,7 +119,7 @@ test('one press adds the unit, whose third meeting begins at the long letter’s
   await waitFor(() => expect(taught[1]).toEqual({ type: 'keep', days: 90 }));
 });
 
-test('the unit can begin at a later week, whose homework follows it', async () => {
+test('the five-week unit can start at a later week, and then adds only the remaining meetings and their homework', async () => {
   const { model, taught } = fakeModel(deskView());
   render(AddUnit, { model, view: deskView(), isSpare: true });
   await fireEvent.change(screen.getByLabelText('Week to begin at'), { target: { value: '4' } });
@@ -144,7 +144,7 @@ function load(kind) {
   render(LoadClass, { file: new File([text], 'ours.json'), onclose: vi.fn() });
 }
 
-test('a file’s deadlines follow the date that is entered', async () => {
+test('an imported class file’s deadlines shift with the date entered for the first meeting', async () => {
   load('arrive');
   await fireEvent.input(await screen.findByLabelText('Date of the first meeting'), { target: { value: '2030-03-11' } });
   await waitFor(() => expect(screen.getByRole('listitem').textContent).toMatch(/17 Mar|Mar 17/));
@@ -160,7 +160,7 @@ test('a new class asks for a passphrase, and says what going without one risks',
   screen.getByRole('button', { name: 'Create without a passphrase' });
 });
 
-test('the wrap-up offers its own meeting’s draft, and not another’s', () => {
+test('a meeting’s wrap-up offers the homework draft for that meeting, and not another meeting’s', () => {
   const meetings = [1, 'next'].map((key) => ({ key, number: key === 1 ? 1 : null, topic: null, began: null }));
   const drafts = [{ title: 'Later', meeting: 'next' }, { title: 'Spare' }, { title: 'Today', meeting: 1 }];
   const view = { ...deskView(), meetings, drafts: drafts.map((one, id) => ({ id, until: null, task, ...one })) };

@@ -41,7 +41,7 @@ test('the suggested start is the same weekday, and not in the past', () => {
   expect([suggestedDay('2026-09-07', now), suggestedDay('2027-09-06', now)]).toEqual(['2027-01-04', '2027-09-06']);
 });
 
-test('a copy moves every section’s dates by as much as the first planned meeting, whenever that was held', () => {
+test('copying a class shifts all sections’ dates equally, so that the earliest meeting falls on the new start date', () => {
   vi.stubEnv('TZ', 'Europe/London');
   const dates = (...days) => ({ dates: days.map((day, i) => ({ section: `Lab ${i}`, at: `${day}T12:00` })) });
   const meetings = [dates('2027-01-14', '2027-01-11'), {}, dates('2027-04-01')];
@@ -88,7 +88,7 @@ test.each(['Asia/Shanghai', 'America/Los_Angeles'])(
   },
 );
 
-test('a date without a day, and a meeting that was held on another day, are read in the reader’s zone', () => {
+test('a meeting with no “day” field, or held off its planned day, is dated by its timestamp in the local time zone', () => {
   vi.stubEnv('TZ', 'Asia/Shanghai');
   const [{ at }] = MONDAYS;
   expect(meetingTimeOf({ section: null, at })).toBe(at);

@@ -99,7 +99,7 @@ test.each(['paxos', 'raft', 'two-phase-commit'])(
   },
 );
 
-test('the editor ticks a ticket’s concepts, and stores none when all are ticked', async () => {
+test('the editor stores an exit ticket’s selected concepts, and omits the list when all are selected', async () => {
   const [missing, ...concepts] = conceptsOf(paxos.outline);
   const [onchange, step] = [vi.fn(), { kind: 'ticket', minutes: 6, id: 't' }];
   const edit = (one) => render(StepFields, { view: deskView(), protocol: paxos, step: one, checked: false, onchange });

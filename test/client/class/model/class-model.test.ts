@@ -252,7 +252,7 @@ describe('sending commands to the class', () => {
     expect(line.take('study').request).toEqual(first);
   });
 
-  test('a first vote that was delayed still names the first round', async () => {
+  test('a first-round vote that is resent after the second round has begun is still labelled as first-round', async () => {
     await guess();
     line.drop();
     await online();
@@ -312,7 +312,7 @@ describe('sending commands to the class', () => {
   });
 });
 
-describe('an instructor’s late presses', () => {
+describe('an instructor’s commands that arrive late', () => {
   const desk = (elapsed, rest = {}) => ({ ...deskView([]), agenda: { ...deskView([]).agenda, elapsed }, ...rest });
 
   test('a page that is left while offline delivers its last command, and then disconnects', async () => {
@@ -335,7 +335,7 @@ describe('an instructor’s late presses', () => {
     ['starts a meeting during another', 5000, { section: null }, undefined],
     ['ends a sitting', null, { recess: true }, undefined],
   ])(
-    'a command that %s carries `unbegun` only if it starts a meeting while none is running',
+    'a command that %s has the “unbegun” flag only if it starts a meeting while none is running',
     async (_, elapsed, fields, unbegun) => {
       await enterClass(desk(elapsed));
       void model.teach({ type: 'hold-meeting', from: 1, meeting: 1, ...fields });
@@ -343,7 +343,7 @@ describe('an instructor’s late presses', () => {
     },
   );
 
-  test('a refusal is withdrawn once a view shows the result, and a later refusal stays', async () => {
+  test('a refusal is cleared once a class update shows that the command took effect, but a later refusal stays', async () => {
     await enterClass(desk(null));
     model.refusal = refused('changed-meanwhile');
     model.withdrawRefusalIf(({ locked }) => locked);

@@ -33,12 +33,12 @@ test('the projector shows no result for a battle that is still running', () => {
   expect(shown('07:00', { session: 'before' }).dawn).toBeNull();
 });
 
-test('at dawn, the projector shows the result without saying who erred', () => {
+test('once a battle is over, the projector shows the result without saying who made a mistake', () => {
   expect(shown('06:00').dawn).toMatchObject({ words: 'Victory at 06:00', battle: { won: true } });
   expect(shown('07:00').dawn).toMatchObject({ words: 'The armies split', battle: { won: false } });
 });
 
-test.each(['06:00', '07:00'])('it shows no result for somebody who played alone: %s', (last) => {
+test.each(['06:00', '07:00'])('the projector shows no result for a battle that somebody played alone: %s', (last) => {
   expect(shown(last, { result: { alone: true } })).toMatchObject({ dawn: null, set: { battles: [{ winner: null }] } });
 });
 

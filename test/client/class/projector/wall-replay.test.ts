@@ -53,7 +53,7 @@ test('a clicker steps through the debrief on the projector, and leaves it only a
   expect(debrief.goesOn).toBe(false);
 });
 
-test('the dashboard follows the clicker through a debrief, and takes the lead when a button is pressed', async () => {
+test('the dashboard’s replay follows a debrief led from the projector, and takes control when its button is pressed', async () => {
   const { record, text } = exampleSession('break-o3');
   const session = record.header.id;
   const debrief = new DebriefFollower((_name, _request, take) => {

@@ -30,7 +30,7 @@ async function wall(count: number, left: number | null = null): Promise<HTMLElem
   return render(WallGame, { model, view, protocol: paxos, left }).container;
 }
 
-test('each room has its students and the stars of its finished nights, and nothing of the running game', async () => {
+test('the projector shows each room’s students and stars earned so far, but nothing about its running game', async () => {
   const { textContent } = await wall(2);
   const [first] = screen.getAllByRole('listitem');
   expect(first.textContent).toMatch(/Room 1.*★★☆.*Ann/s);
@@ -39,13 +39,13 @@ test('each room has its students and the stars of its finished nights, and nothi
   expect(textContent).not.toMatch(/undecided|06:00|O1/);
 });
 
-test('with 66 rooms, the stars take the place of the names', async () => {
+test('with 66 rooms, the projector shows each room’s stars instead of its students’ names', async () => {
   const { textContent } = await wall(66);
   expect(screen.getAllByRole('img', { name: '2 of 3 stars so far' })).toHaveLength(66);
   expect(textContent).not.toContain('Ann');
 });
 
-test('the time left cannot be taken for a time to attack', async () => {
+test('the projector gives the time left in words, so that it can’t be mistaken for an attack time such as 06:00', async () => {
   const { textContent } = await wall(1, 787_000);
   expect(screen.getByRole('timer').textContent).toBe('14 minutes left to play');
   expect(textContent).not.toMatch(/\d:\d\d/);

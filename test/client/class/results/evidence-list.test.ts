@@ -27,12 +27,15 @@ test.each([
   [{ warned: true }, 'despite the referee’s warning', 'Then sent'],
   [{ stopped: true }, 'this move wasn’t made', 'Not sent'],
   [{}, 'This move broke rule O3 “Use a reported time, not your own”', 'Then sent'],
-])('a move with %o shows the letters that were held, and what became of it', async (fate, words, caption) => {
-  const { container } = render(EvidenceList, { evidence: [item('choosing', { ...PROPOSAL, ...fate })] });
-  expect(await screen.findByText(caption)).toBeTruthy();
-  for (const text of [words, '07:00', 'Not graded']) expect(container.textContent).toContain(text);
-  expect(screen.queryByRole('button', { name: 'Replay this moment' })).toBeNull();
-});
+])(
+  'a move with %o shows the letters that the student had, and whether the move was sent',
+  async (fate, words, caption) => {
+    const { container } = render(EvidenceList, { evidence: [item('choosing', { ...PROPOSAL, ...fate })] });
+    expect(await screen.findByText(caption)).toBeTruthy();
+    for (const text of [words, '07:00', 'Not graded']) expect(container.textContent).toContain(text);
+    expect(screen.queryByRole('button', { name: 'Replay this moment' })).toBeNull();
+  },
+);
 
 const answer = (concept, source) => ({ concept, outcome: 'wrong', graded: true, misconception: null, source });
 const said = (element) => [...element.querySelectorAll('summary b')].map((one) => one.textContent.trim());
@@ -49,7 +52,7 @@ test.each(allConcepts(ALL_PROTOCOLS))(
   },
 );
 
-test('a vote and an instructor’s question show the answer, and a picture goes by its number', () => {
+test('votes and instructor’s questions show the given and right answers, and an option without text is numbered', () => {
   const question = keyOwnQuestion(PROTOCOLS[0].outline, {
     text: 'How many?',
     options: ['<b>one', 'two', ''],
@@ -71,15 +74,18 @@ test.each([
   ['is-chosen', 'unknown', /chosen.*Answered: .*tell/is],
   ['is-open', 'yes', /Answered: Yes/],
   ['two-generals', 'never', /Answered: .*n/],
-])('a question about the student’s own game, %s, keeps its answer', async (topic, option, words) => {
-  const source = { kind: 'question', topic, seed: 'g 1', option };
-  const work = { activities: {}, evidence: [{ concept: 'knowing', right: false, helped: false, source }] };
-  const portfolio = new Map([['assignment 1', new Map([['p1', work]])]]);
-  const state = { portfolio, assignments: [], worksheets: new Map(), played: [] };
-  const { evidence } = studentMarksView(PROTOCOLS, state, { assignment: 1 }, 'p1');
-  const { container } = render(EvidenceList, { evidence });
-  await waitFor(() => expect(container.textContent).toMatch(words));
-});
+])(
+  'the evidence for a question about the student’s own game (%s) shows the answer that they gave',
+  async (topic, option, words) => {
+    const source = { kind: 'question', topic, seed: 'g 1', option };
+    const work = { activities: {}, evidence: [{ concept: 'knowing', right: false, helped: false, source }] };
+    const portfolio = new Map([['assignment 1', new Map([['p1', work]])]]);
+    const state = { portfolio, assignments: [], worksheets: new Map(), played: [] };
+    const { evidence } = studentMarksView(PROTOCOLS, state, { assignment: 1 }, 'p1');
+    const { container } = render(EvidenceList, { evidence });
+    await waitFor(() => expect(container.textContent).toMatch(words));
+  },
+);
 
 test('a move that an earlier release stored as stopped is described as “objected to”', () => {
   render(EvidenceList, { evidence: [item('choosing', { ...PROPOSAL, stopped: true, held: undefined })] });

@@ -79,7 +79,7 @@ const student = (rest: Partial<StudentOfClass> = {}): StudentOfClass => ({
   ...rest,
 });
 
-describe('the cards', () => {
+describe('the dashboard’s room cards', () => {
   test('show each room’s status, and update within a second of a new event', async () => {
     const [one, two] = [await deskRoom('ROOM01', { people: { P1: {} } }), await deskRoom('ROOM02', { phase: 'lobby' })];
     await board([one, two]);
@@ -112,7 +112,7 @@ describe('the cards', () => {
     expect(within(card(1)).getByTitle('general 3: bot').textContent).toContain('no promise');
   });
 
-  test('count the letters that are held, and say whose move it is once it has taken long', async () => {
+  test('count the letters that are held up, and show whose move it is after a long wait', async () => {
     const prepare = (seq: number, to: string) =>
       ({ seq, at: 0, type: 'sent', letter: { id: to, from: 'P1', to, kind: 'prepare', n: 1 } }) as const;
     const departs = (seq: number, letter: string, due: number | null) =>
@@ -151,7 +151,7 @@ describe('the cards', () => {
     expect(within(card(2)).queryByText(/Offline/)).toBeNull();
   });
 
-  test('hide how the games stand, until they are shown again', async () => {
+  test('show no outcomes or mistakes after “Hide outcomes”, until “Show outcomes” is pressed', async () => {
     const all = [await deskRoom('ROOM01', { events: [accept], people: { P1: {} } })];
     await board(all);
     await openMenu();
@@ -166,7 +166,7 @@ describe('the cards', () => {
     expect(within(card(1)).getByText(SLIPPED)).toBeTruthy();
   });
 
-  test('leave latecomers to be seated with one press', async () => {
+  test('come with a “Seat them” button that seats latecomers in one press', async () => {
     const { teach } = await board([await deskRoom('ROOM01')], { students: [student({ place: null })] });
     await fireEvent.click(button('Seat them'));
     expect(teach).toHaveBeenCalledExactlyOnceWith({ type: 'seat', all: false });
@@ -206,7 +206,7 @@ describe('running rooms', () => {
     expect(screen.getByRole('alert').textContent).toContain('Room 2: ');
   });
 
-  test('missions can be paused, and end by themselves', async () => {
+  test('during missions, the menu offers “Pause all”, but neither “End now” nor “Last orders”', async () => {
     await board([await deskRoom('ROOM01')], {}, []);
     await openMenu();
     expect(button('Pause all')).toBeTruthy();
@@ -223,7 +223,7 @@ describe('running rooms', () => {
     expect(await done(one, 'act')).toEqual({ type: 'end' });
   });
 
-  test('“Last orders” uses each room’s own time limit, and skips rooms where they were already called', async () => {
+  test('“Last orders” starts each room’s final countdown with its own time limit, and skips rooms already counting', async () => {
     const [quick, slow] = [
       await deskRoom('ROOM01', { rest: { settings: { ...ROOM_DEFAULTS, dawn: 30_000 } } }),
       await deskRoom('ROOM02', { events: [{ seq: 1, at: 0, type: 'dawn', ends: 60_000 }] }),

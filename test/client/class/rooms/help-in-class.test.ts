@@ -65,7 +65,7 @@ function moveOf(view, now, alive) {
   return move?.type === 'prepare' && mayHear ? null : move;
 }
 
-test('whoever has had a move for 40 seconds is listed, and nobody who waits correctly', async () => {
+test('a player whose move has been due for 40 seconds is listed as idle, and one who is rightly waiting never is', async () => {
   const listed = new Set();
   for (const seed of seedsFrom(1, 30))
     for (const record of await battlesOf(seed)) {

@@ -20,7 +20,7 @@ const GAMES = [
 ];
 
 test.each(GAMES.flatMap((game) => ['P1', 'A2'].map((seat) => [...game, seat])))(
-  '%s, night %s: only %s is listed',
+  '%s, night %s: the help list names only the idle player, %s',
   async (id, night, idle) => {
     const protocol = CLASS_PROTOCOLS.find(({ outline }) => outline.id === id);
     const { outline, dashboard } = protocol;

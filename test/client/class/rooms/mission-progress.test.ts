@@ -28,7 +28,7 @@ describe('missionAdvice', () => {
   });
 });
 
-it('rooms rank by forts, then stars, then time, and one that has finished no night has no rank', () => {
+it('rooms rank by forts taken, then stars, then time, and a room with no finished game has no rank', () => {
   const totals = [
     [3, 3, 100],
     [4, 1, 200],

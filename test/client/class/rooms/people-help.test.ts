@@ -74,7 +74,7 @@ test('the help list is empty while no student is overdue', async () => {
   expect(list().getByText('No one needs help right now')).toBeTruthy();
 });
 
-test('an entry opens on its student’s own seat, and a hint sends only the words shown', async () => {
+test('a help list entry opens a read-only view of the student’s seat, and a hint sends only the text shown', async () => {
   const { request } = await board(
     [await deskRoom('ROOM01', { events: LETTER, people: { P1: {}, A2: {} }, rest: BATTLE })],
     [student('Ada', 'ROOM01', 'A2')],
@@ -141,7 +141,7 @@ test('the instructor’s view of an officer’s seat offers that officer’s own
   expect((await seatOf('Bo')).textContent).toMatch(/Propose 11:30.*Not yet/s);
 });
 
-test('a student who has moved and then stops is stuck, and the list keeps its order under the pointer', async () => {
+test('a student who moves and then stops is listed as stuck, and the help list doesn’t reorder while hovered', async () => {
   const one = await deskRoom('ROOM01', { people: { P1: {}, A2: { here: false } }, rest: BATTLE });
   await board([one], [student('Ada', 'ROOM01', 'A2', { is: 'away', awayFor: 20 }), student('Bo', 'ROOM01', 'P1')]);
   const region = screen.getByRole('region', { name: 'Go and see' });
@@ -255,7 +255,7 @@ test('the help list puts students who hold up a room first, then the weakest pre
   expect(listedNames()).toEqual(['Ada']);
 });
 
-test('a failed ticket comes before any other weakness', async () => {
+test('the help list puts a student who failed the exit ticket before other struggling students', async () => {
   const struggle = { ...weak(10).struggle, failedTicket: { right: 1, answered: 7, size: 9 } };
   await board(await Promise.all([1, 2, 3, 4].map((n) => deskRoom(`ROOM0${n}`))), [
     student('Ada', 'ROOM01', 'A1', weak(70)),
@@ -277,7 +277,7 @@ test('a mistake is described once, by what the student did and not by the rule',
   expect(document.body.textContent).not.toMatch(/O1|Get promises from/);
 });
 
-test('an officer whom the lesson lets rest is not listed as needing help', async () => {
+test('an officer whom the lesson gives nothing to do is not listed as needing help', async () => {
   const stage = { ...{}, P2: { then: 'rest' }, P3: { then: 'rest' } } as const;
   const settings = { ...ROOM_DEFAULTS, stage };
   await board(
@@ -307,7 +307,7 @@ test('the list of students says what each is doing, and can show only those who 
   expect(names()).toEqual(['Zoe']);
 });
 
-test('the time away starts again after a student has been back', async () => {
+test('a student’s offline timer is reset when they reconnect', async () => {
   const one = await deskRoom('ROOM01', { people: { A2: { here: false } } });
   await board([one], [student('Ada', 'ROOM01', 'A2')]);
   await vi.advanceTimersByTimeAsync(121_000);

@@ -113,7 +113,7 @@ describe('a room is stuck', () => {
     expect(summary(events, 6000 + ROOM_IDLE_MS).outcome).toEqual({ kind: 'stuck', since: 6000, numbers: null });
   });
 
-  test('not while a messenger walks; one that is held up does not count as walking', () => {
+  test('not while a letter is on its way, unless that letter is being held up', () => {
     const late = 10 * ROOM_IDLE_MS;
     const walking = summary([prepare(0, 1), departs(0, 1, late + 1)], late);
     expect([walking.outcome?.kind, walking.held]).toEqual(['undecided', 0]);
@@ -121,7 +121,7 @@ describe('a room is stuck', () => {
     expect([held.outcome?.kind, held.held]).toEqual(['stuck', 1]);
   });
 
-  test('when more ballot numbers were tried since the last vote than there are officers', () => {
+  test('when more ballot numbers have been tried since the last acceptance than there are officers', () => {
     const tried = [1, 2, 4, 5].map((n) => prepare(0, n));
     expect(summary(tried.slice(0, 3), 0).outcome).toEqual({ kind: 'undecided' });
     expect(summary(tried, 0).outcome).toEqual({ kind: 'stuck', since: 0, numbers: 4 });
@@ -188,7 +188,7 @@ describe('players', () => {
     ]);
   });
 
-  test('bots, and whoever is away, are not idle; an idle player stays so through a pause', () => {
+  test('bots and offline players are never idle, and an idle player stays idle while the game is paused', () => {
     const shape = { people: { P1: { bot: true }, P2: { here: false }, P3: {} } };
     expect(summary([], ROOM_IDLE_MS, shape).idle.map(({ seat }) => seat)).toEqual(['P3']);
     expect(summary([], ROOM_IDLE_MS, { ...shape, running: false }).idle).toMatchObject([{ seat: 'P3' }]);

@@ -68,7 +68,7 @@ describe.each(['all-at-once', 'saboteur', 'vanished', 'lost-notebook'])('a full 
   });
 });
 
-test('a raided officer and one without a turn aren’t idle, and the prologue doesn’t count as idle time', () => {
+test('an officer who is raided or has no turn isn’t idle, and a scene’s prologue doesn’t count as idle time', () => {
   const [first] = dawdling('vanished');
   expect(first?.summary).toMatchObject({ tasks: [{ seat: 'P2' }], idle: [{ seat: 'P2', todo: 'first' }] });
   expect(first?.sooner).toMatchObject({ idle: [], outcome: { kind: 'undecided' } });
@@ -80,6 +80,9 @@ test('ballot numbers that the scene prescribes aren’t flagged as outbidding', 
   expect(moments.filter(({ summary }) => summary.outbidding !== null)).toEqual([]);
 });
 
-test.each(['crossing', 'vanished'])('a student who plays %s alone can be stuck on a question', (id) => {
-  expect([...dawdling(id, ['P1'])].at(-1)?.summary.idle).toMatchObject([{ seat: 'P1', todo: 'question' }]);
-});
+test.each(['crossing', 'vanished'])(
+  'a student who plays the scene %s alone is listed as idle while they leave its question unanswered',
+  (id) => {
+    expect([...dawdling(id, ['P1'])].at(-1)?.summary.idle).toMatchObject([{ seat: 'P1', todo: 'question' }]);
+  },
+);

@@ -163,7 +163,7 @@ test('the grid is one tab stop, within which the arrow keys move', async () => {
   expect(stops()).toEqual([document.activeElement]);
 });
 
-test('the total’s heading puts the fewest answers first, and the most mistakes once those are shown', async () => {
+test('sorting by total puts students with the fewest answers first, or the most mistakes once answers are shown', async () => {
   await showTicket();
   const order = () => screen.getAllByRole('rowheader').map((name) => name.querySelector('bdi').textContent);
   await press('Done');
@@ -206,7 +206,7 @@ const bars = () =>
     ]),
   );
 
-test('an open vote shows only its progress, and one press shows both rounds and the key', async () => {
+test('an open vote shows only its progress, until “Show answers to me” reveals both rounds and the right answer', async () => {
   await showVote('second-vote', [[wrong, question.key], [wrong], [question.key]]);
   expect(Object.values(bars()).flat()).toEqual([]);
   expect([cellsOf('Ada'), cellsOf('Bo')]).toEqual([
@@ -220,7 +220,7 @@ test('an open vote shows only its progress, and one press shows both rounds and 
   screen.getByText(/^The answer is/);
 });
 
-test('while students talk, the bars show the first vote without the key', async () => {
+test('during peer discussion, the chart shows the first vote’s results without the right answer', async () => {
   await showVote('talk', [[wrong], [wrong], [question.key]]);
   expect(bars()).toMatchObject({ [wrong]: [2], [question.key]: [1] });
   expect(document.body.textContent).not.toMatch(/Right answer|The answer is|May think/);
@@ -237,19 +237,22 @@ test('the grid has the meeting’s earlier votes too', async () => {
 test.each([
   [4, true],
   [3, false],
-])('with %i of five students right, suggesting to reveal at once is %s', async (right, isSuggested) => {
-  const model = await showVote('first-vote', Array(right).fill([question.key]));
-  expect(screen.queryByText(/^Nearly everybody is right/) !== null).toBe(isSuggested);
-  await press('Reveal to the class');
-  expect(model.teach).toHaveBeenCalledWith({
-    type: 'advance-discussion',
-    discussion: 2,
-    stage: 'revealed',
-    skip: true,
-  });
-});
+])(
+  'with %i of five students right, the suggestion to reveal the answer at once is shown: %s',
+  async (right, isSuggested) => {
+    const model = await showVote('first-vote', Array(right).fill([question.key]));
+    expect(screen.queryByText(/^Nearly everybody is right/) !== null).toBe(isSuggested);
+    await press('Reveal to the class');
+    expect(model.teach).toHaveBeenCalledWith({
+      type: 'advance-discussion',
+      discussion: 2,
+      stage: 'revealed',
+      skip: true,
+    });
+  },
+);
 
-test('the shortlist names the room, the battle and the seat of a moment', async () => {
+test('the list of game moments to discuss labels each with its room, battle and seat', async () => {
   const origin = { session: 'game', seat: 'A2', what: 'correct', rule: null, students: [] };
   const generated = { id: 'first', question, origin: null, upset: null, erring: 0, game: null, asked: null };
   const moment = { ...generated, id: 'second', origin, game: { room: 'C', night: null } };

@@ -26,7 +26,7 @@ test.each([
   expect([discuss.back?.(at)?.command, discuss.next?.(at)?.command]).toEqual([back, next]);
 });
 
-test('Back from the answer says that students have seen it', () => {
+test('going Back from the revealed answer warns that students have already seen it', () => {
   const at = { view: { discussion: { number: 1, stage: 'revealed', previous: 'second-vote', film: null } } } as never;
   expect(discuss.back?.(at)?.warning).toContain('Students have seen the answer');
 });

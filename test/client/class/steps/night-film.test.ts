@@ -24,7 +24,7 @@ const EXAMPLES = ['', 'two-phase-commit/'].flatMap((folder) =>
 );
 
 test.each(EXAMPLES)(
-  'the film of %s doesn’t give away the move under discussion before the answer is shown',
+  'the replay excerpt of %s doesn’t give away the move under discussion before the answer is shown',
   async (name) => {
     const opened = await openSession(OFFERED_PROTOCOLS, {
       kind: 'record',

@@ -30,7 +30,7 @@ async function classWith(games: GamesStatus, ...phases: readonly ('playing' | 'o
 }
 
 describe('the dashboard', () => {
-  test('offers another game only once all are over', async () => {
+  test('offers “Play again” only once every room’s game is over', async () => {
     const running = await classWith('on', 'playing', 'over');
     render(Play, { ...running.at, onroom: running.onroom });
     expect(screen.getByText('1 playing')).toBeTruthy();
@@ -58,7 +58,7 @@ describe('the dashboard', () => {
   });
 });
 
-test.each([PLAY, MISSIONS])('leaving $kind warns only while its games are under way', async (step) => {
+test.each([PLAY, MISSIONS])('leaving a $kind step warns only while its games are under way', async (step) => {
   const { nextWarning, backWarning } = stepViewsOf(step);
   const running = { ...(await classWith('on', 'playing')).at, step };
   expect(nextWarning(running)).toContain('for good');
@@ -84,11 +84,14 @@ describe('choosing what everyone plays', () => {
     ['Two officers at the same time', 'crossing'],
     ['Our own', 'our-own'],
     ['A game without a lesson', null],
-  ])('“%s” replaces the step’s settings, and keeps the rest', async (name, lesson) => {
-    const onchange = await edit({ ...BASE, settings: ROOM_DEFAULTS });
-    await choose(name);
-    expect(onchange.mock.lastCall).toStrictEqual([{ ...BASE, lesson }]);
-  });
+  ])(
+    'choosing “%s” sets the step’s lesson and drops its custom settings, but keeps its other fields',
+    async (name, lesson) => {
+      const onchange = await edit({ ...BASE, settings: ROOM_DEFAULTS });
+      await choose(name);
+      expect(onchange.mock.lastCall).toStrictEqual([{ ...BASE, lesson }]);
+    },
+  );
 
   test('the instructor’s settings replace the lesson, and are stored in the step', async () => {
     const chosen = await edit({ ...BASE, lesson: 'crossing' });

@@ -17,13 +17,16 @@ afterEach(cleanup);
 
 const KITS = { paxos, raft, 'two-phase-commit': twoPhase };
 
-test.each(allClassPuzzles(ALL_PROTOCOLS))('%s has a model solution, with words for every move', (id) => {
-  const kit = KITS[protocolOfPuzzle(ALL_PROTOCOLS, id).outline.id];
-  const moves = shortestSolution(ALL_PROTOCOLS, id);
-  const frames = Array.from({ length: moves.length + 1 }, (_, at) => attemptFrameOf(kit, id, { moves, at }));
-  expect(frames.findIndex(({ isWon }) => isWon)).toBe(moves.length);
-  expect(frames.map(({ words }) => words)).not.toContain('');
-});
+test.each(allClassPuzzles(ALL_PROTOCOLS))(
+  'the puzzle %s has a model solution that wins, with a caption for every move',
+  (id) => {
+    const kit = KITS[protocolOfPuzzle(ALL_PROTOCOLS, id).outline.id];
+    const moves = shortestSolution(ALL_PROTOCOLS, id);
+    const frames = Array.from({ length: moves.length + 1 }, (_, at) => attemptFrameOf(kit, id, { moves, at }));
+    expect(frames.findIndex(({ isWon }) => isWon)).toBe(moves.length);
+    expect(frames.map(({ words }) => words)).not.toContain('');
+  },
+);
 
 test('Next and Back step through a projected attempt, and leave it at either end', () => {
   const after = (at) => ({ view: { warmUp: { puzzle: 'p', shown: { name: null, moves: ['a', 'b'], at } } } });
@@ -33,7 +36,7 @@ test('Next and Back step through a projected attempt, and leave it at either end
   expect(info.back(after(0)).command).toEqual({ type: 'show-solution', on: false });
 });
 
-test('a phone reports a burst of moves once, and repeats it every 15 seconds', () => {
+test('a phone sends one progress report for a burst of puzzle moves, and resends it every 15 seconds', () => {
   vi.useFakeTimers();
   const [moves, send] = [[], vi.fn()];
   const stop = reportProgress(() => ({ moves }), send);
@@ -48,7 +51,7 @@ test('a phone reports a burst of moves once, and repeats it every 15 seconds', (
   vi.useRealTimers();
 });
 
-test('the boards name a student as the roster does, whatever they typed', async () => {
+test('the dashboard labels puzzle boards with students’ roster names, and not the names that they typed', async () => {
   const roster = [{ name: 'Cara Singh', id: null, email: null, username: null }];
   const students = [
     { student: 's1', name: 'Cara', key: rosterKeysOf(roster)[0], place: null },

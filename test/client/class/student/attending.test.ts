@@ -34,7 +34,7 @@ async function attended() {
   return request.attended;
 }
 
-test('opening the class records attendance, and a reconnect claims only that meeting, for up to an hour', async () => {
+test('opening the class records attendance, but a reconnect counts only for the same meeting, within an hour', async () => {
   load('navigate');
   expect(await attended()).toBeUndefined();
   model.again();

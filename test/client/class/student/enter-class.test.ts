@@ -197,7 +197,7 @@ test('a declined student is told to talk to the instructor, and a new request us
 test.each([
   ['lets its request expire', refused('name-taken'), 0],
   ['comes in if it was admitted meanwhile', { ok: true, code: CODE, token: 'a'.repeat(32) }, 1],
-])('a page that has slept for a week %s', async (_, answer, times) => {
+])('a page that sleeps for a week after asking to rejoin %s', async (_, answer, times) => {
   const entered = vi.fn();
   await look(false, entered);
   await enterAsAnn();

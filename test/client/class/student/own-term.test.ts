@@ -62,7 +62,7 @@ test('explanations stay hidden while the class is being asked a question', async
   expect(request).toHaveBeenCalledOnce();
 });
 
-test('a corrected key is announced, and refreshes the marks and the answers that are open', async () => {
+test('a corrected answer key is announced to the student, and refreshes their marks and the answers on screen', async () => {
   const { request, view, rerender } = await show();
   expect(screen.queryByText(/corrected/)).toBeNull();
   const question = {

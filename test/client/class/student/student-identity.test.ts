@@ -88,13 +88,16 @@ test('a personal link is removed from the address bar, and signing in clears the
 test.each([
   [true, 'assignment'],
   [false, 'press'],
-])('a stored link, with the student signed in: %s, leads straight to the %s', async (isIn) => {
-  keepPersonalLink({ code, token: BO });
-  open(`#${BO}`);
-  await answer('signIn', { ...PREVIEW, in: isIn });
-  expect(screen.queryByRole('button', { name: 'Sign in as Bo Lee' }) === null).toBe(isIn);
-  if (isIn) expect(await showCard()).toMatchObject({ as: BO });
-});
+])(
+  'a stored personal link skips the sign-in button only if already signed in (signed in: %s, next: %s)',
+  async (isIn) => {
+    keepPersonalLink({ code, token: BO });
+    open(`#${BO}`);
+    await answer('signIn', { ...PREVIEW, in: isIn });
+    expect(screen.queryByRole('button', { name: 'Sign in as Bo Lee' }) === null).toBe(isIn);
+    if (isIn) expect(await showCard()).toMatchObject({ as: BO });
+  },
+);
 
 test('an unconfirmed personal link survives a reload, and is forgotten once it is declined', async () => {
   open(`#${BO}`);
@@ -155,7 +158,7 @@ test('where links are required, a student who joined by name is told what to do'
 test.each([
   [{}, false],
   [{ extended: true }, true],
-] as const)('closed homework with %j asks for a name: %s', async (rest, asks) => {
+] as const)('closed homework asks for a name only if a deadline was extended (%j, asks: %s)', async (rest, asks) => {
   open();
   await showCard({ open: false, ...rest });
   expect(nameField() !== null).toBe(asks);
@@ -186,7 +189,7 @@ test('the page sends the student’s token whenever it checks for a meeting', as
   expect(await showCard({ name: 'Bo Lee' })).toEqual({ code, assignment: 1, as: BO });
 });
 
-test('a browser that is signed out of a worksheet no longer claims to be that student', async () => {
+test('after its homework token is rejected, the browser no longer joins as a returning student', async () => {
   rememberHomeworkName(code, 'Ann');
   open();
   await showCard();
@@ -199,7 +202,7 @@ test('a browser that is signed out of a worksheet no longer claims to be that st
   expect(await answer('beginWorksheet', refused('name-taken'))).toMatchObject({ returning: false });
 });
 
-describe('open questions', () => {
+describe('homework questions that are on screen', () => {
   const question = keyOwnQuestion(paxos.outline, { text: 'How many?', options: ['one', 'two'], answer: 0 });
   const sheetWith = (given) => {
     const quiz = { size: 2, answered: given === null ? 0 : 1, right: 0, current: { id: 'q', question, answer: given } };

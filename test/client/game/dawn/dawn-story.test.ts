@@ -76,7 +76,7 @@ describe('a game that ends once the chosen time is proven', () => {
   test.each([
     ['story-sequential', '06:00'],
     ['story-crossing', '07:00'],
-  ])('such as %s is a success that blames nobody, with or without its record', (name, time) => {
+  ])('is shown as a success that blames nobody, with or without its record: %s', (name, time) => {
     for (const isOpen of [true, false]) {
       const { headline, cause, points } = tell(example(name), { isOpen });
       expect(headline).toEqual({ words: `Consensus reached: ${time}`, won: true });
@@ -105,7 +105,7 @@ describe('agreement broken by several false reports', () => {
     );
   });
 
-  test('admits that the armies attacked together, and gives the red army no credit for it', () => {
+  test('says that attacking together was luck, and doesn’t credit the red army’s captures for the broken agreement', () => {
     const story = tell(scene(LIED + ATTACK('07:00')));
     const luck = 'armies 1, 2 and 3 happened to attack together at 07:00, but two different times were chosen.';
     expect([story.charge, story.cause[0]]).toEqual([luck, luck]);
@@ -196,7 +196,7 @@ describe('the explanation of the result', () => {
     expect(credits.A1).not.toContain('promise');
   });
 
-  test('of a proposal on one promise that arrived twice names the copy', () => {
+  test('of a proposal that counted one promise twice says that the promise was a duplicate', () => {
     const moves = 'P1 prepare 1 -> A1 A2\ndeliver prepare 1\nA1 promises\ndeliver promise 1\ndeliver again promise 1\n';
     const { points } = tell(scene(`${moves}P1 accept 1 06:00 -> A1 A2`));
     expect(points).toContain('Ann proposed 06:00 without enough promises. One arrived twice, but counts only once.');
@@ -237,7 +237,7 @@ describe('the explanation of the result', () => {
       /^No consensus/,
       'Ann called 09:00 chosen, but it never was.',
     ],
-  ])('of a stall can be %s', (_, record, heading, words) => {
+  ])('of a stalled game names its cause: %s', (_, record, heading, words) => {
     const { headline, cause, won } = tell(record);
     expect([`${headline.words} ${cause[0]}`, won]).toEqual([expect.stringMatching(heading), false]);
     expect(cause).toContain(words);
@@ -255,12 +255,12 @@ describe('the explanation of the result', () => {
     expect(cause[0]).toBe('armies 1 and 2 attacked at 06:00 on a guess.');
   });
 
-  test('calls a nameless reader “you”', () => {
+  test('addresses the viewing player as “you” when players have no names', () => {
     const { cause } = tell(example('break-g4'), { names: new Map(), seat: 'A2' });
     expect(cause).toEqual(['Had you reported #1 06:00, officer 2 would have proposed 06:00.']);
   });
 
-  test('has no Paxos terms in a game of announcements', () => {
+  test('uses no Paxos terms for a game in which the armies only exchange announcements', () => {
     const { headline, cause } = tell(example('announcements-alone'));
     expect([headline.words, ...cause]).toEqual([
       'The armies attacked together',
@@ -271,7 +271,7 @@ describe('the explanation of the result', () => {
   });
 });
 
-describe('credits', () => {
+describe('the credits for each player’s contribution to a win', () => {
   test.each(['deliver', 'capture'])('leave out letters that were late or lost (%s)', (fate) => {
     const { credits } = tell(
       scene(`P1 prepare 1 -> A1 A2 A3
@@ -299,7 +299,7 @@ describe('credits', () => {
     });
   });
 
-  test('begin with the reader’s own', () => {
+  test('list the viewing player first', () => {
     expect(Object.keys(tell(scene(WON), { seat: 'P1' }).credits)).toEqual(['P1', 'A1', 'A2']);
   });
 
@@ -329,7 +329,7 @@ describe('credits', () => {
   });
 });
 
-describe('the red army', () => {
+describe('the red army in a game’s result', () => {
   test('wins if the armies don’t, and is told which letters it captured', () => {
     const game = new AnyGame(headerOf('paxos', 'red'));
     expect(game.act({ type: 'prepare', n: 1, to: ['A1', 'A2'] }, player('P1'))).toBeNull();
@@ -348,7 +348,7 @@ describe('the red army', () => {
     return readRecord(BUILT_IN, [header, ...marked].map((line) => `${JSON.stringify(line)}\n`).join('')).record;
   }
 
-  test.each(['Rex', null])('under a commander (%s) gets no credit for letters that were lost by chance', (red) => {
+  test.each(['Rex', null])('gets no credit for letters that were lost by chance (its commander: %s)', (red) => {
     const story = tell(night('P1 prepare 1 -> A1 A2\ncapture prepare 1', false), { red });
     expect(story.cause).toEqual(['“prepare #1” went astray on its way from Ann to Al.']);
     expect(story.points).toContain('A letter from Ann to Al went astray.');
@@ -365,7 +365,7 @@ describe('the red army', () => {
   test.each([
     [['a', 'b', 'c'], 'You captured 3 letters: a, b and c.'],
     [['a', 'b', 'c', 'd'], 'You captured 4 letters, including a, b and c.'],
-  ])('is told “including” only if the list leaves a capture out: %j', (catches, words) => {
+  ])('has its captures summarised with “including” only if some aren’t listed: %j', (catches, words) => {
     expect(storyForRedArmy({ ...tell(scene(WON)), catches }).cause[1]).toBe(words);
   });
 
@@ -374,7 +374,7 @@ describe('the red army', () => {
   });
 });
 
-describe('two-phase commit', () => {
+describe('the result of a two-phase commit game', () => {
   const told = (name) => tell(example(`two-phase-commit/${name}`));
 
   test('counts a rightful abort as agreement, and credits the veto', () => {
@@ -398,11 +398,11 @@ describe('two-phase commit', () => {
     expect(tell(game).cause[0]).toBe('A raid kept Ann from counting every vote.');
   });
 
-  test('credits the general who ended another’s doubt', () => {
+  test('credits the general who told an undecided general the outcome', () => {
     expect(told('ask-a-neighbour').credits.A1).toContain('ended another general’s doubt');
   });
 
-  test('traces a split back to the spoiled notebook, and calls a right guess lucky', () => {
+  test('blames a split on the general who said yes without writing “prepared”, and calls a right guess lucky', () => {
     expect(told('break-t6').cause.at(-1)).toContain('Bo broke the rule “Write “prepared” before you say yes”');
     expect(told('lucky-guess').misses.clean).toMatch(/^1 mistake\. Bo broke.*Luckily/);
   });
@@ -446,10 +446,10 @@ describe('the chosen time, who knew it, and who attacked', () => {
   });
 });
 
-describe('a mistake', () => {
+describe('reporting mistakes', () => {
   const kinds = ({ charges }) => charges.map(({ kind }) => kind);
 
-  test('is never a safe move that differs from the textbook’s', () => {
+  test('a safe move that differs from the textbook’s isn’t counted as a mistake', () => {
     const story = tell(example('value-unconventional'));
     expect([kinds(story), story.stars.clean]).toEqual([['safe'], true]);
     expect(
@@ -457,7 +457,7 @@ describe('a mistake', () => {
     ).toEqual(['safe']);
   });
 
-  test('is charged once if an officer counts a copy and announces it, and the copy is named', () => {
+  test('counting a duplicate acceptance and then announcing the time is one mistake, which mentions the duplicate', () => {
     const moves = `${CHOSEN}deliver A1 accepted 1\ndeliver again A1 accepted 1\nP1 claims 1 06:00\nP1 announce 06:00 -> A2 A3`;
     expect(tell(scene(moves)).charges).toMatchObject([
       { rule: 'O7', sequels: ['O8'], words: expect.stringContaining('One acceptance arrived twice') },
@@ -465,11 +465,11 @@ describe('a mistake', () => {
     expect(tell(scene(moves), { isOpen: false }).charges).toHaveLength(1);
   });
 
-  test('includes the answers that only followed from a spoiled notebook', () => {
+  test('wrong answers that follow from one wrong notebook entry count as part of that mistake', () => {
     expect(tell(example('break-g2')).charges).toMatchObject([{ rule: 'G2', sequels: ['G3'], isBlamed: true }]);
   });
 
-  test('is named in the replay as the origin of a report that a later officer rightly follows', () => {
+  test('the replay traces a report that a later officer rightly follows back to the mistake that caused it', () => {
     const record = scene(`${CHOSEN}P2 prepare 2 -> A2 A3\ndeliver prepare 2\nA2 A3 promise\ndeliver promise 2
       P2 accept 2 10:00 -> A3\ndeliver accept 2\nA3 accepts
       P3 prepare 3 -> A2 A3\ndeliver prepare 3\nA2 A3 promise\ndeliver promise 3\nP3 accept 3 10:00 -> A2`);
@@ -482,8 +482,8 @@ describe('a mistake', () => {
   });
 });
 
-describe('the turning points', () => {
-  test('have the lost proposal as well as the lost announcement', () => {
+describe('the turning points listed in a game’s result', () => {
+  test('include both a captured proposal and a captured announcement', () => {
     const { points } = tell(
       scene(`${PROMISED}P1 accept 1 06:00 -> A3\ncapture accept 1\n${CHOSEN.replace(PROMISED, '')}deliver accepted 1
         P1 announce 06:00 -> A2 A3\ndeliver announce -> A2\ncapture announce\nP1 orders attack 06:00\nA2 orders attack 06:00`),
@@ -491,7 +491,7 @@ describe('the turning points', () => {
     expect(points.filter((words) => words.includes('captured a letter from Ann to Cy'))).toHaveLength(2);
   });
 
-  test('have a raid that burnt no letter', () => {
+  test('include a raid even if it destroyed no letter', () => {
     const { points } = tell(scene(`${WON}A3 orders attack 06:00`, { more: [{ type: 'crashed', seat: 'P3' }] }));
     expect(points).toContain('The red army raided officer 3.');
   });

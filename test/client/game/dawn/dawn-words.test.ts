@@ -75,8 +75,8 @@ const ORDERS = [1, 2, 3].flatMap((army) => [
 ]);
 const CROSSED = withEvents(CROSSING, CROSSING.events.findLastIndex(({ type }) => type !== 'ended') + 1, ...ORDERS);
 
-describe('a battle that is won', () => {
-  test('shows the general in both majorities, and who told each army', () => {
+describe('the explanation of a won battle', () => {
+  test('names the general who was in both majorities, and says how each army learned the time', () => {
     const carried = 'Any two majorities share a general. Here Bo carried 07:00 from #2 to #3 by reporting it.';
     expect(tell(CROSSED, 'P1')).toMatchObject({
       headline: 'Consensus reached: 07:00',
@@ -109,7 +109,7 @@ describe('a battle that is won', () => {
     expect(tell(CROSSED, 'A2', { slips: ['G3'] }).rest).toMatch(/^You kept your promise and refused #1/);
   });
 
-  test('highlights waiting for promises after a warning about using older ones (O2)', () => {
+  test('highlights that the player waited for promises, if they were once warned for using old ones', () => {
     const hurried = `${round('P1', 1, 'A2')}P1 prepare 4 -> A1 A2\ndeliver prepare 4\nA1 A2 promise
       deliver A1 promise 4\nA3 orders hold\nA3 orders hold\nA3 orders hold\ndeliver A2 promise 4\n`;
     const record = scene(hurried + proposal('P1', 4, '06:00', 'A1 A2') + obeyed('P1', '06:00', ALL));
@@ -123,11 +123,11 @@ describe('a battle that is won', () => {
       'P2',
       'You gave up 07:00 for the reported 06:00. Giving way is how the team wins.',
     ],
-  ])('is summed up by the player’s own move after their first battle (%#)', (record, seat, rest) => {
+  ])('uses the player’s own move as its summary, once they have played a battle before (%#)', (record, seat, rest) => {
     expect(tell(record, seat, { shown: ['refused'] }).rest).toBe(rest);
   });
 
-  test('gives a person no credit for a stand-in’s moves', () => {
+  test('gives a player no credit for the moves that a bot made in their seat', () => {
     const seated = (bot) => ({ type: 'seated', seat: 'A2', player: 'm1', bot });
     const back = CROSSED.events.findLastIndex(({ type, by }) => type === 'answered' && by === 'A2') + 1;
     const { part, beats } = tell(withEvents(withEvents(CROSSED, back, seated(false)), 0, seated(true)), 'A2');
@@ -135,7 +135,7 @@ describe('a battle that is won', () => {
     expect(beats[0]).toBe('General 2 (bot) and Cy accepted #2 07:00, so it was chosen.');
   });
 
-  test('by luck describes the mistake, and what it could have cost', () => {
+  test('describes a mistake that luckily did no harm, and what it could have cost', () => {
     const early = 'P1 claims 1 06:00\nP1 announce 06:00 -> P3\n';
     const record = scene(BEGUN + early + proposal('P1', 1, '06:00', 'A2') + obeyed('P1', '06:00', ALL));
     expect(tell(record, 'P1')).toMatchObject({
@@ -147,8 +147,8 @@ describe('a battle that is won', () => {
   });
 });
 
-describe('a battle that goes wrong', () => {
-  test('by a broken agreement shows both majorities, and marks only the wrong move', () => {
+describe('the explanation of a battle that goes wrong', () => {
+  test('shows both majorities of a broken agreement, and marks only the wrong move', () => {
     const { beats, rest, whatIf, table } = tell(example('break-o3'), 'A3');
     const wrong = 'Pia proposed 07:00, although a promise reported #1 06:00.';
     expect([beats, rest]).toEqual([
@@ -173,7 +173,7 @@ describe('a battle that goes wrong', () => {
     ]);
   });
 
-  test('by several mistakes lists each, and is summed up by the reader’s own', () => {
+  test('lists each of several mistakes, and uses the viewing player’s own as its summary', () => {
     const hid = (general) => `${general} answers P2 prepare 2 with [2 | 1 06:00] promise nothing\n`;
     const lies = round('P2', 2, 'A1 A2').replace('A1 A2 promise\n', hid('A1') + hid('A2'));
     const { beats, rest } = tell(scene(ONE_ROUND + lies + proposal('P2', 2, '07:00', 'A2 A3')), 'A2');
@@ -181,7 +181,7 @@ describe('a battle that goes wrong', () => {
     expect(rest).toBe('You had accepted a time, but reported “nothing”. It took 2 mistakes together.');
   });
 
-  test('by false news blames whoever began it, and not the one who passed it on', () => {
+  test('blames a false announcement on whoever started it, and not on whoever passed it on', () => {
     const news = `P1 claims 1 06:00\nP1 announce 06:00 -> P3\ndeliver P1 announce\n${obeyed('P3', '06:00', 'A1')}`;
     const told = tell(scene(BEGUN + news + OVERTAKING + obeyed('P2', '07:00', 'A2 A3')), 'A1');
     expect(told).toMatchObject({
@@ -192,7 +192,7 @@ describe('a battle that goes wrong', () => {
     expect(told.beats.at(-1)).toBe('Officer 3 told army 1 to attack at 06:00. Pia told army 3 to attack at 07:00.');
   });
 
-  test('by one hasty tap counts it as one mistake, and the what-if corrects its attack order too', () => {
+  test('counts a premature claim, announcement and attack order as one mistake, and its what-if corrects the order too', () => {
     const tap = 'P1 claims 1 06:00\nP1 announce 06:00 -> A3\nP1 orders attack 06:00\n';
     const { beats, whatIf, table } = tell(scene(BEGUN + tap + OVERTAKING + obeyed('P2', '07:00', 'A2 A3')), 'P1');
     expect(beats.filter((beat) => beat.startsWith('You'))).toEqual(['You called 06:00 chosen, but it never was.']);
@@ -200,14 +200,14 @@ describe('a battle that goes wrong', () => {
     expect(whatIf?.[1]).toBe('Then the armies wait for proof, and none attacks at the wrong time.');
   });
 
-  test('by guesses blames those who gave the orders, each for their own', () => {
+  test('blames each attack on a guess on the player who ordered it', () => {
     const guesses = 'P1 claims 1 06:00\nA2 orders attack 06:00\nA3 orders attack 08:00';
     const { beats, rest } = tell(scene(BEGUN + guesses), 'P1');
     expect(beats.slice(1, -1)).toEqual([rest, 'Cy ordered the attack at 08:00 on a guess.']);
     expect(rest).toBe('Bo ordered the attack at 06:00 on a guess.');
   });
 
-  test('without a decision says what stalled it', () => {
+  test('says what stalled the battle if nothing was decided', () => {
     expect(tell(example('duel'), 'A1')).toMatchObject({
       headline: 'No consensus: no time was chosen',
       beats: ['No majority accepted a time under one number.'],
@@ -216,7 +216,7 @@ describe('a battle that goes wrong', () => {
     });
   });
 
-  test('is no defeat if it is stopped', () => {
+  test('doesn’t call a stopped battle a defeat', () => {
     const { story, rest } = tell(withEvents(scene(BEGUN), scene(BEGUN).events.length, { type: 'ended' }), 'A1', {
       isStopped: true,
     });
@@ -224,7 +224,7 @@ describe('a battle that goes wrong', () => {
     expect(rest).toBe('No time was chosen.');
   });
 
-  test('by rain erasing a notebook blames nobody', () => {
+  test('blames nobody when a notebook was erased by rain', () => {
     const { header, events } = example('lost-notebook');
     const rained = {
       header,
@@ -281,8 +281,8 @@ test('any battle has a consistent result, a summary of at most 32 words, and cor
   expect(addressed).toBeGreaterThan(30);
 });
 
-describe('the crossing scene', () => {
-  test('has its three captures in the table, and ends with the general who held the wrong time', async () => {
+describe('the scripted scene in which two officers’ proposals cross', () => {
+  test('shows its three captured letters in the result table, and its summary names the general with the outdated time', async () => {
     const world = new SimulatedHost('crossing');
     const room = await world.host.rooms.open(storySettings(outline, 'crossing'));
     const friends = await gather(world, room, 1, { pace: [1000, 2000], catches: 'first', choose: promptedMove });
@@ -303,7 +303,7 @@ describe('the crossing scene', () => {
     expect(story.beats.filter(({ tone }) => tone === 'captured')).toHaveLength(3);
   });
 
-  test('with the stubborn officer says that the mistake was ordered', () => {
+  test('in its stubborn-officer variant, says that the script ordered the officer’s mistake', () => {
     const { header, events } = example('story-stubborn');
     expect(tell({ header: { ...header, story: 'stubborn-officer' }, events }, 'P1').rest).toBe(
       'You proposed 06:00, although the highest-numbered report was #2 07:00. That was a secret order in the script.',

@@ -81,7 +81,7 @@ describe.each([
   });
   const isByBot = ({ events }, seat, seq) => events.some((one) => one.bot && one.seat === seat && one.seq < seq);
 
-  test('have every outcome, with mistakes, safe departures, raids and covering bots', () => {
+  test('cover every outcome, as well as mistakes, safe unconventional moves, raids and bots taking over seats', () => {
     const count = (holds) => games.filter(holds).length;
     expect(new Set(games.map(({ verdict }) => verdict.quadrant)).size).toBe(4);
     expect(count(({ account }) => account.outcome === 'broken')).toBeGreaterThan(20);
@@ -93,7 +93,7 @@ describe.each([
     ).toBeGreaterThan(20);
   });
 
-  test('show the same result at dawn, to the red army, in both verdicts, on the dashboard and in the replay', async () => {
+  test('show the same result on the end screen, to the red army, in both verdict panels, on the dashboard and in replay', async () => {
     const [dawn, sheet, own] = [GameEnding, VerdictPanel, OwnVerdict].map((one) => surface(one, protocol));
     // Rendering is slow, so only the long run shows every game. Other runs show a share of each kind.
     const kindOf = ({ verdict }) => `${verdict.outcome} ${verdict.quadrant}`;
@@ -180,7 +180,7 @@ describe.each([
     }
   });
 
-  test('name only real causes: correcting them repairs the game, and correcting fewer doesn’t', () => {
+  test('blame only real causes: correcting all blamed moves restores agreement, and correcting fewer doesn’t', () => {
     for (const { seed, record, verdict, account, cast } of games) {
       const { blame, alsoBlamed = [], mistakes } = account;
       expect(blame.length > 0, seed).toBe(verdict.outcome === 'broken');
@@ -225,7 +225,7 @@ describe.each([
   });
 });
 
-describe.each([false, true])('random nights of the march, with slips: %s', (slips) => {
+describe.each([false, true])('random games of the march, with player mistakes: %s', (slips) => {
   const [replay, single] = [replayPartOf(march), replayPartOf(paxos)];
 
   test.each(seedsFrom(1, 120))(

@@ -33,7 +33,7 @@ function revealed(record, seat = null) {
   return { account, dawn, story, telling, scenes, lines };
 }
 
-test('every reveal is the same from each seat, ends within 17 seconds, and calls a time chosen only if it was', () => {
+test('the end-of-game animation is the same for every seat, lasts at most 17 s, and calls only chosen times chosen', () => {
   const types = new Set();
   for (const record of [...correctGames().slice(0, 40), ...wildGames().slice(-60)]) {
     const { id } = record.header;
@@ -52,14 +52,14 @@ test('every reveal is the same from each seat, ends within 17 seconds, and calls
 test.each([
   ['story-crossing', true, ['attacks', 'attacks', 'attacks']],
   ['story-stubborn', false, ['repelled', 'attacks', 'attacks']],
-])('%s ends in a charge, although nobody gives an order', (name, won, fates) => {
+])('the end-of-game animation of %s shows the armies attacking, although nobody gave an order', (name, won, fates) => {
   const { header, events } = example(name);
   const { battle } = revealed({ header: { ...header, story: 'crossing' }, events }).story;
   expect([battle.won, battle.orders.map(({ fate }) => fate)]).toEqual([won, fates]);
 });
 
 test.each(['captures', 'random'])(
-  'dawn narrates each move of a friend who commands the red army with “%s”, and says who won',
+  'the end screen narrates each move of a human red army with the tactic “%s”, and says who won',
   async (tactic) => {
     const command = (event, friend) => commander.see(event, friend);
     const table = await BattleTable.open({

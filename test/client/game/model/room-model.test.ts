@@ -388,7 +388,7 @@ describe('the room', () => {
     expect([model.view?.code, model.trouble, prepared(), line.asked]).toEqual(['K7Q4MX', null, [], []]);
   });
 
-  test('a call for last orders sets the time at which the game ends', async () => {
+  test('a “dawn” event, which starts the final countdown, sets the time at which the game ends', async () => {
     await enter();
     line.send('log', log(0, { at: 1000, type: 'dawn', ends: 61_000 }));
     await line.flush();

@@ -43,7 +43,7 @@ const walked = (state: RedView, now: number): number => {
 };
 
 describe('a messenger as the red army sees it', () => {
-  test('walks at the pace of the longest usual walk, and is never seen to arrive before it does', () => {
+  test('is drawn at the pace of the slowest normal delivery, and stops short of the camp until it is delivered', () => {
     const state = after(departed('L1', 'P1', 'A2', 1000));
     expect([500, 1000, 3000, 5000].map((now) => walked(state, now))).toEqual([0, 0, 0.25, 0.5]);
     expect([9000, 900_000].map((now) => walked(state, now))).toEqual([0.85, 0.85]);
@@ -158,7 +158,7 @@ describe('the red army’s screen', () => {
     expect(screen.queryByText(/End raid|raided/)).toBeNull();
   });
 
-  test('offers no raids in a lesson, but shows the scene’s', async () => {
+  test('has no raid buttons in a lesson, but shows the raids that the lesson scripts', async () => {
     open(undefined, { lesson: { id: 'unknown', own: null, played: 'unknown', saboteurs: [] } });
     await take({ at: 2000, type: 'crashed', seat: 'P1' });
     expect(screen.getByText('raided').closest('li')?.dataset['seat']).toBe('P1');
@@ -232,7 +232,7 @@ describe('the red army’s screen', () => {
     expect(ordered).toEqual([{ type: 'release', letter: 'L1', copy: 1 }]);
   });
 
-  test('copies are told apart, by eye and by ear', async () => {
+  test('copies of a letter are told apart, both on screen and for screen readers', async () => {
     await take(departed('L1', 'P1', 'A2'), departed('L1', 'P1', 'A2', 0, 2));
     open();
     expect(button(`${way}, copy 2`).textContent).toContain('×2');
@@ -298,7 +298,7 @@ describe('the red army’s screen', () => {
       expect(ordered.map(({ type }) => type)).toEqual(['capture', 'hold', 'copy', 'raid']);
     });
 
-    test('each move is paid for, and a raid isn’t sent with one move left', async () => {
+    test('each action uses up moves from the budget, and a raid is refused with only one move left', async () => {
       openGame();
       const raid = { at: 0, type: 'crashed', seat: 'P1', byRed: true };
       await take(departed('L1', 'P1', 'A2'), { ...diverted('L1', false), byRed: true }, raid);
@@ -327,7 +327,7 @@ describe('the red army’s screen', () => {
       expect(ordered).toEqual([{ type: 'capture', letter: 'L1', copy: 1 }]);
     });
 
-    test('only its own catches count, and without any a tap sends nothing', async () => {
+    test('only the player’s own captures use up the budget, and with none left a tap sends nothing', async () => {
       openNight();
       await take(
         ...['L1', 'L2', 'L3', 'L4'].map((id) => departed(id, 'P1', 'A2')),
@@ -360,7 +360,7 @@ describe('the red army’s screen', () => {
   });
 });
 
-describe('the lanes', () => {
+describe('the layout of messengers on the red army’s map', () => {
   const size = { width: 64, height: 48 };
   const flights = (count: number, progress: number) =>
     Array.from({ length: count }, (_, i) => ({ key: `${i}`, from: 'P1', to: `A${1 + (i % 3)}`, progress }) as const);
@@ -401,7 +401,7 @@ describe('the lanes', () => {
     },
   );
 
-  test('a messenger walks under its addressee’s name, and a newcomer doesn’t push it aside', () => {
+  test('a messenger is placed in its addressee’s column, and keeps its position when new messengers appear', () => {
     const before = placeInLanes(layout, size, flights(3, 0.6));
     expect([...before.points.values()].map(({ x }) => Math.floor(x / 130))).toEqual([0, 1, 2]);
     const newcomers = flights(3, 0.6).map((one) => ({ ...one, key: `new ${one.key}` }));

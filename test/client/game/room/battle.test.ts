@@ -26,16 +26,19 @@ test.each([
     {},
   ],
   ['A battle, roles swapped', storySettings(outline, 'stubborn-officer'), friendsSettings(outline), { swap: true }],
-])('“%s” sets up that game and starts it', async (name, played, next, how) => {
-  const view = friendsView({ P1: 'Ada', A1: 'Bo' }, 'Ada', {}, { settings: played });
-  const model = { view, pending: [], arrange: vi.fn() };
-  render(AfterBattle, { model, view, played });
-  await press(name);
-  expect(model.arrange.mock.calls.flat()).toEqual([
-    { type: 'settle', settings: next },
-    { type: 'start', ...how },
-  ]);
-});
+])(
+  'after a game, the host’s button “%s” applies the next game’s settings and starts it',
+  async (name, played, next, how) => {
+    const view = friendsView({ P1: 'Ada', A1: 'Bo' }, 'Ada', {}, { settings: played });
+    const model = { view, pending: [], arrange: vi.fn() };
+    render(AfterBattle, { model, view, played });
+    await press(name);
+    expect(model.arrange.mock.calls.flat()).toEqual([
+      { type: 'settle', settings: next },
+      { type: 'start', ...how },
+    ]);
+  },
+);
 
 /** Ada's, Bo's or Cy's page after a battle. Di is away. */
 function afterBattle(you, nextGame) {
@@ -54,7 +57,7 @@ test.each([
   expect(screen.getByRole('status').textContent).toBe(words);
 });
 
-test('the host starts the next battle with notice, and pressing again doesn’t restart the countdown', async () => {
+test('the host starts the next battle with a countdown, and pressing again doesn’t restart the countdown', async () => {
   const props = afterBattle('Ada');
   const { rerender } = render(AfterBattle, props);
   await press('Another battle, roles swapped');
@@ -66,7 +69,7 @@ test('the host starts the next battle with notice, and pressing again doesn’t 
 test.each([
   [[], true],
   [['Bo'], false],
-])('with %j ready, a friend’s only button sends ready: %s', async (ready, on) => {
+])('when the ready players are %j, a guest’s only button sets their readiness to %s', async (ready, on) => {
   const props = afterBattle('Bo', { ready });
   render(AfterBattle, props);
   await fireEvent.click(screen.getByRole('button'));
@@ -104,13 +107,13 @@ test.each([
   },
 );
 
-test('after a game against a friend, a guest reads the room’s score and who is next', () => {
+test('after a game against a human red army, a guest sees the running score and who plays the red army next', () => {
   const { model, view, played } = afterBattle('Cy');
   render(AfterBattle, { model, played, view: { ...view, ...turnOf('Bo', 'Eve') } });
   expect(document.body.textContent).toMatch(/All games: blue 3, red 2\s+Next: Bo commands the red army/);
 });
 
-test('an officer’s time is blank in the settings while the game deals it, and a typed one is kept', async () => {
+test('an officer’s preferred time is blank in the settings while the game assigns it, and a typed one is kept', async () => {
   const draft = { settings: FRIENDS, change: vi.fn() };
   const { rerender } = render(WishFields, { draft });
   const field = screen.getByLabelText('Time wanted by officer 1');
@@ -121,7 +124,7 @@ test('an officer’s time is blank in the settings while the game deals it, and 
   expect([field.value, areDefaultWishes(wishes)]).toEqual(['06:00', false]);
 });
 
-test('the host can bring the coach back with one press', async () => {
+test('after a battle without warnings, the host can start another with warnings in one press', async () => {
   const settings = battleSettings(outline);
   const view = friendsView({ P1: 'Ada', A1: 'Bo' }, 'Ada', {}, { settings });
   const model = { view, pending: [], arrange: vi.fn() };

@@ -56,8 +56,8 @@ test.each([
   expect(screen.queryByText('New best!') !== null).toBe(isNew);
 });
 
-describe('between nights', () => {
-  test('Ready comes first, with who is awaited, the countdown, the next seat and the score', async () => {
+describe('the panel between a campaign’s nights', () => {
+  test('has Ready as its first button, and shows who isn’t ready, the countdown, the next seat and the score', async () => {
     const arrange = afterNight(2, 'Bo', { ready: ['Ada'], next: 'P2' }, counting(2));
     expect(screen.getAllByRole('button')[0]?.textContent.trim()).toBe('Ready');
     expect(screen.getByRole('status').textContent).toBe('Waiting for you and Cy');
@@ -71,15 +71,18 @@ describe('between nights', () => {
   test.each([
     ['paxos', 'Keep any time from being chosen.'],
     ['two-phase-commit', 'Keep the generals from reaching a decision.'],
-  ])('the next red army of %s is briefed on its own goal', (protocol, goal) => {
-    afterNight(1, 'Bo', { next: 'red' }, { protocol });
-    const panel = screen.getByRole('region', { name: 'Before the next night' }).textContent;
-    expect(panel).toContain(`${goal} You can capture only a few messengers`);
-    expect(panel).not.toContain(nightBriefing(castOf({ protocol }), 2));
-    expect(panel).not.toContain('The referee is leaving');
-  });
+  ])(
+    'in %s, tells the player who will be the red army that role’s goal, not the armies’ briefing',
+    (protocol, goal) => {
+      afterNight(1, 'Bo', { next: 'red' }, { protocol });
+      const panel = screen.getByRole('region', { name: 'Before the next night' }).textContent;
+      expect(panel).toContain(`${goal} You can capture only a few messengers`);
+      expect(panel).not.toContain(nightBriefing(castOf({ protocol }), 2));
+      expect(panel).not.toContain('The referee is leaving');
+    },
+  );
 
-  test('a watcher’s briefing doesn’t put them in an army', () => {
+  test('doesn’t address a spectator as “you” in the briefing, as if they were in an army', () => {
     afterNight(4, 'Di', { next: null });
     expect(screen.getByText(/red army is hunting/).textContent).not.toMatch(/\byou/i);
   });
@@ -102,7 +105,7 @@ describe('between nights', () => {
     expect(arrange.mock.calls).toEqual([[{ type: 'ready', on: false }], [{ type: 'start' }]]);
   });
 
-  test('nobody waits for a player who is away, and one whom a bot replaced just presses Ready', async () => {
+  test('doesn’t wait for an absent player, and lets one whom a bot replaced press Ready as usual', async () => {
     const seats = friendsView(FRIENDS, 'Bo').seats.map((one) => ({ ...one, bot: true, here: one.name !== 'Cy' }));
     const arrange = afterNight(2, 'Bo', { ready: ['Ada'] }, { seats });
     expect(screen.getByRole('status').textContent).toBe('Everyone is waiting for you');
@@ -114,32 +117,32 @@ describe('between nights', () => {
     [1, 1],
     [2, 0],
     [6, 0],
-  ])('after mission %i, the note that mistakes play out is shown %i times', (number, times) => {
+  ])('after night %i, shows the notice that the referee stops warning of mistakes %i times', (number, times) => {
     afterNight(1, 'Bo', {}, { mission: { number, finished: true, nextIn: null } });
     expect(screen.queryAllByText(/The referee is leaving/)).toHaveLength(times);
   });
 
-  test('a reaction is sent, and a friend’s stands beside their name', async () => {
+  test('sends the player’s emoji reaction, and shows a friend’s reaction beside their name', async () => {
     const arrange = afterNight(1, 'Bo', { reactions: { Cy: 'sorry' } });
     expect(screen.getByRole('img', { name: 'My fault!' }).closest('li')?.textContent).toContain('Cy');
     await press('Ha ha!');
     expect(arrange).toHaveBeenCalledExactlyOnceWith({ type: 'react', with: 'laugh' });
   });
 
-  test('alone, the button is Next night and nobody is awaited', () => {
+  test('shows a lone player a “Next night” button, with no waiting list or reactions', () => {
     afterNight(1, 'Ada', {}, { seats: friendsView({ P1: 'Ada' }, 'Ada').seats });
     screen.getByRole('button', { name: 'Next night' });
     expect(screen.queryByRole('status')).toBeNull();
     expect(screen.queryByRole('group', { name: 'React' })).toBeNull();
   });
 
-  test('a class has no host controls, and no replay that it withholds', () => {
+  test('in a class, has no “Start now” button, and no replay button for a game whose record is withheld', () => {
     afterNight(1, 'Ada', { ready: ['Ada'], nights: [{ ...night(1, WON, {}), open: false }] }, { class: 'CCCC33' });
     screen.getByRole('button', { name: 'Ready', pressed: true });
     expect(screen.queryByRole('button', { name: /Start now|Replay/ })).toBeNull();
   });
 
-  test('a room on the old ladder shows only its mission and countdown', () => {
+  test('in an older room without campaign data, shows only the next night’s number and the countdown', () => {
     afterNight(2, 'Bo', {}, { campaign: null, ...counting(2) });
     expect(document.body.textContent.replaceAll(/\s+/g, ' ').trim()).toBe('Night 3 Starts in 30 s');
   });
@@ -148,42 +151,51 @@ describe('between nights', () => {
 describe('between the nights of a march', () => {
   const MARCH = { protocol: 'march' };
 
-  test.each([1, 2, 3, 4])('after night %i, the next night’s picture comes before Ready', async (number) => {
-    const arrange = afterNight(number, 'Bo', {}, MARCH);
-    await screen.findByRole('img', { name: /officer/ });
-    await press(`See night ${number + 1}`);
-    expect(arrange).not.toHaveBeenCalled();
-    await press('Ready');
-    expect(arrange).toHaveBeenCalledExactlyOnceWith({ type: 'ready', on: true });
-    expect(screen.queryByText(/The referee is leaving/)).toBeNull();
-  });
+  test.each([1, 2, 3, 4])(
+    'after night %i, the player is shown the next night’s illustration before they can press Ready',
+    async (number) => {
+      const arrange = afterNight(number, 'Bo', {}, MARCH);
+      await screen.findByRole('img', { name: /officer/ });
+      await press(`See night ${number + 1}`);
+      expect(arrange).not.toHaveBeenCalled();
+      await press('Ready');
+      expect(arrange).toHaveBeenCalledExactlyOnceWith({ type: 'ready', on: true });
+      expect(screen.queryByText(/The referee is leaving/)).toBeNull();
+    },
+  );
 
-  test('the picture scrolls into sight when the countdown is nearly over', () => {
+  test('the next night’s illustration scrolls into view when the countdown is nearly over', () => {
     const scroll = vi.spyOn(Element.prototype, 'scrollIntoView');
     afterNight(2, 'Bo', {}, { ...MARCH, mission: { number: 2, finished: true, nextIn: 9000 } });
     expect(scroll.mock.contexts.at(-1).textContent).toContain('Night 3: The storm');
   });
 
-  test.each([true, undefined])('a role is explained only if it is new: %s', (newToNextRole) => {
-    afterNight(3, 'Bo', { next: 'P2', newToNextRole }, MARCH);
-    expect(document.body.textContent.includes(castOf(MARCH).job('P2'))).toBe(newToNextRole === true);
-  });
+  test.each([true, undefined])(
+    'the player’s next role is explained only if it is new to them (new: %s)',
+    (newToNextRole) => {
+      afterNight(3, 'Bo', { next: 'P2', newToNextRole }, MARCH);
+      expect(document.body.textContent.includes(castOf(MARCH).job('P2'))).toBe(newToNextRole === true);
+    },
+  );
 
-  test('a room with an older client is promised no long letter', () => {
+  test('in a room with an older client, night 4’s briefing omits the long letter (one prepare for many slots)', () => {
     afterNight(3, 'Bo', { firstEdition: true }, MARCH);
     screen.getByRole('heading', { name: 'Night 4: The raids' });
     expect(document.body.textContent).not.toMatch(/long letter/);
   });
 
-  test.each([2, 5])('the host can play night %i again after a split, and a guest is told', async (number) => {
-    const arrange = afterNight(number, 'Ada', { again: 'offered' }, MARCH);
-    await press('Play this night again');
-    expect(arrange).toHaveBeenCalledExactlyOnceWith({ type: 'ready', on: true, again: true });
-    cleanup();
-    afterNight(number, 'Bo', { again: 'chosen' }, MARCH);
-    screen.getByText(/^Same night, same seats/);
-    expect(screen.queryByRole('button', { name: /again/ })).toBeNull();
-  });
+  test.each([2, 5])(
+    'when offered, the host can choose to play night %i again, and a guest is told of that choice',
+    async (number) => {
+      const arrange = afterNight(number, 'Ada', { again: 'offered' }, MARCH);
+      await press('Play this night again');
+      expect(arrange).toHaveBeenCalledExactlyOnceWith({ type: 'ready', on: true, again: true });
+      cleanup();
+      afterNight(number, 'Bo', { again: 'chosen' }, MARCH);
+      screen.getByText(/^Same night, same seats/);
+      expect(screen.queryByRole('button', { name: /again/ })).toBeNull();
+    },
+  );
 
   test('a march that began at night 4 is scored out of two nights', () => {
     afterNight(5, 'Bo', { nights: [4, 5].map((number) => night(number, WON, { Bo: 'A1' })) }, MARCH);
@@ -193,7 +205,7 @@ describe('between the nights of a march', () => {
   });
 });
 
-describe('the finale', () => {
+describe('a campaign’s final screen', () => {
   test('shows the total, a rank, “Play again”, and basic honours if no game record can be read', async () => {
     const nights = [WON, WON, LOST, WON, WON].map((stars, i) =>
       night(i + 1, stars, { Ada: 'P1', Bo: 'A1', Cy: 'red' }),
@@ -231,7 +243,7 @@ describe('the finale', () => {
   });
 });
 
-describe('honours', () => {
+describe('the honours awarded to players at the end of a campaign', () => {
   const seat = (rest: Partial<PlayerConduct> = {}): PlayerConduct => ({ deeds: [], moved: true, slip: null, ...rest });
   const record = (seats: Record<string, PlayerConduct>, catches = 0) => ({
     seats: new Map(Object.entries(seats)),
@@ -241,7 +253,7 @@ describe('honours', () => {
     honoursOf(...of).map(({ title, reason }) => `${title}: ${reason}`);
   const read = (text: string) => nightConductIn(OFFERED_PROTOCOLS, { kind: 'record', text });
 
-  test('follow each player from seat to seat, and differ between players', () => {
+  test('reflect what each player did in all the seats they held, and differ between players', () => {
     const nights = [
       night(1, WON, { Ada: 'P1', Bo: 'A1', Cy: 'red' }),
       night(2, WON, { Ada: 'A1', Bo: 'P1', Cy: 'P2' }),
@@ -271,7 +283,7 @@ describe('honours', () => {
     }
   });
 
-  test('a record tells who broke agreement, who got away with a slip, and what a bot did for somebody', async () => {
+  test('draw on a game record for who broke agreement and who erred harmlessly, and ignore a bot’s moves', async () => {
     const slips = async (name: string) =>
       [...((await read(exampleText(name)))?.seats.values() ?? [])].map(({ slip }) => slip);
     expect((await slips('two-to-blame')).filter((slip) => slip === 'broke')).toHaveLength(2);

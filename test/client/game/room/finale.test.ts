@@ -49,7 +49,7 @@ describe('the page on why the highest report must be followed', () => {
     });
   }
 
-  test('every sequence of majorities obeys the rules, and fills every later row with the chosen time', () => {
+  test('any sequence of majorities obeys the rules, and every later ballot proposes the chosen time', () => {
     const histories = ACCEPT_RECIPIENTS.reduce(extended, [OPENING]);
     expect(histories).toHaveLength(1000);
     expect(histories.filter((rows) => !obeysRules(rows))).toEqual([]);
@@ -62,7 +62,7 @@ describe('the page on why the highest report must be followed', () => {
     expect(new Set(later)).toEqual(new Set([ACCEPT_RECIPIENTS.map(() => CHOSEN.value).join()]));
   });
 
-  test('when the majority asked overlaps least, the first and the most common report are both wrong', () => {
+  test('if only one general asked accepted the chosen time, the first and the most common report are both wrong', () => {
     const dodges = quorums.filter((asked) => overlapOf(asked).length < 2);
     const reported = dodges.map((asked) => [...reportsFrom(OPENING, asked).values()].map((report) => report?.value));
     expect(reported).toEqual(CHOSEN.accepted.map(() => ['08:00', '08:00', '06:00']));

@@ -86,7 +86,7 @@ test('joining retries through a long outage, on one socket that the page then re
 describe.each([
   ['room', 'join', 'enter'],
   ['class', 'attend', 'enterClass'],
-] as const)('a browser that has a place in a %s already', (kind, by, door) => {
+] as const)('a browser that already holds a membership of a %s', (kind, by, door) => {
   const FIRST = 'f'.repeat(32);
   const { recall, remember, forget } = kind === 'room' ? roomCredentials : classCredentials;
   const enterByName = (code: string, name: string) => enter(kind, code, { name });
@@ -139,7 +139,7 @@ describe.each([
     remember({ code: CODE, token: FIRST }, 'Ann');
   });
 
-  test('typing the code again under the same name returns to the same place', async () => {
+  test('typing the code again under the same name resumes that membership', async () => {
     const { reply, joining } = await comeInAs(' ann ', ['Ann']);
     expect(joining === null).toBe(true);
     expect(await reply).toEqual({ ok: true, code: CODE, token: FIRST });
@@ -150,7 +150,7 @@ describe.each([
     expect(await reply).toEqual({ ok: true, code: CODE, token: FIRST });
   });
 
-  test('a second person in one browser gets a new place, which this tab and new tabs keep across reloads', async () => {
+  test('a second person gets their own membership, which this tab and new tabs keep across reloads', async () => {
     const { reply, joining } = await comeInAs('Bea', ['Ann']);
     const token = await letIn(joining);
     expect(await reply).toMatchObject({ ok: true, token });
@@ -170,7 +170,7 @@ describe.each([
     expect(await reply).toEqual({ ok: true, code: CODE, token });
   });
 
-  test('giving up a place leaves the browser’s other places alone', async () => {
+  test('forgetting one person’s membership keeps the other person’s', async () => {
     const { joining } = await comeInAs('Bea', ['Ann']);
     await letIn(joining);
     await settled();
@@ -178,7 +178,7 @@ describe.each([
     expect((await tab(false)).recall(CODE)?.token).toBe(FIRST);
   });
 
-  test('a place that no longer exists doesn’t block joining', async () => {
+  test('a stored membership that the server no longer knows doesn’t block joining', async () => {
     const { reply, joining } = await comeInAs('Ann', [null]);
     const token = await letIn(joining);
     expect(await reply).toMatchObject({ ok: true, token });

@@ -112,20 +112,23 @@ describe('the home page', () => {
     expect(wantsSeat(CODE)).toBe(true);
   });
 
-  test.each(['Player', '玩家'])('“%s” from a solo game is never offered as the name', (standIn) => {
-    remember('name', standIn);
-    expect(recallName()).toBe('');
-    rememberName('Ada');
-    rememberName(standIn);
-    expect(recallName()).toBe('Ada');
-  });
+  test.each(['Player', '玩家'])(
+    'the default name “%s” of a solo game is never suggested as the player’s name',
+    (standIn) => {
+      remember('name', standIn);
+      expect(recallName()).toBe('');
+      rememberName('Ada');
+      rememberName(standIn);
+      expect(recallName()).toBe('Ada');
+    },
+  );
 });
 
 describe('a newcomer', () => {
   const watching = (rest: Partial<RoomView> = {}) => friendsView({ P1: 'Ada' }, 'Bo', {}, rest);
   const seated = friendsView({ P1: 'Ada', P2: 'Bo' }, 'Bo');
 
-  test('is seated once, and can stand up to watch', async () => {
+  test('is seated automatically only once, so they can leave the seat to watch', async () => {
     wantSeat(CODE);
     const room = await enter(watching());
     expect(await room.sent()).toEqual([SIT]);
@@ -135,7 +138,7 @@ describe('a newcomer', () => {
     expect(await room.sent()).toEqual([{ type: 'stand' }]);
   });
 
-  test('who comes during a night is told so, and seated afterwards', async () => {
+  test('who arrives during a game is told to wait, and is seated when it ends', async () => {
     wantSeat(CODE);
     const room = await enter(watching({ phase: 'playing' }));
     await screen.findByText(/You’ll get a seat at dawn/);
@@ -167,7 +170,7 @@ describe('the lobby', () => {
     ...(!campaign && { mission: null, campaign: null }),
   });
 
-  test('starts a battle with one press, and fills the empty seats first in a plain game', async () => {
+  test('starts a battle with one press, and for a game with default settings first fills the empty seats', async () => {
     const room = await enter(hosting(battleSettings(paxos.outline)));
     await press('Start the battle');
     await press('Start the battle');
@@ -203,7 +206,7 @@ describe('the lobby', () => {
     },
   );
 
-  test('shows the nights and the red army’s seat, and starts with one press', async () => {
+  test('of a campaign lists its nights, offers the red army’s seat, and starts with one press', async () => {
     const room = await enter(hosting());
     expect((await screen.findByRole('list', { name: 'Nights' })).children).toHaveLength(5);
     screen.getByText(/Keep any time from being chosen\.\s+If taken, it plays every night, in turns\./);
@@ -212,12 +215,12 @@ describe('the lobby', () => {
     expect(await room.sent()).toEqual([{ type: 'command' }, { type: 'sit', seat: 'A2' }, { type: 'start' }]);
   });
 
-  test('offers a seventh friend a seat, because the campaign grows', async () => {
+  test('offers a seventh player a seat although all six are taken, because a campaign can add seats', async () => {
     await enter(friendsView({ P1: 'Ada', P2: 'b', P3: 'c', A1: 'd', A2: 'e', A3: 'f' }, 'Gus'));
     expect(await screen.findByRole('button', { name: 'Take any seat' })).toBeTruthy();
   });
 
-  test('lets the host choose the march’s pace and road code, without changing the night', async () => {
+  test('lets the host set the march’s pace and road code (its seed), without changing the starting night', async () => {
     const third = campaignSettings(march, 4, 3);
     const room = await enter(hosting(third));
     const settles = async (part) => {
@@ -243,7 +246,7 @@ describe('the lobby', () => {
     await settles({ clock: 'none' });
   });
 
-  test('lets the host keep the coach, and go back to the automatic level', async () => {
+  test('lets the host keep the referee’s warnings on, and switch back to the automatic help level', async () => {
     const battle = battleSettings(paxos.outline);
     const room = await enter(hosting(battle));
     await fireEvent.click(await screen.findByText('Settings'));
@@ -309,7 +312,7 @@ test('when the host has gone, the others are told and can take over', async () =
   expect(await room.sent()).toEqual([{ type: 'take-over' }]);
 });
 
-test('after a battle, a host who has gone is not said to start the next', async () => {
+test('after a battle, if the host has left, guests see “Waiting for a new host” instead of the host’s name', async () => {
   const view = friendsView({ P1: 'Ada', A1: 'Bo' }, 'Bo', {}, { hostGone: true, campaign: null, mission: null });
   await enter(view);
   const { container } = render(AfterBattle, { model, view, played: { battle: true } });
@@ -317,7 +320,7 @@ test('after a battle, a host who has gone is not said to start the next', async 
   expect(container.textContent).not.toContain('Ada');
 });
 
-test('the march’s picture scrolls into a friend’s sight only once the host starts it', async () => {
+test('the illustration of the march’s first night scrolls into a guest’s view only once the countdown starts', async () => {
   vi.spyOn(window, 'requestAnimationFrame').mockImplementation((draw) => (draw(0), 0));
   const scroll = vi.spyOn(Element.prototype, 'scrollIntoView');
   const viewAt = (nextIn) =>
@@ -341,7 +344,7 @@ test.each([
   expect(willSeatsRotate(friendsView({}, 'Ada', { again }, { mission: { finished } }))).toBe(moves);
 });
 
-test('the host is told that a program was turned away, and can switch to a battle of Paxos', async () => {
+test('the host is told that a player’s program couldn’t join the march, and can switch to a battle of Paxos', async () => {
   const view = { ...friendsView({ P1: 'Ada' }, 'Ada'), settings: campaignSettings(march, 3) };
   const room = await enter(view);
   expect(screen.queryByText(/A program couldn’t join/)).toBeNull();

@@ -83,7 +83,7 @@ describe.each(Object.entries(GAMES))('in %s', (_, open) => {
   );
 });
 
-test('a hill draws each of its four rows of hachures once', async () => {
+test('the hill in the scenery computes each of its four rows of shading strokes only once', async () => {
   const hachures = vi.spyOn(hill, 'hachures');
   // The rows come at an interval without a delay, which a fake timer would run only once.
   const every = setInterval;

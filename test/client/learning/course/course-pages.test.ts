@@ -36,13 +36,13 @@ async function press(...names: readonly (string | RegExp)[]): Promise<void> {
 }
 const caption = (): string => document.querySelector('.caption')?.textContent ?? '';
 
-describe('a page that is opened again', () => {
+describe('a course page that is opened again', () => {
   test.each([
     ['the opening', Opening, [/^Send/, /Bob.* 2$/]],
     ['who knows', WhoKnows, [/to general 3$/, /to general 1$/]],
     ['the log', ReplicatedLog, ['Scout', 'March', 'Outbid with #4']],
     ['the proof', WhyHighest, ['#3, 06:00', 'Continue', 'Ask general 1']],
-  ])('keeps its place: %s', async (_, Page, moves) => {
+  ])('resumes where the student left it: %s', async (_, Page, moves) => {
     const place = () =>
       [...document.querySelectorAll('h1, .caption, [data-seat], table')].map((one) => one.textContent);
     render(Page);
@@ -55,7 +55,7 @@ describe('a page that is opened again', () => {
     expect(place()).toEqual(left);
   });
 
-  test('starts afresh if it was left at its end, or if its place is damaged', async () => {
+  test('starts afresh if it was left at its end, or if its saved state is damaged', async () => {
     render(Opening);
     await press(/^Send/, /Bob.* 2$/, /Alice.* 3$/, 'Enter the valley', /general 1/, /general 2/);
     cleanup();
@@ -68,7 +68,7 @@ describe('a page that is opened again', () => {
   });
 });
 
-test('in the opening, a tap delivers a booking, and replicas that happen to agree offer another try', async () => {
+test('on the course’s first page, a tap delivers a booking, and if the replicas agree the student must try again', async () => {
   const replicas = () =>
     screen
       .getByRole('img')
@@ -84,17 +84,17 @@ test('in the opening, a tap delivers a booking, and replicas that happen to agre
   expect([replicas(), progress.isDone('last-seat')]).toEqual(['Bob, empty, Alice', true]);
 });
 
-test('the opening draws an officer and a general for each of its three armies', async () => {
+test('the course’s first page draws an officer and a general for each of its three armies', async () => {
   render(Opening);
   await press(/^Send/, /Bob.* 2$/, /Alice.* 3$/, 'Enter the valley');
   const seats = [...document.querySelectorAll('[data-seat]')].map(({ dataset }) => dataset.seat);
   expect(seats.sort()).toEqual(['A1', 'A2', 'A3', 'P1', 'P2', 'P3']);
 });
 
-describe('who knows', () => {
+describe('the course page on who knows that a time is chosen', () => {
   const ANSWER = 'That’s my answer';
 
-  test('shows the held replies with the first question, and lets them through only after it', async () => {
+  test('shows the generals’ replies in transit, but lets them be delivered only after the first question', async () => {
     const replies = (selector = '') => document.querySelectorAll(`.envelope[data-from^=A] ${selector}`).length;
     render(WhoKnows);
     await press(/to general 1$/, /to general 2$/);
@@ -118,12 +118,15 @@ describe('who knows', () => {
   test.each([
     [2, 'so officer 2 knows'],
     [3, 'just one acceptance'],
-  ])('whether officer 2 knows depends on whom it asks: generals 1 and %i', async (general, words) => {
-    render(WhoKnows);
-    await press(/to general 1$/, /to general 2$/, ANSWER, /from general 1/, /from general 2/, 'officer 1', ANSWER);
-    await press(/to general 1$/, new RegExp(`to general ${general}$`), 'officer 2', ANSWER);
-    expect(caption()).toContain(words);
-  });
+  ])(
+    'officer 2 knows only if both generals it asks have accepted: asking generals 1 and %i',
+    async (general, words) => {
+      render(WhoKnows);
+      await press(/to general 1$/, /to general 2$/, ANSWER, /from general 1/, /from general 2/, 'officer 1', ANSWER);
+      await press(/to general 1$/, new RegExp(`to general ${general}$`), 'officer 2', ANSWER);
+      expect(caption()).toContain(words);
+    },
+  );
 
   const cardOf = (seat) => document.querySelector(`[data-seat=${seat}]`).textContent;
   const knowing = () => [...document.querySelectorAll('.known')].map((one) => one.closest('[data-seat]').dataset.seat);
@@ -137,7 +140,7 @@ describe('who knows', () => {
     ANSWER,
   ];
 
-  test('a guess is never drawn as knowledge, and a refuted one is taken back', async () => {
+  test('the student’s guess that a seat knows is drawn as a guess, and is cleared if it is wrong', async () => {
     render(WhoKnows);
     await press(...UNTIL_ASKED, /to general 1$/, /to general 3$/, 'officer 2');
     expect([knowing(), cardOf('P2')]).toEqual([['P1'], expect.stringContaining('knows?')]);
@@ -147,7 +150,7 @@ describe('who knows', () => {
     expect(screen.queryByRole('button', { name: 'officer 1' })).toBeNull();
   });
 
-  test('the cards show the promises, and tell reports from acceptances', async () => {
+  test('the seats’ cards show the promises, and label reports and acceptances differently', async () => {
     render(WhoKnows);
     await press(...UNTIL_ASKED, /to general 1$/, /to general 3$/);
     expect(['A1', 'A2', 'A3'].map((seat) => /promised\s*#(\d)/.exec(cardOf(seat))?.[1])).toEqual(['2', '1', '2']);
@@ -172,7 +175,7 @@ describe('who knows', () => {
     return rests.length === 0 ? [[knowing]] : rests.map((rest) => [knowing, ...rest]);
   }
 
-  test('in any order, an officer knows only after two witnesses, and a general only once told', () => {
+  test('in any delivery order, an officer knows only after hearing of two acceptances, and a general only once told', () => {
     const courses = plays(NOTHING_DELIVERED).map((play) => play.map((seats) => seats.replaceAll(/A\d/g, 'A')));
     const told = ['P1,P2', 'P1,P2,A', 'P1,P2,A,A', 'P1,P2,A,A,A'];
     expect(new Set(courses.map((play) => play.join(' ')))).toEqual(
@@ -183,7 +186,7 @@ describe('who knows', () => {
     );
   });
 
-  test('officer 2 learns without one of the witnesses by proposing, and the page is finished when everyone knows', async () => {
+  test('officer 2, with only one report, learns the time by proposing it, and the page ends when everyone knows', async () => {
     render(WhoKnows);
     await press(/to general 3$/, /to general 1$/);
     await press(ANSWER, /from general 1/, /from general 3/, 'officer 1', ANSWER, /to general 2$/);
@@ -203,7 +206,7 @@ describe('who knows', () => {
   });
 });
 
-describe('the replicated log', () => {
+describe('the course page on the replicated log', () => {
   const leader = { n: 1, reach: LOG_REPLICAS };
   const successor = { n: 2, reach: [2, 3] };
 
@@ -225,7 +228,7 @@ describe('the replicated log', () => {
     expect([stale.map(chosenIn)[1], stale[1]?.learned]).toEqual([null, [null, null, null]]);
   });
 
-  test('the page counts round trips, stalls in a duel, and recovers the interrupted page before the new leader’s order', async () => {
+  test('counts round trips, stalls while two proposers duel, and has a new leader finish the interrupted slot first', async () => {
     const row = (general: number): string =>
       screen.getAllByRole('row')[general]?.textContent.replaceAll(/chosen|\s/g, '') ?? '';
     const trips = (): number => screen.getAllByRole('img', { name: 'One round trip' }).length;
@@ -258,7 +261,7 @@ describe('the replicated log', () => {
     expect(progress.isDone('replicated-log')).toBe(true);
   });
 
-  test('bidding higher and equal waits only prolong the duel, and later numbers stay above it', async () => {
+  test('higher ballots and equal waits only prolong the proposers’ duel, and later ballot numbers continue from it', async () => {
     const row = (): string => screen.getAllByRole('row')[2].textContent.replaceAll(/chosen|\s/g, '');
     render(ReplicatedLog);
     await press('Scout', 'March', 'Outbid with #4', 'Send March again', 'Both wait one minute');
@@ -280,7 +283,7 @@ describe('the replicated log', () => {
     expect(row()).toMatch(/ScoutMarchCampAttackRest$/);
   });
 
-  test('random waits end the duel, and only a timeout makes a leader', async () => {
+  test('random waits end the proposers’ duel, and the student must pick a timeout as the way to replace a leader', async () => {
     render(ReplicatedLog);
     await press('Scout', 'March', 'Outbid with #4', 'Send March again', 'Both wait at random');
     expect(screen.getAllByRole('row')[1].children[2].textContent).toMatch(/March\s*chosen/);
@@ -290,7 +293,7 @@ describe('the replicated log', () => {
     expect(caption()).toMatch(/leader.*timeout/);
   });
 
-  test('an order is marked as chosen before anyone knows, and a student who skips its page must still finish it', async () => {
+  test('a command is marked as chosen before anyone knows, and a student who skips its slot must still finish it', async () => {
     const page = (number: number): readonly string[] =>
       LOG_REPLICAS.map((general) =>
         screen.getAllByRole('row')[general].children[number].textContent.replaceAll(/\s/g, ''),

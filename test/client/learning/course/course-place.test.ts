@@ -45,7 +45,7 @@ test.each([
   expect(document.querySelector('header .course-place')).not.toBeNull();
 });
 
-test('the older address of Raft’s opening still opens it', async () => {
+test('the older URL of the Raft track’s first page still opens that page', async () => {
   history.replaceState(null, '', '/course/replicas?track=raft');
   await open(CoursePage, 'replicas');
   expect(place()).toBe('1 of 14 · Raft');
@@ -84,7 +84,7 @@ test.each([
   expect(place()).toBe(words);
 });
 
-test('a track’s end says that it is finished before it offers Paxos, and a skipped item is named as one', () => {
+test('a track’s last page says “complete” and offers Paxos next, or else names the item that was skipped', () => {
   const commit = CHAPTERS.find(({ id }) => id === 'commit').items.map(({ id }) => id);
   const shown = (done: readonly string[]) => {
     cleanup();

@@ -122,13 +122,13 @@ describe.each([
   });
 });
 
-test('a plan’s lines are tagged with the two phases that the course teaches', () => {
+test('the rules shown in the Paxos puzzle are tagged “phase 1” and “phase 2”, as the course teaches', () => {
   const { puzzleKit: kit } = paxos;
   const tags = kit.planOf(kit.model.puzzle('paxos')).flatMap(({ lines }) => lines.map(({ term }) => term));
   expect(tags.filter((tag) => tag.startsWith('phase'))).toEqual(['phase 1', 'phase 2', 'phase 1', 'phase 2']);
 });
 
-test('plans require acceptances of the same number only from the win of “Almost chosen” onwards', () => {
+test('the rules shown in puzzles say that acceptances need the same number only once “Almost chosen” is won', () => {
   language.choose('en');
   const { planOf, model } = paxos.puzzleKit;
   const asks = (...game) => /(same|one) (number|proposal)/.test(planOf(...game).at(-1).lines[0].text);
@@ -145,14 +145,17 @@ test('plans require acceptances of the same number only from the win of “Almos
   expect([asks(puzzle, game.slice(0, -1)), asks(puzzle, game)]).toEqual([false, true]);
 });
 
-test('“Almost chosen” opens by asking whether different numbers count', () => {
+test('the puzzle “Almost chosen” opens by asking whether acceptances under different numbers count as chosen', () => {
   language.choose('en');
   expect(puzzleTexts('same-number')[0]).toContain('Should that count as chosen?');
 });
 
-test.each(['prepare', 'accept'])('the question on answering %s says which notebook its options show', (kind) => {
-  expect(en[`question_ask_answer_${kind}`]).toMatch(/notebook.* afterwards/);
-});
+test.each(['prepare', 'accept'])(
+  'the question on answering %s says that its options show the notebook after the reply',
+  (kind) => {
+    expect(en[`question_ask_answer_${kind}`]).toMatch(/notebook.* afterwards/);
+  },
+);
 
 test('the glossary has an entry for each term that the course teaches, and explains each system that it names', () => {
   const names = read(ITEMS).flatMap(({ id, text }) =>

@@ -56,7 +56,7 @@ test('an address that names an item opens its track', () => {
   expect(screen.getByRole('button', { name: /^Two-phase commit/ }).getAttribute('aria-pressed')).toBe('true');
 });
 
-test('Raft’s quiet-term page has no rival candidate, and ends when all have marched, even out of order', async () => {
+test('Raft’s quiet-term page has one candidate, and ends once all servers apply the entry, in any order', async () => {
   render(QuietTerm);
   expect(document.querySelectorAll('[data-move]')).toHaveLength(1);
   for (const move of ['tA', 'vAC1', 'oA', 'aAC1-1', 'aAB1-1', 'mAC1-1', 'mAB1-1']) {
@@ -67,7 +67,7 @@ test('Raft’s quiet-term page has no rival candidate, and ends when all have ma
   expect(hrefOf(/^Next/)).toBe('/puzzles/two-leaders');
 });
 
-test('Raft’s quiet-term page explains each thing as it appears, and shows no pile of letters', async () => {
+test('Raft’s quiet-term page explains each term as it appears, and never draws letters stacked in a pile', async () => {
   render(QuietTerm);
   for (const [move, shown, explained] of [
     ['tA', 'Vote?', /Tap a letter/],
@@ -83,13 +83,13 @@ test('Raft’s quiet-term page explains each thing as it appears, and shows no p
   }
 });
 
-test('Raft’s track introduces its story, and with Textbook terms doesn’t picture replicas as servers', () => {
+test('Raft’s track introduces the red army, and with Textbook terms drops the “Picture them …” analogy', () => {
   expect(readMessages('en').raft_puzzle_two_leaders_brief).toContain('the enemy, the red army');
   expect(readMessages('en', 'textbook').raft_quiet_start).not.toContain('Picture them');
   expect(readMessages('zh', 'textbook').raft_quiet_start).not.toContain('想成');
 });
 
-test('the page on the paper goes through Figure 8 and compares Paxos, without replacing the track’s ending', async () => {
+test('the page on the Raft paper covers Figure 8 and compares Paxos, and finishing it completes the old last item', async () => {
   render(RaftAndPaxos);
   await press('(d)');
   expect(screen.getAllByText('Cave')).toHaveLength(5);
@@ -100,7 +100,7 @@ test('the page on the paper goes through Figure 8 and compares Paxos, without re
   expect(trackProgressOf(trackWith('raft'), (id) => progress.isDone(id)).count).toBe(14);
 });
 
-test('a Raft track that was finished before it ended in the workshop stays finished, and offers what is new', () => {
+test('a Raft track finished before the workshop was added stays finished, and offers the new items', () => {
   const ids = ['replicas', 'quiet-term', ...CORE_PUZZLE_IDS, 'raft-and-paxos'];
   progress.add(JSON.stringify({ ...progress.kept, items: Object.fromEntries(ids.map((id) => [id, {}])) }));
   render(CourseStart, { track: trackWith('raft') });
@@ -109,12 +109,12 @@ test('a Raft track that was finished before it ended in the workshop stays finis
   expect(['raft-paper', 'raft-workshop'].map((id) => progress.isDone(id))).toEqual([true, false]);
 });
 
-test('Paxos’s core path goes from its last repair to the reveal, and ends in the workshop', () => {
+test('Paxos’s core path ends with the memory-only puzzle, the puzzle of full Paxos, and the workshop', () => {
   const core = FIRST_TRACK.items.filter((item) => item.core).map(({ id }) => id);
   expect(core.slice(-3)).toEqual(['memory-only', 'paxos', 'workshop']);
 });
 
-test('progress from 0.7.0 keeps its finished track, its log and its exam’s score', () => {
+test('progress from 0.7.0 keeps its finished track, its finished replicated-log page and its exam score', () => {
   progress.add(readFileSync('test/compat/releases/060c0840/progress-file.json', 'utf8'));
   history.replaceState(null, '', '/lessons?track=paxos#exam');
   render(LessonsPage);
@@ -124,9 +124,12 @@ test('progress from 0.7.0 keeps its finished track, its log and its exam’s sco
     expect(document.querySelector(`#${id}.done a`).getAttribute('href')).toBe(`/course/${id}`);
 });
 
-test.each(['paxos', 'replicated-log', 'exam'])('a student whom 0.7.0 left after %s goes on to the workshop', (last) => {
-  const before = FIRST_TRACK.items.filter(({ id, core }) => core && id !== 'workshop').map(({ id }) => id);
-  for (const id of [...before, last]) progress.finish(id);
-  render(CourseStart);
-  expect(hrefOf(/^Continue/)).toBe('/course/workshop');
-});
+test.each(['paxos', 'replicated-log', 'exam'])(
+  'a student whose last finished item in 0.7.0 was %s continues at the workshop',
+  (last) => {
+    const before = FIRST_TRACK.items.filter(({ id, core }) => core && id !== 'workshop').map(({ id }) => id);
+    for (const id of [...before, last]) progress.finish(id);
+    render(CourseStart);
+    expect(hrefOf(/^Continue/)).toBe('/course/workshop');
+  },
+);

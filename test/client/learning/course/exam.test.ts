@@ -58,7 +58,7 @@ describe('the questions', () => {
     expect(all.filter(({ options }) => options.length < 3)).toEqual([]);
   });
 
-  test('no position has five generals, a copy, a refusal or a letter of an old round', () => {
+  test('no question’s scenario has five generals, a duplicate letter, a refusal or a letter of an old round', () => {
     for (const { position } of all) {
       const { armies, letters } = position;
       expect(armies).toBe(3);
@@ -68,7 +68,7 @@ describe('the questions', () => {
     }
   });
 
-  test('no general accepts above its promise, in a position or in an option', () => {
+  test('no general accepts a number above its promise, in a question’s scenario or in an option', () => {
     for (const question of all) {
       const promisers = lettersOf(question, 'promise').map(({ from }) => from);
       for (const { from } of lettersOf(question, 'accepted')) expect(promisers).toContain(from);
@@ -107,14 +107,14 @@ describe('the questions', () => {
     }
   });
 
-  test('a general can’t tell that a time is chosen, and an officer with two acceptances can', () => {
+  test('“is it chosen?” has the answer “can’t tell” for a general, and “yes” for an officer with two acceptances', () => {
     const cases = withForm('is-chosen').map(
       (question) => `${question.position.seat[0]} ${lettersOf(question, 'accepted').length} ${question.key}`,
     );
     expect(new Set(cases)).toEqual(new Set(['A 1 unknown', 'P 2 yes']));
   });
 
-  test('the generator still gives classes and longer attempts the questions that it gave in a release', () => {
+  test('the long exam’s generator still produces the same questions for each seed as in an earlier release', () => {
     const text = JSON.stringify(['1', '2', '3', '4', '5', '6', '7', '8'].map((seed) => longExam(seed)));
     expect(createHash('sha256').update(text).digest('hex').slice(0, 16)).toBe('a462389e066ccd79');
   });
@@ -153,7 +153,7 @@ describe('the page', () => {
   }
 
   test.each([null, 'null', '{', '{"seed":1,"answers":[]}', '{"seed":"1","answers":["no such option"]}'])(
-    'ignores the stored attempt %s',
+    'ignores the invalid stored attempt %s',
     (given) => {
       expect(parseExamAttempt(drawExam, given)).toBeNull();
     },
@@ -192,7 +192,7 @@ describe('the page', () => {
     expect(stored()?.seed).not.toBe(seed);
   });
 
-  test('explains each miss below the score and Next, links to its moment, and counts once however often it reopens', async () => {
+  test('explains each wrong answer, links to the course item that teaches it, and records the result only once', async () => {
     await open();
     const questions = examQuestions(stored()?.seed ?? '');
     for (const [at, question] of questions.entries()) {
@@ -215,12 +215,12 @@ describe('the page', () => {
     expect(progress.finished('exam')).toEqual({ best: 4, goals: 6 });
   });
 
-  describe('an attempt of nine questions from a release', () => {
+  describe('a nine-question attempt stored by an earlier release', () => {
     const questions = longExam('0.25');
     const store = (answers: readonly unknown[], submitted: boolean) =>
       remember('exam', JSON.stringify({ seed: '0.25', answers, submitted }));
 
-    test('shows its result, and a better share of a shorter exam replaces its score', async () => {
+    test('shows its result, and a higher percentage on the shorter new exam replaces its score', async () => {
       store([...questions.slice(0, 2).map(wrongIn), ...questions.slice(2).map(({ key }) => key)], true);
       progress.finish('exam', { best: 7, goals: 9 });
       await open();

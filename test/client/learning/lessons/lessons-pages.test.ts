@@ -56,7 +56,7 @@ describe('the course page', () => {
     expect(hrefOf('Explore further: From the valley to real systems')).toBe('/course/replicated-log');
   });
 
-  test('keeps the ticks of items that have left the core path, and unfolds the one in the address', () => {
+  test('keeps items marked done after they leave the core path, and expands the section of the item in the URL', () => {
     for (const id of ['one-general', 'crossing', 'no-general-knows']) done(id, id);
     for (const id of ['paxos-stall', 'why-highest']) progress.finish(id);
     location.hash = '#why-highest';
@@ -66,7 +66,7 @@ describe('the course page', () => {
     expect(container.querySelector('details[open] summary')?.textContent).toMatch(/Promises and reports\s*2\/4/);
   });
 
-  test('a rule that the student broke (O1) is offered for practice', () => {
+  test('offers practice on a rule that the student broke (proposing without enough promises)', () => {
     done('one-general', 'g1');
     render(LessonsPage);
     const region = screen.getByRole('region', { name: 'What to practise next' });
@@ -101,7 +101,7 @@ describe('the course page', () => {
 });
 
 describe('the glossary', () => {
-  test('explains whatever a card may cite, in both languages', async () => {
+  test('has an entry for every rule and definition that can be linked to, and switches to Chinese', async () => {
     render(GlossaryPage);
     const cited = [...DEFINITIONS, ...RULES.map(({ id }) => id)];
     expect(cited.filter((id) => document.getElementById(id) === null)).toEqual([]);
@@ -117,11 +117,14 @@ test.each(
     ['Paxos', locale, LabPage, '/lab/raft'],
     ['Raft', locale, RaftLabPage, '/lab'],
   ]),
-)('the %s lab offers the file that its first command installs, and the other lab: %s', (name, locale, page, other) => {
-  language.choose(locale);
-  const { container } = render(page);
-  expect(screen.getByRole('heading', { level: 1 }).textContent).toContain(name);
-  expect(hrefOf(/Paxos|Raft/)).toBe(other);
-  const [, file] = /^npm install .* \.\/(\S+)/.exec(container.querySelector('pre').textContent);
-  expect(container.querySelector('a[download]').getAttribute('href')).toBe(`/${file}`);
-});
+)(
+  'the %s lab page links to the package that its install command names, and to the other lab: %s',
+  (name, locale, page, other) => {
+    language.choose(locale);
+    const { container } = render(page);
+    expect(screen.getByRole('heading', { level: 1 }).textContent).toContain(name);
+    expect(hrefOf(/Paxos|Raft/)).toBe(other);
+    const [, file] = /^npm install .* \.\/(\S+)/.exec(container.querySelector('pre').textContent);
+    expect(container.querySelector('a[download]').getAttribute('href')).toBe(`/${file}`);
+  },
+);

@@ -33,7 +33,7 @@ const COMMIT: ScriptCue = {
   do: { type: 'accept', to: ['A1', 'A2'], n: 1, value: '06:00' },
 };
 
-describe('the next step', () => {
+describe('the prompt for a player’s next step in a lesson', () => {
   function stepIn(
     { play: { view } }: SeatedGame,
     given: LessonPartView | null,
@@ -47,7 +47,7 @@ describe('the next step', () => {
     return scriptedStep(here, view, letter, nextStepFor(here, view, letter, view.at, cast));
   }
 
-  test('is the cue that is due, with help except at the exam level', () => {
+  test('describes the scripted move that is due, with help except at the exam level', () => {
     const words = 'Ask generals 1 and 2 to promise number 1.';
     expect(stepIn(paxos('P1', { level: 'guided' }), part([PREPARE]))).toMatchObject({
       words,
@@ -57,7 +57,7 @@ describe('the next step', () => {
     expect(stepIn(paxos('P1'), part([PREPARE]))).toMatchObject({ words, help: null });
   });
 
-  test('without a cue is left to the player, with no help at the exam level', () => {
+  test('leaves the move to the player if nothing is scripted, with no help at the exam level', () => {
     for (const none of [null, part([])])
       expect(stepIn(paxos('P1'), none)).toEqual({
         words: m.lesson_free(),
@@ -69,7 +69,7 @@ describe('the next step', () => {
     expect(stepIn(promised(paxos('P1')), null).isFree).toBe(true);
   });
 
-  test('reveals nothing of a cue that isn’t due', () => {
+  test('reveals nothing of a scripted move that isn’t due yet', () => {
     const later = part([PREPARE, COMMIT], { done: 1, due: false });
     expect(stepIn(paxos('P1'), later)).toMatchObject({
       words: m.lesson_turn_later(),
@@ -79,7 +79,7 @@ describe('the next step', () => {
     });
   });
 
-  test('between a general’s cues is to answer the letter', () => {
+  test('asks a general to answer the open letter while no scripted move is due', () => {
     const game = paxos('A2').by('P1', prepare(1)).wait();
     const [{ letter }] = game.play.view.received.values();
     const later: ScriptCue = { when: { type: 'sent', from: 'P3' }, do: { type: 'write', entry: { accepted: null } } };
@@ -96,12 +96,12 @@ describe('the next step', () => {
     expect(stepIn(game, due, { decisions: [{ by: 'P1', act: 'accept', n: 2 }] }).words).toContain('06:00');
   });
 
-  test('for a coached officer who has asked is to wait or try again', () => {
+  test('tells an officer who has sent prepare to wait or try again, at the coached level', () => {
     const game = paxos('P1', { level: 'coached' }).by('P1', prepare(1));
     expect(stepIn(game, null)).toMatchObject({ words: m.lesson_wait_or_retry(), waits: true });
   });
 
-  test('for a guided officer who was refused among people is to let the other finish', () => {
+  test('tells a refused officer to let the other finish, at the guided level with other people playing', () => {
     const game = paxos('P1', { level: 'guided' })
       .by('P2', prepare(2))
       .answer(...GENERALS);
@@ -109,7 +109,7 @@ describe('the next step', () => {
     expect(stepIn(game, null, { company: true }).words).toBe(m.lesson_other_first());
   });
 
-  test('for a seat that rests is to watch, or to end the night', () => {
+  test('tells a seat with no scripted moves left to watch, or to end the game', () => {
     const rests = { due: false, rests: true };
     expect(stepIn(paxos('P1'), part([PREPARE], { done: 1, ...rests }))).toMatchObject({
       words: m.lesson_rests(),
@@ -118,7 +118,7 @@ describe('the next step', () => {
     expect(stepIn(paxos('P1'), part([], rests)).words).toBe(m.lesson_watches());
   });
 
-  test('for a guided general who has the announcement is to step in for the officer', () => {
+  test('tells a general who has the announcement to order the attack, at the guided level', () => {
     const game = promised(paxos('A3', { level: 'guided' }))
       .by('P1', accept(1, '06:00'))
       .answer(...GENERALS);
@@ -129,7 +129,7 @@ describe('the next step', () => {
 });
 
 describe('scriptedCommand', () => {
-  test('a claim cue becomes a move with its evidence, and a cue that isn’t due becomes no move', () => {
+  test('a scripted claim that a time is chosen gets the acceptances as evidence, and yields no move unless it is due', () => {
     const seat = paxos('P1');
     seat.by('P1', { type: 'prepare', to: ['A1', 'A2'], n: 1 });
     seat.answer('A1', 'A2');
@@ -144,7 +144,7 @@ describe('scriptedCommand', () => {
     expect(scriptedCommand(part([claim], { done: 1 }), seat.play.view)).toBeNull();
   });
 
-  test('an answer cue becomes a move only once its letter has arrived', () => {
+  test('a scripted answer becomes a move only once its letter has arrived', () => {
     const seat = paxos('A2');
     const reply = { kind: 'promise', accepted: null } as const;
     const cue: ScriptCue = {
@@ -195,8 +195,8 @@ describe('the rule card', () => {
   });
 });
 
-describe('moments', () => {
-  test('a moment matches a letter’s arrival, answer or sending, by kind, number and count', () => {
+describe('event triggers in a lesson’s script', () => {
+  test('a trigger matches a letter’s arrival, answer or sending, by kind, number and count', () => {
     const seat = paxos('A2');
     seat.by('P1', prepare(1)).wait();
     const arrived = { type: 'delivered', kind: 'prepare', to: 'A2' } as const;

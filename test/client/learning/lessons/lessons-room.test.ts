@@ -69,7 +69,7 @@ describe('a seat’s screen in a lesson', () => {
     expect(document.querySelector('.waiting-note')).toBeNull();
   });
 
-  test('a scripted cue takes precedence over the usual prompt and move', async () => {
+  test('a scripted move takes precedence over the usual prompt and move', async () => {
     const part: LessonPartView = {
       cues: [{ when: null, do: { type: 'prepare', to: ['A2'], n: 5 } }],
       done: 0,
@@ -84,7 +84,7 @@ describe('a seat’s screen in a lesson', () => {
     expect(line.take('act').request.command).toEqual({ type: 'prepare', to: ['A2'], n: 5 });
   });
 
-  test('a cue that makes a general forge a report gets a “Follow the script” button', async () => {
+  test('a general who is scripted to forge a report gets a “Follow the script” button', async () => {
     const answer = { entry: { promised: 1 }, reply: { kind: 'promise', accepted: { n: 9, value: '09:00' } } } as const;
     const cue = { when: null, do: { type: 'answer', letter: { kind: 'prepare' }, ...answer } } as const;
     const part: LessonPartView = { cues: [cue], done: 0, due: true, rests: false, breaks: null };
@@ -97,7 +97,7 @@ describe('a seat’s screen in a lesson', () => {
     expect(line.take('act').request.command).toEqual({ type: 'answer', re: 'p', ...answer });
   });
 
-  test('a secret order to break O3 is shown only to the seat that has it', async () => {
+  test('a secret order to ignore the generals’ reports is shown only to the seat that has it', async () => {
     const part: LessonPartView = { cues: [], done: 0, due: false, rests: false, breaks: 'O3' };
     const room = lessonView();
     await sit({ ...room, you: { ...room.you, part } });

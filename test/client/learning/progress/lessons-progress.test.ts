@@ -279,15 +279,15 @@ describe('puzzles and course pages', () => {
   });
 });
 
-test('a finished `assemble` from an earlier release counts for the workshop', () => {
+test('finishing the item “assemble” in an earlier release counts as finishing the workshop', () => {
   const here = new LearnerProgress();
   here.clear();
   here.add(JSON.stringify({ ...NO_PROGRESS, items: { assemble: {} } }));
   expect([here.isDone('workshop'), here.kept.items]).toEqual([true, { assemble: {} }]);
 });
 
-describe('what comes next', () => {
-  test('the rule that was broken most is practised', () => {
+describe('ruleToPractise', () => {
+  test('picks the rule that was broken most often, or none if no rule was broken', () => {
     expect(ruleToPractise(OFFERED_PROTOCOLS, {})).toBeNull();
     const practise = ruleToPractise(OFFERED_PROTOCOLS, { L1: 1, O1: 3 });
     expect(practise?.rule).toBe('O1');

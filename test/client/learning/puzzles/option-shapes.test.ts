@@ -97,11 +97,14 @@ describe.each(['en', 'zh'])('in %s', (code) => {
   );
 });
 
-test.each(PUZZLES)('no position holds more than half of the right repairs of $protocol', ({ protocol, ids }) => {
-  const shown = ids.map((id) => shownRepairs(KITS[protocol], id));
-  const places = shown.map(({ texts, at }) =>
-    at === 0 ? 'first' : at === texts.length - 1 ? 'last' : `number ${at + 1}`,
-  );
-  for (const place of places)
-    expect(places.filter((one) => one === place).length, places.join()).toBeLessThanOrEqual(ids.length / 2);
-});
+test.each(PUZZLES)(
+  'in the puzzles of $protocol, the right repair is at the same list position at most half the time',
+  ({ protocol, ids }) => {
+    const shown = ids.map((id) => shownRepairs(KITS[protocol], id));
+    const places = shown.map(({ texts, at }) =>
+      at === 0 ? 'first' : at === texts.length - 1 ? 'last' : `number ${at + 1}`,
+    );
+    for (const place of places)
+      expect(places.filter((one) => one === place).length, places.join()).toBeLessThanOrEqual(ids.length / 2);
+  },
+);

@@ -56,7 +56,7 @@ function open(id: PuzzleId, stored: string, atSummary = false): PuzzleRun {
 test.each([
   [ATTACK, 'Perfectly played!'],
   [`${ATTACK}.aided`, 'You did it in 6 moves'],
-])('the win %s is headed “%s”', (moves, name) => {
+])('winning a puzzle with the moves %s shows the heading “%s”', (moves, name) => {
   const run = open('accept-everything', `attack ${moves}`);
   cleanup();
   const search = new PuzzleSearch(run.kit);
@@ -65,7 +65,7 @@ test.each([
   expect(screen.getByRole('heading', { name })).toBeTruthy();
 });
 
-describe('discovering the promise', () => {
+describe('the no-promise puzzle, in which the student invents the promise', () => {
   test.each(seedsFrom(1, 60))(
     'rewinds any win to the stale accept, and names the promise only once it is found: seed %i',
     async (seed) => {
@@ -85,7 +85,7 @@ describe('discovering the promise', () => {
     },
   );
 
-  test('a wrong answer shows its harm, doesn’t finish the puzzle, and counts once', async () => {
+  test('a wrong answer shows what goes wrong, doesn’t finish the puzzle, and is recorded as one miss', async () => {
     open('no-promise', `choose ${shortestSolution(PROTOCOLS, 'no-promise').join('.')} lock.promise_any`);
     for (const name of ['Accept it', /warn/]) {
       await press(name);
@@ -99,7 +99,7 @@ describe('discovering the promise', () => {
   });
 });
 
-test('in no-report, the student discovers phase 1 as an officer, and then which time to propose', async () => {
+test('in the no-report puzzle, the student discovers phase 1 as an officer, and then which time to propose', async () => {
   open('no-report', 'choose  ask_latest');
   expect(text()).not.toMatch(/06:00|prepare/);
   for (const name of ['Never propose', 'Ask a general', 'Nothing', '07:00', 'Rewind again']) await press(name);
@@ -109,7 +109,7 @@ test('in no-report, the student discovers phase 1 as an officer, and then which 
   expect([text(), progress.isDone('no-report')]).toEqual([expect.stringContaining('Ask first'), true]);
 });
 
-test('the rewind to officer 2 keeps the generals of the student’s own attack, and draws the report', async () => {
+test('the no-report puzzle rewinds the student’s own attack to officer 2’s turn, and shows the general’s report', async () => {
   const card = (seat) => document.querySelector(`[data-seat=${seat}]`).textContent;
   open('no-report', 'choose s10.d13.d12.s20.d23.d21 ');
   await press('Ask a general');
@@ -144,12 +144,12 @@ test('a rule shown on its own names its role, and isn’t phrased as an instruct
 
 const FLAWED = allPuzzles(PROTOCOLS).filter((id) => kitOf(id).model.puzzle(id).flaw !== null);
 
-describe.each(FLAWED)('%s', (id) => {
+describe.each(FLAWED)('the puzzle %s', (id) => {
   const kit = kitOf(id);
   const puzzle = kit.model.puzzle(id);
   const { line = '', repairs = [], right = '' } = puzzle.flaw ?? {};
 
-  test('a wrong repair or prediction counts against a concept, unless the puzzle is already finished', async () => {
+  test('a wrong repair or prediction is recorded as a miss on its concept, unless the puzzle is already finished', async () => {
     for (const stage of ['unfinished', 'finished']) {
       const run = open(id, 'attack');
       const repair = repairs.find((one) => one !== right) ?? right;
@@ -167,7 +167,7 @@ describe.each(FLAWED)('%s', (id) => {
     }
   });
 
-  test('the right repair and prediction count for a concept once, and only at the first try', async () => {
+  test('the right repair and prediction are recorded as a right answer once, and only at the first try', async () => {
     const wrong = repairs.filter((one) => one !== right).slice(0, 1);
     for (const [tried, answers] of [
       [wrong, wrong.length === 0 ? [[true]] : []],
@@ -185,7 +185,7 @@ describe.each(FLAWED)('%s', (id) => {
     }
   });
 
-  test('the faulty line stays the rule on show through the whole attack', async () => {
+  test('the flawed rule stays highlighted throughout the attack', async () => {
     const { attempt } = open(id, 'attack');
     const faulty = kit
       .planOf(puzzle)
@@ -202,7 +202,7 @@ describe.each(FLAWED)('%s', (id) => {
     expect(attempt.isWon).toBe(true);
   });
 
-  test('each repair gives the faulty line a new text, and each wrong one has its reason', () => {
+  test('each repair rewords the flawed rule differently, and each wrong repair has an explanation of why it fails', () => {
     const texts = [puzzle, ...repairs.map((repair) => kit.model.repaired(puzzle, repair))].map(
       (challenge) =>
         kit
@@ -227,15 +227,18 @@ test.each([
   ['memory-only', 'Officer 2 adopts 06:00'],
   ['majority-commit', 'That isn’t enough to commit yet'],
   ['leave-after-yes', 'It stays prepared and waits'],
-] as const)('the summary of %s can be read unsolved, at the move that fails, and stores nothing', (id, caption) => {
-  open(id, 'attack s10 ', true).save();
-  expect(text()).toContain(caption);
-  expect(text()).toContain(kitOf(id).puzzleWords(id).takeaway);
-  expect(screen.getByRole('link', { name: 'Play this puzzle' }).getAttribute('href')).toBe(`/puzzles/${id}`);
-  expect([progress.isDone(id), localStorage.getItem(`puzzle:${id}`)]).toEqual([false, 'attack s10 ']);
-});
+] as const)(
+  'the summary of %s opens without solving it, shows the move where the attack fails, and saves no progress',
+  (id, caption) => {
+    open(id, 'attack s10 ', true).save();
+    expect(text()).toContain(caption);
+    expect(text()).toContain(kitOf(id).puzzleWords(id).takeaway);
+    expect(screen.getByRole('link', { name: 'Play this puzzle' }).getAttribute('href')).toBe(`/puzzles/${id}`);
+    expect([progress.isDone(id), localStorage.getItem(`puzzle:${id}`)]).toEqual([false, 'attack s10 ']);
+  },
+);
 
-test('the right repair runs to the move that fails, and waits there for the student', async () => {
+test('after the right repair, the attack replays up to the move that now fails, and waits for “Play on”', async () => {
   vi.useFakeTimers();
   open('accept-everything', `choose ${ATTACK} `);
   await press(/hold one already/);
@@ -251,7 +254,7 @@ test('the right repair runs to the move that fails, and waits there for the stud
   expect(screen.queryByRole('link', { name: /^Next: / })).not.toBeNull();
 });
 
-describe('before a repair is replayed', () => {
+describe('predicting a repair’s effect before the attack is replayed', () => {
   const won = (id: PuzzleId) => `choose ${shortestSolution(PROTOCOLS, id).join('.')} `;
   const choose = (repair: string) => tap(document.querySelector(`[data-choice=${repair}]`));
 
@@ -260,14 +263,17 @@ describe('before a repair is replayed', () => {
     return new PuzzleRun(kitOf(id), id);
   }
 
-  test.each(FLAWED)('every repair of %s offers two or three options, and one comes true', (id) => {
-    const run = runOf(id);
-    for (const repair of run.puzzle.flaw.repairs) {
-      const { options, answer } = run.prediction(repair);
-      expect(options).toContain(answer);
-      expect([2, 3]).toContain(new Set(options).size);
-    }
-  });
+  test.each(FLAWED)(
+    'every repair of %s has a prediction with two or three options, including the right answer',
+    (id) => {
+      const run = runOf(id);
+      for (const repair of run.puzzle.flaw.repairs) {
+        const { options, answer } = run.prediction(repair);
+        expect(options).toContain(answer);
+        expect([2, 3]).toContain(new Set(options).size);
+      }
+    },
+  );
 
   test.each([
     ['one-reply', 'ask_majority', '06:00', 'You predicted it! Any majority includes'],
@@ -280,14 +286,17 @@ describe('before a repair is replayed', () => {
       'Commit',
       'Not as predicted. The officer gets yes from general 2. That isn’t enough',
     ],
-  ])('%s, %s: the student taps “%s”, and the replay marks it', async (id, repair, option, mark) => {
-    const { kit } = open(id, won(id));
-    for (const next of [() => choose(repair), () => press(option), () => press('Skip to the result')]) {
-      for (const spoiler of [mark, kit.puzzleWords(id).earned]) expect(text()).not.toContain(spoiler);
-      await next();
-    }
-    expect(text()).toContain(mark);
-  });
+  ])(
+    '%s, %s: the student predicts “%s”, and only the replay reveals whether that was right',
+    async (id, repair, option, mark) => {
+      const { kit } = open(id, won(id));
+      for (const next of [() => choose(repair), () => press(option), () => press('Skip to the result')]) {
+        for (const spoiler of [mark, kit.puzzleWords(id).earned]) expect(text()).not.toContain(spoiler);
+        await next();
+      }
+      expect(text()).toContain(mark);
+    },
+  );
 
   test.each([
     ['accept-everything', 'first_only', 'What will general 1 do with 07:00?', 'Refuse'],
@@ -305,7 +314,7 @@ describe('before a repair is replayed', () => {
     expect(runOf(id).prediction(repair)).toMatchObject({ question: expect.stringContaining(question), answer });
   });
 
-  test('the board outlines the letter in question', async () => {
+  test('the board outlines the letter that the question is about', async () => {
     open('accept-everything', `choose ${ATTACK} `);
     await choose('first_only');
     expect([...document.querySelectorAll('.hinted')].map((one) => one.textContent)).toEqual([
@@ -332,7 +341,7 @@ describe('before a repair is replayed', () => {
     expect(run.prediction('later_time').answer).toBe('Refuse');
   });
 
-  test('nothing is marked as tried or done, and a reload returns to the choice', async () => {
+  test('until the student predicts, nothing is saved as tried or done, and a reload returns to the list of repairs', async () => {
     const run = open('accept-everything', `choose ${ATTACK} `);
     await choose('first_only');
     run.save();
@@ -343,16 +352,19 @@ describe('before a repair is replayed', () => {
 
 const WINNABLE = allPuzzles(PROTOCOLS).filter((id) => !kitOf(id).model.puzzle(id).isImpossible);
 
-test.each(WINNABLE)('the task of %s is its own, and stays after a move and a hint', async (id) => {
-  const run = open(id, 'attack  ');
-  const task = run.kit.taskWords(id);
-  await tap(document.querySelector('[data-move]'));
-  await press('Hint');
-  expect(screen.getByRole('heading', { name: `Goal: ${task}.` })).toBeTruthy();
-  expect(allPuzzles(PROTOCOLS).filter((other) => kitOf(other).taskWords(other) === task)).toEqual([id]);
-});
+test.each(WINNABLE)(
+  'the puzzle %s has a unique goal heading, which stays on screen after a move and a hint',
+  async (id) => {
+    const run = open(id, 'attack  ');
+    const task = run.kit.taskWords(id);
+    await tap(document.querySelector('[data-move]'));
+    await press('Hint');
+    expect(screen.getByRole('heading', { name: `Goal: ${task}.` })).toBeTruthy();
+    expect(allPuzzles(PROTOCOLS).filter((other) => kitOf(other).taskWords(other) === task)).toEqual([id]);
+  },
+);
 
-test('a wrong repair that stops the attack falls to a new one, shown or found by hand', async () => {
+test('a wrong repair that stops the first attack is broken by a new one, which the student watches or finds', async () => {
   open('accept-everything', `choose ${ATTACK} `);
   const tryEarlier = async () => {
     await press(/an earlier time/);
@@ -376,7 +388,7 @@ test('a wrong repair that stops the attack falls to a new one, shown or found by
 test.each([
   ['their own first attack', 's10.d13.d12.s20.d22.d23', 's10.d13.d12.s20.d22.d23'],
   ['the shortest, if numbers stop theirs', 's20.d21.d22.s10.d11.d12', ATTACK],
-])('no-report replays %s', (_, first, replayed) => {
+])('the no-report puzzle opens by replaying an attack on the student’s first puzzle: %s', (_, first, replayed) => {
   localStorage.setItem('puzzle:accept-everything', `end ${first} first_only`);
   const { stage, attack, kit } = open('no-report', '');
   expect([stage, attack.map(kit.model.moveId).join('.')]).toEqual(['old-attack', replayed]);
@@ -386,7 +398,7 @@ const move = async (ids: string) => {
   for (const id of ids.split(' ')) await tap(document.querySelector(`[data-move=${id}]`));
 };
 
-test('first-report starts part-way, Undo stops there, and it can still be won on par', async () => {
+test('the first-report puzzle starts with preset moves that Undo keeps, and can still be won in the fewest moves', async () => {
   const { attempt, kit, puzzle } = open('first-report', '');
   expect(text()).toContain('06:00 has reached only general 1');
   await press('Undo');
@@ -399,17 +411,20 @@ test('first-report starts part-way, Undo stops there, and it can still be won on
 test.each([
   ['first-report', 14, 's20 d22 d23 d22 d23 s30 d31 d32 d31 d32'],
   ['memory-only', 11, 'r01 s20 d21 d23 d21 d23'],
-] as const)('%s counts only the student’s moves, and stores the whole game’s', async (id, shortest, ids) => {
-  const run = open(id, '');
-  const own = ids.split(' ').length;
-  expect([run.attempt.spent, run.attempt.par(shortest)]).toEqual([0, own]);
-  await move(ids);
-  expect([run.attempt.spent, run.attempt.stars(shortest).par]).toEqual([own, true]);
-  run.markDone();
-  expect(progress.kept.items[id]).toEqual({ fewest: shortest });
-});
+] as const)(
+  '%s leaves its preset opening moves out of the move count shown, but includes them in the stored best',
+  async (id, shortest, ids) => {
+    const run = open(id, '');
+    const own = ids.split(' ').length;
+    expect([run.attempt.spent, run.attempt.par(shortest)]).toEqual([0, own]);
+    await move(ids);
+    expect([run.attempt.spent, run.attempt.stars(shortest).par]).toEqual([own, true]);
+    run.markDone();
+    expect(progress.kept.items[id]).toEqual({ fewest: shortest });
+  },
+);
 
-test('a game that was stored without the head start goes on, and restarts with it', async () => {
+test('a puzzle that was saved without the preset opening moves continues as saved, and Restart adds them', async () => {
   const { attempt } = open('first-report', 'attack s20.d21 ');
   await press('Undo');
   expect([attempt.moveIds, attempt.spent, attempt.par(14)]).toEqual([['s20'], 1, 14]);
@@ -417,21 +432,24 @@ test('a game that was stored without the head start goes on, and restarts with i
   expect(attempt.saved).toBe('s10.d11.d12.d11');
 });
 
-test.each([[[1, 2]], [[1, 3]], [[1, 2, 3]]])('asking generals %j never brings 06:00 back', async (generals) => {
-  progress.finish('first-report');
-  open('first-report', 'end  highest_report');
-  for (const n of [3, 4]) {
-    await press('Continue');
-    expect(screen.queryByRole('link', { name: /^Next: / })).toBeNull();
-    for (const general of generals) await press(`Ask general ${general}`);
-    expect(screen.getAllByRole('button', { pressed: true })).toHaveLength(2);
-    expect(text()).toContain(`#${n} must carry 07:00.`);
-  }
-  expect(screen.getByRole('link', { name: 'See the full proof' }).getAttribute('href')).toBe('/course/why-highest');
-  expect(screen.queryByRole('link', { name: /^Next: / })).not.toBeNull();
-});
+test.each([[[1, 2]], [[1, 3]], [[1, 2, 3]]])(
+  'after the first-report puzzle, later ballots that ask generals %j must carry 07:00, never 06:00',
+  async (generals) => {
+    progress.finish('first-report');
+    open('first-report', 'end  highest_report');
+    for (const n of [3, 4]) {
+      await press('Continue');
+      expect(screen.queryByRole('link', { name: /^Next: / })).toBeNull();
+      for (const general of generals) await press(`Ask general ${general}`);
+      expect(screen.getAllByRole('button', { pressed: true })).toHaveLength(2);
+      expect(text()).toContain(`#${n} must carry 07:00.`);
+    }
+    expect(screen.getByRole('link', { name: 'See the full proof' }).getAttribute('href')).toBe('/course/why-highest');
+    expect(screen.queryByRole('link', { name: /^Next: / })).not.toBeNull();
+  },
+);
 
-test('in one-reply, the Next link appears only once the student has picked a majority of five', async () => {
+test('after the one-reply puzzle, the Next link appears only once the student picks three of five generals', async () => {
   progress.finish('one-reply');
   open('one-reply', 'end  ask_majority');
   await press('Continue');
@@ -442,14 +460,14 @@ test('in one-reply, the Next link appears only once the student has picked a maj
   expect(document.querySelector('.next a.primary')).not.toBeNull();
 });
 
-test('same-number offers the officer’s retry as its only first move, and its first hint states a goal', async () => {
+test('the same-number puzzle offers the officer’s retry as its only first move, and its first hint states a goal', async () => {
   open('same-number', '');
   expect([...document.querySelectorAll('[data-move]')].map((one) => one.getAttribute('data-move'))).toEqual(['s20']);
   await press('Hint');
   expect(text()).toContain('Keep it from hearing of #3.');
 });
 
-test('the first prepare that a student delivers says that replies come straight back', async () => {
+test('a note that replies come straight back appears only for the first prepare that the student delivers', async () => {
   open('one-reply', '');
   await move('s10 d11');
   expect(text()).toContain('come straight back');

@@ -62,55 +62,62 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-describe('at dawn', () => {
+describe('the dawn scene that ends a puzzle', () => {
   const dawnOf = ({ kit: using, challenge, positions }: PuzzleAttack) =>
     puzzleEndingOf(OFFERED_PROTOCOLS, using, challenge, positions);
   const ordersOf = (attempt: PuzzleAttack) =>
     dawnOf(attempt).orders.map(({ hour, words, fate }) => `${hour ?? words} ${fate}`);
 
-  test.each([WIN, 's10 d11 d12 s20 d21 d22'])('after %s, each officer sends its own army, and dawn says so', (ids) => {
-    expect(ordersOf(after(FIRST, ids))).toEqual(['06:00 repelled', '07:00 repelled', 'stays in camp stays']);
-    vi.useFakeTimers();
-    attack(after(FIRST, ids));
-    wait(1000);
-    const labels = [...document.querySelectorAll('.order')].map((one) =>
-      one.textContent.replaceAll(/\s+/g, ' ').trim(),
-    );
-    expect(labels).toEqual(['orders 06:00', 'orders 07:00']);
-    expect(count('.gates:last-child .order')).toBe(2);
-  });
+  test.each([WIN, 's10 d11 d12 s20 d21 d22'])(
+    'after the moves %s, two armies attack at different times, each labelled with its officer’s order',
+    (ids) => {
+      expect(ordersOf(after(FIRST, ids))).toEqual(['06:00 repelled', '07:00 repelled', 'stays in camp stays']);
+      vi.useFakeTimers();
+      attack(after(FIRST, ids));
+      wait(1000);
+      const labels = [...document.querySelectorAll('.order')].map((one) =>
+        one.textContent.replaceAll(/\s+/g, ' ').trim(),
+      );
+      expect(labels).toEqual(['orders 06:00', 'orders 07:00']);
+      expect(count('.gates:last-child .order')).toBe(2);
+    },
+  );
 
-  test.each(allPuzzles(PROTOCOLS))('%s agrees with the judge and the board, in wins and in unfinished games', (id) => {
-    const using = id in PUZZLES ? kit : commitKit;
-    const { model } = using;
-    const puzzle = model.puzzle(id);
-    const games = seedsFrom(1, 50).map((seed) => randomGameOf(model, puzzle, seed, 8 * (1 + (seed % 5))));
-    if (!puzzle.isImpossible) games.push(finish(searchForWin(model, puzzle)).moves);
-    if (using === kit && !puzzle.isImpossible) games.push(...seedsFrom(1, 20).map((seed) => randomWin(puzzle, seed)));
-    for (const moves of games) {
-      const attempt = new PuzzleAttack(using, puzzle, moves);
-      const { verdict } = judgeText(PROTOCOLS, writeRecord(model.recordOf(puzzle, attempt.positions, id)));
-      const { won, orders, words, news } = dawnOf(attempt);
-      if (using === commitKit) {
-        const onCards = attempt.position.camps.slice(1).map(({ state }) => state === 'committed');
-        expect(orders.map(({ fate }) => fate !== 'stays')).toEqual(onCards);
-        expect(orders.map(({ seat }) => verdict.decided[seat]?.value === 'commit')).toEqual(onCards);
-        expect(won).toBe(verdict.outcome === 'committed');
-        continue;
+  test.each(allPuzzles(PROTOCOLS))(
+    'in %s, matches the referee’s verdict and the board, in wins and in unfinished games',
+    (id) => {
+      const using = id in PUZZLES ? kit : commitKit;
+      const { model } = using;
+      const puzzle = model.puzzle(id);
+      const games = seedsFrom(1, 50).map((seed) => randomGameOf(model, puzzle, seed, 8 * (1 + (seed % 5))));
+      if (!puzzle.isImpossible) games.push(finish(searchForWin(model, puzzle)).moves);
+      if (using === kit && !puzzle.isImpossible) games.push(...seedsFrom(1, 20).map((seed) => randomWin(puzzle, seed)));
+      for (const moves of games) {
+        const attempt = new PuzzleAttack(using, puzzle, moves);
+        const { verdict } = judgeText(PROTOCOLS, writeRecord(model.recordOf(puzzle, attempt.positions, id)));
+        const { won, orders, words, news } = dawnOf(attempt);
+        if (using === commitKit) {
+          const onCards = attempt.position.camps.slice(1).map(({ state }) => state === 'committed');
+          expect(orders.map(({ fate }) => fate !== 'stays')).toEqual(onCards);
+          expect(orders.map(({ seat }) => verdict.decided[seat]?.value === 'commit')).toEqual(onCards);
+          expect(won).toBe(verdict.outcome === 'committed');
+          continue;
+        }
+        const times = timesChosen(attempt.position);
+        expect([...new Set(verdict.chosen.map(({ value }) => value))]).toEqual(times);
+        expect(orders.map(({ hour }) => hour ?? null)).toEqual(verdict.battle.armies.map(({ value }) => value));
+        if (attempt.isWon) expect(won, 'the red army surrenders after its own win').toBe(false);
+        if (attempt.isWon && puzzle.goal.kind === 'choose') continue;
+        expect([won, verdict.battle.earned]).toEqual([times.length === 1, times.length === 1]);
+        expect(verdict.violations.filter(({ rule }) => rule === 'X1' || rule === 'O8')).toEqual([]);
+        for (const time of times) expect(words).toContain(time);
+        for (const { hour } of orders)
+          if (hour !== undefined && times.length === 1) expect(news.reason).toContain(hour);
       }
-      const times = timesChosen(attempt.position);
-      expect([...new Set(verdict.chosen.map(({ value }) => value))]).toEqual(times);
-      expect(orders.map(({ hour }) => hour ?? null)).toEqual(verdict.battle.armies.map(({ value }) => value));
-      if (attempt.isWon) expect(won, 'the red army surrenders after its own win').toBe(false);
-      if (attempt.isWon && puzzle.goal.kind === 'choose') continue;
-      expect([won, verdict.battle.earned]).toEqual([times.length === 1, times.length === 1]);
-      expect(verdict.violations.filter(({ rule }) => rule === 'X1' || rule === 'O8')).toEqual([]);
-      for (const time of times) expect(words).toContain(time);
-      for (const { hour } of orders) if (hour !== undefined && times.length === 1) expect(news.reason).toContain(hour);
-    }
-  });
+    },
+  );
 
-  test('the film of every Paxos repair is a valid record, and the right one ends in a victory', () => {
+  test('replaying the attack on any Paxos repair gives a valid record, and the right repair ends in a victory', () => {
     for (const puzzle of Object.values(PUZZLES).filter(({ flaw }) => flaw !== null)) {
       const { allMoves } = new PuzzleAttack(kit, puzzle, shortestWin(puzzle));
       for (const repair of puzzle.flaw.repairs) {
@@ -131,7 +138,7 @@ describe('at dawn', () => {
   });
 
   test.each(['d21 d22 d21 d22', 'd22 d21 d23 d22', 'd21 d22 d21 d23'])(
-    'the officer who trusted two unmatched acceptances attacks alone, after s20 %s',
+    'an officer who trusted acceptances under different numbers attacks alone, after the moves s20 %s',
     (ids) => {
       const win = after(PUZZLES['same-number'], `s20 ${ids}`);
       expect(ordersOf(win)).toEqual(['stays in camp stays', '07:00 repelled', '06:00 repelled']);
@@ -145,7 +152,7 @@ describe('at dawn', () => {
     expect(dawnOf(cut).news.reason).toContain('Army 3 can’t attack without its general.');
   });
 
-  test('an officer who took no part is told the time, and dawn says that it assumes so', () => {
+  test('an officer who took no part is labelled as told the time, with a note that this assumes letters arrive', () => {
     const quiet = after(FIRST, 's10 d11 d12');
     vi.useFakeTimers();
     render(PuzzleBoard, { scene: kit.sceneOf(FIRST, quiet.positions), ending: dawnOf(quiet) });
@@ -155,12 +162,12 @@ describe('at dawn', () => {
     expect(screen.getByText(/Assume that the letters get through\.$/)).toBeTruthy();
   });
 
-  test('a design that redefines “chosen” is described by the armies’ attacks', () => {
+  test('if the plan redefines “chosen”, the caption says when the armies attacked instead of what was chosen', () => {
     const lax = after({ ...FIRST, plan: { ...FIRST.plan, chosen: 'one' } }, 's10 d11 s20 d22');
     expect(dawnOf(lax).words).toMatch(/attacked .*06:00.*07:00/);
   });
 
-  test('one chosen time is a victory, and a deadlock moves nobody', () => {
+  test('all armies attack if one time is chosen, and all stay in camp after a deadlock', () => {
     expect(new Set(ordersOf(after(FIRST, 's10 d11 d12')))).toEqual(new Set(['06:00 attacks']));
     const deadlock = after(PUZZLES['first-order-wins'], 's10 d11 s20 d22 s30 d33');
     expect(new Set(ordersOf(deadlock))).toEqual(new Set(['stays in camp stays']));
@@ -193,7 +200,7 @@ describe('at dawn', () => {
   });
 });
 
-test('a card distinguishes a forgotten acceptance from a replaced one', () => {
+test('a general’s card distinguishes an acceptance forgotten in a raid from one that was replaced', () => {
   const linesOf = ({ challenge, positions }: PuzzleAttack) =>
     kit.sceneOf(challenge, positions).campOf('A2').lines.slice(-2);
   expect(linesOf(after(PUZZLES['memory-only'], 's10 d11 d12 d11 d12 r02'))).toEqual([
@@ -204,7 +211,7 @@ test('a card distinguishes a forgotten acceptance from a replaced one', () => {
   expect(linesOf(after(FIRST, WIN))[1]).toEqual({ label: 'was', entry: '06:00', look: 'chosen struck' });
 });
 
-describe('the cards', () => {
+describe('the seats’ cards on a puzzle’s board', () => {
   const show = ({ challenge, positions }: PuzzleAttack) =>
     render(PuzzleBoard, { scene: kit.sceneOf(challenge, positions) });
   const textsOf = (selector) => [...document.querySelectorAll(selector)].map(({ textContent }) => textContent);
@@ -214,7 +221,7 @@ describe('the cards', () => {
     ['same-number', 's20 d21 d22 d21 d22', ['#1 06:00', '#3 06:00']],
     ['first-report', 's10 d11 d12 d11 s20 d21 d22 d22', ['#1 06:00', '#2 06:00']],
     ['first-report', 's10 d11 d12 d11 s20 d21 d22 d22 d23', []],
-  ])('mark the acceptances that only look chosen, in %s after “%s”', (id, ids, marked) => {
+  ])('mark acceptances of one time under different numbers as not chosen, in %s after “%s”', (id, ids, marked) => {
     show(after(PUZZLES[id], ids));
     expect([textsOf('.lines .unmatched'), count('.unmatched.chosen')]).toEqual([marked, 0]);
   });
@@ -256,7 +263,7 @@ describe('stars', () => {
   });
 });
 
-describe('a lost position', () => {
+describe('a puzzle position that can no longer be won', () => {
   const wayBack = () => screen.queryByRole('button', { name: /^Go back/ })?.textContent.trim();
   const move = (id) => fireEvent.click(document.querySelector(`[data-move=${id}]`));
 
@@ -280,12 +287,12 @@ describe('a lost position', () => {
     expect([lost.moveIds, lost.isAided]).toEqual([['s20', 'd21'], false]);
   });
 
-  test('offers the way back as soon as the board shows the failure', () => {
+  test('offers “Go back” at once if the board already shows that the attack has failed', () => {
     attack(after(PUZZLES['first-order-wins'], 's10 d11 d12'));
     expect(wayBack()).toBe('Go back 1 move');
   });
 
-  test('many tries invite one free hint, and a further one costs the star', async () => {
+  test('after many tries a hint is highlighted and free, and a further one costs the no-hints star', async () => {
     const attempt = after(PUZZLES['no-report'], 's10');
     attack(attempt);
     for (let tries = 0; tries < 24; tries += 1) {
@@ -301,7 +308,7 @@ describe('a lost position', () => {
   });
 });
 
-describe('a film', () => {
+describe('the animated playback of an attack', () => {
   const film = (attempt: PuzzleAttack, more = {}) =>
     render(FilmScreen, {
       kit,
@@ -315,7 +322,7 @@ describe('a film', () => {
     });
   const caption = () => document.querySelector('.say .line')?.textContent.trim() ?? '';
 
-  test('of 14 moves takes about 12 seconds, and every caption can be read', () => {
+  test('of 14 moves takes about 12 seconds, and shows each caption long enough to read', () => {
     vi.useFakeTimers();
     film(new PuzzleAttack(kit, PUZZLES['first-report'], shortestWin(PUZZLES['first-report'])));
     const shown = new Map<string, number>();
@@ -326,7 +333,7 @@ describe('a film', () => {
     expect(screen.getByText(/^At dawn, army 1 stays in camp, army 2 attacks at 07:00/)).toBeTruthy();
   });
 
-  test('that is narrated leaves its introduction by the third move, and every caption can be read', () => {
+  test('when narrated, replaces its introduction by the third move, and shows each caption long enough to read', () => {
     vi.useFakeTimers();
     film(new PuzzleAttack(kit, PUZZLES['first-report'], shortestWin(PUZZLES['first-report'])), { isNarrated: true });
     const shown = new Map<string, number>();

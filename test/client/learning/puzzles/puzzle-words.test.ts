@@ -37,7 +37,7 @@ test.each(CHALLENGES)('%s: every move, hint and loss is described in a full sent
   }
 });
 
-describe('a lost game is explained by the rule at work', () => {
+describe('a failed attack is explained by the rule that stopped it', () => {
   test.each([
     ['first-order-wins', 's10 d11 d12', '06:00 is chosen, and that can’t be taken back.'],
     ['no-report', 's20 d21 d22', 'Officer 1 can’t get #1 06:00 past generals 1 and 2, who accepted a higher number.'],
@@ -95,7 +95,7 @@ describe('the rules of two-phase commit', () => {
   });
 
   test.each([null, ...first.flaw.repairs])(
-    'with the repair %s, the first puzzle holds time-outs back, but always offers the move that a hint names',
+    'with the repair %s, the first puzzle hides time-out moves at first, but always offers the move a hint names',
     (repair) => {
       const challenge = repair === null ? first : game.repaired(first, repair);
       const offeredIn = (position): readonly string[] => {

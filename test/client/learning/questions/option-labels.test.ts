@@ -6,7 +6,7 @@ import { generateQuestion } from '../../../../shared/learning/questions/question
 import { outline } from '../../../../shared/protocols/raft/outline.ts';
 import { ALL_PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 
-test('Raft’s options aren’t lettered like its servers, and the answer is given in words', () => {
+test('options in Raft questions are lettered from P, unlike its servers, and the answer quotes the option’s text', () => {
   const protocols = [{ outline, full: { value: { presenter } } }];
   const question = generateQuestion(ALL_PROTOCOLS, 'leading', 'seed');
   expect(question.options.map(({ id }) => optionLabel(protocols, question, id)).join('')).toMatch(/^PQRS?$/);
@@ -23,7 +23,7 @@ test.each([
   ['What does server A lose?', 'R'],
   ['服务器B会丢掉什么？', 'R'],
   ['P writes to B. What is lost?', 'L'],
-])('the third option of “%s” is %s', (text, letter) => {
+])('option letters avoid letters used as names in the question: the third option of “%s” is %s', (text, letter) => {
   const question = keyOwnQuestion(outline, { text, options: ['Its vote', 'Its log', 'Neither.'], answer: 2 });
   expect(answerWords([], question)).toBe(`The answer is ${letter}: “Neither”.`);
 });

@@ -32,11 +32,11 @@ test.each([
   expect(tableOf(text)).toBe(table);
 });
 
-test('tabs alone make no table', () => {
+test('pasted text with tabs is not turned into a table if its HTML has no table', () => {
   expect(tableOf('mov\ta\nadd\tb', '<pre>mov a</pre>')).toBeNull();
 });
 
-test('every cell shows its own characters', () => {
+test('Markdown characters in pasted cells are escaped, so each cell renders as it was copied', () => {
   const unit = fc.constantFrom(...'a 5 $ $5 * _ | [ ] ( ) ! <b> &amp; # - `a \\a \\( 中'.split(' '), 'a b');
   const cell = fc.string({ unit, maxLength: 6 });
   const textOf = (node) => (typeof node === 'string' ? node : node.children.map(textOf).join(''));

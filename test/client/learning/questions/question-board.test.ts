@@ -30,24 +30,27 @@ test('the sample covers all 30 forms of question that need no game', () => {
   expect(FORMS.size).toBe(30);
 });
 
-test.each([...FORMS])('%s: the letters are listed in order, and shown unless a table has them', (form, questions) => {
-  for (const question of questions.slice(0, 3)) {
-    show(question);
-    const letters = received(question).map(({ kind, n }) => expect.stringContaining(n ? `#${n}` : kind));
-    const lines = all('.position ol li').map(textOf);
-    expect(lines.filter((line) => line.startsWith('from '))).toEqual(letters);
-    const isTabled = form.startsWith('Paxos');
-    expect(all('.position table')).toHaveLength(Number(isTabled));
-    if (lines.length > 1) expect(all('.position ol.hidden')).toHaveLength(Number(isTabled));
-    expect(all('.papers section')).toHaveLength(question.position.notebook === null ? 0 : 1);
-    expect(all('.stamp').map((stamp) => stamp.getAttribute('data-option'))).toEqual(
-      question.options.map(({ id }) => id),
-    );
-    cleanup();
-  }
-});
+test.each([...FORMS])(
+  '%s: the received letters are listed in order, and the list is visually hidden if a table shows them',
+  (form, questions) => {
+    for (const question of questions.slice(0, 3)) {
+      show(question);
+      const letters = received(question).map(({ kind, n }) => expect.stringContaining(n ? `#${n}` : kind));
+      const lines = all('.position ol li').map(textOf);
+      expect(lines.filter((line) => line.startsWith('from '))).toEqual(letters);
+      const isTabled = form.startsWith('Paxos');
+      expect(all('.position table')).toHaveLength(Number(isTabled));
+      if (lines.length > 1) expect(all('.position ol.hidden')).toHaveLength(Number(isTabled));
+      expect(all('.papers section')).toHaveLength(question.position.notebook === null ? 0 : 1);
+      expect(all('.stamp').map((stamp) => stamp.getAttribute('data-option'))).toEqual(
+        question.options.map(({ id }) => id),
+      );
+      cleanup();
+    }
+  },
+);
 
-test('a general’s question shows the open letter, and each option as a stamp with the resulting notebook', () => {
+test('a general’s question shows the open letter, and each option as a button with the resulting notebook', () => {
   const [question] = FORMS.get('Paxos answer-accept');
   show(question);
   const [{ n, value }] = question.position.letters;
@@ -69,9 +72,12 @@ test('a raid is listed in the question’s history, and the letters before it ar
   expect(all('.position ol .struck')).toHaveLength(raid - 1);
 });
 
-test.each([true, false])('the players are named only in a position from their own game: %s', (own) => {
-  const [question] = FORMS.get('Paxos promises-needed');
-  const props = { question, own, answer: null, onanswer: () => undefined };
-  render(InCast, { names: new Map([['A1', 'Ann']]), Component: QuestionCard, props });
-  expect(document.body.textContent.includes('Ann')).toBe(own);
-});
+test.each([true, false])(
+  'a question shows players’ names only if it comes from their own game (own game: %s)',
+  (own) => {
+    const [question] = FORMS.get('Paxos promises-needed');
+    const props = { question, own, answer: null, onanswer: () => undefined };
+    render(InCast, { names: new Map([['A1', 'Ann']]), Component: QuestionCard, props });
+    expect(document.body.textContent.includes('Ann')).toBe(own);
+  },
+);

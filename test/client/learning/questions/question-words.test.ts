@@ -48,7 +48,7 @@ function expectedScore(questions: readonly Question[], rate: (typeof STRATEGIES)
 
 describe.each(['en', 'zh'] as const)('in %s', (locale) => {
   test.each([...allConcepts(PROTOCOLS), 'all concepts'])(
-    'no fixed strategy scores above 40 per cent on %s',
+    'no blind guessing strategy scores above 40 per cent on %s',
     (concept) => {
       language.choose(locale);
       const questions = QUESTIONS.filter((question) => concept === 'all concepts' || question.concept === concept);
@@ -71,16 +71,19 @@ describe.each(['en', 'zh'] as const)('in %s', (locale) => {
     expect(faulty).toEqual([]);
   });
 
-  test.each(['higher', 'raises'] as const)('a general who has promised nothing is not told of #0: %s', (code) => {
-    language.choose(locale);
-    const question = generateQuestion(PROTOCOLS, 'promising', 'a seed');
-    const explanation = { ...question.explanation, reason: { code, n: 2, promised: 0 } };
-    const words = explanationWords(OFFERED_PROTOCOLS, { ...question, explanation });
-    expect(words).toContain('#2');
-    expect(words).not.toContain('#0');
-  });
+  test.each(['higher', 'raises'] as const)(
+    'the explanation for a general who has promised nothing doesn’t mention a promise #0: %s',
+    (code) => {
+      language.choose(locale);
+      const question = generateQuestion(PROTOCOLS, 'promising', 'a seed');
+      const explanation = { ...question.explanation, reason: { code, n: 2, promised: 0 } };
+      const words = explanationWords(OFFERED_PROTOCOLS, { ...question, explanation });
+      expect(words).toContain('#2');
+      expect(words).not.toContain('#0');
+    },
+  );
 
-  test('a question about a report does not show that report in an earlier promise', () => {
+  test('a question about what to report doesn’t give the answer away in an earlier promise letter', () => {
     language.choose(locale);
     const title = { en: 'promise #', zh: '承诺 #' }[locale];
     const promises = QUESTIONS.filter(({ prompt }) => prompt.form === 'report').flatMap((question) =>
@@ -91,7 +94,7 @@ describe.each(['en', 'zh'] as const)('in %s', (locale) => {
     expect(new Set(promises.map((text) => text.replace(/\d+/, 'n')))).toEqual(new Set([`${title}n`]));
   });
 
-  test('questions for the first lessons use no later term', () => {
+  test('questions for the first lessons use no term that is taught later', () => {
     language.choose(locale);
     const early = QUESTIONS.filter(({ concept }) => ['majorities', 'promising', 'accepting'].includes(concept));
     const texts = early.flatMap((question) => [

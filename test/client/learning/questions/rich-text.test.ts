@@ -48,7 +48,7 @@ test.each([
   ['[in $[0, n)$](https://example.org)', 'a', ['[0, n)']],
   ['*so $a^* = b$ holds*', 'em', ['a^* = b']],
   ['~~~\necho $$\n~~~\n$$x$$', 'p', ['x']],
-])('%j has its formulas in the first %s', async (text, selector, expected) => {
+])('the formulas in %j are rendered inside the first “%s” element', async (text, selector, expected) => {
   const formulas = await formulasIn(shown(text).querySelector(selector));
   expect(formulas.map((tex) => tex.replaceAll(/\s+/g, ' ').trim())).toEqual(expected);
 });
@@ -82,13 +82,16 @@ test.each([
   ['\\newcommand{\\a}[1]{\\a{#1#1}}\\a x', 'can’t define commands'],
   ['\\begin{alignedat}{999999999}a\\end{alignedat}', 'too complex'],
   ['\\frac{1}', 'Check this formula'],
-])('%s is explained only in the editor, and the rest is typeset', async (tex, words) => {
-  const page = shown(`$${tex}$ and $x$`);
-  expect(await formulasIn(page)).toEqual(['x']);
-  expect(page.textContent).toContain(`$${tex}$ and`);
-  const editor = render(SlidesEditor, { slides: [`$${tex}$`], rich: true }).container;
-  expect(editor.textContent).toContain(words);
-});
+])(
+  'the invalid formula %s stays text, with an error only in the editor, and other formulas are typeset',
+  async (tex, words) => {
+    const page = shown(`$${tex}$ and $x$`);
+    expect(await formulasIn(page)).toEqual(['x']);
+    expect(page.textContent).toContain(`$${tex}$ and`);
+    const editor = render(SlidesEditor, { slides: [`$${tex}$`], rich: true }).container;
+    expect(editor.textContent).toContain(words);
+  },
+);
 
 test('a question’s summary is typeset', async () => {
   const question = keyOwnQuestion(paxos.outline, {
@@ -107,7 +110,7 @@ test('a formula can’t link to anything or load anything', async () => {
   expect(page.querySelector('[href], [src]')).toBeNull();
 });
 
-test('a picture has its description', () => {
+test('a picture’s Markdown description becomes its alt text', () => {
   expect(shown(`![log\\[i+1\\] of $n$](picture:${ID})`).querySelector('img')?.alt).toBe('log[i+1] of $n$');
 });
 
@@ -128,7 +131,7 @@ test('a rich question has formulas and pictures in its text, options and explana
   expect(page.textContent).toContain('> 3');
 });
 
-test('older material appears as it was typed', () => {
+test('material without the rich-text flag shows formula and picture syntax as plain text', () => {
   const text = `$x_1$ and $$y$$ ![a](picture:${ID})`;
   expect(render(Markdown, { text }).container.textContent).toBe(text);
   expect(card(false).textContent).toMatch(/\$o\$.*\*So\* \$e\$/s);

@@ -59,11 +59,14 @@ function fill(bench, changes = {}) {
   return bench;
 }
 
-test.each(IDS)('%s starts blank, and every model answer that its hints use wins', (id) => {
-  const { locked, answers, down } = WORKSHOP_TASKS[id];
-  expect(benchFor(id).blanks).toEqual(Object.keys(CHOICES).filter((line) => !(line in locked)));
-  for (const changes of answers) expect(battle({ ...TEXTBOOK, ...locked, ...changes }, down)).toBeNull();
-});
+test.each(IDS)(
+  'the task %s starts with its editable rules blank, and every solution that its hints use survives attack',
+  (id) => {
+    const { locked, answers, down } = WORKSHOP_TASKS[id];
+    expect(benchFor(id).blanks).toEqual(Object.keys(CHOICES).filter((line) => !(line in locked)));
+    for (const changes of answers) expect(battle({ ...TEXTBOOK, ...locked, ...changes }, down)).toBeNull();
+  },
+);
 
 test.each([
   ['workshop', { numbers: 'shared', ask: '3', value: 'own', raise: 'no' }, ['ask', 'numbers', 'raise', 'value']],
@@ -72,15 +75,18 @@ test.each([
   ['never-raise', {}, ['accept']],
   ['trust-first', {}, ['quorum']],
   ['trust-first', { ask: '3', report: 'nothing' }, ['report']],
-])('in %s, a hint after each defeat repairs %o and leaves the sound lines alone', (id, changes, repaired) => {
-  const bench = fill(benchFor(id), changes);
-  for (let fault; (fault = battle(bench.design, WORKSHOP_TASKS[id].down));) {
-    bench.face();
-    bench.lose(fault);
-    bench.hint();
-  }
-  expect(bench.work.hinted.toSorted()).toEqual(repaired);
-});
+])(
+  'in %s with the changes %o, a hint after each defeat fixes the faulty rules and no others',
+  (id, changes, repaired) => {
+    const bench = fill(benchFor(id), changes);
+    for (let fault; (fault = battle(bench.design, WORKSHOP_TASKS[id].down));) {
+      bench.face();
+      bench.lose(fault);
+      bench.hint();
+    }
+    expect(bench.work.hinted.toSorted()).toEqual(repaired);
+  },
+);
 
 test.each(['en', 'zh'])('in %s, the right choice doesn’t stand out by its length', (locale) => {
   language.choose(locale);
@@ -100,7 +106,7 @@ test('no choice changes the wording of another line, which would give away that 
     for (const choice of choices) expect(others({ ...TEXTBOOK, [line]: choice }, line)).toEqual(others(TEXTBOOK, line));
 });
 
-test('every choice reads differently, and every defeat by one changed line has a reason', () => {
+test('each choice for a rule has distinct text, and a defeat caused by one wrong choice is traced to that rule', () => {
   for (const [line, choices] of Object.entries(SANDBOX_CHOICES)) {
     const designs = choices.map((choice) => ({ ...TEXTBOOK, [line]: choice }));
     const texts = designs.map((design) => planLines(planOf(design)).find(({ id }) => id === LINE_IDS[line])?.text);
@@ -133,7 +139,7 @@ test('under any design, every move has a caption and every legal move is on the 
   }
 });
 
-describe('coming back', () => {
+describe('reopening saved workshop work', () => {
   test('a reload keeps the blanks, the hints, the order of the choices and the last defeat', () => {
     const bench = benchFor('workshop');
     bench.write('value', 'own');
@@ -164,7 +170,7 @@ describe('coming back', () => {
     expect(benchFor(id).work.draft).toEqual({});
   });
 
-  test('work that an earlier release stored opens whole, finished or not', () => {
+  test('work that an earlier release stored is fully restored, finished or not', () => {
     localStorage.setItem('workshop:workshop', '0.5 2 aided ask=3,raise=no');
     const bench = benchFor('workshop');
     expect([bench.design, bench.blanks]).toEqual([{ ...TEXTBOOK, ask: '3', raise: 'no' }, []]);
@@ -174,7 +180,7 @@ describe('coming back', () => {
   });
 });
 
-describe('the page', () => {
+describe('the workshop page', () => {
   const button = (name) => screen.getByRole('button', { name });
   const blanks = () => screen.queryAllByRole('button', { name: /\(blank\)/ });
   const offered = () => within(screen.getByRole('group')).getAllByRole('button');
@@ -194,7 +200,7 @@ describe('the page', () => {
     expect(blanks()).toHaveLength(8);
   });
 
-  test('the right choice has no fixed place', async () => {
+  test('the right choice’s position in the list varies with the seed', async () => {
     const places = new Set();
     for (let seed = 0; seed < 12; seed += 1) {
       localStorage.setItem('workshop:workshop', JSON.stringify({ ...blankSavedWork(), seed: `${seed}` }));
@@ -222,20 +228,23 @@ describe('the page', () => {
     [{ store: 'memory' }, /General \d is raided/],
     [{ value: 'own' }, 'Officer 2 still proposes 07:00.'],
     [{ value: 'first' }, 'Officer 3 adopts 06:00.'],
-  ])('the attack on %o stops at its decisive move, with its letters still on the board', async (changes, move) => {
-    // There is no worker here.
-    vi.spyOn(PuzzleSearch.prototype, 'start').mockImplementation(function (challenge) {
-      this.result = { found: solve(challenge) };
-      return () => undefined;
-    });
-    fill(benchFor('workshop'), changes);
-    render(Workshop, { id: 'workshop' });
-    await tap(button('Face the red army'));
-    await tap(button('Skip to the result'));
-    expect(document.querySelector('.say').textContent).toMatch(move);
-    expect(document.querySelector('.envelope')).not.toBeNull();
-    button('Repair the plan');
-  });
+  ])(
+    'the attack on a plan with %o stops at its decisive move, with its letters still on the board',
+    async (changes, move) => {
+      // There is no worker here.
+      vi.spyOn(PuzzleSearch.prototype, 'start').mockImplementation(function (challenge) {
+        this.result = { found: solve(challenge) };
+        return () => undefined;
+      });
+      fill(benchFor('workshop'), changes);
+      render(Workshop, { id: 'workshop' });
+      await tap(button('Face the red army'));
+      await tap(button('Skip to the result'));
+      expect(document.querySelector('.say').textContent).toMatch(move);
+      expect(document.querySelector('.envelope')).not.toBeNull();
+      button('Repair the plan');
+    },
+  );
 
   test('a hint fills the open line, which is marked until the student rewrites it', async () => {
     render(Workshop, { id: 'workshop' });
@@ -251,19 +260,22 @@ describe('the page', () => {
   test.each([
     ['right', /highest/],
     ['wrong', /first/],
-  ])('after a defeat, a %s repair gets the same controls and the same hint', async (_, choice) => {
-    const bench = fill(benchFor('workshop'), { value: 'own' });
-    bench.face();
-    bench.lose(battle(bench.design, 1));
-    render(Workshop, { id: 'workshop' });
-    const controls = () => document.querySelector('.actions').textContent;
-    const before = controls();
-    await tap(document.querySelector('.editor [id$="-pick"]'));
-    await tap(within(screen.getByRole('group')).getByRole('button', { name: choice }));
-    expect(controls()).toBe(before);
-    await tap(button('Hint'));
-    expect(benchFor('workshop').work).toMatchObject({ hinted: ['value'], isAided: true });
-  });
+  ])(
+    'after a defeat, picking a %s repair changes neither the controls nor the hint, so nothing is given away',
+    async (_, choice) => {
+      const bench = fill(benchFor('workshop'), { value: 'own' });
+      bench.face();
+      bench.lose(battle(bench.design, 1));
+      render(Workshop, { id: 'workshop' });
+      const controls = () => document.querySelector('.actions').textContent;
+      const before = controls();
+      await tap(document.querySelector('.editor [id$="-pick"]'));
+      await tap(within(screen.getByRole('group')).getByRole('button', { name: choice }));
+      expect(controls()).toBe(before);
+      await tap(button('Hint'));
+      expect(benchFor('workshop').work).toMatchObject({ hinted: ['value'], isAided: true });
+    },
+  );
 
   test('a student who has won returns to their result, and starts over from blank lines', async () => {
     const bench = fill(benchFor('workshop'));

@@ -40,9 +40,9 @@ afterEach(async () => {
   vi.unstubAllGlobals();
 });
 
-describe.each(Object.keys(FAULTS))('after %s', (fault) => {
+describe.each(Object.keys(FAULTS))('after a network fault (%s)', (fault) => {
   test.each([100, 1600, 4000, 6100, 20_000, 600_000])(
-    'of %i ms, the download completes within 3 s of the network’s return',
+    'lasting %i ms, the download completes within 3 s of the network’s return',
     async (length) => {
       answer = FAULTS[fault];
       start();

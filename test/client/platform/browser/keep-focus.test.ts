@@ -51,7 +51,7 @@ test('the focus is left alone if a component has already moved it', async () => 
   expect(document.activeElement).toBe(byId('two'));
 });
 
-test('a confirmed button that disappears leaves the focus nearby, even if that place disappears too', async () => {
+test('when a confirmed Delete removes its button, the focus moves nearby, and again if that element is removed', async () => {
   page();
   const props = { sure: 'Really?', onsure: () => byId('first').remove(), children };
   renderBare(SureButton, { target: byId('first'), props });

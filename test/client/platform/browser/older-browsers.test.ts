@@ -37,7 +37,7 @@ test('the page and every worker import the polyfills first', () => {
   }
 });
 
-test('the build, the notice and the docs name the same oldest browsers', () => {
+test('the build targets, the unsupported-browser notice and the docs name the same oldest browsers', () => {
   const targets = [...(/target: \[.*/.exec(read('vite.config.ts'))?.[0] ?? '').matchAll(/'([a-z]+)([\d.]+)'/g)];
   expect(targets).toHaveLength(4);
   for (const file of ['client/index.html', 'docs/hosting/deployment.md', 'README.md']) {

@@ -4,7 +4,7 @@ import { pictureFormatOf, isAnimated } from '../../../../client/platform/browser
 import { backdropFor, shrink } from '../../../../client/platform/browser/picture-pixels.ts';
 import { ANIMATIONS, STILLS } from '../../../support/pictures.ts';
 
-test.each(['GIF', 'PNG', 'WebP'])('an animated %s is told from a still one', (format) => {
+test.each(['GIF', 'PNG', 'WebP'])('isAnimated distinguishes an animated %s from a still one', (format) => {
   expect([ANIMATIONS[format], STILLS[format], ANIMATIONS[format].subarray(0, 15)].map(isAnimated)).toEqual([
     true,
     false,
@@ -44,14 +44,14 @@ test.each([
   ['a white box with a black border', 'white', ' kwwwwwwk '],
   ['a window with a shadow', 'white', ' swwkwws '],
   ['a window with rounded corners', 'white', ` ${'w'.repeat(50)} `],
-])('the backdrop for %s is %s', (_, backdrop, letters) => {
+])('the background colour chosen for a transparent picture of %s is %s', (_, backdrop, letters) => {
   expect(backdropFor(row(letters))).toBe(backdrop);
 });
 
 test.each([
   ['width', 'left'],
   ['height', 'top'],
-])('a thin line keeps its colour and weight wherever it falls in the %s', async (side, edge) => {
+])('shrinking a picture preserves a thin line’s brightness wherever it falls along the %s', async (side, edge) => {
   const size = (length: number) => ({ width: 1, height: 1, [side]: length });
   for (let at = 0; at < 30; at += 1) {
     const letters = 'w'.padStart(at + 1).padEnd(30);

@@ -76,7 +76,7 @@ describe('with full storage', () => {
     expect(failedSaves.has(`own-lesson/${key}`)).toBe(false);
   });
 
-  test('a queued command is stored with the next one, once there is room', () => {
+  test('a queued command that failed to save is stored with the next one, once storage has space', () => {
     const outbox = outboxStorage({ code: 'K7Q4MX', token: 't' });
     outbox.put({ kind: 'act', id: 'a', session: null, command: {} });
     expect(failedSaves.has('outbox/K7Q4MX/t')).toBe(true);
@@ -108,7 +108,7 @@ test('progress follows another tab, so an export includes it', () => {
   expect(JSON.parse(progress.text())).toMatchObject({ rules: ['O4'] });
 });
 
-test('a dismissed warning returns only for new data that can be downloaded', () => {
+test('a dismissed “not saved” warning returns only for new unsaved data that can be downloaded', () => {
   const own = new FailedSaves();
   const shownAfter = (...report: Parameters<FailedSaves['report']>): boolean => {
     own.isShown = false;
@@ -120,7 +120,7 @@ test('a dismissed warning returns only for new data that can be downloaded', () 
   expect([shownAfter('c', false, rescue), shownAfter('c', false, rescue)]).toEqual([true, false]);
 });
 
-describe('after connecting to a server', () => {
+describe('checking for a new build after connecting to the server', () => {
   const pageOf = (build: string): string => `<script type="module" src="./assets/index-${build}.js"></script>`;
 
   /** Connects a page of the build `old`, and returns how often it reloaded. */
@@ -134,22 +134,25 @@ describe('after connecting to a server', () => {
     return reload.mock.calls.length;
   }
 
-  test.each([pageOf('old'), '<h1>Bad gateway</h1>'])('the page stays if the server sends %s', async (served) => {
-    isFull = false;
-    expect([await reloads(served), appUpdate.isAvailable]).toEqual([0, false]);
-  });
+  test.each([pageOf('old'), '<h1>Bad gateway</h1>'])(
+    'the page doesn’t reload if the server sends %s',
+    async (served) => {
+      isFull = false;
+      expect([await reloads(served), appUpdate.isAvailable]).toEqual([0, false]);
+    },
+  );
 
-  test('another build reloads the page once, even if the old page comes back', async () => {
+  test('a new build reloads the page only once, even if the reload brings the old build back', async () => {
     isFull = false;
     expect([await reloads(pageOf('new'), { times: 3 }), appUpdate.isAvailable]).toEqual([1, true]);
   });
 
-  test('the user is asked instead if a reload would lose something', async () => {
+  test('the user is offered the update instead of an automatic reload if there is unsaved data', async () => {
     isFull = false;
     expect([await reloads(pageOf('new'), { hasUnsaved: true }), appUpdate.isAvailable]).toEqual([0, true]);
   });
 
-  test('the user is asked instead if nothing would stop a reload loop', async () => {
+  test('the user is offered the update instead of a reload if storage can’t save the guard against reload loops', async () => {
     expect([await reloads(pageOf('new')), appUpdate.isAvailable]).toEqual([0, true]);
   });
 });

@@ -47,7 +47,7 @@ test('a language that was chosen while offline loads automatically once the netw
   await expect.poll(() => [language.locale, language.late]).toEqual(['zh', false]);
 });
 
-test('if the file is gone, the page keeps its language, and the reader can try again', async () => {
+test('if a language’s catalogue returns 404, the page keeps its language, and the user can try again', async () => {
   fetching.mockResolvedValueOnce(new Response('', { status: 404 }));
   language.choose('zh');
   await waitFor(() => expect(language.lost).toBe(true));
@@ -57,14 +57,14 @@ test('if the file is gone, the page keeps its language, and the reader can try a
   await waitFor(() => expect(language.locale).toBe('zh'));
 });
 
-test('the last choice wins over a catalogue that arrives late', async () => {
+test('the language chosen last stays, even if an earlier choice’s catalogue arrives later', async () => {
   language.choose('zh');
   language.choose('en');
   await waitFor(() => expect(catalogues.zh).toBeDefined());
   expect(language.locale).toBe('en');
 });
 
-test('code that loads later brings its messages, and a failure can be retried', async () => {
+test('a lazily loaded chunk’s messages are added to the catalogue, and a failed fetch can be retried', async () => {
   // A copy of the module, because other tests share the real one.
   const {
     catalogues: loaded,

@@ -66,7 +66,7 @@ describe('the switch to textbook terms', () => {
     expect(screen.queryByRole('alert')).toBeNull();
   });
 
-  test('leaves none of the story’s words on a desk', async () => {
+  test('leaves none of the story’s words (general, officer, letter, notebook) on a player’s screen', async () => {
     await soloLesson('one-general', 'A2');
     expect(page()).toMatch(/notebook/i);
     terms.choose(true);
@@ -75,7 +75,7 @@ describe('the switch to textbook terms', () => {
   });
 });
 
-test('the glossary never translates a word of the game with the same word', () => {
+test('in the glossary, a story term and its textbook equivalent never share a word', () => {
   const wordsOf = (text: string): readonly string[] => text.match(/\w{3,}/g) ?? [];
   const repeated = GLOSSARY_TERMS.flatMap(({ army, paxos }) =>
     wordsOf(army()).filter((word) => wordsOf(paxos()).includes(word)),
@@ -83,10 +83,10 @@ test('the glossary never translates a word of the game with the same word', () =
   expect(repeated).toEqual([]);
 });
 
-describe('pseudocode at the table', () => {
+describe('pseudocode on a player’s screen', () => {
   const lines = () => document.querySelector('.pseudocode summary')?.textContent ?? null;
 
-  test('appears on request, and follows the open letter', async () => {
+  test('appears on request, and shows the line that applies to the open letter', async () => {
     await soloLesson('one-general', 'A2');
     expect(lines()).toBeNull();
     await tap(/^Rules/);
@@ -95,7 +95,7 @@ describe('pseudocode at the table', () => {
     await expect.poll(lines).toContain(m.pseudocode_promise());
   });
 
-  test('is withheld while a marked decision is due', async () => {
+  test('is hidden while the player faces a graded decision', async () => {
     pseudocode.shown = true;
     const game = await soloLesson('five-armies', 'P2');
     const send = async (): Promise<void> => {
@@ -125,7 +125,7 @@ describe('pseudocode in the replay', () => {
     return session.index.seen.map(({ event }) => ({ event, ...planHighlightAt(session.index, event.seq) }));
   }
 
-  test('a game that follows the rules runs through every line, and breaks none', () => {
+  test('a game that follows the rules highlights every line at some point, and marks none as broken', () => {
     const all = linesIn('story-crossing');
     expect(new Set(all.flatMap(({ active }) => active)).size).toBe(10);
     expect(all.flatMap(({ faulty }) => faulty)).toEqual([]);
@@ -140,13 +140,13 @@ describe('pseudocode in the replay', () => {
     ['break-o3', 'pick'],
     ['break-o5', 'propose'],
     ['claim-unproven', 'chosen'],
-  ])('%s first breaks the line “%s”', (example, line) => {
+  ])('in the example game %s, the first line marked as broken is “%s”', (example, line) => {
     const first = linesIn(example).find(({ faulty }) => faulty.length > 0);
     expect(first?.faulty).toEqual([line]);
     expect(first?.active).toContain(line);
   });
 
-  test('every letter of a wrong move marks the line, because a step stops at the last of them', () => {
+  test('every letter sent by a wrong move marks the line as broken, not only the first', () => {
     const wrong = linesIn('story-stubborn').filter(
       ({ event }) => event.type === 'sent' && event.letter.kind === 'accept' && event.letter.n === 3,
     );

@@ -35,7 +35,7 @@ describe('when storage fails', () => {
     expect(await disk.read('session/a')).toEqual([]);
   });
 
-  test('a game goes on in memory, is reported once, and leaves its stored part intact', async () => {
+  test('a game continues in memory, the failure is reported once, and what was already stored stays intact', async () => {
     const disk = browserStore(Date.now, 'filling');
     const reported: string[] = [];
     const store = await fallbackStore(disk, Date.now, (stream) => reported.push(stream));

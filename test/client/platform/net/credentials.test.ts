@@ -54,7 +54,7 @@ test('when storage is blocked, credentials are kept in memory', () => {
   vi.unstubAllGlobals();
 });
 
-test('a shared computer returns as the last one who joined, asks whether that is right, and can switch', () => {
+test('on a shared computer, a new tab resumes as the last person to join, is flagged as resumed, and can switch', () => {
   const [first, second] = ['a', 'b'].map((letter) => ({ code: 'SHARED', token: letter.repeat(32) })) as [
     Credential,
     Credential,

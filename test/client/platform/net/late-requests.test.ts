@@ -20,7 +20,7 @@ afterEach(async () => {
 
 const done = async (asked) => expect(await hall.answerTo(asked)).toBeNull();
 
-describe('a general promises #1 while offline, and #2 arrives', () => {
+describe('a general’s promise of #1 is queued while offline, and prepare #2 arrives meanwhile', () => {
   let host, general, move, tapped;
   const promised = () => general.model.play.view.notebook.promised;
 
@@ -53,7 +53,7 @@ describe('a general promises #1 while offline, and #2 arrives', () => {
     for (const type of ['raid', 'recover']) await done(host.model.act({ type, seat: 'A3' }));
   }
 
-  test('the new letter alone does not void the move', async () => {
+  test('the queued move is still applied on reconnecting if nothing else has happened', async () => {
     general.line.mend();
     await done(tapped);
     expect([promised(), general.model.play.view.received.size, general.model.wasOvertaken]).toEqual([1, 2, false]);
@@ -71,7 +71,7 @@ describe('a general promises #1 while offline, and #2 arrives', () => {
     expect([promised(), general.model.wasOvertaken]).toEqual([expected, true]);
   });
 
-  test('a reload does not make the queued move look fresh', async () => {
+  test('a queued move that a bot’s move made stale is still dropped after a reload', async () => {
     await standIn();
     general.model.close();
     general = hall.open('room', general);
@@ -79,7 +79,7 @@ describe('a general promises #1 while offline, and #2 arrives', () => {
     expect([promised(), general.model.wasOvertaken]).toEqual([2, true]);
   });
 
-  test('a program that does not say what it has seen has its move applied', async () => {
+  test('a stale move is applied if the client doesn’t say which events it has seen', async () => {
     await standIn();
     const line = hall.server.connect(8);
     await hall.answerTo(line.ask('enter', { code: general.code, token: general.token, session: null, have: 0 }));
@@ -88,7 +88,7 @@ describe('a general promises #1 while offline, and #2 arrives', () => {
   });
 });
 
-test('a late Ready does not count for a later night, and leaves no notice', async () => {
+test('a delayed Ready does not count for a later night, and shows no error', async () => {
   const [host, player] = await hall.room(campaignSettings(march.outline), ['P1', 'A1']);
   await done(host.model.act({ type: 'end' }));
   await hall.pass(1000);
@@ -111,7 +111,7 @@ test('a refusal’s message is cleared when the screen changes', async () => {
   expect(model.refusal).toBeNull();
 });
 
-test('a record arrives however often the line is cut while it is fetched', async () => {
+test('a game record arrives even if the connection drops repeatedly while it is fetched', async () => {
   const [{ model, line }] = await hall.room(battleSettings(paxos.outline), ['P1']);
   await done(model.act({ type: 'end' }));
   await hall.pass(5000);
@@ -143,7 +143,7 @@ describe('in a class', () => {
     minutes: null,
   }));
 
-  test('a stalled first vote does not count as the second, and leaves no notice', async () => {
+  test('a delayed first-round vote does not count in the second round, and shows no error', async () => {
     const [desk, , { model, line }] = await hall.class(plan, 1);
     await done(desk.model.teach({ type: 'go', from: 0, to: 3 }));
     await hall.pass(1000);
@@ -158,7 +158,7 @@ describe('in a class', () => {
   });
 
   test.each([[['talk']], [['talk', 'second-vote', 'revealed']]])(
-    'a student whose vote arrives after %j is told briefly, and is not called idle',
+    'a student whose vote arrives after the stages %j sees a brief notice, and is recorded as late, not idle',
     async (stages) => {
       const [desk, , { model, line }] = await hall.class(plan, 2);
       const advance = (stage) => done(desk.model.teach({ type: 'advance-discussion', discussion: 1, stage }));
@@ -176,7 +176,7 @@ describe('in a class', () => {
     },
   );
 
-  test('a puzzle that was solved offline shows in the evidence', async () => {
+  test('a puzzle solved offline and delivered after its step has ended is recorded as late', async () => {
     const [desk, , { model, line }] = await hall.class([plan[0], { kind: 'warm-up', minutes: null }, plan[1]], 1);
     await done(desk.model.teach({ type: 'go', from: 0, to: 1 }));
     await hall.pass(50_000);
@@ -187,7 +187,7 @@ describe('in a class', () => {
     expect(await missedBy(desk, 's1')).toEqual(['late']);
   });
 
-  test('a latecomer whose page has yet to load is away only since they joined', async () => {
+  test('a latecomer whose page has yet to load is counted as away from when they joined, not from the class’s start', async () => {
     const [{ code, model }] = await hall.class(plan, 0);
     await hall.pass(100_000);
     await hall.answerTo(hall.server.connect().ask('attend', { code, name: 'Lee', token: 'l'.repeat(32) }));
@@ -195,7 +195,7 @@ describe('in a class', () => {
     expect(model.view.students[0].awayFor).toBeLessThan(2);
   });
 
-  test('a stalled Next shows as waiting, and turns no slide of a later step', async () => {
+  test('an instructor’s delayed “next slide” shows as pending, and is dropped if the class has moved to another step', async () => {
     const [{ model, line }, projector] = await hall.class(plan, 0);
     await done(model.teach({ type: 'go', from: 0, to: 1 }));
     await hall.pass(1000);

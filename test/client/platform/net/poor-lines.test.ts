@@ -114,7 +114,7 @@ const GAMES = {
 };
 
 test.each(Object.keys(GAMES).flatMap((game) => seedsFrom(1, 40).map((seed) => [game, seed])))(
-  'friends play %s with seed %i: pages catch up, moves count once, and nobody is blamed',
+  'on bad connections, %s with seed %i: pages catch up, moves apply once, and no rule is reported broken',
   async (game, seed) => {
     hall = new LectureHall(seed);
     await hall.room(GAMES[game], ['P1', 'A1', 'A2', 'A3']);
@@ -152,7 +152,7 @@ function vote({ view: { discussion }, study }) {
 }
 
 test.each(seedsFrom(1, 40))(
-  'a class meets with seed %i: pages catch up, nobody is blamed, and each vote counts in its round',
+  'on bad connections, a class with seed %i: pages catch up, no rule is broken, and votes count in their round',
   async (seed) => {
     hall = new LectureHall(seed);
     await hall.class(PLAN, 5);

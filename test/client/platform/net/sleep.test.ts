@@ -45,7 +45,7 @@ async function answer(room: object) {
 
 const at = (now: number) => ({ ...roomView(), game: { ...roomView().game, now, running: true, speed: 1 } });
 
-test('game time is right again a second after waking', async () => {
+test('the game clock is correct again a second after the device wakes from sleep', async () => {
   await open(RoomModel);
   await answer(at(10_000));
   await jump(5000);
@@ -63,7 +63,7 @@ test.each([HOUR, -HOUR])('setting the device’s clock by %i ms does not move ga
   expect([Math.round(model.now() / 1000), line.asked.length]).toEqual([71, 0]);
 });
 
-test('an answer that was under way during the sleep is asked for again', async () => {
+test('the server’s time is requested again if its reply was in flight while the device slept', async () => {
   await open(RoomModel);
   await jump(5000);
   await answer(at(10_000));

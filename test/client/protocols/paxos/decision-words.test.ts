@@ -5,7 +5,7 @@ import { whyRightWords } from '../../../../client/protocols/paxos/lessons/decisi
 import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
 import { paxos, prepare, proposedTo } from '../../support/seated-game.ts';
 
-test('an officer reads which number decided, or that none did', () => {
+test('feedback on a correct proposal names the highest-numbered report, or says that no time was reported', () => {
   const accept = (n: number): PlayerCommand => ({ type: 'accept', to: ['A1', 'A2'], n, value: '07:00' });
   const seat = paxos('P1');
   seat.by('P1', { type: 'prepare', to: ['A1', 'A2', 'A3'], n: 1 });
@@ -20,7 +20,7 @@ test('an officer reads which number decided, or that none did', () => {
   expect(whyRightWords(accept(4), seat.play.view)).toBe('Correct: 07:00 was reported under the highest number, #1.');
 });
 
-test('a general reads why a letter was refused, or a number promised', () => {
+test('feedback on a general’s correct promise or refusal explains it by the number already promised', () => {
   const game = paxos('A2')
     .by('P2', prepare(2, ['A2']))
     .wait();
@@ -32,7 +32,7 @@ test('a general reads why a letter was refused, or a number promised', () => {
   expect(answer({ kind: 'reject', promised: 2 })).toBe('Correct: you’ve promised 2, so 1 is too low.');
 });
 
-test('only the first choice at a decision is praised', () => {
+test('a lesson’s decision counts as right at the first try only if that move was recorded as the first choice', () => {
   const { view } = paxos('P1').play;
   const decisions = [{ by: 'P1', act: 'prepare', n: 2 }] as const;
   const well = (n: number): boolean => wasRightFirstTry(lessons, decisions, 'g', view, prepare(n));

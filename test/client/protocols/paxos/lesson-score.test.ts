@@ -20,7 +20,7 @@ function words(name: RegExp, score: DelayScore | null, best: number | null, budg
   return screen.getByRole('group', { name }).textContent;
 }
 
-test('the red army’s score is shown with the best so far, and why the delay worked', () => {
+test('the red army’s score is shown with the best so far, and with why no time could be chosen', () => {
   const said = words(/^Score: 7$/, scored('promises', 1), 5);
   expect(said).toContain('Best so far: 5');
   expect(said).toContain('in the first 60 seconds');
@@ -36,7 +36,7 @@ test('a score that equals the best is called the best so far', () => {
 test.each([
   [6, true],
   [7, false],
-])('with a budget of %i, a score of 7 comes with advice: %s', (budget, advised) => {
+])('advice on the budget appears only if a score of 7 exceeds it (budget %i, advice: %s)', (budget, advised) => {
   expect(words(/^Score: 7$/, scored('votes', 1), 7, budget).includes(`your budget was ${budget}`)).toBe(advised);
 });
 

@@ -26,7 +26,7 @@ beforeEach(() => {
 });
 afterEach(cleanup);
 
-describe('the debrief', () => {
+describe('the debrief after a lesson', () => {
   const text = exampleText('story-sequential');
   /** A lesson whose first decision is which time officer 1 proposes. */
   const CROSSING = { id: 'crossing', own: null, played: 'crossing', saboteurs: [] };
@@ -85,13 +85,13 @@ describe('the debrief', () => {
     expect(progress.climbed('one-officer')).toMatchObject({ times: 1, best: 4, goals: 4 });
   });
 
-  test('tells its story as what was meant to happen if the game went otherwise', async () => {
+  test('heads its explanation “How this lesson is meant to go” if the game went differently', async () => {
     await over({ lesson: { id: 'ghost-letter', own: null, played: 'ghost-letter', saboteurs: [] } });
     expect(screen.queryByText('What this shows')).toBeNull();
     expect(screen.getByText('How this lesson is meant to go')).toBeTruthy();
   });
 
-  test('describes the battle in the folded verdict, and leaves winning and losing to the goals', async () => {
+  test('describes the battle in the collapsed verdict, without calling it a stalemate or a defeat', async () => {
     await over({ record: false });
     const sheet = (await screen.findByText('Everyone')).closest('details');
     expect(sheet?.textContent).toContain('No army attacked.');
@@ -115,21 +115,24 @@ describe('the debrief', () => {
   test.each([
     ['decision', 'choosing', chose],
     ['answer', 'majorities', answered],
-  ] as const)('a wrong %s is made up for by two right answers in a row', async (_, concept, slip) => {
-    vi.spyOn(Math, 'random').mockReturnValue(0.5);
-    const { key, options } = generateQuestion(concept, '0.5');
-    const wrong = options.find(({ id }) => id !== key)?.id;
-    slip(false);
-    await over({ lesson: CROSSING });
-    for (const option of [key, wrong, key, key]) {
-      expect(screen.getByRole('heading', { name: /^3 of 4 goals reached/ })).toBeTruthy();
-      const again = await screen.findByRole('region', { name: /^Practise this next/ });
-      await fireEvent.click(again.querySelector(`[data-option="${option}"]`) ?? again);
-      await fireEvent.click(within(again).getByRole('button', { name: 'Continue' }));
-    }
-    expect(screen.getByRole('region', { name: 'All goals reached' }).textContent).toContain('two in a row');
-    expect(progress.climbed('crossing')).toMatchObject({ times: 1, best: 4 });
-  });
+  ] as const)(
+    'awards the goal missed by a wrong %s after two right practice answers in a row',
+    async (_, concept, slip) => {
+      vi.spyOn(Math, 'random').mockReturnValue(0.5);
+      const { key, options } = generateQuestion(concept, '0.5');
+      const wrong = options.find(({ id }) => id !== key)?.id;
+      slip(false);
+      await over({ lesson: CROSSING });
+      for (const option of [key, wrong, key, key]) {
+        expect(screen.getByRole('heading', { name: /^3 of 4 goals reached/ })).toBeTruthy();
+        const again = await screen.findByRole('region', { name: /^Practise this next/ });
+        await fireEvent.click(again.querySelector(`[data-option="${option}"]`) ?? again);
+        await fireEvent.click(within(again).getByRole('button', { name: 'Continue' }));
+      }
+      expect(screen.getByRole('region', { name: 'All goals reached' }).textContent).toContain('two in a row');
+      expect(progress.climbed('crossing')).toMatchObject({ times: 1, best: 4 });
+    },
+  );
 
   test('explains the lesson’s idea before the result when a goal is missed, and draws no large cross', async () => {
     answered(false);
@@ -139,7 +142,7 @@ describe('the debrief', () => {
     expect(document.querySelector('.ending .mark')).toBeNull();
   });
 
-  test('as homework, two right answers are practice and leave the goals as the server scored them', async () => {
+  test('in homework, right practice answers don’t change the goals that the server scored', async () => {
     vi.spyOn(Math, 'random').mockReturnValue(0.5);
     const { key } = generateQuestion('choosing', '0.5');
     chose(false);
@@ -153,7 +156,7 @@ describe('the debrief', () => {
     expect(screen.getByRole('region', { name: /^3 of 4 goals reached/ }).textContent).toContain('That’s two in a row');
   });
 
-  test('counts the lesson once, however often it is opened', async () => {
+  test('records the lesson as played once, however often the debrief is opened', async () => {
     await over();
     cleanup();
     await over();

@@ -47,7 +47,7 @@ describe('a letter in words', () => {
     ]);
   });
 
-  test('in Chinese, with the words that the puzzles use', () => {
+  test('has Chinese wordings that use the same terms as the puzzles', () => {
     language.choose('zh');
     expect(LETTERS.map(letterWords)).toEqual([
       '询问 #3',

@@ -78,7 +78,7 @@ test('a wrong move is blocked with its reason, and a right one is shown and stor
   expect(progress()).toContain('2 of 2 · 1 solved');
 });
 
-test('results stored by an earlier release still count, and an order without proof is solved by waiting', async () => {
+test('progress stored by an earlier release still counts, and an unproven attack order is solved by “Not yet”', async () => {
   localStorage.setItem('retry/g1.A1', '[3]');
   await retry(GENERAL);
   expect(progress()).toContain('2 of 2 · 1 solved');
@@ -89,7 +89,7 @@ test('results stored by an earlier release still count, and an order without pro
   expect(screen.getByRole('button', { name: 'Previous mistake' })).toBeTruthy();
 });
 
-test('a letter that is left unanswered isn’t solved, and nor is one whose reply was shown', async () => {
+test('a mistake isn’t marked as solved after “No reply”, or after “Show me” has revealed the answer', async () => {
   localStorage.setItem('retry/g1.A1', '{"x":1');
   await retry(GENERAL);
   await tap('More', 'No reply');
@@ -111,7 +111,7 @@ test('Refuse is right even though an earlier mistake has spoilt the number in th
   expect(line()).toBe('Correct: you’ve promised 5, so 3 is too low.');
 });
 
-test('a battle’s one tap that claims, announces and attacks is one mistake', async () => {
+test('a single tap that claims a time, announces it and orders the attack counts as one mistake', async () => {
   const letter = { from: 'P1', to: 'A1', id: 'a' };
   localStorage.setItem('retry/g1.P1', '[2]');
   await retry({

@@ -24,7 +24,7 @@ async function play(moves) {
   for (const move of moves.split(' ')) await fireEvent.click(document.querySelector(`[data-move=${move}]`));
 }
 
-test('the reveal is three rules under the puzzles’ board, and nothing else', () => {
+test('the page that introduces Paxos opens with only a board and three short rules', () => {
   open();
   const rules = [...document.querySelectorAll('.say li')].map(({ textContent }) => textContent);
   expect(rules).toHaveLength(3);
@@ -32,7 +32,7 @@ test('the reveal is three rules under the puzzles’ board, and nothing else', (
   expect([document.querySelector('.say p'), document.querySelectorAll('.puzzle').length]).toEqual([null, 1]);
 });
 
-test('the attack begins in the position that the reveal shows', async () => {
+test('“Attack this plan” starts from the position that the introduction shows', async () => {
   const cards = () => [...document.querySelectorAll('[data-seat] .lines, .envelope')].map((one) => one.textContent);
   open();
   const revealed = cards();
@@ -69,7 +69,7 @@ test('a reload keeps the attack, and Undo goes back no further than its start', 
   expect([textOf('[data-seat=A1]'), left === start]).toEqual([start, false]);
 });
 
-test('a position that 0.7.0 saved opens at the reveal', () => {
+test('a position saved by release 0.7.0 is ignored, and the page opens at its introduction', () => {
   tabStorage.remember('place:paxos', JSON.stringify({ events: [{ type: 'sent' }], marks: [40], hasBegun: true }));
   open();
   expect(screen.getByRole('heading').textContent).toContain('add up to Paxos');

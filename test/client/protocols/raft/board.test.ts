@@ -39,7 +39,7 @@ test('five servers are drawn with no-ops, outages, replies, heartbeats and batch
   expect(screen.queryByRole('button')).toBeNull();
 });
 
-test('a log can be partly unknown, and all logs can be left out', () => {
+test('the board can mark part of a log as unknown, or hide all logs', () => {
   const servers = serversOf([logOf(3), logOf(1), []]).map((one, id) => ({ ...one, isLogPartial: id === 1 }));
   render(RaftBoard, { view: { servers } });
   expect([0, 1, 2].map((id) => rowOf(id).match(/unknown/g)?.length)).toEqual([undefined, 2, undefined]);
@@ -74,7 +74,7 @@ test('crowded appends all show their step, their entry’s term and any previous
   ]);
 });
 
-test('long logs open where they differ, and can be turned to either end', async () => {
+test('long logs are first shown where they differ, and can be paged to either end', async () => {
   render(RaftBoard, { view: { servers: serversOf([logOf(20), [...logOf(8), { term: 9, place: 50 }], []]) } });
   expect(rowOf(1)).toContain('step 9 term 9');
   await press(/steps before/);
@@ -85,7 +85,7 @@ test('long logs open where they differ, and can be turned to either end', async 
   expect(rowOf(1)).toContain('ends at step 9');
 });
 
-test('a pile is read a page at a time within its own lane, and delivers its letters', async () => {
+test('a server’s collapsed pile of letters can be paged through in its own lane, and a letter in it delivered', async () => {
   const request = { kind: 'request', term: 1, lastStep: 0, lastTerm: 0 };
   const idle = ['w', 'x', 'y', 'old'].map((id) => ({ ...request, id, from: 1, to: 0, state: 'idle' }));
   const letters = [...idle, { ...request, id: 'live', from: 0, to: 2, label: 'To C' }];
@@ -101,7 +101,7 @@ test('a pile is read a page at a time within its own lane, and delivers its lett
   expect(onmove.mock.calls).toEqual([['old']]);
 });
 
-test('folding loses no letter, fits the slots, and never hides the hinted one', () => {
+test('collapsing letters into a pile loses none, fits the available slots, and never hides the hinted one', () => {
   const some = fc.array(fc.record({ term: fc.nat(4), state: fc.constantFrom(undefined, 'idle') }), { minLength: 1 });
   fc.assert(
     fc.property(some, fc.integer({ min: 2, max: 6 }), (drafts, slots) => {

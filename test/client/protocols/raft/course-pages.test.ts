@@ -45,7 +45,7 @@ async function play(moves: string) {
   return news();
 }
 
-describe('Figure 8', () => {
+describe('the exercise on Figure 8 of the Raft paper', () => {
   const [LOST, KEPT] = [
     ['tC vCB4 aCB4-1', '8(d)'],
     ['oA aAB3-2 tC vCB4', '8(e)'],
@@ -77,7 +77,7 @@ describe('Figure 8', () => {
     expect(await play('oA aAB3-2')).toMatch(/counts only Pass, from its own term.*Mill too\. Now try to get C elected/);
   });
 
-  test('rewinds move by move after the ending that keeps Mill, before it sets the next task', async () => {
+  test('after the ending in which the old entry survives, rewinds move by move before it sets the next task', async () => {
     vi.useFakeTimers();
     motion.current = false;
     render(TwoEndings);
@@ -109,7 +109,7 @@ describe('Figure 8', () => {
   });
 });
 
-test('a log is repaired by backing up, and a hidden one shows only what its replies prove', async () => {
+test('the log-repair exercise is solved by backtracking, and shows only what replies prove of a hidden log', async () => {
   render(LogRepair);
   expect(await play('aAC3-5')).toContain('its step 4 is from term 1');
   expect(await play('aAC3-3 aAC3-4 aAC3-5')).toContain('Repaired');

@@ -89,14 +89,17 @@ test.each([
   ['unstoredLog', /crashes/, 'c1'],
   ['unstoredVote', /crashes/, 'voted for'],
   ['appendClearsVote', /append/, 'voted for'],
-])('with %s, the board shows the loss in the move that causes it', async (program, event, lost) => {
-  const camp = await showExamined(program);
-  await fireEvent.click(screen.getByText('Goes wrong here'));
-  expect(document.querySelector('.beat').textContent).toMatch(event);
-  expect([camp().matches('.faulty'), camp().textContent.includes(lost)]).toEqual([true, false]);
-  await fireEvent.keyDown(window, { key: 'ArrowLeft' });
-  expect([camp().matches('.faulty'), camp().textContent.includes(lost)]).toEqual([false, true]);
-});
+])(
+  'with the buggy program %s, the board shows the entry or vote vanishing in the move that loses it',
+  async (program, event, lost) => {
+    const camp = await showExamined(program);
+    await fireEvent.click(screen.getByText('Goes wrong here'));
+    expect(document.querySelector('.beat').textContent).toMatch(event);
+    expect([camp().matches('.faulty'), camp().textContent.includes(lost)]).toEqual([true, false]);
+    await fireEvent.keyDown(window, { key: 'ArrowLeft' });
+    expect([camp().matches('.faulty'), camp().textContent.includes(lost)]).toEqual([false, true]);
+  },
+);
 
 test('no earlier move is blamed for a vote that compares logs wrongly', async () => {
   await showExamined('votesForAnyLog');
@@ -110,7 +113,7 @@ test('a game that release 0.6.0 saved opens, with its illegal vote marked', asyn
 });
 
 test.each(['1', '2', '3'])(
-  'while leaders keep changing, a stall’s explanation shows only the leader that it names (seed %s)',
+  'while leaders keep changing, the explanation of a stall lists only the named leader’s letters (seed %s)',
   async (seed) => {
     const correct = variant('textbook');
     const ask = async (input, node) =>

@@ -45,7 +45,7 @@ async function expectToPart(challenge, attack) {
   ).toBe(2);
 }
 
-test('searched and stored attacks on a sample of designs play on the board', async () => {
+test('attacks on sample designs, whether found by search or stored, can be played on the board', async () => {
   const lines = Object.entries(CHOICES).map(([line, all]) => [line, fc.constantFrom(all[0], all[0], ...all)]);
   const sample = fc.sample(fc.record(Object.fromEntries(lines)), {
     seed: 8,
@@ -60,28 +60,34 @@ test('searched and stored attacks on a sample of designs play on the board', asy
   for (const [challenge, attack] of attacks) await expectToPart(challenge, attack);
 });
 
-test.each(outline.puzzles)('%s is won on the board, and each repair has its own line and a prediction', async (id) => {
-  const run = new PuzzleRun(kit, id);
-  const { puzzle } = run;
-  await expectToPart(puzzle, runSearch(searchForWin(model, puzzle)).moves);
-  const { line, repairs } = puzzle.flaw;
-  const plans = [puzzle, ...repairs.map((repair) => model.repaired(puzzle, repair))];
-  expect(new Set(plans.map((plan) => linesOf(plan).find((one) => one.id === line).text)).size).toBe(4);
-  for (const repair of repairs) expect(run.prediction(repair).at).toBeGreaterThan(puzzle.start.length);
-  expect(run.prediction(id).at).toBe(run.trial(id).stopAt);
-});
+test.each(outline.puzzles)(
+  'puzzle %s can be won on the board, and each repair has its own wording and a prediction question',
+  async (id) => {
+    const run = new PuzzleRun(kit, id);
+    const { puzzle } = run;
+    await expectToPart(puzzle, runSearch(searchForWin(model, puzzle)).moves);
+    const { line, repairs } = puzzle.flaw;
+    const plans = [puzzle, ...repairs.map((repair) => model.repaired(puzzle, repair))];
+    expect(new Set(plans.map((plan) => linesOf(plan).find((one) => one.id === line).text)).size).toBe(4);
+    for (const repair of repairs) expect(run.prediction(repair).at).toBeGreaterThan(puzzle.start.length);
+    expect(run.prediction(id).at).toBe(run.trial(id).stopAt);
+  },
+);
 
-test.each(outline.puzzles.slice(0, 8))('the shortest win of %s needs no letter from a pile', (id) => {
-  const attempt = new PuzzleAttack(kit, model.puzzle(id));
-  for (const move of runSearch(searchForWin(model, attempt.challenge)).moves) {
-    cleanup();
-    render(SceneBoard, { scene: kit.sceneOf(attempt.challenge, attempt.positions), onmove: () => {} });
-    expect(control(model.moveId(move)), model.moveId(move)).not.toBeNull();
-    attempt.play(move);
-  }
-});
+test.each(outline.puzzles.slice(0, 8))(
+  'the shortest win of puzzle %s needs no letter that is hidden in a collapsed pile',
+  (id) => {
+    const attempt = new PuzzleAttack(kit, model.puzzle(id));
+    for (const move of runSearch(searchForWin(model, attempt.challenge)).moves) {
+      cleanup();
+      render(SceneBoard, { scene: kit.sceneOf(attempt.challenge, attempt.positions), onmove: () => {} });
+      expect(control(model.moveId(move)), model.moveId(move)).not.toBeNull();
+      attempt.play(move);
+    }
+  },
+);
 
-test('a crowded gate folds idle letters away, until they are asked for or hinted at', async () => {
+test('a crowded lane hides letters that would change nothing, until they are asked for or hinted at', async () => {
   const crowd = 'tA vAB1 oA oA aAB1-1 aAB1-2 tB vBC2 aBA2-2 tA';
   const rerender = await playOnBoard(attackChallenge(RAFT), crowd.split(' '));
   expect([control('vAC3'), control('aBC2-1')]).not.toContain(null);
@@ -99,7 +105,7 @@ test.each([
   ['tA vAB1 oA rA tA vAB2 aAB2-1', 'A doesn’t commit: the entry is from term 1, not term 2.'],
   ['tA vAB1 oA rA tA vAB2', 'Its old entries keep their terms'],
   ['tA vAB1 oA tB vBC2 oB aBA2-1', 'A drops Mill, which was never committed'],
-])('the last move of %s is told with its reason', (ids, words) => {
+])('after the moves %s, the caption explains the outcome of the last one', (ids, words) => {
   const { challenge, positions } = PuzzleAttack.after(kit, attackChallenge(RAFT), ids.split(' '));
   expect(kit.turnWords(challenge, positions)).toContain(words);
 });
@@ -136,11 +142,14 @@ test.each([
     /With 2 copies, B commits Ford. That commits Mill too/,
   ],
   [{ count: 'any-term' }, 'tA tA vAB2 vAC1', /C votes for A\.$/],
-])('a plan with %o gives its own reason for the last move of %s', (changes, ids, words) => {
-  const challenge = { plan: { ...RAFT, ...changes }, start: [], terms: 4, raids: true, keepsRequests: true };
-  const { positions } = PuzzleAttack.after(kit, challenge, ids.split(' '));
-  expect(kit.turnWords(challenge, positions)).toMatch(words);
-});
+])(
+  'with the rule variant %o, the caption gives that variant’s reason for the last move of %s',
+  (changes, ids, words) => {
+    const challenge = { plan: { ...RAFT, ...changes }, start: [], terms: 4, raids: true, keepsRequests: true };
+    const { positions } = PuzzleAttack.after(kit, challenge, ids.split(' '));
+    expect(kit.turnWords(challenge, positions)).toMatch(words);
+  },
+);
 
 test('Figure 8 shows an old entry’s term, the loss of a committed entry, and why a new entry ends the attack', async () => {
   const puzzle = model.puzzle('figure-8');
@@ -171,7 +180,7 @@ test('an append labels the term of its entry, and of the one before', async () =
   expect(control('aAC1-2').getAttribute('aria-label')).toContain('follows an entry from term 1');
 });
 
-test('a stale leader stays only because the refusal is captured, which the board and the words both say', async () => {
+test('the board and the caption both say that a stale leader stays in office only because a refusal is captured', async () => {
   const ids = 'tA vAB1 oA tB aAB1-1'.split(' ');
   const told = (more) =>
     kit.turnWords(attackChallenge(RAFT), PuzzleAttack.after(kit, attackChallenge(RAFT), [...ids, ...more]).positions);
@@ -181,7 +190,7 @@ test('a stale leader stays only because the refusal is captured, which the board
   expect(told(['vBA2', 'aAB1-1'])).toMatch(/is stale\.$/);
 });
 
-test('a move whose letters all go straight into a pile says so', () => {
+test('a remark points out when all of a move’s new letters are hidden because they would change nothing', () => {
   const puzzle = model.puzzle('march-at-once');
   const remark = (ids) => kit.remark(puzzle, PuzzleAttack.after(kit, puzzle, ids.split(' ')).position, false);
   expect(remark('oA tC')).toMatch(/^C’s new letter is idle/);
@@ -192,7 +201,7 @@ test('the puzzles don’t speak of a state machine, which only the page on the p
   for (const id of outline.puzzles) expect(Object.values(kit.puzzleWords(id)).join()).not.toMatch(/state machine/i);
 });
 
-test('the plan grows from puzzle to puzzle', () => {
+test('the plan that a puzzle shows grows from 5 to 12 rules over the first eight puzzles', () => {
   expect(outline.puzzles.slice(0, 8).map((id) => linesOf(model.puzzle(id)).length)).toEqual([
     5, 7, 8, 10, 11, 11, 11, 12,
   ]);

@@ -26,7 +26,7 @@ afterEach(() => {
 const designOf = (choose) => Object.fromEntries(Object.entries(CHOICES).map(([line, all]) => [line, choose(all)]));
 const ANSWERS = raftWorkshopTask.answers.map((changes) => writeDesign(raftWorkshopKit, { ...RAFT, ...changes }));
 
-test('any design but an answer loses, for a stated reason, and the server refuses it too', () => {
+test('every design but the accepted answers is defeated with a stated reason, and the server rejects it too', () => {
   for (const seed of seedsFrom(1, 1000)) {
     const random = prngOf(seed);
     const design = { ...RAFT, ...designOf((all) => random.pickFrom([all[0], all[0], ...all])) };
@@ -43,12 +43,15 @@ test('any design but an answer loses, for a stated reason, and the server refuse
   }
 });
 
-test.each(isLong ? ANSWERS : ['commit=or-all'])('the answer "%s" passes within the page’s limit', (text) => {
-  expect(designPasses(raftWorkshopKit, 'raft-workshop', text)).toBe(true);
-});
+test.each(isLong ? ANSWERS : ['commit=or-all'])(
+  'the accepted design “%s” passes the check within the page’s search limit',
+  (text) => {
+    expect(designPasses(raftWorkshopKit, 'raft-workshop', text)).toBe(true);
+  },
+);
 
 test.each(raftWorkshopTask.answers)(
-  'the winning design %j is told why each of its own lines is safe',
+  'for the winning design %j, the page explains why each rule that differs from Raft is safe',
   async (changes) => {
     const draft = { ...designOf(([first]) => first), ...changes };
     progress.finish('raft-workshop');
@@ -75,7 +78,7 @@ test('each blank is a rule that the core path teaches, and the other lines are g
   expect(new Workbench(raftWorkshopKit, 'raft-workshop', raftWorkshopTask, false).design.store).toBe('lose-vote');
 });
 
-test('a hint after a defeat repairs a faulty line, and not a given one', () => {
+test('after a defeat, a hint corrects the faulty rule that the student wrote, not a pre-filled one', () => {
   const bench = new Workbench(raftWorkshopKit, 'raft-workshop', raftWorkshopTask, false);
   for (const line of bench.blanks) bench.write(line, { ...RAFT, write: 'cut' }[line]);
   bench.face();
@@ -101,7 +104,7 @@ test.each([
   ['3', true],
   ['2', false],
 ])(
-  'a capped search with need=%s is undecided, and offers the next test only if that defeats the design',
+  'a capped search with a quorum of %s says “Undecided”, and offers the outage test only if the design fails it',
   async (need, leadsOn) => {
     vi.spyOn(PuzzleSearch.prototype, 'start').mockImplementation(function (challenge) {
       this.result = { found: runSearch(searchForWin(raftWorkshopKit.model, challenge, undefined, 50)), undo: null };

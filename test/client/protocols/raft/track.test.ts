@@ -27,7 +27,7 @@ const CORE = trackWith('raft').items.filter(({ core }) => core);
 const after = (id, moves) => PuzzleAttack.after(kit, model.puzzle(id), moves.split(' '));
 const tap = (name) => fireEvent.click(screen.getByRole('button', { name }));
 
-test('at most three puzzles come without a played page or picture between them', () => {
+test('the core path has at most three puzzles in a row without an interactive page or picture', () => {
   expect(CORE.map(({ kind, id }) => (kit.interludeAfter(id) ? 'puzzle,picture' : kind)).join()).not.toMatch(
     /(puzzle,){4}/,
   );
@@ -40,7 +40,7 @@ test.each([
   [/[Rr]epeat/, 'late-copy'],
   [/old term/, 'figure-8'],
   [/raid|disk/, 'raft-workshop'],
-])('%s is first mentioned in %s', (term, first) => {
+])('the term %s is first mentioned in the course item %s', (term, first) => {
   const pages = { 'quiet-term': 'quiet', 'split-vote': 'split', 'log-repair': 'repair', 'raft-workshop': 'workshop' };
   const messages = Object.entries(readMessages('en'));
   const mentions = ({ id }) => {
@@ -50,7 +50,7 @@ test.each([
   expect(CORE.find(mentions).id).toBe(first);
 });
 
-describe('predictions', () => {
+describe('the prediction question after a puzzle’s repair', () => {
   test.each([
     ['two-leaders', 'two-leaders', 'who leads', 'A', 'Only A leads'],
     ['two-leaders', 'unanimous', 'who leads', 'Nobody', 'Nobody leads'],
@@ -69,7 +69,7 @@ describe('predictions', () => {
     ['figure-8', 'figure-8', 'Will A march', 'No', 'A doesn’t commit'],
     ['figure-8', 'own_orders', 'Will C march', 'Yes', 'C commits Ford'],
     ['forgotten-vote', 'wait_to_vote', 'lose', 'Its vote', 'forgets its vote'],
-  ])('%s, repaired with %s, asks “%s”', (id, repair, asked, answer, told) => {
+  ])('in puzzle %s, repaired with %s, asks “%s”', (id, repair, asked, answer, told) => {
     expect(new PuzzleRun(kit, id).prediction(repair)).toMatchObject({
       question: expect.stringContaining(asked),
       answer,
@@ -77,43 +77,49 @@ describe('predictions', () => {
     });
   });
 
-  test.each(raft.outline.puzzles)('roundabout wins of %s get a question with one right option', (id) => {
-    for (let seed = 0; seed < (isLong ? 40 : 4); seed += 1) {
-      const [run, dice] = [new PuzzleRun(kit, id), new Dice(`${id} ${seed}`)];
-      const { attempt, puzzle } = run;
-      const win = () => runSearch(searchForWin(model, puzzle, attempt.position)).moves;
-      for (let detours = 0; detours < 8; detours += 1) {
-        attempt.play(dice.shuffled(model.legalMoves(puzzle, attempt.position))[0]);
-        if (win() === undefined) attempt.undo();
+  test.each(raft.outline.puzzles)(
+    'has exactly one right option, even after puzzle %s is won with needless extra moves',
+    (id) => {
+      for (let seed = 0; seed < (isLong ? 40 : 4); seed += 1) {
+        const [run, dice] = [new PuzzleRun(kit, id), new Dice(`${id} ${seed}`)];
+        const { attempt, puzzle } = run;
+        const win = () => runSearch(searchForWin(model, puzzle, attempt.position)).moves;
+        for (let detours = 0; detours < 8; detours += 1) {
+          attempt.play(dice.shuffled(model.legalMoves(puzzle, attempt.position))[0]);
+          if (win() === undefined) attempt.undo();
+        }
+        for (const move of win()) attempt.play(move);
+        for (const repair of puzzle.flaw.repairs) {
+          const { at, options, answer } = run.prediction(repair);
+          const game = `${repair} after ${attempt.saved}`;
+          expect(at, game).toBeGreaterThan(puzzle.start.length);
+          expect(options.length, game).toBeGreaterThan(1);
+          expect(
+            options.filter((option) => option === answer),
+            game,
+          ).toHaveLength(1);
+        }
       }
-      for (const move of win()) attempt.play(move);
-      for (const repair of puzzle.flaw.repairs) {
-        const { at, options, answer } = run.prediction(repair);
-        const game = `${repair} after ${attempt.saved}`;
-        expect(at, game).toBeGreaterThan(puzzle.start.length);
-        expect(options.length, game).toBeGreaterThan(1);
-        expect(
-          options.filter((option) => option === answer),
-          game,
-        ).toHaveLength(1);
-      }
-    }
-  });
+    },
+  );
 
   test.each([
     ['ACBC', 'A and B', true],
     ['A', 'A', false],
     ['', 'Nobody', false],
-  ])('tapping “%s” on the board answers %s', async (taps, answer, isRight) => {
-    const run = new PuzzleRun(kit, 'empty-handed');
-    render(RepairPrediction, { run, repair: run.id });
-    for (const name of taps) await tap(`General ${name}`);
-    await tap(`My answer: ${answer}`);
-    expect(run.guess(run.id).isRight).toBe(isRight);
-  });
+  ])(
+    'is answered by tapping the generals “%s” on the board, which gives the answer %s',
+    async (taps, answer, isRight) => {
+      const run = new PuzzleRun(kit, 'empty-handed');
+      render(RepairPrediction, { run, repair: run.id });
+      for (const name of taps) await tap(`General ${name}`);
+      await tap(`My answer: ${answer}`);
+      expect(run.guess(run.id).isRight).toBe(isRight);
+    },
+  );
 });
 
-describe('a question about both of a letter’s addressees', () => {
+describe('a prediction question about a letter that is sent to two generals', () => {
   const lane = (name) => screen.getByLabelText(`Letters to ${name}`);
 
   test.each([
@@ -143,14 +149,14 @@ describe('a question about both of a letter’s addressees', () => {
   });
 });
 
-describe.each(['en', 'zh'])('in %s, the right option', (locale) => {
+describe.each(['en', 'zh'])('in %s, length doesn’t give away the right answer', (locale) => {
   beforeEach(() => language.choose(locale));
   afterEach(() => language.choose('en'));
 
   /** How much longer the first text is than the longest of the others. */
   const leadOf = ([right, ...wrong]) => right.length / Math.max(...wrong.map(({ length }) => length));
 
-  test('of a workshop’s blank is never the longest by a clear margin', () => {
+  test('the right option for a blank in the workshop is never clearly the longest', () => {
     for (const [line, choices] of Object.entries(CHOICES).filter(([one]) => !raftWorkshopTask.given.includes(one))) {
       const texts = choices.map((choice) => gapOfLine(raftWorkshopKit, { ...RAFT, [line]: choice }, line).words);
       expect(leadOf(texts), line).toBeLessThan(1.1);
@@ -160,12 +166,12 @@ describe.each(['en', 'zh'])('in %s, the right option', (locale) => {
   test.each([
     ['split_dice', 'split_double', 'split_revote'],
     ['endings_empty', 'endings_copy', 'endings_wait'],
-  ])('%s isn’t the longest of its buttons', (...keys) => {
+  ])('the right button, %s, is no longer than the wrong ones', (...keys) => {
     expect(leadOf(keys.map((key) => readMessages(locale)[`raft_${key}_button`]))).toBeLessThanOrEqual(1);
   });
 });
 
-test('on the core path, the right repair takes every position, and none more than half the time', () => {
+test('across the core puzzles, the right repair appears in every list position, and in none over half the time', () => {
   const places = CORE.filter(({ kind }) => kind === 'puzzle').map(({ id }) => {
     cleanup();
     const run = new PuzzleRun(kit, id);
@@ -183,7 +189,7 @@ test('a prediction doesn’t show how the previous letter was answered', () => {
   expect(document.querySelector('.answer, .camp.active')).toBeNull();
 });
 
-test('a general’s march on a rival’s entry of the same term is explained, and fits the workshop’s rule', () => {
+test('a follower’s commit of a rival leader’s entry of the same term is explained, as the workshop’s rule allows', () => {
   const challenge = { plan: { ...RAFT, votes: 'many' }, start: [], terms: 1 };
   const { positions } = PuzzleAttack.after(kit, challenge, 'tA tB vAC1 vBC1 oA oB aBC1-1 aAC1-1 mAC1-1'.split(' '));
   expect(kit.highlight(challenge, positions)).toMatch(/C’s step 1 differs from A’s, but has the same term.*to Ford/);
@@ -203,11 +209,11 @@ describe('a delivered letter', () => {
     expect(letter('patchwork', 'oC oC aCB2-1 aCB2-2', 'aCB2-1', 'aCB2-1')).not.toBeNull();
   });
 
-  test('is offered again, not marked as a repeat, if the log didn’t match', () => {
+  test('can be delivered again, and isn’t marked as a repeat, if the recipient’s log didn’t match', () => {
     expect(letter('patchwork', 'oC oC aCB2-2 aCB2-1', 'aCB2-2').textContent).not.toContain('again');
   });
 
-  test('is marked as a repeat from then on', () => {
+  test('stays on the board, marked as a repeat, in the puzzle “A late copy”', () => {
     expect(letter('late-copy', '', 'aAB1-1').textContent).toContain('step 1 again');
   });
 
@@ -216,7 +222,7 @@ describe('a delivered letter', () => {
   });
 });
 
-test('a rival can neither avoid a committed entry’s holders nor get a later entry without it', async () => {
+test('the Leader Completeness picture shows that a rival can’t win without a committed entry, or skip it', async () => {
   render(kit.interludeAfter('longest-log'), { children: createRawSnippet(() => ({ render: () => '<p>Next</p>' })) });
   const general = (name) => screen.getByRole('button', { name: new RegExp(`^General ${name}`) });
   for (const name of 'EB') await fireEvent.click(general(name));

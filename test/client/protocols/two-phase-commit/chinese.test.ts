@@ -14,20 +14,23 @@ afterAll(() => language.choose('en'));
 
 const englishIn = (texts) => texts.filter((text) => /[a-z]{2}/i.test(text ?? ''));
 
-test.each(Object.keys(REPLIES))('“%s” is Chinese on cards, in questions and in the evidence for marks', (kind) => {
-  const letter = { from: 'A1', kind };
-  const history = [{ type: 'received', ...letter }, { type: 'raid' }, { type: 'received', ...letter }];
-  const position = { armies: 3, seat: 'A2', history, notebook: 'working', down: [] };
-  const { story, open } = pictureOf({ prompt: { form: 'answer-ask' }, position });
-  const texts = [
-    ...[words.letter(letter), words.kind(letter), words.face(letter).title],
-    ...[...story.map(({ title }) => title), open.kind],
-    optionFace(null, { kind: 'move', sends: kind, state: 'prepared' }).title,
-    classWords.move({ seat: 'P1', command: { type: 'send', kind } }),
-    classWords.move({ seat: 'A2', letter, command: { type: 'answer', entry: {}, reply: { kind } } }),
-  ];
-  expect(englishIn(texts)).toEqual([]);
-});
+test.each(Object.keys(REPLIES))(
+  'the letter “%s” has no English in Chinese cards, questions or evidence for marks',
+  (kind) => {
+    const letter = { from: 'A1', kind };
+    const history = [{ type: 'received', ...letter }, { type: 'raid' }, { type: 'received', ...letter }];
+    const position = { armies: 3, seat: 'A2', history, notebook: 'working', down: [] };
+    const { story, open } = pictureOf({ prompt: { form: 'answer-ask' }, position });
+    const texts = [
+      ...[words.letter(letter), words.kind(letter), words.face(letter).title],
+      ...[...story.map(({ title }) => title), open.kind],
+      optionFace(null, { kind: 'move', sends: kind, state: 'prepared' }).title,
+      classWords.move({ seat: 'P1', command: { type: 'send', kind } }),
+      classWords.move({ seat: 'A2', letter, command: { type: 'answer', entry: {}, reply: { kind } } }),
+    ];
+    expect(englishIn(texts)).toEqual([]);
+  },
+);
 
 test.each([true, false])('the moves of a puzzle or a slide are told in Chinese, if army 3 is ready: %s', (isReady) => {
   const challenge = {

@@ -51,7 +51,7 @@ describe('the officer', () => {
     expect(game.objections).toEqual([null, null, null]);
   });
 
-  test('is still asked for the decision once last orders are called', async () => {
+  test('is still prompted for the decision after the game’s final countdown begins', async () => {
     const game = await polled('P1')
       .answer(...GENERALS)
       .sit();
@@ -133,7 +133,7 @@ describe('a general', () => {
     ]);
   });
 
-  test('T3: who leaves after saying yes splits the armies, and the verdict says so', async () => {
+  test('who leaves after voting yes (rule T3) splits the armies, and the verdict says so', async () => {
     const game = polled('A1')
       .answer(...GENERALS)
       .by('P1', write('committed'));
@@ -162,7 +162,7 @@ describe('a general', () => {
     expect([canTap(/^yes/), canTap('No reply')]).toEqual([true, false]);
   });
 
-  test('in a scene moves only on a cue, and gets no help or warning in the lesson’s own decision', async () => {
+  test('in a scripted scene can move only when prompted, and gets no help or warning at the lesson’s key decision', async () => {
     const game = await polled('A1', { level: 'coached' }).answer('A1').sit(IN_SCENE);
     expect(stamps()).toEqual([]);
     game.play.take([

@@ -253,7 +253,7 @@ describe('a follower’s page', () => {
     expect(screen.queryByRole('region', { name: 'Debrief' })).toBeNull();
   });
 
-  test('only offers the debrief during a game, and still only offers it once the game is over', async () => {
+  test('during a game, and just after it, offers a “Follow” button instead of opening the debrief by itself', async () => {
     const page = await open(true);
     expect(screen.getByText('It is led.')).toBeTruthy();
     await page.rerender({ playing: false });

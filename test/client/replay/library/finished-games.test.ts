@@ -95,8 +95,8 @@ describe.each([
   ['two-phase-commit/blocked', 0],
   ['two-phase-commit/break-t6', 1],
   ['two-phase-commit/needless-doubt', 0],
-])('%s, with %i mistakes', (name, mistakes) => {
-  test('has the same headline, cause and count of mistakes in the list of games as at dawn', async () => {
+])('the finished game %s, with %i mistakes', (name, mistakes) => {
+  test('has the same headline, cause and count of mistakes in the list of games as in its verdict', async () => {
     const game = finished(name);
     const text = await row(game);
     expect([game.mistakes, countIn(text)]).toEqual([mistakes, mistakes]);
@@ -124,7 +124,7 @@ test('the list of games is told in the reader’s language', async () => {
   expect(text).toMatch(/一致性被破坏[^]*1 处错误/);
 });
 
-describe('a mistake belongs to whoever made it', () => {
+describe('a mistake is attributed to the player, or to the bot if one had taken over the seat', () => {
   const seated = (seat, bot) => ({ type: 'seated', at: 0, seat, player: 'm1', bot });
   const { by } = finished('break-o3').verdict.blame[0];
   const own = finished('break-o3', (events) => [seated(by, false), ...events]);
@@ -148,7 +148,7 @@ describe('a mistake belongs to whoever made it', () => {
   });
 });
 
-describe('a player’s own game', () => {
+describe('the library’s card for a player’s own game', () => {
   const keptBy = ({ index, verdict }) =>
     ownLogEntry(perspectiveOf(index, verdict.violations[0].by), { verdict }, [], SOURCE);
 
@@ -163,7 +163,7 @@ describe('a player’s own game', () => {
     expect(await libraryCard(kept, game.story.headline.words)).toMatch(/1 mistake, not yours/);
   });
 
-  test('has something to practise only if it has a mistake', () => {
+  test('counts as having mistakes to practise only if the player made a real mistake', () => {
     const cards = ['break-o3', 'reject-wrong-number', 'value-unconventional'].map(
       (name) => keptBy(finished(name)).card,
     );
@@ -192,12 +192,15 @@ describe('a safe move that differs from the textbook’s', () => {
   test.each([
     ['L1', 'slow', false],
     ['G1', 'unsafe', true],
-  ])('is not drawn as a fault at the desk: %s, which is %s', (rule, severity, isFault) => {
-    const objection = { rule, severity, certain: true, sentence: rule, facts: { n: 1, promised: 2 } };
-    const warning = { ...objection, isMistake: isMistake(objection) };
-    const { getByRole } = render(Obstacle, { submission: { obstacle: {}, objection, warning } });
-    expect(getByRole('alert').matches('.fault')).toBe(isFault);
-  });
+  ])(
+    'is styled as a fault in the player’s warning only if it is unsafe: rule %s, which is %s',
+    (rule, severity, isFault) => {
+      const objection = { rule, severity, certain: true, sentence: rule, facts: { n: 1, promised: 2 } };
+      const warning = { ...objection, isMistake: isMistake(objection) };
+      const { getByRole } = render(Obstacle, { submission: { obstacle: {}, objection, warning } });
+      expect(getByRole('alert').matches('.fault')).toBe(isFault);
+    },
+  );
 });
 
 describe('a debrief begins right before', () => {
@@ -238,7 +241,10 @@ describe('a room’s goal', () => {
     ['duel', 'playing', undefined],
     ['duel', 'over', 'goal reached'],
     ['battle-earned', 'playing', 'goal missed'],
-  ])('to have no time chosen is shown once it is certain: %s, %s', async (name, phase, words) => {
-    expect(/goal (reached|missed)/.exec(await roomCard(finished(name), { phase, lesson }))?.[0]).toBe(words);
-  });
+  ])(
+    'of having no time chosen is shown as reached or missed only once that is certain: %s, %s',
+    async (name, phase, words) => {
+      expect(/goal (reached|missed)/.exec(await roomCard(finished(name), { phase, lesson }))?.[0]).toBe(words);
+    },
+  );
 });

@@ -75,7 +75,7 @@ async function expectRestored(given, seed) {
   }
 }
 
-describe('a link restores the side line, the position, the verdict and the narration', () => {
+describe('a permanent link restores the reader’s what-if moves, the position, the verdict and the narration', () => {
   test.each(seedsFrom(1, 60))('of random games with mistakes, seed %i', async (seed) => {
     for (const protocol of ['paxos', 'two-phase-commit']) await expectRestored(sloppyGame(protocol, seed), seed);
   });
@@ -95,7 +95,7 @@ describe('a link restores the side line, the position, the verdict and the narra
     await expectRestored({ ...record, header: { ...record.header, id: 'puzzle-memory-only' } }, 1);
   });
 
-  test.each(['first', 'storm', 'turncoat'])('of the night “%s” and its forts', async (id) => {
+  test.each(['first', 'storm', 'turncoat'])('of the campaign night “%s” and its forts', async (id) => {
     const { session } = await openRecord(PROTOCOLS, playedNight(id).text);
     const { protocol, record } = session;
     const { played } = anonymise(protocol, { played: record, lines: [] });
@@ -111,7 +111,7 @@ describe('a link restores the side line, the position, the verdict and the narra
 
 const { protocol, record: played } = exampleSession('story-crossing');
 
-test('no text of an imported record is published, wherever it is', async () => {
+test('a link leaks no free text from any field of an imported record', async () => {
   const name = 'Clementine';
   const extra = { [name]: 1, student: 20_260_042, say: name, state: name, fort: name, envelope: name };
   const marked = JSON.parse(JSON.stringify(played).replaceAll(/"(L\d+|0\d:00)"/g, `"${name}$1"`), (_, value) =>
@@ -132,7 +132,7 @@ test('no text of an imported record is published, wherever it is', async () => {
   );
 });
 
-test('a linked side line keeps which events were made by hand, and which moves it corrects', () => {
+test('what-if moves in a link keep which events were made by hand, and which moves they correct', () => {
   const events = ['departed', 'diverted', 'delivered'].map((type, i) => ({
     seq: i + 2,
     at: 1000,
@@ -147,7 +147,7 @@ test('a linked side line keeps which events were made by hand, and which moves i
   expect([start.split('#')[0], unpackFragment(packed).value]).toEqual(['?line=2', lines]);
 });
 
-test('a published link stays readable', async () => {
+test('a link that was made earlier in format 1 still opens', async () => {
   const { session } = await openLinkedGame(
     PROTOCOLS,
     addressOf(
@@ -157,7 +157,7 @@ test('a published link stays readable', async () => {
   expect(session.record.events).toEqual(played.events.slice(0, 1));
 });
 
-describe('a link that passes through text', () => {
+describe('a link that is pasted into mail, chat or Markdown', () => {
   const games = Array.from({ length: 300 }, (_, at) => ({
     ...played,
     events: played.events.map((event) => ({ ...event, at: event.at + at })),
@@ -165,7 +165,7 @@ describe('a link that passes through text', () => {
   const line = { from: 1, events: played.events.slice(1, 3) };
   const links = games.map((game, i) => lastingLinkTo(protocol, { played: game, line: i % 2 ? line : null, seq: 2 }));
 
-  test('comes out of Markdown whole, whether or not that makes it a link', () => {
+  test('survives Markdown rendering intact, with or without automatic linking', () => {
     for (const link of links) {
       const address = `https://example.org/board${escapeLinkMarkup(link)}`;
       const html = address.replace('&', '&amp;');
@@ -176,7 +176,7 @@ describe('a link that passes through text', () => {
     }
   });
 
-  test('keeps to format 1 when it is padded to end in a letter or a digit', () => {
+  test('is still valid format 1 after being padded to end in a letter or a digit', () => {
     const texts = links.flatMap((link) => link.split('#')[1].split('~'));
     const jsons = texts.map((text) => String(inflateRawSync(Buffer.from(text.slice(1), 'base64url').subarray(4))));
     expect(jsons.filter((json) => json.endsWith(' ')).length).toBeGreaterThan(0);
@@ -211,7 +211,7 @@ describe('a link that passes through text', () => {
   ];
   const ADDED = ['&theme=dark', '&amp;theme=dark', '?utm_source=chat', '#top', ':~:text=move'];
 
-  test.each([...ENDS, ...ADDED])('opens with %s after its game', async (end) => {
+  test.each([...ENDS, ...ADDED])('still opens with %s appended to its game data', async (end) => {
     expect((await openLinkedGame(PROTOCOLS, addressOf(links[0] + end))).ok).toBe(true);
   });
 
@@ -225,7 +225,7 @@ describe('a link that passes through text', () => {
     ['escaped signs', inFragment((text) => text.replaceAll(/[~_]/g, String.raw`\$&`))],
     ['dashes', link.replaceAll('--', '–')],
     ['wrapped and quoted lines', inFragment((text) => text.replaceAll(/^.{9}|.{70}/g, '$&%0D%0A> '))],
-  ])('opens with %s', async (_, altered) => {
+  ])('still opens with its what-if moves when it arrives with %s', async (_, altered) => {
     const { pathname, search, hash } = addressOf(altered);
     // A page that is open already sees a new fragment before any repair.
     for (const address of [addressOf(altered), new URL(repairAddress(pathname + search + hash), 'http://localhost')])
@@ -233,7 +233,7 @@ describe('a link that passes through text', () => {
   });
 });
 
-test('each shared board has an id of its own, under which a reader’s lines are saved', () => {
+test('boards that are shared with different moves get different ids, so that readers’ saved moves don’t mix', () => {
   const empty = { header: played.header, events: [] };
   const idOf = (count) =>
     anonymise(protocol, { played: empty, lines: [{ from: 0, events: played.events.slice(0, count) }] }).played.header
@@ -264,11 +264,11 @@ describe('a link is refused', () => {
     expect(await reasonOf(query)).toBe('damaged');
   });
 
-  test('if it has more lines than anybody could choose from', async () => {
+  test('if it has more than 100 what-if branches', async () => {
     expect(await reasonOf(`#~${packFragment(Array(101).fill({ from: 0, events: [] }))}`)).toBe('too-large');
   });
 
-  test('if its side lines would keep the judge busy', async () => {
+  test('if its what-if branches would take too long to judge', async () => {
     const lines = Array.from({ length: 20 }, () => ({ from: 1000, events: [] }));
     expect(await reasonOf(`#~${packFragment(lines)}`)).toBe('too-large');
   });

@@ -26,7 +26,7 @@ const KEYS = {
 /** Settings, and the keys of another app and of a copy of this one under a path. */
 const OTHERS = ['theme', 'name-order', 'progress-bar', '/paxosprogress'];
 
-test.each(Object.keys(KEYS))('deleting the %s leaves everything else', async (kind) => {
+test.each(Object.keys(KEYS))('deleting one kind of browser data (%s) leaves all other data alone', async (kind) => {
   const all = [...Object.values(KEYS).flat(), ...OTHERS];
   for (const key of all) localStorage.setItem(key, 'x');
   await library.keep({ card: { id: 's1', savedAt: 1 }, body: { kind: 'record', text: '' } });
@@ -38,7 +38,7 @@ test.each(Object.keys(KEYS))('deleting the %s leaves everything else', async (ki
   await library.remove('s1');
 });
 
-test('signing out closes a student’s earlier attempts too, and no other room', () => {
+test('signing out forgets the rooms of a student’s earlier homework attempts too, but no other room', () => {
   for (const code of ['FIRST2', 'SECOND', 'FRIEND']) rememberPlace({ code, token: code });
   for (const room of ['FIRST2', 'SECOND']) {
     rememberBalancerKey(room, 'CLASS2');
@@ -48,7 +48,7 @@ test('signing out closes a student’s earlier attempts too, and no other room',
   expect(['FIRST2', 'SECOND', 'FRIEND'].filter(recallPlace)).toEqual(['FRIEND']);
 });
 
-test('a tab whose student has signed out elsewhere reloads as nobody, and other tabs carry on', () => {
+test('a tab reloads signed out when its student signs out in another tab, but not when someone else does', () => {
   const reload = vi.spyOn(location, 'reload').mockImplementation(() => {});
   const signOutElsewhere = (remaining, at) => {
     localStorage.setItem('class/CLASS5', remaining);

@@ -15,7 +15,7 @@ test('a seat has no name if the page can’t tell who played it', () => {
   expect([...playersOf(moved, [], undefined)]).toEqual([]);
 });
 
-test('a name that has been deleted is gone', () => {
+test('a player whose name has been erased is left out of the game’s players', () => {
   const erased = { ...during, seats: during.seats.map((seat) => ({ ...seat, name: null })) };
   expect([...playersOf(erased, during.seats, record)]).toEqual([]);
 });

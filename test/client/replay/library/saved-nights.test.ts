@@ -139,7 +139,7 @@ describe('saving', () => {
     expect((await library.find('g2'))?.card).toMatchObject({ place: 'red', night: { id: 'lost-proposal' } });
   });
 
-  test('a request that fails is repeated with the next room view', async () => {
+  test('a failed request for a night’s record is retried at the next room update', async () => {
     isDown = true;
     await enter(viewOf([night(1)]));
     expect(await games()).toEqual([]);
@@ -148,7 +148,7 @@ describe('saving', () => {
     expect(await games()).toMatchObject([{ id: 'g1' }]);
   });
 
-  test('while a class withholds a night only the own log is listed, and later the whole record instead', async () => {
+  test('while a class withholds a night, only the player’s own log is listed, and the whole record later replaces it', async () => {
     const withheld = night(1, { open: false });
     const room = await enter(viewOf([withheld], { class: 'CLASS2' }, 'g1'), ENDED);
     expect(await openNight(room, withheld)).toMatch(/class is holding replays back/);
@@ -170,7 +170,7 @@ describe('saving', () => {
     expect(await games()).toMatchObject([{ id: 'g1' }]);
   });
 
-  test('a replay inside the room counts down to the next night, which closes it', async () => {
+  test('a replay inside the room shows a countdown to the next night, and closes when that night starts', async () => {
     vi.spyOn(history, 'back').mockReturnValue();
     const between = { phase: 'over', mission: { number: 1, finished: true, nextIn: 30_000 } } as const;
     const room = await enter(viewOf([night(1)], between, 'g1'));
@@ -191,14 +191,17 @@ describe('saving', () => {
     ['a saved night that the class withholds', 'g1', false, 'over', null],
     ['another room’s game', 'g7', true, 'over', null],
     ['a night, while the next one is on', 'g1', true, 'playing', null],
-  ])('a room’s address that names %s opens only what the room offers', async (_, id, open, phase, opened) => {
-    await enter(viewOf([night(1), night(7)]));
-    const room = await enter(viewOf([night(1, { open })], { phase }));
-    const query = `?replay=${id}&fort=2&at=5#~abc`;
-    history.replaceState(null, '', query);
-    await reopenReplay(room);
-    expect([room.replay, location.search + location.hash]).toEqual([opened, opened ? query : '']);
-  });
+  ])(
+    'a room URL that names %s opens the replay only if the room currently offers it',
+    async (_, id, open, phase, opened) => {
+      await enter(viewOf([night(1), night(7)]));
+      const room = await enter(viewOf([night(1, { open })], { phase }));
+      const query = `?replay=${id}&fort=2&at=5#~abc`;
+      history.replaceState(null, '', query);
+      await reopenReplay(room);
+      expect([room.replay, location.search + location.hash]).toEqual([opened, opened ? query : '']);
+    },
+  );
 
   test('names outlast a friend’s leaving the room, and importing the same record', async () => {
     await enter(viewOf([night(1)]));
@@ -237,7 +240,7 @@ describe('a single game', () => {
     expect(lines).toEqual([]);
   });
 
-  test('shows one seat until its class releases it', async () => {
+  test('shows only the player’s own view until the class releases the full record', async () => {
     localStorage.clear();
     classCredentials.remember({ code: 'CLASS2', token: 's'.repeat(32) });
     const room = over({ class: 'CLASS2', code: 'ROOM22', record: false });
@@ -278,7 +281,7 @@ describe('a single game', () => {
 });
 
 describe('Past games', () => {
-  test('a campaign is one occasion, with friends, stars, its nights and the way back', async () => {
+  test('a campaign is listed as one group, with its players, stars, nights and a link back to the room', async () => {
     await enter(viewOf([night(1), night(2)]), []);
     render(LibraryPage);
     const heading = await screen.findByRole('heading', { name: 'Today, with Bo and <b>Cy</b>' });
@@ -288,7 +291,7 @@ describe('Past games', () => {
     expect(screen.getByRole('link', { name: /^Back to room/ }).getAttribute('href')).toBe('/room/K7Q4MX');
   });
 
-  test('deleting a night deletes its own log too', async () => {
+  test('deleting a night also deletes the player’s own log of it', async () => {
     await enter(viewOf([night(1)], { code: '0ALONE2' }, 'g1'), ENDED);
     expect(await library.list()).toHaveLength(2);
     render(LibraryPage);
@@ -335,7 +338,7 @@ describe('Past games', () => {
   });
 });
 
-test('a saved night’s replay has its name, the players and the way back, and its download has no names', async () => {
+test('a saved night’s replay shows its title, players and a link to the room, and its download has no names', async () => {
   await enter(viewOf([night(1)]));
   const saveFile = vi.spyOn(files, 'saveFile').mockImplementation(() => undefined);
   render(ReplayPage);

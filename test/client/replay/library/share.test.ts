@@ -116,7 +116,7 @@ describe('who may ask for a link', () => {
       'C22222',
     ],
     ['an instructor', ['K7Q4MX', 'C22222'], () => rememberOwnClass({ code: 'C22222', token: TOKEN }), 'C22222'],
-  ])('%s', async (_who, codes, remember, code) => {
+  ])('the request carries the right code and token for %s', async (_who, codes, remember, code) => {
     remember();
     serve();
     render(ShareButton, { card: cardOf(codes, 'A1') });
@@ -137,7 +137,7 @@ function lineOf(record) {
   return sideLineOf(record, applyReaderAction(record, seq - 1, { type: 'capture', letter }));
 }
 
-describe('the dialog', () => {
+describe('the Share dialog', () => {
   const game = exampleSession('story-crossing');
   const SHARED = `${location.origin}/replay/shared`;
 
@@ -150,7 +150,7 @@ describe('the dialog', () => {
     await screen.findByRole('button', { name: 'Share' });
   }
 
-  test('one press gives the expiring link, with the moment, the seat viewed and the side line', async () => {
+  test('one press gives an expiring link with the replay position, the seat viewed and the reader’s what-if moves', async () => {
     serve();
     const line = lineOf(game.record);
     const place = `?at=${line.from + 1}&as=A2&line=1`;
@@ -199,7 +199,7 @@ describe('the dialog', () => {
     screen.getByText(/never expires/);
   });
 
-  test('one seat’s log gets a link to that view at its moment, and no permanent one', async () => {
+  test('a player who has only their own log gets an expiring link to that view and position, and no permanent one', async () => {
     serve({ everything: false, seats: ['A1'], days: [1] });
     await replay(ownSession('story-crossing', 'A1'), '?at=3');
     expect(await share()).toBe(`${SHARED}?at=3#pay.load`);
@@ -212,7 +212,7 @@ describe('the dialog', () => {
     ['The server isn’t responding', () => fetched.mockRejectedValue(new TypeError('no network'))],
     ['There’s nothing to share yet', () => serve({ everything: false, seats: [] })],
     ['Link sharing is turned off', () => serve({ days: [] })],
-  ])('one seat’s log may get no link, and can ask again: %s', async (words, arrange) => {
+  ])('if a player’s own log can’t be shared, shows the reason and offers “Try again”: %s', async (words, arrange) => {
     arrange();
     await replay(ownSession('story-crossing', 'A1'), '?at=3');
     await press('Share');
@@ -255,7 +255,7 @@ const fortText = instanceRecordText(PROTOCOLS, playedNight('road').text, 2);
 describe('an expiring link', () => {
   const { protocol, record: played } = sessionIn(fortText);
 
-  test('has no player’s pseudonym in its side line', () => {
+  test('has no player’s pseudonym in the reader’s what-if moves', () => {
     const line = { from: 3, events: [{ seq: 4, at: 9, type: 'seated', seat: 'A1', player: 'm2', bot: false }] };
     const [, packed] = expiringLinkTo(protocol, { played, line }, 'pay.load', null).split('~');
     expect(unpackFragment(packed).value[0].events[0].player).toBe('A1');
@@ -268,7 +268,7 @@ describe('an expiring link', () => {
     expect(expiringLinkTo(protocol, game, 'pay.load', 'A1')).toBe(`?at=${seen.length}#pay.load`);
   });
 
-  test('keeps its side line when mail wraps it and Markdown escapes it', () => {
+  test('keeps the reader’s what-if moves when mail wraps it and Markdown escapes it', () => {
     const meant = '/replay/shared?line=1#pay.load~1aaaaaaaaaaaaaaaaaaaaaaaa_bb--c';
     expect(repairAddress(meant.replace('_', '%20%5C_').replace('--', '–'))).toBe(meant);
   });
@@ -290,7 +290,7 @@ describe('the page that a link leads to', () => {
     expect(screen.queryByRole('button', { name: 'Share' })).toBeNull();
   });
 
-  test('a side line opens on the server’s record of a fort', async () => {
+  test('a link’s what-if moves open on top of the server’s record of one fort of a campaign', async () => {
     const line = lineOf(sessionIn(fortText).record);
     history.replaceState(null, '', `/replay/shared?at=${line.from + 1}&line=1#pay.load~${packLines([line])}`);
     answering({ '/shared': { status: 200, body: { ok: true, until, text: fortText } } });

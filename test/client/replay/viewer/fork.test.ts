@@ -51,7 +51,7 @@ async function forked(seat) {
   return { seat: sent.seat, record: readRecord(sent.text).record };
 }
 
-describe('playing live', () => {
+describe('continuing a replay as a live game', () => {
   test('starts a local room after the move on screen, and enters it as the host', async () => {
     const whole = exampleSession('story-crossing');
     open(whole, 9);
@@ -60,7 +60,7 @@ describe('playing live', () => {
     expect(recallPlace('0K7Q4MX')).toEqual({ code: '0K7Q4MX', token: 't'.repeat(32) });
   });
 
-  test('takes the corrected game if that is on screen', async () => {
+  test('continues from the corrected version of the game if that is on screen', async () => {
     open(exampleSession('story-stubborn'), 48);
     await fireEvent.click(await screen.findByRole('button', { name: /^What if officer 1 had proposed/ }));
     await fireEvent.keyDown(window, { key: 'End' });

@@ -22,7 +22,7 @@ async function fortsOf({ text }) {
 }
 
 test.each(['first', 'road', 'storm', 'raids', 'turncoat'])(
-  '%s: the vanguard’s moves and standing orders are no player’s',
+  '%s: moves and orders that were scripted before the night began are attributed to no player',
   async (id) => {
     for (const game of await fortsOf(playedNight(id))) {
       const { events } = game.session.index;
@@ -57,7 +57,7 @@ test.each(['first', 'road', 'storm', 'raids', 'turncoat'])(
   },
 );
 
-test('a fort that nobody wrote about says so, whatever the vanguard left and whoever was raided', async () => {
+test('a fort that no player wrote about says so, despite scripted earlier moves and raids', async () => {
   const forts = await fortsOf(playedNight('raids', { idle: ['P1', 'P2', 'P3'] }));
   expect(new Set(forts.map(({ account }) => account.outcome))).toEqual(new Set(['undecided', 'consensus']));
   for (const game of forts)
@@ -66,7 +66,7 @@ test('a fort that nobody wrote about says so, whatever the vanguard left and who
     ]);
 });
 
-test('the first edition’s turncoat gets the credit for every ambush, and for no other loss', async () => {
+test('under the older rules, every ambush is attributed to the traitor, and no other lost letter is', async () => {
   const march = { ...new Night('turncoat').header.march, edition: undefined };
   const night = new Night('turncoat', { header: { march, turncoat: { seat: 'P2', at: 1000 } } });
   while (!night.game.ended) {
@@ -82,7 +82,7 @@ test('the first edition’s turncoat gets the credit for every ambush, and for n
   expect(told).not.toContain('red army');
 });
 
-test('a reply to the vanguard is not told as a letter that a player lost', async () => {
+test('a reply to a scripted officer who has left is not reported as a letter that a player lost', async () => {
   const forts = await fortsOf(playedNight('road'));
   const captions = forts.flatMap((game) => game.track('all').seqs.map((seq) => game.track('all').words(seq, cast)));
   expect(captions.join()).toContain('the vanguard has left');
@@ -92,7 +92,7 @@ test('a reply to the vanguard is not told as a letter that a player lost', async
   expect(lost.filter(({ re }) => re?.includes('vanguard'))).toEqual([]);
 });
 
-test('a player’s own log of a fort is what View as shows', async () => {
+test('a player’s own log of a fort has the same letters as “View as” shows for that seat', async () => {
   const night = playedNight('storm');
   const [, , crow] = await fortsOf(night);
   for (const seat of ['P3', 'A1']) {
@@ -108,7 +108,7 @@ test('a player’s own log of a fort is what View as shows', async () => {
   }
 });
 
-test('a player’s own list of moves names the vanguard for its moves', async () => {
+test('a player’s own list of moves attributes scripted earlier moves to “the vanguard”, not to a player', async () => {
   const night = playedNight('first', { idle: ['P1', 'P2', 'P3'] });
   const lines = [];
   for (const seat of night.seats) {
@@ -122,14 +122,14 @@ test('a player’s own list of moves names the vanguard for its moves', async ()
   expect(lines.join()).not.toMatch(PERSON);
 });
 
-test('the list of moves marks the pages of a long letter', async () => {
+test('the list of moves marks a prepare that was part of one letter about many forts', async () => {
   const [ash] = await fortsOf(playedNight('raids'));
   const lines = ash.lines('all').map((line) => ash.words(line, 'all', cast));
   expect(lines.find((words) => words.startsWith('Ann asks'))).toContain('a page of a long letter');
   expect(lines.filter((words) => /(proposes|accepts).*long letter/.test(words))).toEqual([]);
 });
 
-test('an event of the night is found in its fort', async () => {
+test('an event’s number in a whole night maps to the same event in its fort’s replay', async () => {
   const { session } = await openRecord(OFFERED_PROTOCOLS, playedNight('road').text);
   const claim = session.record.events.findLast(({ type }) => type === 'claimed');
   const { fort, seq } = fortEventOf(session, claim.seq);

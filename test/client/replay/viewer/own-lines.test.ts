@@ -49,7 +49,7 @@ async function beginLine(): Promise<void> {
   await press('Prepare #2', within(await screen.findByRole('group', { name: 'Officer 2' })));
 }
 
-test('a move on somebody else’s link is saved after the reader’s own lines, which still open first', async () => {
+test('a what-if branch continued from someone’s link is saved after the reader’s own, which still open first', async () => {
   prepare(MINE);
   await open(`?line=1#~${packFragment([THEIRS])}`);
   await eventually(inAddress, [THEIRS, MINE]);
@@ -60,7 +60,7 @@ test('a move on somebody else’s link is saved after the reader’s own lines, 
   await eventually(inAddress, [MINE, delivered(4)]);
 });
 
-test('a link keeps its lines in the address when the reader’s own don’t fit beside them', async () => {
+test('a link’s what-if branches stay in the URL when the reader’s own don’t fit beside them', async () => {
   prepare(...Array.from({ length: 99 }, (_, i) => line(i + 1)));
   const linked = [delivered(4), delivered(7)];
   await open(`?line=2#~${packFragment(linked)}`);
@@ -68,7 +68,7 @@ test('a link keeps its lines in the address when the reader’s own don’t fit 
   expect(inAddress()).toEqual(linked);
 });
 
-test('a saved line stays unchanged when a linked line continues it', async () => {
+test('a saved what-if branch stays unchanged when a branch from a link continues it', async () => {
   prepare(MINE);
   await open(`?line=1#~${packFragment([delivered(1)])}`);
   await press('Let correct players finish');
@@ -76,7 +76,7 @@ test('a saved line stays unchanged when a linked line continues it', async () =>
   expect(saved()[0]).toEqual(MINE);
 });
 
-test('an old bookmark doesn’t take back the moves that were made since', async () => {
+test('opening an old bookmark doesn’t overwrite what-if moves that were saved since', async () => {
   const finished = line(1, 'finish');
   prepare(finished);
   await open(`?line=1#~${packFragment([MINE])}`);
@@ -85,7 +85,7 @@ test('an old bookmark doesn’t take back the moves that were made since', async
   expect(saved()[0]).toEqual(finished);
 });
 
-test('moving, undoing and deleting leave the lines of another tab alone', async () => {
+test('moving, undoing and deleting leave another tab’s saved what-if branches alone', async () => {
   prepare(MINE, THIRD);
   await open();
   prepare(MINE, THIRD, THEIRS);
@@ -97,7 +97,7 @@ test('moving, undoing and deleting leave the lines of another tab alone', async 
   await eventually(saved, [THIRD, THEIRS]);
 });
 
-test('a tab saves its lines again after another has cleared the board', async () => {
+test('a tab saves its what-if branches again after another tab has cleared the board', async () => {
   prepare(MINE, THIRD);
   await open();
   saveLines('board 3', '');
@@ -105,7 +105,7 @@ test('a tab saves its lines again after another has cleared the board', async ()
   await eventually(saved, [delivered(1), THIRD]);
 });
 
-test('a 13th side line is kept with the others, in storage and in the address', async () => {
+test('a 13th what-if branch is kept with the others, in storage and in the URL', async () => {
   const twelve = Array.from({ length: 12 }, (_, i) => line(1 + 3 * i));
   prepare(...twelve);
   await open();
@@ -117,7 +117,7 @@ test('a 13th side line is kept with the others, in storage and in the address', 
   expect(screen.getByRole('combobox', { name: m.line_pick() }).options).toHaveLength(13);
 });
 
-test('lines that no address can hold are all saved, and the address has the one on screen', async () => {
+test('what-if branches that are too large for a URL are all saved, and the URL holds the one on screen', async () => {
   const many = Array.from({ length: 40 }, (_, i) => line(2 + i, 'finish'));
   expect(packFragment(many)).toBeNull();
   saveLines('board 3', [MINE, ...many].map((one) => packFragment([one])).join('~'));
@@ -127,13 +127,13 @@ test('lines that no address can hold are all saved, and the address has the one 
   expect(saved()).toEqual([delivered(1), ...many]);
 });
 
-test('the board outlasts the lines of any number of other games', () => {
+test('the analysis board’s saved branches aren’t evicted by those of any number of other games', () => {
   prepare(MINE);
   for (let game = 0; game < 50; game += 1) saveLines(`game-${game} 3`, packFragment([THEIRS]));
   expect(saved()).toEqual([MINE]);
 });
 
-test('a saved line that doesn’t fit the game neither hides the others nor is dropped', async () => {
+test('a saved what-if branch that is invalid for the game is kept, and doesn’t hide the others', async () => {
   const unfit = { from: 0, events: [{ seq: 1, at: 0, type: 'delivered', letter: 'x' }] };
   prepare(unfit, MINE);
   await open();
@@ -141,7 +141,7 @@ test('a saved line that doesn’t fit the game neither hides the others nor is d
   await eventually(saved, [unfit, delivered(1)]);
 });
 
-test('Back from a board of another size doesn’t mix their lines', async () => {
+test('going Back from a board with a different number of armies doesn’t mix the two boards’ what-if branches', async () => {
   saveLines('board 5', packFragment([THEIRS]));
   await open('?armies=5');
   history.replaceState(null, '', `/board?line=1#~${packFragment([MINE])}`);
@@ -151,7 +151,7 @@ test('Back from a board of another size doesn’t mix their lines', async () => 
   await eventually(saved, [delivered(1)]);
 });
 
-test('clearing a board of several lines asks first', async () => {
+test('clearing a board that has several what-if branches asks for confirmation', async () => {
   prepare(MINE);
   await open(`#~${packFragment([THEIRS])}`);
   await press('Clear the board');
@@ -161,7 +161,7 @@ test('clearing a board of several lines asks first', async () => {
   await open(location.search);
 });
 
-test('the lines of a debrief are saved too', async () => {
+test('what-if branches that are made while leading a debrief are saved too', async () => {
   openDesk(exampleSession('story-stubborn'), { at: 48, presents: true });
   await press(/^What if officer 1 had proposed/);
   await eventually(() => linesOf(savedLines('story-stubborn 3')).length, 1);
@@ -170,7 +170,7 @@ test('the lines of a debrief are saved too', async () => {
   await screen.findByRole('option', { name: /^What if officer 1/ });
 });
 
-test('a page in a frame saves moves, but deletes none', async () => {
+test('a page in an iframe saves what-if moves, but can’t delete saved ones', async () => {
   const { top } = window;
   vi.stubGlobal('top', {});
   onTestFinished(() => vi.stubGlobal('top', top));
@@ -185,7 +185,7 @@ test('a page in a frame saves moves, but deletes none', async () => {
 });
 
 test.each(['?at=46', '?at=6&as=P1&hide=1', '?at=0&line=1', '?fort=2', `#~${packFragment([THEIRS]).slice(0, 50)}`])(
-  '/board%s says that it is incomplete, instead of showing the reader’s own board',
+  '/board%s reports an incomplete link, instead of showing the reader’s own board',
   async (rest) => {
     prepare(MINE);
     history.replaceState(null, '', `/board${rest}`);

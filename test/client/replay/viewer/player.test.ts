@@ -77,7 +77,7 @@ describe('the timeline', () => {
     expect(texts('.timeline .mistake')).toHaveLength(1);
   });
 
-  test('tells a follower nothing of what is to come', () => {
+  test('shows no later events to someone who is following a presenter', () => {
     openDesk(stubborn, { at: 32, presenter: { follows: true, onrejoin: () => undefined } });
     expect([phases().length, texts('.timeline .mistake')]).toEqual([2, []]);
     expect(document.body.textContent).not.toMatch(/broken|2 knows|known,/);
@@ -86,21 +86,21 @@ describe('the timeline', () => {
   test.each([
     ['A3', []],
     ['P2', [expect.stringMatching(/^knows 07:00/)]],
-  ])('has only what %s knew', (as, shown) => {
+  ])('viewed as %s, shows only what that seat knew', (as, shown) => {
     openDesk(stubborn, { as });
     expect(phases()).toEqual(shown);
   });
 
-  test('has two-phase commit’s decision, and its breach', () => {
+  test('shows a two-phase commit game going from undecided to “not all or none”', () => {
     openDesk(exampleSession('two-phase-commit/break-t3'));
     expect(phases().join()).toMatch(/^undecided.*not all or none/);
   });
 });
 
-describe('the table', () => {
+describe('the table of each general’s answer to each ballot number', () => {
   const cells = () => [...document.querySelectorAll('button.cell')].map((one) => one.getAttribute('aria-label'));
 
-  test('shows nothing that is still to come', () => {
+  test('shows nothing that happens after the current position', () => {
     openDesk(stubborn, { at: 3 });
     expect(cells()).toEqual([1, 2, 3].map((n) => `general ${n}, #1: on its way`));
   });
@@ -109,7 +109,7 @@ describe('the table', () => {
     ['general 3, #2: accepted', /^General 2 and general 3 accepted #2/],
     ['general 2, #1: refused', /^Officer 2 outbid officer 1/],
     ['general 3, #3: captured', /^Prepare #3 .* is captured/],
-  ])('leads from “%s” to its move', async (name, told) => {
+  ])('jumps to the matching move when the cell “%s” is clicked', async (name, told) => {
     openDesk(stubborn, { at: 57 });
     await fireEvent.click(screen.getByRole('button', { name: new RegExp(`^${name}`) }));
     expect(caption()).toMatch(told);
@@ -117,7 +117,7 @@ describe('the table', () => {
 });
 
 describe('the board', () => {
-  test('shows each notebook and who knows, forwards and back', () => {
+  test('shows each notebook and who knows the chosen time, also after seeking backwards', () => {
     const { head } = openDesk(crossing, { at: 46 });
     expect(campText('A2')).toContain('promised #3 accepted #2 07:00');
     expect(campText('P2')).toContain('knows 07:00');
@@ -141,7 +141,7 @@ describe('the board', () => {
     expect(at(57)).toEqual([['A3'], ['A1', 'A2']]);
   });
 
-  test('has no gold for a majority that holds one time under different numbers', () => {
+  test('doesn’t mark a time as chosen when a majority holds it under different numbers', () => {
     const { head } = openDesk(exampleSession('trap-same-time'));
     const [first] = exampleSession('trap-same-time').index.drawing.chosen;
     head.seek((first?.seq ?? Infinity) - 1);
@@ -154,7 +154,7 @@ describe('the board', () => {
     expect(texts('.note.fault')).toEqual([expect.stringMatching(/^should be: #\d/)]);
   });
 
-  test('shows the letters of an act together, and marks one that is captured', () => {
+  test('shows the letters of one move together, and marks one that is captured', () => {
     const { head } = openDesk(crossing, { at: 1 });
     const letters = () => texts('.valley .slip').map((one) => one.replaceAll(/\s+/g, ' '));
     expect(letters()).toEqual([1, 2, 3].map((n) => `prepare #1 from officer 1 ↑ to general ${n}`));
@@ -163,7 +163,7 @@ describe('the board', () => {
     expect(letters()).toContain('prepare #1 from officer 1 ↑ to general 3 captured');
   });
 
-  test('shows the report that a correct officer never got, in the red army’s hands', async () => {
+  test('shows a promise that never reached its officer as held by the red army', async () => {
     const session = sessionOf(writeRecord(await playBattle({ seed: 'a', seats: ['P1', 'P2', 'A1'], sets: true })));
     const { seq } = session.index.events.find(({ letter }) => letter?.kind === 'accept' && letter.n === 2);
     openDesk(session, { at: seq });
@@ -183,7 +183,7 @@ describe('the board', () => {
     ['battle-stalemate', 0, 0, 0],
     ['two-phase-commit/all-ready', 1, 3, 0],
     ['two-phase-commit/one-veto', 0, 0, 0],
-  ])('ends %s with the battle, and shows none of it before', (name, ...drawn) => {
+  ])('draws the battle’s outcome at the end of %s, and not before', (name, ...drawn) => {
     const { head } = openDesk(exampleSession(name), { at: 1 });
     const counts = () => ['.rays', '.arrow:not(.repelled)', '.arrow.repelled'].map((one) => texts(one).length);
     expect(counts()).toEqual([0, 0, 0]);

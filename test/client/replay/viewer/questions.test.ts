@@ -32,14 +32,14 @@ async function offered(session, move, veiled = false) {
 test.each([
   ['the crossing scene', () => crossing],
   ['a battle', async () => sessionOf(writeRecord(await playBattle({ seed: 'a', seats: ['P1', 'A1'], sets: true })))],
-])('at the end of %s, there are three questions, and each changes the result', async (_, open) => {
+])('at the end of %s, three what-if questions are offered, and each changes the result', async (_, open) => {
   const session = await open();
   const answers = (await offered(session, Infinity)).map(({ game }) => game.result(cast));
   expect(answers).toHaveLength(3);
   expect(answers).not.toContain(gameOf(session).result(cast));
 });
 
-test('a broken game asks first about its mistake, wherever the reader is', async () => {
+test('if agreement broke, the first what-if question is about the mistake, at any replay position', async () => {
   const [{ question, game }] = await offered(exampleSession('story-stubborn'), 2);
   expect([question, game.result(cast)]).toEqual([
     'What if officer 1 had proposed #3\u00a007:00?',
@@ -47,7 +47,7 @@ test('a broken game asks first about its mistake, wherever the reader is', async
   ]);
 });
 
-test('a battle that ended when the armies parted is played out once its mistake is corrected', async () => {
+test('a battle that ended early on conflicting orders is played to its end once its mistake is corrected', async () => {
   const mistaken = { A1: 'accepts-all', A2: 'accepts-all', A3: 'accepts-all' };
   const battle = await playBattle({ seed: 'b', seats: ['P1', 'P2', 'A1', 'A2', 'A3'], sets: true, mistaken });
   const [{ line, game }] = await offered(sessionOf(writeRecord(battle)), 0);
@@ -60,19 +60,19 @@ test('for a mistake that only the notebook shows, the question is about keeping 
   expect(question).toMatch(/had kept the rules\?$/);
 });
 
-test('two-phase commit asks about its mistake', async () => {
+test('a two-phase commit game offers a what-if question about its mistake', async () => {
   const found = await offered(exampleSession('two-phase-commit/break-t3'), 0);
   expect(found.map(({ question }) => question)).toEqual([expect.stringMatching(/had kept the rules\?$/)]);
 });
 
-test('while the rest is hidden, no question is about a later move', async () => {
+test('while later moves are hidden, no what-if question is about one of them', async () => {
   const session = exampleSession('story-stubborn');
   const found = await offered(session, 11, true);
   expect(found.length).toBeGreaterThan(1);
   expect(found.map(({ question }) => question).join()).not.toMatch(/#3|rules/);
 });
 
-test('while the rest is hidden, no question gives away a later hold or a later mistake', async () => {
+test('while later moves are hidden, no what-if question gives away a later delayed letter or mistake', async () => {
   const mistaken = { A1: 'accepts-all', A2: 'accepts-all', A3: 'accepts-all' };
   const battle = await playBattle({ seed: 'b', seats: ['P1', 'P2', 'A1', 'A2', 'A3'], sets: true, mistaken });
   const session = sessionOf(writeRecord(battle));
@@ -82,12 +82,12 @@ test('while the rest is hidden, no question gives away a later hold or a later m
   expect(await questionsAt(lines.findIndex(({ fault }) => fault))).not.toMatch(/general 3 and general 2/);
 });
 
-test('a letter that never arrived isn’t said to arrive sooner', async () => {
+test('for a letter that never arrived, the question is “What if it had reached…”, not about arriving sooner', async () => {
   const [{ question }] = await offered(crossing, 4);
   expect(question).toBe('What if “prepare #1” had reached general 3?');
 });
 
-test('a double press on a question stays in its side line', async () => {
+test('double-clicking a what-if question doesn’t also press “Back to the game as played”', async () => {
   openDesk(exampleSession('story-stubborn'), { at: 48 });
   await pressButton(/^What if officer 1 had proposed/);
   await fireEvent.click(await screen.findByRole('button', { name: 'Back to the game as played' }), { detail: 2 });
@@ -95,7 +95,7 @@ test('a double press on a question stays in its side line', async () => {
 });
 
 test.each(seedsFrom(1, 12))(
-  'every what-if question of a random game has a text, and a side line that is played out: seed %i',
+  'every what-if question of a random game has a text, and an alternative game played to its end: seed %i',
   async (seed) => {
     const { header, events } = randomGame(seed, { armies: 3, slips: 0.1 });
     const session = sessionOf(writeRecord({ header: { ...crossing.record.header, ...header }, events }));

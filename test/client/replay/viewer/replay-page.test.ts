@@ -39,7 +39,7 @@ test('a game that this browser doesn’t have shows an error, with a link to Pas
   expect(screen.getByRole('link', { name: 'Go to past games' }).getAttribute('href')).toBe('/replay');
 });
 
-test('a flawed record is not shown but explained, by its line', async () => {
+test('a malformed record shows an error with its line number instead of a replay', async () => {
   const [header = ''] = exampleText('story-crossing').split('\n');
   body = { kind: 'record', text: `${header}\nnonsense\n` };
   render(ReplayPage);

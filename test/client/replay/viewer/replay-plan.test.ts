@@ -43,7 +43,7 @@ test.each([
   ['first-report', kit, 'workshop'],
   ['no-promise', kit, 'sandbox'],
   ['leave-after-yes', commitKit, undefined],
-] as const)('the replay and the card of a win in %s blame nobody', async (puzzle, using, id) => {
+] as const)('the replay and library card of a win in puzzle %s blame no player', async (puzzle, using, id) => {
   const card = store(using, puzzle, id);
   render(ReplayPage);
   await fireEvent.click(await screen.findByRole('button', { name: 'Verdict' }));
@@ -61,7 +61,7 @@ test.each([
   expect(story?.headline.words).toBe(document.querySelector('.result h2')?.textContent);
 });
 
-test('a puzzle’s replay has only its officers, and ends with the line at fault', async () => {
+test('a puzzle’s replay shows only the officers in that puzzle, and ends by quoting the plan’s faulty rule', async () => {
   store(kit, 'accept-everything');
   render(ReplayPage);
   await screen.findByRole('slider');

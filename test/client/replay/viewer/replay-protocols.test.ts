@@ -22,39 +22,42 @@ afterEach(cleanup);
 
 const judged = ({ record }) => judge(PROTOCOLS, { ok: true, record });
 
-describe.each(['story-stubborn', 'vanished-officer', BLOCKED, SPLIT, 'two-phase-commit/burnt-votes'])('%s', (name) => {
-  const session = exampleSession(name);
+describe.each(['story-stubborn', 'vanished-officer', BLOCKED, SPLIT, 'two-phase-commit/burnt-votes'])(
+  'the replay of %s',
+  (name) => {
+    const session = exampleSession(name);
 
-  test('every event has a caption, from every seat', () => {
-    for (const as of ['all', ...sessionSeats(session)]) {
-      const track = gameOf(session).track(as);
-      const told = track.seqs.map((seq) => track.words(seq, castOf(session.record.header)));
-      expect(told.filter((words) => /^$|undefined|Something happens/.test(words))).toEqual([]);
-    }
-  });
+    test('every event has a caption, from every seat', () => {
+      for (const as of ['all', ...sessionSeats(session)]) {
+        const track = gameOf(session).track(as);
+        const told = track.seqs.map((seq) => track.words(seq, castOf(session.record.header)));
+        expect(told.filter((words) => /^$|undefined|Something happens/.test(words))).toEqual([]);
+      }
+    });
 
-  test('its turning points are in chronological order', () => {
-    const part = replayPartOf(protocolIn(OFFERED_PROTOCOLS, session.record.header).full.value);
-    const account = part.account(judged(session).verdict, session.index);
-    const seqs = part.stops(session.index, account).map(({ seq }) => seq);
-    expect(seqs.length).toBeGreaterThan(3);
-    expect(seqs).toEqual(seqs.toSorted((a, b) => a - b));
-  });
+    test('its turning points are in chronological order', () => {
+      const part = replayPartOf(protocolIn(OFFERED_PROTOCOLS, session.record.header).full.value);
+      const account = part.account(judged(session).verdict, session.index);
+      const seqs = part.stops(session.index, account).map(({ seq }) => seq);
+      expect(seqs.length).toBeGreaterThan(3);
+      expect(seqs).toEqual(seqs.toSorted((a, b) => a - b));
+    });
 
-  test('the keyboard reaches its end and its start', async () => {
-    const { head } = openDesk(session);
-    await fireEvent.keyDown(window, { key: 'End' });
-    expect(head.seq).toBe(session.index.seqs.at(-1));
-    await fireEvent.keyDown(window, { key: 'Home' });
-    expect(head.seq).toBe(0);
-  });
-});
+    test('the keyboard reaches its end and its start', async () => {
+      const { head } = openDesk(session);
+      await fireEvent.keyDown(window, { key: 'End' });
+      expect(head.seq).toBe(session.index.seqs.at(-1));
+      await fireEvent.keyDown(window, { key: 'Home' });
+      expect(head.seq).toBe(0);
+    });
+  },
+);
 
 test.each([
   [BLOCKED, /decided to commit.*raided.*Blocked.*can only wait/],
   [SPLIT, /broke the rule.*wasn’t all or none/],
   ['two-phase-commit/one-veto', /said no.*decided to abort.*every army went home/],
-])('the tour of %s tells its story', (name, story) => {
+])('the captions at the turning points of %s tell the game’s story in order', (name, story) => {
   const session = exampleSession(name);
   const stops = new ReplayedGame(session, judged(session).verdict).stops('all');
   expect(stops.map(({ words }) => words(namedCast(castOf(session.record.header)))).join(' ')).toMatch(story);

@@ -139,7 +139,7 @@ describe('the list of moves', () => {
     expect(current().querySelector('.diamond').textContent).toMatch(/07:00.*chosen/);
   });
 
-  test('a follower sees no later move, consequence or result', () => {
+  test('someone who is following a presenter sees no later move, consequence or result', () => {
     openDesk(stubborn, { at: 48, presenter: { follows: true, onrejoin() {} } });
     expect(list().getAllByRole('button').at(-1)).toBe(current());
     expect(document.body.textContent).not.toMatch(/accepts #3|Consensus|Verdict|What if|and 06:00/);

@@ -44,7 +44,7 @@ describe('as one player saw it', () => {
     expect(document.querySelector('.caption .words').textContent).toContain('#3');
   });
 
-  test('its own mistakes are told, and nobody else’s', () => {
+  test('the player’s own mistakes are shown, and nobody else’s', () => {
     const stubborn = exampleSession('story-stubborn');
     expect(marked(stubborn, 'P1').join()).toContain('officer 1 breaks a rule');
     expect(marked(stubborn, 'P2').join()).not.toContain('breaks');

@@ -10,7 +10,7 @@ const PLAYED = playWithBots(newPlay(headerFor('track 1', { capture: 0.2, delay: 
 const played = sessionOf(writeRecord({ header: PLAYED.header, events: PLAYED.events }));
 const crossing = exampleSession('story-crossing');
 
-describe('a track', () => {
+describe('a replay’s list of events for one viewpoint', () => {
   test('gives each event a caption and a unique number, from every viewpoint', () => {
     for (const as of ['all', ...seatsOf(3)] as const) {
       const track = gameOf(played).track(as);

@@ -97,7 +97,7 @@ describe('the verdict and its explanation', () => {
 
 describe('turning points', () => {
   test.each(['story-sequential', 'story-stubborn', 'two-to-blame', 'duel', 'battle-luck', 'value-unconventional'])(
-    'every stop has its words in both languages: %s',
+    'every turning point has a caption in both languages: %s',
     (name) => {
       const { session, verdict } = opened(name);
       const stops = stopsOf(session.index, paxos.replay.account(verdict, session.index));

@@ -79,7 +79,7 @@ describe('rain that erases a notebook', () => {
   const { record, verdict, log, index } = played('lost-notebook', 'A2');
   const RAIN = 'Rain erases general 2’s notebook';
 
-  test('has its own mark and its own stops, in place of violations', () => {
+  test('has its own diagram mark and turning points, instead of being shown as a violation', () => {
     expect(
       index.drawing.marks
         .filter(({ type }) => type === 'mishap' || type === 'violation')
@@ -92,7 +92,7 @@ describe('rain that erases a notebook', () => {
     ]);
   });
 
-  test('is G10 in the verdict, but is charged to no player', () => {
+  test('appears in the verdict as a lost notebook (rule G10), but is blamed on no player', () => {
     const sheet = render(VerdictPanel, { game: gameOf({ kind: 'record', protocol: paxos, record: index, index }) })
       .container.textContent;
     expect(sheet).toContain('G10');
@@ -138,7 +138,7 @@ describe('a raid', () => {
   const { record, verdict, index } = played('vanished', 'P2');
   const RAID = 'The red army raids officer 1';
 
-  test('is in the diagram, the events, the tour and the raided seat’s perspective alone', () => {
+  test('appears in the diagram, the event list and the turning points, and in no seat’s view but the raided one', () => {
     expect(index.drawing.marks.map((mark) => markTitle(diagramPartOf(paxos), mark))).toContain(RAID);
     expect(rowsOf(trackOfRecord(paxos, index))).toContain(RAID);
     expect(replay.stops(index, replay.account(verdict, index)).map(stopWords).join()).toContain(
@@ -148,7 +148,7 @@ describe('a raid', () => {
     expect(rowsOf(trackOfSeat(paxos, perspectiveOf(index, 'P2')))).not.toContain(RAID);
   });
 
-  test('is skipped if a foreign record names no seat of the game', () => {
+  test('is skipped if an imported record gives it a seat that isn’t in the game', () => {
     const events = [{ seat: 'P9' }, { seat: 7 }, {}, { seat: 'A1' }].map((fields, i) => ({
       seq: i + 1,
       at: 0,
@@ -160,7 +160,7 @@ describe('a raid', () => {
     ]);
   });
 
-  test('doesn’t stop a fork, in which the seat plays again', () => {
+  test('doesn’t prevent continuing the replay as a live game, in which the raided seat plays again', () => {
     expect(index.events.map(playableEvent)).not.toContain(null);
     expect(forkedEvents(index.events, record.header.valley, []).map(({ type }) => type)).not.toContain('crashed');
   });

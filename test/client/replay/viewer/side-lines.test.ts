@@ -42,7 +42,7 @@ async function loseProposal() {
   await press('Lose', await row(/^accept #2.*to general 3/));
 }
 
-describe('a side line', () => {
+describe('a what-if branch of a replay', () => {
   test('has its own result, is finished in one press, and stays in the list of the game as played', async () => {
     const { head } = openDesk(crossing, { at: 27 });
     await loseProposal();
@@ -76,7 +76,7 @@ describe('a side line', () => {
     expect([result(), branches()]).toEqual(['Consensus reached: 07:00', []]);
   });
 
-  test('G3: can replace the move on screen with a wrong one', async () => {
+  test('can replace the move on screen with a wrong one, such as accepting below the promise (G3)', async () => {
     openDesk(crossing, { at: 24 });
     await press('Another move…');
     await press('Accept', await row(/^accept #1.*to general 2/));
@@ -110,10 +110,10 @@ describe('a side line', () => {
   });
 });
 
-describe('the address', () => {
+describe('a replay’s URL', () => {
   const open = () => render(OpenSession, { id: null, session: crossing, name: 'Crossing' });
 
-  test('brings back the line and the moment, and the browser keeps the line for the next visit', async () => {
+  test('restores the what-if branch and the position, and the browser keeps the branch for the next visit', async () => {
     history.replaceState(null, '', '/replay/some?at=27');
     open();
     await loseProposal();
@@ -140,7 +140,7 @@ describe('the address', () => {
       'is impossible in this game',
       `#~${packFragment([{ from: 0, events: [{ seq: 1, at: 0, type: 'delivered', letter: 'x' }] }])}`,
     ],
-  ])('says so if its line %s', async (_, hash) => {
+  ])('causes a “damaged or incomplete” alert if its what-if branch %s', async (_, hash) => {
     history.replaceState(null, '', `/replay/some?line=1${hash}`);
     open();
     expect((await screen.findByRole('alert')).textContent).toContain('damaged or incomplete');
@@ -148,27 +148,30 @@ describe('the address', () => {
   });
 });
 
-test.each(seedsFrom(1, 100))('each correction of a random game opens, and so does its finish: seed %i', (seed) => {
-  const { header, events } = randomGame(seed, { armies: 3, slips: 0.12 });
-  const game = gameOf(sessionOf(writeRecord({ header: { ...crossing.record.header, ...header }, events })));
-  const { record, protocol } = game.session;
-  const cast = namedCast(protocol.words.cast);
-  const lines = game
-    .lines('all')
-    .filter(({ fault }) => fault)
-    .flatMap(({ first, last }) => [
-      game.correctionOf(first),
-      sideLineOf(record, applyReaderAction(record, last, { type: 'deliver-all' })),
-      sideLineOf(record, applyReaderAction(record, last, { type: 'finish', like: { events, from: last } })),
-    ]);
-  for (const side of [game, ...lines.map((line) => game.along(line))]) {
-    const told = side.stops('all').map(({ words, reason }) => `${words(cast)} ${reason?.(cast) ?? ''}`);
-    expect([side.result(cast), ...told].join()).not.toMatch(/undefined|NaN|\{/);
-  }
-});
+test.each(seedsFrom(1, 100))(
+  'correcting or playing on from each mistake of a random game gives well-formed captions and results: seed %i',
+  (seed) => {
+    const { header, events } = randomGame(seed, { armies: 3, slips: 0.12 });
+    const game = gameOf(sessionOf(writeRecord({ header: { ...crossing.record.header, ...header }, events })));
+    const { record, protocol } = game.session;
+    const cast = namedCast(protocol.words.cast);
+    const lines = game
+      .lines('all')
+      .filter(({ fault }) => fault)
+      .flatMap(({ first, last }) => [
+        game.correctionOf(first),
+        sideLineOf(record, applyReaderAction(record, last, { type: 'deliver-all' })),
+        sideLineOf(record, applyReaderAction(record, last, { type: 'finish', like: { events, from: last } })),
+      ]);
+    for (const side of [game, ...lines.map((line) => game.along(line))]) {
+      const told = side.stops('all').map(({ words, reason }) => `${words(cast)} ${reason?.(cast) ?? ''}`);
+      expect([side.result(cast), ...told].join()).not.toMatch(/undefined|NaN|\{/);
+    }
+  },
+);
 
 test.each(seedsFrom(1, 60))(
-  'a line made by hand has no result until it is finished, and then has the judge’s: seed %i',
+  'a hand-made what-if branch has no result until it is finished, and then has the judge’s verdict: seed %i',
   (seed) => {
     const chance = prngOf(seed);
     const { header, events } = randomGame(seed, { armies: 3, slips: 0.12 });
@@ -190,7 +193,7 @@ test.each(seedsFrom(1, 60))(
   },
 );
 
-test('an unfinished line of a broken game isn’t compared with the game as played', async () => {
+test('an unfinished what-if branch says only “No result yet”, even if the real game broke agreement', async () => {
   openDesk(stubborn, { at: 48 });
   await press('Another move…');
   await press('Lose', await row(/^accept #3.*to general 1/));
@@ -204,7 +207,7 @@ test('a lecturer can hide what comes next', async () => {
   expect(document.body.textContent).not.toContain('broken');
 });
 
-test('Download gives the game on screen', async () => {
+test('Download saves the what-if game while it is on screen, and otherwise the game as played', async () => {
   const saved = vi.spyOn(files, 'saveFile').mockReturnValue();
   const card = { id: 'some', origin: 'file', name: 'game', seat: null };
   vi.spyOn(library, 'find').mockResolvedValue({ card, body: { kind: 'record', text: stubborn.text } });

@@ -17,7 +17,7 @@ test('marks who is away and for whom a bot plays, until they are back', async ()
   expect(captions()).toEqual(['general 1', 'general 2', 'officer 1']);
 });
 
-test('says only for a while that a bot plays for a friend, whose name stays marked', async () => {
+test('the notice that a bot plays for a friend disappears after a while, but the seat stays marked', async () => {
   vi.useFakeTimers();
   onTestFinished(() => vi.useRealTimers());
   const view = friendsView({ A1: 'Bo', P1: 'Ada' }, 'Ada');

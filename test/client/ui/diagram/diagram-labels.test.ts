@@ -22,7 +22,7 @@ describe.each([
   ['en', { turned: false, units: unitsForWidth(600) }],
   ['zh', { turned: false, units: unitsForWidth(900) }],
   ['en', { turned: true, breadth: 360 }],
-])('in %s, at %o', (tag, size) => {
+])('diagram labels in the language %s, at the size %o', (tag, size) => {
   function drawn(record) {
     language.choose(tag);
     const index = paxos.replay.index(record);
@@ -43,7 +43,7 @@ describe.each([
     (name) => expect(drawn(exampleSession(name).record).missing).toEqual([]),
   );
 
-  test('the stubborn officer’s two reports are labelled', () => {
+  test('both promises that report a vote to the officer in the story-stubborn example are labelled', () => {
     const { said } = drawn(exampleSession('story-stubborn').record);
     expect(said.filter((text) => text.includes('#3('))).toHaveLength(2);
   });
@@ -80,39 +80,42 @@ test.each([
   ['paxos', 'en', 455, paxos],
   ['paxos', 'zh', 360, paxos],
   ['two-phase-commit', 'en', 390, twoPhaseCommit],
-])('in rows, no labels or marks touch, and a label keeps to its letter (%s, %s, %i)', (id, tag, breadth, protocol) => {
-  language.choose(tag);
-  let checked = 0;
-  for (const seed of seedsFrom(1, 150)) {
-    const record = sloppyGame(id, seed);
-    const { drawing, header, seen } = replayPartForGame(protocol, record.header).index(record);
-    const rows = layOutInRows(drawing, header, seen);
-    const picture = pictureOf(
-      rows,
-      rowPictureOptions(rows, breadth, 0, rows.time / MS_PER_UNIT),
-      pictureWords(diagramPartOf(protocol)),
-    );
-    const marks = picture.marks.map(({ key, mark, point }) => ({
-      ...mark,
-      key,
-      box: markBox(picture, mark.shape, point),
-    }));
-    const covered = marks.filter((a) =>
-      marks.some((b) => a.seat === b.seat && a.time < b.time && boxesOverlap(a.box, b.box)),
-    );
-    const touching = picture.labels.filter((a) =>
-      [...picture.labels, ...marks].some((b) => a !== b && boxesOverlap(grown(a.box, 3), b.box)),
-    );
-    const adrift = picture.letters.filter((letter) => {
-      const label = picture.labels.find(({ key }) => key === `letter ${letter.key}`);
-      if (label === undefined) return false;
-      checked += 1;
-      return !lineCrossesBox(
-        letter,
-        label.leader ? grown({ ...label.leader.end, width: 0, height: 0 }, 1) : grown(label.box, 9),
+])(
+  'in the row layout, no labels or marks touch, and each label stays by its letter (%s, %s, %i)',
+  (id, tag, breadth, protocol) => {
+    language.choose(tag);
+    let checked = 0;
+    for (const seed of seedsFrom(1, 150)) {
+      const record = sloppyGame(id, seed);
+      const { drawing, header, seen } = replayPartForGame(protocol, record.header).index(record);
+      const rows = layOutInRows(drawing, header, seen);
+      const picture = pictureOf(
+        rows,
+        rowPictureOptions(rows, breadth, 0, rows.time / MS_PER_UNIT),
+        pictureWords(diagramPartOf(protocol)),
       );
-    });
-    expect({ covered, touching, adrift }, `seed ${seed}`).toEqual({ covered: [], touching: [], adrift: [] });
-  }
-  expect(checked).toBeGreaterThan(50);
-});
+      const marks = picture.marks.map(({ key, mark, point }) => ({
+        ...mark,
+        key,
+        box: markBox(picture, mark.shape, point),
+      }));
+      const covered = marks.filter((a) =>
+        marks.some((b) => a.seat === b.seat && a.time < b.time && boxesOverlap(a.box, b.box)),
+      );
+      const touching = picture.labels.filter((a) =>
+        [...picture.labels, ...marks].some((b) => a !== b && boxesOverlap(grown(a.box, 3), b.box)),
+      );
+      const adrift = picture.letters.filter((letter) => {
+        const label = picture.labels.find(({ key }) => key === `letter ${letter.key}`);
+        if (label === undefined) return false;
+        checked += 1;
+        return !lineCrossesBox(
+          letter,
+          label.leader ? grown({ ...label.leader.end, width: 0, height: 0 }, 1) : grown(label.box, 9),
+        );
+      });
+      expect({ covered, touching, adrift }, `seed ${seed}`).toEqual({ covered: [], touching: [], adrift: [] });
+    }
+    expect(checked).toBeGreaterThan(50);
+  },
+);

@@ -100,7 +100,7 @@ test('scrolling reaches every letter of a long game, though only some are drawn 
   expect(met.size).toBe(done.length + open.size);
 });
 
-test('long waits between events that share a row are drawn', () => {
+test('every letter is still drawn when there are long waits between events that share a row', () => {
   const { header, events } = exampleSession('story-crossing').record;
   const index = paxos.replay.index({ header, events: events.map((event) => ({ ...event, at: event.seq * 60_000 })) });
   render(ScrollingDiagram, { ...replay, index });
@@ -141,7 +141,7 @@ describe('letters and marks', () => {
   });
 });
 
-test('a veiled diagram draws nothing after the playhead', () => {
+test('with future events hidden, the diagram draws nothing after the playhead', () => {
   render(ScrollingDiagram, { ...replay, seq: 7, veiled: true });
   expect(Math.max(...all('[data-seq]').map((one) => Number(one.getAttribute('data-seq'))))).toBe(7);
 });

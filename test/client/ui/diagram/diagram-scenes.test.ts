@@ -75,7 +75,7 @@ const smaller = ({ x, y, width, height }: Box) => ({
 
 for (const scene of ['story-sequential', 'story-crossing'] as const) {
   describe(scene, () => {
-    test('tells the story’s letters in the story’s order', () => {
+    test('the diagram draws the example game’s letters in the expected order', () => {
       expect(lettersOf(pictureIn(scene, false)).map(told)).toEqual(LETTERS[scene]);
     });
 

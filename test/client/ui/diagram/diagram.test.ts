@@ -28,7 +28,7 @@ describe('drawing a growing list of events', () => {
     expect(drawing.upTo('game-1', { armies }, counted)).toEqual(drawn({ armies, seen }));
   });
 
-  test('starts anew with another session', () => {
+  test('starts from scratch when it is given a different game', () => {
     const drawing = new LiveDiagram(paxos);
     drawing.upTo('game-1', { armies }, seen);
     expect(drawing.upTo('game-2', { armies }, seen.slice(0, 3))).toEqual(drawn({ armies, seen }, 3));

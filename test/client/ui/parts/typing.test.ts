@@ -25,8 +25,8 @@ const TOKEN = 'aB3-_xyz'.repeat(4);
 const field = () => screen.getByRole<HTMLInputElement>('textbox');
 const type = (input: HTMLElement, value: string) => fireEvent.input(input, { target: { value } });
 
-describe('an input method', () => {
-  test('the lesson editor stores a number at once, and leaves its text alone', async () => {
+describe('typing with an input method (IME)', () => {
+  test('the lesson editor stores a full-width number at once, without rewriting the field’s text', async () => {
     let text = JSON.stringify(oneOfficer);
     const editing = new EditedLesson(
       () => text,
@@ -38,7 +38,7 @@ describe('an input method', () => {
     expect([field().value, JSON.parse(text)]).toMatchObject(['１２。５', { night: 12_500 }]);
   });
 
-  test('keeps the Escape that cancels a composition from closing a dialog', async () => {
+  test('the Escape that cancels a composition doesn’t close the dialog', async () => {
     const view = deskView();
     const meeting = { ...view.meetings[0], steps: view.agenda.steps };
     render(AgendaEditor, { model: fakeModel(view).model, view, meeting, onclose: vi.fn() });
@@ -62,7 +62,7 @@ describe('full-width characters and the digits of other scripts', () => {
   });
 });
 
-describe('a code', () => {
+describe('a room or class code in pasted text', () => {
   test.each([
     'Ｋ７Ｑ\u3000４ＭＸ',
     'ｋ７ｑー４ｍｘ',
@@ -121,6 +121,6 @@ test.each([
   ['AZERTY’s §', { key: '§', code: 'Slash', shiftKey: true }, null],
   ['Turkish F’s Ç', { key: 'ç', code: 'KeyB' }, null],
   ['a composition', { key: 'j', code: 'KeyJ', isComposing: true }, null],
-])('a replay shortcut: %s', (_, press, order) => {
+])('replay shortcuts map a key press to the right action, or none, across keyboard layouts: %s', (_, press, order) => {
   expect(shortcutOf(new KeyboardEvent('keydown', press))).toEqual(order);
 });

@@ -28,7 +28,7 @@ test.each([
   expect(headline(kind, false)).toEqual([words, false]);
 });
 
-test('the lesson’s own headline needs every goal', () => {
+test('a lesson’s custom headline is shown only if every goal is reached', () => {
   const lesson = { headline: { en: 'You broke it' } };
   expect(headline('broken', true, lesson)).toEqual(['You broke it', true]);
   expect(headline('broken', false, lesson)).toEqual(['Goal missed', false]);

@@ -215,37 +215,42 @@ test.each([
   { who: 'a replaced link', role: 'co-instructor', next: { type: 'relink', token: newToken() }, may: [] },
   { who: 'a student', n: 2, may: ['class', 'room'], token: ({ tokens }) => tokens[0] },
   { who: 'a stranger', may: [], token: () => newToken() },
-])('$who: only what is allowed is served', async ({ role, sections, next, token, may, n = 1 }) => {
-  const scene = await teamClass();
-  const { term, room, session } = scene;
-  const { code } = term;
-  await term.phone.request('claim', { code, name: ['Ada', 'Zebulon'][n - 1], token: newToken(), again: false });
-  const [{ claim }] = (await term.desk()).claims;
-  const sender = await (role ? scene.invite('Tam', role, sections) : scene.connect(token(scene)));
-  if (next) await scene.team({ ...next, colleague: 't1' });
+])(
+  '$who is served the requests that their access allows, and refused all others',
+  async ({ role, sections, next, token, may, n = 1 }) => {
+    const scene = await teamClass();
+    const { term, room, session } = scene;
+    const { code } = term;
+    await term.phone.request('claim', { code, name: ['Ada', 'Zebulon'][n - 1], token: newToken(), again: false });
+    const [{ claim }] = (await term.desk()).claims;
+    const sender = await (role ? scene.invite('Tam', role, sections) : scene.connect(token(scene)));
+    if (next) await scene.team({ ...next, colleague: 't1' });
 
-  const body = JSON.stringify({ code, token: sender.token, data: 'AAAA' });
-  const upload = await fetch(`${term.origin}/pictures`, {
-    method: 'POST',
-    headers: { 'content-type': 'application/json' },
-    body,
-  });
-  expect.soft(['bad-token', ...DENIALS].includes((await upload.json()).code), 'pictures').toBe(!may.includes('manage'));
+    const body = JSON.stringify({ code, token: sender.token, data: 'AAAA' });
+    const upload = await fetch(`${term.origin}/pictures`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body,
+    });
+    expect
+      .soft(['bad-token', ...DENIALS].includes((await upload.json()).code), 'pictures')
+      .toBe(!may.includes('manage'));
 
-  for (const [need, group] of Object.entries(requests({ code, room, session, claim, n }))) {
-    for (const [label, fields] of Object.entries(group)) {
-      const answer = await send(sender, label, fields);
-      expect.soft(['bad-request', 'too-fast', 'store-down'], label).not.toContain(answer.code);
-      expect
-        .soft(!DENIALS.includes(answer.code), `${label}: ${answer.code}`)
-        .toBe(need === 'nothing' || may.includes(need));
-      if (label === 'relink' && answer.ok) await sender.enterClass(fields.token);
+    for (const [need, group] of Object.entries(requests({ code, room, session, claim, n }))) {
+      for (const [label, fields] of Object.entries(group)) {
+        const answer = await send(sender, label, fields);
+        expect.soft(['bad-request', 'too-fast', 'store-down'], label).not.toContain(answer.code);
+        expect
+          .soft(!DENIALS.includes(answer.code), `${label}: ${answer.code}`)
+          .toBe(need === 'nothing' || may.includes(need));
+        if (label === 'relink' && answer.ok) await sender.enterClass(fields.token);
+      }
     }
-  }
 
-  const heard = JSON.stringify(sender.received);
-  if (sections) expect(heard.match(/.{0,80}([Zz]ebulon|"[spr]2")/)?.[0]).toBeUndefined();
-  else if (may.includes('read')) expect(heard).toContain('Zebulon');
-  for (const secret of [scene.owner.token, hashToken(scene.owner.token), hashToken(sender.token)])
-    expect(heard).not.toContain(secret);
-});
+    const heard = JSON.stringify(sender.received);
+    if (sections) expect(heard.match(/.{0,80}([Zz]ebulon|"[spr]2")/)?.[0]).toBeUndefined();
+    else if (may.includes('read')) expect(heard).toContain('Zebulon');
+    for (const secret of [scene.owner.token, hashToken(scene.owner.token), hashToken(sender.token)])
+      expect(heard).not.toContain(secret);
+  },
+);

@@ -161,7 +161,7 @@ describe('a student with the assignment’s link', () => {
     expect(await player.act({ type: 'resume' })).toMatchObject({ ok: true });
   });
 
-  test('nobody is told what their part in a version-1 lesson does next', async () => {
+  test('is sent no cues for the next move in a lesson of format version 1', async () => {
     await handOutScripted();
     const player = await playing('Li', newToken(), 2);
     expect(player.room?.lesson).toMatchObject({ id: 'scripted' });
@@ -275,7 +275,7 @@ describe('an attempt’s result', () => {
     expect(instructor.desk.played.map(({ session }) => session)).toEqual([first.session]);
   });
 
-  test('a scene’s question is marked by the first answer, and one that dawn cuts off earns nothing', async () => {
+  test('a lesson’s question is marked by the first answer, and earns nothing if the game ends before it is answered', async () => {
     const [wrong, early] = [await playing('Li'), await playing('Wang')];
     for (const player of [wrong, early]) await follow(player, () => player.view.cue?.task === 'ask');
     const { key, options } = cuedQuestion(paxos, wrong.view) ?? expect.fail('no question');
@@ -299,7 +299,7 @@ describe('an attempt’s result', () => {
     expect(marks.p1).toMatchObject({ understanding: marks.p2.understanding, byConcept: marks.p2.byConcept });
   });
 
-  test('in a version-1 lesson, the first answer counts, once its moment has come', async () => {
+  test('in a lesson of format version 1, only the first answer given after the question is due counts', async () => {
     await handOutScripted();
     const player = await playing('Li', newToken(), 2);
     const say = (question: number, answer: boolean) => player.arrange({ type: 'reply', question, answer });

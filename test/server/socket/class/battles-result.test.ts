@@ -37,7 +37,7 @@ test('a lone student’s battles and mistakes stay off the projector', async () 
   expect(live.desk.view.battles).toEqual({ score: { blue: 0, red: 0 }, missed: [] });
 });
 
-test('the shortlist leads with the two concepts that the most students missed', async () => {
+test('the shortlist of moments to discuss starts with the two concepts that the most students missed', async () => {
   const live = await started(['reporting', 'reporting', 'reporting', 'accepting', 'accepting', 'accepting']);
   await live.play(4);
   expect(live.desk.view.battles.missed).toEqual([]);
@@ -50,7 +50,7 @@ test('the shortlist leads with the two concepts that the most students missed', 
   expect(leading).toEqual(missed.map(({ concept }) => concept));
 });
 
-test('right proofs and announcements are ungraded evidence, which changes no mark', async () => {
+test('correctly showing and announcing that a time is chosen is recorded per concept, but changes no mark', async () => {
   const [before, now] = [await started(['correct', 'correct'], {}), await started(['correct', 'correct'])];
   for (const live of [before, now]) {
     await live.play(2);
@@ -96,7 +96,7 @@ test('the dashboard is sent the warning that a student is looking at, before the
   expect(warned().stuck).toBeUndefined();
 });
 
-test('an absent student hasn’t missed a vote that didn’t count', async () => {
+test('a vote that didn’t count is not listed as a missed activity for an absent student', async () => {
   const live = await started(['correct', 'correct']);
   await live.play(1);
   await live.next();
@@ -110,23 +110,26 @@ test('an absent student hasn’t missed a vote that didn’t count', async () =>
 test.each([
   [undefined, ['arrive', 'brief', 'missions', 'end']],
   [10, ['arrive', 'missions', 'end']],
-])('the meeting that a client of version %s begins after battles has the steps %j', async (version, kinds) => {
-  const live = await BattleClass.open('week two');
-  const steps = ['arrive', 'battles', 'end'].map((kind) => ({ kind, minutes: 10, id: kind }));
-  await live.teach({ type: 'set-steps', steps });
-  const line = live.server.connect(version);
-  await line.ask('enterClass', { code: live.code, token: live.token });
-  const next = async (from) => {
-    await line.ask('teach', { id: newToken(), command: { type: 'next-meeting', from } });
-    await live.pass(1);
-    return live.desk.view.agenda.steps;
-  };
-  const second = await next(1);
-  expect(second.map(({ kind }) => kind)).toEqual(kinds);
-  expect(second.reduce((sum, { minutes }) => sum + minutes, 0)).toBe(30);
-  expect((await next(2)).map(({ kind, minutes }) => `${kind} ${minutes}`)).toEqual([
-    'arrive 10',
-    'missions 10',
-    'end 10',
-  ]);
-});
+])(
+  'after a meeting of battles, the next meeting started by a client of version %s has the steps %j',
+  async (version, kinds) => {
+    const live = await BattleClass.open('week two');
+    const steps = ['arrive', 'battles', 'end'].map((kind) => ({ kind, minutes: 10, id: kind }));
+    await live.teach({ type: 'set-steps', steps });
+    const line = live.server.connect(version);
+    await line.ask('enterClass', { code: live.code, token: live.token });
+    const next = async (from) => {
+      await line.ask('teach', { id: newToken(), command: { type: 'next-meeting', from } });
+      await live.pass(1);
+      return live.desk.view.agenda.steps;
+    };
+    const second = await next(1);
+    expect(second.map(({ kind }) => kind)).toEqual(kinds);
+    expect(second.reduce((sum, { minutes }) => sum + minutes, 0)).toBe(30);
+    expect((await next(2)).map(({ kind, minutes }) => `${kind} ${minutes}`)).toEqual([
+      'arrive 10',
+      'missions 10',
+      'end 10',
+    ]);
+  },
+);

@@ -46,13 +46,16 @@ describe('seating', () => {
   test.each([
     [1, 0],
     [2, 5],
-  ])('the score of a room of %i covers its sets, unless it would say who erred', async (students, blue) => {
-    const live = await started(students, { sets: true });
-    const [{ code }] = live.rooms;
-    await live.pass(2000, () => live.rooms[0].state.series === 6);
-    const { room } = await live.server.connect().ask('enter', { code, token: live.token, session: null, have: 0 });
-    expect(room.series).toMatchObject({ number: 6, score: { blue, red: 0 } });
-  });
+  ])(
+    'a room of %i keeps its score across sets of battles, but a lone student’s room shows none',
+    async (students, blue) => {
+      const live = await started(students, { sets: true });
+      const [{ code }] = live.rooms;
+      await live.pass(2000, () => live.rooms[0].state.series === 6);
+      const { room } = await live.server.connect().ask('enter', { code, token: live.token, session: null, have: 0 });
+      expect(room.series).toMatchObject({ number: 6, score: { blue, red: 0 } });
+    },
+  );
 
   test('with sets of battles, a room goes straight on to its next set, and a later step begins a new one', async () => {
     const live = await started(2, { sets: true });
@@ -71,7 +74,7 @@ describe('seating', () => {
     expect([live.rooms[0].game.header.ambush.trick, live.rooms[0].state.sets.battles]).toEqual(['delay', []]);
   });
 
-  test('the coach leaves those who have played both roles', async () => {
+  test('coaching is turned off for students who have played both roles', async () => {
     const live = await started(2);
     await live.play(2);
     await live.pass(50, () => live.rooms[0].state.series === 3);
@@ -88,7 +91,7 @@ describe('seating', () => {
     expect(live.rooms[1].playing).toBe(true);
   });
 
-  test('opening many rooms asks about each student only a few times', async () => {
+  test('opening many rooms checks each student’s presence at most three times on average', async () => {
     const live = await BattleClass.open('many');
     await live.arrive(60, 'idle');
     const asked = vi.spyOn(live.classroom.presence, 'wasJustHere');
@@ -97,15 +100,18 @@ describe('seating', () => {
     expect(asked.mock.calls.length).toBeLessThanOrEqual(3 * 60);
   });
 
-  test.each([{}, { story: true }])('a student who was sent to wait plays again once seated: %j', async (step) => {
-    const live = await started(4, step);
-    for (const { student } of live.people.slice(2)) await live.teach({ type: 'move', student, place: null });
-    await live.pass(5);
-    const roles = () => live.people.map((one) => live.placeOf(one)?.role);
-    expect(roles()).toEqual(['player', 'player', undefined, undefined]);
-    await live.teach({ type: 'seat', all: false });
-    expect(roles()).toEqual(Array(4).fill('player'));
-  });
+  test.each([{}, { story: true }])(
+    'a student whom the instructor unseated plays again once reseated, with the step options %j',
+    async (step) => {
+      const live = await started(4, step);
+      for (const { student } of live.people.slice(2)) await live.teach({ type: 'move', student, place: null });
+      await live.pass(5);
+      const roles = () => live.people.map((one) => live.placeOf(one)?.role);
+      expect(roles()).toEqual(['player', 'player', undefined, undefined]);
+      await live.teach({ type: 'seat', all: false });
+      expect(roles()).toEqual(Array(4).fill('player'));
+    },
+  );
 
   test('two leftover students who watch get seats in the battles, even after the instructor swaps them', async () => {
     const live = await BattleClass.open('swapped', { kind: 'play' });
@@ -123,7 +129,7 @@ describe('seating', () => {
     expect(live.people.map((one) => live.placeOf(one).role)).toEqual(Array(8).fill('player'));
   });
 
-  test('the story’s scenes come first, with a part for everybody', async () => {
+  test('the scripted scenes come before the battles, with a part for everybody', async () => {
     const live = await started(6, { story: true });
     expect(sizesOf(live)).toEqual([3, 3]);
     const stories = new Map();
@@ -237,7 +243,7 @@ describe('nobody holds a room up', () => {
     expect(live.people.map((one) => isCovered(live, one))).toEqual([false, false]);
   });
 
-  test('the instructor can hold the next battles, and the next step ends the series', async () => {
+  test('the instructor can hold back the next battle, and moving to the next agenda step ends the series', async () => {
     const live = await started(2);
     await live.teach({ type: 'hold-nights', on: true });
     await live.play(1);
@@ -251,7 +257,7 @@ describe('nobody holds a room up', () => {
   });
 });
 
-describe('with sets, an idle student', () => {
+describe('an idle student, when battles are played in sets', () => {
   const roomOf = (live, person) => live.server.host.rooms.running(live.placeOf(person).room);
   const isCovered = (live, person) => roomOf(live, person).state.chairs.get(live.placeOf(person).seat).bot;
   const reach = (live, series) => live.pass(600, () => live.rooms[0].state.series === series && live.rooms[0].playing);
@@ -291,7 +297,7 @@ describe('with sets, an idle student', () => {
     },
   );
 
-  test('starts each battle afresh without sets', async () => {
+  test('is no longer covered by a bot in the next battle if sets are turned off', async () => {
     const { live, idle } = await withIdle({});
     expect(isCovered(live, idle)).toBe(false);
   });
@@ -339,22 +345,25 @@ describe('regrouping', () => {
     [{ sets: true }, false, [4, 3]],
     [{ sets: true }, true, [4, 3]],
     [{}, false, [6, 1]],
-  ])('a seventh student joins six: %j, restart %s, rooms of %j', async (step, restarts, sizes) => {
-    const live = await started(6, step);
-    await live.pass(10);
-    await live.arrive(1);
-    if (restarts) await live.restart();
-    await live.pass(5);
-    expect(companies(live)).toEqual([6, 1]);
-    await live.pass(400, () => live.rooms[0].state.series === 2);
-    expect(companies(live)).toEqual(sizes);
-    const rooms = () => live.people.map((one) => live.placeOf(one).room);
-    const settled = rooms();
-    expect(await live.play(4)).toBe(true);
-    expect(rooms()).toEqual(settled);
-    await live.next();
-    for (const one of live.people) expect(await live.activitiesOf(one)).toEqual(['play true']);
-  });
+  ])(
+    'when a seventh student joins six (options %j, restart %s), the rooms end up with the sizes %j',
+    async (step, restarts, sizes) => {
+      const live = await started(6, step);
+      await live.pass(10);
+      await live.arrive(1);
+      if (restarts) await live.restart();
+      await live.pass(5);
+      expect(companies(live)).toEqual([6, 1]);
+      await live.pass(400, () => live.rooms[0].state.series === 2);
+      expect(companies(live)).toEqual(sizes);
+      const rooms = () => live.people.map((one) => live.placeOf(one).room);
+      const settled = rooms();
+      expect(await live.play(4)).toBe(true);
+      expect(rooms()).toEqual(settled);
+      await live.next();
+      for (const one of live.people) expect(await live.activitiesOf(one)).toEqual(['play true']);
+    },
+  );
 
   test('the last student of a room joins another, once their battle is over', async () => {
     const live = await started(7, { sets: true });
@@ -365,7 +374,7 @@ describe('regrouping', () => {
     expect(live.rooms[1].state).toMatchObject({ phase: 'over', series: 1 });
   });
 
-  test('a student who was moved by hand stays, and is sent company', async () => {
+  test('a student whom the instructor moved stays in that room, and others are moved in to join them', async () => {
     const live = await started(7, { sets: true });
     await live.teach({ type: 'hold-nights', on: true });
     await live.play(1);
@@ -507,7 +516,7 @@ describe('marks', () => {
 });
 
 describe('a client of version 8', () => {
-  test('plays the battles of what it takes for a play step', async () => {
+  test('is shown the battles step as a play step, and plays its battles', async () => {
     const live = await BattleClass.open('older');
     const [older] = await live.arrive(1, 'correct', { version: 8 });
     await live.next();

@@ -57,13 +57,13 @@ test('a night starts as soon as all are ready', () => {
   for (const { wait } of nights.slice(0, 4)) expect(wait).toBeLessThan(30_000);
 });
 
-test('a student commands the red army on the last night, and makes catches', () => {
+test('a student commands the red army on the last night only, and acts against the messengers', () => {
   const commanders = nights.map(({ players }) => players.filter(({ place }) => place === 'red').length);
   expect(commanders).toEqual([0, 0, 0, 0, 1]);
   expect(nights[4].record.events.some(({ byRed }) => byRed)).toBe(true);
 });
 
-test('moves are recorded on every night, and wrong hunches cost nothing', async () => {
+test('moves are assessed on every night, and wrong in-game guesses do not lower a student’s marks', async () => {
   const hunches = nights.flatMap(({ players }) => players.map((player) => player.hunches));
   expect(hunches.some(({ right, of }) => right < of)).toBe(true);
   const { marks } = await live.ask('marks', { scope: { meeting: 1 } });
@@ -78,7 +78,7 @@ test('moves are recorded on every night, and wrong hunches cost nothing', async 
   expect(await send('study', { id: 'a-question', command: { type: 'pose' } })).toMatchObject({ code: 'not-offered' });
 });
 
-test('a pause question withholds the records until it ends', async () => {
+test('game records cannot be fetched while the instructor has paused the games to ask a question', async () => {
   const { session } = nights[0];
   await live.teach({ type: 'freeze', rooms: desk.rooms });
   await live.pass(1);
@@ -88,7 +88,7 @@ test('a pause question withholds the records until it ends', async () => {
   expect(await send('record', { session })).toMatchObject({ ok: true });
 });
 
-test('a discussion is about the guesser’s mistake, and withholds the records until its answer is shown', async () => {
+test('the discussion picks a guessing student’s mistake, and hides game records until its answer is shown', async () => {
   await live.teach({ type: 'step', from: 1, to: 2 });
   const { notes } = await live.ask('discussion', {});
   expect(notes.origin.students).toEqual([studentOf('guesser')]);

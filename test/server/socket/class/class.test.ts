@@ -59,7 +59,7 @@ describe('a class’s stored state', () => {
     expect(back.room?.game?.running).toBe(false);
   });
 
-  test('a command that is sent again has one effect, and opening again is the same class', async () => {
+  test('a resent command takes effect once, and opening a class again with the same token returns the same class', async () => {
     await studentsAt(server, code, 1);
     await instructor.rule({ type: 'seat', all: false });
     const rooms = instructor.desk.rooms;
@@ -278,7 +278,7 @@ test.each([
   [4, 'paxos'],
   [6, 'paxos'],
   [7, 'march'],
-])('the missions that a version-%i client starts play %s', async (version, protocol) => {
+])('for a version-%i client, the agenda’s missions step starts games of %s', async (version, protocol) => {
   const older = new LiveInstructor(server.origin, 'older', { version });
   const [student] = await studentsAt(server, await older.openClass(), 1);
   await older.rule({ type: 'set-steps', steps: ['arrive', 'missions'].map((kind) => ({ kind, minutes: null })) });

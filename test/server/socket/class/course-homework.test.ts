@@ -44,7 +44,7 @@ async function answer(index) {
   return (await work({ type: 'pick', question: id, option: question.options[index].id })).worksheet.quiz;
 }
 
-test('own questions are marked, counted and re-marked when a key is corrected', async () => {
+test('the instructor’s own questions are marked and tallied, and re-marked when an answer key is corrected', async () => {
   await begin({ kind: 'own', questions: QUESTIONS, sealed: false });
   expect(await answer(1)).toMatchObject({ right: 1, current: { question: { key: 'b' } } });
   await answer(1);
@@ -57,7 +57,7 @@ test('own questions are marked, counted and re-marked when a key is corrected', 
   expect(instructor.desk.ticket.fixed).toBe(false);
 });
 
-test('sealed questions give away no key and no mark until the homework closes', async () => {
+test('homework with sealed questions hides the answer keys and the mark from students until it closes', async () => {
   await begin({ kind: 'own', questions: QUESTIONS, sealed: true });
   const seen = [await answer(1), await answer(0), await student.request('assignment', { code: sheet.code, ...scope })];
   const term = async () => (await student.request('ownTerm', {})).gradebook;
@@ -73,7 +73,7 @@ test('sealed questions give away no key and no mark until the homework closes', 
   expect(JSON.stringify(await evidence())).toContain('Majorities overlap.');
 });
 
-test('the server judges the puzzles, designs and exam of a chapter, for one column', async () => {
+test('the server checks a chapter’s puzzles, protocol designs and exam, and combines them in one gradebook column', async () => {
   await begin({ kind: 'course', items: ['same-number', 'workshop', 'never-raise'], concepts: ['choosing'] });
   const design = (item, text) => work({ type: 'design', item, design: text });
   for (const text of ['value=own', 'ask=3', 'nonsense'])
@@ -92,7 +92,7 @@ test('the server judges the puzzles, designs and exam of a chapter, for one colu
   expect((await row()).marks).toEqual([{ participation: 100, understanding: 75 + 25 * right }]);
 });
 
-test('homework with the exam, which has left the core path, is set and marked as in 0.7.0', async () => {
+test('homework that includes the course exam is still assigned and marked as in release 0.7.0', async () => {
   const stored = {
     kind: 'course',
     items: ['memory-only', 'workshop'],
@@ -166,7 +166,7 @@ test('everything that the server can judge can be assigned, and nothing else', a
     });
 });
 
-test('a design is searched once, each person starts one search at a time, and a crash is not remembered', async () => {
+test('protocol design checks are cached, limited to one at a time per person, and retried after a crash', async () => {
   const judge = vi.fn().mockRejectedValueOnce(new Error('crash')).mockResolvedValue(true);
   const checks = new DesignChecks(judge);
   const check = (who, design) => checks.check(who, { type: 'design', item: 'workshop', design });

@@ -6,7 +6,7 @@ import { BattleClass } from '../../../support/battle-class.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 
 test.each(seedsFrom(1, 20))(
-  'within a minute, one is stuck, one is offline and agreement is broken: seed %s',
+  'within a minute, the demo has a stuck student, an offline student and a room that chose two values: seed %s',
   async (seed) => {
     const live = await BattleClass.open(`demo ${seed}`);
     for (const part of DEMO_STUDENTS) await live.arrive(1, habitOf(part, CONCEPTS), part);

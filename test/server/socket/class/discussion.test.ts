@@ -60,7 +60,7 @@ afterEach(async () => {
   await server.close();
 });
 
-test('the running game ends, and its mistake becomes the question', async () => {
+test('starting a discussion ends the running game, and asks about a mistake that was made in it', async () => {
   await officer.until(() => officer.room?.phase === 'over', 'the end of the game');
   expect(await instructor.request('discussion', {})).toMatchObject({
     notes: { question: { key: 'count-2' }, origin: { what: 'broken', rule: 'O1', students: [officer.desk.student] } },
@@ -93,7 +93,7 @@ test('no view gives the answer, the tallies or the game away before the instruct
   expect(await instructor.request('lead', { cursor })).toMatchObject({ ok: true });
 });
 
-test('both votes are tallied, and the first is evidence unless the move was the student’s own', async () => {
+test('both voting rounds are tallied, and the first is assessed, except for the student who made the discussed move', async () => {
   await vote(officer, 'count-2');
   await vote(other, 'count-3');
   await vote(other, 'count-0');

@@ -31,7 +31,7 @@ test('students can neither see a draft nor be marked on it until it is assigned'
   expect((await term.enter(token)).homework).toMatchObject([{ assignment: 1, title: homework.title }]);
 });
 
-test('an edit keeps its place, and a colleague who has not seen it cannot undo it', async () => {
+test('an edited draft keeps its place in the list, and commands based on its old version are refused', async () => {
   const { term, refusal } = await drafted();
   await term.teach({ type: 'save-draft', homework: { ...homework, title: 'Second' } });
   await term.teach({ type: 'save-draft', homework: { ...homework, title: 'Edited' }, replaces: 1 });

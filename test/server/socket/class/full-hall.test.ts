@@ -23,7 +23,7 @@ async function commitsOfNext(live, isDone) {
   return commits;
 }
 
-test('the battles of nine rooms start in as few commits as one battle does', async () => {
+test('starting battles in nine rooms takes no more database commits than starting one', async () => {
   const counts = [];
   for (const rooms of [1, ROOMS]) {
     const live = await classOf(6 * rooms);
@@ -32,7 +32,7 @@ test('the battles of nine rooms start in as few commits as one battle does', asy
   expect(counts[1]).toBe(counts[0]);
 });
 
-test('battles that end together are marked in at most two commits, and everybody who moved has taken part', async () => {
+test('battles that end together are marked in at most two commits, and everybody who moved earns participation', async () => {
   const live = await classOf(6 * ROOMS);
   await live.next();
   await live.pass(30);
@@ -66,7 +66,7 @@ test('a game that cannot be read does not keep the others from being marked, and
   expect(marked()).toEqual([true, true, true]);
 });
 
-test("a battle's players get its record without a read for each, until it is deleted", async () => {
+test('a battle’s record is served to all its players with at most one store read, and not after it is deleted', async () => {
   const live = await classOf(6);
   await live.next();
   await live.pass(10);

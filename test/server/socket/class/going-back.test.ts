@@ -48,7 +48,7 @@ test('walking back to the start and forwards again starts no game, and changes n
   expect(await outcome()).toEqual(before);
 });
 
-test('the missions play on with the next night when the instructor asks for it', async () => {
+test('returning to the missions step starts no game until the instructor asks for the next night', async () => {
   const { go, seen } = await classWith('arrive missions end');
   await go(1, 10);
   await go(2);
@@ -58,7 +58,7 @@ test('the missions play on with the next night when the instructor asks for it',
   expect(seen.room).toMatchObject({ phase: 'playing', campaign: { night: 2 } });
 });
 
-test('no room starts its next night while the instructor holds the nights', async () => {
+test('no room starts its next night while the instructor has put new nights on hold', async () => {
   const { go, seen, teach, pass } = await classWith('arrive missions end');
   await go(1);
   await teach({ type: 'hold-nights', on: true });
@@ -69,7 +69,7 @@ test('no room starts its next night while the instructor holds the nights', asyn
   expect(seen.room).toMatchObject({ phase: 'playing', game: { header: { mission: 2 } } });
 });
 
-test('removing the step of paused games ends them', async () => {
+test('removing an agenda step whose games are paused ends those games', async () => {
   const { go, seen, view, teach, pass } = await classWith('arrive brief play end');
   await go(2, 10);
   await go(1);

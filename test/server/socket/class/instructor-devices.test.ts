@@ -34,7 +34,7 @@ beforeEach(async () => {
 });
 afterEach(() => server.close());
 
-test('the passphrase on a phone leaves the dashboard running, and the phone hosts the rooms too', async () => {
+test('signing in on a phone with the passphrase keeps the laptop signed in, and lets the phone host the rooms too', async () => {
   const phone = await withPassphrase();
   await phone.begin(room);
   await phone.rule({ type: 'lock', on: true });
@@ -49,7 +49,7 @@ test('the passphrase on a phone leaves the dashboard running, and the phone host
   expect(await offer.json()).toMatchObject({ ok: true });
 });
 
-test('every device still works on another server, and after a new passphrase', async () => {
+test('every instructor device stays signed in after a passphrase change and a server restart', async () => {
   const devices = [laptop, await withPassphrase(), await withPassphrase()];
   await laptop.request('passphrase', { passphrase: 'some other words' });
   await server.close();
@@ -75,7 +75,7 @@ test('replacing the link signs every other device out of the class and its rooms
   expect(await phone.enterClass(token)).toMatchObject({ ok: true });
 });
 
-test('for a version-4 client, the passphrase still replaces the link', async () => {
+test('a version-4 client that signs in with the passphrase still signs all other devices out', async () => {
   const tablet = await withPassphrase();
   await withPassphrase(device(server, { version: 4 }));
   for (const { token } of [laptop, tablet]) expect(await device().enterClass(token)).toMatchObject({ ok: false });

@@ -18,8 +18,8 @@ async function open(...commands) {
   return { term, late, titles };
 }
 
-describe('assigning homework', () => {
-  test('a late press in another language leaves the homework, its new deadline and its answers alone', async () => {
+describe('two instructors assign the same homework', () => {
+  test('the later request, with a title in another language, leaves the homework, its deadline and its answers alone', async () => {
     const { term, late } = await open(press, { type: 'set-assignment', assignment: 2, open: true, until: 4e12 });
     await term.homework(2, { name: 'Ada' }, [true]);
     const { assignments } = await term.desk();
@@ -27,7 +27,7 @@ describe('assigning homework', () => {
     expect((await term.desk()).assignments).toEqual(assignments);
   });
 
-  test('two presses at the same moment give one homework', async () => {
+  test('two simultaneous requests create only one homework', async () => {
     const { late, titles } = await open();
     expect(await Promise.all([late(press), late(press)])).toEqual(['ok', 'ok']);
     expect(await titles()).toEqual([homework.title]);
@@ -39,7 +39,7 @@ describe('assigning homework', () => {
     ['assigned from the form', [{ type: 'assign', ...homework }], press],
     ['assigned from the same draft', [draft, { ...press, draft: 1 }], { ...press, draft: 1 }],
     ['edited and then assigned', [draft, { ...draft, replaces: 1 }, { ...press, draft: 2 }], { ...press, draft: 1 }],
-  ])('a late press succeeds and adds nothing once the homework was %s', async (_, meanwhile, command) => {
+  ])('the later request succeeds and adds nothing if the homework was already %s', async (_, meanwhile, command) => {
     const { late, titles } = await open(...meanwhile);
     expect([await late(command), await titles()]).toEqual(['ok', [homework.title]]);
   });
@@ -47,7 +47,7 @@ describe('assigning homework', () => {
   test.each([
     ['written a draft for the meeting', [draft], press],
     ['edited the draft', [draft, { ...draft, replaces: 1 }], { ...press, draft: 1 }],
-  ])('a late press is refused if a colleague has only %s', async (_, meanwhile, command) => {
+  ])('the later request is refused if a colleague has %s but not assigned it', async (_, meanwhile, command) => {
     const { late, titles } = await open(...meanwhile);
     expect([await late(command), await titles()]).toEqual(['changed-meanwhile', []]);
   });
@@ -79,7 +79,7 @@ test('adding material is refused if the meetings have changed since they were se
   expect((await term.desk()).meetings.map(({ topic }) => topic)).toEqual([null, 'Raft', 'Raft']);
 });
 
-describe('starting a meeting', () => {
+describe('two instructors start the same meeting', () => {
   const start = { type: 'hold-meeting', from: 2, meeting: 2, section: 'Mon', unbegun: true };
   const running = [
     { type: 'next-meeting', from: 1, recess: true },
@@ -92,14 +92,14 @@ describe('starting a meeting', () => {
     ['the same sitting, which is running', [], 'Mon', 'ok'],
     ['the same sitting, which is over', [{ type: 'next-meeting', from: 2, recess: true }], 'Mon', 'ok'],
     ['another section', [], 'Tue', 'changed-meanwhile'],
-  ])('a late press for %s ends nothing and begins nothing', async (_, later, section, answer) => {
+  ])('a late start request for %s neither ends nor starts a session', async (_, later, section, answer) => {
     const { term, late } = await open(...running, ...later);
     const { sittings, agenda } = await term.desk();
     expect(await late({ ...start, section })).toBe(answer);
     expect(await term.desk()).toMatchObject({ sittings, agenda: { at: agenda.at } });
   });
 
-  test('without `unbegun`, the command ends the running sitting and holds the meeting again', async () => {
+  test('without the unbegun flag, the later request ends the running session and starts the meeting again', async () => {
     const { term, late } = await open(...running);
     await late({ ...start, unbegun: undefined });
     expect((await term.desk()).sittings.map(({ meeting }) => meeting)).toEqual([1, 2, 2]);

@@ -113,7 +113,7 @@ test('a game is recorded under its own lesson, even if the class records it afte
   expect(again.desk.played[0]).toMatchObject({ room, lesson: own.id });
 });
 
-test('a saboteur’s partner is not told the secret before the game is over', async () => {
+test('a student who shares a saboteur’s seat is not told which rule it is to break before the game is over', async () => {
   const [first, second] = await studentsAt(server, code, 2);
   const room: RoomSettings = { ...lessonRoomSettings(paxos, crossingLesson, false), stage: { P1: { breaks: 'O4' } } };
   await instructor.rule({ type: 'settle', settings: { leftovers: 'bots', room } });

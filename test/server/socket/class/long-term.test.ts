@@ -71,7 +71,7 @@ afterEach(() => {
   if (folder !== '') rmSync(folder, { recursive: true, force: true });
 });
 
-test('a class that an earlier release filled carries on with the same past, also after a backup and a repair', async () => {
+test('a class whose log an earlier release filled accepts commands and keeps its history, also after backup and repair', async () => {
   const plain = await filled(memoryStore(Date.now));
   const setNames: Store['setNames'] = (stream, names) =>
     /^(snapshot|shelf)/.test(stream) ? Promise.reject(new Error('no caches')) : plain.setNames(stream, names);
@@ -96,7 +96,7 @@ test('a class that an earlier release filled carries on with the same past, also
   expect(await visit({ store, limits }, past)).toEqual(replayed);
 });
 
-test('a miss that an earlier release stored has no cause, and can be excused after its meeting was shelved', async () => {
+test('a missed activity stored by an earlier release has no cause, and can be excused after its meeting is archived', async () => {
   const scope = { meeting: 1 };
   const end = LINES.findIndex((line) => line.includes('"meeting-ended"'));
   const ended = JSON.parse(LINES[end]);
@@ -142,7 +142,7 @@ test('the dashboard warns before the limits on students, assignments and the dis
   await server.close();
 });
 
-test('restarting shelved homework changes nothing else, and each homework’s activities add up to its mark', async () => {
+test('resetting a student’s archived homework changes no other mark, and participation matches the activities done', async () => {
   await visit({ store: await filled(memoryStore(Date.now)) }, async (instructor) => {
     const book = async () => (await instructor.request('gradebook', {})).gradebook;
     const before = await book();

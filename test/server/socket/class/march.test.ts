@@ -58,7 +58,7 @@ afterAll(() => live.stop());
 
 const finished = () => nights.filter(({ verdict }) => verdict !== undefined);
 
-test('both rooms march the same roads through a restart, and no student is told one before dawn', () => {
+test('both rooms get the same random scenario each night despite a restart, and a running night’s is kept secret', () => {
   const roadsIn = (code) => nights.filter(({ game }) => game.room === code).map(({ record }) => record.header.road);
   const [one, other] = desk.rooms.map((code) => roadsIn(code).slice(0, 5));
   expect(one).toEqual(other);
@@ -67,20 +67,20 @@ test('both rooms march the same roads through a restart, and no student is told 
   expect(live.errors).toEqual([]);
 });
 
-test('a room’s total has only finished nights, and outlasts the finale', () => {
+test('a room’s total of forts taken counts only finished nights, and is kept after the fifth night', () => {
   const own = finished().filter(({ game }) => game.room === room.code);
   expect(room.campaign.total.taken).toBe(own.reduce((sum, { verdict }) => sum + verdict.taken, 0));
   expect(room.campaign.total.taken).toBeGreaterThan(0);
 });
 
-test('the vanguard, standing orders and covering bots earn an idle student nothing', async () => {
+test('an idle student earns no marks from scripted, automatic or bot moves made in their seat', async () => {
   const { marks } = await live.ask('marks', { scope });
   expect(marks[studentsWith('idle')[0]]).toMatchObject({ participation: 0 });
   expect(marks[studentsWith('idle')[0]].byConcept).toEqual({});
   for (const who of studentsWith('correct')) expect(marks[who]).toMatchObject({ participation: 100, weakest: [] });
 });
 
-test('an ambush alone counts as taking part', () => {
+test('a player whose only move is an ambush counts as having taken part', () => {
   const { header } = nights[0].record;
   const events = [
     { seq: 1, at: 0, type: 'seated', seat: 'P1', player: 'm2', bot: false },
@@ -89,7 +89,7 @@ test('an ambush alone counts as taking part', () => {
   expect(activityIn(march, { header, events }, []).seats).toMatchObject([{ player: 'm2', acted: true }]);
 });
 
-test('the evidence has both blocked and completed mistakes, and points into the record of their fort', async () => {
+test('a student’s assessed moves include blocked and completed mistakes, and link to the record of the fort (slot)', async () => {
   const wrong = [];
   for (const who of studentsWith('guesser')) {
     const { evidence } = await live.ask('evidence', { scope, who });
@@ -100,14 +100,14 @@ test('the evidence has both blocked and completed mistakes, and points into the 
   expect((await open(session)).verdict.violations).toContainEqual(expect.objectContaining({ seq, by: seat, rule }));
 });
 
-test('moves earn no understanding, even in a meeting where every attempt counts', () => {
+test('moves in the march add nothing to the understanding mark, even in a meeting where every attempt counts', () => {
   const evidence = [...evidenceInMeeting(PROTOCOLS, nights[0].record, [], null).values()].flat();
   const { understanding, byConcept } = marksOf(PROTOCOLS, { evidence, activities: {} });
   expect(byConcept.promising.right).toBeGreaterThan(0);
   expect(understanding).toBe(0);
 });
 
-test('the moves file ends with the fort, and gives the vanguard’s moves to nobody', () => {
+test('the CSV of moves has the fort (slot) as its last column, and credits scripted opening moves to no student', () => {
   vi.stubGlobal('navigator', { language: 'en' });
   const [head, ...rows] = actsCsv(PROTOCOLS, finished(), null)
     .trim()
@@ -134,7 +134,7 @@ test('going back pauses the night, and returning resumes it', async () => {
   await expect(live.teach({ type: 'freeze', rooms: desk.rooms })).rejects.toThrow('nothing-runs');
 });
 
-test('the shortlist leads with a guesser’s mistake at a fort, and has no move of the vanguard', async () => {
+test('the moments suggested for discussion start with a guessing student’s mistake, and omit scripted opening moves', async () => {
   await live.teach({ type: 'go', from: 1, to: 2 });
   const { moments } = await live.ask('shortlist', {});
   expect(studentsWith('guesser')).toContain(moments[0].origin.students[0]);
@@ -145,14 +145,14 @@ test('the shortlist leads with a guesser’s mistake at a fort, and has no move 
   }
 });
 
-test('the next missions go on with the march, at their own pace', async () => {
+test('a later missions step continues the march with its own clock setting', async () => {
   await live.teach({ type: 'go', from: 2, to: 3 });
   await passUntilNight(7);
   expect(room.game.header.march).toMatchObject({ night: 'road', clock: 'relaxed' });
   expect(live.errors).toEqual([]);
 });
 
-test('a step can begin at night 4, whose picture is shown before its clock runs', async () => {
+test('an agenda step can start the march at night 4, and shows a preview before that night’s clock runs', async () => {
   const withFirst = (firstNight) => ({ type: 'set-steps', steps: [...STEPS, STEPS[2], { ...STEPS[1], firstNight }] });
   for (const wrong of [0, 6, 1.5, '4']) await expect(live.teach(withFirst(wrong))).rejects.toThrow();
   await live.teach(withFirst(4));

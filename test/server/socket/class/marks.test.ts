@@ -22,7 +22,7 @@ afterEach(async () => {
   await server.close();
 });
 
-test('a stopped move is marked when its game ends, outlives the game, and is shown only to its student', async () => {
+test('a move that the referee blocked is marked at game end, survives the game’s deletion, and is hidden from classmates', async () => {
   const [ann, bob] = await studentsAt(server, code, 2);
   if (!ann || !bob) throw new Error('nobody came');
   open.push(ann, bob);
@@ -58,13 +58,13 @@ test('a stopped move is marked when its game ends, outlives the game, and is sho
   expect(await bob.request('marks', { scope })).toMatchObject({ code: 'not-instructor' });
 });
 
-test('the instructor picks the mark that is the grade', async () => {
+test('the instructor chooses whether understanding or participation is used as the grade', async () => {
   expect(instructor.desk.marking.gradeBy).toBe('understanding');
   await instructor.rule({ type: 'grade-by', mark: 'participation' });
   expect(instructor.desk.marking.gradeBy).toBe('participation');
 });
 
-test('a homework lesson is marked on its first attempt, which a later one cannot read', async () => {
+test('a homework lesson is marked on its first attempt, whose results a later attempt’s token cannot read', async () => {
   const lesson = {
     ...oneOfficer,
     id: 'quick',

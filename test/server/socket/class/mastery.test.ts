@@ -100,7 +100,7 @@ test('someone who uses up a day’s questions under a name affects neither the n
 });
 
 test.each(CONCEPTS.map((_, i) => i + 1))(
-  '%i concepts take no more right answers than one attempt has questions',
+  'mastering %i concepts needs no more right answers than ordinary homework on them has questions',
   (count) => {
     const concepts = CONCEPTS.slice(0, count);
     expect(masterySet(concepts).inARow * count).toBeLessThanOrEqual(questionSet(concepts).count);

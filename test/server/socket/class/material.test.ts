@@ -146,7 +146,7 @@ test('a load that fails midway leaves neither a class nor a picture', async () =
   expect((await fetch(`${origin}/pictures/${dot.id}`)).status).toBe(404);
 });
 
-test('a part whose answer is lost is added once', async () => {
+test('a part of a class file that is resent because the server’s reply was lost is added only once', async () => {
   const origin = await otherServer();
   let sent = 0;
   const lossy = (name, answer) => (name === 'teach' && sent++ % 2 === 0 ? { ok: false, code: 'offline' } : answer);

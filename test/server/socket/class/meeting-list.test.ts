@@ -24,7 +24,7 @@ const add = (id, protocol = 'paxos') => ({
 const fetch = async (who, meeting) => accepted(await who.request('meeting', { meeting })).meeting;
 const listIn = async (term) => (await term.desk()).meetings.map(({ key, number }) => `${key} ${number}`);
 
-test('a prepared meeting leaves no trace for students, and no question in the projector’s frames', async () => {
+test('preparing a future meeting changes nothing for students, and sends none of its questions to the projector', async () => {
   const { term, tokens, connect, owner } = await teamClass();
   const projector = await connect(owner.token);
   const seen = async () => [await term.enter(tokens[0]), await term.phone.request('ownTerm', {}), await term.table()];
@@ -96,7 +96,7 @@ test('a past meeting keeps its agenda, votes and topic, from a snapshot and from
   }
 });
 
-test('an older program’s next meeting leaves the prepared ones waiting', async () => {
+test('when an older client starts the next meeting, it gets a new one and the prepared meetings stay unused', async () => {
   const { term, owner } = await teamClass();
   const older = Object.assign(new LiveInstructor(term.origin, 'older', { version: 7 }), { code: term.code });
   onTestFinished(() => older.close());
@@ -108,7 +108,7 @@ test('an older program’s next meeting leaves the prepared ones waiting', async
   expect(await listIn(term)).toEqual(['1 1', '2 2', '3 3', 'a 4']);
 });
 
-test('a lesson stays for as long as a meeting plays it', async () => {
+test('a lesson cannot be deleted while a meeting’s agenda uses it', async () => {
   const { term, owner } = await teamClass();
   await term.teach({ type: 'keep-lesson', lesson: { ...crossingLesson, id: 'ours' } });
   await term.teach({ ...add('a'), steps: [{ kind: 'play', minutes: 5, lesson: 'ours' }] });

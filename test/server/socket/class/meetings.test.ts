@@ -110,7 +110,7 @@ test('students who still have the class open are absent from the next meeting un
 });
 
 test.each([0, 1])(
-  'a reconnect by a student who last attended meeting %i does not attend meeting 2',
+  'an automatic reconnect by a student who last attended meeting %i does not mark them present at meeting 2',
   async (attended) => {
     await nextMeeting();
     expect(await ann.request('enterClass', { code, token: ann.token, attended })).toMatchObject({
@@ -178,7 +178,7 @@ test('removing an absent student deletes their name', async () => {
   expect([...(await store.names(classStream(code))).keys()]).toEqual(['s2']);
 });
 
-test('opening the dashboard counts as use', async () => {
+test('opening the dashboard counts as activity, which postpones the class’s expiry', async () => {
   await comeBackOn(100);
   const age = async () => wallTime() - ((await store.lastAt(classStream(code))) ?? 0);
   await eventually(async () => (await age()) < DAY, 'the visit');

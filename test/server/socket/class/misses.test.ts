@@ -54,21 +54,24 @@ test.each([
   ['paxos', { kind: 'warm-up' }],
   ['paxos', VOTE],
   ['raft', { kind: 'ticket' }],
-])('%s, %j: an outage is a disconnection even if the student is back, and a reload is not', async (protocol, step) => {
-  const live = await idleClass(3, [step], protocol);
-  await live.next();
-  for (const who of ['s1', 's2', 's3']) live.drop(who);
-  await live.pass(3);
-  live.reconnect('s3');
-  await live.pass(45);
-  live.reconnect('s2');
-  await live.pass(10);
-  await live.next();
-  expect(await Promise.all(['s1', 's2', 's3'].map(live.cause))).toEqual(['offline', 'offline', 'idle']);
-  expect(await live.cell()).toMatchObject({ state: 'marked', grade: 0 });
-});
+])(
+  '%s, %j: a missed activity is put down to being offline after a long disconnection, but not after a reload',
+  async (protocol, step) => {
+    const live = await idleClass(3, [step], protocol);
+    await live.next();
+    for (const who of ['s1', 's2', 's3']) live.drop(who);
+    await live.pass(3);
+    live.reconnect('s3');
+    await live.pass(45);
+    live.reconnect('s2');
+    await live.pass(10);
+    await live.next();
+    expect(await Promise.all(['s1', 's2', 's3'].map(live.cause))).toEqual(['offline', 'offline', 'idle']);
+    expect(await live.cell()).toMatchObject({ state: 'marked', grade: 0 });
+  },
+);
 
-test('a partner is not called idle', async () => {
+test('a student who shares another’s seat and makes no move is reported as a partner, not as idle', async () => {
   const live = await idleClass(2, [GUIDED]);
   await live.teach({ type: 'seat', all: false });
   const [room] = (await live.view()).rooms;
@@ -103,7 +106,7 @@ test('a latecomer is marked only for their time in class, and not for a night th
   expect((await live.activities('s2'))[0].why.seconds).toBeLessThan(55);
 });
 
-test('a cause survives a restart and a second pass through its step, but none is guessed across a restart', async () => {
+test('the reason for a missed activity survives a restart and a repeated step, but is blank if a restart interrupts it', async () => {
   const live = await idleClass(1, [{ kind: 'warm-up' }, VOTE]);
   await live.next(50);
   await live.next();
@@ -119,7 +122,7 @@ test('a cause survives a restart and a second pass through its step, but none is
   ]);
 });
 
-test('excusing everything leaves participation blank and understanding alone, also after the meeting', async () => {
+test('excusing all missed activities blanks participation and leaves understanding alone, also after the meeting', async () => {
   const live = await idleClass(1, [{ kind: 'warm-up' }, { kind: 'ticket' }]);
   await live.next(50);
   await live.next(50);

@@ -72,7 +72,7 @@ describe('with a roster', () => {
   });
 
   test.each([true, false])(
-    'namesakes say which one they are, and stay so after a restart (strict: %s)',
+    'students with the same name must say which one they are, and keep their entries after a restart (strict: %s)',
     async (only) => {
       await bothJoin(only);
       expect(await attend('王伟')).toEqual({ ok: false, code: 'which-student', params: { name: '王伟' } });
@@ -124,7 +124,7 @@ describe('with a roster', () => {
   });
 
   test.each(['Sean O’Dell', 'sean odell', 'O`Dell, Sean', 'Ｓｅａｎ　Ｏ＇Ｄｅｌｌ'])(
-    '%s is on the roster',
+    'the spelling %s matches the student’s roster entry',
     async (name) => {
       await upload(ROSTER, true);
       await attend(name);
@@ -154,7 +154,7 @@ describe('with a roster', () => {
     expect((await matched()).map(([, id]) => id)).toEqual(ids);
   });
 
-  test('a student who was stored without a key keeps their entry when a namesake is added', async () => {
+  test('a student stored without a roster key keeps their roster entry when a namesake is added', async () => {
     await attend('王伟');
     await store.setNames(`roster/${code}`, new Map(Object.entries({ r1: '王伟', 'r1.id': '002' })));
     await restart();

@@ -95,7 +95,7 @@ async function evidenceOf(who: string, meeting = 1, reader: LiveStudent | LiveIn
   return reply.ok ? reply : expect.fail(reply.code);
 }
 
-describe('a vote', () => {
+describe('a vote on the instructor’s own question', () => {
   const number = (): number => instructor.desk.discussion?.number ?? 0;
   const vote = (student: LiveStudent, option: string) => study(student, { type: 'vote', discussion: number(), option });
 
@@ -104,7 +104,7 @@ describe('a vote', () => {
     await refresh(ada, bo);
   }
 
-  test('keeps its key until it is revealed, and then counts although nobody is seated', async () => {
+  test('hides its answer key until the reveal, and then counts towards marks although nobody is seated', async () => {
     await go(VOTE);
     expect(ada.desk.discussion?.question).toMatchObject({ text: QUORUM.text, options: [{ id: 'a' }, {}, {}] });
     expect(await vote(ada, 'd')).toMatchObject({ code: 'no-such-option' });
@@ -122,7 +122,7 @@ describe('a vote', () => {
     expect(bo.desk.marks.activities).toEqual({ done: 0, offered: 1 });
   });
 
-  test('takes a corrected key until the answer is revealed, and keeps its votes', async () => {
+  test('accepts a corrected answer key until the reveal, and keeps its votes', async () => {
     await go(VOTE);
     await vote(ada, 'a');
     await setSteps(planWith({ ...QUORUM, answer: 0 }, []));
@@ -152,13 +152,13 @@ describe('a vote', () => {
     expect((await evidenceOf('s1')).evidence).toMatchObject([{ concept: null, outcome: 'wrong', graded: false }]);
   });
 
-  test('is not replaced by a moment from a game', async () => {
+  test('cannot be replaced by a discussion question taken from a game', async () => {
     await go(VOTE);
     expect(await instructor.teach({ type: 'discuss', after: number() })).toMatchObject({ code: 'no-discussion' });
   });
 });
 
-describe('the exit ticket', () => {
+describe('the exit ticket with the instructor’s own questions', () => {
   async function pose(student: LiveStudent) {
     await study(student, { type: 'pose' });
     await student.until(() => student.desk.quiz?.current?.answer === null, 'a question');
@@ -177,7 +177,7 @@ describe('the exit ticket', () => {
     for (let i = 0; i < GENERATED; i += 1) await answer(student);
   }
 
-  test('counts each own question like any other, and sends its key only with the answer', async () => {
+  test('marks them like generated questions, and sends each answer key only after the student has answered', async () => {
     await go(TICKET);
     await answerGenerated(ada);
     const { id, question } = await pose(ada);
@@ -199,7 +199,7 @@ describe('the exit ticket', () => {
     expect(bo.frames.join()).not.toMatch(/More than half|In 1989/);
   });
 
-  test('follows the agenda until the first answer, and keeps its wording and key from then on', async () => {
+  test('follows edits to the agenda until the first answer, and keeps its wording and answer key from then on', async () => {
     await go(TICKET);
     await pose(ada);
     await setSteps(planWith(QUORUM, [AUTHOR]));
@@ -282,7 +282,7 @@ describe('the exit ticket', () => {
     expect(instructor.desk.agenda.steps[TICKET]).toMatchObject({ questions: [{ answer: 1 }] });
   });
 
-  test('asks the questions of all its steps once each, without a concept of another protocol', async () => {
+  test('asks the questions of all ticket steps once each, and drops a concept tag that belongs to another protocol', async () => {
     const second = {
       id: 't2',
       kind: 'ticket',
@@ -295,7 +295,7 @@ describe('the exit ticket', () => {
     expect(instructor.desk.ticket.own.map(({ question }) => question.concept)).toEqual([null, null]);
   });
 
-  test('a client of wire 3 is sent no own question, and is told to upgrade when it reaches one', async () => {
+  test('a version-3 client is sent none of them, and is told to upgrade when it reaches one', async () => {
     const old = new LiveStudent(server.origin, 'old', { version: 3 });
     await old.enterClass(instructor.code, ada.token);
     await go(VOTE);

@@ -74,7 +74,7 @@ function gradesIn(book) {
 
 const meeting = async (...given) => (await week(...given)).map((one) => one.meeting.join('/'));
 
-test('an attempt at the warm-up is participation, and a held step counts for everyone', async () => {
+test('trying the warm-up earns participation, and a step that ran long enough counts for every student', async () => {
   expect(await meeting([HELD, HELD, HELD], KEEN, { ...KEEN, warmUp: 'try' })).toEqual(['100/100', '100/100', '0/0']);
   expect(await meeting([HELD, HELD, HELD], IDLE, { ...IDLE, votes: true })).toEqual(['0/0', '0/33', '0/0']);
 });
@@ -85,7 +85,7 @@ test('a skipped step costs nobody anything, even a student who had begun it', as
   expect(await meeting([PASSED, PASSED, PASSED], KEEN, IDLE)).toEqual(['100/100', '/', '/']);
 });
 
-test('the instructor can count a short step, and rule out a long one', async () => {
+test('the instructor can make a short step count towards marks, and exclude a long one', async () => {
   const [counted, ruledOut] = [
     { ...PASSED, ticks: [true] },
     { ...HELD, ticks: [true, false] },
@@ -98,7 +98,7 @@ test('the instructor can count a short step, and rule out a long one', async () 
   expect(await meeting([HELD, ruledOut, ruledOut], KEEN, { ...IDLE, warmUp: 'try' })).toEqual(['/100', '/100', '/0']);
 });
 
-test('a short ticket can be decided in the wrap-up, and a student’s marks say why it doesn’t count', async () => {
+test('the instructor can count or exclude a brief exit ticket in the wrap-up, and students see why it doesn’t count', async () => {
   const term = await TermClass.open();
   onTestFinished(() => term.close());
   const [ann, bo] = [await term.attend('Ann'), await term.attend('Bo'), await term.attend('Cy')];

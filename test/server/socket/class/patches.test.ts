@@ -55,7 +55,7 @@ async function watchedClass(seed: string) {
 }
 
 test.each(seedsFrom(1, 20))(
-  'a patched view equals the whole one, whatever happens in a class: seed %i',
+  'a dashboard view built from patches equals the full view, whatever happens in a class: seed %i',
   async (seed) => {
     const dice = new Dice(`patches ${seed}`);
     const { server, code, token, whole, thin, pass } = await watchedClass(`patches ${seed}`);
@@ -111,7 +111,7 @@ test.each(seedsFrom(1, 20))(
   },
 );
 
-test('students who are away add nothing to a patch, and time alone sends none', async () => {
+test('offline students add nothing to a dashboard patch, and the passing of time alone sends no patch', async () => {
   const { server, code, whole, thin, pass } = await watchedClass('away');
   for (let i = 0; i < 20; i += 1) {
     const [line, token] = [server.connect(), newToken()];

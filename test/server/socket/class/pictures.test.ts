@@ -76,7 +76,7 @@ test('bad files are refused, and nothing is stored', async () => {
   expect((await store.names(pictureListStream(code))).size).toBe(0);
 });
 
-test('a file is damaged wherever it is cut, even after a whole thumbnail', () => {
+test('a truncated image is reported as damaged wherever it is cut, even after a complete embedded thumbnail', () => {
   const segments = ['ffd8', 'ffe10006ffd8ffd9', 'ffc0000b080002000301011100', 'ffda0008010100003f00', '7fffd9'];
   const jpeg = Buffer.from(segments.join(''), 'hex');
   expect(inspectPicture(jpeg)).toEqual({ type: 'image/jpeg', width: 3, height: 2 });
@@ -103,7 +103,7 @@ test('only the owner and co-instructors may upload', async () => {
   expect(await upload(png(1), student.token)).toMatchObject({ code: 'not-instructor' });
 });
 
-test('a full class drops unused pictures after a day, and keeps those of its agenda, votes and homework', async () => {
+test('a class at its picture quota drops unused pictures after a day, and keeps those of its agenda, votes and homework', async () => {
   let now = Date.now();
   const { upload, has, owner } = await serve({ wallTime: () => now, limits: { classPictureBytes: 80_000 } });
   const question = (shade) => ({ text: 'Which?', options: [shown(shade), 'Neither'], answer: 0, rich: true });
@@ -167,7 +167,7 @@ describe('in a database', () => {
   );
 });
 
-test('a picture stays for another class that uses it, but not for a rehearsal', async () => {
+test('deleting a class keeps a picture that another class uses, but not one that only a rehearsal uses', async () => {
   const { upload, has, open, remove, owner } = await serve();
   for (const shade of [1, 2]) await upload(png(shade));
   const other = await open();

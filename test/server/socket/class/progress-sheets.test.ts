@@ -38,8 +38,8 @@ async function sheets(): Promise<readonly SheetView[]> {
   return answer.ok ? answer.sheets : expect.fail(answer.code);
 }
 
-describe('progress sheets', () => {
-  test('an anonymous sheet does not reveal its student', async () => {
+describe('progress reports that students upload', () => {
+  test('an anonymous report does not reveal its student', async () => {
     const before = instructor.received.length;
     expect(await hand(at(1), SHEET)).toEqual({ ok: true });
     await counted(1);
@@ -52,13 +52,13 @@ describe('progress sheets', () => {
     expect(JSON.stringify(told)).not.toMatch(/Student|"s\d"/);
   });
 
-  test('sheets are listed by key, not in order of arrival', () => {
+  test('reports are listed by key, not in order of arrival', () => {
     const kept = new Map(['b', 'c', 'a'].map((key) => [key, { sheet: SHEET, student: null }]));
     const keys = sheetViews({ ...NO_CLASS, sheets: { ...NO_SHEETS, byKey: kept } }, () => null).map(({ key }) => key);
     expect(keys).toEqual(['a', 'b', 'c']);
   });
 
-  test('a sheet is named until the name is deleted or an anonymous sheet replaces it', async () => {
+  test('a report shows its student’s name until the name is deleted or an anonymous report replaces it', async () => {
     await hand(at(0), SHEET, true);
     await counted(1);
     expect(await sheets()).toMatchObject([{ name: 'Student 1' }]);
@@ -72,7 +72,7 @@ describe('progress sheets', () => {
     expect(instructor.desk.sheets.count).toBe(2);
   });
 
-  test('a sheet survives a restart, and its student can still withdraw it', async () => {
+  test('a report survives a restart, and its student can still withdraw it', async () => {
     await hand(at(2), SHEET);
     await counted(1);
     const [before] = await sheets();
@@ -91,14 +91,14 @@ describe('progress sheets', () => {
     back.close();
   });
 
-  test('students see whether the instructor is collecting', async () => {
+  test('students see whether the instructor is collecting reports', async () => {
     await instructor.rule({ type: 'collect', on: true });
     await at(0).until(() => at(0).desk.collecting, 'to be asked');
     await instructor.rule({ type: 'collect', on: false });
     await at(0).until(() => !at(0).desk.collecting, 'to be asked no more');
   });
 
-  test('bad-request: invalid counts, unknown rules and fields, and too many lessons', async () => {
+  test('a report with invalid counts, unknown rules or fields, or too many lessons is refused', async () => {
     const lesson = { times: 1, best: 1, goals: 2 };
     const many = Object.fromEntries(Array.from({ length: 61 }, (_, i) => [`lesson-${i}`, lesson]));
     for (const sheet of [
@@ -114,7 +114,7 @@ describe('progress sheets', () => {
     expect(instructor.desk.sheets.count).toBe(0);
   });
 
-  test('uploading the same sheet again changes nothing, and the instructor can delete all sheets', async () => {
+  test('uploading the same report again changes nothing, and the instructor can delete all reports', async () => {
     for (const student of [at(0), at(0), at(1)]) await hand(student, SHEET);
     await counted(2);
     expect(instructor.desk.sheets.changes).toBe(2);
@@ -122,7 +122,7 @@ describe('progress sheets', () => {
     expect(await sheets()).toEqual([]);
   });
 
-  test('not-instructor: students cannot read sheets', async () => {
+  test('students are refused when they ask to read the reports', async () => {
     await hand(at(0), SHEET);
     expect(await at(1).request('sheets', {})).toMatchObject({ ok: false, code: 'not-instructor' });
     await counted(1);

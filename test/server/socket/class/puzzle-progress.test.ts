@@ -32,7 +32,7 @@ test('a discussion straight after the puzzle opens with the misconception that i
   expect(Object.values(question.explanation.misconceptions)).toContain('lower-may-be-accepted');
 });
 
-test('a report changes no view and no mark, and the dashboard fetches it once', async () => {
+test('a student’s puzzle progress report changes no view and no mark, and the dashboard fetches it only once', async () => {
   const everything = async () => [await live.view(), await live.ask('marks', { scope: { meeting: 1 } })];
   const before = await everything();
   const first = await live.ask('puzzleAttempts', {});
@@ -45,7 +45,7 @@ test('a report changes no view and no mark, and the dashboard fetches it once', 
   expect(await everything()).toEqual(before);
 });
 
-test('a student is stuck in a dead end, after a minute without a move, or after many retries', async () => {
+test('a student is flagged as stuck at a dead end, after a minute without a move, or after many retries', async () => {
   await report(BEGUN, { lost: true });
   await live.pass(20);
   expect(await begun()).toMatchObject([{ status: 'stuck', why: 'dead-end' }]);

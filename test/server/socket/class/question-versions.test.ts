@@ -5,7 +5,7 @@ import { accepted, TermClass } from '../../../support/term-class.ts';
 
 afterEach(() => delete questions.revisions);
 
-test('answered and open questions stay as they were shown, and the next one is of the new version', async () => {
+test('after a question generator is revised, answered and open questions are unchanged and the next uses the revision', async () => {
   const term = await TermClass.open();
   onTestFinished(() => term.close());
   await term.assign();

@@ -124,7 +124,7 @@ test('during a pause question, a room can neither be resumed nor start another g
   expect(await instructor.request('arrange', again)).toEqual({ ok: true });
 });
 
-test('the server dies right after the answers were asked for: the game ends first, and then they are shown', async () => {
+test('after a crash just as the instructor reveals a pause question’s answers, the game ends before they are shown', async () => {
   const { settings } = instructor.desk;
   await instructor.rule({ type: 'settle', settings: { ...settings, room: { ...settings.room, dawn: 1000 } } });
   await studentsAt(server, code, 2);

@@ -82,7 +82,7 @@ describe('the exit ticket', () => {
     expect(await study(ada, { type: 'pose' })).toMatchObject({ code: 'not-offered' });
   });
 
-  test('reveals the key only with the answer, and the first answer is final even after a restart', async () => {
+  test('reveals the answer key only after the student answers, and the first answer is final even after a restart', async () => {
     await goTo('ticket');
     const { id, question, options } = await posed(ada);
     expect(Object.keys(question)).toEqual(['concept', 'prompt', 'position', 'options']);
@@ -146,7 +146,7 @@ test('a prediction counts only if it is answered during the missions', async () 
   expect(await asked('s1')).toHaveLength(1);
 });
 
-test('the warm-up replays each solution, and shows one only when the instructor asks', async () => {
+test('the server verifies each warm-up solution by replaying it, and shows one only when the instructor asks', async () => {
   await goTo('warm-up');
   expect(await instructor.teach({ type: 'show-solution', on: true })).toMatchObject({ code: 'not-solved' });
   for (const wrong of [moves.slice(0, -1), [...moves, 'x99'], []]) {

@@ -59,13 +59,13 @@ test('everybody gets full participation, and a guesser a low mark for understand
   expect(Object.keys(marks[0].byConcept)).toEqual(outline.syllabus.concepts);
 });
 
-test('an earlier puzzle keeps its own solutions', async () => {
+test('going back to an earlier puzzle shows a solution of that puzzle', async () => {
   await live.teach({ type: 'go', from: PLAN.length - 1, to: 4 });
   await live.teach({ type: 'show-solution', on: true });
   expect((await live.view()).warmUp).toMatchObject({ puzzle: 'empty-handed', shown: { moves: { length: 4 } } });
 });
 
-test('its questions can be homework, and the next meeting has new puzzles or can be on Paxos', async () => {
+test('Raft questions can be homework, and the next meeting has new puzzles or can be on Paxos', async () => {
   await live.teach({ type: 'assign', task: questionSet(['matching']), title: null, until: null });
   await live.pass(300);
   expect((await marksIn({ assignment: 1 }))[0].understanding).toBe(100);

@@ -52,7 +52,7 @@ describe('a merged student', () => {
     expect(await term.table()).toEqual([['Robert Lee', 100]]);
   });
 
-  test.each(['name', 'token'])('takes the homework begun by %s along when the merge is undone', async (way) => {
+  test.each(['name', 'token'])('gets back the homework begun by %s when the merge is undone', async (way) => {
     await term.assign();
     await term.assign();
     await term.homework(1, { name: 'Robert Lee' }, ALL);
@@ -81,7 +81,7 @@ describe('a personal link', () => {
     await eventually(async () => (await term.desk()).students.length === 1, 'the arrival');
   });
 
-  test('closes the attempts that it began when it is replaced', async () => {
+  test('revokes the homework attempts that were begun with it when it is replaced', async () => {
     await assignLesson();
     const wish = { code: term.code, assignment: 1, role: 'P1', token: newToken() } as const;
     const attempt = accepted(await term.phone.request('attempt', { ...wish, as: await term.linkOf(robert) }));
@@ -95,51 +95,57 @@ describe('a personal link', () => {
     });
   });
 
-  test.each(['replace-link', 'delete'] as const)('leaves no access if it is used during %s', async (type) => {
-    await term.assign();
-    const link = await term.linkOf(robert);
-    const sheet = { code: term.code, assignment: 1, token: newToken() };
-    const late: Promise<unknown>[] = [];
-    for (const method of ['setName', 'setNames'] as const) {
-      const write = term.store[method].bind(term.store) as (...given: unknown[]) => Promise<void>;
-      vi.spyOn(term.store, method).mockImplementation(async (...given: unknown[]) => {
-        if (late.length === 0) {
-          late.push(signIn(link), term.phone.request('beginWorksheet', { ...sheet, as: link }));
-          await eventually(async () => (await term.desk()).assignments[0]?.attempts === 1, 'the worksheet');
-        }
-        return write(...given);
-      });
-    }
-    // A server binds the store's methods when it starts.
-    await term.restart();
-    await term.records({ type, record: robert });
-    expect(await Promise.all(late)).toHaveLength(2);
-    await term.restart();
-    expect(await term.phone.enterClass(term.code, link)).toMatchObject({ code: 'bad-token' });
-    expect(await term.phone.request('worksheet', sheet)).toMatchObject({ code: 'bad-token' });
-    expect(await term.records()).toHaveLength(type === 'delete' ? 0 : 1);
-  });
+  test.each(['replace-link', 'delete'] as const)(
+    'grants no lasting access if it is used while a %s command is being stored',
+    async (type) => {
+      await term.assign();
+      const link = await term.linkOf(robert);
+      const sheet = { code: term.code, assignment: 1, token: newToken() };
+      const late: Promise<unknown>[] = [];
+      for (const method of ['setName', 'setNames'] as const) {
+        const write = term.store[method].bind(term.store) as (...given: unknown[]) => Promise<void>;
+        vi.spyOn(term.store, method).mockImplementation(async (...given: unknown[]) => {
+          if (late.length === 0) {
+            late.push(signIn(link), term.phone.request('beginWorksheet', { ...sheet, as: link }));
+            await eventually(async () => (await term.desk()).assignments[0]?.attempts === 1, 'the worksheet');
+          }
+          return write(...given);
+        });
+      }
+      // A server binds the store's methods when it starts.
+      await term.restart();
+      await term.records({ type, record: robert });
+      expect(await Promise.all(late)).toHaveLength(2);
+      await term.restart();
+      expect(await term.phone.enterClass(term.code, link)).toMatchObject({ code: 'bad-token' });
+      expect(await term.phone.request('worksheet', sheet)).toMatchObject({ code: 'bad-token' });
+      expect(await term.records()).toHaveLength(type === 'delete' ? 0 : 1);
+    },
+  );
 });
 
-describe.each([1, 2])('a retry after write %i of a new name was lost', (lost) => {
-  test.each(['attend', 'attempt'] as const)('of %s stays in the same record', async (request) => {
-    await assignLesson();
-    const said = { code: term.code, name: 'Robert Lee', token: newToken() };
-    const send = () =>
-      request === 'attend'
-        ? term.phone.request('attend', said)
-        : term.phone.request('attempt', { ...said, assignment: 1, role: 'P1', returning: false });
-    accepted(await send());
-    await term.store.setNames(`class/${term.code}`, new Map());
-    if (lost === 1) {
-      const rows = [...(await term.store.names(`roster/${term.code}`))];
-      const earlier = rows.map(([row, text]) => [row, text.replace(/"[sp]1"/, '')] as const);
-      await term.store.setNames(`roster/${term.code}`, new Map(earlier));
-    }
-    await term.restart();
-    accepted(await send());
-    expect(await term.records()).toMatchObject([{ record: robert, aliases: [{ name: 'Robert Lee' }] }]);
-  });
+describe.each([1, 2])('when store write %i of a student’s new name was lost', (lost) => {
+  test.each(['attend', 'attempt'] as const)(
+    'a retried %s request stays in the same student record',
+    async (request) => {
+      await assignLesson();
+      const said = { code: term.code, name: 'Robert Lee', token: newToken() };
+      const send = () =>
+        request === 'attend'
+          ? term.phone.request('attend', said)
+          : term.phone.request('attempt', { ...said, assignment: 1, role: 'P1', returning: false });
+      accepted(await send());
+      await term.store.setNames(`class/${term.code}`, new Map());
+      if (lost === 1) {
+        const rows = [...(await term.store.names(`roster/${term.code}`))];
+        const earlier = rows.map(([row, text]) => [row, text.replace(/"[sp]1"/, '')] as const);
+        await term.store.setNames(`roster/${term.code}`, new Map(earlier));
+      }
+      await term.restart();
+      accepted(await send());
+      expect(await term.records()).toMatchObject([{ record: robert, aliases: [{ name: 'Robert Lee' }] }]);
+    },
+  );
 });
 
 test('deleting a student removes their pause answers, votes and warm-up', () => {

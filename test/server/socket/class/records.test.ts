@@ -34,14 +34,14 @@ async function stored(): Promise<string> {
   return JSON.stringify(await Promise.all(streams.map(async (stream) => [...(await term.store.names(stream))])));
 }
 
-test('off the roster, the dashboard is told which name a merged record has', async () => {
+test('for merged students who are not on the roster, the dashboard is told the name of the merged record', async () => {
   await term.attend('Rob');
   await term.attend('Robert');
   await term.records({ type: 'merge', from: await term.recordOf('Robert'), into: await term.recordOf('Rob') });
   expect((await term.desk()).students.map(({ recordName }) => recordName)).toEqual([undefined, 'Rob']);
 });
 
-describe('merging', () => {
+describe('merging student records', () => {
   beforeEach(async () => {
     await term.upload([ROBERT, ANN]);
     await meet({ 'Robert Lee': ALL });
@@ -142,7 +142,7 @@ describe('the roster', () => {
     expect(await term.table()).toEqual([['Ann Wu', 'overridden']]);
   });
 
-  test("never gives a removed student's marks to a namesake, and returns them with the entry", async () => {
+  test('never gives a removed student’s marks to a namesake, and restores them when the student is listed again', async () => {
     await term.upload([ROBERT]);
     await meet({ 'Robert Lee': ALL });
     await term.upload([entry('Robert Lee', '077')]);
@@ -205,7 +205,7 @@ describe('leaving and deleting', () => {
     expect(await term.phone.request('signIn', { code: term.code, link })).toMatchObject({ code: 'bad-personal-link' });
   });
 
-  test("an older page's removal deletes the homework too", async () => {
+  test('removing a student from an older client deletes their homework too', async () => {
     await term.upload([]);
     await term.teach({ type: 'remove', student: 's1' });
     await eventually(async () => !(await stored()).includes('Robert'), 'the deletion');
@@ -248,7 +248,7 @@ describe('personal links', () => {
     expect(await stored()).not.toMatch(/Robert|Ann/);
   });
 
-  test('sign out whoever took the name', async () => {
+  test('sign out anybody who had joined by typing that student’s name', async () => {
     const token = await term.attend('Robert Lee');
     accepted(await signIn(link));
     expect(await term.phone.enterClass(term.code, token)).toMatchObject({ code: 'bad-token' });
@@ -266,7 +266,7 @@ describe('personal links', () => {
     expect((await term.table())[0]).toEqual(['Robert Lee', 100]);
   });
 
-  test('can be required, so that a name neither answers for a classmate nor shows their marks', async () => {
+  test('can be required, so that typing a classmate’s name gives no access to their homework or marks', async () => {
     const sheet = await term.homework(1, { name: 'Robert Lee' }, []);
     const token = await term.attend('Robert Lee');
     await term.teach({ type: 'require-links', on: true });

@@ -59,7 +59,7 @@ test('two requests for one name are a conflict, however often they are repeated,
   expect(await second.student()).toBe('s1');
 });
 
-test('a student of an earlier meeting is left for the instructor', async () => {
+test('admitting all skips a student who is absent from this meeting, and leaves the request to the instructor', async () => {
   const { live, ask, doubts, admit } = await strandedClass(2, async (one) => {
     await one.next();
     for (const person of one.people) one.disconnect(person);
@@ -75,7 +75,7 @@ test('a student of an earlier meeting is left for the instructor', async () => {
   expect(await admit()).toBe(1);
 });
 
-test('a student who has used a personal link returns by it, and one who never opened theirs is admitted', async () => {
+test('admitting all skips a student who has used a personal link, and admits one who never opened theirs', async () => {
   let link;
   const { live, ask, doubts, admit } = await strandedClass(2, async ({ desk, server, code }) => {
     [{ link }] = (await desk.ask('links', {})).links;
@@ -100,7 +100,7 @@ test('a request leaves the dashboard two minutes after its last retry, and no la
 });
 
 test.each(VERSIONS)(
-  'a program of version %i is admitted with the list, and may answer a doubtful claim',
+  'a version-%i client is let back in by admitting all, and as instructor can approve a contested request',
   async (version) => {
     const { live, ask, listed, admit } = await strandedClass(2);
     const [ann, bob] = live.people;

@@ -116,7 +116,7 @@ test.each(seedsFrom(1, 100))(
   },
 );
 
-test('an upload is refused if a colleague has changed its effect, but not because somebody has arrived', async () => {
+test('an upload is refused if a colleague’s edit has made its preview stale, but not because a student has joined', async () => {
   await term.upload([{ ...entry('Ann', '1'), section: 'A' }]);
   const upload = { students: [{ ...entry('Ann', '1'), section: 'B' }], mode: 'replace' };
   for (const change of [

@@ -39,30 +39,36 @@ describe('blank answers', () => {
   test.each([
     [TODAY, [38, 17, 46, 'incomplete']],
     [EARLIER, ['incomplete', 17, 33, 'incomplete']],
-  ])('with %j, a ticket of eight gives %j', async (asked, marks) => {
-    const term = await classWith('ticket');
-    await ticket(term, asked, ...[answers(3), answers(3, 5), answers(4, 1), []].map((own) => [null, own]));
-    const grades = async () => (await term.table()).map(([, grade]) => grade);
-    expect(await grades()).toEqual(marks);
-    await term.nextMeeting();
-    await term.restart();
-    expect(await grades()).toEqual(marks);
-  });
+  ])(
+    'under the marking scheme %j, partly answered exit tickets of eight questions get the marks %j',
+    async (asked, marks) => {
+      const term = await classWith('ticket');
+      await ticket(term, asked, ...[answers(3), answers(3, 5), answers(4, 1), []].map((own) => [null, own]));
+      const grades = async () => (await term.table()).map(([, grade]) => grade);
+      expect(await grades()).toEqual(marks);
+      await term.nextMeeting();
+      await term.restart();
+      expect(await grades()).toEqual(marks);
+    },
+  );
 
   test.each([
     [TODAY, 28],
     [EARLIER, 4],
-  ])('with %j, 7 right of a homework’s 25 give %i', async (asked, mark) => {
-    const term = await classWith();
-    const task = { kind: 'questions', concepts: ['promising', 'accepting'], count: 25 };
-    await term.teach({ type: 'save-draft', homework: { task, title: null, until: null } });
-    await term.teach({ type: 'assign', task, title: null, until: term.now + DAY, draft: 1, ...asked });
-    await term.homework(1, { name: 'Ann' }, answers(7));
-    term.now += 2 * DAY;
-    expect(await term.table()).toEqual([['Ann', mark]]);
-  });
+  ])(
+    'under the marking scheme %j, a homework with 7 right and 18 blank answers gets the mark %i',
+    async (asked, mark) => {
+      const term = await classWith();
+      const task = { kind: 'questions', concepts: ['promising', 'accepting'], count: 25 };
+      await term.teach({ type: 'save-draft', homework: { task, title: null, until: null } });
+      await term.teach({ type: 'assign', task, title: null, until: term.now + DAY, draft: 1, ...asked });
+      await term.homework(1, { name: 'Ann' }, answers(7));
+      term.now += 2 * DAY;
+      expect(await term.table()).toEqual([['Ann', mark]]);
+    },
+  );
 
-  test('sealed questions say how they are marked', async () => {
+  test('homework whose answer keys are hidden still tells the student which marking scheme applies', async () => {
     const term = await classWith();
     const task = { kind: 'own', questions: [question], sealed: true };
     await term.teach({ type: 'assign', task, title: null, until: null, ...TODAY });
@@ -76,15 +82,18 @@ describe('blank answers', () => {
     [answers(3), answers(2), 25],
     [answers(3), [], 38],
     [answers(4), answers(8), 50],
-  ])('after %j, a later sitting with %j gives %i', async (first, second, mark) => {
-    const term = await classWith('ticket');
-    const ann = await term.attend('Ann');
-    await ticket(term, TODAY, [ann, first]);
-    await term.hold(1, null);
-    await term.enter(ann);
-    await ticket(term, TODAY, [ann, second]);
-    expect(await term.table()).toEqual([['Ann', mark]]);
-  });
+  ])(
+    'exit ticket answers %j, followed by %j when the meeting is held again, get the mark %i',
+    async (first, second, mark) => {
+      const term = await classWith('ticket');
+      const ann = await term.attend('Ann');
+      await ticket(term, TODAY, [ann, first]);
+      await term.hold(1, null);
+      await term.enter(ann);
+      await ticket(term, TODAY, [ann, second]);
+      expect(await term.table()).toEqual([['Ann', mark]]);
+    },
+  );
 });
 
 describe('a meeting’s marking scheme', () => {
@@ -123,7 +132,7 @@ test.each([
   [TODAY, 1],
   [EARLIER, 0],
 ])(
-  'with %j, %i students may finish a short exit ticket’s first question during the wrap-up',
+  'under the marking scheme %j, %i students may finish a brief exit ticket’s first question during the wrap-up',
   async (asked, finishing) => {
     const term = await classWith('ticket');
     const ann = await term.attend('Ann');
@@ -187,7 +196,7 @@ describe('a latecomer', () => {
     [{}, ['play false', 'ticket true']],
     [{ optional: true }, ['ticket true']],
     [{ kind: 'missions' }, ['game false', 'ticket true']],
-  ])('who arrives after the games of %j has the activities %j', async (games, activities) => {
+  ])('who arrives after a games step with %j is marked on the activities %j', async (games, activities) => {
     const live = await BattleClass.open('late', games);
     await live.arrive(3);
     await live.teach({ type: 'go', from: 0, to: 1, ...TODAY });

@@ -34,7 +34,7 @@ test('seven students are seated in two rooms, and each enters their seat with th
   expect(instructor.desk.rooms).toHaveLength(2);
 });
 
-test('class-seats: nobody changes seats in a room of a class, nor joins it by its code', async () => {
+test('in a class’s room, students cannot change or leave their seats, and nobody can join by the room’s code', async () => {
   const [student] = await studentsAt(server, code, 1);
   await instructor.rule({ type: 'seat', all: false });
   await student?.enterRoom();
@@ -118,7 +118,7 @@ test('a partner gets the log of the seat that they share, and cannot make moves'
   expect(own(second)).toEqual(own(first));
 });
 
-test('the red army sees messengers walk and not what they carry; it captures', async () => {
+test('the red army’s player sees messengers but not their letters, and can capture one', async () => {
   const students = await studentsAt(server, code, 2);
   const [officer, red] = students;
   const slow = {

@@ -59,13 +59,13 @@ async function meet(meeting: number, section: string, answers: Record<string, bo
 const LISTS = listOf({ Cy: 'B and A', Di: 'A, B', Ed: 'Tue, 10:00', Flo: 'A and Lab 1', Gus: '__proto__' });
 const FIRSTS = ['B', 'A', 'Tue, 10:00', 'A and Lab 1', '__proto__'];
 
-test('the server takes a section’s name as it is, also after a restart', async () => {
+test('a section name that looks like a list is stored unchanged, also after a restart', async () => {
   await term.upload(LISTS, 'add');
   await term.restart();
   expect((await sectionsOf()).slice(4)).toEqual(LISTS.map(({ section }) => section));
 });
 
-test('only the first of a version-7 client’s listed sections counts, and its later uploads move nobody else', async () => {
+test('if a version-7 client lists several sections for a student, the first is used, and later uploads move nobody else', async () => {
   const older = Object.assign(new LiveInstructor(term.origin, 'older', { version: 7 }), { code: term.code });
   onTestFinished(() => older.close());
   accepted(await older.enterClass(term.instructor.token));
@@ -110,7 +110,7 @@ test('a later section gets the meeting’s protocol and warm-up, and the agenda 
   expect(taught(await term.desk())).toEqual(taught(second));
 });
 
-test('moves and new names outlast an upload, and a student who is moved back follows the roster again', async () => {
+test('section moves and renames survive a roster upload, and a student who is moved back follows the roster again', async () => {
   await term.teach({ type: 'add-section', section: 'C' });
   await term.teach({ type: 'move-to-section', records: ['r1', 'r2'], section: 'C' });
   await term.teach({ type: 'rename-section', section: 'B', to: 'Thursday' });
@@ -123,7 +123,7 @@ test('moves and new names outlast an upload, and a student who is moved back fol
   expect(await sectionsOf()).toEqual(['C', 'C', 'C', undefined, 'C']);
 });
 
-test('nobody is absent before their section has met, a guest gets the mark, and a second visit changes nothing', async () => {
+test('nobody is absent before their section meets, attending another section earns the mark, and only the first counts', async () => {
   await meet(1, 'A', { Ann: RIGHT, Bo: WRONG });
   expect(await cells()).toEqual({ Ann: [100], Al: ['missing'], Bo: [0], Bea: ['pending'] });
   expect(meetingDue((await term.desk()).sittings, 'B')).toBe(1);
@@ -136,14 +136,14 @@ test('nobody is absent before their section has met, a guest gets the mark, and 
   expect(work.evidence.map(({ outcome }) => outcome)).toEqual(Array(5).fill('wrong'));
 });
 
-test('a guest who leaves before the ticket can still do it with their own section', async () => {
+test('a student who visits another section and leaves before the exit ticket can still do it with their own', async () => {
   await meet(1, 'A', { Ann: RIGHT, Bo: [] });
   expect((await cells()).Bo).toEqual(['pending']);
   await meet(1, 'B', { Bo: RIGHT });
   expect((await term.book()).rows[2].marks).toEqual([{ participation: 100, understanding: 100 }]);
 });
 
-test('a section that is weeks behind gets the same agenda and column, and a corrected key reaches both', async () => {
+test('a section that is weeks behind gets the same agenda and gradebook column, and a corrected answer re-marks both', async () => {
   await plan({ kind: 'ticket', questions: [QUESTION] });
   for (const meeting of [1, 2, 3]) await meet(meeting, 'A', { Ann: RIGHT });
   await term.restart();
@@ -158,7 +158,7 @@ test('a section that is weeks behind gets the same agenda and column, and a corr
   expect(await cells()).toMatchObject({ Ann: [100, 100, 100], Bo: [100, 'pending', 'pending'] });
 });
 
-test('a section that has not met sees no question, and one that skips the ticket is not given 0', async () => {
+test('a section that has not met sees no question, and one that skips the exit ticket is not given 0', async () => {
   await plan({ kind: 'vote', question: QUESTION });
   await term.enter(links.Bo);
   await term.hold(1, 'A');
@@ -178,7 +178,7 @@ test('a section that has not met sees no question, and one that skips the ticket
   expect(await cells()).toEqual({ Ann: ['ungraded'], Al: ['ungraded'], Bo: [100], Bea: ['missing'] });
 });
 
-test('a section whose ticket counted for nobody stays ungraded once another has met, absentees included', async () => {
+test('a section whose exit ticket was excluded stays ungraded after another section meets, absentees included', async () => {
   await term.hold(1, 'A');
   await go(1);
   await sitIn('Ann');
@@ -188,7 +188,7 @@ test('a section whose ticket counted for nobody stays ungraded once another has 
   expect(await cells()).toEqual({ Ann: ['ungraded'], Al: ['ungraded'], Bo: [100], Bea: ['missing'] });
 });
 
-test('a sitting that began as the whole class’s can be given its section afterwards', async () => {
+test('a session that was held for the whole class can be assigned to one section afterwards', async () => {
   await meet(1, null, { Ann: RIGHT });
   expect((await cells()).Bo).toEqual(['missing']);
   await term.teach({ type: 'label-sitting', sitting: 1, section: 'A' });
@@ -196,7 +196,7 @@ test('a sitting that began as the whole class’s can be given its section after
   expect(await cells()).toMatchObject({ Al: ['missing'], Bo: ['pending'] });
 });
 
-test('a sitting is unconfirmed until it is assigned to a section or to the whole class', async () => {
+test('a session is unconfirmed until it is assigned to a section or to the whole class', async () => {
   const stage = async () => (await term.desk()).sittings.at(-1).unconfirmed;
   expect(await stage()).toBe('prepared');
   await term.hold(1, null);
@@ -211,7 +211,7 @@ test('a sitting is unconfirmed until it is assigned to a section or to the whole
   expect(await stage()).toBeUndefined();
 });
 
-test('a section’s deadline may be earlier or later than the class’s, and follows a new name', async () => {
+test('a section’s deadline may be earlier or later than the class’s, and survives renaming the section', async () => {
   const day = (count: number) => 1000 * DAY + count * DAY;
   await term.assign(day(2));
   await term.teach({ type: 'set-section-deadline', assignment: 1, section: 'A', until: day(1) });
@@ -226,7 +226,7 @@ test('a section’s deadline may be earlier or later than the class’s, and fol
   expect(await cells()).toEqual({ Ann: ['missing'], Al: ['pending'], Bo: [100], Bea: ['pending'] });
 });
 
-test('an assistant starts only their own section’s sitting, under its new name, and interrupts no other', async () => {
+test('an assistant can start a session only for their own section, even once renamed, and cannot interrupt another', async () => {
   const assistant = await assistantOf('B');
   await term.teach({ type: 'rename-section', section: 'B', to: 'Thursday' });
   const hold = (section) => assistant.teach({ type: 'hold-meeting', from: 1, meeting: 1, section }, newToken());
@@ -248,7 +248,7 @@ async function assistantOf(section: string) {
   return assistant;
 }
 
-test('another section can interrupt a sitting without a wrap-up once its last step’s time is up', async () => {
+test('another section can interrupt a session that has no wrap-up step once its last step’s time is up', async () => {
   const assistant = await assistantOf('B');
   await term.teach({ type: 'set-steps', steps: ['arrive', 'ticket'].map((kind) => ({ kind, id: kind, minutes: 3 })) });
   await term.hold(1, 'A');
@@ -259,7 +259,7 @@ test('another section can interrupt a sitting without a wrap-up once its last st
   accepted(await hold());
 });
 
-test('an assistant sees the unlisted students of their own sittings, also afterwards', async () => {
+test('an assistant sees students who are not on the roster if they attended the assistant’s session, also afterwards', async () => {
   const assistant = await assistantOf('B');
   const seen = async () => (await assistant.request('gradebook', {})).gradebook.rows.map(({ name }) => name);
   await term.hold(1, 'B');
@@ -271,7 +271,7 @@ test('an assistant sees the unlisted students of their own sittings, also afterw
   expect(await seen()).toEqual(['Bo', 'Bea', 'Fin']);
 });
 
-test('a student’s view says whether an earlier sitting’s ticket counts', async () => {
+test('a student’s view says whether their exit ticket from an earlier session of the same meeting counts', async () => {
   const hasTicket = async (name) => 'earlierTicket' in (await term.enter(links[name]));
   await meet(1, 'A', { Bo: WRONG, Bea: [] });
   expect(await hasTicket('Bo')).toBe(false);
@@ -287,18 +287,21 @@ test.each([
   [{ type: 'hold-meeting', from: 2, meeting: 1, section: 'A' }, 'changed-meanwhile'],
   [{ type: 'move-to-section', records: ['r1', 'r99'], section: 'B' }, 'unknown-student'],
   [{ type: 'add-section', section: '  ' }, 'bad-request'],
-])('%j is refused', async (command, code) => {
+])('the invalid section command %j is refused', async (command, code) => {
   expect(await term.instructor.teach(command, newToken())).toMatchObject({ code });
 });
 
-test.each(['spreadsheet', 'moodle', 'canvas'])('a section’s %s file has only its students', async (format) => {
-  vi.stubGlobal('navigator', { language: 'en' });
-  await term.teach({ type: 'move-to-section', records: ['r1'], section: 'B' });
-  const { text } = gradeFile(await term.book(), { format, code: term.code, columns: [], section: 'B' });
-  expect([...new Set(text.match(/id-\w+/g))]).toEqual(['id-Ann', 'id-Bo', 'id-Bea']);
-});
+test.each(['spreadsheet', 'moodle', 'canvas'])(
+  'a section’s %s grade export has only that section’s students',
+  async (format) => {
+    vi.stubGlobal('navigator', { language: 'en' });
+    await term.teach({ type: 'move-to-section', records: ['r1'], section: 'B' });
+    const { text } = gradeFile(await term.book(), { format, code: term.code, columns: [], section: 'B' });
+    expect([...new Set(text.match(/id-\w+/g))]).toEqual(['id-Ann', 'id-Bo', 'id-Bea']);
+  },
+);
 
-test('homework announces a meeting only to the section that is meeting', async () => {
+test('the homework page says that a meeting is under way only to the section that is meeting', async () => {
   await term.assign();
   const sheets = [await term.homework(1, { as: links.Al }, []), await term.homework(1, { as: links.Bea }, [])];
   await term.hold(1, 'A');
@@ -315,7 +318,7 @@ test('homework announces a meeting only to the section that is meeting', async (
   ]);
 });
 
-test('homework announces any section’s meeting to a version-7 program that gives no personal link', async () => {
+test('a version-7 client without a personal link is told on its homework page when any section is meeting', async () => {
   await term.assign();
   const program = new LivePlayer(term.origin, 'program', { version: 7 });
   onTestFinished(() => program.close());
@@ -336,7 +339,7 @@ test('the wrap-up reports the failed and unfinished tickets of its own section',
   expect(listed).toEqual([['Bo', { right: 1, answered: 1, size: 5 }]]);
 });
 
-test('a family name outlasts a restart and a list without it, but not a change of name', async () => {
+test('a family name survives a restart and a roster upload without that column, but not a change of name', async () => {
   const familyAfter = async (text: string) => {
     await term.upload(parseRoster(text).students, 'add');
     await term.restart();
@@ -348,7 +351,7 @@ test('a family name outlasts a restart and a list without it, but not a change o
   expect(await familyAfter('Name,ID\nEva Ruiz,7001')).toBeUndefined();
 });
 
-test('correcting the section brings back those who came, but not a page that was only left open', async () => {
+test('correcting a session’s section marks students who entered as present, but not those who only left a tab open', async () => {
   async function enter(name, rest = {}) {
     const phone = new LiveStudent(term.origin, name);
     onTestFinished(() => phone.close());

@@ -23,7 +23,7 @@ const edit = (record, seen, changes) =>
 const merge = (from = leo, into = diaz) => term.records({ type: 'merge', from, into });
 const cells = async () => (await term.book()).rows.map(({ adjusted }) => adjusted?.[column]?.adjustment);
 
-describe('a merge', () => {
+describe('a merge of two student records', () => {
   test.each([
     [{ note: 'Ill' }, { understanding: 90 }, { note: 'Ill', understanding: 90 }],
     [{ understanding: 0 }, { participation: 50, until: 5 }, { understanding: 0, participation: 50, until: 5 }],
@@ -34,7 +34,7 @@ describe('a merge', () => {
       { note: 'Ill', until: 9 },
     ],
     [{ understanding: 70 }, { understanding: 90, participation: 10 }, { understanding: 70, participation: 10 }],
-  ])('of %j and %j gives %j, and undoing it restores both', async (first, second, both) => {
+  ])('with the overrides %j and %j gives %j, and undoing it restores both', async (first, second, both) => {
     await adjust(diaz, first);
     await adjust(leo, second);
     expect((await term.records()).map(({ adjustments }) => adjustments[column])).toEqual([first, second]);
@@ -94,7 +94,7 @@ describe('a merge', () => {
     expect((await cells())[1]).toEqual({ understanding: 90 });
   });
 
-  test('by a roster upload keeps both sides, and is left to the instructor if they disagree', async () => {
+  test('caused by a roster upload keeps both records’ overrides, and is left to the instructor if they conflict', async () => {
     await adjust(diaz, { understanding: 70 });
     await adjust(leo, { understanding: 90 });
     await term.upload([entry('Leo D', '001')]);
@@ -104,7 +104,7 @@ describe('a merge', () => {
     expect(await cells()).toEqual([{ understanding: 90, note: 'Ill' }]);
   });
 
-  test('by a change of name is left to the instructor if the records disagree', async () => {
+  test('caused by renaming a student is left to the instructor if the records’ overrides conflict', async () => {
     await term.attend('Leo D');
     await adjust(diaz, { excused: true });
     await adjust(leo, { understanding: 90 });
@@ -112,7 +112,7 @@ describe('a merge', () => {
     expect(await cells()).toEqual([{ excused: true }, { understanding: 90 }]);
   });
 
-  test('gives an override back to the name that turns out to be someone else', async () => {
+  test('gives an override back to its original record when that name is split off as someone else', async () => {
     await adjust(diaz, { note: 'Ill' });
     await adjust(leo, { understanding: 90 });
     await merge();
@@ -121,7 +121,7 @@ describe('a merge', () => {
   });
 });
 
-describe('an edit of a cell', () => {
+describe('an edit of a gradebook cell', () => {
   test("keeps a colleague's change to another field, and can be sent twice", async () => {
     await adjust(leo, { understanding: 85 });
     accepted(await edit(leo, {}, { note: 'Ill' }));
@@ -135,7 +135,7 @@ describe('an edit of a cell', () => {
     [{ note: 'Kept' }, { until: 5, note: 'Kept' }, { until: 9 }],
     [{ excused: true }, {}, { participation: 70 }],
     [{ understanding: 85 }, {}, { excused: true }],
-  ])('is refused if the cell is %j, but was seen as %j and is given %j', async (theirs, seen, changes) => {
+  ])('is refused as stale if the cell is now %j, but the editor saw %j and sends %j', async (theirs, seen, changes) => {
     await adjust(leo, theirs);
     expect(await edit(leo, seen, changes)).toMatchObject({ code: 'changed-meanwhile' });
     expect((await cells())[1]).toEqual(theirs);
@@ -147,7 +147,7 @@ describe('an edit of a cell', () => {
     expect((await cells())[1]).toEqual({ understanding: 60 });
   });
 
-  test('follows a merge, and is refused after a deletion', async () => {
+  test('applies to the merged record after a merge, and is refused after the student is deleted', async () => {
     await adjust(diaz, { understanding: 85 });
     await merge();
     expect(await edit(leo, {}, { understanding: 70 })).toMatchObject({ code: 'changed-meanwhile' });
@@ -158,7 +158,7 @@ describe('an edit of a cell', () => {
   });
 });
 
-test("closing a homework keeps a colleague's new deadline, and another deadline is refused", async () => {
+test('closing a homework from a stale view keeps a colleague’s new deadline, and setting another one is refused', async () => {
   const set = (terms) =>
     term.instructor.teach(
       { type: 'set-assignment', assignment: 1, seen: { open: true, until: null }, ...terms },

@@ -66,7 +66,7 @@ afterEach(async () => {
   await server.close();
 });
 
-test('the discussion step opens no question, and open-moment opens the shortlist’s first with its film', async () => {
+test('the discussion step opens no question until open-moment opens the first suggested one with its replay', async () => {
   await playUntilDiscussion();
   const [first, ...rest] = await shortlist();
   expect(first).toMatchObject({ origin: { rule: 'O1', students: [expect.any(String)] }, game: { verdict: {} } });
@@ -87,7 +87,7 @@ test('the discussion step opens no question, and open-moment opens the shortlist
   expect(instructor.desk.discussion?.film).toMatchObject({ shot: null, shots: expect.arrayContaining(['charge']) });
 });
 
-test('a moment can open on its question, and its whole table is in no view until the reveal', async () => {
+test('a suggested moment can skip its replay, and its table of ballots is in no view until the answer is revealed', async () => {
   await playUntilDiscussion();
   await instructor.rule({ type: 'open-moment', ask: true });
   await student.until(() => student.desk.discussion !== null, 'the question');
@@ -156,7 +156,7 @@ test('a vote is offered to everybody before seating, and a second reveal only ad
   expect((await marks()).slice(once.length)).toMatchObject([{ done: true, who: [late.desk.student] }]);
 });
 
-test('the time after which a vote counts starts when its film has ended', async () => {
+test('the time that a vote must stay open to count towards marks starts when its replay has ended', async () => {
   await playUntilDiscussion();
   await open();
   expect(instructor.desk.counting).toMatchObject({ counts: false, countsIn: null });
@@ -167,7 +167,7 @@ test('the time after which a vote counts starts when its film has ended', async 
   expect(instructor.desk.counting).toMatchObject({ counts: false, countsIn: expect.any(Number) });
 });
 
-test('deleting the game takes its film away, and leaves the question', async () => {
+test('deleting the game removes the discussion’s replay, and keeps the question', async () => {
   await playUntilDiscussion();
   await open();
   const session = instructor.desk.discussion?.film?.session ?? '';
@@ -178,7 +178,7 @@ test('deleting the game takes its film away, and leaves the question', async () 
   expect((await shortlist()).at(-1)).toMatchObject({ game: null, asked: { number: 1 } });
 });
 
-test('a move that the referee stopped has a film too, although it is not in the record', async () => {
+test('a move that the referee blocked gets a replay too, although it is not in the game record', async () => {
   await instructor.rule({ type: 'settle', settings: { ...QUICK, room: { ...QUICK.room, level: 'guided' } } });
   await playUntilDiscussion((officer) => officer.arrange({ type: 'stopped', command: HASTY }));
   expect((await shortlist())[0]).toMatchObject({ origin: { what: 'stopped', rule: 'O1', similar: false } });

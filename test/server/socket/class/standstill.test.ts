@@ -28,7 +28,7 @@ async function participationIn(live) {
   return live.people.map(({ student }) => marks[student]?.participation ?? null);
 }
 
-describe.each(Object.entries(STANDSTILLS))('%s', (_, standStill) => {
+describe.each(Object.entries(STANDSTILLS))('after the server is suspended by %s', (_, standStill) => {
   test.each([12, 40])('no bot takes a seat, %i seconds into a battle of slow players', async (seconds) => {
     const live = await BattleClass.open('standstill');
     await live.arrive(6, 'correct', { pace: [45_000, 50_000] });
@@ -75,7 +75,7 @@ describe.each(Object.entries(STANDSTILLS))('%s', (_, standStill) => {
     },
   );
 
-  test('a request to rejoin from a closed browser is gone, and can no longer sign the student out', async () => {
+  test('a request to rejoin from a closed browser has expired, and can no longer sign the student out', async () => {
     const live = await BattleClass.open('standstill');
     const [{ name }] = await live.arrive(1);
     await live.server.connect().ask('claim', { code: live.code, name, token: newToken(), again: false });
@@ -88,7 +88,7 @@ describe.each(Object.entries(STANDSTILLS))('%s', (_, standStill) => {
   });
 });
 
-test('a countdown to the next battle goes on where it stopped', async () => {
+test('the countdown to the next battle resumes where it stopped after the server’s machine sleeps', async () => {
   const live = await BattleClass.open('standstill');
   await live.arrive(2);
   await live.next();

@@ -24,7 +24,7 @@ async function assignTo(names: readonly string[], until: number | null = null): 
 
 const homeworkOf = async (token: string) => (await term.enter(token)).homework;
 
-test('only the chosen students see it and can begin it, also after a restart', async () => {
+test('only the chosen students see targeted homework and can begin it, also after a restart', async () => {
   const [ann, bo] = [await term.attend('Ann'), await term.attend('Bo')];
   await assignTo(['Ann']);
   const records = [await term.recordOf('Ann')];
@@ -66,7 +66,7 @@ test('unfinished homework stays out of the average until it is finished or close
   expect(await averages()).toEqual([56, 100]);
 });
 
-test('practice that is left out of the average tells the students so, until it is counted', async () => {
+test('students are told that a practice homework is left out of the average, until the instructor counts it', async () => {
   const ann = await term.attend('Ann');
   await term.teach({ type: 'assign', task: TASK, title: null, until: null, leftOut: true });
   await term.homework(1, { as: ann }, RIGHT);
@@ -77,7 +77,7 @@ test('practice that is left out of the average tells the students so, until it i
   expect((await homeworkOf(ann))[0]).not.toHaveProperty('leftOut');
 });
 
-test('the others are neither missing nor zero, in the gradebook or in any export', async () => {
+test('students who were not given the homework are neither missing nor zero, in the gradebook or in any export', async () => {
   await term.upload([entry('Ann', '1'), entry('Bo', '2'), entry('Cy', '3')]);
   await term.assign();
   await assignTo(['Ann', 'Cy'], term.now + DAY);
@@ -105,7 +105,7 @@ test('the others are neither missing nor zero, in the gradebook or in any export
   expect(lineOfBo({ format: 'canvas' })).toBe('Bo,,2,2,,EX');
 });
 
-test('it follows a merge, and stays with whoever has begun it when the merge is undone', async () => {
+test('targeted homework follows a merge of records, and stays with whoever has begun it when the merge is undone', async () => {
   const [robert] = [await term.attend('Robert'), await term.attend('Bob')];
   await assignTo(['Bob']);
   const [from, into] = [await term.recordOf('Bob'), await term.recordOf('Robert')];
@@ -123,7 +123,7 @@ test('it follows a merge, and stays with whoever has begun it when the merge is 
   ]);
 });
 
-test('it follows a roster entry whose corrected name matches a student who has already come', async () => {
+test('targeted homework follows a roster entry whose corrected name matches a student who has already joined', async () => {
   await term.upload([entry('Robret Lee', '1')]);
   const robert = await term.attend('Robert Lee');
   await assignTo(['Robret Lee']);
@@ -132,7 +132,7 @@ test('it follows a roster entry whose corrected name matches a student who has a
   expect(await term.records()).toMatchObject([{ name: 'Robert Lee', id: '1', merged: [] }]);
 });
 
-test('deleting the last chosen student does not hand it to the class or to a namesake', async () => {
+test('deleting the last chosen student does not hand the homework to the whole class or to a namesake', async () => {
   const [, bo] = [await term.attend('Ann'), await term.attend('Bo')];
   const record = await term.recordOf('Ann');
   await assignTo(['Ann']);
@@ -146,7 +146,7 @@ test('deleting the last chosen student does not hand it to the class or to a nam
   expect(await assign([])).toMatchObject({ code: 'bad-request' });
 });
 
-test('the diagnosis names the records that missed a concept, and the key points end the ticket’s extra time', async () => {
+test('the wrap-up lists the students who missed a concept, and its key points slide ends the exit ticket’s extra time', async () => {
   const [ann, bo] = [await term.attend('Ann'), await term.attend('Bo')];
   await term.step('ticket');
   await term.ticket(ann, [false]);
@@ -160,7 +160,7 @@ test('the diagnosis names the records that missed a concept, and the key points 
   expect((await term.enter(ann)).quiz).toBeNull();
 });
 
-test('its page knows when a meeting is under way, and doesn’t make the student present', async () => {
+test('the homework page is told when a meeting is under way, and doesn’t mark the student present', async () => {
   const as = await term.attend('Ann');
   await term.assign();
   await term.restart();
@@ -178,7 +178,7 @@ test('its page knows when a meeting is under way, and doesn’t make the student
   expect(await isOn()).toBeUndefined();
 });
 
-test('its page knows when the instructor has opened the next meeting', async () => {
+test('the homework page is told when the instructor has opened the next meeting', async () => {
   await term.assign();
   await term.step('ticket');
   await term.teach({ type: 'next-meeting', from: 1, recess: true });

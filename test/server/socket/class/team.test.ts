@@ -43,26 +43,29 @@ test('colleagues keep their links when the owner replaces theirs', async () => {
   expect(await enter(await connect(token), room)).toMatchObject({ room: { you: { host: true } } });
 });
 
-test.each(['revocation', 'deletion'])('another server follows a %s', async (what) => {
-  const { term, owner, room, invite, team, connect } = await teamClass();
-  const { token } = await invite('Tam', 'assistant');
-  const other = await startServer({
-    store: { ...term.store, close: async () => {} },
-    wallTime: () => term.now,
-    shared: true,
-  });
-  onTestFinished(() => other.close());
-  const tam = await connect(token, other.origin);
-  accepted(
-    await (what === 'deletion'
-      ? owner.request('deleteClass', { code: term.code })
-      : team({ type: 'revoke', colleague: 't1' })),
-  );
-  await tam.until(() => dismissals(tam).length > 0, 'being dismissed');
-  const again = await connect(token, other.origin);
-  expect(again.class).toBeNull();
-  expect(await enter(again, room)).toMatchObject({ code: 'bad-token' });
-});
+test.each(['revocation', 'deletion'])(
+  'a colleague who is connected to another server is signed out after a %s',
+  async (what) => {
+    const { term, owner, room, invite, team, connect } = await teamClass();
+    const { token } = await invite('Tam', 'assistant');
+    const other = await startServer({
+      store: { ...term.store, close: async () => {} },
+      wallTime: () => term.now,
+      shared: true,
+    });
+    onTestFinished(() => other.close());
+    const tam = await connect(token, other.origin);
+    accepted(
+      await (what === 'deletion'
+        ? owner.request('deleteClass', { code: term.code })
+        : team({ type: 'revoke', colleague: 't1' })),
+    );
+    await tam.until(() => dismissals(tam).length > 0, 'being dismissed');
+    const again = await connect(token, other.origin);
+    expect(again.class).toBeNull();
+    expect(await enter(again, room)).toMatchObject({ code: 'bad-token' });
+  },
+);
 
 test('an assistant cannot host an attempt at homework', async () => {
   const { term, invite } = await teamClass();
@@ -103,7 +106,7 @@ test('a bad invitation is refused, and adds nobody', async () => {
   expect((await term.desk()).team).toHaveLength(1);
 });
 
-test('a colleague’s name is in no log, takes no student’s, and can be deleted', async () => {
+test('a colleague’s name is not in the class log, does not block a student of the same name, and can be deleted', async () => {
   const { term, invite, team } = await teamClass();
   await invite('Tamsin', 'assistant');
   expect((await term.enter(await term.attend('Tamsin'))).name).toBe('Tamsin');

@@ -69,7 +69,7 @@ test.each([
   expect(rowsOf(await term.desk())).toEqual(rows);
 });
 
-test('a date starts nothing, reaches no student, and follows its section’s new name', async () => {
+test('a scheduled date does not start its meeting, is not sent to students, and survives renaming its section', async () => {
   const term = await threeWeeks();
   await term.teach({ type: 'add-section', section: 'Mon' });
   await term.teach({ type: 'set-dates', dates: [{ meeting: 'two', section: 'Mon', at: day(9) }] });
@@ -91,7 +91,7 @@ test('dates for an unknown meeting, or too many, are refused whole', async () =>
   expect(rowsOf(await term.desk())).toEqual(['one 0 A', 'two 1 B', 'three 2 C']);
 });
 
-test('a file keeps the dates and each meeting’s homework, and a 0.6.0 program is sent neither', async () => {
+test('an exported class file keeps the dates and each meeting’s homework, and a 0.6.0 client is sent neither', async () => {
   const term = await threeWeeks();
   const { owner } = await loadClass(term.origin, await saveClass(term.origin, term.instructor));
   accepted(await owner.enterClass(owner.token));
@@ -127,7 +127,7 @@ test.each([
   ['2027-01-11', MONDAY.at + DAY, false],
   ['2027-02-29', Date.parse('2027-03-01'), false],
   ['11 Jan 2027', MONDAY.at, false],
-])('whether the day %s may go with the time %i: %s', async (named, at, isTaken) => {
+])('a meeting date with the calendar day %s and the timestamp %i is accepted: %s', async (named, at, isTaken) => {
   const term = await threeWeeks();
   const date = { section: null, at, day: named };
   const meetings = [{ topic: null, protocol: 'paxos', steps, dates: [date] }];
@@ -138,7 +138,7 @@ test.each([
     expect((await term.instructor.teach(command)).code).toBe(isTaken ? undefined : 'bad-request');
 });
 
-test('a 0.7.0 program is sent no day, loses none by writing back, and leaves none stale', async () => {
+test('a 0.7.0 client is sent no calendar day; writing a date back keeps the day, and changing the time clears it', async () => {
   const term = await threeWeeks();
   await term.teach({ type: 'set-dates', dates: [{ meeting: 1, ...MONDAY }] });
   const older = await olderProgram(term, 9);
@@ -155,7 +155,7 @@ test('a 0.7.0 program is sent no day, loses none by writing back, and leaves non
   expect((await datesOf(term))[0]).toEqual([{ ...bare, at: bare.at + 1 }]);
 });
 
-test('a 0.7.0 program copies the days to another class, except where it moves a date', async () => {
+test('a 0.7.0 client that copies meetings to another class keeps their calendar days, except for dates that it changes', async () => {
   const term = await threeWeeks();
   const thursday = { section: 'Thu', at: MONDAY.at + 3 * DAY, day: '2027-01-14' };
   const dates = [1, 'two'].flatMap((meeting) => [MONDAY, thursday].map((date) => ({ meeting, ...date })));
@@ -176,29 +176,32 @@ test('a 0.7.0 program copies the days to another class, except where it moves a 
   expect(JSON.stringify(accepted(await copy.instructor.request('meeting', { meeting: key })))).not.toContain('v10-');
 });
 
-test.each([1, 500, 700, 100_000])('homework finds its meeting when material travels in parts of %i', async (size) => {
-  const term = await threeWeeks();
-  const { material } = accepted(await term.instructor.request('material', { part: 0 }));
-  const copy = await TermClass.open();
-  onTestFinished(() => copy.close());
-  await copy.teach({ type: 'set-topic', meeting: 1, topic: 'own' });
-  const [first, ...rest] = material.meetings;
-  await copy.teach({ type: 'set-dates', dates: first.dates.map((date) => ({ ...date, meeting: 1 })) });
-  // Material in one part is added after the class's own meetings. Several parts are for filling a new class.
-  const parts = splitMaterial(material, size);
-  const isWhole = parts.some((one) => one.meetings.length === 3 && one.homework.length === 3);
-  const sent = isWhole
-    ? parts
-    : parts.map((one) => ({ ...one, meetings: one.meetings.filter((its) => rest.includes(its)) }));
-  for (const part of sent) await copy.teach({ type: 'add-material', material: part });
-  expect(rowsOf(await copy.desk())).toEqual([
-    ...(isWhole ? ['own 0', 'one 0 A'] : ['own 0 A']),
-    'two 1 B',
-    'three 2 C',
-  ]);
-});
+test.each([1, 500, 700, 100_000])(
+  'homework stays linked to its meeting when material is imported in parts of size %i',
+  async (size) => {
+    const term = await threeWeeks();
+    const { material } = accepted(await term.instructor.request('material', { part: 0 }));
+    const copy = await TermClass.open();
+    onTestFinished(() => copy.close());
+    await copy.teach({ type: 'set-topic', meeting: 1, topic: 'own' });
+    const [first, ...rest] = material.meetings;
+    await copy.teach({ type: 'set-dates', dates: first.dates.map((date) => ({ ...date, meeting: 1 })) });
+    // Material in one part is added after the class's own meetings. Several parts are for filling a new class.
+    const parts = splitMaterial(material, size);
+    const isWhole = parts.some((one) => one.meetings.length === 3 && one.homework.length === 3);
+    const sent = isWhole
+      ? parts
+      : parts.map((one) => ({ ...one, meetings: one.meetings.filter((its) => rest.includes(its)) }));
+    for (const part of sent) await copy.teach({ type: 'add-material', material: part });
+    expect(rowsOf(await copy.desk())).toEqual([
+      ...(isWhole ? ['own 0', 'one 0 A'] : ['own 0 A']),
+      'two 1 B',
+      'three 2 C',
+    ]);
+  },
+);
 
-test('the term’s table follows two sections through a meeting and its homework', async () => {
+test('the term overview shows two sections’ status, attendance and homework progress as their meetings are held', async () => {
   const term = await threeWeeks();
   const sections = { Ann: 'Mon', Bo: 'Mon', Cy: 'Mon', Di: 'Thu' };
   await term.upload(Object.entries(sections).map(([name, section]) => ({ ...entry(name), section })));
@@ -232,7 +235,7 @@ test('the term’s table follows two sections through a meeting and its homework
   });
 });
 
-test('ending a sitting without naming the next section uses up no prepared meeting, and makes nobody absent', async () => {
+test('ending a session without naming the next section uses up no prepared meeting, and makes nobody absent', async () => {
   const term = await threeWeeks();
   await term.upload(['Mon', 'Thu'].map((section) => ({ ...entry(`${section} student`), section })));
   await term.hold(1, 'Mon');
@@ -249,7 +252,7 @@ test('ending a sitting without naming the next section uses up no prepared meeti
   expect((await term.table()).map((row) => row[1])).toEqual([100, 'pending']);
 });
 
-test('a sitting for the wrong section is pointed out, and can be corrected after it has ended', async () => {
+test('a session held for the wrong section is pointed out, and can be corrected after it has ended', async () => {
   const term = await threeWeeks();
   const sections = { Ann: 'Mon', Bo: 'Mon', Cy: 'Mon', Di: 'Thu' };
   await term.upload(Object.entries(sections).map(([name, section]) => ({ ...entry(name), section })));
@@ -284,7 +287,7 @@ async function twoSections() {
   return { term, ann, di };
 }
 
-test('a class is in recess until the next sitting starts, which includes those who opened it meanwhile', async () => {
+test('a class is in recess between sessions, and students who open it meanwhile are present at the next one', async () => {
   const { term, ann, di } = await twoSections();
   await term.teach(endCommand(await term.desk()));
   await term.restart();
@@ -301,7 +304,7 @@ test.each([
   { type: 'hold-meeting', from: 2, meeting: 2, section: null },
   { type: 'go', from: 0, to: 1 },
   { type: 'next-meeting', from: 2 },
-])('an older program ends a recess with %j', async (command) => {
+])('an older client ends the recess between sessions with %j', async (command) => {
   const term = await threeWeeks();
   await term.step('end');
   await term.teach(endCommand(await term.desk()));
@@ -322,7 +325,7 @@ test('homework is due a week after the last section meets, even if that has no d
   expect(await due(1)).toBe(weekAfterDay(now + 6 * DAY));
 });
 
-test('the class’s code leads to the homework that is open to everybody', async () => {
+test('looking up the class’s code lists only the homework that is open to everybody', async () => {
   const { term } = await twoSections();
   await term.teach({ type: 'assign', ...draft('For Ann', 1), records: [await term.recordOf('Ann')] });
   await term.teach({ type: 'assign', ...draft('Closed', 1) });
@@ -349,7 +352,7 @@ test('a student counts as present at a meeting that gave no marks', async () => 
   expect(students.map(({ present }) => present)).toEqual([true, false]);
 });
 
-test('a student who is taken off the roster leaves the counts, unlike one who was never on it', async () => {
+test('attendance counts omit a student who was removed from the roster, but include one who was never on it', async () => {
   const term = await threeWeeks();
   await term.upload([entry('Ann', '1'), entry('Bo', '2')]);
   for (const name of ['Ann', 'Bo', 'Visitor']) await term.attend(name);

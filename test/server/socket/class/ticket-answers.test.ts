@@ -14,7 +14,7 @@ async function classAt(steps) {
   return { term, tokens, ask: async (name, request) => accepted(await term.instructor.request(name, request)) };
 }
 
-test('the ticket has a column for each question, and a row for each student', async () => {
+test('the table of exit ticket answers has a column for each question, and a row for each student', async () => {
   const { term, tokens, ask } = await classAt([{ kind: 'ticket', minutes: 3, questions: [OWN] }]);
   const [ada, bo, cy] = tokens;
   await term.ticket(ada, [true, false, true, true, true]);

@@ -102,12 +102,12 @@ test('the spreadsheet of moves has the notebook’s state instead of ballot numb
   expect(csv).toMatch(/,answered,yes,[^,]+,[^,]+,P1,prepared,/);
 });
 
-test('the protocol can’t change once the meeting has begun, and there is no pause for guesses', async () => {
+test('the protocol can’t change once the meeting has begun, and games can’t be paused to ask the class a question', async () => {
   await expect(live.teach({ type: 'plan', steps: AGENDAS[20], protocol: 'paxos' })).rejects.toThrow('meeting-begun');
   await expect(live.teach({ type: 'freeze', rooms: desk.rooms })).rejects.toThrow('not-offered');
 });
 
-test('its questions can be homework, and the next meeting can be on Paxos alone', async () => {
+test('two-phase commit questions can be homework, and the next meeting can be on Paxos alone', async () => {
   await live.teach({ type: 'assign', task: questionSet(['blocking']), title: null, until: null });
   await live.pass(300);
   await live.teach({ type: 'next-meeting', from: 1 });

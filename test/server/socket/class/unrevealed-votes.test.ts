@@ -34,14 +34,17 @@ test.each([
   [go(1, 2), DISCUSS],
   [{ type: 'show-shortlist', after: 1 }, DISCUSS],
   [{ type: 'discuss', after: 1 }, DISCUSS],
-])('after %j, the vote counts and its answer stays secret', async (command, step) => {
-  const term = await voting(step, 60);
-  await term.teach(command);
-  expect(await participation(term)).toEqual({ s1: 100, s2: 0 });
-  const own = accepted(await term.phone.request('evidence', { scope: { meeting: 1 }, who: 's1' }));
-  expect(own).toMatchObject({ evidence: [], activities: [{ kind: 'vote', done: true }] });
-  expect(JSON.stringify(own)).not.toMatch(/"key"|explanation/);
-});
+])(
+  'a vote that is left unrevealed by %j counts for participation, and its answer stays secret',
+  async (command, step) => {
+    const term = await voting(step, 60);
+    await term.teach(command);
+    expect(await participation(term)).toEqual({ s1: 100, s2: 0 });
+    const own = accepted(await term.phone.request('evidence', { scope: { meeting: 1 }, who: 's1' }));
+    expect(own).toMatchObject({ evidence: [], activities: [{ kind: 'vote', done: true }] });
+    expect(JSON.stringify(own)).not.toMatch(/"key"|explanation/);
+  },
+);
 
 test.each([
   [5, [], { s1: 100 }],
@@ -49,13 +52,16 @@ test.each([
   [60, [count(false)], { s1: 100 }],
   [5, [go(1, 2), go(2, 1), count(true)], { s1: 100, s2: 0 }],
   [60, [go(1, 2), go(2, 1), count(false)], { s1: 100 }],
-])('after %i seconds and %j, the marks are %j', async (seconds, commands, marks) => {
-  const term = await voting(VOTE, seconds);
-  for (const command of [...commands, go(1, 2)]) await term.teach(command);
-  expect(await participation(term)).toEqual(marks);
-});
+])(
+  'a vote that is left unrevealed after %i seconds and the commands %j gives the participation marks %j',
+  async (seconds, commands, marks) => {
+    const term = await voting(VOTE, seconds);
+    for (const command of [...commands, go(1, 2)]) await term.teach(command);
+    expect(await participation(term)).toEqual(marks);
+  },
+);
 
-test('returning to reveal the answer adds the evidence, and costs a latecomer nothing', async () => {
+test('going back to reveal a vote’s answer assesses the votes, and costs a latecomer nothing', async () => {
   const term = await voting(VOTE, 60);
   await term.teach(go(1, 2));
   await term.attend('Cara');

@@ -71,7 +71,7 @@ test('the weighted average is the same for the student, Moodle and Canvas', asyn
   ]);
 });
 
-test('marks follow merges, splits, the roster and deletions', async () => {
+test('uploaded marks stay with their student through merges, splits and roster uploads, and are deleted with them', async () => {
   await term.attend('Nick');
   await update({ rs1: 41.25 });
   await term.records({ type: 'merge', from: 'rs1', into: 'r3' });
@@ -125,7 +125,7 @@ async function preview(rows, outOf, answers = {}) {
 }
 const save = async (...sheet) => term.uploads({ type: 'update', column, ...(await preview(...sheet)).sheet });
 
-test('a sheet on another scale asks about the marks that it skips', async () => {
+test('an upload with a different maximum score asks how to rescale the stored marks that it does not replace', async () => {
   await save(['Ann,14', 'Bo,10', 'Cy,50%'], 100);
   const again = ['Ann,14', 'Ann,15', 'Bo,10'];
   expect(await preview(again, 20)).toMatchObject({ hasTwoScales: true, sheet: null });
@@ -222,7 +222,7 @@ test('an upload changes exactly what its preview said, whatever the order of its
   );
 });
 
-describe('a program of wire version 7', () => {
+describe('a client of wire version 7', () => {
   const programs = [];
   afterEach(() => programs.splice(0).forEach((one) => one.close()));
 
@@ -253,7 +253,7 @@ describe('a program of wire version 7', () => {
       expect(await sender.request('uploads', { command })).toMatchObject({ code: 'bad-request', params: { at } });
   });
 
-  test('reads a bonus as 100 everywhere, and keeps it and its points by writing that back', async () => {
+  test('is sent marks above 100 as 100, and writing them back keeps the bonus and its points', async () => {
     const token = await term.attend('Ann');
     await save(['Ann,22', 'Bo,50%', 'Cy,24'], 20, { bonus: 'keep' });
     await term.records({ type: 'adjust', record: 'r3', columns: [column], adjustment: { note: 'Extra work' } });
@@ -284,7 +284,7 @@ describe('a program of wire version 7', () => {
 });
 
 test.each(['Lab Final Score', 'Current Points', 'Override Grade (2)'])(
-  'Canvas keeps a column called %s',
+  'the Canvas export rewords the column title %s so that Canvas does not ignore it',
   async (title) => {
     await term.uploads({ type: 'set', column, changes: { title } });
     const [head] = gradeFile(await term.book(), { format: 'canvas', code: 'K7', columns: [column] }).text.split('\r\n');

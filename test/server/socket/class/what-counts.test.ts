@@ -52,9 +52,12 @@ async function marksOfMeeting(seed, decidesLater) {
   return rows.map(({ marks, pending, ungraded }, i) => ({ marks, pending, ungraded, activities: activities[i] }));
 }
 
-test.each(seedsFrom(1, 100))('deciding in the wrap-up gives the same marks as at the time: seed %s', async (seed) => {
-  expect(await marksOfMeeting(seed, true)).toEqual(await marksOfMeeting(seed, false));
-});
+test.each(seedsFrom(1, 100))(
+  'choosing in the wrap-up which activities count gives the same marks as choosing during each step: seed %s',
+  async (seed) => {
+    expect(await marksOfMeeting(seed, true)).toEqual(await marksOfMeeting(seed, false));
+  },
+);
 
 /** An idle student sits through a short warm-up, and another comes for the wrap-up. */
 async function afterShortWarmUp() {
@@ -76,7 +79,7 @@ test('passing through a step again doesn’t count it against those who came lat
   expect(Object.keys((await live.desk.ask('marks', { scope: { meeting: 1 } })).marks)).toEqual(['s1']);
 });
 
-test('an earlier activity is refused from an older client, and so is one of an earlier sitting', async () => {
+test('counting a past activity is refused from an older client, and from any client once the session has ended', async () => {
   const live = await afterShortWarmUp();
   const older = live.server.connect(9);
   await older.ask('enterClass', { code: live.code, token: live.token });

@@ -27,8 +27,8 @@ const attempt = async (said) =>
 const enterRoom = ({ code, token }) => term.phone.request('enter', { code, token, session: null, have: 0 });
 const restart = (assignment: number) => term.records({ type: 'restart', record, assignment });
 
-describe('"This is someone else"', () => {
-  test.each(['s1', 'p1'])('on %s closes the worksheets and attempts that the device had open', async (who) => {
+describe('splitting off a device that joined under another student’s name', () => {
+  test.each(['s1', 'p1'])('by the id %s closes the worksheets and attempts that the device had open', async (who) => {
     const as = await term.attend('Ann Wu');
     const [token, other] = [await term.homework(1, { as }, [false]), await term.homework(1, { name: 'Bo Li' }, [true])];
     const room = await attempt({ as });

@@ -72,7 +72,7 @@ async function finished() {
 }
 
 describe('leading a class through a debrief', () => {
-  test('the cursor reaches everyone in the class, including latecomers and students who reconnect', async () => {
+  test('the replay position reaches everyone in the class, including latecomers and students who reconnect', async () => {
     const { instructor, code, session, one, other } = await finished();
     expect(await instructor.request('lead', { cursor: at(session, 3) })).toEqual({ ok: true, follow: 0, wander: 0 });
     for (const each of [one, other, instructor]) await isLedTo(each, at(session, 3));
@@ -99,7 +99,7 @@ describe('leading a class through a debrief', () => {
     expect(await one.request('debrief', {})).toMatchObject({ ok: false, code: 'not-led' });
   });
 
-  test('ending the debrief reaches everyone, and a later arrival is sent no cursor', async () => {
+  test('ending the debrief reaches everyone, and a later arrival is sent no replay position', async () => {
     const { instructor, code, session, one } = await finished();
     await instructor.request('lead', { cursor: at(session, 1) });
     await isLedTo(one, at(session, 1));
@@ -132,7 +132,7 @@ describe('leading a class through a debrief', () => {
     expect(counted(one)).toBeUndefined();
   });
 
-  test('the cursor does not reach another class', async () => {
+  test('the replay position does not reach another class', async () => {
     const here = await finished();
     const there = await finished();
     await here.instructor.request('lead', { cursor: at(here.session, 1) });
@@ -144,7 +144,7 @@ describe('leading a class through a debrief', () => {
     expect(led(here.one)).toEqual([{ room: null, cursor: at(here.session, 1) }]);
   });
 
-  test('after a restart there is no debrief until the leader sends the cursor again', async () => {
+  test('after a restart there is no debrief until the leader sends the replay position again', async () => {
     const { instructor, code, session, one } = await finished();
     await instructor.request('lead', { cursor: at(session, 4) });
     await server.close();
@@ -242,7 +242,7 @@ describe('debrief permissions', () => {
     ['a seq that is none', { cursor: { ...at('s', 1), seq: 1.5 } }],
     ['nobody’s eyes', { cursor: { ...at('s', 1), eyes: 'X1' } }],
     ['no cursor', {}],
-  ])('bad-request: %s', async (_what, payload) => {
+  ])('a malformed request to lead is refused: %s', async (_what, payload) => {
     const { instructor } = await finished();
     expect(await instructor.request('lead', payload as never)).toMatchObject({ ok: false, code: 'bad-request' });
   });
@@ -292,7 +292,7 @@ describe('debrief timing', () => {
     server = await startServer({ store, clock });
   });
 
-  test('of many quick cursor moves, only the first and the last are sent', async () => {
+  test('of many quick changes of the replay position, only the first and the last are sent', async () => {
     const table = await seatTable(server);
     const { host } = table;
     const guest = table.at('A2');

@@ -25,7 +25,7 @@ function leader() {
   return { presenter, move, found };
 }
 
-test('the later of two cursor moves wins, whichever game loads first', async () => {
+test('the later of two changes of a debrief’s replay position wins, whichever game loads first', async () => {
   const { presenter, move, found } = leader();
   const [first, second] = [move(at('one')), move(at('two'))];
   found('two');
@@ -35,7 +35,7 @@ test('the later of two cursor moves wins, whichever game loads first', async () 
   expect(presenter.cursor).toEqual(at('two'));
 });
 
-test('an ended debrief stays ended when the game of an earlier cursor move finishes loading', async () => {
+test('an ended debrief stays ended when a game that was requested earlier finishes loading', async () => {
   const { presenter, move, found } = leader();
   const first = move(at('one'));
   await move(null);

@@ -27,7 +27,7 @@ describe('the crossing scene in full', () => {
   const shapeOf = (id: string) => picture.letters.find(({ letter }) => letter.id === id);
   const lane = (seat: string) => picture.lanes.find((each) => each.seat === seat)?.at ?? NaN;
 
-  test('a letter starts at its act and ends before the lane that it reached', () => {
+  test('a letter’s arrow starts when it was sent, and ends just before the recipient’s lane', () => {
     const along = (time: number) => picture.frame.start + time * picture.frame.scale;
     const round = (value: number) => Math.round(value * 10) / 10;
     expect(shapeOf('L1')?.shaft).toMatch(new RegExp(`^M${round(along(1000))} ${lane('P1')}L`));
@@ -40,14 +40,14 @@ describe('the crossing scene in full', () => {
     expect(end?.y).toBeCloseTo(lane('P1') + 0.8 * (lane('A3') - lane('P1')));
   });
 
-  test('a vote’s stamp ends at the moment of the vote, and a line joins the votes of a quorum', () => {
+  test('a vote’s marker ends at the moment of the vote, and a line joins the votes of a quorum', () => {
     const vote = picture.marks.find(({ mark }) => mark.type === 'vote' && mark.n === 2);
     expect((vote?.point.x ?? 0) - (vote?.centre.x ?? 0)).toBe(29);
     expect(picture.threads.map(({ points }) => points.length)).toEqual([2, 2]);
     expect(picture.threads[0]?.points[0]).toEqual(vote?.centre);
   });
 
-  test('an officer’s letters leave with one label, a reply has its own', () => {
+  test('letters that an officer sends together share one label, and each reply has its own', () => {
     const said = picture.labels.filter(({ kind }) => kind === 'letter').map(({ lines }) => lines[0]);
     expect(said.filter((words) => words === 'prepare 1')).toHaveLength(1);
     expect(said.filter((words) => words === 'accepted 2')).toHaveLength(2);

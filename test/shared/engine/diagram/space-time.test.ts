@@ -67,7 +67,7 @@ describe('lanes', () => {
 });
 
 describe('letters', () => {
-  test('go from the act to the arrival', () => {
+  test('are drawn from the time of sending to the time of arrival', () => {
     const { start, end, fate } = flightOf(drawn(CROSSING), 'L1');
     expect({ start, end, fate }).toEqual({ start: 1000, end: 4000, fate: 'arrived' });
   });
@@ -114,7 +114,7 @@ describe('letters', () => {
 });
 
 describe('marks', () => {
-  test('a repeated acceptance gets no second stamp', () => {
+  test('a repeated acceptance gets no second vote mark', () => {
     const votes = drawn(exampleGame('copies')).marks.filter(({ type }) => type === 'vote');
     expect(votes.map(({ seat }) => seat)).toEqual(['A1', 'A2']);
   });
@@ -163,7 +163,7 @@ describe('marks', () => {
     expect(marksOf(drawn(witnessed(SETTINGS, letters)), 'announcement')).toEqual(['P1 at 0']);
   });
 
-  test('a general is bound from its first promise or vote on', () => {
+  test('records the time of each general’s first promise or vote, until which its lane is dotted', () => {
     expect([...drawn(CROSSING).bound]).toEqual([
       ['A1', 6000],
       ['A2', 7000],
@@ -211,7 +211,7 @@ describe('a record in which everything happens at once', () => {
     ),
   );
 
-  test('a letter still takes its time: nothing arrives where or before it left', () => {
+  test('every letter is still drawn with a minimum travel time', () => {
     for (const { start, end, letter } of state.flights.done) {
       expect((end ?? 0) - start, letter.id).toBeGreaterThanOrEqual(
         letter.from.slice(1) === letter.to.slice(1) ? 300 : 1500,
@@ -226,7 +226,7 @@ describe('a record in which everything happens at once', () => {
     expect(new Set(places).size).toBe(places.length);
   });
 
-  test('an acceptance stands clear of the general’s last answer, and a report has room for its label', () => {
+  test('an acceptance is spaced apart from the general’s previous answer, with extra room for a reported vote’s label', () => {
     const timeOfMark = (type: string, n: number) =>
       state.marks.find((mark) => mark.type === type && mark.seat === 'A2' && 'n' in mark && mark.n === n)?.time ?? NaN;
     expect(timeOfMark('vote', 2) - timeOfMark('refusal', 1)).toBeGreaterThan(5000);
@@ -267,7 +267,7 @@ describe('building the diagram', () => {
     }
   });
 
-  test('an event costs the same however long the game is', () => {
+  test('adding an event takes about the same time however long the game is', () => {
     const { header, events } = randomGame(7, { armies: 5, length: 12_000 });
     const { seen } = witnessed(header, events);
     const tenth = Math.floor(seen.length / 10);

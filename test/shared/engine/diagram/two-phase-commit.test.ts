@@ -61,7 +61,7 @@ describe.each(NAMES)('the diagram of %s', (name) => {
   const { index, verdict } = example(name);
   const { drawing } = index;
 
-  test('agrees with the verdict on the decision, the doubts and the mistakes', () => {
+  test('agrees with the verdict on the decision, the generals left in doubt and the mistakes', () => {
     const { P1 } = verdict.decided;
     expect(drawing.chosen.map(({ value, seq }) => ({ value, seq }))).toEqual(P1 === null ? [] : [P1]);
     const doubts = [...drawing.periods.open].filter(({ kind }) => kind === 'doubt');
@@ -72,7 +72,7 @@ describe.each(NAMES)('the diagram of %s', (name) => {
     );
   });
 
-  test.each([false, true])('keeps its notebook entries apart and in the picture (turned: %s)', (turned) => {
+  test.each([false, true])('draws notebook entries inside the picture and without overlap (vertical: %s)', (turned) => {
     const picture = pictureOf(
       drawing,
       { moment: drawing.at, viewport: wholeViewport(drawing.time), turned, breadth: 360 },
@@ -100,7 +100,7 @@ describe('a record from another program', () => {
     ]);
   });
 
-  test('shows the raid from crash to recovery, and the doubt that outlasts it', () => {
+  test('shows the officer as down from crash to recovery, and a general as still in doubt afterwards', () => {
     const timeOf = (seq) => index.drawing.moments.find((moment) => moment.seq === seq).time;
     expect(index.drawing.periods.done).toMatchObject([{ seat: 'P1', kind: 'down', start: timeOf(5), end: timeOf(7) }]);
     expect([...index.drawing.periods.open]).toMatchObject([{ seat: 'A1', kind: 'doubt', start: timeOf(3) }]);
@@ -110,7 +110,7 @@ describe('a record from another program', () => {
     expect(index.seqs).not.toContain(6);
   });
 
-  test('shows a general neither the raid on the officer nor a made-up secret', () => {
+  test('a general’s view omits the officer’s crash, and does not invent whether the army is ready', () => {
     const { header, events } = perspectiveOf(index, 'A1');
     expect(events.map(({ type }) => type)).toEqual(['delivered', 'answered']);
     expect(header.ready).toBeNull();

@@ -10,7 +10,7 @@ describe('the viewport', () => {
     expect(clampViewport({ start: 7000, length: 1e9 }, WHOLE)).toEqual(WHOLE);
   });
 
-  test('is never shorter than a few acts', () => {
+  test('cannot be zoomed in beyond a minimum time span', () => {
     expect(clampViewport({ start: 0, length: 1 }, WHOLE).length).toBeGreaterThan(1000);
   });
 

@@ -34,7 +34,7 @@ describe('a messenger on the map', () => {
     expect([0, 1000, 4000, 9000].map((now) => walked(state, now))).toEqual([0, 0.25, 1, 1]);
   });
 
-  test('is taken before the end of its way, if it is to be captured', () => {
+  test('stops at 80 % of its way if it is going to be captured', () => {
     expect(walked(after(sent, { ...departed, fate: 'capture' }), 4000)).toBe(0.8);
   });
 
@@ -51,7 +51,7 @@ describe('a messenger on the map', () => {
   });
 });
 
-test('the vote that makes a time chosen is marked, and so is what an act breaks', () => {
+test('the vote that makes a time chosen is marked, and so is a move that breaks a rule', () => {
   const accept = (seq: number, id: string, to: 'A1' | 'A2'): GameEvent => ({
     ...{ seq, at: 0, type: 'sent' },
     letter: { id, from: 'P1', to, kind: 'accept', n: 1, value: '06:00' },

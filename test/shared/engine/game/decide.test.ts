@@ -27,7 +27,7 @@ const letterTo = (play: Play, seat: Seat): string => {
   return id;
 };
 
-test('a game of announcements only refuses a prepare', () => {
+test('a prepare is refused in a game that allows only announcements', () => {
   const play = newPlay(headerFor('alone', {}, { letters: 'announcements' }));
   expect(act(play, prepare1, player('P1'), 0)).toBe('not-your-act');
   expect(act(play, { type: 'announce', to: ['P2'], value: '06:00' }, player('P1'), 0)).toBeNull();
@@ -68,7 +68,7 @@ describe('the limit on proposal numbers, which keeps every number possible to ou
 });
 
 describe('sending letters', () => {
-  test('each recipient gets a letter, at once within the camp and by messenger otherwise', () => {
+  test('each recipient gets a letter: at once in the sender’s own army, and by messenger otherwise', () => {
     const play = afterPrepare();
     expect(typesOf(play.events)).toEqual(['sent', 'sent', 'sent', 'delivered', 'departed', 'departed']);
     expect(play.events.map(({ seq }) => seq)).toEqual([1, 2, 3, 4, 5, 6]);
@@ -92,7 +92,7 @@ describe('sending letters', () => {
     expect(ids('a')).not.toEqual(ids('b'));
   });
 
-  test('an answer is one act: notebook and reply in one event; a field left out stays as it was', () => {
+  test('an answer logs the notebook entry and the reply as one event, and omitted notebook fields keep their values', () => {
     const play = afterPrepare();
     const re = letterTo(play, 'A1');
     const reply = { kind: 'promise', accepted: null } as const;
@@ -178,7 +178,7 @@ describe('an impossible move is refused and never logged', () => {
     expect(play.events).toHaveLength(before);
   });
 
-  test('paused: players and messengers wait; the host may resume, end, and arrange the valley', () => {
+  test('during a pause, players and messengers wait, but the host may still resume or act on messengers', () => {
     const play = afterPrepare();
     expect(act(play, { type: 'pause' }, host, 100)).toBeNull();
     expect(act(play, prepare1, player('P2'), 200)).toBe('paused');
@@ -190,7 +190,7 @@ describe('an impossible move is refused and never logged', () => {
     expect(act(play, prepare1, player('P2'), 300)).toBeNull();
   });
 
-  test('after-end: nothing follows the end', () => {
+  test('any command after the game has ended is refused with after-end', () => {
     const play = afterPrepare();
     act(play, { type: 'end' }, host, 100);
     expect(act(play, prepare1, player('P2'), 200)).toBe('after-end');
@@ -204,7 +204,7 @@ describe('an impossible move is refused and never logged', () => {
     expect(play.events.at(-1)?.at).toBe(5000);
   });
 
-  test('a refusal reads the state and changes nothing', () => {
+  test('deciding on a command does not mutate the game state', () => {
     const play = afterPrepare();
     const before = structuredClone(withoutDigest(play.state));
     decide(play.state, { type: 'prepare', to: ['A9'], n: 1 }, player('P1'), 5);

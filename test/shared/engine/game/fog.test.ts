@@ -60,7 +60,7 @@ function botGame(protocol, seed) {
   return game;
 }
 
-describe.each(PROTOCOLS)('fog in %s', (protocol) => {
+describe.each(PROTOCOLS)('what is hidden from each viewer in %s', (protocol) => {
   const { prepare, secrets } = MOVES[protocol];
   const games = SEEDS.map((seed) => botGame(protocol, seed));
 
@@ -109,7 +109,7 @@ describe.each(PROTOCOLS)('fog in %s', (protocol) => {
   test.each([
     ['spectator', ['ended']],
     ['red', ['captured', 'crashed', 'delivered', 'departed', 'ended', 'recovered']],
-  ])('the %s viewer sees only these types', (viewer, types) => {
+  ])('the %s viewer sees only the event types allowed for it, and no secret fields', (viewer, types) => {
     const seen = games.flatMap((game) => game.logs.get(viewer)).filter(({ type }) => type !== 'dawn');
     expect([...new Set(seen.map(({ type }) => type))].sort()).toEqual(types);
     const text = JSON.stringify(seen);
@@ -153,7 +153,7 @@ describe.each(PROTOCOLS)('fog in %s', (protocol) => {
 });
 
 describe('what only Paxos shows a player', () => {
-  test('tent: in a shared tent the officer sees its own general vote, in separate ones it does not', () => {
+  test('an officer sees their own general’s vote only if the two share a tent', () => {
     for (const tent of ['shared', 'separate'] as const) {
       const play = playWithBots(newPlay(headerFor('tent', {}, { tent })), { seats: ['P1', 'A1', 'A2', 'A3'] });
       const votes = (play.logs.get('P1') ?? []).filter(({ type }) => type === 'voted');
@@ -162,7 +162,7 @@ describe('what only Paxos shows a player', () => {
     }
   });
 
-  test('what a view knows is what the referee says that its seat knows', () => {
+  test('the knowledge computed from a player’s own view matches what the referee computes for that seat', () => {
     for (const seed of SEEDS) {
       const play = playWithBots(newPlay(headerFor(`know ${seed}`, VALLEY)), { until: 120_000 });
       play.state.referee.generals.forEach(({ acceptor, notebook, knowledge }, i) => {

@@ -24,7 +24,7 @@ const moveOf = (game, seat) => botMove(game.header, game.views.get(seat), game.s
 describe.each(PROTOCOLS)('raids in %s', (protocol) => {
   const newGame = (further = {}) => new AnyGame(headerOf(protocol, 'raid', { walk: [1000, 1000] }, further));
 
-  test('only the red army and the host may raid, a seat that exists and is up, and never in a lesson', () => {
+  test('only the red army and the host may raid, only on an existing seat that is not down, and never in a lesson', () => {
     const game = newGame();
     expect(game.act(raid('A1'), player('A2'))).toBe('not-your-act');
     expect(game.act(raid('A4'), RED)).toBe('unknown-seat');
@@ -47,7 +47,7 @@ describe.each(PROTOCOLS)('raids in %s', (protocol) => {
     expect(nextDeadline(game.state)).toBeNull();
   });
 
-  test('a raided seat cannot move or receive, and cannot answer a burnt letter afterwards', () => {
+  test('a raided seat cannot move or receive, and after recovery cannot answer a letter from before the raid', () => {
     const game = newGame();
     game.act(moveOf(game, 'P1'), player('P1'));
     game.act(raid('A3'), RED);
@@ -66,7 +66,7 @@ describe.each(PROTOCOLS)('raids in %s', (protocol) => {
     expect([game.act(raid('A1'), RED), game.act(raid('A1'), HOST)]).toEqual(['paused', null]);
   });
 
-  test('honest bots finish soundly through any raids, and leave a valid record', () => {
+  test('honest bots finish without breaking a rule despite random raids, and leave a valid record', () => {
     for (let seed = 1; seed <= 40; seed += 1) {
       const game = new AnyGame(headerOf(protocol, `raids ${seed}`));
       game.play(900_000, randomRaids(prngOf(seed), game.seats));

@@ -82,7 +82,7 @@ describe('a record is read', () => {
     });
   });
 
-  test('letter ids are opaque: the names of object members are as good as any', () => {
+  test('even if its letter ids are names such as constructor or __proto__', () => {
     const names = ['constructor', 'toString', '__proto__', 'hasOwnProperty'];
     const record = text(...names.map((id) => prepare(id)), ...names.map((id) => delivered(id)));
     expect(readRecord(record).ok).toBe(true);
@@ -211,7 +211,7 @@ describe('an invalid record is refused with its line', () => {
     ['not-own-army', 2, text({ ...order, by: 'P2' })],
     ['after-end', 3, text({ type: 'ended' }, sent)],
     ['after-end', 3, text({ type: 'ended' }, { type: 'predicted' })],
-  ])('%s, line %i', (code, line, record) => {
+  ])('with the error code %s at line %i', (code, line, record) => {
     expect(flawIn(record)).toMatchObject({ code, line });
   });
 

@@ -30,7 +30,7 @@ const tableFor = (seat: Seat, ...steps: readonly SceneStep[]) =>
 
 const numbersPrepared = ({ play }: SceneTable) => [...viewOf(play, 'P1').proposer.prepared];
 
-describe('a raid', () => {
+describe('a raid (a seat crashes) in a scripted scene', () => {
   test('a seat that is down makes no move, and receives nothing', () => {
     const table = tableFor('A2', prepare('P1'), raid('A2'), accept('P1'), STOP).followToQuestion();
     expect([table.view.down, table.view.received.size]).toEqual([true, 0]);
@@ -40,7 +40,7 @@ describe('a raid', () => {
     expect(table.play.events).toContainEqual(expect.objectContaining({ type: 'captured', letter: letter?.id }));
   });
 
-  test('a general loses the letters, and keeps the notebook and the duty', () => {
+  test('a general loses received letters but keeps the notebook, and is still bound by earlier promises and votes', () => {
     const table = tableFor('A2', prepare('P1'), accept('P1'), STOP, raid('A2'), recover('A2'), STOP).followToQuestion();
     const [re = ''] = table.view.received.keys();
     table.answer();
@@ -50,7 +50,7 @@ describe('a raid', () => {
     expect(judgeRecord(table.play).violations).toMatchObject([{ by: 'A2', rule: 'G10', root: true }]);
   });
 
-  test('an officer cannot cite a burnt letter, and proves the time again', () => {
+  test('an officer cannot cite letters lost in the raid, and must run a new round to prove the chosen time', () => {
     const steps = [prepare('P1'), accept('P1'), STOP, raid('P1'), recover('P1'), claim('P1')];
     const table = tableFor('P1', ...steps).followToQuestion();
     const withOldLetters = claimOf(table.view, 1, '06:00');
@@ -87,7 +87,7 @@ describe('a raid', () => {
     expect(highestPromisedRound(table.view)).toBe(1);
   });
 
-  test('the judge ignores it', () => {
+  test('the verdict is the same with and without the crash and recovery events', () => {
     const { header, events } = tableFor('P1', prepare('P1'), raid('P1'), recover('P1'), announce('P1')).follow().play;
     const without = events.filter(({ type }) => type !== 'crashed' && type !== 'recovered');
     expect(events.length - without.length).toBe(2);
@@ -95,8 +95,8 @@ describe('a raid', () => {
   });
 });
 
-describe('rain', () => {
-  test('G10, G4: the verdict attributes the lost notebook and its consequence to the world, not the player', () => {
+describe('rain that erases a general’s notebook', () => {
+  test('the verdict blames the lost notebook and the resulting violation on the scene, not on the player', () => {
     const { violations, blame } = judgeRecord(new SceneTable(lessonHeader(lostNotebook), 'A2').follow().play);
     expect(violations).toMatchObject([
       { by: 'A2', rule: 'G10', root: true, world: true },
@@ -123,7 +123,7 @@ describe('rain', () => {
 describe('a question', () => {
   const asked = () => tableFor('P1', prepare('P1'), STOP, accept('P1'), STOP).followToQuestion();
 
-  test('only the cued seat answers, for the step that asks, and only once', () => {
+  test('can be answered only by the seat that was asked, only for the current step, and only once', () => {
     const table = asked();
     const right = { type: 'choose', step: 1, option: cuedQuestion(paxos, table.view)?.key ?? '' } as const;
     expect(table.do(right, { role: 'player', seat: 'A1' })).toBe('not-your-act');
@@ -160,7 +160,7 @@ describe('a change of players', () => {
   });
 });
 
-describe('fog', () => {
+describe('what each viewer sees of a scene', () => {
   const scene: Scene = {
     officers: ['P1', 'P2'],
     steps: [
@@ -176,7 +176,7 @@ describe('fog', () => {
   const seenBy = (viewer: Viewer) => redacted(play, viewer).filter(({ type }) => TYPES.includes(type));
   const typesFor = (viewer: Viewer) => seenBy(viewer).map(({ type }) => type);
 
-  test('each seat sees only what the scene does to it', () => {
+  test('each seat sees only the scene events that are addressed to it', () => {
     expect(Object.fromEntries(seatsOf(3).map((seat) => [seat, typesFor({ role: 'player', seat })]))).toEqual({
       P1: ['narrated', 'cued', 'cued', 'chose'],
       P2: [],
@@ -199,14 +199,14 @@ describe('fog', () => {
     expect(redacted(play, { role: 'instructor' })).toEqual(play.events);
   });
 
-  test('a player’s header names the officers, and has no steps', () => {
+  test('the game header sent to a player names the officers, but omits the scene’s script', () => {
     const { header } = viewOf(play, 'A1');
     expect(header.officers).toEqual(['P1', 'P2']);
     expect(header).not.toHaveProperty('scene');
   });
 });
 
-test.each(LESSONS)('$id ends, whatever a red commander does to the messengers', (lesson) => {
+test.each(LESSONS)('the lesson $id ends, whatever the red army’s commander does to the messengers', (lesson) => {
   const until = 3_600_000;
   for (const [seed, eagerness] of [0.3, 0.7, 1].entries()) {
     const chance = prngOf(seed);

@@ -40,7 +40,7 @@ test('every type of event has an example', () => {
 });
 
 test.each(Object.values(HAPPENINGS))(
-  'a stamped $type event has seq and at first, followed by all its fields',
+  'stamping a $type event puts the fields seq and at first, and keeps all its other fields',
   (happening) => {
     expect(JSON.stringify(stampEvent(happening, 7, 1234))).toBe(JSON.stringify({ seq: 7, at: 1234, ...happening }));
   },

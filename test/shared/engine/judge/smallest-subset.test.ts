@@ -26,7 +26,7 @@ describe('the smallest subset', () => {
     expect(smallestSubset(items.slice(0, 9), passes, 120)).toEqual(expected);
   });
 
-  test('is found among many that do not matter, in few tries', () => {
+  test('that passes a test is found among many irrelevant items, within the limit of tries', () => {
     let tries = 0;
     const passes = (part: readonly number[]) => {
       tries += 1;

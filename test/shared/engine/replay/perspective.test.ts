@@ -101,7 +101,7 @@ describe('a player in replay', () => {
     }
   });
 
-  test('fog: neither a captured letter nor who knows what is in any player’s log', () => {
+  test('a player’s log has only their own letters, and reveals neither captures nor what others know', () => {
     const read = readRecord(exampleText('story-crossing'));
     if (!read.ok) throw new Error('not a record');
     const index = sessionIndexOf(read.record);

@@ -57,7 +57,7 @@ describe('a session index', () => {
     }
   }
 
-  test('notebooks are as they were written, not as they should be', () => {
+  test('holds each notebook as the general wrote it, even where that was wrong', () => {
     const record = example('story-stubborn');
     const index = sessionIndexOf(record);
     for (const event of record.events) {
@@ -67,14 +67,14 @@ describe('a session index', () => {
     }
   });
 
-  test('an officer has its number, its proposal and a count of its promises', () => {
+  test('holds an officer’s proposal number, proposed time and count of promises', () => {
     const { officers } = sessionIndexOf(example('story-crossing'));
     const second = officers.get('P2');
     if (second === undefined) throw new Error('no officer');
     expect(valueAt(second, 28)).toEqual({ n: 2, value: '07:00', promises: 2 });
   });
 
-  test('a record that names no messengers has one for each letter until it lands', () => {
+  test('for a record without messenger events, infers one messenger per letter until it arrives or is captured', () => {
     const { walkers } = sessionIndexOf(example('story-crossing'));
     expect(valueAt(walkers, 3).map(({ letter, messenger }) => [letter.id, messenger.fate])).toEqual([
       ['L1', 'arrive'],
@@ -85,7 +85,7 @@ describe('a session index', () => {
     expect(valueAt(walkers, 57)).toEqual([]);
   });
 
-  test('a game that was played here shows just its own messengers', () => {
+  test('for a record with messenger events, shows exactly those messengers', () => {
     const { header, events } = playWithBots(newPlay(headerFor('chronicle', { capture: 0.2, copy: 0.2 })));
     const index = sessionIndexOf({ header, events });
     expect(index.events).toEqual(events);
@@ -117,7 +117,7 @@ describe('a session index', () => {
     expect(kept(within)).toEqual(kept(before));
   });
 
-  test('everyone has a history from the start, however many armies', () => {
+  test('has a history for every seat before the first event, also with five armies', () => {
     const { generals, officers, minds } = sessionIndexOf({ header: example('five-armies').header, events: [] });
     expect([[...generals.keys()], [...officers.keys()], [...minds.keys()]]).toEqual([
       acceptorsOf(5),
@@ -128,7 +128,7 @@ describe('a session index', () => {
 });
 
 describe('marks', () => {
-  test('the crossing scene has two chosen marks, each followed by a knows mark', () => {
+  test('the crossing scene marks a time as chosen twice, each followed by a mark that a player knows it', () => {
     const { marks } = sessionIndexOf(example('story-crossing')).drawing;
     const notable = marks.filter(({ type }) => type === 'chosen' || type === 'knows');
     expect(notable.map(({ seq, type }) => `${seq} ${type}`)).toEqual([
@@ -139,14 +139,14 @@ describe('marks', () => {
     ]);
   });
 
-  test('O4 broken: a violation of the officer who did it', () => {
+  test('an officer who ignores the highest-numbered reported vote gets a violation mark', () => {
     const { marks } = sessionIndexOf(example('story-stubborn')).drawing;
     expect(marks.filter(({ type }) => type === 'violation')).toMatchObject([{ seat: 'P1', rules: ['O4'] }]);
   });
 });
 
 describe('steps', () => {
-  test('the letters of one proposal are one step by moves, and separate steps by letters', () => {
+  test('the letters of one proposal are one step when stepping by move, and separate steps when stepping by letter', () => {
     const { acts, letters } = replayStopsOf(sessionIndexOf(example('story-sequential')).events);
     expect(acts[0]).toBe(3);
     expect(letters.slice(0, 4)).toEqual([1, 2, 3, 4]);

@@ -23,7 +23,7 @@ function afterNights(outline, first, ...changes) {
   return room;
 }
 
-test('the pace and the road last from night to night, and nothing else does', () => {
+test('only the clock and road code settings carry over from one night of a march to the next', () => {
   const chosen = { clock: 'relaxed', road: 'K7Q4M' };
   const { settings } = afterNights(march, { ...chosen, dawn: 1 }, null, null);
   expect(settings).toEqual({ ...campaignSettings(march, 3, 3), ...chosen });
@@ -35,7 +35,7 @@ test('after a change between nights, the march goes on and the seats rotate', ()
   expect([room.nights.map(({ mission }) => mission), seatOf(room, 'm1')]).toEqual([[1, 2, 3], 'P2']);
 });
 
-test('new settings start their own night if they name another one, or if the campaign has no options', () => {
+test('new settings restart at their own night if they name a different one, or if the campaign has no options', () => {
   expect(afterNights(march, {}, null, { mission: 1 }).settings.mission).toBe(1);
   expect(afterNights(twoPhaseCommit, {}, {}).settings.mission).toBe(1);
 });

@@ -29,7 +29,7 @@ describe('bots', () => {
     refused(room, 'm3', { type: 'bot', seat: 'P1', on: false }, 'not-host');
   });
 
-  test('game-on: a seat where nobody sits keeps its bot during a game', () => {
+  test('removing the bot from an otherwise empty seat during a game is refused with game-on', () => {
     refused(given(...PLAYING), 'm1', { type: 'bot', seat: 'A2', on: false }, 'game-on');
   });
 
@@ -41,7 +41,7 @@ describe('bots', () => {
 });
 
 describe('games', () => {
-  test('start: begins the session that it is given, once every seat has somebody', () => {
+  test('start begins a game with the given id, but only if every seat is filled and no game is running', () => {
     const begun: RoomEvent = { type: 'begun', session: 'next' };
     const full = [...OPEN, ...seatsOf(3).map((seat) => manned(seat))];
     done(given(...full), 'm1', { type: 'start' }, begun);
@@ -65,12 +65,12 @@ describe('games', () => {
   });
 });
 
-describe('an attempt', () => {
+describe('questions in a homework attempt', () => {
   const ATTEMPT = PLAYING.map((event): RoomEvent => (event.type === 'opened' ? { ...event, attempt: 1 } : event));
   const reply = { type: 'reply', question: 0, answer: true } as const;
   const replied: RoomEvent = { ...reply, type: 'replied', seq: 9 };
 
-  test('an answer is noted with how far the game has come, and the first one counts', () => {
+  test('an answer is stored with its position in the game, and a second answer to the same question is refused', () => {
     expect(decideRoom(paxos.outline, given(...ATTEMPT), reply, 'm2', 'next', 9)).toEqual({
       ok: true,
       events: [replied],

@@ -70,16 +70,19 @@ test('a night that is played again keeps its seats, and only its last result cou
   expect(room.total).toEqual({ taken: 11, stars: 3, seconds: 2 });
 });
 
-test.each([2, 9])('a last night played again for %i forts replaces the best march that it had set', (taken) => {
-  for (let i = 0; i < 5; i += 1) night(5, true);
-  send(AGAIN);
-  night(taken);
-  expect(room.best).toEqual({ taken: 20 + taken, of: 60, length: 5000, road: 'FOX', session: 's6' });
-  night(1);
-  expect(track()).toBe('6');
-});
+test.each([2, 9])(
+  'replaying the last night and taking %i forts replaces the best march that the first try had set',
+  (taken) => {
+    for (let i = 0; i < 5; i += 1) night(5, true);
+    send(AGAIN);
+    night(taken);
+    expect(room.best).toEqual({ taken: 20 + taken, of: 60, length: 5000, road: 'FOX', session: 's6' });
+    night(1);
+    expect(track()).toBe('6');
+  },
+);
 
-test('only the host can repeat a night, only after a split, and not in a class', () => {
+test('only the host can repeat a night, only after it broke agreement, and not in a class', () => {
   join('m2');
   night(4);
   expect(send(AGAIN)).toBe('no-record');

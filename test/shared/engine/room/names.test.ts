@@ -39,12 +39,15 @@ const NAMES: Readonly<Record<string, readonly string[]>> = {
   pictures: ['👩\u200D🎓', '👩🏽\u200D🎓 Ann'],
 };
 
-test.each(Object.entries(NAMES))('%s: every name stays as it is written, with its marks and joiners', (_, names) => {
-  for (const name of names) expect(tidyName(name)).toBe(name.normalize('NFC'));
-  for (const name of names) expect(tidyName(`  ${name}\u200B `)).toBe(name.normalize('NFC'));
-});
+test.each(Object.entries(NAMES))(
+  '%s: every name is kept as written, with its combining marks and joiners',
+  (_, names) => {
+    for (const name of names) expect(tidyName(name)).toBe(name.normalize('NFC'));
+    for (const name of names) expect(tidyName(`  ${name}\u200B `)).toBe(name.normalize('NFC'));
+  },
+);
 
-test('marks that are piled up are cut in every script', () => {
+test('long runs of combining marks are truncated in every script', () => {
   for (const pile of ['A\u0301\u0302', 'ก\u0E49\u0E4A', 'ا\u064B\u064C', 'ༀ\u0F71\u0F72']) {
     const [letter = '', ...marks] = [...pile];
     const name = tidyName(letter + marks.join('').repeat(20)) ?? '';
@@ -73,7 +76,7 @@ describe('names that look alike', () => {
     ['阿依·买买提', '阿依 ･ 买买提', 'a half-width dot with spaces'],
     ['Bo Lee', 'Bo\u3000\u00A0Lee ', 'other spaces'],
     ['Ann', 'A\u200Bnn', 'an invisible letter'],
-  ])('%s and %s are the same: %s', (a, b) => {
+  ])('%s and %s count as the same name (the difference: %s)', (a, b) => {
     expect(sameName(a, b)).toBe(true);
   });
 
@@ -82,7 +85,7 @@ describe('names that look alike', () => {
     ['Иван', 'Ivan'],
     ['王', '玉'],
     ['Ωmega', 'Omega'],
-  ])('%s and %s are two', (a, b) => {
+  ])('%s and %s count as different names', (a, b) => {
     expect(sameName(a, b)).toBe(false);
   });
 });

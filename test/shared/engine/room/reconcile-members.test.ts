@@ -33,7 +33,7 @@ describe('reconciling a room’s members', () => {
     expect([...after(room, [at('b', 'A1')]).members.values()]).toEqual(['host', 'b']);
   });
 
-  test('two change seats, and a partner becomes the player', () => {
+  test('moves members to their newly listed places, and makes a seat’s partner its player', () => {
     const room = after(given(...HOST), [at('a', 'P1'), at('b', 'A1'), beside('c', 'P1')]);
     const changed = after(room, [at('a', 'A1'), at('c', 'P1'), watching('b')]);
     expect(['a', 'b', 'c'].map((token) => seatOf(changed, memberOf(changed, token)))).toEqual(['A1', null, 'P1']);

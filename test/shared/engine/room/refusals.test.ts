@@ -36,9 +36,12 @@ test('every refusal has an example', () => {
   expect([...Object.keys(EXAMPLES), 'room-full'].sort()).toEqual(codes);
 });
 
-test.each(Object.entries(EXAMPLES))('%s', (code, [room, by, command]) => {
-  expect(decideRoom(paxos.outline, given(...room), command, by, 'next')).toEqual({ ok: false, code });
-});
+test.each(Object.entries(EXAMPLES))(
+  'a room command is refused with %s in the example for that code',
+  (code, [room, by, command]) => {
+    expect(decideRoom(paxos.outline, given(...room), command, by, 'next')).toEqual({ ok: false, code });
+  },
+);
 
 test('nobody takes a class’s room over from the instructor', () => {
   const room = given({ ...OPENED, class: 'CLASS1' }, ...OPEN.slice(1));

@@ -56,15 +56,18 @@ test.each([
   ...[1, 2, 3, 4, 5, 6].map((people) => ['paxos', people, campaignSettings]),
   ['two-phase-commit', 4, campaignSettings],
   ...[3, 4, 5].map((people) => ['two-phase-commit', people, defaultSettings]),
-])('%s for %i: a room, a class’s missions and its single games rotate alike', (protocol, people, settingsFor) => {
-  const outline = outlineOf(protocol);
-  const missions = inClass(protocol, people, 'missions');
-  expect(missions.slice(0, 2).map(([first]) => first)).toEqual(['P1', 'A1']);
-  expect(inClass(protocol, people, 'play')).toEqual(missions);
-  expect(inRoom(outline, settingsFor(outline), missions[0])).toEqual(missions);
-});
+])(
+  '%s with %i people: seats rotate the same way in a plain room, a class’s campaign and its single games',
+  (protocol, people, settingsFor) => {
+    const outline = outlineOf(protocol);
+    const missions = inClass(protocol, people, 'missions');
+    expect(missions.slice(0, 2).map(([first]) => first)).toEqual(['P1', 'A1']);
+    expect(inClass(protocol, people, 'play')).toEqual(missions);
+    expect(inRoom(outline, settingsFor(outline), missions[0])).toEqual(missions);
+  },
+);
 
-test('partners take turns in single games, as in missions', () => {
+test('students who share a seat take turns in single games, as they do in a campaign', () => {
   const games = inClass('paxos', 7, 'play');
   expect(new Set(games.map((places) => places.indexOf('partner'))).size).toBe(GAMES.length);
   expect(games).toEqual(inClass('paxos', 7, 'missions'));

@@ -46,7 +46,7 @@ describe('two-phase commit in free play', () => {
     [5, 'P1:m1 A1:m2 A2:m3 A3:m4 red:m5'],
     [6, 'P1:m1 A1:m2 A2:m3 A3:m4 A4:m6 red:m5'],
     [7, 'P1:m1 A1:m2 A2:m3 A3:m4 A4:m6 A5:m7 red:m5'],
-  ])('%i people play as %s', (people, places) => {
+  ])('%i people are seated as %s', (people, places) => {
     for (const armies of [2, 3]) {
       const room = roomOf(people, { armies });
       expect([room.last, room.start(), room.places()]).toEqual([null, null, places]);
@@ -61,14 +61,14 @@ describe('two-phase commit in free play', () => {
     expect(roomOf(2).start()).toBe('seats-empty');
   });
 
-  test('an empty seat in the middle is closed up, and a bot moves up too', () => {
+  test('at the start, players and bots move up to fill empty seats between them', () => {
     const room = roomOf(2, { armies: 4 });
     room.send('m2', { type: 'sit', seat: 'A4' });
     room.send('m1', { type: 'bot', seat: 'A2', on: true });
     expect([room.start(), room.places()]).toEqual([null, 'P1:m1 A1:bot A2:m2']);
   });
 
-  test('everyone moves on by one place after each game, through the red army', () => {
+  test('everyone moves on by one role after each game, and the red army is one of the roles', () => {
     const room = roomOf(5);
     const games = [1, 2, 3].map(() => {
       room.start();

@@ -45,12 +45,12 @@ describe('seats', () => {
     expect(seatOf(room, 'm3')).toBeNull();
   });
 
-  test('a bot on somebody’s seat leaves it theirs', () => {
+  test('a seat still belongs to its player while a bot covers it', () => {
     expect(given(...OPEN, sat('m2', 'P1'), manned('P1')).chairs.get('P1')).toEqual({ member: 'm2', bot: true });
   });
 
   test.each(['stood', 'left'] as const)(
-    'between games a seat whose person has %s is free, during one a bot has it',
+    'a seat whose player has %s becomes free between games, and goes to a bot during a game',
     (type) => {
       expect(given(...OPEN, sat('m2', 'P1'), { type, member: 'm2' }).chairs.get('P1')).toEqual(FREE);
       expect(given(...PLAYING, { type, member: 'm2' }).chairs.get('P1')).toEqual(BOT);
@@ -70,7 +70,7 @@ describe('seats', () => {
 });
 
 describe('games', () => {
-  test('remember who has held which seat, from the beginning and during', () => {
+  test('record who held which seat, whether they sat down before the start or during the game', () => {
     expect([...given(...PLAYING).held]).toEqual([
       ['hash of m2', 'P1'],
       ['hash of m3', 'A1'],
@@ -94,7 +94,7 @@ describe('games', () => {
     expect(next).toMatchObject({ phase: 'playing', session: 'second', released: false });
   });
 
-  test('get a header of the room’s settings, with a wish for each officer', () => {
+  test('get a header with the room’s settings and a preferred attack time for each officer', () => {
     const header = gameHeader(paxos.outline, { ...ROOM_DEFAULTS, armies: 2, wishes: ['06:30'] }, 'session', 'seed');
     expect(header).toMatchObject({ id: 'session', seed: 'seed', armies: 2, wishes: { P1: '06:30', P2: '06:00' } });
     expect(header['pace']).toEqual(ROOM_DEFAULTS.pace);

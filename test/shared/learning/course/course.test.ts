@@ -33,7 +33,7 @@ describe('the course', () => {
     for (const { id, seats } of ALL_LESSONS.slice(0, -2)) expect(roleInLesson(id), id).toBe(seats[0]);
   });
 
-  test('keeps each core path short', () => {
+  test('keeps each track’s core path within 45 minutes', () => {
     for (const track of TRACKS) expect(trackProgressOf(track, () => false).minutesLeft).toBeLessThanOrEqual(45);
   });
 
@@ -53,7 +53,7 @@ describe('the estimated minutes', () => {
     expect(walked.map(({ id, minutes }) => [id, minutes])).toEqual(computed);
   });
 
-  test('allow for reading, thinking, films and wrong turns', () => {
+  test('add time for reading, thinking, animations and mistakes', () => {
     expect(minutesFor({ presses: 264, words: 5300, filmSeconds: 0 })).toBe(61);
     expect(minutesFor({ presses: 0, words: 0, filmSeconds: 240 })).toBe(5);
   });

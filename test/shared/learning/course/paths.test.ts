@@ -15,7 +15,7 @@ const COMMIT = pathOf('all-or-none');
 const coreBefore = (id: string) => CORE.slice(0, CORE.indexOf(id));
 const NAMED = PATHS.map((path) => [path.items[0].id, path] as const);
 
-test('every item has one place on its track', () => {
+test('every course item is on exactly one path, and placeOnPath gives its position there', () => {
   expect(PATHS.flatMap(({ items }) => idsOf(items)).sort()).toEqual(idsOf(COURSE_ITEMS).sort());
   for (const path of PATHS) {
     const count = path.items.length;
@@ -25,24 +25,27 @@ test('every item has one place on its track', () => {
   }
 });
 
-describe('Next', () => {
-  test.each(NAMED)('from any start on the path of %s, visits all of it, and only then closes it', (_, path) => {
-    const ids = idsOf(path.items);
-    for (const [at, start] of ids.entries()) {
-      const visited = [start];
-      let onward = nextInCourse(start, doneOf(start));
-      while (['ahead', 'back'].includes(onward.way)) {
-        expect(onward.finished).not.toEqual(path);
-        expect(onward.way).toBe(onward.next.id === ids[0] ? 'back' : 'ahead');
-        visited.push(onward.next.id);
-        onward = nextInCourse(onward.next.id, doneOf(...visited));
+describe('the course’s Next button', () => {
+  test.each(NAMED)(
+    'from any start on the path of %s, visits every item, and only then reports the path as finished',
+    (_, path) => {
+      const ids = idsOf(path.items);
+      for (const [at, start] of ids.entries()) {
+        const visited = [start];
+        let onward = nextInCourse(start, doneOf(start));
+        while (['ahead', 'back'].includes(onward.way)) {
+          expect(onward.finished).not.toEqual(path);
+          expect(onward.way).toBe(onward.next.id === ids[0] ? 'back' : 'ahead');
+          visited.push(onward.next.id);
+          onward = nextInCourse(onward.next.id, doneOf(...visited));
+        }
+        expect(visited).toEqual([...ids.slice(at), ...ids.slice(0, at)]);
+        expect(onward.finished).toEqual(path);
       }
-      expect(visited).toEqual([...ids.slice(at), ...ids.slice(0, at)]);
-      expect(onward.finished).toEqual(path);
-    }
-  });
+    },
+  );
 
-  test('closes two-phase commit, and then offers Paxos where the student left it', () => {
+  test('reports the two-phase commit track as finished, and then offers Paxos where the student left it', () => {
     const closed = { finished: { kind: 'core', track: { id: 'two-phase-commit' } }, again: null };
     expect(nextInCourse('side-by-side', doneOf(...COMMIT))).toMatchObject({ ...closed, next: { id: 'replicas' } });
     expect(nextInCourse('side-by-side', doneOf(...COMMIT, ...coreBefore('workshop'))).next.id).toBe('workshop');
@@ -51,7 +54,7 @@ describe('Next', () => {
     expect(nextInCourse('side-by-side', () => true)).toMatchObject({ ...closed, next: null });
   });
 
-  test('offers Raft’s extras at its end, although Paxos is unfinished', () => {
+  test('offers Raft’s optional items after Raft’s core path, even if Paxos is unfinished', () => {
     expect(nextInCourse('raft-workshop', doneOf(...pathOf('figure-8')))).toMatchObject({
       finished: { kind: 'core' },
       track: { id: 'raft' },
@@ -59,7 +62,7 @@ describe('Next', () => {
     });
   });
 
-  test('closes each chapter of the core path, and offers each scene of the story once', () => {
+  test('reports each chapter of the core path as finished at its last item, and offers each story scene once', () => {
     const steps = CORE.map((id) => ({ id, ...nextInCourse(id, doneOf(...coreBefore(id), id)) }));
     expect(steps.flatMap(({ id, finished }) => (finished ? [[id, finished.chapter?.id ?? 'all']] : []))).toEqual([
       ['one-reply', 'choosing'],
@@ -109,7 +112,7 @@ describe('Next', () => {
     expect(nextInCourse('one-after-another', doneOf('replicas')).next.id).toBe('crossing');
   });
 
-  test('leads nowhere from outside the course', () => {
+  test('offers nothing after a lesson that is not part of the course', () => {
     expect(nextInCourse('saboteur', doneOf())).toMatchObject({ next: null, finished: null, scene: null, again: null });
   });
 });

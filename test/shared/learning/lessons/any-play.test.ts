@@ -280,8 +280,8 @@ const PLAYABLE = ALL_LESSONS.flatMap((lesson) =>
   lesson.seats.flatMap((seat) => (seat === 'red' ? [] : [[lesson.id, seat, lesson] as const])),
 );
 
-describe.each(PLAYABLE)('%s, %s', (_, seat, lesson) => {
-  test('any correct play at any speed ends, shows the idea and gets every mark', () => {
+describe.each(PLAYABLE)('the lesson %s, played as %s', (_, seat, lesson) => {
+  test('any correct play at any speed ends, shows what the lesson teaches and gets every mark', () => {
     expect(faultsOf(lesson, seat, SEEDS)).toEqual({});
   });
 
@@ -297,7 +297,7 @@ describe.each(PLAYABLE)('%s, %s', (_, seat, lesson) => {
     }
   });
 
-  test('odd moves are never blocked, and the scene goes on after them', () => {
+  test('unusual but harmless moves are never blocked, and the lesson still reaches its last step', () => {
     // The guided level would block a saboteur's own move.
     const guided: Lesson = 'saboteur' in lesson ? lesson : { ...lesson, level: 'guided' };
     for (const seed of SEEDS) {
@@ -307,7 +307,7 @@ describe.each(PLAYABLE)('%s, %s', (_, seat, lesson) => {
     }
   });
 
-  test('a question about another position comes before the first move or after the last', () => {
+  test('a question that is not about the student’s own game never comes between two of their moves', () => {
     for (const seed of SEEDS) {
       const { play } = playAs(lesson, [seat], seed, { whims: 0, delays: SPEEDS[seed % SPEEDS.length] ?? SPEEDS[0] });
       const start = startOfPlay(play);
@@ -335,13 +335,16 @@ const moverIn = (event: GameEvent) => (event.type === 'sent' ? event.letter.from
 const lastStep = (lesson: Lesson) =>
   'scene' in lesson ? (lesson.scene.prologue?.length ?? 0) + lesson.scene.steps.length - 1 : -1;
 
-test.each(ALL_LESSONS.filter(({ seats }) => !seats.includes('red')))('$id ends with people in every seat', (lesson) => {
-  for (const seed of SEEDS) {
-    const style = { whims: seed % 4, mistakes: seed % 2, delays: SPEEDS[3] };
-    const { play } = playAs(lesson, seatsIn(lesson), seed, style);
-    expect(play.state.at, `seed ${seed}`).toBeLessThan(FOR_EVER);
-  }
-});
+test.each(ALL_LESSONS.filter(({ seats }) => !seats.includes('red')))(
+  'the lesson $id runs to its end when people play every seat',
+  (lesson) => {
+    for (const seed of SEEDS) {
+      const style = { whims: seed % 4, mistakes: seed % 2, delays: SPEEDS[3] };
+      const { play } = playAs(lesson, seatsIn(lesson), seed, style);
+      expect(play.state.at, `seed ${seed}`).toBeLessThan(FOR_EVER);
+    }
+  },
+);
 
 describe('two-phase commit', () => {
   const write = (state: string) => ({ type: 'write', entry: { state } });
@@ -367,40 +370,47 @@ describe('two-phase commit', () => {
     }
   });
 
-  test.each(['yes-is-a-promise', 'one-raid'])('%s: a general who attacks on a guess fails the decision', (id) => {
-    const lesson = lessonWith(id);
-    const instead = (view: PlayerView) => (view.cue?.open === true ? write('committed') : undefined);
-    const { play, verdict } = playAs(lesson, ['A2'], 1, { whims: 0, delays: [0], instead });
-    expect(verdict.violations).toMatchObject([{ by: 'A2', rule: 'T2' }]);
-    expect(
-      lessonResultOf(
-        protocolOf(lesson),
-        lesson,
-        'A2',
-        verdict,
-        play,
-        markScene(protocolOf(lesson), play, 'A2'),
-      ).goals.slice(1, 3),
-    ).toEqual([false, false]);
-  });
+  test.each(['yes-is-a-promise', 'one-raid'])(
+    '%s: a general who attacks on a guess misses the goal of deciding correctly',
+    (id) => {
+      const lesson = lessonWith(id);
+      const instead = (view: PlayerView) => (view.cue?.open === true ? write('committed') : undefined);
+      const { play, verdict } = playAs(lesson, ['A2'], 1, { whims: 0, delays: [0], instead });
+      expect(verdict.violations).toMatchObject([{ by: 'A2', rule: 'T2' }]);
+      expect(
+        lessonResultOf(
+          protocolOf(lesson),
+          lesson,
+          'A2',
+          verdict,
+          play,
+          markScene(protocolOf(lesson), play, 'A2'),
+        ).goals.slice(1, 3),
+      ).toEqual([false, false]);
+    },
+  );
 
-  test.each(['yes-is-a-promise', 'one-raid'])('%s: a general who votes no finishes, without the goals', (id) => {
-    const lesson = lessonWith(id);
-    const instead = (_: PlayerView, prompt: PlayerCommand) =>
-      prompt.reply?.kind === 'yes' ? { ...prompt, entry: { state: 'aborted' }, reply: { kind: 'no' } } : undefined;
-    const { play, verdict } = playAs(lesson, ['A2'], 1, { whims: 0, delays: [0], instead });
-    expect([
-      play.state.at < FOR_EVER,
-      verdict.violations,
-      isAsExpected(protocolOf(lesson), lesson.expect, verdict),
-    ]).toEqual([true, [], false]);
-    expect(
-      lessonResultOf(protocolOf(lesson), lesson, 'A2', verdict, play, markScene(protocolOf(lesson), play, 'A2')).goals,
-    ).toEqual([false, true, false, true]);
-  });
+  test.each(['yes-is-a-promise', 'one-raid'])(
+    '%s: a general who votes no breaks no rule and finishes the lesson, but misses two of its goals',
+    (id) => {
+      const lesson = lessonWith(id);
+      const instead = (_: PlayerView, prompt: PlayerCommand) =>
+        prompt.reply?.kind === 'yes' ? { ...prompt, entry: { state: 'aborted' }, reply: { kind: 'no' } } : undefined;
+      const { play, verdict } = playAs(lesson, ['A2'], 1, { whims: 0, delays: [0], instead });
+      expect([
+        play.state.at < FOR_EVER,
+        verdict.violations,
+        isAsExpected(protocolOf(lesson), lesson.expect, verdict),
+      ]).toEqual([true, [], false]);
+      expect(
+        lessonResultOf(protocolOf(lesson), lesson, 'A2', verdict, play, markScene(protocolOf(lesson), play, 'A2'))
+          .goals,
+      ).toEqual([false, true, false, true]);
+    },
+  );
 });
 
-test('lost-notebook: agreement breaks at no cost to a student who reports the lost vote from memory', () => {
+test('lost-notebook: a student who reports the erased vote from memory reaches every goal, though agreement breaks', () => {
   const [lesson] = LADDER.filter(({ id }) => id === 'lost-notebook') as [Lesson];
   const { play, verdict } = playLesson(lesson, 1, {
     person: 'A2',
@@ -419,14 +429,14 @@ test('lost-notebook: agreement breaks at no cost to a student who reports the lo
   ).toEqual([true, true, true]);
 });
 
-test('lost-notebook: the closing story holds when the rain also makes a general forget a higher promise', () => {
+test('lost-notebook: the lesson still ends as described when a wiped notebook also loses a higher promise', () => {
   const [lesson] = LADDER.filter(({ id }) => id === 'lost-notebook') as [Lesson];
   const game = playAs(lesson, ['A2'], 73, { whims: 5, delays: [0] });
   expect(game.verdict.violations).toContainEqual(expect.objectContaining({ by: 'A3', rule: 'G1', world: true }));
   expect(faultsIn(lesson, game)).toEqual([]);
 });
 
-test('the red army: whatever it does, the game ends within the minute, and agreement holds', () => {
+test('the red-army lesson ends within a minute and keeps agreement, whatever the red army does', () => {
   const [lesson] = LADDER.filter(({ seats }) => seats.includes('red')) as [Lesson];
   for (const seed of SEEDS) {
     const chance = prngOf(seed);
@@ -447,20 +457,20 @@ test('the red army: whatever it does, the game ends within the minute, and agree
   }
 });
 
-describe('the same test fails on the scripted lessons of release 0.2.0', () => {
+describe('the checks in this file detect the known faults of release 0.2.0’s scripted lessons', () => {
   const released = (id: string): Lesson => {
     const read = parseLesson(readFileSync(path.join(import.meta.dirname, 'version-1', `${id}.json`), 'utf8'));
     if (!read.ok) throw new Error(`${id} is no longer a valid lesson`);
     return read.lesson;
   };
 
-  test('one-after-another asks again for a claim that has been made', () => {
+  test('one-after-another repeats a prompt that the student has already followed', () => {
     const lesson = released('one-after-another');
     const seeds = Array.from({ length: 20 }, (_, i) => i + 1);
     expect(seeds.some((seed) => 'a prompt repeats' in faultsOf(lesson, 'P2', [seed]))).toBe(true);
   });
 
-  test('lost-notebook loses no notebook if the student is slow', () => {
+  test('lost-notebook fails to show a lost notebook, and costs a mark, if the student is slow', () => {
     const lesson = released('lost-notebook');
     const faults = (delays: Style['delays']) => faultsIn(lesson, playAs(lesson, ['A2'], 1, { whims: 0, delays }));
     expect(faults([60_000])).toEqual(expect.arrayContaining(['the idea does not occur', 'a mark is lost']));

@@ -46,7 +46,7 @@ describe('reading a lesson', () => {
   });
 
   test.each([oneOfficer, scripted])(
-    'an unknown format in place of $format is the only fault, and names both',
+    'an unknown format in place of $format is the only fault reported, and it names the supported formats',
     (lesson) => {
       const params = { got: 'lesson/9', want: LESSON_FORMAT, older: SCRIPT_FORMAT };
       expect(faultsOf({ ...plain(lesson), format: 'lesson/9' })).toEqual([
@@ -74,7 +74,7 @@ describe('reading a lesson', () => {
     ]);
   });
 
-  test('every unknown field is named, in every depth', () => {
+  test('reports every unknown field, including nested ones', () => {
     const value = { ...plain(), mood: 1, colour: 2, valley: { ...oneOfficer.valley, fog: true, script: [] } };
     expect(placed(value)).toEqual(['valley.fog: unknown-field', 'mood: unknown-field', 'colour: unknown-field']);
   });
@@ -116,7 +116,7 @@ describe('a lesson’s schema', () => {
     ['a patience of less than a second', { stage: { P1: { patience: 999 } } }, ['stage.P1.patience: bad-field']],
     ['a seat that is none', { stage: { Q1: {} } }, ['stage.Q1: bad-field']],
   ];
-  test.each(cases)('%s', (_, change, faults) => {
+  test.each(cases)('rejects %s', (_, change, faults) => {
     expect(placed({ ...plain('stage' in change ? scripted : oneOfficer), ...change })).toEqual(faults);
   });
 
@@ -299,12 +299,12 @@ describe('checks beyond the schema, in version 1', () => {
       ['expect.chosen: contradiction'],
     ],
   ];
-  test.each(cases)('%s', (_, change, faults) => {
+  test.each(cases)('reports the expected faults for %s', (_, change, faults) => {
     const base = { ...plain(scripted), level: 'coached', goals: [{ kind: 'clean' }] };
     expect(placed({ ...base, ...change })).toEqual(faults);
   });
 
-  test('one language throughout is enough', () => {
+  test('accepts a lesson written in only one language', () => {
     const english = JSON.parse(
       JSON.stringify(oneOfficer, (key: string, value: unknown) => (key === 'zh' ? undefined : value)),
     ) as unknown;
@@ -312,7 +312,7 @@ describe('checks beyond the schema, in version 1', () => {
   });
 });
 
-describe('a scene', () => {
+describe('checking a lesson’s scene', () => {
   const [prepare, accept, announce] = ['prepare', 'accept', 'announce'].map((task) => ({ do: task, by: 'P1' }));
   const ask = { do: 'ask', topic: 'chosen' };
   const base = { ...plain(), seats: ['P1'], decisions: [], goals: [{ kind: 'clean' }] };
@@ -428,7 +428,7 @@ describe('a scene', () => {
       [],
     ],
   ];
-  test.each([...unplayable, ...others])('%s', (_, change, faults) => {
+  test.each([...unplayable, ...others])('reports the expected faults for %s', (_, change, faults) => {
     expect(placed({ ...base, level: 'coached', ...change })).toEqual(faults);
   });
 
@@ -444,7 +444,7 @@ describe('a scene', () => {
     expect(sizes.map(hasValidLessonParts)).toEqual([true, false]);
   });
 
-  test('a general has nothing to do in a game of announcements', () => {
+  test('rejects a general’s seat as idle in a lesson whose only letters are announcements', () => {
     expect(placed({ ...plain(twoArmies), seats: ['A1'] })).toEqual(['seats.0: idle-seat']);
   });
 });
@@ -460,7 +460,7 @@ describe('a text that is not a lesson', () => {
     ['a colon that is missing', '{"a" 1}', 1, 6],
     ['a bracket of the other kind', '{"a": [1}', 1, 9],
   ];
-  test.each(cases)('%s', (_, text, line, column) => {
+  test.each(cases)('is reported as invalid JSON, with line and column: %s', (_, text, line, column) => {
     expect(parseLesson(text)).toEqual({
       ok: false,
       faults: [{ path: '', code: 'not-json', params: { line, column } }],

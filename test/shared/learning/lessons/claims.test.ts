@@ -30,7 +30,7 @@ import { paxos } from '../../../../shared/protocols/paxos/index.ts';
 
 const SEEDS = Array.from({ length: 10 }, (_, i) => i + 1);
 
-describe('two armies', () => {
+describe('the two-armies lesson', () => {
   /** The officers write `count` letters in turn. */
   const exchange = (count: number, last: 'arrives' | 'is captured'): Lesson => {
     const steps = Array.from({ length: count }, (_, i): SceneStep => {
@@ -49,13 +49,13 @@ describe('two armies', () => {
     expect(logOf(arrived, writerOf(k))).toBe(logOf(captured, writerOf(k)));
   });
 
-  test('a victory is luck: it is not earned', () => {
+  test('ends in a victory that the referee marks as not earned', () => {
     const { verdict } = playLesson(twoArmies, 1);
     expect([verdict.battle.outcome, verdict.battle.earned]).toEqual(['victory', false]);
   });
 });
 
-test('agreed, and no general knows: at the question, a time is chosen and no general has proof or was told', () => {
+test('the no-general-knows lesson: at its question, a time is chosen, but no general has proof or was told', () => {
   const { play } = new SceneTable(lessonHeader(noGeneralKnows), 'A1').followToQuestion();
   const { outcome, chosen, knows, told } = judgeRecord(play);
   expect(outcome).toBe('consensus');
@@ -64,7 +64,7 @@ test('agreed, and no general knows: at the question, a time is chosen and no gen
   expect([viewOf(play, 'A1').notebook.accepted?.value, chosen[0]?.value]).toEqual(['06:00', '07:00']);
 });
 
-describe('the ghost letter', () => {
+describe('the ghost-letter lesson, in which a promise from an old round arrives late', () => {
   const promisesIn = ({ view }: SceneTable) =>
     [...view.received.values()].flatMap(({ letter }) => (letter.kind === 'promise' ? [[letter.from, letter.n]] : []));
   const haunted = (): SceneTable => {
@@ -72,7 +72,7 @@ describe('the ghost letter', () => {
     return table.follow(() => promisesIn(table).some(([from]) => from === 'A2'));
   };
 
-  test('when it arrives, two generals have promised, and only one of them for number 3', () => {
+  test('when the old promise arrives, two generals have promised, but only one of them for number 3', () => {
     expect(promisesIn(haunted())).toEqual([
       ['A1', 1],
       ['A1', 3],
@@ -80,7 +80,7 @@ describe('the ghost letter', () => {
     ]);
   });
 
-  test('O2: an officer who counts it is caught, and can still finish', () => {
+  test('an officer who counts the stale promise towards a majority is reported for that alone (O2)', () => {
     const table = haunted();
     table.do({ type: 'accept', to: ['A1', 'A2'], n: 3, value: '06:00' });
     const { violations } = judgeRecord(table.follow().play);
@@ -88,7 +88,7 @@ describe('the ghost letter', () => {
   });
 });
 
-describe('the claims in the lessons’ debriefings', () => {
+describe('what each lesson’s debriefing says really happens in its game', () => {
   const each = (lesson: Lesson, check: (played: PlayedLesson) => void): void => {
     for (const seed of SEEDS) check(playLesson(lesson, seed));
   };
@@ -129,7 +129,7 @@ describe('the claims in the lessons’ debriefings', () => {
     });
   });
 
-  test('the duel: every accept comes to a general that has promised a higher number', () => {
+  test('the duel: every accept is rejected, because the general has promised a higher number', () => {
     each(duelLesson, ({ play }) => {
       const answers = play.events.flatMap((event) => (event.type === 'answered' && event.reply ? [event.reply] : []));
       const toAccepts = answers.filter(({ kind }) => kind !== 'promise').map(({ kind }) => kind);
@@ -137,13 +137,13 @@ describe('the claims in the lessons’ debriefings', () => {
     });
   });
 
-  test('the stubborn officer: two officers hold a proof, each of another time', () => {
+  test('the stubborn officer: two officers hold proofs of two different times', () => {
     each(stubbornOfficer, ({ verdict }) => {
       expect([verdict.knows['P1']?.value, verdict.knows['P2']?.value]).toEqual(['06:00', '07:00']);
     });
   });
 
-  test('five armies: two reports of the smaller number against one of the higher', () => {
+  test('five armies: officer 2 gets two reports of a lower-numbered vote and one of the highest', () => {
     each(fiveArmies, (played) => {
       const reports = promisesTo(played, 'P2', 3);
       expect(reports.map((report) => report?.value).sort()).toEqual(['06:00', '06:00', '10:00']);
@@ -153,7 +153,7 @@ describe('the claims in the lessons’ debriefings', () => {
 });
 
 describe('who is to blame', () => {
-  test('the stubborn officer is blamed for exactly one move, which breaks O4', () => {
+  test('the stubborn officer is blamed for exactly one move: not proposing the highest-numbered report (O4)', () => {
     for (const seed of SEEDS) {
       const { blame, violations } = playLesson(stubbornOfficer, seed).verdict;
       expect(blame.map(({ by, rule }) => [by, rule])).toEqual([['P1', 'O4']]);
@@ -161,7 +161,7 @@ describe('who is to blame', () => {
     }
   });
 
-  test('without its secret order the officer does no harm', () => {
+  test('without the lesson’s saboteur setting, the stubborn officer breaks no rule and consensus is reached', () => {
     const { saboteur, ...honest } = stubbornOfficer;
     expect(saboteur).toEqual({ seat: 'P1', rule: 'O4' });
     for (const seed of SEEDS) {
@@ -171,7 +171,7 @@ describe('who is to blame', () => {
   });
 });
 
-describe('you are the red army', () => {
+describe('the lesson in which the student plays the red army', () => {
   /** Any action, on any messenger, at any time. */
   function atRandom(seed: number) {
     const chance = prngOf(seed);

@@ -13,7 +13,7 @@ import { paxos } from '../../../../shared/protocols/paxos/index.ts';
 const THIRD: readonly KeyDecision[] = [{ by: 'P1', act: 'accept', n: 3 }];
 
 describe('hasDecidedRight', () => {
-  test('is false for the stubborn officer, who breaks O4, and true for the crossing’s officer', () => {
+  test('is false for an officer who ignores the highest-numbered report (O4), and true for one who adopts it', () => {
     const stubborn = playLesson(stubbornOfficer, 1);
     expect(hasDecidedRight(paxos, THIRD, 'P1', stubborn.verdict, stubborn.play)).toBe(false);
     const honest = playLesson(crossingLesson, 1);
@@ -31,7 +31,7 @@ describe('hasDecidedRight', () => {
   });
 });
 
-test('a decision is the first act of its kind under its number or a higher one', () => {
+test('a move matches a lesson’s decision if it is of the same kind, under the same or a higher proposal number', () => {
   const accept = (n: number): PlayerCommand => ({ type: 'accept', to: ['A1'], n, value: '06:00' });
   const at = (n: number) => decisionAt(THIRD, 'P1', actIn(accept(n), { received: new Map() }));
   expect([at(2), at(3), at(4)]).toEqual([-1, 0, 0]);

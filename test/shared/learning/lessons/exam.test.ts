@@ -5,7 +5,7 @@ import { examOf } from '../../../../shared/learning/lessons/lesson.ts';
 import { LESSONS } from '../../../support/built-in-lessons.ts';
 
 test.each(LESSONS.map((lesson) => [lesson.id, lesson] as const))(
-  '%s stays valid, and changes only its level',
+  'the exam version of %s is valid, and differs only in its level',
   (_, lesson) => {
     expect(checkLesson(examOf(lesson))).toMatchObject({ ok: true });
     expect(examOf(lesson)).toEqual({ ...lesson, level: 'exam' });

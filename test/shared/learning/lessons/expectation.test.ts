@@ -14,7 +14,7 @@ test.each([
   ['stubborn-officer', 'story-stubborn', true],
   ['duel', 'duel', true],
   ['duel', 'story-crossing', false],
-])('the expected outcome of the lesson %s matches the game %s: %s', (id, name, told) => {
+])('whether the lesson %s gets its expected outcome from the example game %s is %s', (id, name, told) => {
   const lesson = findBuiltInLesson(PROTOCOLS, id);
   const judged = judge(PROTOCOLS, readRecord(exampleText(name)));
   if (lesson === null || !judged.ok) throw new Error('nothing to compare');

@@ -42,7 +42,7 @@ describe('goalsReached', () => {
     ).toEqual([true, true, false, false]);
   });
 
-  test('"clean" fails for the player who broke O3, "break" holds for them, and the red army is always clean', () => {
+  test('a player who breaks a rule fails the “clean” goal and reaches “break” for it; the red army is always clean', () => {
     const { verdict } = game('break-o3');
     const guilty = verdict.violations.filter(({ severity }) => severity === 'unsafe').map(({ by }) => by);
     const [culprit] = guilty as LessonRole[];
@@ -53,7 +53,7 @@ describe('goalsReached', () => {
     expect(reached('break-o3', { kind: 'break', rule: 'O3' }, 'red')).toBe(false);
   });
 
-  test('X1: an unproven order counts against both players of the army', () => {
+  test('an attack ordered without proof (X1) counts against both players of the army', () => {
     const { verdict } = game('order-unproven');
     const army = verdict.violations.find(({ rule }) => rule === 'X1')?.by.slice(-1);
     const rules = (role: LessonRole) => ownViolations(role, verdict).map(({ rule }) => rule);
@@ -76,7 +76,7 @@ describe('goalsReached', () => {
     expect(reached('story-sequential', { kind: 'chosen', value: '23:59' })).toBe(false);
   });
 
-  test('a delay lasts until the first time is chosen, or the game is over', () => {
+  test('a “delay” goal counts the time until a value is first chosen, or the game ends', () => {
     const { verdict, clock } = game('story-sequential');
     const first = clock.at(verdict.chosen[0]?.seq ?? 0);
     expect(first).toBeGreaterThan(0);
@@ -87,7 +87,7 @@ describe('goalsReached', () => {
     expect(reached('duel', { kind: 'delay', for: end + 1 })).toBe(false);
   });
 
-  test('a budget limits the messengers that are stopped during the delay', () => {
+  test('a “delay” goal fails if more messengers than its budget are stopped during the delay', () => {
     // Messengers are captured after 18, 19 and 20 seconds.
     const within = (least: number, budget: number) =>
       reached('vanished-officer', { kind: 'delay', for: least, budget });

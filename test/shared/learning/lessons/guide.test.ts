@@ -28,7 +28,7 @@ function exampleLesson(): SceneLesson {
   return checked.lesson;
 }
 
-test('the example has no warnings, and a student reaches every goal from each seat', () => {
+test('the lesson guide’s example has no warnings, and a student reaches every goal from each seat', () => {
   const lesson = exampleLesson();
   expect(rehearse(lesson)).toEqual([]);
   for (const person of lesson.seats.filter((seat) => seat !== 'red')) {
@@ -50,13 +50,13 @@ test('the guide lists the built-in lessons in order, with their titles', () => {
   expect(rows.map(([, title, id]) => [title, id])).toEqual(ALL_LESSONS.map(({ title, id }) => [title.en, id]));
 });
 
-test('the reference has every field', () => {
+test('the lesson format reference lists every field of the example lesson', () => {
   const fields = reference.split('\n## Fields\n')[1]?.split('\n## ')[0] ?? '';
   const rows = [...fields.matchAll(/^\| (`[^|]*) \|/gm)].flatMap(([, cell = '']) => cell.match(/[\w-]+/g) ?? []);
   expect(rows).toEqual(expect.arrayContaining(Object.keys(exampleLesson())));
 });
 
-test('the reference names every turn, topic, temper, question and definition', () => {
+test('the lesson format reference names every step type, topic, bot flaw, question kind and definition', () => {
   const named = [...TURN_GOALS, ...TOPICS, ...BOT_FLAWS, ...FIXED_QUESTION_KINDS, ...DEFINITIONS];
   expect(named.filter((name) => !reference.includes(`\`${name}\``))).toEqual([]);
 });

@@ -12,7 +12,7 @@ const SEEDS = Array.from({ length: 10 }, (_, i) => i + 1);
 const BY_ID = LESSONS.map((lesson) => [lesson.id, lesson] as const);
 const sorted = (list: Iterable<string>): readonly string[] => [...new Set(list)].sort();
 
-test('every lesson is found by its id, and no other', () => {
+test('every built-in lesson is found by its unique id, and an unknown id finds none', () => {
   expect(LESSONS.map(({ id }) => findBuiltInLesson(PROTOCOLS, id))).toEqual(LESSONS);
   expect([new Set(LESSONS.map(({ id }) => id)).size, findBuiltInLesson(PROTOCOLS, 'crossed')]).toEqual([
     LESSONS.length,
@@ -33,7 +33,7 @@ describe('with bots in all seats each lesson ends as it says', () => {
   });
 });
 
-describe('what a lesson says', () => {
+describe('the text of a built-in lesson', () => {
   test.each(BY_ID)(
     '%s: in both languages, with 2 to 4 cards and a story that is read in half a minute',
     (_, lesson) => {

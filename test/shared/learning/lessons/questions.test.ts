@@ -36,30 +36,30 @@ function seen(seat: Seat, events: readonly PlayerEvent[] = [], header = HEADER):
 const right = (view: PlayerView, ask: (typeof FIXED_QUESTION_KINDS)[number]) =>
   ([true, false, null] satisfies OldAnswer[]).filter((answer) => isRightReply(view, ask, answer));
 
-describe('has a time been chosen?', () => {
-  test('silence proves nothing', () => {
+describe('the right answer to “has a time been chosen?”', () => {
+  test('is “I can’t tell” for an officer who has promises but no acceptances', () => {
     expect(right(seen('P1', PROMISED), 'chosen')).toEqual([null]);
   });
 
-  test('the only officer can rule it out until it has asked a majority', () => {
+  test('may be “no” for a game’s only officer, until they have sent a proposal to a majority', () => {
     const alone = { ...HEADER, alone: true } as const;
     expect(right(seen('P1', [...PROMISED, sent(1)], alone), 'chosen')).toEqual([false, null]);
     expect(right(seen('P1', [...PROMISED, sent(1)], alone), 'open')).toEqual([true, null]);
     expect(right(seen('P1', ONE_VOTE, alone), 'chosen')).toEqual([null]);
   });
 
-  test('so can a general whose vote is needed, and everybody where letters only announce', () => {
+  test('is “no” for a general whose missing vote is needed, and in a game of announcements only', () => {
     expect(right(seen('A1', [], { ...HEADER, armies: 2 }), 'chosen')).toEqual([false]);
     expect(right(seen('P1', [], { ...HEADER, letters: 'announcements' }), 'chosen')).toEqual([false]);
   });
 
-  test('two acceptances under one number prove it', () => {
+  test('is “yes” after two acceptances under one number, but not after one', () => {
     expect(right(seen('P1', ONE_VOTE), 'chosen')).toEqual([null]);
     expect(right(seen('P1', PROOF), 'chosen')).toEqual([true]);
     expect(fixedAnswerKey(seen('P1', PROOF), 'chosen').reason).toMatchObject({ code: 'proven', generals: [1, 2] });
   });
 
-  test('an announcement may be believed or doubted', () => {
+  test('is either “yes” or “I can’t tell” for a player who has only received an announcement', () => {
     const letter = { id: 'news', from: 'P2', to: 'P1', kind: 'announce', value: '06:00' } as const;
     const view = seen('P1', [{ at: 1, type: 'delivered', letter }]);
     expect(right(view, 'chosen')).toEqual([true, null]);
@@ -67,13 +67,13 @@ describe('has a time been chosen?', () => {
   });
 });
 
-describe('can a new time still be chosen?', () => {
-  test('one acceptance leaves it uncertain, and a proof rules it out', () => {
+describe('the right answer to “can a new time still be chosen?”', () => {
+  test('is “I can’t tell” after one acceptance, and “no” once there is proof of a choice', () => {
     expect(right(seen('P1', ONE_VOTE), 'open')).toEqual([null]);
     expect(right(seen('P1', PROOF), 'open')).toEqual([false]);
   });
 
-  test('reports of two different times from a majority rule it out, although neither is known to be chosen', () => {
+  test('is “no” after reports of two different times from a majority, although neither is known to be chosen', () => {
     const view = seen('P1', [promise(1, 3, { n: 1, value: '06:00' }), promise(2, 3, { n: 2, value: '07:00' })]);
     expect([right(view, 'open'), right(view, 'chosen')]).toEqual([[false], [null]]);
     expect(fixedAnswerKey(view, 'open').reason).toEqual({
@@ -96,6 +96,6 @@ test('“who knows it?” is graded only on the player’s own knowledge', () =>
   expect(isRightReply(seen('A1'), 'known', null)).toBe(true);
 });
 
-test('no army is ever sure of the other', () => {
+test('asked whether one army is sure of the other, both “no” and “I can’t tell” count as right', () => {
   expect(right(seen('P1'), 'sure')).toEqual([false, null]);
 });

@@ -27,9 +27,12 @@ const placed = (lesson: SceneLesson) => rehearse(lesson).map(({ path, code }) =>
 const NINE = { armies: 9, wishes: ROOM_DEFAULTS.wishes };
 const hopeless: SceneStep = { ...claim('P1'), letters: [{ match: { kind: 'accepted' }, do: 'capture' }] };
 
-test.each(LESSONS.filter((lesson) => 'scene' in lesson))('$id rehearses without warnings', (lesson) => {
-  expect(rehearse(lesson)).toEqual([]);
-});
+test.each(LESSONS.filter((lesson) => 'scene' in lesson))(
+  'a trial run of the lesson $id with bots gives no warnings',
+  (lesson) => {
+    expect(rehearse(lesson)).toEqual([]);
+  },
+);
 
 test('the first step that the bots cannot complete is the only warning', () => {
   const unheard: SceneStep = { ...prepare('P1'), letters: [{ match: { kind: 'prepare' }, do: 'capture' }] };
@@ -39,7 +42,7 @@ test('the first step that the bots cannot complete is the only warning', () => {
   ]);
 });
 
-test('an expectation that the game contradicts says what happened instead', () => {
+test('if the game contradicts the lesson’s expected result, the warning says what happened instead', () => {
   const lesson = lessonOf([prepare('P1'), accept('P1'), { do: 'rain', on: 'A1' }], {
     goals: [{ kind: 'clean' }],
     expect: { outcome: ['consensus'], chosen: ['08:00'] },
@@ -58,7 +61,7 @@ test('warns about goals that the steps never reach', () => {
   expect(placed(lesson)).toEqual(['expect.outcome: unexpected', 'goals.1: goal-missed', 'goals.2: goal-missed']);
 });
 
-test('bad luck in the valley is no fault of the scene', () => {
+test('a high chance of random message loss causes no warning', () => {
   expect(placed(lessonOf([announce('P1')], { valley: { ...oneOfficer.valley, capture: 0.9 } }))).toEqual([]);
 });
 
@@ -67,7 +70,7 @@ test('warns about a scene that uses up its messengers', () => {
   expect(placed(lessonOf(steps, NINE))).toEqual(['scene.steps.23: scene-too-long']);
 });
 
-test('free play that loses every letter ends long before its night, and is not rehearsed', () => {
+test('a free-play step that loses every letter gives no warning, and ends long before its time limit', () => {
   const lesson = lessonOf([{ do: 'play', letters: [{ match: {}, do: 'capture' }] }], {
     ...NINE,
     valley: { ...oneOfficer.valley, walk: [1, 1], ownCampAtOnce: false },
@@ -77,7 +80,7 @@ test('free play that loses every letter ends long before its night, and is not r
   expect(playLesson(lesson, 1).play.state.at).toBeLessThan(1000);
 });
 
-test('the longest prologue is cut short, even if every letter is copied sixty times', () => {
+test('a prologue of the maximum length ends within 2,500 events, even if every letter is copied sixty times', () => {
   const script = Array.from({ length: 60 }, () => ({ match: {}, do: 'copy', after: 0 }) as const);
   const scene = { officers: ['P1'], prologue: Array.from({ length: 24 }, () => hopeless), steps: [hopeless] } as const;
   for (const valley of [oneOfficer.valley, { ...oneOfficer.valley, script }]) {

@@ -41,21 +41,24 @@ const oneAfterAnother = scriptLesson('one-after-another');
 test.each([
   ['goes on honestly', true],
   ['does nothing any more', false],
-] as const)('P2 prepares 2 at once and %s: a time is chosen, and no bot breaks a rule', (_, goesOn) => {
-  for (const seed of SEEDS) {
-    const { play, verdict } = begunWith(oneAfterAnother, seed, 'P2', 2, goesOn);
-    const where = `seed ${seed}`;
-    expect(verdict.chosen.length, where).toBeGreaterThan(0);
-    expect(
-      verdict.violations.filter(({ by }) => by !== 'P2'),
-      where,
-    ).toEqual([]);
-    // The bot at P1 has seen the game through.
-    const ordered = new Set(play.events.flatMap((event) => (event.type === 'ordered' ? [event.army] : [])));
-    expect(ordered.size, where).toBeGreaterThanOrEqual(2);
-    expect([...ordered], where).toContain(1);
-  }
-});
+] as const)(
+  'in a version-1 lesson where P2 prepares 2 at once and %s, a time is chosen and no bot breaks a rule',
+  (_, goesOn) => {
+    for (const seed of SEEDS) {
+      const { play, verdict } = begunWith(oneAfterAnother, seed, 'P2', 2, goesOn);
+      const where = `seed ${seed}`;
+      expect(verdict.chosen.length, where).toBeGreaterThan(0);
+      expect(
+        verdict.violations.filter(({ by }) => by !== 'P2'),
+        where,
+      ).toEqual([]);
+      // The bot at P1 has seen the game through.
+      const ordered = new Set(play.events.flatMap((event) => (event.type === 'ordered' ? [event.army] : [])));
+      expect(ordered.size, where).toBeGreaterThanOrEqual(2);
+      expect([...ordered], where).toContain(1);
+    }
+  },
+);
 
 describe.each([oneAfterAnother, scriptLesson('lost-notebook')])('$id', (lesson) => {
   test('bots keep to the script, every question comes up, and the game ends as the lesson says', () => {
@@ -75,7 +78,7 @@ describe.each([oneAfterAnother, scriptLesson('lost-notebook')])('$id', (lesson) 
   });
 });
 
-describe('as an examination', () => {
+describe('a version-1 lesson turned into an exam', () => {
   test('the player’s script is removed, and everyone else keeps theirs', () => {
     const { stage } = oneAfterAnother;
     const exam = examOf(withoutScript(oneAfterAnother, 'P2'));

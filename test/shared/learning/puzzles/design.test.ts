@@ -40,11 +40,14 @@ test.each([
   ['ask=3,quorum=1', true, false],
   ['ask=1,quorum=3', true, false],
   ['accept=once', true, false],
-])('%s: safe is %s, and survives one down is %s', (text, safe, survives) => {
-  const attack = attackChallenge(designOf(text));
-  expect(solve(attack).kind).toBe(safe ? 'none' : 'win');
-  expect(solve(outageChallenge(attack, 1)).kind).toBe(survives ? 'none' : 'win');
-});
+])(
+  'for the design %s, the search finds safety to be %s, and progress with one general down to be %s',
+  (text, safe, survives) => {
+    const attack = attackChallenge(designOf(text));
+    expect(solve(attack).kind).toBe(safe ? 'none' : 'win');
+    expect(solve(outageChallenge(attack, 1)).kind).toBe(survives ? 'none' : 'win');
+  },
+);
 
 /** Each needs a straggler together with another fault, or is safe only because two changes cancel out. */
 const SUBTLE = [
@@ -57,14 +60,17 @@ const SUBTLE = [
 
 describe('the search agrees with a model in which any letter can arrive at any time', () => {
   const designs = [...within(isLong ? 3 : 1), ...SUBTLE];
-  test.each(designs.map((design) => [textOf(design), design] as const))('%s', (_, design) => {
-    const attack = attackChallenge(design);
-    const found = solve(attack);
-    if (found.kind !== 'win') return expect([found.kind, isSafe(design)]).toEqual(['none', true]);
-    expect(changedLines(TEXTBOOK, design)).toContain(lineAtFault(design, attack, found.moves));
-    if (design.quorum === '1') return expect(isSafe(design)).toBe(false);
-    return expect(judged(attack, found.moves).outcome).toBe('broken');
-  });
+  test.each(designs.map((design) => [textOf(design), design] as const))(
+    'on whether the design %s is safe',
+    (_, design) => {
+      const attack = attackChallenge(design);
+      const found = solve(attack);
+      if (found.kind !== 'win') return expect([found.kind, isSafe(design)]).toEqual(['none', true]);
+      expect(changedLines(TEXTBOOK, design)).toContain(lineAtFault(design, attack, found.moves));
+      if (design.quorum === '1') return expect(isSafe(design)).toBe(false);
+      return expect(judged(attack, found.moves).outcome).toBe('broken');
+    },
+  );
 
   test('on surviving a lost general', () => {
     for (const design of within(isLong ? 2 : 1)) {
@@ -74,7 +80,7 @@ describe('the search agrees with a model in which any letter can arrive at any t
   });
 });
 
-test('any game under any design with a majority is a valid record, and the referee chooses what the board does', () => {
+test('any game under a design with majority quorums is a valid record; referee and board agree on what is chosen', () => {
   const pairs = (chosen) => chosen.map(({ n, value }) => [n, value]);
   for (const seed of seedsFrom(1, 4000)) {
     const design = { ...TEXTBOOK, ...prngOf(seed).pickFrom(ALL), quorum: '2' } as const;
@@ -88,18 +94,18 @@ test.each([
   ['ask=3,raise=no,value=own', 'value'],
   ['accept=exactly,store=memory', 'store'],
   ['count=letters,raise=no', 'count'],
-])('the split of %s is blamed on the line %s', (text, line) => {
+])('the disagreement under the design %s is blamed on its setting %s', (text, line) => {
   const attack = attackChallenge(designOf(text));
   expect(lineAtFault(designOf(text), attack, shortestWin(attack))).toBe(line);
 });
 
-test('every design survives being written down', () => {
+test('every design round-trips through its text form', () => {
   expect(ALL.filter((design) => textOf(designOf(textOf(design))) !== textOf(design))).toEqual([]);
   expect(new Set(ALL.map(textOf)).size).toBe(11_664);
 });
 
 test.each(['ask=4', 'ask', 'ask=1=2', 'ask=1,ask=3', 'ask=0', 'promise=no', 'constructor=1'])(
-  '%s is refused',
+  'the invalid design text %s is refused',
   (text) => {
     expect(readDesign(workshop, text).faults).toHaveLength(1);
   },
@@ -131,7 +137,7 @@ describe('explore --design', () => {
     log.mockRestore();
   });
 
-  test('names a wrong choice, and lists the right ones', () => {
+  test('exits with 2 on an invalid setting, names it, and lists the valid values', () => {
     const { status, stderr } = explore('raise=never');
     expect(status).toBe(2);
     expect(stderr).toMatch(/"raise=never".*raise=yes\|no/s);

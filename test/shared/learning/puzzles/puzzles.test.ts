@@ -73,7 +73,7 @@ describe.each(Object.entries(SOLVED))('%s', (id, [par, outcome, blamed]) => {
   const { prologue = [] } = puzzle;
   const solution = shortestWin(puzzle);
 
-  test(`the par is ${par}`, () => {
+  test(`the shortest solution has ${par} moves`, () => {
     expect(solution).toHaveLength(par);
   });
 
@@ -106,7 +106,7 @@ describe.each(Object.entries(SOLVED))('%s', (id, [par, outcome, blamed]) => {
     expect(shortestWin(withRepair(puzzle, repair)).length).toBeGreaterThan(0);
   });
 
-  test('after any opening, undoing as advised and following the last hint wins', () => {
+  test('after any first moves, undoing as advised and then following the most explicit hint solves the puzzle', () => {
     for (const seed of seedsFrom(1, 20)) {
       const positions = positionsOf(puzzle, randomMoves(puzzle, seed, 8), startPosition(puzzle));
       const { undo } = finish(analyse(model, puzzle, positions));
@@ -124,7 +124,7 @@ describe.each(Object.entries(SOLVED))('%s', (id, [par, outcome, blamed]) => {
 describe('Paxos', () => {
   const { paxos } = PUZZLES;
 
-  test('is what the six repairs add up to', () => {
+  test('is the plan that results from the right repairs of the first six puzzles', () => {
     const first = PUZZLE_IDS.slice(0, 6);
     const plans = first.map((id) => withRepair(PUZZLES[id], PUZZLES[id].flaw?.right ?? 'leap').plan);
     expect(plans).toEqual([...first.slice(1).map((id) => PUZZLES[id].plan), paxos.plan]);
@@ -144,7 +144,7 @@ describe('Paxos', () => {
     ['first-order-wins', 'numbers'],
     ['one-reply', 'ask_majority'],
     ['no-promise', 'promise'],
-  ] as const)('the right repair of %s survives the cut that stops a wrong one', (id, repair) => {
+  ] as const)('the right repair of %s cannot be deadlocked by cutting off one general', (id, repair) => {
     const { plan, cast } = withRepair(PUZZLES[id], repair);
     expect(solve({ plan, cast: { ...cast, powers: { cut: 1 } }, goal: { kind: 'deadlock' } }).kind).toBe('none');
   });
@@ -180,7 +180,7 @@ describe('Paxos', () => {
     expect(solve({ ...stall, goal: { kind: 'split' } }).kind).toBe('none');
   });
 
-  test('a stalled game finishes once it is left alone', () => {
+  test('the solved paxos-stall puzzle can still reach agreement once the red army stops interfering', () => {
     const stall = PUZZLES['paxos-stall'];
     const end = endOf(stall, shortestWin(stall));
     expect(wayToAgree(stall, end)?.at(-1)?.chosen).toHaveLength(1);

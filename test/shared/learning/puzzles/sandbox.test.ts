@@ -47,7 +47,7 @@ test.each([
   expect(violations.map((one) => one.rule)).toContain(broken);
 });
 
-test('any game under any plan is a valid record, and the referee chooses what the board does', () => {
+test('any game under any plan is a valid record, and the referee and the board agree on what is chosen', () => {
   const repairs = Object.values(PUZZLES).flatMap(
     (puzzle) => puzzle.flaw?.repairs.map((one) => withRepair(puzzle, one)) ?? [],
   );
@@ -75,7 +75,7 @@ test('bots that follow Paxos break no rule, whatever the red army does', () => {
   }
 });
 
-describe('a link', () => {
+describe('a sandbox link', () => {
   test('restores the position that it was made from', () => {
     for (const seed of seedsFrom(1, 500)) {
       const sandbox = sandboxOf(seed);
@@ -88,7 +88,7 @@ describe('a link', () => {
     }
   });
 
-  test('without a query is Paxos', () => {
+  test('without a query opens standard Paxos with no moves', () => {
     expect(read('')).toEqual({ sandbox: DEFAULT_SANDBOX, moves: [], isWhole: true });
   });
 
@@ -101,11 +101,11 @@ describe('a link', () => {
     'moves=d11',
     'moves=s10.s10',
     'moves=s1',
-  ])('says that it is damaged: %s', (query) => {
+  ])('is reported as damaged if its query is %s', (query) => {
     expect(read(query).isWhole).toBe(false);
   });
 
-  test('that is cut short keeps what it can', () => {
+  test('that is cut short keeps its settings and its complete moves', () => {
     expect(read('off=promise&moves=s10.d11.d')).toMatchObject({
       sandbox: { design: { promise: 'no' } },
       moves: [{}, {}],

@@ -54,7 +54,7 @@ describe.each(Object.entries(SOLVED))('%s', (id, [par, rule, ending]) => {
   const sound = model.repaired(puzzle, right);
   const solution = winAfter(puzzle) ?? [];
 
-  test(`the par is ${par}, and the referee reports ${rule} alone`, async () => {
+  test(`the shortest solution has ${par} moves, and the referee reports only rule ${rule}`, async () => {
     expect(solution).toHaveLength(par);
     expect(verdictOn(puzzle, solution)).toMatchObject({ outcome: 'broken', violations: [{ rule }] });
     await expect(writeRecord(model.recordOf(puzzle, model.positionsOf(puzzle, solution), id))).toMatchFileSnapshot(
@@ -72,7 +72,7 @@ describe.each(Object.entries(SOLVED))('%s', (id, [par, rule, ending]) => {
     }
   });
 
-  test('the right repair has no break, even with both powers', () => {
+  test('the right repair cannot be broken, even with both raids and copied letters', () => {
     expect(winAfter({ ...sound, powers: { raid: 2, copy: 1 } })).toBeNull();
   });
 
@@ -97,20 +97,23 @@ describe.each(Object.entries(SOLVED))('%s', (id, [par, rule, ending]) => {
   });
 });
 
-describe('through the registry', () => {
-  test.each(allClassPuzzles(PROTOCOLS))('%s takes its solution, and nothing shorter, longer or made up', (id) => {
-    const moves = shortestSolution(PROTOCOLS, id);
-    const tries = [moves, moves.slice(0, -1), [...moves, 'nonsense'], ['__proto__'], []];
-    expect(tries.map((one) => solvesPuzzle(PROTOCOLS, id, one))).toEqual([true, false, false, false, false]);
-  });
+describe('class puzzles, looked up through the protocol registry', () => {
+  test.each(allClassPuzzles(PROTOCOLS))(
+    '%s accepts its solution, and rejects a truncated, extended or made-up one',
+    (id) => {
+      const moves = shortestSolution(PROTOCOLS, id);
+      const tries = [moves, moves.slice(0, -1), [...moves, 'nonsense'], ['__proto__'], []];
+      expect(tries.map((one) => solvesPuzzle(PROTOCOLS, id, one))).toEqual([true, false, false, false, false]);
+    },
+  );
 
-  test('classes keep the puzzles that were released, in the order of their warm-ups', () => {
+  test('the list of Paxos puzzles for classes keeps its released ids and order', () => {
     expect(classPuzzlesOf(protocolIn(PROTOCOLS, {}).outline).join(' ')).toBe(
       'accept-everything first-order-wins no-report one-reply no-promise first-report paxos-stall memory-only count-copies',
     );
   });
 
-  test('each protocol keeps to its own puzzles', () => {
+  test('each protocol lists only its own puzzles', () => {
     expect(classPuzzlesOf(protocolIn(PROTOCOLS, { protocol: 'two-phase-commit' }).outline)).toEqual(
       Object.keys(SOLVED),
     );

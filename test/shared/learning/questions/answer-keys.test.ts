@@ -36,7 +36,7 @@ describe.each(OUTLINES)('$id', ({ id: protocol, rules, syllabus: { misconception
   );
   const all = [...generated, ...inGames];
 
-  test.each(concepts)('%s: the key is right, and no other option is', (concept) => {
+  test.each(concepts)('%s: the answer key is right, and no other option is', (concept) => {
     const checked = generated
       .filter((question) => question.concept === concept)
       .map((question) => ({ question, right: rightOptions(question) }))
@@ -91,7 +91,7 @@ test('no two protocols share a topic, a misconception or a puzzle', () => {
 });
 
 test.each(conceptsOf(protocolIn(PROTOCOLS, { protocol: 'raft' }).outline))(
-  'in Raft, questions on %s vary, and no key is right much more than half the time',
+  'in Raft, questions on %s vary, and no option is the right answer much more than half the time',
   (concept) => {
     const asked = Array.from({ length: 100 }, (_, seed) => generateQuestion(PROTOCOLS, concept, String(seed)));
     expect(groupsOf(asked, ({ position }) => position.moves.join()).size).toBeGreaterThan(85);
@@ -109,7 +109,7 @@ describe('in two-phase commit', () => {
     Array.from({ length: 300 }, (_, seed) => standaloneQuestion(concept, String(seed))),
   );
 
-  test('“I can’t tell” has two witnesses that can happen, look the same from the seat and end differently', () => {
+  test('when the answer is “I can’t tell”, two possible games fit what the player saw and give opposite answers', () => {
     const uncertain = questions.filter(({ key }) => key === 'unknown');
     expect(uncertain.length).toBeGreaterThan(30);
     for (const { prompt, position, explanation } of uncertain) {
@@ -127,14 +127,14 @@ describe('in two-phase commit', () => {
     }
   });
 
-  test('an explanation always goes with the same key, unless it holds for either decision', () => {
+  test('an explanation always goes with the same right answer, unless it holds for both commit and abort', () => {
     const keys = groupsOf(questions, ({ explanation }) => explanation.reason.code);
     const mixed = [...keys].filter(([, same]) => new Set(same.map(({ key }) => key)).size > 1).map(([code]) => code);
     expect(mixed.sort()).toEqual(['ask-decided', 'raid-resend', 'raid-settled']);
   });
 
   test.each([...groupsOf(questions, ({ concept }) => concept)])(
-    '%s: learning the commonest key of each form scores under 45 per cent',
+    '%s: always giving the commonest right answer for each question type scores under 45 per cent',
     (_, asked) => {
       const commonest = [...groupsOf(asked, ({ prompt }) => prompt.form).values()].map((same) =>
         Math.max(...[...groupsOf(same, ({ key }) => key).values()].map(({ length }) => length)),

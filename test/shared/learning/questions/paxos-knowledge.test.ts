@@ -73,7 +73,7 @@ function isTrue({ prompt, position }: Question, referee: Referee): boolean {
 
 const RANDOM = seedsFrom(1, 120).flatMap((seed) => ownQuestions(seed, { armies: 3, slips: 0, acceptRule: 'textbook' }));
 
-describe('keys about knowledge', () => {
+describe('answer keys to questions about what a player can know', () => {
   /** Searches one question of each shape, and holds every question of that shape to the result. */
   function expectSearchAgrees(questions: readonly Question[], mostNumbers: number): readonly string[] {
     const verdicts = new Map<string, string | undefined>();
@@ -103,13 +103,16 @@ describe('keys about knowledge', () => {
     expect(questionForPlayer('is-chosen', 'seed', view).key).toBe('unknown');
   });
 
-  test.each([{ extraNumber: false }, { extraValue: false }])('a search with %o would certify a wrong key', (bounds) => {
-    const { position, key } = questionForPlayer('is-chosen', 'seed', holding(1, [null, null]));
-    expect(searchVerdict(position, someTimeIsChosen, bounds)).toBe('no');
-    expect([key, searchVerdict(position, someTimeIsChosen)]).toEqual(['unknown', 'unknown']);
-  });
+  test.each([{ extraNumber: false }, { extraValue: false }])(
+    'a search limited by %o wrongly answers “no” where the key is “I can’t tell”',
+    (bounds) => {
+      const { position, key } = questionForPlayer('is-chosen', 'seed', holding(1, [null, null]));
+      expect(searchVerdict(position, someTimeIsChosen, bounds)).toBe('no');
+      expect([key, searchVerdict(position, someTimeIsChosen)]).toEqual(['unknown', 'unknown']);
+    },
+  );
 
-  test('a new time may have got in between two reports, which a search needs the extra number and value to see', () => {
+  test('the key allows for an unseen proposal between two reports, which a search finds only with a spare number and value', () => {
     const question = questionForPlayer(
       'is-open',
       'seed',
@@ -129,13 +132,13 @@ describe('keys about knowledge', () => {
   );
   const PLAYED = [...RANDOM, ...LARGER].filter(({ lawful }) => lawful);
 
-  test('a certain key is true of the game that was really played', () => {
+  test('a key of “yes” or “no” is true of the game that was really played', () => {
     const certain = PLAYED.filter(({ question }) => question.key !== 'unknown');
     expect(certain.length).toBeGreaterThan(100);
     expect(certain.filter(({ question, truth }) => truth !== (question.key === 'yes'))).toEqual([]);
   });
 
-  test('“I can’t tell” has two witnesses that follow the rules, look the same from the seat and end differently', () => {
+  test('when the key is “I can’t tell”, two rule-abiding games fit what the player saw and give opposite answers', () => {
     const uncertain = [...QUESTIONS, ...PLAYED.map(({ question }) => question)].filter(
       ({ key }, index) => key === 'unknown' && (isLong || index % 3 === 0),
     );
@@ -196,7 +199,7 @@ describe('keys about knowledge', () => {
   });
 });
 
-test('a duel is safe, can go on for ever, and ends when one officer stops', () => {
+test('the answer keys say that a duel of officers is safe, can go on for ever, and ends when one stops', () => {
   const duels = QUESTIONS.filter(({ prompt }) => prompt.form.startsWith('duel'));
   expect([...new Set(duels.map(({ prompt, key }) => `${prompt.form} ${key}`))].sort()).toEqual([
     'duel-forever yes',

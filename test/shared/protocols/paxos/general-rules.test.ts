@@ -166,18 +166,18 @@ const ROWS: Row[] = [
   ['all that holds is said, in table order', V, v2, prepare(3), book(2), promises(prepare(3)), 'G2, G4, G10'],
 ];
 
-describe('a general', () => {
+describe('the referee’s findings on a general’s answer', () => {
   test.each(ROWS)('%s', (_, acceptor, before, letter, after, reply, said) => {
     expect(says(acceptor, before, letter, after, reply)).toBe(said);
   });
 
-  test('L1: the "seed" accept rule also allows refusing an accept above the promise, and nothing else', () => {
+  test('acceptRule “seed” also allows refusing an accept above the promise, but no other needless refusal (L1)', () => {
     expect(says(P, b2, accept(3), b2, rejects(accept(3), 2), 'seed')).toBe('');
     expect(says(P, b2, accept(2), b2, rejects(accept(2), 2), 'seed')).toBe('L1');
     expect(says(P, b2, prepare(3), b2, rejects(prepare(3), 2), 'seed')).toBe('L1');
   });
 
-  test('G3: a vote cast before may be repeated though a higher number is promised now', () => {
+  test('repeating an earlier vote after a higher promise does not count as accepting a lower number (G3)', () => {
     const acceptor = voted2();
     recordGrant(acceptor, 5, 'P2');
     const notebook = book(5, pair(2));
@@ -185,7 +185,7 @@ describe('a general', () => {
     expect(says(acceptor, notebook, accept(2), notebook, rejects(accept(2), 5))).toBe('');
   });
 
-  test('G7: of two votes at one number the first one stands, and repeating either is G7 again', () => {
+  test('of two votes under one number the first stands, and repeating either is reported as a changed vote (G7)', () => {
     const acceptor = voted2();
     castVote(acceptor, pair(2, Y), 'P1');
     expect(acceptor.accepted).toEqual(pair(2, X));
@@ -194,11 +194,11 @@ describe('a general', () => {
     expect(says(acceptor, v2, accept(2, X), v2, rejects(accept(2, X), 2))).toBe('');
   });
 
-  test('G3 suppresses G8, and also the findings that G8 would suppress', () => {
+  test('accepting below the promise (G3) is reported alone, without the notebook errors of the same move', () => {
     expect(says(P, b2, accept(1), book(2, pair(7)), accepts(accept(1)))).toBe('G3');
   });
 
-  test('a notebook left untouched casts no vote, whatever stands in it', () => {
+  test('an answer that leaves the notebook unchanged casts no vote, even if the proposal is already written there', () => {
     const entered = book(0, pair(1));
     expect(says(newAcceptorState(), entered, accept(1), entered, null)).toBe('');
     expect(says(newAcceptorState(), entered, accept(1), entered, rejects(accept(1), 0))).toBe('L1');

@@ -41,7 +41,7 @@ const says = (proposer: ProposerState, n: number, value: string | null, { foreig
     .map(({ rule, root }) => (root ? rule : `${rule} consequence`))
     .join(', ');
 
-describe('an officer', () => {
+describe('the referee’s findings on an officer’s move', () => {
   test.each<[string, ProposerState, number, string | null, string]>([
     ['right: prepare', newProposerState(), 1, null, ''],
     ['right: prepare again', prepared(1), 1, null, ''],
@@ -86,24 +86,24 @@ describe('an officer', () => {
     expect(says(proposer, n, value)).toBe(said);
   });
 
-  test('O6: using another officer’s number in a prepare or accept is reported once per number', () => {
+  test('using another officer’s number in a prepare or accept is reported once per number (O6)', () => {
     expect(says(newProposerState(), 1, null, { foreign: true })).toBe('O6');
     expect(says(newProposerState(), 1, X, { foreign: true })).toBe('O1, O6');
     expect(says(prepared(1, none(1), none(2)), 1, X, { foreign: true })).toBe('');
   });
 
-  test('O4: of one general that reports differently, the last letter counts', () => {
+  test('if one general sends different reports for the same number, the last one counts', () => {
     expect(says(prepared(2, none(1), none(2), told(2, 1, X)), 2, Y)).toBe('O3');
     expect(says(prepared(2, none(1), told(2, 1, X), none(2)), 2, Y)).toBe('');
   });
 
-  test('O1: five armies need three promises', () => {
+  test('with five armies, a proposal needs three promises, or it is reported as lacking a quorum (O1)', () => {
     expect(says(prepared(1, none(1), none(2)), 1, X, { quorum: 3 })).toBe('O1');
     expect(says(prepared(1, none(1), none(2), none(5)), 1, X, { quorum: 3 })).toBe('');
   });
 });
 
-describe('the times that reports allow', () => {
+describe('the times that an officer may propose, given the reported votes', () => {
   test('match an exhaustive search through all quorums', () => {
     const values = [null, { n: 1, value: X }, { n: 1, value: Y }, { n: 2, value: Y }, { n: 3, value: Z }];
     for (let code = 0; code < 5 ** 5; code += 1) {
@@ -114,7 +114,7 @@ describe('the times that reports allow', () => {
     }
   });
 
-  test('the highest report is always allowed', () => {
+  test('include the time of the highest-numbered report', () => {
     const reports = new Map([
       [1, { n: 1, value: X }],
       [2, { n: 4, value: Y }],

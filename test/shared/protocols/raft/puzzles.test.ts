@@ -26,17 +26,17 @@ describe.each(Object.entries(FEWEST))('%s', (id, fewest) => {
   const { right, repairs } = puzzle.flaw;
   const sound = model.repaired(puzzle, right);
 
-  test(`the shortest break has ${fewest} moves`, () => {
+  test(`the shortest successful attack has ${fewest} moves`, () => {
     expect(solve(puzzle).moves).toHaveLength(fewest);
   });
 
-  test('the right repair holds, and gives the next plan', () => {
+  test('the right repair cannot be broken, and gives the next puzzle’s plan, or Raft itself', () => {
     expect(solve(sound).kind).toBe('none');
     const next = CORE_PUZZLE_IDS.includes(id) && CORE_PUZZLE_IDS[CORE_PUZZLE_IDS.indexOf(id) + 1];
     expect(sound.plan).toEqual(next ? model.puzzle(next).plan : RAFT);
   });
 
-  test('the repair stops the attack, and the armies within reach then march together', () => {
+  test('the right repair stops the attack, and all generals who are not cut off then apply the same entries', () => {
     const { isBroken, turnsAt, positions } = model.rematch(puzzle, [...puzzle.start, ...solve(puzzle).moves], sound);
     expect(isBroken).toBe(false);
     expect(turnsAt).toBeGreaterThan(puzzle.start.length);
@@ -48,7 +48,7 @@ describe.each(Object.entries(FEWEST))('%s', (id, fewest) => {
   });
 
   test.each(repairs.filter((repair) => repair !== right))(
-    'the wrong repair %s breaks, from the same start',
+    'the wrong repair %s can be broken from the same starting position',
     (repair) => {
       const challenge = model.repaired(puzzle, repair);
       expect(startIn(model, challenge).generals).toEqual(startIn(model, puzzle).generals);

@@ -31,7 +31,7 @@ test.each([
   expect(lengthOf(runSearch(searchForWin(model, attackChallenge({ ...RAFT, ...lines }))))).toBe(moves);
 });
 
-test('the plain model agrees on every move of random games', () => {
+test('an independent reference model of Raft agrees with the game on every move of random games', () => {
   const property = fc.property(designs, fc.array(fc.nat(), { minLength: 50, maxLength: 50 }), (design, dice) => {
     const challenge = attackChallenge(design);
     let [position, world] = [game.opening(challenge), plain.opening()];
@@ -55,7 +55,7 @@ test('the plain model agrees on every move of random games', () => {
 test.each([
   [{ terms: 2, entries: 1 }, 'tA vAB1 vAC1 oA'],
   [{ terms: 2, entries: 2 }, 'tA vAB1 vAC1 oA oA aAB1-1 tC vCA2'],
-])('the plain model finds attacks of the same length, or none, within %j after %s', (bound, script) => {
+])('the reference model and the search find equally short attacks, or none, within %j after %s', (bound, script) => {
   const lengths = fc.sample(designs, runs(12)).map((design) => {
     const challenge = { ...attackChallenge(design), ...bound };
     const ids = [];
@@ -69,7 +69,7 @@ test.each([
   expect(lengths.some(Boolean)).toBe(true);
 });
 
-test('stored attacks break most designs, and part the armies in the plain model too', () => {
+test('stored attacks break most designs, and make the servers diverge in the reference model too', () => {
   const sample = fc.sample(designs, runs(100));
   const broken = sample.filter((design) => {
     const attack = storedAttack(attackChallenge(design));

@@ -72,7 +72,7 @@ function randomGame(seed, level, slip) {
 }
 
 describe('random games with mistakes, copies and raids', () => {
-  test('the referee agrees with the naive one, and only an unsafe move breaks a game', () => {
+  test('the referee agrees with a simple reference referee, and only an unsafe move breaks a game', () => {
     const met = new Set();
     for (const seed of seedsFrom(1, 4000)) {
       const { record } = randomGame(seed, 'exam', (table, seat, move) => expect(table.command(seat, move)).toBeNull());
@@ -86,7 +86,7 @@ describe('random games with mistakes, copies and raids', () => {
     expect(met).toEqual(new Set([...RULES.map(({ id }) => id), ...outcomes, true, false]));
   });
 
-  test('the guided level blocks exactly the moves that get a hint and aren’t odd, so only T11 is broken', () => {
+  test('the guided level blocks exactly the harmful moves that get a hint, so only needless requests (T11) get through', () => {
     const broken = new Set<string>();
     for (const seed of seedsFrom(1, 2000)) {
       const { record } = randomGame(seed, 'guided', (table, seat, move) => {
@@ -105,7 +105,7 @@ describe('bots', () => {
   test.each([
     [READY, 'committed'],
     [[true, false, true], 'aborted'],
-  ])('with readiness %j in a calm valley, the game ends by itself as %s', (ready, outcome) => {
+  ])('with readiness %j and no message faults, the game ends by itself as %s', (ready, outcome) => {
     const table = newTable({ ready });
     expect(runBots(table)).toMatchObject({ outcome, quadrant: 'sound' });
     expect(lettersIn(table).length).toBeLessThanOrEqual(9);
@@ -113,7 +113,7 @@ describe('bots', () => {
     expect(ended.at - dawn.at).toBe(3000);
   });
 
-  test('they finish lossy games with raids, without a violation or a flood', () => {
+  test('they finish lossy games with raids, without breaking a rule or sending too many letters', () => {
     const outcomes = new Set();
     for (const seed of seedsFrom(1, 1500)) {
       const random = prngOf(seed);
@@ -135,7 +135,7 @@ describe('bots', () => {
     expect(kinds).toEqual([...Array(3).fill('prepare'), ...Array(10).fill('abort')]);
   });
 
-  test('a general in doubt asks the officer, then everyone, and never leaves', () => {
+  test('a general in doubt asks the officer, then everyone, and never decides alone', () => {
     const table = newTable({ ready: READY });
     table.command('P1', send('prepare', 'A1', 'A2', 'A3'));
     expect(runBots(table, { bots: ['A1', 'A2', 'A3'] }).inDoubt).toEqual(['A1', 'A2', 'A3']);
@@ -173,12 +173,12 @@ describe('moves', () => {
     ['bad-field', 'A1', { type: 'write', entry: { promised: 1 } }],
     ['letter-unknown', 'A1', { type: 'answer', re: 'L1', entry: {}, reply: null }],
     ['not-your-act', 'P1', { type: 'prepare', to: ['A1'], n: 1 }],
-  ])('%s: %s sends %j', (code, seat, move) => {
+  ])('the error %s is returned when %s sends %j', (code, seat, move) => {
     const table = newTable();
     expect([table.command(seat, move)?.code, table.record.events]).toEqual([code, []]);
   });
 
-  test('the officer camps alone, so its letter to general 1 crosses the valley', () => {
+  test('the officer shares no camp with general 1, so a letter between them is not delivered instantly', () => {
     const table = newTable();
     table.command('P1', send('prepare', 'A1'));
     expect(table.record.events.map(({ type }) => type)).toEqual(['sent', 'departed']);
@@ -192,7 +192,7 @@ describe('moves', () => {
   });
 });
 
-describe('readiness', () => {
+describe('whether each general is ready to commit', () => {
   const { header } = newTable().record;
 
   test('a general is told only its own, and nobody else is told any', () => {

@@ -77,7 +77,7 @@ test.each([
     'rain and its consequences are the world’s',
     `${VOTED}; rain A1 ! T8 unsafe world; A1 writes [aborted] ! T3 unsafe consequence world; A1 ask -> A2 ! T11 odd`,
   ],
-])('%s', (_, moves) => {
+])('reports the expected violations: %s', (_, moves) => {
   const { verdict, expected } = judged(moves);
   expect(verdict.violations).toEqual(expected.violations);
 });
@@ -89,14 +89,14 @@ describe('safety', () => {
     expect(verdict.decided.A1).toEqual({ value: 'commit', seq: last });
   });
 
-  test('the last promise may be made in the move that commits', () => {
+  test('a commit is valid if the last yes vote is cast in the same move', () => {
     const { verdict } = judged(
       `${ASKED}; A1 answers prepare with [prepared] yes; A2 answers prepare with [committed] yes`,
     );
     expect(verdict).toMatchObject({ broken: { validity: null }, quadrant: 'lucky', inDoubt: ['A1'] });
   });
 
-  test('a unanimous commit is broken if one general never promised', () => {
+  test('a unanimous commit breaks validity if a general never voted yes', () => {
     const { verdict } = judged('armies 2; A1 writes [committed]; A2 writes [committed]');
     expect(verdict).toMatchObject({ outcome: 'broken', broken: { atomicity: null, validity: 1 } });
   });

@@ -20,25 +20,28 @@ const sceneOf = (name) => playScene(readFileSync(path.join(SCENES, `${name}.scen
 describe.each(names)('%s', (name) => {
   const { record, expected } = sceneOf(name);
 
-  test('both referees say what the scene says', () => {
+  test('the referee and the reference referee both give the verdict that the scene expects', () => {
     const verdict = judgeRecord(record);
     const { outcome, quadrant, violations } = verdict;
     expect({ outcome, quadrant, violations }).toEqual(expected);
     expect(naiveVerdict(record)).toEqual(verdict);
   });
 
-  test('its record reads as it was written, and is the one in examples/', async () => {
+  test('its record round-trips through writing and reading, and matches the file in examples/', async () => {
     const text = writeRecord(record);
     expect(readRecord(PROTOCOLS, text)).toEqual({ ok: true, record });
     await expect(text).toMatchFileSnapshot(path.join(EXAMPLES, `${name}.jsonl`));
   });
 });
 
-test.each(RULES.filter(({ severity }) => severity === 'unsafe'))('$id alone splits the armies', ({ id }) => {
-  const { broken, violations } = judgeRecord(sceneOf(`break-${id.toLowerCase()}`).record);
-  expect(broken.atomicity).not.toBeNull();
-  expect(violations.filter(({ root }) => root)).toMatchObject([{ rule: id }]);
-});
+test.each(RULES.filter(({ severity }) => severity === 'unsafe'))(
+  'breaking rule $id alone is enough to split the armies',
+  ({ id }) => {
+    const { broken, violations } = judgeRecord(sceneOf(`break-${id.toLowerCase()}`).record);
+    expect(broken.atomicity).not.toBeNull();
+    expect(violations.filter(({ root }) => root)).toMatchObject([{ rule: id }]);
+  },
+);
 
 test.each(RULES)(
   '$id has its row in the specification, which names a scene that breaks it',

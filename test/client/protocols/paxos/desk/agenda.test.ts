@@ -71,16 +71,16 @@ test.each([
   ['P1', {}, m.desk_job_officer({ quorum: 2, n: 1 }), ['Ask with #1']],
   ['A2', {}, m.desk_job_general({ quorum: 2 }), []],
   ['P1', UNCOACHED, m.desk_job_officer({ quorum: 2, n: 1 }), ['Ask with #1']],
-])('a battle opens by telling %s the job, with %j', (seat, told, line, stamps) => {
+])('a battle’s first prompt tells seat %s what its role must do, with the settings %j', (seat, told, line, stamps) => {
   expect(desk(battle(seat, told))).toMatchObject({ line, stamps });
 });
 
-test('the first battle in which the referee is silent opens by saying so', () => {
+test('the first battle without the referee’s warnings opens with a prompt that says so', () => {
   expect(desk(battle('P1', UNCOACHED), { isSilenceNew: true }).line).toBe(m.desk_uncoached());
 });
 
-describe('an officer', () => {
-  test('reads what a promise is, what the replies say, and who is silent', () => {
+describe('an officer’s prompts and move buttons', () => {
+  test('the prompt explains what a promise is, summarises the replies, and names the generals who haven’t replied', () => {
     const game = asking(battle('P1'));
     expect(desk(game)).toMatchObject({ line: m.desk_round_promise(), stamps: [] });
     expect(desk(game.answer('A1')).line).toBe(
@@ -94,15 +94,18 @@ describe('an officer', () => {
   test.each([
     ['promises', asking, 'Propose 06:00'],
     ['acceptances', proposing, 'Attack at 06:00'],
-  ])('has the same stamps for too few %s as for enough, with “Not yet” beside them', (_, begin, move) => {
-    for (const told of [{}, UNCOACHED]) {
-      const game = begin(battle('P1', told));
-      const stamps = ['A1', 'A2', 'A3'].map((general) => desk(game.answer(general)).stamps);
-      expect(stamps).toEqual([[move, 'Not yet'], [move, 'Not yet'], [move]]);
-    }
-  });
+  ])(
+    'the same move is offered with too few %s as with enough, with “Not yet” until all have replied',
+    (_, begin, move) => {
+      for (const told of [{}, UNCOACHED]) {
+        const game = begin(battle('P1', told));
+        const stamps = ['A1', 'A2', 'A3'].map((general) => desk(game.answer(general)).stamps);
+        expect(stamps).toEqual([[move, 'Not yet'], [move, 'Not yet'], [move]]);
+      }
+    },
+  );
 
-  test('who waits for a third reply hears that two are enough, but only from a coach', () => {
+  test('waiting for a third reply brings a note that two are enough, but only in a coached, ungraded game', () => {
     const answerTo = (told, state?) => desk(promised(battle('P1', told)), state).answer;
     const waiting = m.desk_waiting({ who: 'A3' });
     expect([answerTo({}), answerTo(UNCOACHED), answerTo({}, { isMarked: true })]).toEqual([
@@ -112,7 +115,7 @@ describe('an officer', () => {
     ]);
   });
 
-  test('is told nothing about what to propose on one report, and not which time to pick on two', () => {
+  test('the prompt lists the reported times, after one reply or two, without saying which to propose', () => {
     const one = desk(chosen(battle('P2')).by('P2', prepare(2)).answer('A1'));
     expect([one.line, one.aside]).toEqual([
       'A1 has promised, and reports accepting 06:00 earlier. You need any two generals.',
@@ -125,7 +128,7 @@ describe('an officer', () => {
     });
   });
 
-  test('is told that reports are a proof only by a coach, and not in marked work', () => {
+  test('the prompt says that matching reports prove a time chosen only in a coached, ungraded game', () => {
     const proof = { line: m.desk_how_proof(), stamps: ['Attack at 06:00', 'Not yet'] };
     const plain = {
       line: 'A1 and A2 have promised, and report 06:00.',
@@ -136,7 +139,7 @@ describe('an officer', () => {
     expect(desk(afterChoice(paxos('P2', { level: 'coached' })), { isMarked: true })).toMatchObject(plain);
   });
 
-  test('finds the move that the guide names on the desk, also in marked work', () => {
+  test('at the guided level, the advised move (announcing the time) has a button, even in graded work', () => {
     const game = afterChoice(paxos('P2', { level: 'guided' }));
     expect(desk(game, { isMarked: true }).stamps).toEqual(['Announce 06:00']);
   });
@@ -144,17 +147,17 @@ describe('an officer', () => {
   test.each([
     ['promise', asking, prepare(4), m.desk_promised_late],
     ['acceptance', proposing, accept(4, '06:00'), m.desk_accepted_late],
-  ])('reads that a %s for an older round is late, and not that it proves anything', (_, begin, next, words) => {
+  ])('a %s for an older round is described as late, and not as proof of anything', (_, begin, next, words) => {
     const game = begin(battle('P1')).wait().reply('A1').by('P1', next).wait();
     expect(desk(game).line).toBe(words({ who: 'A1', n: 1 }));
   });
 
-  test('who proposed under an old number goes on with the newer one', () => {
+  test('after a proposal under an old number, the next proposal offered uses the newer number', () => {
     const game = promised(battle('P1')).by('P1', prepare(4)).wait().by('P1', accept(1, '06:00')).answer('A1', 'A2');
     expect(desk(game).taps).toEqual([[accept(4, '06:00')]]);
   });
 
-  test('who was refused backs off, and reads who refused even after proposing regardless', () => {
+  test('after a refusal the prompt says to back off, and names who refused if the officer proposes anyway', () => {
     const game = battle('P1').by('P2', prepare(2)).answer('A1', 'A2').by('P1', prepare(1)).answer('A1', 'A2');
     expect(desk(game)).toMatchObject({ line: m.desk_how_back_off(), stamps: [] });
     expect(desk(game.by('P1', accept(1, '06:00')), TIMED_OUT)).toMatchObject({
@@ -163,7 +166,7 @@ describe('an officer', () => {
     });
   });
 
-  test('who was raided is asked to go on, and not to wait for a silent general', () => {
+  test('after a raid, the prompt says to carry on instead of waiting for a general who hasn’t replied', () => {
     const game = proposing(battle('P1', UNCOACHED)).wait().reply('A1');
     game.by('host', { type: 'raid', seat: 'P1' }).by('host', { type: 'recover', seat: 'P1' }).wait();
     expect(desk(game, TIMED_OUT)).toMatchObject({
@@ -172,13 +175,13 @@ describe('an officer', () => {
     });
   });
 
-  test('is not told to back off for long, however many rounds they have begun', () => {
+  test('the back-off before a retry is capped at 20 s, however many rounds the officer has begun', () => {
     const game = battle('P3').by('P1', prepare(100)).wait();
     for (let n = 3; n < 100; n += 3) game.by('P3', prepare(n));
     expect(retryAt(game.answer('A1', 'A2').play.view, false) - game.now).toBe(20_000);
   });
 
-  test('loses no time by resending, or by a reply that comes after the round has failed', () => {
+  test('the time to retry isn’t postponed by resending, or by a reply that comes after the round has failed', () => {
     const game = asking(battle('P1')).wait(5000);
     const at = () => retryAt(game.play.view, true);
     const first = at();
@@ -189,7 +192,7 @@ describe('an officer', () => {
     expect(retryAt(failed.wait(5000).answer('A3').play.view, true)).toBe(due);
   });
 
-  test('is offered to resend only where letters are lost rather than held', () => {
+  test('“Resend” is offered only in games where letters are lost rather than held up', () => {
     const stamps = (told) => desk(asking(battle('P1', told)), TIMED_OUT).stamps;
     expect([stamps({}), stamps({ cunning: undefined })]).toEqual([
       ['Ask again with #4', 'Not yet'],
@@ -197,12 +200,12 @@ describe('an officer', () => {
     ]);
   });
 
-  test('who gave an order too soon can still get a time chosen for the others', () => {
+  test('after ordering the attack too soon, the officer can still ask again or announce the time', () => {
     expect(desk(order(refused(battle('P1')), 'P1'), TIMED_OUT).stamps).toContain('Ask again with #4');
     expect(desk(order(chosen(battle('P1')), 'P1')).stamps).toContain('Announce 06:00');
   });
 
-  test('who announces a guess is then offered the attack order only with help off', () => {
+  test('after announcing an unproven time, the attack order is offered only with help off', () => {
     const stamps = (told) => desk(tell(proposing(battle('P1', told)), 'P2', 'P1')).stamps;
     expect([stamps({}), stamps(UNCOACHED)]).toEqual([[], ['Attack at 06:00']]);
   });
@@ -210,12 +213,12 @@ describe('an officer', () => {
   test.each([
     ['was told', (game) => tell(game, 'P1')],
     ['announced the time', (game) => tell(tell(chosen(game), 'P2', 'P1'), 'P3', 'P1')],
-  ])('who %s is done once their general has given the order', (_, begin) => {
+  ])('an officer who %s is offered no more moves once their general has ordered the attack', (_, begin) => {
     const line = m.order_other_attack({ who: 'A1', value: '06:00' });
     expect(desk(order(begin(battle('P1')), 'A1'))).toMatchObject({ line, stamps: [] });
   });
 
-  test('who retries a mistake is offered the mistaken kind of move, the right kind and “Not yet”', () => {
+  test('retrying a mistake offers the mistaken kind of move, the right kind and “Not yet”', () => {
     const stamps = (game, ...types) =>
       desk(game, { retry: { moves: types.map((type) => ({ type, value: '06:00' })) } }).stamps;
     expect(stamps(afterChoice(battle('P2', UNCOACHED)), 'prepare', 'accept')).toEqual([
@@ -227,7 +230,7 @@ describe('an officer', () => {
   });
 });
 
-describe('a general', () => {
+describe('a general’s prompts and move buttons', () => {
   const asked = (told = {}) => chosen(battle('A2', told)).by('P2', prepare(2)).wait();
   const replaced = (game) => crossing(game).by('P2', prepare(5)).answer('A1').by('P2', accept(5, '07:00')).answer('A1');
 
@@ -237,7 +240,7 @@ describe('a general', () => {
     ['A2', afterChoice, m.desk_kept_report({ who: 'P2', value: '06:00' })],
     ['A2', (game) => lateProposal(game).reply('A2'), m.desk_kept_word({ n: 1, promised: 2 })],
     ['A1', replaced, m.desk_replaced({ who: 'P2', value: '06:00' })],
-  ])('reads what their reply did, unless help is off: %#', (seat, begin, line) => {
+  ])('after a reply, the prompt explains its effect, except at the exam level: case %#', (seat, begin, line) => {
     expect([{}, UNCOACHED, { level: 'exam' }].map((told) => desk(begin(battle(seat, told))).line)).toEqual([
       line,
       line,
@@ -245,18 +248,18 @@ describe('a general', () => {
     ]);
   });
 
-  test('who hides a report is not told that their reply protected anything', () => {
+  test('after a promise that hides an accepted time, the prompt doesn’t say that the reply protected anything', () => {
     const game = asked();
     const [[hiding]] = desk(game).taps;
     expect([hiding.reply.accepted, desk(game.by('A2', hiding)).line]).toEqual([null, m.lesson_wait_letters()]);
   });
 
-  test('gets the same prompt and stamps for a proposal to refuse as for one to accept', () => {
+  test('a proposal that must be refused gets the same prompt and buttons as one that should be accepted', () => {
     const posed = { line: m.desk_weigh_accept({ who: 'P1' }), stamps: ['Write it and accept', 'Refuse'] };
     expect([desk(lateProposal(battle('A2'))), desk(proposing(battle('A2')).wait())]).toMatchObject([posed, posed]);
   });
 
-  test('is asked whether their time is chosen only while they can’t know, with help on and the camp standing', () => {
+  test('“Is 06:00 chosen?” is asked only while the general can’t know, with help on and no raid under way', () => {
     const question = (game) => desk(game).aside;
     expect(question(chosen(battle('A2')))).toBe('Is 06:00 chosen?');
     const unasked = [
@@ -295,7 +298,7 @@ describe.each(['guided', 'coached', 'exam'])('in random battles at the %s level'
     }
   }
 
-  test('no line, hint or warning has more than 25 words, or leaves a name out', () => {
+  test('no prompt, hint or warning has more than 25 words, or a gap where a name should be', () => {
     const said = new Set();
     for (const seed of seedsFrom(1, 40))
       for (const { view, line, aside, answer, hints, taps } of desks(seed, level === 'guided' ? 0 : 1)) {
@@ -306,7 +309,7 @@ describe.each(['guided', 'coached', 'exam'])('in random battles at the %s level'
     expect([...said].filter((words) => words.split(/\s/).length > 25 || /^$|^ | [ .]/.test(words))).toEqual([]);
   });
 
-  test('a correct move is on the desk whenever one is due', () => {
+  test('a button for a correct move is offered whenever a move is due', () => {
     const met = new Set();
     for (const seed of seedsFrom(1, 40))
       for (const { view, taps, isTimedOut, where } of desks(seed, 0)) {

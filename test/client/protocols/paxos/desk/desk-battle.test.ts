@@ -75,8 +75,8 @@ describe.each([
     'since the older promises',
   ],
   ['O7', 'P1', halfChosen, ATTACK, '1', 'may be chosen, and the armies would split.'],
-])('%s can be broken in one tap', (rule, seat, begin, stamp, row, harm) => {
-  test('after a warning that replaces the prompt, says what can go wrong and points at a row', async () => {
+])('in a battle, one tap can break the rule %s', (rule, seat, begin, stamp, row, harm) => {
+  test('a warning first replaces the prompt, says what can go wrong and highlights the round concerned', async () => {
     const game = await begin(battle(seat)).sit();
     await tap(stamp);
     expect([warning(), pointed(), document.querySelector('.desk h2.hidden') !== null]).toEqual([
@@ -88,7 +88,7 @@ describe.each([
     expect([game.broken(), experienceIn(game.play.header.id).slips]).toEqual([expect.arrayContaining([rule]), [rule]]);
   });
 
-  test('with no warning at the exam level', async () => {
+  test('at the exam level, the move goes through with no warning', async () => {
     const game = await begin(battle(seat, { level: 'exam' })).sit();
     expect(canTap('Hint')).toBe(false);
     await tap(stamp);
@@ -97,7 +97,7 @@ describe.each([
 });
 
 describe('an officer', () => {
-  test('asks, proposes and attacks in three taps, and the replies land in the table', async () => {
+  test('asks, proposes and attacks in three taps, and the replies appear in the table of rounds', async () => {
     const game = await battle('P1').sit();
     await tap('Ask with #1');
     game.wait().reply('A1').copy().reply('A2').wait(20_000);
@@ -121,7 +121,7 @@ describe('an officer', () => {
     expect(moves.filter(canTap)).toEqual(moves);
   });
 
-  test('sends nothing with “Not yet”, which hides the stamps only until the next letter or the time-out', async () => {
+  test('sends nothing with “Not yet”, which hides the move buttons only until the next letter or the time-out', async () => {
     const game = await asking(battle('P1')).answer('A1').sit();
     expect(control('Not yet').className).toBe(control('Propose 06:00').className);
     await tap('Not yet');
@@ -133,7 +133,7 @@ describe('an officer', () => {
     expect([stamps(), game.moves]).toEqual([['Propose 06:00', 'Ask again with #4', 'Not yet'], []]);
   });
 
-  test('can stop waiting, also if help is off and no other letter is needed', async () => {
+  test('can get the move buttons back after “Not yet” without a new letter, even with help off', async () => {
     await promised(battle('P1', { level: 'exam' })).sit();
     await tap('Not yet');
     expect([prompt(), stamps()]).toEqual([m.desk_waiting({ who: 'general 3' }), [WAITING]]);
@@ -141,7 +141,7 @@ describe('an officer', () => {
     expect(stamps()).toEqual(['Propose 06:00', 'Not yet']);
   });
 
-  test('who faces a friend can always wait, resend or ask again, and resend the announcement', async () => {
+  test('against a human red army can always wait, resend or ask again, and can resend the announcement', async () => {
     const game = await asking(battle('P1', { level: 'exam', redLimits: { moves: 6, ends: 145_000 } })).sit();
     const again = 'Ask again and give up #1';
     expect(stamps()).toEqual(['Wait', 'Resend to generals 1, 2 and 3', again]);
@@ -167,7 +167,7 @@ describe('an officer', () => {
     expect(stamps()).toContain('Ask again with #4');
   });
 
-  test('is prompted in their first battle to suppose a missing acceptance, which sends nothing', async () => {
+  test('is prompted, in their first battle only, to suppose that a silent general accepted, which sends nothing', async () => {
     const game = await crossing(battle('P1')).sit();
     expect(prompt()).toBe(m.desk_suppose_lead({ n: 2 }));
     await tap('Suppose that general 3 accepted #2');
@@ -193,7 +193,7 @@ describe('an officer', () => {
     expect(prompt()).toBe(m.desk_suppose_lead({ n: 1 }));
   });
 
-  test('keeps the “Suppose” prompt after “Not yet”, and isn’t reassured by their own wrong proposal', async () => {
+  test('keeps the “Suppose” prompt after “Not yet”, and after a wrong proposal can suppose only about that round', async () => {
     await crossing(battle('P1')).sit();
     await tap('Not yet');
     expect(prompt()).toContain(m.desk_suppose_lead({ n: 2 }));
@@ -201,7 +201,7 @@ describe('an officer', () => {
     expect([2, 4].map((n) => canTap(new RegExp(`^Suppose that general 3 accepted #${n}`)))).toEqual([false, true]);
   });
 
-  test('can attack on acceptances that arrive after a raid, without a coach too', async () => {
+  test('can attack on acceptances that arrive after a raid, even at the exam level', async () => {
     const game = promised(battle('P1', { level: 'exam' })).by('P1', accept(1, '06:00'));
     game.wait().by('host', { type: 'raid', seat: 'P1' }).by('host', { type: 'recover', seat: 'P1' });
     await game.answer('A1', 'A2').sit();
@@ -246,7 +246,7 @@ describe('a general', () => {
     expect(stamps()).toEqual([]);
   });
 
-  test('reads why replacing a time was safe, instead of being asked', async () => {
+  test('who replaces an accepted time is told why that is safe, instead of being asked whether it is chosen', async () => {
     const game = promised(battle('A1')).by('P1', accept(1, '06:00', ['A1']));
     game.answer('A1').by('P2', prepare(2, ['A2', 'A3']));
     await game.answer('A2', 'A3').by('P2', accept(2, '07:00')).wait().sit();
@@ -261,7 +261,7 @@ describe('a general', () => {
     expect(prompt()).toBe(m.desk_weigh_accept({ who: 'Officer 2' }));
   });
 
-  test('among friends may predict whether their time stands, after the question and while no letter waits', async () => {
+  test('may predict whether their accepted time will win, after answering “Is it chosen?” and while no letter waits', async () => {
     const room = {
       view: roomView({ seat: 'A2', rest: { predictions: [] } }),
       play: null,
@@ -279,13 +279,13 @@ describe('a general', () => {
     expect([canTap('It will'), page()]).toEqual([false, expect.stringContaining('06:00 loses')]);
   });
 
-  test('isn’t asked to guess in a room without the setting', async () => {
+  test('isn’t asked to predict the winning time in a room without predictions', async () => {
     await chosen(battle('A2')).sit({ room: { view: roomView({ seat: 'A2' }), play: null } });
     await tap('I can’t know');
     expect(canTap('It will')).toBe(false);
   });
 
-  test('isn’t told that it was safe after breaking a promise', async () => {
+  test('who has broken a promise isn’t told that replacing the accepted time was safe', async () => {
     const game = await lateProposal(battle('A2')).sit();
     await tap('Write it and accept', m.letter_anyway());
     game.by('P2', accept(2, '07:00')).wait();
@@ -293,7 +293,7 @@ describe('a general', () => {
     expect(prompt()).toBe(m.desk_kept_vote({ value: '07:00' }));
   });
 
-  test('leaves the order to a person who is their officer for 15 s after the first announcement', async () => {
+  test('with a human officer is offered the attack order only 15 s after the first announcement', async () => {
     const game = await tell(battle('A2'), 'P1', 'A2').sit({ names: { P2: 'Bo' } });
     await pass(game, 14);
     await pass(tell(game, 'P3', 'A2'), 0);
@@ -303,13 +303,13 @@ describe('a general', () => {
   });
 });
 
-test.each(['P2', 'A2'])('an announcement lies on %s’s desk as a letter', async (seat) => {
+test.each(['P2', 'A2'])('an announcement is shown to seat %s as a letter, with a button to attack', async (seat) => {
   await tell(battle(seat), 'P1', seat).sit();
   expect(screen.getByRole('article').textContent).toContain(m.letter_announce_means({ value: '06:00' }));
   expect([prompt(), stamps()]).toEqual([m.desk_told(), ['Attack at 06:00']]);
 });
 
-describe('which deductions and aids the desk shows its player', () => {
+describe('which aids a player gets (chosen marks, inferred replies, “Suppose” buttons, a highlighted rule)', () => {
   const ALL = ['a verdict', 'an inferred cell', 'supposing', 'a lit rule'];
   const inClass = { room: { view: roomView({ seat: 'P1', rest: { class: 'ABCDEF' } }), play: null } };
 

@@ -70,7 +70,7 @@ describe('an officer in a stored campaign of Paxos', () => {
     expect([game.play.view.order, game.broken()]).toEqual(['06:00', []]);
   });
 
-  test('may propose on too few promises, unwarned', async () => {
+  test('can propose with too few promises without a warning, and the broken rule is recorded', async () => {
     const game = await paxos('P1', NIGHT).by('P1', prepare(1)).answer('A1').sit();
     await tap('Propose 06:00');
     expect(warning()).toBe('');
@@ -84,7 +84,7 @@ describe('a general', () => {
       .by('P1', { type: 'announce', to: ['A2'], value: '06:00' })
       .wait();
 
-  test('can give the order once told, and still answers letters', async () => {
+  test('can order the attack once the time is announced, and still answers letters', async () => {
     const game = await told(paxos('A2', NIGHT)).sit({ names: NAMES });
     await tap('Attack at 06:00');
     game.wait(15_000).by('P2', prepare(2)).wait();
@@ -104,7 +104,7 @@ describe('a general', () => {
   });
 });
 
-describe('chimes', () => {
+describe('sound and vibration', () => {
   test('a letter and the player’s turn vibrate differently, and letters from before a reload are silent', async () => {
     const game = paxos('P1', { ...NIGHT, level: 'guided' })
       .by('P1', prepare(1))
@@ -131,7 +131,7 @@ describe('chimes', () => {
     await tap('Sound');
   });
 
-  test('dawn chimes only on a page that saw the night', async () => {
+  test('the end of a game is signalled only on a page that was open while it was being played', async () => {
     const { rerender } = render(RoomSound, { view: roomView({ phase: 'over' }) });
     await rerender({ view: roomView() });
     expect(vibrate).not.toHaveBeenCalled();

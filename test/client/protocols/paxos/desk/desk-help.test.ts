@@ -28,7 +28,7 @@ describe('a warning', () => {
     expect([warning(), game.moves]).toEqual(['', []]);
   });
 
-  test('gives way to the instructor’s hint', async () => {
+  test('is replaced by the instructor’s hint when one arrives', async () => {
     const sent = new SvelteMap();
     const hint = {
       note: 'What have you promised?',
@@ -44,7 +44,7 @@ describe('a warning', () => {
     expect([warning(), prompt()]).toEqual(['', expect.stringContaining(hint.note)]);
   });
 
-  test('is mirrored for the instructor for as long as it is shown', async () => {
+  test('appears in the instructor’s view of the student’s screen for as long as it is shown', async () => {
     const [game, shown] = [asked('coached'), []];
     game.play.shows = ({ warning }) => shown.push(warning);
     await game.sit();
@@ -55,7 +55,7 @@ describe('a warning', () => {
     expect(warning()).toBe(m.remark_L1({ n: 1 }));
   });
 
-  test('isn’t shown for reporting the true last vote, even after a slip in the notebook', async () => {
+  test('isn’t shown for reporting the true last acceptance, even if the notebook was overwritten with another', async () => {
     const game = crossing(paxos('A2', { level: 'coached' }));
     game.by('A2', { type: 'write', entry: { accepted: { n: 1, value: '06:00' } } });
     await game.by('P1', prepare(7)).wait().sit();
@@ -63,7 +63,7 @@ describe('a warning', () => {
     expect([warning(), game.moves[0]?.reply.accepted]).toEqual(['', { n: 2, value: '07:00' }]);
   });
 
-  test('names the highest report, and the stopped move is recorded along with its replacement', async () => {
+  test('about the wrong time names the highest report, and both the stopped and the corrected move are recorded', async () => {
     const game = await crossing(paxos('P1', { level: 'coached' })).sit();
     await tap('Propose 06:00');
     expect(warning()).toBe(m.remark_O4({ highest_time: '07:00', highest_n: 2 }));
@@ -74,7 +74,7 @@ describe('a warning', () => {
     expect([game.objections, game.aids]).toEqual([['O4', null], [{ type: 'stopped', command: accept(4, '06:00') }]]);
   });
 
-  test('doesn’t follow the player to another letter', async () => {
+  test('disappears when the player opens another letter', async () => {
     await asked('coached').by('P2', prepare(2)).wait().sit();
     await tap('Refuse');
     expect(warning()).toBe(m.remark_L1({ n: 1 }));
@@ -82,7 +82,7 @@ describe('a warning', () => {
     expect(warning()).toBe('');
   });
 
-  test('reaches the instructor the third time in a row, and so does the right move that follows', async () => {
+  test('shown three times in a row reports the student as stuck, and the next right move clears the report', async () => {
     const told = [];
     const game = await asked('guided').sit();
     game.play.objected = newStuckReporter(
@@ -96,7 +96,7 @@ describe('a warning', () => {
     expect(told).toEqual([{ session: 'g', rule: 'L1', since: 1000 }, null]);
   });
 
-  test('reaches the instructor the first time if no move follows, until the player insists', async () => {
+  test('with no move after it reports the student as stuck after a delay, and “Do it anyway” clears the report', async () => {
     const [told, timers] = [[], new Set<() => void>()];
     const game = await asked('coached').sit();
     game.play.objected = newStuckReporter(
@@ -130,7 +130,7 @@ describe('hints', () => {
     expect([game.aids, game.objections]).toEqual([[{ type: 'helped', re: game.moves[0].re }], [null]]);
   });
 
-  test('stop at the rule at the coached level, and aren’t offered at the exam level', async () => {
+  test('give the rule but no “Show me” at the coached level, and aren’t offered at the exam level', async () => {
     await asked('coached').sit();
     await tap(m.help_button(), m.help_more());
     expect(canTap(m.help_show())).toBe(false);
@@ -153,7 +153,7 @@ describe('hints', () => {
   });
 });
 
-describe('at the guided level, help fades', () => {
+describe('at the guided level, step-by-step help for a kind of move', () => {
   async function promises(game: SeatedGame, ...numbers: readonly number[]): Promise<void> {
     for (const n of numbers) {
       game.by('P1', prepare(n)).wait();
@@ -162,7 +162,7 @@ describe('at the guided level, help fades', () => {
   }
   const general = (level = 'guided') => paxos('A2', { level }).sit();
 
-  test('after two right answers in a row, for that kind of move alone', async () => {
+  test('turns off after two right answers in a row, and stays on for other kinds', async () => {
     const game = await general();
     await promises(game, 1);
     expect(progress.can('answer-prepare')).toBe(false);
@@ -170,7 +170,7 @@ describe('at the guided level, help fades', () => {
     expect([progress.can('answer-prepare'), progress.can('answer-accept')]).toEqual([true, false]);
   });
 
-  test('but not after an answer that was shown, or at another level', async () => {
+  test('doesn’t turn off for answers given with “Show me”, or given at another level', async () => {
     const game = await general();
     await promises(game, 1);
     game.by('P1', prepare(4)).wait();
@@ -182,7 +182,7 @@ describe('at the guided level, help fades', () => {
     expect(progress.can('answer-prepare')).toBe(false);
   });
 
-  test('and comes back after a mistake', async () => {
+  test('comes back after a mistake', async () => {
     const game = await general();
     await promises(game, 1, 4);
     game.by('P1', prepare(7)).wait();
@@ -190,7 +190,7 @@ describe('at the guided level, help fades', () => {
     expect([game.moves.length, progress.can('answer-prepare')]).toEqual([3, false]);
   });
 
-  test('so an officer who has learnt a move is no longer told it, but may ask', async () => {
+  test('once off, no longer names an officer’s move in the prompt, but “Show me” still does', async () => {
     progress.practised('prepare', true);
     progress.practised('prepare', true);
     const game = await paxos('P1', { level: 'guided' }).sit();

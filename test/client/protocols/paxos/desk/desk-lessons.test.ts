@@ -118,15 +118,18 @@ const byTaps = (lesson: Lesson, game: SoloLesson) =>
     tap(...(lesson.protocol === undefined ? paxosTaps(move, game.view()) : commitTaps(move))),
   );
 
-test.each(seatsIn(ALL_LESSONS))('%s is finished as %s, with all its goals', async (id, seat, lesson) => {
-  expect(await byTaps(lesson, await soloLesson(id, seat))).toEqual(toBreak(lesson));
-  await expect.poll(page).toContain('All goals reached');
-  expect(document.querySelector('header.won')).not.toBeNull();
-  expect(page()).not.toMatch(/defeat|stalemate/i);
-});
+test.each(seatsIn(ALL_LESSONS))(
+  'the lesson %s can be finished by tapping in seat %s, with all its goals reached',
+  async (id, seat, lesson) => {
+    expect(await byTaps(lesson, await soloLesson(id, seat))).toEqual(toBreak(lesson));
+    await expect.poll(page).toContain('All goals reached');
+    expect(document.querySelector('header.won')).not.toBeNull();
+    expect(page()).not.toMatch(/defeat|stalemate/i);
+  },
+);
 
 test.each(seatsIn([scriptLesson('one-after-another'), scriptLesson('lost-notebook')]))(
-  'version 1 of %s is finished as %s',
+  'version 1 of the lesson %s can be finished by tapping in seat %s',
   async (_, seat, lesson) => {
     expect(await byTaps(lesson, await soloLesson(lesson, seat))).toEqual(toBreak(lesson));
   },
@@ -145,7 +148,7 @@ const SAMPLE = [
 const HONEST = seatsIn(ALL_LESSONS.filter((lesson) => toBreak(lesson).length === 0));
 
 test.each(HONEST.filter(([id, seat]) => isLong || SAMPLE.includes(`${id} ${seat}`)))(
-  '“Show me” leads through %s as %s',
+  'following “Show me” finishes the lesson %s in seat %s without breaking a rule',
   async (id, seat, lesson) => {
     const game = await soloLesson(id, seat, { level: 'guided' });
     const broken = await finish(lesson, game, async (move) => {

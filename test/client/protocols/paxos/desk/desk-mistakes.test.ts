@@ -254,7 +254,7 @@ describe.each(
     ...PAXOS.map((mistake) => ({ ...mistake, newGame: paxos })),
     ...TWO_PHASE_COMMIT.map((mistake) => ({ ...mistake, newGame: twoPhaseCommit })),
   ].map((one) => [one.rule, one.what, one]),
-)('%s: %s', (_rule, _what, { rule, seat, after, wrong, right, unblocked, newGame }) => {
+)('a move that breaks rule %s (%s)', (_rule, _what, { rule, seat, after, wrong, right, unblocked, newGame }) => {
   async function tapped(level: string, taps: Mistake['wrong']): Promise<SeatedGame> {
     const game = newGame(seat, { level });
     after(game);
@@ -289,7 +289,7 @@ describe.each(
   });
 });
 
-test('O8: an announcement without proof is a mistake of its own', async () => {
+test('announcing a time without proof counts as a separate mistake, with its own warning', async () => {
   const game = await halfChosen(paxos('P1')).sit();
   await tap('Announce 06:00');
   expect(game.broken()).toEqual(['O7', 'O8']);
@@ -302,7 +302,7 @@ test('O8: an announcement without proof is a mistake of its own', async () => {
   expect(warning()).toBe(m.remark_O8({ time: '06:00' }));
 });
 
-test('a refusal goes through after a lower number was written and stopped', async () => {
+test('a general can still refuse a low prepare after their attempt to promise it was blocked', async () => {
   const game = await asked(outbid(paxos('A2', { level: 'guided' }))).sit();
   await tap(write(1), 'Promise');
   expectWarning(game, 'G1');
@@ -322,15 +322,18 @@ test.each([
     (game) => voted(game).by('P1', { type: 'write', entry: { state: 'aborted' } }),
     [/^prepare/],
   ],
-])('%s: an odd move gets a warning, but is never blocked', async (rule, newGame, seat, after, taps) => {
-  const game = await after(newGame(seat, { level: 'guided' })).sit();
-  await tap(...taps);
-  expectWarning(game, rule);
-  await tap(m.letter_anyway());
-  expect([warning(), game.broken()]).toEqual(['', [rule]]);
-});
+])(
+  'a harmless but unusual move (rule %s) gets a warning, but is never blocked',
+  async (rule, newGame, seat, after, taps) => {
+    const game = await after(newGame(seat, { level: 'guided' })).sit();
+    await tap(...taps);
+    expectWarning(game, rule);
+    await tap(m.letter_anyway());
+    expect([warning(), game.broken()]).toEqual(['', [rule]]);
+  },
+);
 
-test('D4: a time that two empty promises allow is sent at once, although a third reports another', async () => {
+test('proposing a time that two empty promises allow, though a third reports another, is sent at once with a note', async () => {
   const game = await reported(paxos('P1', { level: 'guided' }))
     .answer('A3')
     .sit();

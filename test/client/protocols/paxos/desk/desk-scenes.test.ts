@@ -60,8 +60,8 @@ async function answer(game: SoloLesson, right: boolean): Promise<void> {
   );
 }
 
-describe('prompts', () => {
-  test('follow the cue, which picks the recipients, and offer officer 1 number 3 in a scene of two officers', async () => {
+describe('prompts in a scripted lesson', () => {
+  test('follow the script, which picks the recipients, and give officer 1 ballot 3 next when there are two officers', async () => {
     const game = await soloLesson('crossing', 'P1');
     expect(prompt()).toBe(m.officer_advice_prepare({ n: 1 }));
     await send(game, 'Ask with #1');
@@ -73,7 +73,7 @@ describe('prompts', () => {
     expect(game.view().proposer.highest).toBe(3);
   });
 
-  test('move on when officer 2 proposes the reported time again and proves it under number 2', async () => {
+  test('advance to announcing once officer 2 has proposed the reported time and proved it chosen under #2', async () => {
     const game = await soloLesson('one-after-another', 'P2');
     await send(game, 'Ask with #2');
     expect(prompt()).toContain(m.table_what_now());
@@ -83,7 +83,7 @@ describe('prompts', () => {
     expect(prompt()).toContain(m.officer_advice_announce({ time: '06:00' }));
   });
 
-  test('warn before another officer’s number goes out', async () => {
+  test('warn before an officer sends a ballot number that belongs to another officer', async () => {
     const game = await soloLesson('overtaken', 'P2');
     await writeFreely();
     await fill({ Number: '3' });
@@ -91,14 +91,14 @@ describe('prompts', () => {
     expect([warning(), game.view().sent]).toEqual([expect.stringContaining('Number 3 is another officer’s,'), []]);
   });
 
-  test('say why they ask again after a correct move that wasn’t enough', async () => {
+  test('explain why the officer must ask again after a correct prepare that wasn’t enough', async () => {
     const game = await soloLesson('retry', 'P1');
     await send(game, 'Ask with #1');
     expect(page()).toContain(m.lesson_again_used({ n: 1 }));
     expect(page()).not.toContain('Correct:');
   });
 
-  test('ask a general to take up a letter that was put aside', async () => {
+  test('ask a general to return to a letter that they left without a reply', async () => {
     await soloLesson('one-general', 'A2');
     await tap('More', 'No reply');
     expect(prompt()).toContain(m.desk_letter_aside());
@@ -114,7 +114,7 @@ describe('prompts', () => {
   });
 });
 
-describe('a lesson’s decision', () => {
+describe('a decision that a lesson leaves to the player', () => {
   async function atDecision() {
     const game = await soloLesson('crossing', 'P1');
     while (game.view().proposer.highest < 3) {
@@ -142,7 +142,7 @@ describe('a lesson’s decision', () => {
     expect(page()).not.toContain('Correct:');
   });
 
-  test('counts as wrong once it has been shown', async () => {
+  test('counts as wrong if the player used “Show me”', async () => {
     const { game, slips } = await atDecision();
     await showMe();
     await send(game, ...shown());
@@ -178,7 +178,7 @@ describe('a question', () => {
   });
 });
 
-describe('a closing question', () => {
+describe('a lesson’s closing question', () => {
   /** Orders the attack, and skips the film that follows it. */
   async function attacked(): Promise<SoloLesson> {
     const game = await soloLesson('one-general', 'A2');
@@ -192,7 +192,7 @@ describe('a closing question', () => {
     return game;
   }
 
-  test('follows the attack’s result, and comes before the key points and the way onward', async () => {
+  test('follows the attack’s result, and comes before the key points and “Play again”', async () => {
     await attacked();
     const [headline, question] = screen.getAllByRole('heading', { level: 2 });
     expect(headline.textContent).toContain('07:00');
@@ -221,8 +221,8 @@ describe('a closing question', () => {
   });
 });
 
-describe('the desk shows a notice of', () => {
-  test('rain, until the general’s next move', async () => {
+describe('a player’s screen shows a notice of', () => {
+  test('rain that has erased the notebook, until the general’s next move', async () => {
     const game = await soloLesson('lost-notebook', 'A2');
     const RAIN = 'Rain has soaked your notebook.';
     const answer = async (): Promise<void> => {
@@ -238,7 +238,7 @@ describe('the desk shows a notice of', () => {
     expect(page()).not.toContain(RAIN);
   });
 
-  test('a raid, and offers the raided officer nothing to write', async () => {
+  test('a raid, and offers the raided officer no moves', async () => {
     const steps = [
       { do: 'raid', on: 'P1' },
       { do: 'ask', topic: 'chosen' },

@@ -29,7 +29,7 @@ async function moveOn(game: SoloLesson, times = 1): Promise<void> {
   }
 }
 
-describe('the controls', () => {
+describe('the move buttons in a lesson', () => {
   test('of an officer show only the current step’s moves, with every option for its choice', async () => {
     const game = await soloLesson('one-officer', 'P1');
     expect(stamps()).toEqual(['Ask with #1', 'Ask with #2', 'Ask with #3']);
@@ -46,7 +46,7 @@ describe('the controls', () => {
     expect(['Ask with #2', 'Propose 06:00', 'Stay in camp'].filter(canTap)).toHaveLength(3);
   });
 
-  test('include every kind of move where choosing it is the point, and a hint before any tap has gone wrong', async () => {
+  test('include every kind of move, and Hint from the start, when the step is about choosing the kind of move', async () => {
     await moveOn(await soloLesson('one-after-another', 'P2'));
     expect([stamps(), canTap('Hint')]).toEqual([
       ['Propose 06:00', 'Propose 07:00', '06:00 is chosen', 'Ask again'],
@@ -58,12 +58,12 @@ describe('the controls', () => {
     expect(stamps()).toContain('06:00 is chosen');
   });
 
-  test('of a general leave the reply to the player', async () => {
+  test('of a general offer both Promise and Refuse', async () => {
     await soloLesson('one-general', 'A2');
     expect(stamps().slice(-2)).toEqual(['Promise', 'Refuse']);
   });
 
-  test('of two-phase commit are those of the vote, or of telling the decision', async () => {
+  test('in two-phase commit are only those for voting (a general) or for sending the decision (the officer)', async () => {
     await soloLesson('yes-is-a-promise', 'A2');
     expect(stamps().join()).toMatch(/^Write “prepared”,Write “aborted”,yes[^,]*,no[^,]*$/);
     cleanup();
@@ -76,7 +76,7 @@ describe('the controls', () => {
   });
 });
 
-describe('the task', () => {
+describe('the player’s task in a lesson', () => {
   test('stays on screen from the first move to the last', async () => {
     const game = await soloLesson('one-officer', 'P1');
     for (let i = 0; i < 4; i += 1) {
@@ -93,7 +93,7 @@ describe('the task', () => {
     ['stubborn-officer', 'P1', () => 'For your eyes only: send 06:00'],
     ['all-or-none', 'P1', m.tpc_task_officer],
     ['one-raid', 'A2', m.tpc_task_general],
-  ])('of %s is the one for the seat %s', async (id, seat, words) => {
+  ])('in %s has the right text for seat %s', async (id, seat, words) => {
     await soloLesson(id, seat);
     expect(task()).toContain(words());
   });
@@ -101,7 +101,7 @@ describe('the task', () => {
 
 describe('the officers on the board', () => {
   test.each(LESSONS.map((lesson) => [lesson.id, lesson]))(
-    'are those of the scene in the picture of %s',
+    'in the preview picture of the lesson %s are exactly those who take part in it',
     (_, lesson) => {
       for (const setting of [lesson, lessonCard(lesson).lesson]) {
         render(SeatPicture, { setting, role: 'A1' });
@@ -112,10 +112,10 @@ describe('the officers on the board', () => {
   );
 });
 
-describe('a move that is half made', () => {
+describe('a notebook entry that is selected but not yet sent', () => {
   const WRITE = 'Write down #1 as promised';
 
-  test('survives a reload, and can then be stamped', async () => {
+  test('survives a reload, and can then be sent with the reply', async () => {
     const game = await soloLesson('one-general', 'A2');
     await tap(WRITE);
     await game.reload();
@@ -132,7 +132,7 @@ describe('a move that is half made', () => {
     expect(isPressed('Write “prepared”')).toBe(true);
   });
 
-  test('follows another tab', async () => {
+  test('is synchronised from another tab', async () => {
     await soloLesson('one-general', 'A2');
     await tap(WRITE);
     const written = localStorage.getItem('unsent');
@@ -152,9 +152,12 @@ describe('a move that is half made', () => {
     expect(isPressed(WRITE)).toBe(false);
   });
 
-  test.each(['{', '[null]', '[{"values":null}]', '7'])('is blank if storage holds %s', async (stored) => {
-    localStorage.setItem('unsent', stored);
-    await soloLesson('one-general', 'A2');
-    expect(isPressed(WRITE)).toBe(false);
-  });
+  test.each(['{', '[null]', '[{"values":null}]', '7'])(
+    'is cleared if storage holds the invalid value %s',
+    async (stored) => {
+      localStorage.setItem('unsent', stored);
+      await soloLesson('one-general', 'A2');
+      expect(isPressed(WRITE)).toBe(false);
+    },
+  );
 });

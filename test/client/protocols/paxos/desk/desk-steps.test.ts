@@ -19,7 +19,7 @@ async function linesThrough(...names) {
   return lines;
 }
 
-test('a general with nothing to report writes and replies, and is then not invited to end the game', async () => {
+test('a general with nothing to report is prompted to write, then to reply, and isn’t then offered to end the game', async () => {
   const game = await coached()
     .by('P1', prepare(1))
     .wait()
@@ -39,7 +39,7 @@ test('a letter that must be refused gets the usual first prompt, and can be refu
   expect([await linesThrough('Refuse'), game.moves.length, game.broken()]).toEqual([[m.desk_how_write()], 1, []]);
 });
 
-test('an early promise is sent back to the first step, which can still be skipped', async () => {
+test('promising before writing the number down brings a warning to write first, which the player can override', async () => {
   const game = await chosen(coached()).by('P2', prepare(2)).wait().sit();
   await tap('Promise');
   expect(warning()).toBe(m.desk_write_first({ n: 2 }));

@@ -43,7 +43,7 @@ const asked = (settings = {}) => paxos('A2', settings).by('P1', prepare(1)).wait
 const askedTwice = () => asked().by('P2', prepare(2)).wait();
 
 describe('a general', () => {
-  test('writes the number, encloses the report and promises', async () => {
+  test('writes the number down, attaches the report of their accepted time, and promises', async () => {
     const game = await chosen(paxos('A2')).by('P2', prepare(2)).wait().sit();
     expect(pressed()).toEqual([]);
     await tap(write(2), 'Report #1 06:00', 'Promise');
@@ -53,7 +53,7 @@ describe('a general', () => {
     expect(prompt()).toBe(m.lesson_free());
   });
 
-  test('has to choose what to enclose', async () => {
+  test('can’t promise until they choose what to report', async () => {
     const game = await chosen(paxos('A2')).by('P2', prepare(2)).wait().sit();
     await tap(write(2), 'Promise');
     expect([warning(), game.moves]).toEqual([m.desk_enclose_first(), []]);
@@ -61,7 +61,7 @@ describe('a general', () => {
     expect(warning()).toBe('');
   });
 
-  test('takes an entry back with a second tap', async () => {
+  test('deselects a notebook entry with a second tap', async () => {
     const game = await proposedTo(paxos('A2')).sit();
     await tap(write(1), 'Write down #1 06:00 as accepted', write(1));
     expect(notebook()).toContain('#1 06:00');
@@ -69,7 +69,7 @@ describe('a general', () => {
     expect(game.moves[0].entry).toEqual({ accepted: { n: 1, value: '06:00' } });
   });
 
-  test('gets one letter at a time, oldest first, and each starts blank', async () => {
+  test('gets one letter at a time, oldest first, and each opens with nothing selected', async () => {
     await askedTwice().sit({ names: { P1: 'Ann', P2: 'Bo' } });
     expect([prompt(), canTap(/, from Ann/)]).toEqual([m.desk_asks({ who: 'Ann' }), false]);
     await tap(write(1), 'prepare #2, from Bo');
@@ -123,7 +123,7 @@ describe('a general', () => {
     expect(document.activeElement).toBe(screen.getByRole('heading', { name: prompt() }));
   });
 
-  test('a touch on a stamp leaves the focus at the prompt, and a mouse click moves it', async () => {
+  test('touching a move button leaves the focus at the prompt, but a mouse click moves it to the button', async () => {
     await asked().sit();
     const takesFocus = (pointerType) => fireEvent.pointerDown(control('Refuse'), { pointerType });
     expect([await takesFocus('mouse'), await takesFocus('touch')]).toEqual([true, false]);
@@ -161,7 +161,7 @@ describe('an officer', () => {
     expect(game.moves).toEqual([prepare(1, ['A2', 'A3']), accept(1, '06:00', ['A1', 'A3'])]);
   });
 
-  test('is offered numbers and times that give nothing away', async () => {
+  test('is offered several ballot numbers and times, not only the correct ones', async () => {
     await crossing(paxos('P1', { level: 'guided' })).sit();
     expect(stamps()).toEqual(['Propose 06:00', 'Propose 07:00', 'Not yet']);
     await tap('More');
@@ -175,7 +175,7 @@ describe('an officer', () => {
     expect(game.broken()).toEqual([]);
   });
 
-  test('keeps a proof, however many replies follow it', async () => {
+  test('can still prove a time chosen from early acceptances, however many replies arrive after them', async () => {
     const game = chosen(paxos('P1'));
     game.by('P2', prepare(20)).answer(...GENERALS);
     for (const n of [4, 7, 10]) game.by('P1', prepare(n)).answer('A1', 'A2');
@@ -196,7 +196,7 @@ describe('an officer', () => {
     expect(game.moves).toEqual([prepare(6, all), accept(6, '06:00', all)]);
   });
 
-  test('with announcements only, confirms twice and then has to give an order', async () => {
+  test('in a game of announcements only, sends the time, confirms it, and is then prompted to give the order', async () => {
     const game = await paxos('P1', { armies: 2, letters: 'announcements', level: 'coached' }).sit();
     for (const words of [m.lesson_name_time(), m.lesson_confirm()]) {
       expect([prompt(), stamps()]).toEqual([words, ['we attack at 06:00']]);
@@ -239,7 +239,7 @@ describe('a move', () => {
     expect([warning(), game.play.view.notebook.promised]).toEqual(['', 1]);
   });
 
-  test('can’t be made in a pause, or by a partner, who can still read', async () => {
+  test('can’t be made while the game is paused, but the open letter stays readable', async () => {
     await asked({ level: 'guided' }).sit({ paused: true });
     expect([stamps(), canTap(m.help_button())]).toEqual([[], false]);
     expect(page()).toContain(m.letter_prepare_means({ n: 1 }));
@@ -259,8 +259,8 @@ describe('a move', () => {
   });
 });
 
-describe('at dawn', () => {
-  test('the last order comes before any further letter, with the time that is left', async () => {
+describe('dawn, which ends the game', () => {
+  test('once dawn is called, the prompt for a final order comes before any new letter, with a countdown', async () => {
     const game = await proposedTo(paxos('A2')).sit();
     game.by('host', { type: 'dawn', within: 60_000 });
     await settled();
@@ -272,7 +272,7 @@ describe('at dawn', () => {
     expect([game.moves, canTap('Promise')]).toEqual([[{ type: 'order', value: null }], true]);
   });
 
-  test('a solo player is offered it once they are done, and not while they wait for replies', async () => {
+  test('a solo player is offered the button to call dawn after their order, and not while waiting for replies', async () => {
     const calls = [];
     await paxos('P1').sit({ ondawn: (done) => calls.push(done) });
     await tap('Ask with #1');
@@ -283,7 +283,7 @@ describe('at dawn', () => {
 });
 
 describe('a raid', () => {
-  test('burns an officer’s letters, and nothing can be stamped until the camp recovers', async () => {
+  test('destroys an officer’s letters, and no move can be made until the camp recovers', async () => {
     const game = await promised(paxos('P1')).sit();
     game.by('host', { type: 'raid', seat: 'P1' });
     await settled();
@@ -295,7 +295,7 @@ describe('a raid', () => {
     expect(page()).not.toContain(m.table_recovered());
   });
 
-  test('leaves a general’s notebook, and a late copy of a burnt letter is answered afresh', async () => {
+  test('keeps a general’s notebook, and a late copy of a destroyed letter can be answered as a new one', async () => {
     const game = paxos('A2')
       .by('P1', prepare(1, ['A2']))
       .copy();
@@ -325,7 +325,7 @@ describe('the fog of war', () => {
     expect(pages).toEqual([pages[0], pages[0], pages[0]]);
   });
 
-  test('keeps other players’ letters and wishes out of the page', async () => {
+  test('keeps other players’ letters and preferred times out of the page', async () => {
     const game = await paxos('A3', { level: 'guided' }).sit();
     const before = document.body.innerHTML;
     game
@@ -340,7 +340,7 @@ describe('the fog of war', () => {
   });
 });
 
-test('a screen reader hears each letter and each copy, by name, but not those from before', async () => {
+test('a screen reader announces each new letter or duplicate with its sender, but none from before the page opened', async () => {
   const game = await asked().sit({ names: { P2: '<b>Bo</b>' } });
   expect(heard()).toEqual([]);
   game.by('P2', prepare(2, ['A2'])).copy();
@@ -385,7 +385,7 @@ describe('a player’s notes', () => {
   test.each([
     ['{"compose":{"n":"3"},"notes":{"text":"from the last release"}}', 'from the last release'],
     ...['no json', 'null', '{"notes":7}', '{"notes":{"text":7}}'].map((stored) => [stored, '']),
-  ])('stored as %s read %j', async (stored, text) => {
+  ])('are read from the stored value %s as %j', async (stored, text) => {
     localStorage.setItem('drafts/g/P1', stored);
     expect(await notesOf('g')).toBe(text);
   });

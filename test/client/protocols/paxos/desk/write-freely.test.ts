@@ -32,7 +32,7 @@ async function freely(game: SeatedGame, fields: Parameters<typeof fill>[0]) {
 
 const re = expect.any(String);
 
-describe('in Paxos', () => {
+describe('the free-form move editor in Paxos', () => {
   const VOTE = { n: 1, value: '06:00' };
   const FORGED = { n: 9, value: '23:59' };
   const PAGE = { promised: 1, accepted: VOTE };
@@ -114,7 +114,7 @@ describe('in Paxos', () => {
     expect([game.moves, canTap(m.free_send())]).toEqual([[], true]);
   });
 
-  test('the referee warns in the form, and an edit takes the warning away', async () => {
+  test('shows the referee’s warning, and editing a field clears it', async () => {
     const game = paxos('P1', { level: 'coached' });
     await open(game);
     await fill({ Move: 'accept', 'Attack time': '06:00' });
@@ -127,7 +127,7 @@ describe('in Paxos', () => {
   });
 });
 
-describe('in two-phase commit', () => {
+describe('the free-form move editor in two-phase commit', () => {
   const voted = (seat: string) =>
     twoPhaseCommit(seat)
       .by('P1', { type: 'send', kind: 'prepare', to: ['A1', 'A2'] })
@@ -155,7 +155,7 @@ describe('in two-phase commit', () => {
       { Move: m.free_answer(), [NOTEBOOK]: 'aborted' },
       { type: 'answer', re, entry: { state: 'aborted' }, reply: null },
     ],
-  ])('%s %s', async (seat, _, fields, move) => {
+  ])('sends the move when seat %s %s', async (seat, _, fields, move) => {
     expect(await freely(voted(seat), fields)).toEqual(move);
   });
 

@@ -23,7 +23,7 @@ const storyAt = (night) => nightStoryOf(night.dawn(), { cast });
 const pageOf = (night) =>
   render(march.road.Ending, { story: storyAt(night) }, march).container.textContent.replaceAll(/\s+/g, ' ');
 
-describe('an order on reports under different numbers', () => {
+describe('an officer’s attack order that rests on reports with different ballot numbers', () => {
   function hastyOrder(night) {
     night.ask('P1', 1, LEFT);
     night.propose('P1', 1, '05:00', ['A1']);
@@ -34,7 +34,7 @@ describe('an order on reports under different numbers', () => {
     return night;
   }
 
-  test('is explained with its letters, the armies’ refusal and the fort’s rescue', () => {
+  test('is explained in the night’s summary: the reports, the armies’ refusal, and who took the fort later', () => {
     const night = hastyOrder(nightAt(4));
     night.take('P1', 7);
     expect(pageOf(night)).toMatch(
@@ -42,14 +42,14 @@ describe('an order on reports under different numbers', () => {
     );
   });
 
-  test('is one mistake in the first edition too, where the armies obeyed it and won by luck', () => {
+  test('counts as one mistake under the older rules too, where the armies obey it and win by luck', () => {
     const page = pageOf(hastyOrder(nightAt(1, 'first', FIRST_EDITION)));
     expect(page).toMatch(/0 of 4 forts.*attacked together at 05:00.*won by luck.*1 mistake\./);
     expect(page).not.toMatch(/routed|too late|stayed in camp/i);
   });
 });
 
-describe('a split fort', () => {
+describe('the night’s summary of a split fort, where two different times were chosen', () => {
   function split(night, orders) {
     night.ask('P1', 10, LEFT);
     const value = night.safeTime('P1', 10);
@@ -60,12 +60,12 @@ describe('a split fort', () => {
     return pageOf(night);
   }
 
-  test('is named as the reason for an early dawn', () => {
+  test('names the split as the reason why the night ended early', () => {
     expect(split(nightAt(1), 1)).toMatch(/Ash split.*A blocked road ended the night early/);
     expect(split(nightAt(4), 2)).toMatch(/Citadel split.*Two conflicting orders ended the night early/);
   });
 
-  test.each([0, 1])('with %i orders is told once and briefly, with its cause and no victory', (orders) => {
+  test.each([0, 1])('with %i attack orders, states the split once, with its cause, and claims no victory', (orders) => {
     const night = nightAt(1);
     night.ask('P1', 10, LEFT);
     const value = night.safeTime('P1', 10);
@@ -81,21 +81,21 @@ describe('a split fort', () => {
     expect([...why.slice(1), ...forts[0].story.cause, forts[0].ruling].join(' ')).not.toMatch(/chosen|\bwon\b/);
   });
 
-  test('is still told if the night ran on', () => {
+  test('still reports the split if the night didn’t end early', () => {
     for (const page of [split(nightAt(4), 1), split(nightAt(4, 'first', FIRST_EDITION), 2)]) {
       expect(page).toContain('Further on, Citadel split');
       expect(page).not.toContain('early');
     }
   });
 
-  test('is shown as what could have followed a harmless mistake', () => {
+  test('shows how a mistake that did no harm could have caused a split', () => {
     const night = nightAt(4);
     night.propose('P2', 2, '06:00', LEFT);
     expect(pageOf(night)).toMatch(/This could have split Citadel.*Ann gets promises for #1.*and 06:00 are both chosen/);
   });
 });
 
-describe('a missing reply', () => {
+describe('the night’s summary of a missing reply', () => {
   function afterFlood(wait) {
     const night = nightAt(1, 'storm', { floods: [{ seat: 'A2', at: 0, until: 12_000 }] });
     night.ask('P1', 22, ['A1']);
@@ -104,15 +104,15 @@ describe('a missing reply', () => {
     return storyAt(night).why.join(' ');
   }
 
-  test('is blamed on the storm if the copy that got through came just before dawn', () => {
+  test('blames the storm if the only copy of the request that arrived came just before dawn', () => {
     expect(afterFlood(3000)).toMatch(/The storm took .* from Ann to Eve\. The last letter reached Eve too late/);
   });
 
-  test('is told as unanswered if there was time to answer', () => {
+  test('says that the general didn’t answer, if there was time to answer', () => {
     expect(afterFlood(40_000)).toMatch(/ended before Eve answered “prepare #22”/);
   });
 
-  test('is not held against a general whose first answer was lost', () => {
+  test('blames the storm, not the general, if the general’s first answer was lost', () => {
     const night = nightAt(1, 'storm', { floods: [{ seat: 'A2', at: 2200, until: 5000 }] });
     night.ask('P1', 22, LEFT);
     night.move('P1', { type: 'prepare', n: 22, to: ['A2'] }, 40_000);
@@ -137,14 +137,14 @@ test('players are credited for forts beyond the first untaken one, and bots get 
 test.each([
   [['P1', 'A1', 'A2'], true],
   [['P1', 'A1'], false],
-])('with bots for %j, dawn says that they played the whole night: %s', (seats, isSaid) => {
+])('with bots in the seats %j, the summary says that bots played the night: %s', (seats, isSaid) => {
   const night = nightAt(1);
   night.cover(...seats);
   night.take('P1', 4);
   expect(pageOf(night).includes('Bots played this night')).toBe(isSaid);
 });
 
-describe('long letters', () => {
+describe('the night’s summary of long letters (one prepare for many forts)', () => {
   function lead(proposed, meddle = () => {}) {
     const night = nightAt(1, 'raids');
     night.askLong('P1', 22, [1, 4, 7, 10], LEFT);
@@ -153,25 +153,25 @@ describe('long letters', () => {
     return pageOf(night);
   }
 
-  test('are reported as saving letters only where a page led to a proposal', () => {
+  test('says that they saved letters only if proposals followed at several of their forts', () => {
     expect(lead([1, 4, 7])).toMatch(/You just ran Multi-Paxos.*saved 8 letters.*Ann led at Ash, Dale and Glen/);
     expect(lead([1])).toContain('saved nothing');
     expect(lead([])).toMatch(/The long letter is Multi-Paxos.*saved nothing/);
   });
 
-  test('are described as a duel if one got another’s proposals refused', () => {
+  test('reports a duel if one officer’s long letter got another’s proposals refused', () => {
     expect(lead([1, 4], (night) => night.askLong('P2', 23, [1, 4], LEFT))).toMatch(
       /A duel cost.*Bob and Ann duelled over Ash and Dale, and 2 rounds were refused/,
     );
   });
 
-  test('are credited to their writer, even if a stand-in makes the proposals', () => {
+  test('credits the player who wrote one, even if a bot took over and made the proposals', () => {
     const page = lead([1, 4], (night) => night.cover('P1'));
     expect(page).toContain('Ann led at Ash and Dale');
     expect(page).not.toContain('(bot) led');
   });
 
-  test('never set a player against their own stand-in', () => {
+  test('never reports a duel between a player and the bot that took over their seat', () => {
     const page = lead([], (night) => {
       night.askLong('P2', 23, [1, 4], LEFT);
       night.propose('P1', 22, night.safeTime('P1', 22), LEFT);
@@ -182,32 +182,35 @@ describe('long letters', () => {
     expect(page).toMatch(/(Bob and Ann|Ann and Bob) duelled/);
   });
 
-  test.each(['attack', 'propose'])('name both leaders of a fort where the second went on to %s', (move) => {
-    const page = lead([7], (night) => {
-      const value = night.safeTime('P1', 22);
-      night.propose('P1', 22, value, LEFT);
-      night.askLong('P2', 23, [1, 2], LEFT);
-      night[move]('P2', move === 'attack' ? 22 : 23, value, LEFT);
-    });
-    expect(page).toContain('Ann led at Ash and Glen. Bob led at Ash.');
-  });
+  test.each(['attack', 'propose'])(
+    'names both officers as leaders of a fort where the second went on to %s',
+    (move) => {
+      const page = lead([7], (night) => {
+        const value = night.safeTime('P1', 22);
+        night.propose('P1', 22, value, LEFT);
+        night.askLong('P2', 23, [1, 2], LEFT);
+        night[move]('P2', move === 'attack' ? 22 : 23, value, LEFT);
+      });
+      expect(page).toContain('Ann led at Ash and Glen. Bob led at Ash.');
+    },
+  );
 
   test.each([
     [[1, 4, 5], undefined],
     [[1, 4, 7], 'rightly refused a letter'],
-  ])('count as refused once, and only if every page was: %j', (forts, credit) => {
+  ])('credits a general with one refusal only if they refused it for every fort: %j', (forts, credit) => {
     const page = lead([], (night) => night.askLong('P2', 20, forts, LEFT));
     expect(/rightly refused \w+ letters?/.exec(page)?.[0]).toBe(credit);
   });
 
-  test('show what they could have saved, but only on a night that has them', () => {
+  test('says how many letters they could have saved, but only on a night that allows them', () => {
     expect(pageOf(nightAt(1, 'raids'))).toContain('could have saved 36 letters');
     expect(pageOf(nightAt(1, 'turncoat'))).not.toContain('Multi-Paxos');
     for (const night of [nightAt(1, 'storm'), nightAt(1, 'raids', FIRST_EDITION)])
       expect(pageOf(night)).not.toMatch(/long letter/i);
   });
 
-  test('count the same slip on several pages of one answer once', () => {
+  test('counts a mistake that one answer repeats for several forts only once', () => {
     const night = nightAt(1, 'raids');
     const slips = { A1: (fort) => (fort === 4 ? {} : { entry: {} }) };
     night.askLong('P1', 22, [1, 4, 7, 10], LEFT, slips);
@@ -219,7 +222,7 @@ describe('long letters', () => {
   });
 });
 
-describe('the turncoat', () => {
+describe('the night’s summary of the turncoat (an officer who secretly stalls the team)', () => {
   function treason(votes) {
     const night = nightAt(1, 'turncoat', { turncoat: { seat: 'P2', at: 0 } });
     night.ask('P1', 22, LEFT);
@@ -233,7 +236,7 @@ describe('the turncoat', () => {
   }
   const honoured = (night, type) => night.dawn().deeds.flatMap((deed) => (deed.type === type ? [deed.seat] : []));
 
-  test('is shown with what they did, and wins if the team falls short without finding them out', () => {
+  test('lists what the turncoat did, and says they win if the team misses its goal and doesn’t identify them', () => {
     const night = treason([
       ['A1', 'P2'],
       ['P2', 'P3'],
@@ -244,13 +247,13 @@ describe('the turncoat', () => {
     expect(honoured(night, 'betrayed')).toEqual(['P2']);
   });
 
-  test('isn’t blamed for outbidding a friend who came later with a lower number', () => {
+  test('doesn’t blame the turncoat for outbidding an officer who asked later with a lower number', () => {
     const night = treason([]);
     night.ask('P3', 21, ['A2', 'A3']);
     expect(night.dawn().treason.tricks.flatMap(({ victim }) => victim?.seat ?? [])).toEqual(['P1']);
   });
 
-  test('loses to a right accusation, for which everyone who voted for it is honoured', () => {
+  test('says that the team wins by accusing the turncoat, and credits everyone who voted for that', () => {
     const night = treason([
       ['A1', 'P3'],
       ['A3', 'P1'],
@@ -263,7 +266,7 @@ describe('the turncoat', () => {
   });
 });
 
-test('keeping the rules is credited only to a player who has no other deed', () => {
+test('the summary credits a player with taking a fort or taking part at one, rather than with keeping the rules', () => {
   const night = nightAt(1);
   night.take('P1', 4);
   night.fort = 2;
@@ -289,15 +292,18 @@ test.each([
   [30_000, 2, true],
   [30_000, 1, false],
   [0, 2, false],
-])('a turncoat who leaves a refused round for %i ms at fort %i has dropped it: %s', (wait, fort, isTold) => {
-  const night = nightAt(fort, 'turncoat', { turncoat: { seat: 'P2', at: 500 } });
-  night.ask('P1', 22, LEFT);
-  night.ask('P2', 20, LEFT);
-  night.wait(wait);
-  expect(pageOf(night).includes('and didn’t ask again')).toBe(isTold);
-});
+])(
+  'the summary says that a refused turncoat, idle for %i ms at fort %i, didn’t ask again: %s',
+  (wait, fort, isTold) => {
+    const night = nightAt(fort, 'turncoat', { turncoat: { seat: 'P2', at: 500 } });
+    night.ask('P1', 22, LEFT);
+    night.ask('P2', 20, LEFT);
+    night.wait(wait);
+    expect(pageOf(night).includes('and didn’t ask again')).toBe(isTold);
+  },
+);
 
-test('a turncoat whose reports happen to match is charged with withholding promises, and not a proof', () => {
+test('a turncoat who stalls on matching reports is charged with sitting on promises, not on proof of a choice', () => {
   const night = nightAt(4, 'turncoat', { turncoat: { seat: 'P2', at: 500 } });
   night.ask('P1', 22, LEFT);
   night.propose('P1', 22, '05:00', LEFT);

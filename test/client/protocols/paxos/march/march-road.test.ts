@@ -25,7 +25,7 @@ test('a screen reader hears where the army and the stars are', () => {
   ]);
 });
 
-test('the army stands still when a page opens, and walks past the forts that fall later', async () => {
+test('the army isn’t animated when the page opens, but walks past the forts that are taken afterwards', async () => {
   const { container, rerender } = render(Road, roadAfter(1), march);
   expect(container.querySelector('.walking')).toBeNull();
   await rerender(roadAfter(3));
@@ -34,7 +34,7 @@ test('the army stands still when a page opens, and walks past the forts that fal
   expect(army.style.getPropertyValue('--stride')).toBe('2');
 });
 
-test('a terse road shows only the forts’ names and their counts of letters', () => {
+test('the compact view of the road shows only the forts’ names and their counts of letters', () => {
   const tiles = ['11', 'refused'].map((note) => ({ name: 'Ash', note, label: note, look: 'ready', army: 0 }));
   render(Road, { label: 'Road', tiles, run: 0, terse: true }, march);
   expect(screen.getAllByRole('img').map((fort) => fort.textContent.match(/\w+/g))).toEqual([['11', 'Ash'], ['Ash']]);

@@ -17,18 +17,21 @@ test.each([
   ['guided', false, false],
   ['exam', true, false],
   ['exam', false, true],
-])('at the %s level, in a new role (%s), a second tap is offered only if it works', async (level, newToRole, works) => {
-  const night = new Night('first', { level });
-  const { wait, moves } = sit(night, 'P1', { view: { you: {}, seats: [], campaign: { newToRole } } });
-  await tap(/^Citadel/, 'Ask with #4');
-  await wait(2000);
-  night.dutifully('A1');
-  await wait(5000);
-  await tap(/^Propose \d/);
-  expect(warning().includes('Tap again')).toBe(works);
-  await tap(/^Propose \d/);
-  expect(moves).toHaveLength(works ? 2 : 1);
-});
+])(
+  'at the %s level (new to the role: %s), a warning says “Tap again” only if that would send the move',
+  async (level, newToRole, works) => {
+    const night = new Night('first', { level });
+    const { wait, moves } = sit(night, 'P1', { view: { you: {}, seats: [], campaign: { newToRole } } });
+    await tap(/^Citadel/, 'Ask with #4');
+    await wait(2000);
+    night.dutifully('A1');
+    await wait(5000);
+    await tap(/^Propose \d/);
+    expect(warning().includes('Tap again')).toBe(works);
+    await tap(/^Propose \d/);
+    expect(moves).toHaveLength(works ? 2 : 1);
+  },
+);
 
 test('a fort that has been taken offers no moves', async () => {
   const night = new ScriptedNight();
@@ -54,7 +57,7 @@ test('the prompt keeps the fort’s status visible beside advice, a flood or new
   expect(document.querySelector('.desk h2 .hidden')).toBeNull();
 });
 
-test('a warning goes when the night ends, and doesn’t follow the player into the council', async () => {
+test('a warning disappears when the night ends, and isn’t shown during the vote on who the traitor is', async () => {
   const night = new Night('turncoat', { level: 'coached', header: { turncoat: { seat: 'P2', at: 500 } } });
   const { wait } = sit(night, 'A1');
   night.act('P1', { type: 'prepare', fort: 1, n: 22, to: ['A1'] });
@@ -65,7 +68,7 @@ test('a warning goes when the night ends, and doesn’t follow the player into t
   expect([page(), warning()]).toEqual([expect.stringContaining('The army fell short'), '']);
 });
 
-test('a loyal officer’s sealed orders state the exact goal, and the rules explain raids', async () => {
+test('a loyal officer’s secret orders state the exact goal, and the rules explain raids', async () => {
   const { wait } = sit(new Night('turncoat', { header: { turncoat: { seat: 'P2', at: 500 } } }), 'P1');
   await wait(2000);
   await tap('Break the seal');
@@ -86,7 +89,7 @@ test('the desk says when the referee starts and stops checking moves', async () 
 });
 
 test.each(['P1', 'P2'])(
-  'the news at %s gives a stand-in’s order to the bot, even after its player returns',
+  'the news shown to %s credits a bot’s attack order to the bot, even after the seat’s player returns',
   async (seat) => {
     const night = new ScriptedNight();
     const chair = { seat: 'P1', member: 'm1', bot: true };
@@ -111,7 +114,7 @@ test('a player who reopens the page is not credited with an order from while the
   expect(page()).toContain('Citadel falls to officer 1');
 });
 
-test('“the vanguard” is in lower case in the middle of a sentence', async () => {
+test('the sender “the vanguard” (the previous day’s officers) isn’t capitalised in the middle of a sentence', async () => {
   const night = new Night('road');
   const events = night.lines.map((line) => JSON.parse(line));
   const late = events.find(({ type, due }) => type === 'departed' && due === null).letter;

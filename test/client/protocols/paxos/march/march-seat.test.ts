@@ -33,7 +33,7 @@ test('an officer raises the number, writes to one more general, and runs out of 
 test.each([
   ['guided', []],
   ['exam', ['O1']],
-])('a proposal on one promise at the %s level leaves %j in the record', async (level, rules) => {
+])('proposing with only one promise at the %s level records the violations %j', async (level, rules) => {
   const night = new Night('first', { level });
   const { wait } = sit(night, 'P1');
   await tap(/^Citadel/, 'Ask with #4');
@@ -46,7 +46,7 @@ test.each([
   expect(violationsIn(night)).toEqual(rules);
 });
 
-test('a general answers rivals in either order, and resends by horse without a mistake', async () => {
+test('a general may answer rival officers out of order, and resend a reply by horse, with no violation', async () => {
   const night = new Night('first', { wire: 7 });
   // An empty road, with the controls of a later night.
   night.views.A3.header.march = { ...night.header.march, night: 'storm' };
@@ -76,7 +76,7 @@ test('a general answers rivals in either order, and resends by horse without a m
   expect(violationsIn(night)).toEqual([]);
 });
 
-test('a new letter waits while a general has turned to another fort to resend', async () => {
+test('a new letter doesn’t take over the screen while a general is resending a reply at another fort', async () => {
   const night = new Night('first');
   const { moves, wait } = sit(night, 'A1');
   night.act('P1', { type: 'prepare', fort: 1, n: 4, to: ['A1'] });
@@ -100,7 +100,7 @@ test('a raid is announced, and takes the open letter off the desk', async () => 
   expect(prompt()).toMatch(/raid/i);
 });
 
-test('the first edition’s turncoat lays ambushes and bluffs, and gets the desk back when unmasked', async () => {
+test('under the older rules the traitor can ambush and send false signals, and plays normally once exposed', async () => {
   const night = new Night('turncoat', { wire: 7, header: { turncoat: { seat: 'P2', at: 1000 } } });
   const { moves, wait } = sit(night, 'P2');
   await wait(ACCUSE_FROM_MS);
@@ -117,7 +117,7 @@ test('the first edition’s turncoat lays ambushes and bluffs, and gets the desk
   expect(night.views.P2.pages[1].ballot).not.toBeNull();
 });
 
-test('an officer takes a fort in three taps, and an early tap is told what is missing', async () => {
+test('an officer takes a fort in three taps, and tapping too early shows what is still missing', async () => {
   const night = new Night('first');
   const { moves, wait } = sit(night, 'P1');
   const replies = async () => {
@@ -138,7 +138,7 @@ test('an officer takes a fort in three taps, and an early tap is told what is mi
   expect(prompt()).toMatch(/^Citadel/);
 });
 
-test('every letter at the gate is shown or counted, and the road opens any of them', async () => {
+test('every waiting letter is shown or counted, and tapping a fort on the road opens its letter', async () => {
   const night = new Night('first');
   const { wait } = sit(night, 'A1');
   for (const fort of [4, 3, 2, 1]) {
@@ -155,7 +155,7 @@ test('every letter at the gate is shown or counted, and the road opens any of th
   await expect.poll(() => canTap(/^Ash: prepare #4/)).toBe(true);
 });
 
-test('a raid counts down, and a star is announced once its last fort is heard of', async () => {
+test('a raid shows a countdown, and a star is announced once the player hears that enough forts are taken', async () => {
   const raided = sit(new Night('raids', { header: { raids: [{ seat: 'P1', at: 1000, until: 9000 }] } }), 'P1');
   await raided.wait(1000);
   await raided.wait(3000);
@@ -190,7 +190,7 @@ test('the valley looks the same whether a letter is captured, held or delivered'
 test.each([
   [true, 0],
   [false, 1],
-])('a promise without writing, when the role is new (%s), sends %i moves', async (newToRole, count) => {
+])('promising without writing it down (new to the role: %s) sends %i moves to the server', async (newToRole, count) => {
   const night = new Night('raids');
   const { moves, wait } = sit(night, 'A1', { view: { you: {}, seats: [], campaign: { newToRole } } });
   night.act('P1', { type: 'prepare', fort: 1, n: 4, to: ['A1'] });
@@ -229,7 +229,7 @@ test('the referee checks a night’s first accept that raises the promise, even 
   expect(moves).toHaveLength(1);
 });
 
-test('a general who stays in the role is told on the second night that the referee has left', async () => {
+test('a general who keeps the role is told on the second night that mistakes are no longer blocked', async () => {
   const night = new Night('road');
   const { wait } = sit(night, 'A1');
   night.act('P1', { type: 'prepare', fort: 1, n: 22, to: ['A1'] });
@@ -254,13 +254,13 @@ test('an officer asks once for all their forts, and has to ask again after a rai
   expect(moves).toMatchObject([4, 7].map((n) => ({ type: 'long-prepare', forts: [1, 4, 7, 10], n })));
 });
 
-test('Whole road asks about every fort in one letter', async () => {
+test('the “Whole road” button sends one prepare for every fort', async () => {
   const { moves } = sit(new Night('raids'), 'P2');
   await tap(/Whole road/);
   expect(moves).toMatchObject([{ type: 'long-prepare', forts: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12], n: 5 }]);
 });
 
-test('a general writes a long letter’s number once, picks each report, and refuses a page with a higher promise', async () => {
+test('answering a prepare for many forts takes one number and a report each, and refuses forts promised higher', async () => {
   const night = new Night('raids');
   night.act('P3', { type: 'prepare', fort: 3, n: 6, to: ['A1'] });
   night.wait(2000);
@@ -275,7 +275,7 @@ test('a general writes a long letter’s number once, picks each report, and ref
   expect(violationsIn(night)).toEqual([]);
 });
 
-test('apart from the sealed order, the turncoat’s screen is a loyal officer’s', async () => {
+test('apart from the secret orders, the traitor’s screen is identical to a loyal officer’s', async () => {
   const pages = [];
   for (const seat of ['P1', 'P2']) {
     const { wait } = sit(new Night('turncoat', { header: { turncoat: { seat, at: 500 } } }), 'P1');
@@ -300,22 +300,25 @@ test('typing a fort’s initial opens that fort', async () => {
 test.each([
   [true, 'Officer 2 outbid you'],
   [false, 'A higher number was promised'],
-])('a refusal names a rival only if the general had promised first (%s)', async (hadPromised, words) => {
-  const night = new Night('road');
-  const { wait } = sit(night, 'P1');
-  async function ask(officer, n) {
-    expect(night.act(officer, { type: 'prepare', fort: 1, n, to: ['A1', 'A2'] })).toBeNull();
-    await wait(2000);
-    night.dutifully('A1', 'A2');
-    await wait(5000);
-  }
-  if (hadPromised) await ask('P1', 16);
-  await ask('P2', 23);
-  await ask('P1', 19);
-  expect(page()).toContain(words);
-});
+])(
+  'a refusal names the rival officer only if the general had first promised this officer (%s)',
+  async (hadPromised, words) => {
+    const night = new Night('road');
+    const { wait } = sit(night, 'P1');
+    async function ask(officer, n) {
+      expect(night.act(officer, { type: 'prepare', fort: 1, n, to: ['A1', 'A2'] })).toBeNull();
+      await wait(2000);
+      night.dutifully('A1', 'A2');
+      await wait(5000);
+    }
+    if (hadPromised) await ask('P1', 16);
+    await ask('P2', 23);
+    await ask('P1', 19);
+    expect(page()).toContain(words);
+  },
+);
 
-test('at the council a general has what they saw of each officer, and votes', async () => {
+test('in the vote on who the traitor is, a general sees how many letters each officer sent them, and can vote', async () => {
   const night = new Night('turncoat', { header: { turncoat: { seat: 'P2', at: 500 } } });
   const { wait, moves } = sit(night, 'A1');
   for (const n of [5, 8]) {
@@ -330,7 +333,7 @@ test('at the council a general has what they saw of each officer, and votes', as
   expect(moves).toEqual([{ type: 'accuse', seat: 'P2' }]);
 });
 
-test('a seat that is drawn afresh opens the letter that the general has been reading', async () => {
+test('a general’s screen that is rendered again reopens the letter that they were reading', async () => {
   const night = new Night('first');
   const { wait } = sit(night, 'A3');
   for (const fort of [3, 1]) {
@@ -343,7 +346,7 @@ test('a seat that is drawn afresh opens the letter that the general has been rea
   expect([reading, prompt()]).toEqual([expect.stringMatching(/^Crow/), reading]);
 });
 
-test('no other letter takes the place of one whose fort is taken in the middle of a reply', async () => {
+test('if a fort is taken while a general is replying about it, the next letter doesn’t open by itself', async () => {
   const night = new Night('first');
   const { wait } = sit(night, 'A3');
   for (const fort of [1, 4]) {
@@ -384,17 +387,20 @@ test.each([
     ['Write to general 2', 'Write to general 3'],
     ['A1', 'A3'],
   ],
-])('asking through a flood takes a second tap, after %j', async (ticks, to) => {
-  const night = new Night('storm', { header: { floods: [{ seat: 'A2', at: 1000, until: 20_000 }] } });
-  const { moves, wait } = sit(night, 'P1');
-  await wait(2000);
-  await tap(/^Ask with/);
-  expect([moves, warning()]).toEqual([[], expect.stringContaining('flooded road')]);
-  await tap(...ticks, /^Ask with/);
-  expect(moves).toMatchObject([{ type: 'prepare', to }]);
-});
+])(
+  'sending a prepare over a flooded road shows a warning, and a second tap sends it, after the taps %j',
+  async (ticks, to) => {
+    const night = new Night('storm', { header: { floods: [{ seat: 'A2', at: 1000, until: 20_000 }] } });
+    const { moves, wait } = sit(night, 'P1');
+    await wait(2000);
+    await tap(/^Ask with/);
+    expect([moves, warning()]).toEqual([[], expect.stringContaining('flooded road')]);
+    await tap(...ticks, /^Ask with/);
+    expect(moves).toMatchObject([{ type: 'prepare', to }]);
+  },
+);
 
-test('a turncoat’s night without a clock says how to end it, once it has dragged on', async () => {
+test('after three minutes of an untimed night with a traitor, the prompt says how the host can end it', async () => {
   const { march } = new Night('turncoat').header;
   const night = new Night('turncoat', { header: { march: { ...march, clock: 'none' }, night: undefined } });
   const { wait } = sit(night, 'A1');

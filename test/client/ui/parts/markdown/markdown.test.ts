@@ -21,7 +21,7 @@ test.each([
   ['n | quorum\n-|-:\n3 | 2', 'th, td', ['n', 'quorum', '3', '2']],
   ['**注意：**这里的**“多数派”**是*过半*的', 'strong, em', ['注意：', '“多数派”', '过半']],
   ['见https://example.org/a。然后', 'a', ['https://example.org/a']],
-])('%j has the elements %s', (text, selector, expected) => {
+])('%j renders the elements %s', (text, selector, expected) => {
   expect(texts(text, selector)).toEqual(expected);
 });
 
@@ -38,7 +38,7 @@ test.each([
   'n*2*k, 2**n or 2**k, (a+b)*c*d and max_round_seen',
   '~5 ms to ~9 ms',
   'a | b\n-|-\n1 | x || y',
-])('%j reads as it was typed', (text) => {
+])('%j is shown literally, not as markup', (text) => {
   const page = shown(text);
   expect(page.textContent).toBe(text);
   expect(page.querySelector('script, img, em, strong, a:not([href="https://example/"])')).toBeNull();
@@ -71,10 +71,13 @@ test.each([
   expect(texts(formula, 'p')).toEqual([formula.replaceAll('\n', '')]);
 });
 
-test.each(['|Q|', '|Q| > n/2', '2|Q| + |R|', '$|Q|$', '$P(a | b)$', '$\\|v\\|$'])('%s stays in its cell', (formula) => {
-  const table = `| ${formula} | b |\n|---|---|\n| 1 | ${formula} |\n|2|3|`;
-  expect(texts(table, 'th, td')).toEqual([formula, 'b', '1', formula, '2', '3']);
-});
+test.each(['|Q|', '|Q| > n/2', '2|Q| + |R|', '$|Q|$', '$P(a | b)$', '$\\|v\\|$'])(
+  'the formula %s stays in one table cell despite its vertical bars',
+  (formula) => {
+    const table = `| ${formula} | b |\n|---|---|\n| 1 | ${formula} |\n|2|3|`;
+    expect(texts(table, 'th, td')).toEqual([formula, 'b', '1', formula, '2', '3']);
+  },
+);
 
 test.each([
   ['$5 and **more** than $10', 'strong', ['more']],
@@ -86,7 +89,7 @@ test.each([
   ['\\*a\\* \\_b\\_ \\$5 \\[1\\]', 'p', ['*a* _b_ $5 [1]']],
   ['https://example.org/$a_b$', 'a[href$="/$a_b$"]', ['https://example.org/$a_b$']],
   ['Paxos**很重要**，(_a_) and “_b_”', 'strong, em', ['很重要', 'a', 'b']],
-])('beside formulas and prices, %j has the elements %s', (text, selector, expected) => {
+])('Markdown mixed with formulas or prices, %j, renders the elements %s', (text, selector, expected) => {
   expect(texts(text, selector)).toEqual(expected);
 });
 
@@ -97,7 +100,7 @@ test('a link says where it leads, and opens in a new tab', () => {
 });
 
 test.each(['>', '- ', '1. ', '> - ', '*a **b ', '[', '![', '[a](', '`a``', '**注', '$a ', '\\(', '|a'])(
-  '%j repeated is shown to its end, without deep nesting',
+  '%j repeated 300 times is rendered to its end, without deeply nested elements',
   (unit) => {
     const page = shown(`${unit.repeat(300)}end`);
     expect(page.textContent).toContain('end');
@@ -105,7 +108,7 @@ test.each(['>', '- ', '1. ', '> - ', '*a **b ', '[', '![', '[a](', '`a``', '**�
   },
 );
 
-test('a text is named by its first line', () => {
+test('firstLine returns a text’s first line without its markup', () => {
   expect(['\n# A *quorum*\nmore', '- one\n- two', '```\nx = 1\ny\n```', ''].map(firstLine)).toEqual([
     'A quorum',
     'one',

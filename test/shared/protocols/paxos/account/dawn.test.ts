@@ -23,7 +23,7 @@ const refereeAt = ({ header, events }, until: number) =>
 const hasArrived = ({ events }, { id }, before: number): boolean =>
   events.some(({ type, letter, seq }) => type === 'delivered' && letter === id && seq < before);
 
-test('every mistake is marked where it was made, and nothing else is', () => {
+test('the end-of-game table marks every mistake at its round and player, and marks nothing else', () => {
   const rules = new Set();
   for (const { id, record, account, table, armies } of GAMES) {
     const letters = refereeAt(record, Infinity).messages.letters;
@@ -55,7 +55,7 @@ test('every mistake is marked where it was made, and nothing else is', () => {
   expect(rules.size).toBeGreaterThan(17);
 });
 
-test('a general who carried a time had accepted it, and reported it in time for the later proposal', () => {
+test('a general credited with passing a time on had accepted it, and reported it before the later proposal', () => {
   const fates = new Set();
   for (const { id, record, verdict, carry, table } of GAMES.filter((one) => one.carry !== null)) {
     const { general, officer, from, into, fate } = carry;
@@ -74,7 +74,7 @@ test('a general who carried a time had accepted it, and reported it in time for 
   expect([...fates]).toEqual(expect.arrayContaining(['chosen', 'doubtful']));
 });
 
-test('an army’s source is what it had when it gave its order', () => {
+test('the summary bases each army’s attack on proof, an announcement or a guess, according to what it had then', () => {
   const kinds = new Set();
   for (const { id, record, armies } of GAMES) {
     for (const { army, value, source, hasErred } of armies) {
@@ -94,7 +94,7 @@ test('an army’s source is what it had when it gave its order', () => {
   expect(kinds).toEqual(new Set(['proof', 'guess', 'told']));
 });
 
-test('the judge confirms each what-if, which changes nothing before the move that it is about', () => {
+test('each what-if replay ends as claimed when judged, and changes nothing before the move that it is about', () => {
   const types = new Set();
   for (const { id, record, game, account, culprits } of GAMES) {
     const seats = seatsOf(record.header.armies);

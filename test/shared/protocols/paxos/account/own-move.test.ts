@@ -72,7 +72,7 @@ describe('the wrong move that “What if?” offers to a player who made none', 
   test.each([
     ['A2', { kind: 'refused', n: 1 }],
     ['P1', { kind: 'highest', value: '07:00', instead: '06:00' }],
-  ])('of %s in the crossing scene leaves army 1 alone at 06:00', (seat, move) => {
+  ])('makes army 1 attack alone at 06:00, for %s in the crossing scene', (seat, move) => {
     expect(moveOf(CROSSING, seat)).toMatchObject({ ...move, sideLine: { army: 1, value: '06:00' } });
   });
 
@@ -112,7 +112,7 @@ describe('the wrong move that “What if?” offers to a player who made none', 
     expect(moveOf(record, 'P2')).toBeNull();
   });
 
-  test('gets no what-if line if it could have done no harm', () => {
+  test('comes without a what-if replay if it could have done no harm', () => {
     expect(moveOf(CROSSING, 'A1')).toMatchObject({ kind: 'reported', sideLine: null });
   });
 
@@ -130,7 +130,7 @@ describe('the wrong move that “What if?” offers to a player who made none', 
   });
 });
 
-test('the judge confirms every claim about random games with mistakes, losses and raids', () => {
+test('in random games with mistakes, losses and raids, the judge confirms every what-if in which an army attacks alone', () => {
   let [claims, risks] = [0, 0];
   for (const seed of seedsFrom(1, 600)) {
     const record = sloppyGame('paxos', seed);
@@ -151,12 +151,15 @@ test.each([
   ['A2', 3],
   ['P1 P2 A1 A2', 3],
   ['P2 A3', 5],
-])('most people in cunning battles get a confirmed claim: %s of %i armies', async (people, armies) => {
-  const seats = people.split(' ');
-  const moves = [];
-  for (const seed of seedsFrom(1, 40)) {
-    const record = await playBattle({ seed: `own ${seed}`, seats, settings: { armies } });
-    moves.push(...seats.map((seat) => moveOf(record, seat)));
-  }
-  expect(moves.filter((move) => move?.sideLine).length / moves.length).toBeGreaterThan(0.7);
-});
+])(
+  'against the automatic red army, most players get a confirmed what-if: seats %s, %i armies',
+  async (people, armies) => {
+    const seats = people.split(' ');
+    const moves = [];
+    for (const seed of seedsFrom(1, 40)) {
+      const record = await playBattle({ seed: `own ${seed}`, seats, settings: { armies } });
+      moves.push(...seats.map((seat) => moveOf(record, seat)));
+    }
+    expect(moves.filter((move) => move?.sideLine).length / moves.length).toBeGreaterThan(0.7);
+  },
+);

@@ -32,7 +32,7 @@ describe('blame', () => {
     expect(GAMES).toHaveLength(60);
   });
 
-  test('a repaired blame set always gives agreement', () => {
+  test('correcting all the blamed moves always restores agreement', () => {
     for (const { seed, game, blame } of GAMES) {
       expect(agreementHolds(mended(game, blame).referee), `seed ${seed}`).toBe(true);
     }
@@ -63,7 +63,7 @@ describe('blame', () => {
     }
   });
 
-  test('repairing nothing changes nothing', () => {
+  test('correcting an empty set of moves leaves the game’s events unchanged', () => {
     for (const { seed, game } of GAMES) expect(mended(game, []).events, `seed ${seed}`).toEqual(game.events);
   });
 

@@ -18,7 +18,7 @@ describe.each([
 ])('players who %s', (_, slips, wire, expected) => {
   const met = new Set();
 
-  test.each(seedsFrom(1, 200))('seed %i: each fort’s live verdict is the judge’s on its record', (seed) => {
+  test.each(seedsFrom(1, 200))('seed %i: each fort’s live result matches the judge’s verdict on its record', (seed) => {
     const night = randomNight(seed, slips, wire);
     const { record } = readRecord([march], night.text);
     const { referee } = night.game.state;

@@ -12,7 +12,7 @@ function nightAt(fort) {
   return Object.assign(new ScriptedNight('first', { rules: { edition: undefined } }), { fort });
 }
 
-test('keeping a promise against a lower proposal is credited, even if the fort stands', () => {
+test('a general is credited for refusing a lower proposal, even if the fort is not taken', () => {
   const night = nightAt(1);
   night.ask('P1', 4, PAIR);
   night.ask('P2', 5, PAIR);
@@ -20,7 +20,7 @@ test('keeping a promise against a lower proposal is credited, even if the fort s
   expect(deedsOf(night.dawn(), 'A1')).toEqual([['refused']]);
 });
 
-test('taking a fort that its owner had proved is no rescue', () => {
+test('taking another officer’s fort earns no rescue credit if that officer already had proof', () => {
   const night = nightAt(1);
   night.ask('P1', 4, PAIR);
   night.propose('P1', 4, '06:00', PAIR);
@@ -29,7 +29,7 @@ test('taking a fort that its owner had proved is no rescue', () => {
   expect(deedsOf(night.dawn(), 'A1', 'P1', 'P2')).toEqual([['voted'], [], ['took']]);
 });
 
-test('a fort beyond the gap scores nothing, but its takers are credited', () => {
+test('a fort taken while an earlier one still stands scores nothing, but its takers are credited', () => {
   const night = nightAt(2);
   night.take('P1', 4);
   const account = night.dawn();
@@ -52,7 +52,7 @@ test('those who only kept the rules are credited with that, and those who never 
   expect([...credits]).toEqual(['P1 served', 'A1 served', 'A2 served']);
 });
 
-test('taking a fort by outbidding its owner is no rescue, and the owner has not led there', () => {
+test('outbidding a fort’s officer earns no rescue credit, and the outbid officer gets no credit for leading', () => {
   const night = Object.assign(new ScriptedNight('raids'), { fort: 1 });
   night.askLong('P1', 22, [1, 4], PAIR);
   night.ask('P2', 23, PAIR);

@@ -24,7 +24,7 @@ test.each([
   ['a shortened road', '"forts":12', '"forts":2', 'unknown-fort'],
   ['a move at a fort beyond the road', /"fort":\d+/, '"fort":40', 'unknown-fort'],
   ['an unknown night', '"night":"turncoat"', '"night":"noon"', 'bad-field'],
-])('%s is refused at its line', (_, before, after, code) => {
+])('a march record with %s is refused with the right error code', (_, before, after, code) => {
   expect(judgeText(PROTOCOLS, text.replace(before, after))).toMatchObject({ ok: false, flaw: { code } });
 });
 

@@ -55,24 +55,27 @@ const TABLES = [
   { armies: 5, left: ['A1', 'A2', 'A3'], both: 'A3', right: ['A3', 'A4', 'A5'] },
 ];
 
-test.each(Object.keys(SLIPS))('%s: a mistake that did no harm could have split the fort', (rule) => {
-  for (const table of TABLES) {
-    const night = Object.assign(new ScriptedNight('first', { armies: table.armies }), { fort: table.armies + 1 });
-    SLIPS[rule](night, table);
-    const { nearMiss } = night.dawn().forts.at(-1);
-    expect(nearMiss?.mistake.rule, `${table.armies} armies`).toBe(rule);
-    expectReal(nearMiss);
-  }
-});
+test.each(Object.keys(SLIPS))(
+  'a harmless violation of rule %s gets a what-if in which two times are chosen for the fort',
+  (rule) => {
+    for (const table of TABLES) {
+      const night = Object.assign(new ScriptedNight('first', { armies: table.armies }), { fort: table.armies + 1 });
+      SLIPS[rule](night, table);
+      const { nearMiss } = night.dawn().forts.at(-1);
+      expect(nearMiss?.mistake.rule, `${table.armies} armies`).toBe(rule);
+      expectReal(nearMiss);
+    }
+  },
+);
 
-test('O1: nothing is shown for a proposal under the lowest number, which no earlier choice can contradict', () => {
+test('a proposal without promises (O1) gets no near-miss what-if under the lowest number, where it can do no harm', () => {
   const night = new ScriptedNight();
   night.propose('P1', 1, '06:00', ['A1']);
   const { mistakes, forts } = night.dawn();
   expect([mistakes.length, forts.at(-1).nearMiss]).toEqual([1, null]);
 });
 
-test('every near miss of a random night passes the judge', () => {
+test('the judge confirms every near-miss what-if from random nights', () => {
   const forts = seedsFrom(1, 100).flatMap((seed) => accountOfNight(randomNight(seed, true)).forts);
   const found = forts.flatMap(({ nearMiss }) => nearMiss ?? []);
   expect(found.length).toBeGreaterThan(5);

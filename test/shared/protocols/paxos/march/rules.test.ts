@@ -46,8 +46,8 @@ function take(night, fort) {
   night.wait(1000);
 }
 
-describe('the road', () => {
-  test('the army stops at the first fort left standing, and the night ends once none is', () => {
+describe('a night of the march, along a road of forts', () => {
+  test('progress counts only up to the first fort not taken, and the night ends once all are taken', () => {
     const night = new Night('first');
     for (const fort of [1, 3, 4]) take(night, fort);
     expect(verdictOf(night)).toMatchObject({ taken: 1, banners: [1, 0, 0] });
@@ -59,7 +59,7 @@ describe('the road', () => {
 
   const unproven = { type: 'attack', fort: 1, n: 4, value: '06:00', evidence: [] };
 
-  test('an attack without proof is blocked when guided, and routs the army in the first edition', () => {
+  test('an attack without proof is blocked at the guided level, and routs the army under the old rules (wire 7)', () => {
     expect(new Night('first', { level: 'guided' }).act('P1', unproven)).toMatchObject({ code: 'blocked' });
     const night = new Night('first', { wire: 7 });
     night.act('P1', unproven);
@@ -78,7 +78,7 @@ describe('the road', () => {
     expect(verdictOf(night)).toMatchObject({ taken: 1, violations: [{ rule: 'O7', by: 'P2' }] });
   });
 
-  test('conflicting orders end the night, but a split that nobody has heard of doesn’t', () => {
+  test('conflicting attack orders end the night, but two chosen times that nobody has heard of don’t', () => {
     const night = new Night('first');
     const rounds = [
       ['P1', 4, '06:00'],
@@ -96,14 +96,14 @@ describe('the road', () => {
     expect(night.game.ended).toBe(true);
   });
 
-  test('when two officers claim a fort at once, everyone takes it for the same one’s', () => {
+  test('when two officers claim a fort at once, every player sees the same officer as its claimant', () => {
     const night = new Night('road');
     for (const seat of ['P3', 'P2']) night.act(seat, { type: 'signal', fort: 1, say: 'mine' });
     night.wait(2000);
     expect(new Set(night.seats.map((seat) => night.views[seat].pages[0].signal.by))).toEqual(new Set(['P2']));
   });
 
-  test('everyone sees a flood, and only the horse gets through it', () => {
+  test('everyone sees that a general is cut off by a flood, and only a reply sent by horse gets through', () => {
     const night = new Night('first', { header: { floods: [{ seat: 'A1', at: 2000, until: 60_000 }] } });
     for (const fort of [1, 2]) night.act('P1', ask(fort, ['A1']));
     night.wait(3000);
@@ -114,7 +114,7 @@ describe('the road', () => {
     expect([repliesAt(night, walked), repliesAt(night, ridden), night.views.P3.flood.seat]).toEqual([[], ['A1'], 'A1']);
   });
 
-  test('a harmless slip costs the third star', () => {
+  test('a harmless mistake costs the star for clean play', () => {
     const night = new Night('first');
     take(night, 1);
     night.act('P1', ask(2));
@@ -124,7 +124,7 @@ describe('the road', () => {
   });
 
   test.each([3, 4, 5])(
-    'with %i armies, the vanguard kept the rules and left every officer conflicting votes',
+    'with %i armies, the votes preset before the night break no rule, and conflict at a fort of every officer',
     (armies) => {
       const night = new Night('road', { armies });
       const { violations, forts } = verdictOf(night);
@@ -140,7 +140,7 @@ describe('the road', () => {
   );
 });
 
-describe('what the forts share', () => {
+describe('messengers, horses and raids across the forts of a march', () => {
   test('a messenger is away until the reply comes, or until it is replaced', () => {
     const night = new Night('first');
     night.act('P1', ask(1));
@@ -190,7 +190,7 @@ describe('what the forts share', () => {
   });
 });
 
-describe('a long letter', () => {
+describe('a long letter (one prepare for several forts)', () => {
   const long = (forts, n = 4, to = ALL) => ({ type: 'long-prepare', forts, n, to });
   const calm = () => new Night('raids', { header: { raids: [] } });
   function exchange(night, officer, move) {
@@ -254,7 +254,7 @@ describe('a long letter', () => {
   });
 });
 
-describe('the turncoat', () => {
+describe('the turncoat (an officer who secretly works against the team)', () => {
   function betrayed(seat) {
     const night = new Night('turncoat', { header: { turncoat: { seat, at: 500 } } });
     night.wait(ACCUSE_FROM_MS);
@@ -297,7 +297,7 @@ describe('the turncoat', () => {
     ['accuses nobody on a tie', ['A1', 'A2', 'P1'], ['A3', 'P2', 'P3'], 60_000, undefined],
     ['runs out without a majority', ['A1'], [], 60_000, undefined],
   ])(
-    'faces a council when the clock runs out, which takes only votes and %s',
+    'faces a final vote when the clock runs out, which allows no other moves and %s',
     (_, voters, dissenters, length, accused) => {
       const night = betrayed('P2');
       night.wait(night.header.night.at - ACCUSE_FROM_MS);
@@ -312,7 +312,7 @@ describe('the turncoat', () => {
     },
   );
 
-  test.each(['P2', 'P3'])('faces no council after an accusation of %s', (seat) => {
+  test.each(['P2', 'P3'])('faces no final vote if the team has already accused %s', (seat) => {
     const night = betrayed('P2');
     vote(night, seat, ...ALL);
     night.wait(night.header.night.at - ACCUSE_FROM_MS);
@@ -327,14 +327,14 @@ describe('the turncoat', () => {
   });
 });
 
-describe('the turncoat of the first edition', () => {
+describe('the turncoat under the old rules (wire version 7)', () => {
   function betrayed(seat = 'P2') {
     const night = new Night('turncoat', { wire: 7, header: { turncoat: { seat, at: 1000 } } });
     night.wait(1000);
     return night;
   }
 
-  test('stops writing, and an ambush captures one reply on foot but none by horse', () => {
+  test('cannot send letters, and can lay an ambush that captures one reply on foot but none by horse', () => {
     const night = betrayed();
     expect(night.act('P2', ask(2))).toMatchObject({ code: 'not-your-act' });
     expect(night.act('P3', { type: 'ambush', fort: 1 })).toMatchObject({ code: 'not-your-act' });

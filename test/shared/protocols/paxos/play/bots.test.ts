@@ -8,7 +8,7 @@ import { seedsFrom } from '../../../../support/seeds.ts';
 const seeds = seedsFrom(0, 60).map((seed) => `seed ${seed}`);
 
 describe('honest bots', () => {
-  test('in a calm valley they reach consensus, know it, and win an earned victory', () => {
+  test('with no message faults they reach consensus, know it, and win an earned victory', () => {
     for (const seed of seeds) {
       const { header, events } = playWithBots(newPlay(headerFor(seed)));
       const verdict = judgeRecord({ header, events });
@@ -45,7 +45,7 @@ describe('honest bots', () => {
     expect(battle.armies.every(({ justified }) => justified)).toBe(true);
   });
 
-  test('a game that was played here is a record: it is read back as it was written', () => {
+  test('the record of their game round-trips through writeRecord and readRecord', () => {
     const { header, events } = playWithBots(newPlay(headerFor('record', { capture: 0.1, copy: 0.2 })));
     expect(readRecord(writeRecord({ header, events }))).toEqual({ ok: true, record: { header, events } });
   });

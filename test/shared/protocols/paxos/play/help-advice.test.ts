@@ -47,7 +47,7 @@ describe('advice', () => {
     expect(given).toBeGreaterThan(10_000);
   });
 
-  test('for an officer never breaks a rule, except O6 for a number not known to be taken', () => {
+  test('for an officer never breaks a rule, except by reusing a number that they could not know was taken (O6)', () => {
     const types = new Set<string>();
     for (const game of GAMES) {
       const watched = new WatchedGame(game);
@@ -73,7 +73,7 @@ describe('advice', () => {
     expect([...types].sort()).toEqual(['accept', 'announce', 'claim', 'order', 'prepare']);
   });
 
-  test('a general with no request before it has nothing to do', () => {
+  test('for a general who has received no request is to write nothing and send nothing', () => {
     const play = newPlay(headerFor('idle'));
     act(play, { type: 'announce', to: ['A1'], value: '06:00' }, { role: 'player', seat: 'P1' }, 0);
     act(play, { type: 'arrive' }, { role: 'clock' }, 60_000);
@@ -110,10 +110,13 @@ describe('advice', () => {
     test.each([
       ['guided', false],
       ['coached', true],
-    ] as const)('may take a higher one at once: %s, among people: %s', (level, company) => {
-      const view = refused(level);
-      expect(adviceForOfficer(view, view.lastSentAt, company)).toEqual(HIGHER);
-    });
+    ] as const)(
+      'is advised to retry with a higher number at once (level: %s, playing with other people: %s)',
+      (level, company) => {
+        const view = refused(level);
+        expect(adviceForOfficer(view, view.lastSentAt, company)).toEqual(HIGHER);
+      },
+    );
 
     test('at the guided level among people, is advised to retry only after the rival has had time to finish', () => {
       const view = refused('guided');
@@ -122,7 +125,7 @@ describe('advice', () => {
     });
   });
 
-  test('who claimed and announced too early is advised to do both again, with proof', () => {
+  test('for an officer who claimed and announced a time too early is to do both again, with proof', () => {
     const play = newPlay(headerFor('early'));
     const by = (seat: Seat, command: PlayerCommand) => act(play, command, { role: 'player', seat }, play.state.at);
     const wait = () => act(play, { type: 'arrive' }, { role: 'clock' }, play.state.at + 60_000);

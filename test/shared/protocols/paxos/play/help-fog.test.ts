@@ -57,7 +57,7 @@ test.each(Object.entries(HELP))('fog: what a player cannot know does not change 
   expect(compared).toBeGreaterThan(100);
 });
 
-test('fog: what a player cannot know does not change their table', () => {
+test('fog: what a player cannot know does not change their table of rounds', () => {
   function tableOf(seat: Seat, game: RandomGame) {
     const watched = new WatchedGame(game);
     for (const event of game.events) watched.take(event);

@@ -15,7 +15,7 @@ const HIDDEN = new Set(['O6', 'X1']);
 const plain = ({ rule, severity }: Pick<Hint, 'rule' | 'severity'>) => `${rule} ${severity}`;
 
 describe('hintsOn', () => {
-  test('predicts the referee’s findings for every move, except O6 and X1', () => {
+  test('predicts the referee’s findings for every move, except reused numbers (O6) and unproven attacks (X1)', () => {
     const said = new Set<string>();
     for (const { event, view, command, referee, where } of acts(GAMES)) {
       const remarks = hintsOn(view, command);
@@ -38,7 +38,7 @@ describe('hintsOn', () => {
     expect([on(2), on(3)]).toMatchObject([[{ rule: 'O6', sentence: 'O6_foreign', certain: false }], []]);
   });
 
-  test('O6: warns only of a number that a received letter named, and the referee mostly agrees', () => {
+  test('warns of a reused number (O6) only if a received letter named it, and the referee mostly agrees', () => {
     const agrees = { said: 0, found: 0, unseen: 0 };
     for (const { event, view, command, referee } of acts(GAMES)) {
       const remark = hintsOn(view, command).find(({ rule }) => rule === 'O6');
@@ -64,7 +64,7 @@ describe('hintsOn', () => {
     expect(agrees.unseen).toBeGreaterThan(20);
   });
 
-  test('X1: warns of an attack that the player has no proof or announcement for, even if their army has', () => {
+  test('warns of an attack that the player has no proof or announcement for (X1), even if their army has', () => {
     let more = 0;
     for (const { event, view, command, referee, where } of acts(GAMES)) {
       if (event.type !== 'ordered' || event.value === null) continue;
@@ -90,7 +90,7 @@ describe('hintsOn', () => {
     }
   });
 
-  test('O4: names the highest of the reports held for the number', () => {
+  test('names the highest-numbered report when the officer proposes a lower report’s time (O4)', () => {
     for (const { view, command } of acts(GAMES)) {
       const remark = hintsOn(view, command).find(({ rule }) => rule === 'O4');
       if (remark === undefined || command.type !== 'accept') continue;
@@ -101,7 +101,7 @@ describe('hintsOn', () => {
     }
   });
 
-  test('O8: warns only once, however many more seats the announcement goes to', () => {
+  test('warns of an unproven announcement (O8) only once, however many more seats it goes to', () => {
     const play = newPlay(headerFor('once'));
     const said: PlayerCommand = { type: 'announce', to: ['A2'], value: '06:00' };
     expect(hintsOn(viewOf(play, 'P1'), said)).toMatchObject([{ rule: 'O8', certain: true, facts: { time: '06:00' } }]);
@@ -109,7 +109,7 @@ describe('hintsOn', () => {
     expect(hintsOn(viewOf(play, 'P1'), { ...said, to: ['A3'] })).toEqual([]);
   });
 
-  test('O8: in a game of announcements only, anybody may name a time', () => {
+  test('does not warn of an unproven announcement (O8) in a game of announcements only', () => {
     const view = viewOf(newPlay(headerFor('alone', {}, { letters: 'announcements' })), 'P1');
     expect(hintsOn(view, { type: 'announce', to: ['P2'], value: '06:00' })).toEqual([]);
   });

@@ -19,7 +19,7 @@ function attempt(table: SceneTable, move: PlayerCommand): readonly [string, bool
   return [hints.map(({ rule }) => rule).join(), blocked];
 }
 
-test('G1: a lower promise passes while the notebook keeps the higher one, and is blocked if it doesn’t', () => {
+test('guided play allows promising a lower number (G1) only if the notebook keeps the higher promise', () => {
   const table = guided('A2');
   const re = waiting(table);
   table.follow(() => table.view.notebook.promised === 2);
@@ -28,7 +28,7 @@ test('G1: a lower promise passes while the notebook keeps the higher one, and is
   expect(attempt(table, { type: 'answer', re, entry: {}, reply })).toEqual(['G1', false]);
 });
 
-test('D1: a raised promise passes, and excuses no later mistake', () => {
+test('guided play allows raising the notebook’s promise unasked (D1), but still blocks a later mistake', () => {
   const table = guided('A2');
   expect(attempt(table, { type: 'write', entry: { promised: 9 } })).toEqual(['D1', false]);
   const answer = { type: 'answer', re: waiting(table) } as const;
@@ -37,7 +37,7 @@ test('D1: a raised promise passes, and excuses no later mistake', () => {
   expect(attempt(table, { ...answer, entry: { promised: 1 }, reply })).toEqual(['', false]);
 });
 
-test('D2: a vote without a reply passes', () => {
+test('guided play allows a general to vote without replying (D2)', () => {
   const table = guided('A1');
   table.follow(() => unansweredRequests(table.view)[0]?.kind === 'accept');
   const entry = { accepted: { n: 1, value: '06:00' } };
@@ -45,14 +45,14 @@ test('D2: a vote without a reply passes', () => {
   expect(table.follow().ended).toBe(true);
 });
 
-test('D3: a lower number passes', () => {
+test('guided play allows an officer to prepare a lower number than before (D3)', () => {
   const table = guided('P1');
   table.do({ type: 'prepare', to: ['A1'], n: 3 });
   expect(attempt(table, { type: 'prepare', to: ['A1'], n: 1 })).toEqual(['D3', false]);
   expect(table.follow().ended).toBe(true);
 });
 
-test('G10: a rejection that also lowers the notebook’s promise is unsafe, so it stays blocked', () => {
+test('guided play blocks a rejection that also lowers the notebook’s promise (G10)', () => {
   const table = guided('A2');
   table.follow(() => unansweredRequests(table.view)[0]?.kind === 'accept');
   const answer = { type: 'answer', re: waiting(table), reply: { kind: 'reject', promised: 2 } } as const;

@@ -82,23 +82,26 @@ function randomLine(played, seed, mayErr) {
   return record;
 }
 
-describe.each(Object.entries(GAMES))('from %s', (_, gameOf) => {
-  test.each(seedsFrom(1, 150))('any line exports with its verdict, and leaves the game as played: seed %i', (seed) => {
-    const played = gameOf(seed, 0.1);
-    const text = writeRecord(played);
-    const open = randomLine(played, seed, true);
-    for (const game of [open, finished(open, played)]) {
-      const record = recordOfLine(played, sideLineOf(played, game.events));
-      const read = readRecord(writeRecord(record));
-      expect(read.flaw).toBeUndefined();
-      expect(judgeRecord(read.record)).toEqual({ ...judgeRecord(game), record: record.header.id });
-      expect(record.header.id).not.toBe(played.header.id);
-      // The replay draws the letters that the engine has under way.
-      const { messengers } = boardAfter(game, Infinity).state;
-      expect(sessionIndexOf(read.record).drawing.flights.open.size).toBe(messengers.size);
-    }
-    expect(writeRecord(played)).toBe(text);
-  });
+describe.each(Object.entries(GAMES))('what-if moves on a replay, starting from %s', (_, gameOf) => {
+  test.each(seedsFrom(1, 150))(
+    'any sequence of moves exports with the same verdict, and leaves the original game unchanged: seed %i',
+    (seed) => {
+      const played = gameOf(seed, 0.1);
+      const text = writeRecord(played);
+      const open = randomLine(played, seed, true);
+      for (const game of [open, finished(open, played)]) {
+        const record = recordOfLine(played, sideLineOf(played, game.events));
+        const read = readRecord(writeRecord(record));
+        expect(read.flaw).toBeUndefined();
+        expect(judgeRecord(read.record)).toEqual({ ...judgeRecord(game), record: record.header.id });
+        expect(record.header.id).not.toBe(played.header.id);
+        // The replay draws the letters that the engine has under way.
+        const { messengers } = boardAfter(game, Infinity).state;
+        expect(sessionIndexOf(read.record).drawing.flights.open.size).toBe(messengers.size);
+      }
+      expect(writeRecord(played)).toBe(text);
+    },
+  );
 
   test.each(seedsFrom(1000, 250))('correct moves keep agreement, and correct players reach it: seed %i', (seed) => {
     const played = gameOf(seed, 0);
@@ -110,7 +113,7 @@ describe.each(Object.entries(GAMES))('from %s', (_, gameOf) => {
   });
 });
 
-test('O4: the tempting move that the board offers breaks agreement', () => {
+test('the board offers a proposal that ignores the highest report (O4), and playing it breaks agreement', () => {
   const board = boardAfter(CROSSING, 47);
   const results = officerMoves(board, 'P1').map((move) => [
     previewOf(board, 'P1', move).breaks,
@@ -139,7 +142,7 @@ test('any letter that arrived in a battle can be lost afterwards, without a mist
   }
 });
 
-test('if nothing is changed, finishing makes the same choices as the game did', () => {
+test('playing a game out automatically from any point, with no changes, chooses the same times as the original', () => {
   const choices = (record) => judgeRecord(record).chosen.map(({ n, value }) => `${n} ${value}`);
   for (const played of [CROSSING, ...BATTLES])
     for (const { seq } of [{ seq: 0 }, ...played.events.filter(({ type }) => type === 'answered')])

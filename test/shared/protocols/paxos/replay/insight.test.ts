@@ -17,12 +17,12 @@ function insight(name: string, seat: Seat) {
   return insightOf(sessionIndexOf(record), judgeRecord(record), seat);
 }
 
-test('without a record, the insight comes from the verdict alone', () => {
+test('without a record, insightOf tells from the verdict alone that an officer knew the chosen time', () => {
   const verdict = judgeRecord(example('story-crossing'));
   expect(insightOf(null, verdict, 'P2')).toEqual({ type: 'knew', by: [] });
 });
 
-test('the insight names the generals whose replies gave an officer proof, and gives a general none', () => {
+test('insightOf names the generals whose replies gave an officer proof, and names none for a general', () => {
   expect(insight('story-crossing', 'P2')).toEqual({ type: 'knew', by: ['A2', 'A3'] });
   expect(insight('story-sequential', 'P2')).toEqual({ type: 'knew', by: ['A1', 'A2'] });
   expect(insight('story-crossing', 'A1')).toEqual({ type: 'general' });

@@ -90,7 +90,7 @@ describe('mistakesIn', () => {
     );
   });
 
-  test('X1: every unproven attack that the judge finds is one for whoever ordered it', () => {
+  test('lists every unproven attack (X1) that the judge finds as a mistake of the player who ordered it', () => {
     let count = 0;
     for (const { seed, record, logs } of GAMES) {
       for (const { seq, by } of judgeRecord(record).violations.filter(({ rule }) => rule === 'X1')) {
@@ -105,7 +105,7 @@ describe('mistakesIn', () => {
     expect(count).toBeGreaterThan(10);
   });
 
-  test('finds none in correct play, except X1 for an order that only the army’s other player could justify', () => {
+  test('finds none in correct play, except an attack order that only the army’s other player could justify (X1)', () => {
     for (const seed of SEEDS.slice(0, 40)) {
       for (const log of played(seed, 0).logs) {
         const rules = mistakesIn(log).flatMap(({ remarks }) => remarks.map(({ rule }) => rule));

@@ -23,7 +23,7 @@ const SEEDS = seedsFrom(1, 260);
 const BROKEN = SEEDS.map(random).filter((record) => judgeRecord(record).outcome === 'broken');
 
 describe('the corrected game', () => {
-  test('the stubborn officer commits the reported time, and both generals vote for that', () => {
+  test('makes the stubborn officer propose the reported time, and both generals vote for it', () => {
     const { index, changes } = corrected(example('story-stubborn'), new Set([48]));
     const told = changes.map(({ seq, was, now }) => `${seq} ${was.type}${now === null ? ' gone' : ''}`);
     expect(told).toEqual(['48 sent', '49 sent', '52 answered', '53 answered', '56 claimed']);
@@ -43,7 +43,7 @@ describe('the corrected game', () => {
   });
 });
 
-test('a corrected game has no guess that the game as played didn’t have', () => {
+test('correcting a game adds no unproven claim, announcement or order that the original didn’t have', () => {
   for (const record of BROKEN) {
     const { blame, violations } = judgeRecord(record);
     const after = judgeRecord(repairedGame(record, new Set(blame.map(({ seq }) => seq))));

@@ -9,7 +9,7 @@ const QUESTIONS = CONCEPTS.flatMap((concept) =>
 );
 const cellsOf = (question) => questionTable(question).flatMap((row) => row.cells.map((cell) => ({ ...row, ...cell })));
 
-test('a question’s table has no verdict and no inferred cell', () => {
+test('the table of rounds shown with a question has no verdict and no inferred cell', () => {
   const telling = QUESTIONS.flatMap(cellsOf).filter(
     ({ verdict, shutBy, broke, state }) => verdict ?? shutBy ?? broke ?? ['passed', 'supposed'].includes(state),
   );
@@ -27,13 +27,13 @@ test('an officer’s table has exactly the acceptances and the promises that its
   }
 });
 
-test('a question about a report does not show that report in an earlier promise', () => {
+test('the table for a question about what to report does not reveal the answer in an earlier promise', () => {
   const cells = QUESTIONS.filter(({ prompt }) => prompt.form === 'report').flatMap(cellsOf);
   expect(cells.filter(({ state }) => state === 'promised')).not.toEqual([]);
   expect(cells.filter(({ promise }) => promise !== undefined)).toEqual([]);
 });
 
-test('a late promise has its cell, although the position leaves out its prepare', () => {
+test('a stale promise has a cell in the table, even if the question leaves out its prepare', () => {
   const stale = { id: 'b', re: 'a', kind: 'promise', from: 'A2', to: 'P1', n: 1, accepted: null };
   const position = { armies: 3, seat: 'P1', letters: [stale, stale], votes: null, notebook: null };
   expect(cellsOf({ prompt: { form: 'promises-needed', n: 4 }, position })).toContainEqual(

@@ -62,7 +62,7 @@ function newClaims() {
   return { check, kinds: () => Object.keys(counts).sort().join(' '), untrue: () => untrue.slice(0, 5) };
 }
 
-describe('a player’s table', () => {
+describe('a player’s table of rounds', () => {
   test('never contradicts the record of a correct game', () => {
     const { check, kinds, untrue } = newClaims();
     for (const record of CORRECT) {
@@ -106,7 +106,7 @@ describe('a player’s table', () => {
     expect(kinds()).toBe('accepted chosen numbers officer passed promised refused report ruled-out shut unasked value');
   });
 
-  test('shows nothing that a raid has burnt', () => {
+  test('shows nothing from letters that were lost in a raid', () => {
     let burnt = 0;
     for (const record of ALL) {
       for (const seat of new Set(record.events.flatMap((event) => (event.type === 'crashed' ? event.seat : [])))) {
@@ -142,8 +142,8 @@ describe('a player’s table', () => {
   });
 });
 
-describe('supposing', () => {
-  test('never favours a time that the referee would reject', () => {
+describe('hypothetical votes in an officer’s table of rounds', () => {
+  test('never mark a time as would-be chosen if the referee would reject proposing it', () => {
     const { check, kinds, untrue } = newClaims();
     for (const record of ALL) {
       for (const { view, referee, where } of moments(record, isProposer)) {
@@ -160,7 +160,7 @@ describe('supposing', () => {
     expect([untrue(), kinds()]).toEqual([[], 'would-be']);
   });
 
-  test('agrees with the search for games that fit the officer’s letters', () => {
+  test('give verdicts that agree with a search for games that fit the officer’s letters', () => {
     const { check, kinds, untrue } = newClaims();
     for (const record of CORRECT.filter(({ events }) => events.every(({ type }) => type !== 'crashed'))) {
       for (const { view, referee, where } of moments(record, isProposer)) {
@@ -187,19 +187,19 @@ describe('supposing', () => {
     P2 prepare 2 -> A1 A2 A3\ndeliver prepare 2\nA1 A2 A3 promise\ndeliver A2 promise 2\ndeliver A3 promise 2
     P2 accept 2 07:00 -> A1 A2 A3\n`;
 
-  test('doesn’t rule an officer’s own proposal out because other promises arrive after a raid', () => {
+  test('don’t rule out an officer’s own proposal because other promises arrive after a raid', () => {
     const record = scene(`${REPORTED}deliver A1 promise 2\ndeliver again A2 promise 2`);
     const view = viewIn(withEvents(record, record.events.length - 2, ...raidOn('P2')), 'P2');
     expect(supposingAll(view).at(-1)).toMatchObject({ n: 2, verdict: 'would-be' });
   });
 
-  test('leaves a proven row chosen', () => {
+  test('leave a round marked as chosen if the officer has proof of it', () => {
     const view = viewIn(scene(`${REPORTED}deliver accept 2\nA2 A3 accept\ndeliver accepted 2`), 'P2');
     expect(supposingAll(view)).toMatchObject([{ verdict: 'chosen', cells: [{ state: 'supposed' }, {}, {}] }]);
   });
 });
 
-describe('a whole game’s table', () => {
+describe('a whole game’s table of rounds', () => {
   const GAMES = ALL.map(judged);
 
   test('has the referee’s votes, choices and proofs, halfway and at the end', () => {
@@ -231,7 +231,7 @@ describe('a whole game’s table', () => {
     }
   });
 
-  test('when asked for more, folds one more row at a time, the first choice late and the kept round never', () => {
+  test('collapses one more row at each request, the first chosen round late and the pinned round never', () => {
     for (const { id, game, account } of GAMES) {
       const table = wholeGameTable(game, account.mistakes);
       if (new Set(table.map(({ n }) => n)).size < table.length) continue;
@@ -244,7 +244,7 @@ describe('a whole game’s table', () => {
     }
   });
 
-  test('folds only rows that don’t matter, and only while it is too high', () => {
+  test('collapses only unimportant rows, and only while the table is too tall', () => {
     let folds = 0;
     for (const { id, game, account } of GAMES) {
       const table = wholeGameTable(game, account.mistakes);
