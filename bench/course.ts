@@ -7,7 +7,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { chromium } from '@playwright/test';
-import { CORE_COUNTS } from '../shared/learning/course/core-counts.ts';
+import { CORE_PATH_EFFORT } from '../shared/learning/course/core-counts.ts';
 import { FIRST_TRACK, trackOf, COURSE_ITEMS, TRACKS } from '../shared/learning/course/course.ts';
 import { minutesFor } from '../shared/learning/course/duration.ts';
 import { BUILT_SERVER, buildIfStale } from '../tools/build.ts';
@@ -66,7 +66,7 @@ function rewrite(file: string, part: RegExp, text: string): void {
 if (options.write === true) {
   const lines = COURSE_ITEMS.flatMap((item) => {
     const { id } = item;
-    const counts = trackOf(item) === track ? visits.get(id) : CORE_COUNTS[id];
+    const counts = trackOf(item) === track ? visits.get(id) : CORE_PATH_EFFORT[id];
     if (counts === undefined) return [];
     const { presses, words, filmSeconds } = counts;
     const key = id.includes('-') ? `'${id}'` : id;

@@ -123,7 +123,7 @@ export interface MoveCsvColumns<Event = GameEvent> {
 /** How a game of many instances is split into ordinary games. They are numbered from 1. */
 export interface InstanceSplitter<View = PlayerView, Command = Move, Judged = Verdict> {
   readonly verdictsIn: (verdict: Judged) => readonly Verdict[];
-  /** The aid that concerns one instance, with that instance's moves and numbering of events. */
+  /** The help that players received at one instance of Paxos, renumbered to match that instance's events. */
   readonly aidsAt: (record: SessionRecord, aids: readonly HelpReceived[], instance: number) => readonly HelpReceived[];
   /** A move as its instance sees it. Null for one that is no step of the protocol. */
   readonly within: (view: View, move: Command) => { readonly view: PlayerView; readonly move: Move } | null;

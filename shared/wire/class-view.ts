@@ -216,7 +216,7 @@ export type RejoinDoubt = 'contested' | 'connected' | 'personal' | 'absent';
 export interface RetentionDays {
   /** The instructor's choice. Null: the server's default. */
   readonly chosen: number | null;
-  /** For finished games, counted from their end. */
+  /** How many days a game is kept after it ends. */
   readonly over: number;
   /** The value of `over` if the instructor has not chosen. */
   readonly byItself: number;

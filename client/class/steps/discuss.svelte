@@ -4,7 +4,7 @@
   import Finale from './discuss/Finale.svelte';
   import NightFilm from './discuss/NightFilm.svelte';
   import Shortlist from './discuss/Shortlist.svelte';
-  import { firstShot } from './discuss/shots.ts';
+  import { firstPictureIndex } from './discuss/shots.ts';
   import VoteResults from './discuss/VoteResults.svelte';
   import VoteWall from './discuss/VoteWall.svelte';
   import type { StepContext, StepAction, StepInfo, StepPanelProps } from './step-views.ts';
@@ -15,7 +15,7 @@
     if (film === null || film.shot === null) return null;
     const shot = film.shot + by;
     const command = { type: 'show-shot', discussion: number, shot } as const;
-    if (shot >= firstShot(film) && shot in film.shots)
+    if (shot >= firstPictureIndex(film) && shot in film.shots)
       return { name: by === 1 ? m.discuss_shot_next() : m.discuss_shot_back(), command };
     return {
       name: stage === 'revealed' ? m.discuss_the_answer() : m.discuss_ask(),

@@ -38,7 +38,7 @@ export class DebriefFollower {
   #sending = false;
   /** True while a move is in flight. Cursors that arrive from the server meanwhile are older. */
   #flying = false;
-  /** This page's last broadcast move, and the moves it has sent since. Any other move comes from another page. */
+  /** The cursors that this page has sent, from the last one that the server echoed. Any other comes from another page. */
   #own: readonly DebriefCursor[] = [];
 
   /** `named`: requests must name the room, because the connection has entered several. */

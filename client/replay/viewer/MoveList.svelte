@@ -10,7 +10,7 @@
   import type { GameAnalysis } from './analysis.svelte.ts';
   import { lineIndexAt, moverIn, seqOfLine, type MoveLine } from './moves.ts';
   import type { ReplayPosition } from './position.svelte.ts';
-  import type { Stop } from './replay-part.ts';
+  import type { TourStop } from './replay-part.ts';
 
   /** The moves of the game on screen, which follow the playhead. Every other line is listed where it branches off. */
   interface Props {
@@ -71,7 +71,7 @@
   }
 
   /** Icons for what a move decided, or that it broke a rule. The caption explains them. */
-  const signsOf = ({ stops }: MoveLine): readonly Stop[] =>
+  const signsOf = ({ stops }: MoveLine): readonly TourStop[] =>
     stops.filter(({ icon, seq }) => icon !== undefined && (!led || seq <= head.seq));
 </script>
 

@@ -14,7 +14,7 @@ import { vanguardCast } from '../../ui/words/vanguard.ts';
 import { sessionFrom, type FullSession, type Session } from './open-session.ts';
 import { Playhead } from './playhead.svelte.ts';
 import { followsPlan, replayPartForGame } from './plan-game.ts';
-import { mistakeStop, type TimelinePhase, type ReplayPart, type Stop } from './replay-part.ts';
+import { mistakeStop, type TimelinePhase, type ReplayPart, type TourStop } from './replay-part.ts';
 import type { Story } from './story.ts';
 import { trackOfRecord, trackOfSeat, type ReplayTrack, type Viewpoint } from './track.ts';
 import { moverNameAt } from './voice.ts';
@@ -84,13 +84,13 @@ export class ReplayedGame<S extends Session = Session> {
   }
 
   /** The turning points, in order. One moment may have several. */
-  stops(as: Viewpoint): readonly Stop[] {
+  stops(as: Viewpoint): readonly TourStop[] {
     const [{ session, account }, track] = [this, this.track(as)];
     if (track.log !== null) return this.#ownStops(track, track.log);
     if (account === null || session.kind !== 'record') return [];
     const stops = this.#turningPoints();
     if (this.isOpen) return stops.filter(({ tellsEnd }) => tellsEnd !== true);
-    const ending: Stop = {
+    const ending: TourStop = {
       seq: track.seqs.at(-1) ?? 0,
       words: (cast) => endingWords(this.story(cast)),
       reason: (cast) => {
@@ -103,10 +103,10 @@ export class ReplayedGame<S extends Session = Session> {
   }
 
   /** Up to its branch, a side line uses the turning points of the game as played, so that both number their moves alike. */
-  #turningPoints(): readonly Stop[] {
+  #turningPoints(): readonly TourStop[] {
     const { session, account, side } = this;
     if (account === null || session.kind !== 'record') return [];
-    const stops = this.part.stops(session.index, account).map((stop): Stop => ({
+    const stops = this.part.stops(session.index, account).map((stop): TourStop => ({
       ...stop,
       words: (cast) => stop.words(namedCastAt(account, cast, stop)),
     }));
@@ -217,11 +217,11 @@ export class ReplayedGame<S extends Session = Session> {
   }
 
   /** A seat's turning points are its moves, its mistakes, and the moments at which it learns something. */
-  #ownStops(track: ReplayTrack, log: Perspective): readonly Stop[] {
+  #ownStops(track: ReplayTrack, log: Perspective): readonly TourStop[] {
     const { steps, words } = track;
     const { seat, seqs } = log;
-    const moves = steps.acts.map((seq): Stop => ({ seq, words: (cast) => words(seq, cast) }));
-    const learned = [...(this.part.learned?.(log) ?? [])].map(([value, count]): Stop => ({
+    const moves = steps.acts.map((seq): TourStop => ({ seq, words: (cast) => words(seq, cast) }));
+    const learned = [...(this.part.learned?.(log) ?? [])].map(([value, count]): TourStop => ({
       seq: seqs[count - 1] ?? 0,
       icon: 'eye',
       words: (cast) => m.tour_knows({ who: cast.label(seat), value }),
@@ -245,7 +245,11 @@ export class ReplayedGame<S extends Session = Session> {
 }
 
 /** Gives each seat the name of the player who had it at that moment. */
-function namedCastAt(account: Account, cast: NamedCast, { seq, moves = [] }: Pick<Stop, 'seq' | 'moves'>): NamedCast {
+function namedCastAt(
+  account: Account,
+  cast: NamedCast,
+  { seq, moves = [] }: Pick<TourStop, 'seq' | 'moves'>,
+): NamedCast {
   const label: NamedCast['label'] = (by) =>
     moverNameAt(account, { cast }, by, moves.find(({ seat }) => seat === by)?.seq ?? seq).name;
   return Object.create(cast, { label: { value: label } }) as NamedCast;

@@ -9,7 +9,7 @@ import { m } from '../../platform/i18n/generated/messages.js';
 import type { NamedCast } from '../../ui/words/named-cast.ts';
 import { listed } from '../../ui/words/text.ts';
 import { settingOf, type Session } from './open-session.ts';
-import { mistakeStop, type Stop } from './replay-part.ts';
+import { mistakeStop, type TourStop } from './replay-part.ts';
 import type { ReplayTrack } from './track.ts';
 
 export interface MoveLine {
@@ -18,7 +18,7 @@ export interface MoveLine {
   last: number;
   /** Letters that are sent together are one move. A turning point between moves has no events. */
   readonly events: GameEvent[];
-  readonly stops: Stop[];
+  readonly stops: TourStop[];
   /** The move is a mistake, or rain that erased a notebook. */
   fault?: Violation;
   /** In a corrected game: the move as it was played, if it differs, and those after it that no longer happen. */
@@ -28,7 +28,7 @@ export interface MoveLine {
 
 export function moveLinesOf(
   track: ReplayTrack,
-  stops: readonly Stop[],
+  stops: readonly TourStop[],
   faults: readonly (Violation & Partial<Mistake>)[],
 ): MoveLine[] {
   const bySeq = new Map<number, MoveLine>();

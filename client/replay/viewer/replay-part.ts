@@ -19,7 +19,7 @@ import type { Setting } from '../../../shared/engine/game/header.ts';
 import type { Letter } from '../../../shared/engine/game/message-log.ts';
 
 /** A turning point of a game. It reveals no later event. */
-export interface Stop {
+export interface TourStop {
   readonly seq: number;
   /** Marks the points that decided the game. */
   readonly icon?: 'diamond' | 'eye' | 'warn' | undefined;
@@ -57,9 +57,9 @@ export interface ReplayPart {
   account(verdict: Verdict, index: SessionIndex | null): Account;
   story(account: Account, reader: Reader): Story;
   /** The captions that lead through the replay, in order. The story's own ending follows them. */
-  stops(index: SessionIndex, account: Account): readonly Stop[];
+  stops(index: SessionIndex, account: Account): readonly TourStop[];
   /** Replaces `stops` in a game that follows a plan, if their words assume the protocol's full rules. */
-  planStops?(index: SessionIndex, account: Account): readonly Stop[];
+  planStops?(index: SessionIndex, account: Account): readonly TourStop[];
   /** What is wrong with a puzzle's plan, in the puzzle's own words. */
   puzzleFault?(id: string): readonly string[];
   /** How the game stood, for the timeline. */
@@ -109,7 +109,7 @@ export function replayPartOf(protocol: ReplayProtocol): ReplayPart {
   };
 }
 
-export function mistakeStop({ seq, by, rule }: Violation): Stop {
+export function mistakeStop({ seq, by, rule }: Violation): TourStop {
   return {
     seq,
     icon: 'warn',

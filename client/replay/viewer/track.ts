@@ -41,7 +41,7 @@ export function trackOfRecord({ words }: ReplayProtocol, { events, seqs, drawing
     find,
     vanguard: drawing.prelude ?? 0,
     words: (seq, cast) => {
-      // Events added to a record without messengers come after the original event with the same seq.
+      // Messenger events that the replay adds can share a seq with a recorded event, which comes first.
       const event = events[binarySearch(events, (each) => each.seq >= seq)];
       return event === undefined ? '' : anyEventWords({ ...words, cast }, event, find, seating);
     },

@@ -9,7 +9,7 @@ import {
   type Mistake,
   type MoveRef,
 } from '../../../shared/engine/replay/account.ts';
-import type { Hitch } from '../../../shared/engine/replay/letter-trails.ts';
+import type { FailedLetter } from '../../../shared/engine/replay/letter-trails.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { ruleWords } from '../../ui/words/by-id.ts';
 import type { Words } from '../../ui/words/protocol-words.ts';
@@ -67,7 +67,7 @@ export function storyPhrases<L extends Letter>(account: Account, reader: Reader,
   const rained = (by: Violation['by']): string => m.dawn_rain({ who: cast.label(by) });
 
   /** `isShort`: the board shows what a lost letter said. */
-  function hitch({ type, letter, sent, seq, caught }: Hitch<L>, isShort = false): string {
+  function hitch({ type, letter, sent, seq, caught }: FailedLetter<L>, isShort = false): string {
     const about = { from: who(letter.from, sent), to: who(letter.to, seq), letter: label(letter), red: captor };
     switch (type) {
       case 'captured':
@@ -82,7 +82,7 @@ export function storyPhrases<L extends Letter>(account: Account, reader: Reader,
     }
   }
 
-  function hitchBeat(one: Hitch<L>): Pick<StoryBeat, 'words' | 'seats' | 'tone'> {
+  function hitchBeat(one: FailedLetter<L>): Pick<StoryBeat, 'words' | 'seats' | 'tone'> {
     const { type, letter } = one;
     return {
       words: hitch(one, true),

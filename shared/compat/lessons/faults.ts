@@ -5,12 +5,12 @@ import { isRuleForSeat } from '../../protocols/paxos/room/settings-schema.ts';
 import type { LessonFault } from '../../learning/lessons/fault.ts';
 import { untilFaults, seatFaults, routeFaults } from '../../protocols/paxos/lessons/files/letter-faults.ts';
 import { guidedConflict, isBlockedWhenGuided } from '../../protocols/paxos/lessons/files/guided-faults.ts';
-import type { ShapeReport } from '../../protocols/paxos/lessons/files/sense.ts';
+import type { ValidPaths } from '../../protocols/paxos/lessons/files/sense.ts';
 import type { Lesson } from '../../protocols/paxos/lessons/lesson.ts';
 import type { ScriptLesson } from './format.ts';
 import { witnessOf } from './questions.ts';
 
-export function scriptLessonFaults(given: Lesson, shape: ShapeReport): readonly LessonFault[] {
+export function scriptLessonFaults(given: Lesson, shape: ValidPaths): readonly LessonFault[] {
   const lesson = given as ScriptLesson;
   const { sound, there, armies } = shape;
   const questions = there('questions') ? lesson.questions : [];
@@ -35,7 +35,7 @@ export function isValidScript(stage: LessonScript, armies: number): boolean {
 const scriptsIn = (stage: LessonScript) => Object.entries(stage) as [Seat, SeatScript][];
 
 /** A seat with no decision, or no question, could never reach the goal of getting them right. */
-function unreachableGoals(lesson: ScriptLesson, { sound, armies }: ShapeReport): readonly LessonFault[] {
+function unreachableGoals(lesson: ScriptLesson, { sound, armies }: ValidPaths): readonly LessonFault[] {
   if (!sound('goals') || !sound('decisions') || !sound('seats') || armies === null) return [];
   const seats = lesson.seats.filter((seat) => seat === 'red' || armyOf(seat) <= armies);
   const needs = {
@@ -52,7 +52,7 @@ function unreachableGoals(lesson: ScriptLesson, { sound, armies }: ShapeReport):
 function blockedMistakes(
   seat: Seat,
   { temper, breaks }: SeatScript,
-  sound: ShapeReport['sound'],
+  sound: ValidPaths['sound'],
 ): readonly LessonFault[] {
   const [tempered, broken] = [`stage.${seat}.temper`, `stage.${seat}.breaks`];
   return [

@@ -22,7 +22,7 @@ export function witnessOf({ type, from, to }: LetterEvent): Seat | undefined {
   return type === 'sent' ? from : to;
 }
 
-/** Players see their own letters sent, and other letters arrive. */
+/** How often this player has seen a matching letter sent, delivered or answered. */
 export function timesSeen({ sent, received }: PlayerView, moment: LetterEvent): number {
   const met = [...received.values()].filter(({ letter }) => matchesLetter(moment, letter));
   switch (moment.type) {

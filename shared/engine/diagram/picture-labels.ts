@@ -128,7 +128,7 @@ function mishapLabel(
   words: PictureWords,
 ): readonly LabelRequest[] {
   if (mark.shape !== 'badge') return [];
-  // If time runs down, a raid's bars lie below its mark.
+  // With a vertical time axis, the bars that show a seat as down lie below the raid's mark.
   const places = [
     ...(frame.turned ? sidePlaces({ x, y: y + 5 }, 18) : []),
     ...[32, -22].map((dy): LabelPosition => ({ at: { x: x - 12, y: y + dy }, anchor: 'start' })),
@@ -148,7 +148,7 @@ function mishapLabel(
   ];
 }
 
-/** The label lies in the lane, at the first free place of the period. If time runs down, it is centred on the lane. */
+/** The label lies in the lane, at the first free place of the period. In a vertical diagram, it is centred on the lane. */
 function doubtLabel(view: View, { seat, kind, seq, start, end }: Period, words: PictureWords): readonly LabelRequest[] {
   if (kind !== 'doubt') return [];
   const [from, to] = [at(view, Math.max(start, view.from), seat), at(view, end ?? view.until, seat)];
@@ -382,7 +382,7 @@ function rulePlaces({ frame, lanes, within }: View, { x, y }: Point): readonly L
   ];
 }
 
-/** Lanes are obstacles, because they would strike through a label. If time runs down, the diamonds' lines are instead. */
+/** Lanes are obstacles, because they would strike through a label. In a vertical diagram, the diamonds' lines are instead. */
 function laneBoxes({ frame, lanes, within }: View, marks: readonly PlacedMark[]): readonly Box[] {
   if (frame.turned) {
     const rules = marks.filter(({ mark }) => mark.shape === 'diamond');

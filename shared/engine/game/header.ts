@@ -83,7 +83,7 @@ export interface PlayerHeader extends Setting, Pick<GameHeader, 'battle' | 'stor
   readonly format: BaseHeader['format'];
   readonly id: string;
   readonly level: HelpLevel;
-  /** At the level `exam`: the only rules about which the referee is silent. */
+  /** The rules that the player has learnt. At the level `exam`, the referee still warns about all others. */
   readonly learnt?: readonly string[];
   /** The number of the room's mission, if this game is one. */
   readonly mission?: number;

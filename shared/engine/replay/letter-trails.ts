@@ -60,7 +60,7 @@ export function trailsOf<L extends Letter>({ protocol, header, events, down }: G
 export const arrivedBy = ({ arrived }: Trail, seq: number): boolean => arrived !== undefined && arrived <= seq;
 
 /** Why a letter had no effect. `seq` is the event at which that becomes visible. */
-export interface Hitch<L extends Letter = Letter> {
+export interface FailedLetter<L extends Letter = Letter> {
   readonly type: 'raided' | 'captured' | 'unanswered' | 'late';
   readonly seq: number;
   readonly letter: L;
@@ -69,7 +69,7 @@ export interface Hitch<L extends Letter = Letter> {
 }
 
 /** Why the letter hadn't arrived by the event `by`. Null if it had. */
-export function deliveryFailure<L extends Letter>(trail: Trail<L>, by = Infinity): Hitch<L> | null {
+export function deliveryFailure<L extends Letter>(trail: Trail<L>, by = Infinity): FailedLetter<L> | null {
   const { letter, sent, raided, captured, caught } = trail;
   if (arrivedBy(trail, by)) return null;
   if (raided !== undefined && raided <= by) return { type: 'raided', seq: raided, letter, sent };
@@ -83,7 +83,7 @@ export function exchangeFailure<L extends Letter>(
   trails: readonly Trail<L>[],
   request: Trail<L>,
   by = Infinity,
-): Hitch<L> | null {
+): FailedLetter<L> | null {
   const { letter, sent, arrived, raided } = request;
   if (arrived === undefined || arrived > by) return deliveryFailure(request, by);
   const reply = trails.find((one) => 're' in one.letter && one.letter.re === letter.id && one.sent <= by);
@@ -94,7 +94,7 @@ export function exchangeFailure<L extends Letter>(
 }
 
 /** The commander's last catch of a letter that never arrived. */
-export function lastRedCapture<L extends Letter>(trails: readonly Trail<L>[]): readonly Hitch<L>[] {
+export function lastRedCapture<L extends Letter>(trails: readonly Trail<L>[]): readonly FailedLetter<L>[] {
   return trails.flatMap((trail) => (trail.caught ? (deliveryFailure(trail) ?? []) : [])).slice(-1);
 }
 
@@ -104,10 +104,12 @@ export function raidsIn({ events }: Pick<Game, 'events'>): readonly { readonly s
   return [...new Map(raids.map(({ seat, seq }) => [seat, { seat, seq }])).values()].slice(0, 2);
 }
 
-const TELLING: readonly Hitch['type'][] = ['raided', 'captured', 'unanswered', 'late'];
+const TELLING: readonly FailedLetter['type'][] = ['raided', 'captured', 'unanswered', 'late'];
 
 /** One hitch of each type, the most significant first. A late letter is included only if nothing else went wrong. */
-export function mainFailures<L extends Letter>(hitches: readonly (Hitch<L> | null)[]): readonly Hitch<L>[] {
+export function mainFailures<L extends Letter>(
+  hitches: readonly (FailedLetter<L> | null)[],
+): readonly FailedLetter<L>[] {
   const catchesFirst = [...hitches.filter((one) => one?.caught), ...hitches];
   const each = TELLING.flatMap((type) => catchesFirst.find((one) => one?.type === type) ?? []);
   return each.filter(({ type }, i) => type !== 'late' || i === 0);

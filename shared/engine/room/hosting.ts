@@ -58,7 +58,7 @@ export interface PlayHistory {
 }
 
 export interface BattleSetup extends Pick<NightSetup, 'people' | 'settings' | 'previous' | 'red'>, PlayHistory {
-  /** A seat's client expects the red army only to delay and copy. */
+  /** A player's client is from a release in which the red army only delays and copies. */
   readonly isLossless: boolean;
 }
 

@@ -2,7 +2,7 @@
  * The course: a track for each protocol, with chapters of lessons, puzzles and pages in teaching order. On a track's core
  * path, which is complete in itself, the student breaks and repairs plans. Every other item is optional.
  */
-import { CORE_COUNTS } from './core-counts.ts';
+import { CORE_PATH_EFFORT } from './core-counts.ts';
 import { minutesFor } from './duration.ts';
 import { lessonOutlineOf, type LessonId } from './lesson-outlines.ts';
 import type { PuzzleId } from '../puzzles/puzzles.ts';
@@ -66,7 +66,7 @@ const sandbox: Item = { kind: 'sandbox', id: 'sandbox', minutes: 5, core: false 
 
 /** Marks an item as core. It keeps its guessed duration until the course benchmark has measured it. */
 function core(item: Item): Item {
-  const counts = CORE_COUNTS[item.id];
+  const counts = CORE_PATH_EFFORT[item.id];
   return { ...item, minutes: counts === undefined ? item.minutes : minutesFor(counts), core: true };
 }
 

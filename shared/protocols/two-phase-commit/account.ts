@@ -16,7 +16,7 @@ import {
   mainFailures,
   raidsIn,
   trailsOf,
-  type Hitch,
+  type FailedLetter,
   type Trail,
 } from '../../engine/replay/letter-trails.ts';
 import type { SessionIndex } from '../../engine/replay/session-index.ts';
@@ -37,7 +37,7 @@ export type AccountPoint = { readonly seq: number; readonly letters: readonly Le
   | { readonly type: 'relayed'; readonly letter: Letter }
   /** A mistake, or the rain. */
   | { readonly type: 'fault'; readonly fault: Violation }
-  | { readonly type: 'hitch'; readonly hitch: Hitch<Letter> }
+  | { readonly type: 'hitch'; readonly hitch: FailedLetter<Letter> }
 );
 
 export interface Deed extends MoveRef {
@@ -51,7 +51,7 @@ export interface Account extends AnyAccount<RuleId>, Pick<Verdict, 'decided' | '
   /** The no that reached the officer before the decision. */
   readonly veto: MoveRef | null;
   /** Why votes were missing when the officer decided, or at the end; or why the decision didn't reach everyone. */
-  readonly hitches: readonly Hitch<Letter>[];
+  readonly hitches: readonly FailedLetter<Letter>[];
   readonly deeds: readonly Deed[];
 }
 
@@ -131,7 +131,7 @@ function blameIn(faults: SortedViolations<RuleId>, index: SessionIndex | null): 
   return blameFor(index.header, events, suspects) as readonly Violation[];
 }
 
-function firstLoss(hitches: readonly Hitch<Letter>[]): readonly AccountPoint[] {
+function firstLoss(hitches: readonly FailedLetter<Letter>[]): readonly AccountPoint[] {
   const hitch = hitches.find(({ type }) => type === 'captured' || type === 'unanswered');
   return hitch === undefined ? [] : [{ type: 'hitch', seq: hitch.seq, letters: [hitch.letter], hitch }];
 }
@@ -159,7 +159,7 @@ function hitchesIn(
   trails: readonly Trail<Letter>[],
   { decided, outcome }: Verdict,
   yeses: readonly Trail<Letter>[] | null,
-): readonly Hitch<Letter>[] {
+): readonly FailedLetter<Letter>[] {
   const decision = decided[OFFICER] ?? null;
   const generals = acceptorsOf(Object.keys(decided).length - 1);
   const lastTo = (seat: Seat, kind: LetterKind, by: number) => {

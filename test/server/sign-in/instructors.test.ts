@@ -147,7 +147,7 @@ test('with an expired sign-in, a new class belongs to no account, or is refused 
   expect(await open({ proof: await proofOf('prof'), mustTie: true })).toMatchObject({ tied: true });
 });
 
-test('where only listed accounts start a class, an expired proof needs a new sign-in', async () => {
+test('where only listed accounts start a class, an instructor whose sign-in has expired must sign in again', async () => {
   const { term, ask, proofOf } = await scene({ OIDC_INSTRUCTORS: '@staff.example.edu' });
   const proof = await proofOf('prof');
   term.now += 61 * 60_000;

@@ -72,7 +72,7 @@ test('the claim in OIDC_MATCH_CLAIM is compared with the roster field in OIDC_MA
   expect([await linkOf('other'), await linkOf('torn')]).toEqual([null, null]);
 });
 
-test('the instructor matches, adds or turns down whoever waits, and a later roster matches them too', async () => {
+test('an account that isn’t on the roster waits until the instructor or a later roster matches, adds or refuses it', async () => {
   const { campus, term, askAs, linkOf, answer, stored } = await scene();
   Object.assign(campus.people, { cy: { name: 'Cy' }, guest: { name: 'Flo' }, eve: { name: 'Eve' } });
   await linkOf('cy');

@@ -35,7 +35,7 @@ test.each([
   ['in UTF-16 LE', Buffer.from(`\uFEFF${TEXT}`, 'utf16le')],
   ['in UTF-16 BE without a mark', Buffer.from(TEXT, 'utf16le').swap16()],
   ['with a lesson that no step plays', changed({ lessons: [lesson, oneOfficer] })],
-])('a plan is read %s', (_, content) => {
+])('an agenda file is read correctly %s', (_, content) => {
   expect(read(content)).toEqual({ ok: true, plan: PLAN, pictures: {} });
 });
 

@@ -175,7 +175,7 @@ describe('the red army only delays and copies', () => {
     },
   );
 
-  it('in a room that doesn’t ask for sets, which keeps no score', async () => {
+  it('if the room’s sets setting is off, and no score is kept', async () => {
     const table = await open('P1 A2', { sets: undefined });
     const battles = await table.playSet();
     expect([battles.filter(trickOf), battles.flatMap(lossesIn), table.friends[0].view.set]).toEqual([[], [], null]);

@@ -13,7 +13,7 @@
   import { pageProtocol, playableProtocols } from '../../../protocol.ts';
   import { openRecord, type FullSession } from '../../../replay/viewer/open-session.ts';
   import { replayPartOf } from '../../../replay/viewer/replay-part.ts';
-  import { firstShot, storyExcerpt } from './shots.ts';
+  import { firstPictureIndex, storyExcerpt } from './shots.ts';
 
   /** The dawn of the night under discussion. It has seats and no names. A different game creates a new component. */
   interface Props {
@@ -31,7 +31,7 @@
   const cast = useCast();
   const size = $state({ width: 0, height: 0 });
   const scale = $derived(size.height / HEIGHT || 1);
-  const held = $derived((film.shot ?? 0) - firstShot(film));
+  const held = $derived((film.shot ?? 0) - firstPictureIndex(film));
   const page = pageProtocol();
   const dawn = $derived(isFromMarch(film) ? undefined : page.dawn);
 

@@ -17,7 +17,7 @@
   import VoteGrid from './VoteGrid.svelte';
   import { watchVotes } from './watch-votes.svelte.ts';
   import NightFilm from './NightFilm.svelte';
-  import { firstShot } from './shots.ts';
+  import { firstPictureIndex } from './shots.ts';
   import WholeGame from './WholeGame.svelte';
   import AnswerSwitches from '../../results/AnswerSwitches.svelte';
   import Fault from '../../../ui/parts/Fault.svelte';
@@ -112,7 +112,7 @@
             {:else}<PositionView {question} onRoad={discussion.onRoad} />{/if}
             {#if film !== null}
               {@const name = outcome === null ? m.discuss_lead_up() : m.discuss_play_on()}
-              <p>{@render press(name, { type: 'show-shot', discussion: number, shot: firstShot(film) })}</p>
+              <p>{@render press(name, { type: 'show-shot', discussion: number, shot: firstPictureIndex(film) })}</p>
             {/if}
           </div>
         {/if}

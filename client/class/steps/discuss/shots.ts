@@ -10,7 +10,7 @@ import type { Words } from '../../../ui/words/protocol-words.ts';
 import { listed, sentences } from '../../../ui/words/text.ts';
 
 /** The first picture of a film played on request. It skips the opening, in which nothing happens. */
-export const firstShot = ({ shots }: FilmView): number => Number(shots[0] === 'opening');
+export const firstPictureIndex = ({ shots }: FilmView): number => Number(shots[0] === 'opening');
 
 /**
  * The story, cut down to this part of the film. `origin` is null while the answer is hidden. The story's own captions

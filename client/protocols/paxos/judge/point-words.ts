@@ -24,10 +24,10 @@ export function narrationContextOf(account: Account, reader: Reader): Narration 
 
 /** Describes a turning point for a reader who doesn't see the board. */
 export function turningPointWords(point: StoryPoint, telling: Narration): string {
-  return point.type === 'stall' ? stallWords(point.stall, telling) : beatOf(point, telling).words;
+  return point.type === 'stall' ? stallWords(point.stall, telling) : captionOf(point, telling).words;
 }
 
-export function beatOf(point: StoryPoint, telling: Narration): Pick<StoryBeat, 'words' | 'seats' | 'tone'> {
+export function captionOf(point: StoryPoint, telling: Narration): Pick<StoryBeat, 'words' | 'seats' | 'tone'> {
   const { who, all } = telling;
   const { seq } = point;
   switch (point.type) {

@@ -11,7 +11,7 @@ import { messageFor } from '../../../ui/words/by-id.ts';
 import type { NamedCast } from '../../../ui/words/named-cast.ts';
 import { listed, sentences } from '../../../ui/words/text.ts';
 import { generalsWords, pairSign } from '../words/letters.ts';
-import { beatOf, mistakeWords, turningPointWords, narrationContextOf, type Narration } from './point-words.ts';
+import { captionOf, mistakeWords, turningPointWords, narrationContextOf, type Narration } from './point-words.ts';
 import { fortPositionWords } from '../words/forts.ts';
 
 export function storyOf(account: Account, reader: Reader): Story {
@@ -56,7 +56,7 @@ export function storyOf(account: Account, reader: Reader): Story {
       : isStopped && ending !== 'broken'
         ? [m.dawn_sentence({ words: outcomeWords(account) })]
         : causeWords(telling, isFought),
-    beats: account.points.map((point) => ({ ...point, ...beatOf(point, telling) })),
+    beats: account.points.map((point) => ({ ...point, ...captionOf(point, telling) })),
     charge: isFought ? (luckWords(account) ?? orders) || m.dawn_no_charge() : null,
     battle: isFought ? battleFromOrders(account, won && !account.isParted) : sequel,
     credits: telling.credits(account.deeds, (deed) => messageFor(`dawn_credit_${deed.type}`, deed)),

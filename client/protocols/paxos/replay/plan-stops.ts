@@ -3,12 +3,12 @@ import type { Account } from '../../../../shared/protocols/paxos/account/account
 import { firstOfEachValue } from '../../../../shared/protocols/paxos/account/points.ts';
 import type { SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import type { Stop } from '../../../replay/viewer/replay-part.ts';
+import type { TourStop } from '../../../replay/viewer/replay-part.ts';
 
-export function planGameStops({ seen }: SessionIndex, { chosen }: Account): readonly Stop[] {
-  const stops = new Map<string, Stop>();
+export function planGameStops({ seen }: SessionIndex, { chosen }: Account): readonly TourStop[] {
+  const stops = new Map<string, TourStop>();
   for (const { event, vote } of seen) {
-    const add = (key: string, words: Stop['words']) => stops.has(key) || stops.set(key, { seq: event.seq, words });
+    const add = (key: string, words: TourStop['words']) => stops.has(key) || stops.set(key, { seq: event.seq, words });
     if (event.type === 'sent' && event.letter.kind === 'prepare') {
       const { from, n } = event.letter;
       add(`ask ${from} ${n}`, ({ label }) => m.tour_plan_asks({ who: label(from) }));
@@ -21,7 +21,7 @@ export function planGameStops({ seen }: SessionIndex, { chosen }: Account): read
       add(`${event.seq}`, ({ label }) => m.watch_raided({ who: label(event.seat) }));
     }
   }
-  const choices = firstOfEachValue(chosen).map(({ seq, value }, i): Stop => {
+  const choices = firstOfEachValue(chosen).map(({ seq, value }, i): TourStop => {
     if (i === 0) return { seq, icon: 'diamond', words: () => m.tour_plan_chosen({ value }) };
     return { seq, icon: 'warn', words: () => m.tour_broken({ value, before: chosen[0]?.value ?? '' }) };
   });

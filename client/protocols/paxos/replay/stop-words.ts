@@ -5,25 +5,25 @@ import { samePair } from '../../../../shared/protocols/paxos/letters.ts';
 import type { SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
 import type { MoveRef } from '../../../../shared/engine/replay/account.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import type { TimelinePhase, Stop } from '../../../replay/viewer/replay-part.ts';
+import type { TimelinePhase, TourStop } from '../../../replay/viewer/replay-part.ts';
 import { ruleWords } from '../../../ui/words/by-id.ts';
 import { listed } from '../../../ui/words/text.ts';
 import type { Cast } from '../../../ui/words/protocol-words.ts';
-import { beatOf, narrationContextOf } from '../judge/point-words.ts';
+import { captionOf, narrationContextOf } from '../judge/point-words.ts';
 
 /** The opening position, and then the account's turning points in dawn's words, each with why it matters. */
-export function stopsOf({ header: { armies, letters } }: SessionIndex, account: Account): readonly Stop[] {
+export function stopsOf({ header: { armies, letters } }: SessionIndex, account: Account): readonly TourStop[] {
   const isPlain = letters === 'announcements';
-  const stops = account.points.map((point): Stop => ({
+  const stops = account.points.map((point): TourStop => ({
     seq: point.seq,
     icon: iconOf(point),
     moves: movesBehind(point),
     tellsEnd: point.type === 'stall' && point.stall.type !== 'captured',
-    words: (cast) => beatOf(point, narrationContextOf(account, { cast })).words,
+    words: (cast) => captionOf(point, narrationContextOf(account, { cast })).words,
     reason: (cast) => (isPlain ? plainReason(point, cast) : reasonOf(point, account, cast)),
   }));
   if (isPlain) return stops;
-  const start: Stop = { seq: 0, words: () => m.tour_start({ armies, quorum: quorumOf(armies) }) };
+  const start: TourStop = { seq: 0, words: () => m.tour_start({ armies, quorum: quorumOf(armies) }) };
   const { prelude: seq = 0 } = account;
   const handover =
     seq === 0 ? [] : [{ seq, words: () => m.fort_tour_vanguard(), reason: () => m.fort_tour_vanguard_why() }];
@@ -46,7 +46,7 @@ function movesBehind(point: StoryPoint): readonly MoveRef[] {
     : [];
 }
 
-function iconOf(point: StoryPoint): Stop['icon'] {
+function iconOf(point: StoryPoint): TourStop['icon'] {
   if (point.type === 'chosen') return 'diamond';
   return point.type === 'mistake' ? 'warn' : point.type === 'proved' ? 'eye' : undefined;
 }

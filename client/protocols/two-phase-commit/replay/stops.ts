@@ -5,19 +5,19 @@ import type { JudgedEvent } from '../../../../shared/protocols/two-phase-commit/
 import { STATE_OF, type Letter } from '../../../../shared/protocols/two-phase-commit/letters.ts';
 import { OFFICER } from '../../../../shared/protocols/two-phase-commit/outline.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import type { TimelinePhase, Stop } from '../../../replay/viewer/replay-part.ts';
+import type { TimelinePhase, TourStop } from '../../../replay/viewer/replay-part.ts';
 import { storyPhrases } from '../../../replay/viewer/voice.ts';
 import { ruleWords } from '../../../ui/words/by-id.ts';
-import { beatOf } from '../verdict/story.ts';
+import { captionOf } from '../verdict/story.ts';
 import { kindWords, stateWords } from '../words.ts';
 
 /** The opening position, and then the account's turning points in dawn's words, each with why it matters. */
-export function replayStops({ header: { armies } }: SessionIndex, account: Account): readonly Stop[] {
+export function replayStops({ header: { armies } }: SessionIndex, account: Account): readonly TourStop[] {
   // In a puzzle, everyone follows the plan, so its account has no mistakes.
   const points = account.points.filter(
     (one) => one.type !== 'fault' || one.fault.world === true || account.mistakes.length > 0,
   );
-  const turning = points.map((point): Stop => ({
+  const turning = points.map((point): TourStop => ({
     seq: point.seq,
     icon: point.type === 'decided' ? 'diamond' : point.type === 'fault' ? 'warn' : undefined,
     moves:
@@ -27,7 +27,7 @@ export function replayStops({ header: { armies } }: SessionIndex, account: Accou
           ? [{ seat: point.hitch.letter.from, seq: point.hitch.sent }]
           : [],
     words: (cast) =>
-      beatOf(
+      captionOf(
         point,
         storyPhrases<Letter>(account, { cast }, ({ kind }) => kindWords(kind)),
       ).words,

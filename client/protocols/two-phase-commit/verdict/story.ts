@@ -39,7 +39,7 @@ export function storyOf(account: Account, reader: Reader): Story {
     won,
     outcome: words,
     cause: causeWords(account, voice),
-    beats: account.points.map((point) => ({ ...point, ...beatOf(point, voice) })),
+    beats: account.points.map((point) => ({ ...point, ...captionOf(point, voice) })),
     charge: chargeWords(account, voice),
     battle: battleOf(account),
     credits: voice.credits(account.deeds, ({ type }) => messageFor(`tpc_dawn_credit_${type}`)),
@@ -111,7 +111,10 @@ function causeWords(account: Account, voice: StoryPhrases<Letter>): readonly str
   }
 }
 
-export function beatOf(point: AccountPoint, voice: StoryPhrases<Letter>): Pick<StoryBeat, 'words' | 'seats' | 'tone'> {
+export function captionOf(
+  point: AccountPoint,
+  voice: StoryPhrases<Letter>,
+): Pick<StoryBeat, 'words' | 'seats' | 'tone'> {
   const who = (seat: Seat): string => voice.who(seat, point.seq);
   switch (point.type) {
     case 'asked':

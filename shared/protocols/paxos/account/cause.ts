@@ -5,7 +5,7 @@ import {
   exchangeFailure,
   deliveryFailure,
   mainFailures,
-  type Hitch,
+  type FailedLetter,
   type Trail,
 } from '../../../engine/replay/letter-trails.ts';
 import type { ProtocolEvent } from '../events.ts';
@@ -104,7 +104,7 @@ export function taintedProposals({
 const MISREPORTS: readonly RuleId[] = ['G4', 'G5', 'G6'];
 
 export type StallReason =
-  | Hitch<Letter>
+  | FailedLetter<Letter>
   | ({ readonly seq: number } & (
       | { readonly type: 'unasked' }
       /** `rounds` of these officers were each turned down for a rival's higher number. */
@@ -195,7 +195,7 @@ export function isLastMinute({ index: { events }, fort }: IndexedGame, seq: numb
 }
 
 /** Tonight's letters between these seats that were captured, or destroyed by a raid before they were answered. */
-function lossesBetween({ tonight }: IndexedGame, officer: Seat, general?: Seat): readonly Hitch<Letter>[] {
+function lossesBetween({ tonight }: IndexedGame, officer: Seat, general?: Seat): readonly FailedLetter<Letter>[] {
   return tonight
     .filter((ballot) => ballot.officer === officer)
     .flatMap(({ trails }) =>
@@ -225,7 +225,7 @@ function excused(
 function hitchesIn(game: IndexedGame, requests: readonly Trail<Letter>[]): readonly StallReason[] {
   const hurried: StallReason[] = [];
   const isMoot = game.fort !== null && game.verdict.battle.outcome !== 'stalemate';
-  const hitches = requests.flatMap((request): readonly (Hitch<Letter> | null)[] => {
+  const hitches = requests.flatMap((request): readonly (FailedLetter<Letter> | null)[] => {
     const hitch = exchangeFailure(game.trails, request);
     if (hitch?.type !== 'unanswered' && hitch?.type !== 'late') return [hitch];
     const { from, to } = request.letter;

@@ -14,7 +14,7 @@ interface Postage {
 
 export interface LongLetterSummary {
   readonly isUsed: boolean;
-  /** The pages of long letters whose promises were put to use, whoever had the seat by then. */
+  /** Each fort at which a proposal relied on a prepare sent for many forts at once (a long letter). */
   readonly leads: readonly FortMove[];
   /**
    * `long` counts every long letter and answer, even if it was lost or useless. `fortByFort` counts only the promises

@@ -164,7 +164,7 @@ describe('reopening saved workshop work', () => {
     ['never-raise', JSON.stringify({ ...blankSavedWork(), draft: { raise: 'yes' } })],
     ['workshop', JSON.stringify({ ...blankSavedWork(), draft: { ask: '0' } })],
     ['workshop', JSON.stringify({ ...blankSavedWork(), draft: { ask: '2' }, isWon: true })],
-  ])('%s starts blank if it was only looked at, damaged or erased from the course: %s', (id, stored) => {
+  ])('%s starts blank if the saved draft is unedited, damaged or from reset progress: %s', (id, stored) => {
     localStorage.setItem(`workshop:${id}`, stored);
     expect(benchFor(id).work).toMatchObject({ battles: 0, isWon: false });
     expect(benchFor(id).work.draft).toEqual({});

@@ -113,13 +113,13 @@ describe('letters', () => {
   });
 });
 
-describe('marks', () => {
+describe('event symbols on the diagram', () => {
   test('a repeated acceptance gets no second vote mark', () => {
     const votes = drawn(exampleGame('copies')).marks.filter(({ type }) => type === 'vote');
     expect(votes.map(({ seat }) => seat)).toEqual(['A1', 'A2']);
   });
 
-  test('of the crossing scene stand at the right lane and moment', () => {
+  test('stand on their seat’s lane at their event’s time, in a game with two competing officers', () => {
     const state = drawn(CROSSING);
     expect(marksOf(state, 'promise')).toEqual([
       ...['A1 1 at 6', 'A2 1 at 7', 'A2 2 at 14', 'A3 2 at 15', 'A1 3 at 43', 'A2 3 at 44'],

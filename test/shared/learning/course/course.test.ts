@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { CORE_COUNTS } from '../../../../shared/learning/course/core-counts.ts';
+import { CORE_PATH_EFFORT } from '../../../../shared/learning/course/core-counts.ts';
 import { minutesFor } from '../../../../shared/learning/course/duration.ts';
 import {
   chapterOfLesson,
@@ -48,7 +48,7 @@ describe('the course', () => {
 
 describe('the estimated minutes', () => {
   test('of every core item of Paxos and Raft match the estimate from its content', () => {
-    const computed = Object.entries(CORE_COUNTS).map(([id, counts]) => [id, counts && minutesFor(counts)]);
+    const computed = Object.entries(CORE_PATH_EFFORT).map(([id, counts]) => [id, counts && minutesFor(counts)]);
     const walked = COURSE_ITEMS.filter((item) => item.core && !TRACKS.at(-1).items.includes(item));
     expect(walked.map(({ id, minutes }) => [id, minutes])).toEqual(computed);
   });

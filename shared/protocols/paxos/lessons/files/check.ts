@@ -5,7 +5,7 @@ import { faultInJson } from '../../../../files/json-fault.ts';
 import type { LessonFault } from '../../../../learning/lessons/fault.ts';
 import type { Lesson } from '../lesson.ts';
 import { SCENE_LESSON_SCHEMA } from './schema.ts';
-import { sceneLessonFaults, semanticFaults, type ShapeReport } from './sense.ts';
+import { sceneLessonFaults, semanticFaults, type ValidPaths } from './sense.ts';
 import { shapeFault, unknownFields } from '../../../../learning/lessons/shape-faults.ts';
 import { LESSON_FORMAT } from '../../../../learning/lessons/lesson.ts';
 
@@ -20,7 +20,7 @@ const LONGEST_TEXT = 6 * LARGEST_LESSON;
 
 export interface LessonFormat {
   readonly schema: v.GenericSchema<unknown, Lesson>;
-  readonly plotFaults: (lesson: Lesson, shape: ShapeReport) => readonly LessonFault[];
+  readonly plotFaults: (lesson: Lesson, shape: ValidPaths) => readonly LessonFault[];
 }
 
 /** An earlier version that is still read. `is` tells whether a file has it. */

@@ -11,7 +11,7 @@ import { textFaults } from './text-faults.ts';
 /** After these faults, the value is missing or invalid, so it cannot be checked further. */
 const BLOCKING: ReadonlySet<string> = new Set(['missing', 'bad-field', 'not-one-of']);
 
-export interface ShapeReport {
+export interface ValidPaths {
   /** Whether the value at this path is valid throughout. */
   readonly sound: (path: string) => boolean;
   /** Whether the value at this path is usable. It may still contain invalid parts. */
@@ -24,7 +24,7 @@ export interface ShapeReport {
 export function semanticFaults(
   given: unknown,
   shape: readonly LessonFault[],
-  plotFaults: (lesson: Lesson, shape: ShapeReport) => readonly LessonFault[],
+  plotFaults: (lesson: Lesson, shape: ValidPaths) => readonly LessonFault[],
 ): readonly LessonFault[] {
   const blocked = shape.filter(({ code }) => BLOCKING.has(code)).map(({ path }) => path);
   if (blocked.includes('') || typeof given !== 'object' || given === null) return [];
@@ -64,7 +64,7 @@ export function semanticFaults(
   return faults;
 }
 
-export function sceneLessonFaults(lesson: Lesson, { sound, there, armies }: ShapeReport): readonly LessonFault[] {
+export function sceneLessonFaults(lesson: Lesson, { sound, there, armies }: ValidPaths): readonly LessonFault[] {
   if (lesson.scene === undefined || !there('scene')) return [];
   const game = { armies, letters: sound('letters') ? (lesson.letters ?? 'paxos') : null } as const;
   return [
