@@ -2,11 +2,11 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { NO_CLASS } from '../../../../shared/class/class.ts';
 import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../../shared/host/base/store.ts';
-import { sheetViews, NO_SHEETS, type SheetView, type LessonScores } from '../../../../shared/compat/sheets/sheets.ts';
+import { sheetViews, NO_SHEETS, type SheetView, type ProgressSheet } from '../../../../shared/compat/sheets/sheets.ts';
 import { instructorAt, LiveStudent, studentsAt, type LiveInstructor } from '../../../support/live-class.ts';
 import { startServer, type LiveServer } from '../../../support/live-server.ts';
 
-const SHEET: LessonScores = {
+const SHEET: ProgressSheet = {
   lessons: { 'one-officer': { times: 2, best: 2, goals: 2, done: 1000 } },
   mistakes: { G4: 3 },
 };
@@ -29,7 +29,7 @@ afterEach(async () => {
 
 const at = (i: number): LiveStudent => students[i] ?? expect.fail('no such student');
 const hand = (student: LiveStudent, sheet: object | null, named = false, id = student.newId()) =>
-  student.request('study', { id, command: { type: 'hand-in', sheet: sheet as LessonScores | null, named } });
+  student.request('study', { id, command: { type: 'hand-in', sheet: sheet as ProgressSheet | null, named } });
 const counted = (count: number): Promise<void> =>
   instructor.until(() => instructor.desk.sheets.count === count, `${count} sheets`);
 
