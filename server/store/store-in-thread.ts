@@ -38,11 +38,11 @@ export async function storeInThread(
   /** Asks for one chunk after another, so that the server goes on between them. */
   async function read(stream: string, after?: number): Promise<readonly StoredChunk[]> {
     const reading = (readings += 1);
-    const stretches: StoredChunk[] = [];
+    const stored: StoredChunk[] = [];
     let chunk = await thread.firstChunk(stream, after, reading);
     for (; chunk !== null; chunk = chunk.isLast ? null : await thread.nextChunk(reading))
-      stretches.push(decodeChunk(chunk));
-    return stretches;
+      stored.push(decodeChunk(chunk));
+    return stored;
   }
 
   async function close(): Promise<void> {

@@ -12,19 +12,19 @@ export interface Chunk {
 /** In characters. */
 const CHUNK_SIZE = 512 * 1024;
 
-export function* chunksOf(stretches: readonly StoredChunk[]): Generator<Chunk, undefined> {
-  for (let i = 0; i < stretches.length;) {
-    const after = stretches[i]?.after ?? 0;
+export function* chunksOf(chunks: readonly StoredChunk[]): Generator<Chunk, undefined> {
+  for (let i = 0; i < chunks.length;) {
+    const after = chunks[i]?.after ?? 0;
     const lines: string[] = [];
     const commands: string[] = [];
-    for (let size = 0; size < CHUNK_SIZE && i < stretches.length; i += 1) {
-      const stretch = stretches[i];
-      const text = stretch?.lines.join('\n') ?? '';
+    for (let size = 0; size < CHUNK_SIZE && i < chunks.length; i += 1) {
+      const chunk = chunks[i];
+      const text = chunk?.lines.join('\n') ?? '';
       lines.push(text);
-      commands.push(...(stretch?.commands ?? []));
+      commands.push(...(chunk?.commands ?? []));
       size += text.length;
     }
-    yield { after, lines: lines.join('\n'), commands: commands.join(' '), isLast: i === stretches.length };
+    yield { after, lines: lines.join('\n'), commands: commands.join(' '), isLast: i === chunks.length };
   }
 }
 

@@ -135,7 +135,7 @@ async function outsideClasses(
   const outside = new Set<string>();
   for (const stream of streams) {
     if (!stream.startsWith('room/')) continue;
-    const lines = (await store.read(stream).catch(() => [])).flatMap((stretch) => stretch.lines);
+    const lines = (await store.read(stream).catch(() => [])).flatMap((chunk) => chunk.lines);
     const own: string[] = [];
     let isFree = lines.length > 0;
     await inSteps(lines, clock, (line) => {

@@ -19,7 +19,7 @@ export interface SettingRow {
   /** The form's options, for a shape that doesn't list them: numbers, or values by name. */
   readonly offers?: readonly number[] | Readonly<Record<string, unknown>>;
   readonly advanced?: true;
-  /** The setting selects the lesson or night to play. A fork drops it, and a lesson file doesn't inherit it from this table. */
+  /** The setting shapes the plot: a lesson, a night or a set. A fork drops it, and a lesson file doesn't inherit it from this table. */
   readonly plot?: true;
   /** The host chooses this setting for a whole campaign. The other settings are generated anew for each night. */
   readonly inCampaign?: true;

@@ -4,7 +4,7 @@ import { checkAppends, appendInGroups, type Append, type AppendResult, type Stor
 interface Stream {
   length: number;
   at: number;
-  readonly stretches: StoredChunk[];
+  readonly chunks: StoredChunk[];
 }
 
 /** `now`: milliseconds since 1970. */
@@ -13,9 +13,9 @@ export function memoryStore(now: () => number): Store {
   const names = new Map<string, Map<string, string>>();
 
   function append({ stream: name, after, lines, commands, quiet = false }: Append): AppendResult {
-    const stream = streams.get(name) ?? { length: 0, at: 0, stretches: [] };
+    const stream = streams.get(name) ?? { length: 0, at: 0, chunks: [] };
     if (stream.length !== after) return 'stale';
-    stream.stretches.push({ after, lines: [...lines], commands: [...commands] });
+    stream.chunks.push({ after, lines: [...lines], commands: [...commands] });
     stream.length += lines.length;
     if (!quiet || after === 0) stream.at = now();
     streams.set(name, stream);
@@ -29,10 +29,10 @@ export function memoryStore(now: () => number): Store {
         resolve(appendInGroups(appends, (name) => streams.get(name)?.length ?? 0, append));
       }),
     read: (name, after = 0) => {
-      const { length, stretches } = streams.get(name) ?? { length: 0, stretches: [] };
+      const { length, chunks } = streams.get(name) ?? { length: 0, chunks: [] };
       const from = after < 0 ? length + after : after;
-      const earlier = stretches.findLastIndex((stretch) => stretch.after + stretch.lines.length <= from);
-      return Promise.resolve(stretches.slice(earlier + 1));
+      const earlier = chunks.findLastIndex((chunk) => chunk.after + chunk.lines.length <= from);
+      return Promise.resolve(chunks.slice(earlier + 1));
     },
     idleSince: (moment) => Promise.resolve([...streams].filter(([, { at }]) => at < moment).map(([name]) => name)),
     lengths: (wanted) =>

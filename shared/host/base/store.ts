@@ -30,9 +30,9 @@ export interface StoredChunk {
 }
 
 /** In characters. */
-export function chunksSize(stretches: readonly StoredChunk[]): number {
+export function chunksSize(chunks: readonly StoredChunk[]): number {
   let size = 0;
-  for (const { lines, commands } of stretches) for (const text of [...lines, ...commands]) size += text.length;
+  for (const { lines, commands } of chunks) for (const text of [...lines, ...commands]) size += text.length;
   return size;
 }
 

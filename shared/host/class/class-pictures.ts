@@ -132,7 +132,7 @@ export class ClassPictures {
 /** Also scans the log, because students can look back at past meetings' votes, which are no longer in the state. */
 async function picturesInUse({ store, clock }: ClassDeps, state: ClassState): Promise<ReadonlySet<string>> {
   const used = new Set(picturesIn(packToLines(state)));
-  const lines = (await store.read(classStream(state.code))).flatMap((stretch) => stretch.lines);
+  const lines = (await store.read(classStream(state.code))).flatMap((chunk) => chunk.lines);
   await inSteps(lines, clock, (line) => {
     if (/"type":"(discussion-opened|vote-corrected)"/.test(line)) for (const id of picturesIn(line)) used.add(id);
   });

@@ -65,7 +65,7 @@ export async function readRoom(
   { store, protocols }: ReadingDeps,
   code: string,
 ): Promise<{ readonly state: RoomState; readonly length: number } | null> {
-  const lines = (await store.read(roomStream(code))).flatMap((stretch) => stretch.lines);
+  const lines = (await store.read(roomStream(code))).flatMap((chunk) => chunk.lines);
   const state = lines.reduce((now, line) => evolveRoom(protocols, now, JSON.parse(line) as RoomEvent), NO_ROOM);
   return lines.length === 0 ? null : { state, length: lines.length };
 }

@@ -86,9 +86,9 @@ export async function readClass(deps: ReadingDeps, code: string): Promise<Stored
     // Seed these functions' caches from the snapshot. The results stay valid until the homework changes.
     assignmentViews(protocols, state, homework);
     peopleIn(state, people);
-    const stretches = await store.read(classStream(code), length - 1);
-    const [seam, ...lines] = stretches.flatMap((one) => one.lines.slice(Math.max(0, length - 1 - one.after)));
-    const commands = stretches.flatMap((one) => (one.after + one.lines.length > length ? one.commands : []));
+    const chunks = await store.read(classStream(code), length - 1);
+    const [seam, ...lines] = chunks.flatMap((one) => one.lines.slice(Math.max(0, length - 1 - one.after)));
+    const commands = chunks.flatMap((one) => (one.after + one.lines.length > length ? one.commands : []));
     const from = { ...snapshot, covered: { length, size, bulk } };
     if (seam === last) return continued(deps, from, { after: length, lines, commands });
   }
@@ -97,9 +97,9 @@ export async function readClass(deps: ReadingDeps, code: string): Promise<Stored
 
 /** Ignores the snapshot, so all work is in the state. */
 export async function replayClass(deps: ReadingDeps, code: string): Promise<StoredLog | null> {
-  const stretches = await deps.store.read(classStream(code));
-  if (stretches.length === 0) return null;
-  const [lines, commands] = [stretches.flatMap((one) => one.lines), stretches.flatMap((one) => one.commands)];
+  const chunks = await deps.store.read(classStream(code));
+  if (chunks.length === 0) return null;
+  const [lines, commands] = [chunks.flatMap((one) => one.lines), chunks.flatMap((one) => one.commands)];
   return continued(deps, NO_LOG, { after: 0, lines, commands });
 }
 

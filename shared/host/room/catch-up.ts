@@ -32,11 +32,11 @@ export async function withViewerLog(
 /** Rebuilds this viewer's whole log of a session from the lines of the session's stream. */
 export async function replayFor(
   protocol: Protocol,
-  stretches: readonly Pick<StoredChunk, 'lines'>[],
+  chunks: readonly Pick<StoredChunk, 'lines'>[],
   viewer: Viewer,
   clock: Pick<HostDeps['clock'], 'soon'>,
 ): Promise<readonly string[]> {
-  const [first = '', ...lines] = stretches.flatMap((stretch) => stretch.lines);
+  const [first = '', ...lines] = chunks.flatMap((chunk) => chunk.lines);
   const header = JSON.parse(first) as GameHeader;
   const state = newGame(protocol, header);
   const redact = newRedactor(protocol, state.referee);

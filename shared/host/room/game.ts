@@ -114,10 +114,10 @@ export class RunningGame {
   /** Resumes a stored session. Game time continues from its last event. */
   static async resume(
     protocols: Protocols,
-    stretches: readonly StoredChunk[],
+    chunks: readonly StoredChunk[],
     options: Omit<GameOptions, 'protocol' | 'header'>,
   ): Promise<RunningGame> {
-    const [first = '', ...lines] = stretches.flatMap((stretch) => stretch.lines);
+    const [first = '', ...lines] = chunks.flatMap((chunk) => chunk.lines);
     const header = JSON.parse(first) as GameHeader;
     const format: string = header.format;
     const protocol = findProtocol(protocols, header);

@@ -22,7 +22,7 @@ export async function roomAsOfGame(
 ): Promise<RoomState | null> {
   let room = NO_ROOM;
   let isPast = false;
-  const lines = (await store.read(roomStream(code))).flatMap((stretch) => stretch.lines);
+  const lines = (await store.read(roomStream(code))).flatMap((chunk) => chunk.lines);
   await inSteps(lines, clock, (line) => {
     if (isPast) return;
     const event = JSON.parse(line) as RoomEvent;

@@ -56,10 +56,10 @@ export class Rooms extends Registry<Room> {
 
   async #load(code: string): Promise<Room | null> {
     const { protocols, store, clock, limits, ids, log, tellClass } = this.#deps;
-    const stretches = await store.read(roomStream(code));
-    if (stretches.length === 0) return null;
-    const commands = new Set(stretches.flatMap((stretch) => stretch.commands));
-    const lines = stretches.flatMap((stretch) => stretch.lines);
+    const chunks = await store.read(roomStream(code));
+    if (chunks.length === 0) return null;
+    const commands = new Set(chunks.flatMap((chunk) => chunk.commands));
+    const lines = chunks.flatMap((chunk) => chunk.lines);
     const sessions: string[] = [];
     let state: RoomState = NO_ROOM;
     await inSteps(lines, clock, (line) => {
@@ -68,7 +68,7 @@ export class Rooms extends Registry<Room> {
       state = evolveRoom(protocols, state, event);
     });
     let game: RunningGame | null = null;
-    let size = chunksSize(stretches);
+    let size = chunksSize(chunks);
     for (const session of sessions) {
       // Earlier games contribute only their command ids, so that those commands never run again.
       const isLast = session === state.session;
@@ -78,7 +78,7 @@ export class Rooms extends Registry<Room> {
         return [];
       });
       size += chunksSize(played);
-      for (const stretch of played) for (const command of stretch.commands) commands.add(command);
+      for (const chunk of played) for (const command of chunk.commands) commands.add(command);
       if (!isLast) continue;
       // The game's record was deleted, so the room returns to its state before the game.
       if (played.length === 0) {

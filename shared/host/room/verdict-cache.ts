@@ -129,8 +129,8 @@ export async function storedRecord(
   session: string,
 ): Promise<string> {
   const { game, instance } = splitInstanceId(session);
-  const stretches = await store.read(sessionStream(game));
-  return instanceRecordText(protocols, stretches.map(({ lines }) => `${lines.join('\n')}\n`).join(''), instance);
+  const chunks = await store.read(sessionStream(game));
+  return instanceRecordText(protocols, chunks.map(({ lines }) => `${lines.join('\n')}\n`).join(''), instance);
 }
 
 function keepOnly(most: number, known: Map<string, unknown>): void {

@@ -5,7 +5,7 @@ import { firstKnownAt } from '../knowledge.ts';
 import { advance, findingsOnAct, knowledgeOf, newReferee, type Referee } from '../referee.ts';
 import type { RuleId } from '../rules.ts';
 import { acceptorOf, seatsOf } from '../../../engine/game/seats.ts';
-import { newChoosableTracker, updateChoosable } from './gauge.ts';
+import { newChoosableTracker, updateChoosable } from './choosable-tracker.ts';
 import type { TimelineEntry } from './verdict.ts';
 
 type State = Omit<TimelineEntry, 'seq' | 'violations'>;
@@ -13,7 +13,7 @@ type State = Omit<TimelineEntry, 'seq' | 'violations'>;
 /** Yields the state after each event, one at a time, because the whole timeline may be far larger than the record. */
 export function* timeline({ header, events }: SessionRecord): Generator<TimelineEntry> {
   const referee = newReferee(header);
-  const gauge = newChoosableTracker();
+  const tracker = newChoosableTracker();
   const lastOrders = new Map<number, number>();
   for (const event of events)
     if (isProtocolEvent(event) && event.type === 'ordered') lastOrders.set(event.army, event.seq);
@@ -21,7 +21,7 @@ export function* timeline({ header, events }: SessionRecord): Generator<Timeline
   let state: State = {
     duty: dutiesIn(referee),
     chosen: [],
-    choosable: gauge.reading,
+    choosable: tracker.reading,
     knows: knowledgeIn(referee),
   };
   for (const event of events) {
@@ -29,8 +29,8 @@ export function* timeline({ header, events }: SessionRecord): Generator<Timeline
     if (isProtocolEvent(event)) {
       for (const { rule } of findingsOnAct(referee, event)) violations.push(rule);
       advance(referee, event);
-      updateChoosable(gauge, referee, event);
-      state = after(state, referee, event, gauge.reading);
+      updateChoosable(tracker, referee, event);
+      state = after(state, referee, event, tracker.reading);
       if (event.type === 'ordered' && lastOrders.get(event.army) === event.seq && !isJustified(referee, event.army)) {
         violations.push('X1');
       }

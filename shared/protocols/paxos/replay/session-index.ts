@@ -2,7 +2,7 @@
 import { indexRecord, type SessionIndex as AnyIndex } from '../../../engine/replay/session-index.ts';
 import type { Violation } from '../finding.ts';
 import { unprovenOrders } from '../judge/battle.ts';
-import { newChoosableTracker, updateChoosable } from '../judge/gauge.ts';
+import { newChoosableTracker, updateChoosable } from '../judge/choosable-tracker.ts';
 import { seatsAffected, type JudgedEvent } from '../judged-event.ts';
 import { notation, type SpaceTime } from '../notation.ts';
 import type { GameEvent } from '../play/events.ts';

@@ -99,7 +99,7 @@ describe('two instructors start the same meeting', () => {
     expect(await term.desk()).toMatchObject({ sittings, agenda: { at: agenda.at } });
   });
 
-  test('without the unbegun flag, the later request ends the running session and starts the meeting again', async () => {
+  test('without the unbegun flag, the later request ends the running sitting and starts the meeting again', async () => {
     const { term, late } = await open(...running);
     await late({ ...start, unbegun: undefined });
     expect((await term.desk()).sittings.map(({ meeting }) => meeting)).toEqual([1, 2, 2]);

@@ -188,7 +188,7 @@ test('a section whose exit ticket was excluded stays ungraded after another sect
   expect(await cells()).toEqual({ Ann: ['ungraded'], Al: ['ungraded'], Bo: [100], Bea: ['missing'] });
 });
 
-test('a session that was held for the whole class can be assigned to one section afterwards', async () => {
+test('a sitting that was held for the whole class can be assigned to one section afterwards', async () => {
   await meet(1, null, { Ann: RIGHT });
   expect((await cells()).Bo).toEqual(['missing']);
   await term.teach({ type: 'label-sitting', sitting: 1, section: 'A' });
@@ -196,7 +196,7 @@ test('a session that was held for the whole class can be assigned to one section
   expect(await cells()).toMatchObject({ Al: ['missing'], Bo: ['pending'] });
 });
 
-test('a session is unconfirmed until it is assigned to a section or to the whole class', async () => {
+test('a sitting is unconfirmed until it is assigned to a section or to the whole class', async () => {
   const stage = async () => (await term.desk()).sittings.at(-1).unconfirmed;
   expect(await stage()).toBe('prepared');
   await term.hold(1, null);
@@ -226,7 +226,7 @@ test('a section’s deadline may be earlier or later than the class’s, and sur
   expect(await cells()).toEqual({ Ann: ['missing'], Al: ['pending'], Bo: [100], Bea: ['pending'] });
 });
 
-test('an assistant can start a session only for their own section, even once renamed, and cannot interrupt another', async () => {
+test('an assistant can start a sitting only for their own section, even once renamed, and cannot interrupt another', async () => {
   const assistant = await assistantOf('B');
   await term.teach({ type: 'rename-section', section: 'B', to: 'Thursday' });
   const hold = (section) => assistant.teach({ type: 'hold-meeting', from: 1, meeting: 1, section }, newToken());
@@ -248,7 +248,7 @@ async function assistantOf(section: string) {
   return assistant;
 }
 
-test('another section can interrupt a session that has no wrap-up step once its last step’s time is up', async () => {
+test('another section can interrupt a sitting that has no wrap-up step once its last step’s time is up', async () => {
   const assistant = await assistantOf('B');
   await term.teach({ type: 'set-steps', steps: ['arrive', 'ticket'].map((kind) => ({ kind, id: kind, minutes: 3 })) });
   await term.hold(1, 'A');
@@ -259,7 +259,7 @@ test('another section can interrupt a session that has no wrap-up step once its 
   accepted(await hold());
 });
 
-test('an assistant sees students who are not on the roster if they attended the assistant’s session, also afterwards', async () => {
+test('an assistant sees students who are not on the roster if they attended the assistant’s sitting, also afterwards', async () => {
   const assistant = await assistantOf('B');
   const seen = async () => (await assistant.request('gradebook', {})).gradebook.rows.map(({ name }) => name);
   await term.hold(1, 'B');
@@ -271,7 +271,7 @@ test('an assistant sees students who are not on the roster if they attended the 
   expect(await seen()).toEqual(['Bo', 'Bea', 'Fin']);
 });
 
-test('a student’s view says whether their exit ticket from an earlier session of the same meeting counts', async () => {
+test('a student’s view says whether their exit ticket from an earlier sitting of the same meeting counts', async () => {
   const hasTicket = async (name) => 'earlierTicket' in (await term.enter(links[name]));
   await meet(1, 'A', { Bo: WRONG, Bea: [] });
   expect(await hasTicket('Bo')).toBe(false);
@@ -351,7 +351,7 @@ test('a family name survives a restart and a roster upload without that column, 
   expect(await familyAfter('Name,ID\nEva Ruiz,7001')).toBeUndefined();
 });
 
-test('correcting a session’s section marks students who entered as present, but not those who only left a tab open', async () => {
+test('correcting a sitting’s section marks students who entered as present, but not those who only left a tab open', async () => {
   async function enter(name, rest = {}) {
     const phone = new LiveStudent(term.origin, name);
     onTestFinished(() => phone.close());

@@ -235,7 +235,7 @@ test('the term overview shows two sections’ status, attendance and homework pr
   });
 });
 
-test('ending a session without naming the next section uses up no prepared meeting, and makes nobody absent', async () => {
+test('ending a sitting without naming the next section uses up no prepared meeting, and makes nobody absent', async () => {
   const term = await threeWeeks();
   await term.upload(['Mon', 'Thu'].map((section) => ({ ...entry(`${section} student`), section })));
   await term.hold(1, 'Mon');
@@ -252,7 +252,7 @@ test('ending a session without naming the next section uses up no prepared meeti
   expect((await term.table()).map((row) => row[1])).toEqual([100, 'pending']);
 });
 
-test('a session held for the wrong section is pointed out, and can be corrected after it has ended', async () => {
+test('a sitting held for the wrong section is pointed out, and can be corrected after it has ended', async () => {
   const term = await threeWeeks();
   const sections = { Ann: 'Mon', Bo: 'Mon', Cy: 'Mon', Di: 'Thu' };
   await term.upload(Object.entries(sections).map(([name, section]) => ({ ...entry(name), section })));
@@ -287,7 +287,7 @@ async function twoSections() {
   return { term, ann, di };
 }
 
-test('a class is in recess between sessions, and students who open it meanwhile are present at the next one', async () => {
+test('a class is in recess between sittings, and students who open it meanwhile are present at the next one', async () => {
   const { term, ann, di } = await twoSections();
   await term.teach(endCommand(await term.desk()));
   await term.restart();

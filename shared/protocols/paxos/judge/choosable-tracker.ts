@@ -29,16 +29,16 @@ export function newChoosableTracker(): ChoosableTracker {
   return { live: [], shares: new Map(), counts: new Map(), openCount: 0, seen: [], reading: ['open'] };
 }
 
-/** Updates the gauge for an event that the referee has just applied. */
-export function updateChoosable(gauge: ChoosableTracker, referee: Referee, event: ProtocolEvent): void {
+/** Updates the tracker for an event that the referee has just applied. */
+export function updateChoosable(tracker: ChoosableTracker, referee: Referee, event: ProtocolEvent): void {
   const touched = numberTouched(referee, event);
   if (touched === null) return;
   const acceptors = referee.generals.map(({ acceptor }) => acceptor);
-  for (const n of new Set([touched, ...shaken(gauge, referee, acceptors)])) weigh(gauge, referee, acceptors, n);
-  gauge.reading = read(gauge, choosableLater(acceptors, referee.quorum), referee.chosenValues);
+  for (const n of new Set([touched, ...shaken(tracker, referee, acceptors)])) weigh(tracker, referee, acceptors, n);
+  tracker.reading = read(tracker, choosableLater(acceptors, referee.quorum), referee.chosenValues);
 }
 
-/** The ballot number that the event affects, or null. Only sent accepts, promises and votes change the gauge. */
+/** The ballot number that the event affects, or null. Only sent accepts, promises and votes change the tracker. */
 function numberTouched({ messages }: Referee, event: ProtocolEvent): number | null {
   if (event.type === 'sent') return event.letter.kind === 'accept' ? event.letter.n : null;
   if (event.type !== 'answered') return null;
@@ -64,30 +64,30 @@ function shaken(
 }
 
 /** Recomputes what may be chosen in round `n`, and updates the counts. */
-function weigh(gauge: ChoosableTracker, referee: Referee, acceptors: readonly AcceptorState[], n: number): void {
+function weigh(tracker: ChoosableTracker, referee: Referee, acceptors: readonly AcceptorState[], n: number): void {
   const { quorum } = referee;
-  count(gauge, gauge.shares.get(n), -1);
-  gauge.shares.delete(n);
-  const place = binarySearch(gauge.live, (one) => one >= n);
-  const isLive = gauge.live[place] === n;
+  count(tracker, tracker.shares.get(n), -1);
+  tracker.shares.delete(n);
+  const place = binarySearch(tracker.live, (one) => one >= n);
+  const isLive = tracker.live[place] === n;
   const round = referee.rounds.has(n) ? roundIn(referee, n) : null;
   if (round === null || isSettled(round, acceptors, quorum)) {
-    if (isLive) gauge.live.splice(place, 1);
+    if (isLive) tracker.live.splice(place, 1);
     return;
   }
-  if (!isLive) gauge.live.splice(place, 0, n);
+  if (!isLive) tracker.live.splice(place, 0, n);
   const share = choosableIn(round, acceptors, quorum);
-  gauge.shares.set(n, share);
-  count(gauge, share, 1);
+  tracker.shares.set(n, share);
+  count(tracker, share, 1);
 }
 
-function count(gauge: ChoosableTracker, share: Allowed | undefined, by: 1 | -1): void {
+function count(tracker: ChoosableTracker, share: Allowed | undefined, by: 1 | -1): void {
   if (!share) return;
-  if (share.open) gauge.openCount += by;
+  if (share.open) tracker.openCount += by;
   for (const value of share.values) {
-    const times = (gauge.counts.get(value) ?? 0) + by;
-    if (times > 0) gauge.counts.set(value, times);
-    else gauge.counts.delete(value);
+    const times = (tracker.counts.get(value) ?? 0) + by;
+    if (times > 0) tracker.counts.set(value, times);
+    else tracker.counts.delete(value);
   }
 }
 
