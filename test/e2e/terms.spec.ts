@@ -21,6 +21,7 @@ test('the Textbook terms switch renames the roles during a game, and survives a 
   await check(page, 'the menu, in the textbook’s terms');
   await page.reload();
   await expect(seat).toHaveText('acceptor 2');
-  await expect(page.getByRole('region', { name: 'Your stable storage' })).toBeVisible();
+  // The notebook is a region until the first letter arrives, and then a group on the desk.
+  await expect(page.getByRole('group', { name: 'Your stable storage' })).toBeVisible();
   await check(page, 'a desk in the textbook’s terms');
 });
