@@ -44,6 +44,7 @@ const SAMPLE_VARIABLES: Readonly<Record<string, string>> = {
   PORT: '8080',
   HOST: '127.0.0.1',
   BASE: '/paxos',
+  PUBLIC_URL: `${HOME}/paxos`,
   DATA: ':memory:',
   DATABASE_URL: 'postgresql://armies@db.example.org/armies',
   ORIGINS: 'https://example.org, https://example.net',

@@ -70,7 +70,6 @@ const MODULES = [
 
 /** The recorders call each export by the name that it first had. These have been renamed since. */
 const RENAMED = {
-  readRecord: 'parseRecord',
   csvOf: 'actRowsCsv',
   writePlan: 'writeAgendaFile',
   ROLES: 'LAB_ROLES',
