@@ -74,7 +74,7 @@ test('the claim in OIDC_MATCH_CLAIM is compared with the roster field in OIDC_MA
 
 test('an account that isn’t on the roster waits until the instructor or a later roster matches, adds or refuses it', async () => {
   const { campus, term, askAs, linkOf, answer, stored } = await scene();
-  Object.assign(campus.people, { cy: { name: 'Cy' }, guest: { name: 'Flo' }, eve: { name: 'Eve' } });
+  Object.assign(campus.people, { cy: { name: 'Cy' }, guest: { name: 'Flo' }, eve: { name: 'Evangeline' } });
   await linkOf('cy');
   expect(await answer({ type: 'match', record: 'r3' })).toEqual({ ok: true, accounts: [] });
   expect(await askAs('cy', true)).toEqual({ ok: true, link: await term.linkOf('r3') });
@@ -89,7 +89,7 @@ test('an account that isn’t on the roster waits until the instructor or a late
   await linkOf('eve');
   accepted(await answer({ type: 'decline' }));
   expect(await askAs('eve', true)).toMatchObject({ code: 'account-declined' });
-  expect(await stored()).not.toContain('Eve');
+  expect(await stored()).not.toContain('Evangeline');
 
   await linkOf('prof');
   await term.upload([entry('Auditor', null, 'prof@staff.example.edu')], 'add');

@@ -121,8 +121,8 @@ describe('over the wire', () => {
   );
 
   test('a game’s record contains no player names', async () => {
-    const name = '<i>Dora</i>';
-    host = await guest('Ann').open(settingsWith());
+    const name = '<i>Dorothea</i>';
+    host = await guest('Annabelle').open(settingsWith());
     const player = await guest(name).join(host.code);
     await player.sit('P1');
     await host.arrange({ type: 'fill' });
@@ -130,6 +130,6 @@ describe('over the wire', () => {
     await host.until(() => host.room?.phase === 'playing', 'the game to begin');
     expect(host.room?.seats[0]).toMatchObject({ seat: 'P1', name });
     const { text } = await endAndRead(host);
-    for (const someone of [name, 'Dora', 'Ann']) expect(text).not.toContain(someone);
+    for (const someone of [name, 'Dorothea', 'Annabelle']) expect(text).not.toContain(someone);
   });
 });
