@@ -76,6 +76,26 @@ test('an assistant gets only their sections’ games, and a withdrawn key gets n
   expect(await open(owner)).toMatchObject({ ok: true });
 });
 
+test('in a game that mixes sections, an assistant gets the names of their own section only', async () => {
+  const live = await BattleClass.open('mixed', { sets: true });
+  await live.arrive(3);
+  await live.next();
+  await live.play(1);
+  const { code, server, desk } = live;
+  const sharing = { protocols: PROTOCOLS, store: server.store, ...server.host, clock: { soon: setImmediate } };
+  const namesFor = async (token: string) =>
+    (await listGames({ code, token, describe: 'all' }, sharing)).games[0].about.players.map(({ name }) => name).sort();
+
+  for (const section of ['Mon', 'Tue']) await live.teach({ type: 'add-section', section });
+  await live.teach({ type: 'move-to-section', records: ['rs1'], section: 'Mon' });
+  await live.teach({ type: 'move-to-section', records: ['rs2', 'rs3'], section: 'Tue' });
+  const token = newToken();
+  await desk.ask('team', { command: { type: 'invite', token, name: 'Mo', role: 'assistant', sections: ['Mon'] } });
+
+  expect(await namesFor(live.token)).toEqual(['Student s1', 'Student s2', 'Student s3']);
+  expect(await namesFor(token)).toEqual(['Student s1']);
+});
+
 test('a game that ended before anybody moved isn’t listed', async () => {
   const live = await BattleClass.open('unplayed');
   await live.arrive(6, 'correct', { pace: [60_000, 60_000] });
