@@ -80,7 +80,7 @@ test('votes and instructor’s questions show the given and right answers, and a
 
 test.each([
   ['is-chosen', 'unknown', /chosen.*Answered: .*tell/is],
-  ['is-open', 'yes', /Answered: Certainly still open/],
+  ['is-open', 'yes', /Answered: Certainly still in the running/],
   ['two-generals', 'never', /Answered: .*n/],
 ])(
   'the evidence for a question about the student’s own game (%s) shows the answer that they gave',
