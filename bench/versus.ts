@@ -2,35 +2,69 @@
  * npm run --silent bench -- versus [GAMES] [SLOWNESS]
  *
  * Simulated friends take turns to command the red army, and the others play correctly. Each size of group plays this many games
- * against each tactic. Prints a table of the red army's wins, then one line of JSON.
+ * against each tactic, and then matches between a good commander and random ones. Prints a table of the red army's wins, then one line of JSON.
  */
-import { isParted, secondsOf } from './support/battle-figures.ts';
+import { isAcceptor } from '../shared/engine/game/seats.ts';
+import { isParted, majoritiesIn, secondsOf } from './support/battle-figures.ts';
 import { BattleTable } from './support/battle-table.ts';
 import { Commander, TACTICS, type Tactic } from './support/commander.ts';
 
 const [GAMES = 48, slowness = 1] = process.argv.slice(2).map(Number);
-const GROUPS = [2, 3, 4, 6];
+const GROUPS = [2, 3, 4, 5, 6];
 /** A room's friends sit down in this order. */
 const SEATS = ['P1', 'A2', 'P3', 'A1', 'P2', 'A3'] as const;
 
-async function gamesOf(size: number, tactic: Tactic) {
+/** A room of friends, and a function that plays its next turn with the tactic of whoever commands. */
+async function openRoom(seed: string, size: number, tacticOf: (member: string) => Tactic) {
   let commander: Commander | undefined;
   const table = await BattleTable.open({
-    seed: `versus ${size}`,
+    seed,
     seats: SEATS.slice(0, size),
     slowness,
     settings: { versus: true },
     command: (event, friend) => commander?.see(event, friend),
   });
+  async function playTurn() {
+    await table.world.settle();
+    commander = new Commander(tacticOf(table.friends[0]?.view?.versus?.next ?? ''), 3, table.world);
+    return table.playVersus();
+  }
+  return { table, playTurn };
+}
+
+async function gamesOf(size: number, tactic: Tactic) {
+  const { table, playTurn } = await openRoom(`versus ${size}`, size, () => tactic);
   const games = [];
   for (let i = 0; i < GAMES; i += 1) {
-    commander = new Commander(tactic, 3, table.world);
-    const battle = await table.playVersus();
-    const isRedsWin = table.room.state.versus?.winner === 'red';
-    games.push({ size, tactic, isRedsWin, isParted: isParted(battle), seconds: secondsOf(battle) });
+    const battle = await playTurn();
+    const { versus, match, chairs } = table.room.state;
+    const hasGeneral = [...chairs].some(([seat, { member }]) => isAcceptor(seat) && member !== null);
+    games.push({
+      size,
+      tactic,
+      isRedsWin: versus?.winner === 'red',
+      isParted: isParted(battle),
+      isRepeated: match?.turns.at(-1)?.counts === false,
+      majorities: hasGeneral ? majoritiesIn(battle) : [],
+      seconds: secondsOf(battle),
+    });
   }
   await table.world.host.stop();
   return games;
+}
+
+/** For each match: whether the commander with this tactic finished above the next player, who moves at random like the rest. */
+async function matchesOf(size: number, tactic: Tactic): Promise<boolean[]> {
+  const { table, playTurn } = await openRoom(`match ${size}`, size, (member) => (member === 'm1' ? tactic : 'random'));
+  const results = [];
+  while (results.length < GAMES / 2) {
+    await playTurn();
+    const { ladder = [], isOver = false } = table.friends[0]?.view?.versus?.match ?? {};
+    const placeOf = (member: string): number => ladder.find((rung) => rung.member === member)?.place ?? NaN;
+    if (isOver) results.push(placeOf('m1') < placeOf('m2'));
+  }
+  await table.world.host.stop();
+  return results;
 }
 
 const games: Awaited<ReturnType<typeof gamesOf>> = [];
@@ -47,10 +81,24 @@ function figuresOf(some: typeof games): Record<string, number> {
     ...Object.fromEntries(TACTICS.map((tactic, i) => [tactic, wins[i] ?? NaN])),
     best: Math.max(...wins),
     parted: share(some.map((one) => one.isParted)),
+    repeated: share(some.map((one) => one.isRepeated)),
+    personInMajority: share(some.flatMap((one) => one.majorities)),
     medianS: median(some.map(({ seconds }) => seconds)),
   };
 }
 
-const groups = Object.fromEntries(GROUPS.map((size) => [size, figuresOf(games.filter((one) => one.size === size))]));
-console.table({ ...groups, all: figuresOf(games) });
-console.log(JSON.stringify({ games: GAMES, ...figuresOf(games), groups }));
+const overall = figuresOf(games);
+const bestTactic = TACTICS.find((tactic) => overall[tactic] === overall['best']) ?? TACTICS[0];
+const groups: Record<number, Record<string, number>> = {};
+const matches: boolean[] = [];
+for (const size of GROUPS) {
+  const played = await matchesOf(size, bestTactic);
+  matches.push(...played);
+  groups[size] = { ...figuresOf(games.filter((one) => one.size === size)), beatsRandom: share(played) };
+}
+
+// Two people have no general, and so no figure.
+const inMajority = Object.values(groups).map((group) => group['personInMajority'] ?? NaN);
+const all = { ...overall, personInMajority: Math.min(...inMajority.filter(isFinite)), beatsRandom: share(matches) };
+console.table({ ...groups, all });
+console.log(JSON.stringify({ games: GAMES, ...all, groups }));

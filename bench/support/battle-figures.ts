@@ -1,5 +1,6 @@
 /** What a battle's record says about the experience of its players. */
-import type { Seat } from '../../shared/engine/game/seats.ts';
+import { personSeated } from '../../shared/engine/game/events.ts';
+import { quorumOf, type Seat } from '../../shared/engine/game/seats.ts';
 import { analyseGame, type IndexedGame } from '../../shared/protocols/paxos/account/ballots.ts';
 import { featsIn, TEACHING_FEATS, type Feat } from '../../shared/protocols/paxos/account/feats.ts';
 import { judgeRecord } from '../../shared/protocols/paxos/judge/judge.ts';
@@ -20,6 +21,26 @@ export const secondsOf = ({ events }: PlayedBattle): number => (events.at(-1)?.a
 export function isParted({ events }: PlayedBattle): boolean {
   const orders = new Map(events.flatMap((event) => (event.type === 'ordered' ? [[event.army, event.value]] : [])));
   return new Set([...orders.values()].filter((value) => value !== null)).size > 1;
+}
+
+/** For each majority of promises or acceptances that an officer got: whether a person's reply was among the first to arrive. */
+export function majoritiesIn(battle: PlayedBattle): readonly boolean[] {
+  const letters = lettersIn(battle);
+  const quorum = quorumOf(battle.header.armies);
+  const people = new Set<Seat>();
+  const byPerson = new Set<string>();
+  const replies = new Map<string, Map<Seat, boolean>>();
+  for (const event of battle.events) {
+    if (event.type === 'seated' && personSeated(event) === null) people.delete(event.seat);
+    else if (event.type === 'seated') people.add(event.seat);
+    if (event.type === 'answered' && event.reply !== null && people.has(event.by)) byPerson.add(event.reply.id);
+    const letter = event.type === 'delivered' ? letters.get(event.letter) : undefined;
+    if (letter?.kind !== 'promise' && letter?.kind !== 'accepted') continue;
+    const key = `${letter.kind} ${letter.n}`;
+    const earlier = replies.get(key) ?? new Map<Seat, boolean>();
+    if (earlier.size < quorum) replies.set(key, earlier.set(letter.from, byPerson.has(letter.id)));
+  }
+  return [...replies.values()].flatMap((first) => (first.size < quorum ? [] : [[...first.values()].includes(true)]));
 }
 
 export const gameIn = (battle: PlayedBattle): IndexedGame => analyseGame(sessionIndexOf(battle), judgeRecord(battle));

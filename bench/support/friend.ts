@@ -154,6 +154,12 @@ export class Friend {
     const { view, play } = this;
     if (!view?.game || view.phase !== 'playing' || play === null || play.ended || this.idle) return;
     const now = view.game.now + clock.now() - this.#seenAt;
+    // Against a friend, somebody whose attention has returned presses the button that takes their seat back.
+    const isCovered = view.seats.some(({ seat, bot }) => seat === play.seat && bot);
+    if (isCovered && view.game.header.redLimits !== undefined) {
+      if (now >= (this.#movesAt ?? 0)) this.arrange({ type: 'bot', seat: play.seat, on: false });
+      return;
+    }
     const move = (this.#habits.choose ?? impatientMove)(play, now);
     if (move === null) {
       this.#movesAt = null;

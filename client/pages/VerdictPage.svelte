@@ -26,6 +26,7 @@
   import StartGameButton from '../game/room/lobby/StartGameButton.svelte';
   import LeaveButton from '../game/room/LeaveButton.svelte';
   import NextMission from '../game/room/campaign/NextMission.svelte';
+  import MatchScreen from '../game/room/match/MatchScreen.svelte';
   import NextBattle from '../game/room/NextBattle.svelte';
   import OtherGames from '../game/room/OtherGames.svelte';
   import OwnVerdict from '../game/room/OwnVerdict.svelte';
@@ -70,12 +71,17 @@
   const changeWords = $derived(view.class === null && view.you.host ? m.verdict_change() : m.lobby_seats());
   let isChanging = $state(false);
 
-  /** `endedSet`: the set that this battle completed. `totalled`: the last battle after which the reader opened the set's result. */
+  /** The set that this battle completed. */
   const endedSet = $derived(view.set?.battles.length === TRICKS.length && view.campaign === null ? view.set : null);
+  /** The match of which this game was a turn. */
+  const match = $derived(view.versus?.match?.last !== undefined && view.campaign === null ? view.versus.match : null);
+  /** The last game after which the reader opened the set's result or the match's ladder. */
   let totalled = $state<string>();
-  const showsSet = $derived(totalled === view.game?.session);
+  // Nobody begins a turn without having seen the time to beat.
+  const isCalled = $derived(match !== null && (view.nextGame?.nextIn ?? null) !== null);
+  const showsTotal = $derived(totalled === view.game?.session || isCalled);
 
-  async function showSet(): Promise<void> {
+  async function showTotal(): Promise<void> {
     totalled = view.game?.session;
     await tick();
     focusContent();
@@ -131,8 +137,10 @@
   {#if view.attempt !== null && view.class !== null && !view.you.host}
     <AttemptOver {model} code={view.class} assignment={view.attempt} />
   {:else if view.mission?.finished === true}<NextMission {model} {view} mission={view.mission} />
-  {:else if endedSet !== null && !showsSet}
-    <button class="button primary main-button" onclick={showSet}>{m.set_final()}</button>
+  {:else if (endedSet ?? match) !== null && !showsTotal}
+    <button class="button primary main-button" onclick={showTotal}>
+      {match === null ? m.set_final() : match.isOver ? m.match_see_result() : m.match_see_ladder()}
+    </button>
   {:else if view.series && !view.you.host}<NextBattle {model} {view} series={view.series} />
   {:else if battle !== null}<AfterBattle {model} {view} played={battle} />
   {:else if view.you.host}<StartGameButton {model} {view} main={view.lesson === null} />
@@ -191,7 +199,10 @@
     <p class="eyebrow" role="status">{m.judging_short()}</p>
     <!-- A campaign's panel has the score, which would give the result away. -->
     {#if !view.you.host && view.campaign === null}{@render next()}{/if}
-  {:else if endedSet !== null && showsSet && protocol.dawn}
+  {:else if match !== null && showsTotal}
+    <MatchScreen {model} {view} {match} children={onward} />
+    {@render details(null)}
+  {:else if endedSet !== null && showsTotal && protocol.dawn}
     <protocol.dawn.Set {model} {view} set={endedSet} children={onward} />
     {@render details(null)}
   {:else}

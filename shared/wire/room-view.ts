@@ -7,6 +7,7 @@ import type { MarchProgress, Stars, RuleId } from '../engine/game/verdict.ts';
 import type { BestRun } from '../engine/room/best-run.ts';
 import type { Member, Prediction, Reaction } from '../engine/room/events.ts';
 import type { LessonPartView } from '../engine/room/hosting.ts';
+import type { Guesses, Rung, Turn } from '../engine/room/match.ts';
 import type { RoomSettings } from '../engine/room/settings.ts';
 import { type CampaignTotal, type RoomGamePhase, type SeatOrRed } from '../engine/room/state.ts';
 
@@ -92,6 +93,19 @@ export interface VersusView {
   readonly winner?: Winner;
   /** Between games: whose turn it is to command the red army. Null if no such game can be played. */
   readonly next: Member | null;
+  /** The match to which the current or last game belongs. Between games, a match that could begin has no turns. */
+  readonly match?: MatchView;
+}
+
+export interface MatchView {
+  readonly ladder: readonly Rung[];
+  /** Those who will still command, the next one first. */
+  readonly waiting: readonly Member[];
+  /** Set if the game that has just ended was a turn of this match. */
+  readonly last?: Turn;
+  readonly isOver: boolean;
+  /** The generals who have guessed best. Null unless somebody has guessed right. */
+  readonly guessers: (Guesses & { readonly members: readonly Member[] }) | null;
 }
 
 /** The set of four to which the room's current or last battle belongs. */

@@ -87,7 +87,7 @@ const roomCommand = (settings: SettingsSchema): v.GenericSchema<unknown, RoomCom
       program: v.exactOptional(v.literal(true)),
     }),
     v.strictObject({
-      type: v.picklist(['command', 'stand', 'leave', 'fill', 'release', 'linger', 'take-over']),
+      type: v.picklist(['command', 'stand', 'leave', 'fill', 'release', 'linger', 'take-over', 'end-match']),
     }),
     v.strictObject({
       type: v.literal('start'),

@@ -102,6 +102,8 @@ export const SKIPS_SINCE = 11;
 export const MASTERY_SINCE = 11;
 /** The first version that knows a discussion's `concept` and `reasons`. */
 export const DISCUSSION_FIELDS_SINCE = 12;
+/** The first version in which games against a friend are the turns of a match. */
+export const MATCHES_SINCE = 12;
 export const MARCH_SINCE = 7;
 export const RAFT_SINCE = 7;
 

@@ -21,6 +21,7 @@
   import type { FullSession } from '../../replay/viewer/open-session.ts';
   import { replayPartOf } from '../../replay/viewer/replay-part.ts';
   import { redCommanderName, namesByPseudonym, readerPlaceIn } from '../../replay/library/players-of.ts';
+  import { turnHeadline } from '../room/match/match-words.ts';
   import { openFort } from '../room/open-replay.ts';
   import ReplayButton from '../room/ReplayButton.svelte';
   import type { Headline } from '../../ui/words/protocol-words.ts';
@@ -73,9 +74,11 @@
   const ownSlip = $derived(
     seat === null || reader.plain ? '' : stoppedMovesWords(stoppedMovesIn(header.id, seat), atDawn.you.stopped),
   );
-  const story = $derived(
+  const usual = $derived(
     place === 'red' && lesson === null ? storyForRedArmy(told) : { ...told, headline: scored(told.headline), ownSlip },
   );
+  const turn = $derived(view.versus?.match?.last);
+  const story = $derived({ ...usual, headline: (turn && turnHeadline(view, turn, usual.headline)) ?? usual.headline });
 
   /** In a game with a score, the headline always shows a loss if the red army has scored. */
   function scored(headline: Headline): Headline {

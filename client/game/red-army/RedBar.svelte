@@ -8,6 +8,7 @@
   import Icon from '../../ui/parts/Icon.svelte';
   import SureButton from '../../ui/parts/SureButton.svelte';
   import type { RoomModel } from '../model/room-model.svelte.ts';
+  import { nameIn, timeWords } from '../room/match/match-words.ts';
   import { formatGameTime } from '../../ui/words/events.ts';
   import { useCast } from '../../ui/parts/cast.ts';
 
@@ -28,7 +29,11 @@
   const protocols = offeredProtocols();
 
   const limits = $derived(view.game?.header.redLimits);
+  const match = $derived(view.versus?.match);
   const usualGoal = $derived.by(() => {
+    const best = match?.ladder[0];
+    if (best !== undefined) return m.red_goal_beat({ name: nameIn(view, best.member), time: timeWords(best.seconds) });
+    if (match !== undefined) return m.red_goal_match();
     if (limits !== undefined) return m.red_goal_versus();
     return view.battle && protocolIn(protocols, view).outline.hasCunning ? m.red_goal_battle() : cast.redGoal();
   });
@@ -36,15 +41,17 @@
   const delay = $derived(goal?.kind === 'delay' ? goal.for : null);
   const budget = $derived(goal?.kind === 'delay' ? (goal.budget ?? null) : null);
   const spent = $derived(delay === null ? 0 : stopped(delay));
-  /** The clock counts down to the goal, or else to dawn. If neither lies ahead, it counts up. */
-  const deadline = $derived(
-    delay !== null && (now < delay || model.ends === null) ? delay : (model.ends ?? limits?.ends ?? null),
-  );
+  /** The clock counts down to the goal, or else to dawn. In a match, or if neither lies ahead, it counts up. */
+  const deadline = $derived.by(() => {
+    if (match !== undefined) return null;
+    return delay !== null && (now < delay || model.ends === null) ? delay : (model.ends ?? limits?.ends ?? null);
+  });
   const shown = $derived(deadline === null ? now : Math.max(0, Math.ceil((deadline - now) / 1000) * 1000));
   const running = $derived(view.game?.running === true);
 
   function clockWords(): string {
     if (!running) return m.red_clock_paused();
+    if (match !== undefined) return m.red_clock_of({ limit: formatGameTime(limits?.ends ?? 0) });
     if (deadline === null) return m.red_clock_played();
     return deadline === delay || limits ? m.red_clock_left() : m.red_clock_dawn();
   }

@@ -29,22 +29,26 @@
 
   const endsSet = $derived(view.set?.next === null);
   const isRed = $derived(view.you.role === 'red');
+  const match = $derived(view.versus?.match);
+  const isMidMatch = $derived(match?.last !== undefined && !match.isOver);
   /** The red army's next commander. After a finished set, friends play against each other and take turns to command it. */
   const commander = $derived.by(() => {
-    const isDue = nextScene === undefined && (endsSet || view.red !== null);
+    const isDue = nextScene === undefined && (endsSet || view.red !== null || match?.last !== undefined);
     return isDue ? roomMembersOf(view).find(({ member }) => member === view.versus?.next) : undefined;
   });
   const redWords = $derived.by(() => {
     if (commander === undefined) return isRed ? m.set_red_again() : m.set_play_red();
-    return commander.member === view.you.member
-      ? m.versus_next_you()
-      : m.versus_next({ name: commander.name ?? m.room_nameless() });
+    const isOwn = commander.member === view.you.member;
+    const name = commander.name ?? m.room_nameless();
+    if (match?.isOver) return m.match_rematch();
+    if (match !== undefined && !isMidMatch) return m.match_start();
+    return isOwn ? m.versus_next_you() : m.versus_next({ name });
   });
   const togetherWords = $derived.by(() => {
     if (nextScene !== undefined) return m.after_scene({ title: sceneTitle(nextScene) });
     if (view.set?.next) return m.set_next({ battle: battleTitle(view.set.next) });
     if (endsSet) return m.set_another();
-    if (commander !== undefined) return m.versus_leave();
+    if (commander !== undefined || match?.last !== undefined) return m.versus_leave();
     return isRed ? m.set_rejoin() : played.story === undefined ? m.after_battle() : m.after_story_battle();
   });
 
@@ -53,7 +57,7 @@
     // If every set has its tricks in the same order, players keep their roles for the next set, and so meet each from the
     // other side.
     const seating = endsSet && !view.settings?.drawn ? {} : ({ swap: true } as const);
-    const endsCommand = isRed || (view.red !== null && commander !== undefined);
+    const endsCommand = isRed || (view.red !== null && (commander ?? match?.last) !== undefined);
     startGame(model, () => editor.chooseBattle(outline), endsCommand ? { red: null } : seating);
   }
 
@@ -66,6 +70,10 @@
   const choices = $derived.by(() => {
     const together = { words: togetherWords, start: playTogether };
     const against = { words: redWords, start: playAgainstRed };
+    if (isMidMatch && match?.ladder.length !== 0) {
+      const finish = { words: m.match_end(), start: () => void model.arrange({ type: 'end-match' }) };
+      return commander === undefined ? [finish] : [against, finish];
+    }
     if (commander !== undefined || isRed) return [against, together];
     return endsSet && view.red === null ? [together, against] : [together];
   });
@@ -85,11 +93,11 @@
   {:else}<ReadyButton {model} isReady={ready.includes(view.you.member)} />{/if}
   <div class="status small">
     {#if view.set?.next}<SetScore set={view.set} />
-    {:else if view.versus?.winner !== undefined}<b>{m.versus_score(view.versus.score)}</b>{/if}
+    {:else if view.versus?.winner !== undefined && match?.last === undefined}<b>{m.versus_score(view.versus.score)}</b>{/if}
     {#if !view.you.host}
       <p class="muted one-line" data-cuts>
         {#if view.hostGone}{m.lobby_waiting_host()}
-        {:else if commander !== undefined}{redWords}
+        {:else if commander !== undefined && (match === undefined || isMidMatch)}{redWords}
         {:else}{m.after_host_starts({ name: hostName(view) ?? m.room_nameless() })}{/if}
       </p>
     {:else if guests.length > 0}

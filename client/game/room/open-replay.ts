@@ -49,6 +49,17 @@ export async function openFort(model: RoomModel, session: string, fort: number):
   return session === asked.game?.session ? openReplay(model, asked, go) : m.replay_failed();
 }
 
+/** Opens a turn of a match at this event, inside the room. Returns an error message, or null. */
+export async function openTurn(model: RoomModel, session: string, seq: number): Promise<string | null> {
+  const asked = model.view;
+  if (asked === null) return null;
+  const saved = await model.games.keepEarlier(asked, session).catch(() => null);
+  if (saved === null) return m.replay_failed();
+  if (!saved.ok) return refusalWords(saved);
+  if (isSameGamePhase(asked, model.view)) model.replay = { id: saved.id, seq };
+  return null;
+}
+
 /** Opens the whole replay of the last game. Returns an error message, or null. */
 export async function openReplay(model: RoomModel, view: RoomView, go: Go): Promise<string | null> {
   const night = view.campaign?.nights.find(({ session }) => session === view.game?.session);

@@ -61,6 +61,13 @@ export interface DawnPart {
   readonly Seat: Component<{ index: SessionIndex; seat: Seat; until: number }>;
   readonly Battle: Component<BattleDawnProps>;
   readonly Set: Component<SetEndingProps>;
+  /** The most effective move of a friend who commanded the red army. Null if they made none. */
+  readonly bestMoment: (index: SessionIndex, reader: Reader) => Moment | null;
+}
+
+export interface Moment {
+  readonly seq: number;
+  readonly words: string;
 }
 
 export interface SetEndingProps {

@@ -8,6 +8,7 @@ import { lecture } from './class/lecture.ts';
 import slide from './class/SlidePicture.svelte';
 import diagram from './diagram.ts';
 import Battle from './judge/BattleDawn.svelte';
+import { bestMoment } from './judge/best-moment.ts';
 import SetEnding from './judge/SetEnding.svelte';
 import Board from './judge/DawnBoard.svelte';
 import Seat from './judge/SeatBoard.svelte';
@@ -29,7 +30,7 @@ export default definePage(paxos, live, {
   workshopScreen: () => import('./workshop/PaxosWorkshop.svelte'),
   state,
   ending,
-  dawn: { Board, Seat, Battle, Set: SetEnding },
+  dawn: { Board, Seat, Battle, Set: SetEnding, bestMoment },
   thumbnail,
   settingsFields,
 });

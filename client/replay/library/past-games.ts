@@ -15,6 +15,7 @@ import { library } from './library.ts';
 import { previewOfBody } from './session-summary.ts';
 import type { SessionSummary } from './stored-session.ts';
 import { sessionDisplayName, gameSubjectWords } from './words.ts';
+import { formatGameTime } from '../../ui/words/events.ts';
 
 /** Every stored game, including those without a move. */
 export async function storedGames(protocols: readonly Playable[]): Promise<readonly PastGame[]> {
@@ -32,10 +33,19 @@ async function withGlance(card: SessionSummary): Promise<SessionSummary> {
   }
 }
 
+/** Who commanded the red army in a game against a friend, and how it ended. Exports use the plain title, which has no name. */
+function versusTitle({ players = [], place, versus, night }: PastGame): string | null {
+  const commander = players.find((player) => player.place === 'red');
+  if (night !== undefined || (commander === undefined && versus === undefined)) return null;
+  const name = place === 'red' ? m.library_red_you() : (commander?.name ?? m.library_red_friend());
+  if (versus?.seconds !== undefined) return m.library_red_held({ name, time: formatGameTime(versus.seconds * 1000) });
+  return m.library_red_ended({ name, winner: versus === undefined ? 'unknown' : (versus.winner ?? 'stopped') });
+}
+
 /** In a class's meeting, "Room 2: The slow road". */
 export function gameTitle(protocols: readonly Offered[], game: PastGame): string {
   const { roomNumber: number, battle, night } = game.listed ?? {};
-  if (number === undefined) return sessionDisplayName(protocols, game);
+  if (number === undefined) return versusTitle(game) ?? sessionDisplayName(protocols, game);
   const [room, subject] = [m.board_room({ number }), gameSubjectWords(protocols, game)];
   if (subject !== null) return m.library_in_room({ room, subject });
   if (battle !== undefined) return m.discuss_battle({ room, battle });

@@ -51,6 +51,18 @@ const isWhole = ({ seat, ended }: SessionSummary): boolean => seat === null && e
 const playersIn = (seats: RoomView['seats']): readonly Player[] =>
   seats.flatMap(({ seat, member, name }) => (member === null ? [] : [{ place: seat, name }]));
 
+const namedIn = (view: RoomView, seated: RoomView['seats'], index: Pick<SessionIndex, 'events'>): readonly Player[] =>
+  [...playersOf(view, seated, index)].map(([seat, name]) => ({ place: seat, name }));
+
+const commanderIn = ({ game, red }: RoomView): readonly Player[] =>
+  game?.header.redLimits === undefined ? [] : [{ place: 'red', name: red?.name ?? null }];
+
+function versusIn({ versus }: RoomView): Pick<RoomDetails, 'versus'> {
+  if (versus?.winner === undefined) return {};
+  const turn = versus.match?.last;
+  return { versus: { winner: versus.winner, ...(turn?.counts && { seconds: turn.seconds }) } };
+}
+
 export class RoomGameSaver {
   readonly #protocols: RoomProtocols;
   readonly #library: Library;
@@ -83,7 +95,7 @@ export class RoomGameSaver {
     const isOver = view.record && this.#seen.get(session) === 'playing';
     if ((isNew || isOver) && place !== null && !isSoloCode(view.code)) {
       this.#seen.set(session, 'playing');
-      awaitGame({ session, isOver, ...sourceOf(view), place, ...among(view, playersIn(seated)), savedAt: Date.now() });
+      awaitGame({ session, isOver, ...sourceOf(view), place, ...among(view, [...playersIn(seated), ...commanderIn(view)]), savedAt: Date.now() });
     }
     if (view.record) this.#once(session, 'over', () => this.keepLast(view, seated, place, true));
   }
@@ -126,13 +138,18 @@ export class RoomGameSaver {
       ...sourceOf(view),
       ...(view.fork !== null && { origin: 'fork' }),
       ...(place !== null && { place }),
-      ...among(
-        view,
-        [...playersOf(view, seated, index)].map(([seat, name]) => ({ place: seat, name })),
-      ),
+      ...among(view, [...namedIn(view, seated, index), ...commanderIn(view)]),
+      ...versusIn(view),
       lesson,
       unopened,
     }));
+  }
+
+  /** Fetches the record of one of the room's earlier battles, unless it is saved already. */
+  async keepEarlier(view: RoomView, session: string): Promise<SaveResult> {
+    const whole = (await this.#cardsOf(view, session)).find(isWhole);
+    if (whole !== undefined) return { ok: true, id: whole.id };
+    return this.keepGame(session, (index) => ({ ...sourceOf(view), ...among(view, namedIn(view, [], index)) }));
   }
 
   /** Fetches a record and stores it. It is judged here, because the server sends only the last game's verdict. */
@@ -162,7 +179,7 @@ export class RoomGameSaver {
       const known = seated.length > 0 || isSoloCode(view.code);
       const company = night
         ? companyOf(protocolIn(this.#protocols, view).outline, view, night)
-        : { place: log.seat, ...(known && among(view, playersIn(seated))) };
+        : { place: log.seat, ...(known && among(view, [...playersIn(seated), ...commanderIn(view)])), ...versusIn(view) };
       const from = { ...sourceOf(view), lesson: await lastLessonTitle(this.#protocols, view.lesson), ...company };
       const { mistakes } = await protocolIn(this.#protocols, log.header).live.load();
       const id = await storeOwnLog(this.#library, log, verdict, mistakes?.(log) ?? [], from);

@@ -70,7 +70,8 @@ function combined(stored: RoomDetails, news: RoomDetails): RoomDetails {
   const night = stored.night?.stars && !news.night?.replaced ? stored.night : (news.night ?? stored.night);
   const added = news.players?.filter((player) => !stored.players?.some((other) => other.place === player.place));
   const players = stored.players ? [...stored.players, ...(added ?? [])] : added;
-  return { ...(place && { place }), ...(players && { players }), ...(night && { night }) };
+  const versus = stored.versus ?? news.versus;
+  return { ...(place && { place }), ...(players && { players }), ...(night && { night }), ...(versus && { versus }) };
 }
 
 /** Stores a judged file, unless this browser has its game already. Returns the game's id. */

@@ -3,7 +3,7 @@ import type { MarchProgress, Quadrant, Stars } from '../../../shared/engine/game
 import type { Text } from '../../../shared/learning/lessons/lesson.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { PlayerLog } from '../../../shared/engine/replay/perspective.ts';
-import type { GameLabel } from '../../../shared/engine/room/battle-set.ts';
+import type { GameLabel, Winner } from '../../../shared/engine/room/battle-set.ts';
 import type { VerdictFrame } from '../../../shared/wire/wire.ts';
 
 export type GameSource = 'room' | 'class' | 'file' | 'example' | 'link' | 'fork' | 'puzzle';
@@ -53,6 +53,8 @@ export interface RoomDetails {
   /** Where this browser's member played. */
   readonly place?: Place;
   readonly night?: CampaignNight;
+  /** How a game against a friend ended. In a match, `seconds` is the commander's time. */
+  readonly versus?: { readonly winner: Winner; readonly seconds?: number };
 }
 
 /** What a game's text says without being judged. Older entries have none of it. */

@@ -73,6 +73,8 @@ export interface GameHeader extends BaseHeader {
   /** A battle ends once there is nothing left to decide. */
   readonly battle?: true;
   readonly redLimits?: RedLimits;
+  /** The game is a commander's turn in a match. */
+  readonly match?: true;
   /** The scene of the story that a battle follows. */
   readonly story?: string;
   readonly parent?: ForkOrigin;

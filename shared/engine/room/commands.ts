@@ -2,6 +2,7 @@
 import type { Seat } from '../game/seats.ts';
 import type { BattleResult, VersusResult } from './battle-set.ts';
 import type { PlayerHelp, Member, Prediction, LessonAnswer, Reaction, Score } from './events.ts';
+import type { TurnResult } from './match.ts';
 import type { RoomSettings } from './settings.ts';
 
 export type RoomCommand =
@@ -29,6 +30,8 @@ export type RoomCommand =
   | { readonly type: 'start'; readonly swap?: true; readonly notice?: true; readonly red?: Member | null }
   /** Host only: stops the countdown, so that a mission's result stays on screen until `start`. */
   | { readonly type: 'linger' }
+  /** Host only: ends the match between two turns, without those who have yet to command. */
+  | { readonly type: 'end-match' }
   /** Opens the record of the last game to everyone in the room. */
   | { readonly type: 'release' }
   /** After a battle or a night: the member is ready for the next one. `again`: the host makes that the same night. */
@@ -56,7 +59,7 @@ export type InternalRoomCommand =
   /** Pauses the game for a question. `still`: the game is already paused. */
   | { readonly type: 'freeze'; readonly still: boolean }
   | { readonly type: 'thaw' }
-  | { readonly type: 'close'; readonly result?: BattleResult; readonly versus?: VersusResult }
+  | { readonly type: 'close'; readonly result?: BattleResult; readonly versus?: VersusResult; readonly turn?: TurnResult }
   | { readonly type: 'score'; readonly session: string; readonly score: Score }
   /** Closes the records of the nights and battles to all but the host, or opens them again. */
   | { readonly type: 'withhold'; readonly on: boolean }

@@ -15,7 +15,7 @@ import {
   type RoomState,
   type SeatOrRed,
 } from './state.ts';
-import { changeSides } from './versus.ts';
+import { changeSides, isTurn, seatForTurn } from './versus.ts';
 import type { Outline } from '../game/outline.ts';
 
 export type RoomDecision =
@@ -67,6 +67,7 @@ export function decideRoom(
     case 'speed':
     case 'start':
     case 'linger':
+    case 'end-match':
     case 'release':
       return by === room.host ? decideForHost(outline, room, command, session) : refuse('not-host');
   }
@@ -82,7 +83,7 @@ function isSeating({ settings }: RoomState, command: RoomCommand): boolean {
 
 type HostsCommand = Extract<
   RoomCommand,
-  { type: 'fill' | 'remove' | 'settle' | 'speed' | 'start' | 'linger' | 'release' }
+  { type: 'fill' | 'remove' | 'settle' | 'speed' | 'start' | 'linger' | 'end-match' | 'release' }
 >;
 
 function decideForHost(outline: Outline, room: RoomState, command: HostsCommand, session: string): RoomDecision {
@@ -109,12 +110,17 @@ function decideForHost(outline: Outline, room: RoomState, command: HostsCommand,
       return done(
         ...(room.intermission === 'counting' && !room.settings.campaign ? [{ type: 'lingered' } as const] : []),
       );
+    case 'end-match':
+      if (room.phase === 'playing') return refuse('game-on');
+      if (room.match === undefined) return refuse('no-record');
+      return done(...(room.match.isOver ? [] : [{ type: 'match-ended' } as const]));
     case 'start': {
       if (room.phase === 'playing') return refuse('game-on');
       if (room.frozen !== null) return refuse('frozen');
       if (room.settings.campaign && room.class === null)
         return done(...seatForNight(outline, room), { type: 'begun', session, ...(room.again && { again: true }) });
       if (command.red !== undefined) return startWithRed(outline, room, command.red, session);
+      if (room.red !== null && isTurn(room, room.red)) return startWithRed(outline, room, room.red, session);
       if (room.settings.battle && room.class === null)
         return done(...seatForBattle(outline, room, command.swap === true), { type: 'begun', session });
       const empty = [...room.chairs.values()].some(({ member, bot }) => member === null && !bot);
@@ -130,7 +136,8 @@ function startWithRed(outline: Outline, room: RoomState, red: Member | null, ses
   if (!battle || story !== undefined || outline.noRedSeat) return refuse('unknown-seat');
   const isProgram = [...room.chairs.values()].some(({ member, program }) => program && member === red);
   if (red !== null && (!room.members.has(red) || isProgram)) return refuse('unknown-member');
-  return done(...changeSides(outline, room, red), { type: 'begun', session });
+  const seating = red !== null && isTurn(room, red) ? seatForTurn(outline, room, red) : changeSides(outline, room, red);
+  return done(...seating, { type: 'begun', session });
 }
 
 /** Changes the settings. A campaign with its own settings continues if the new ones still name the night just played. */

@@ -2,6 +2,7 @@
 import type { Move } from '../game/commands.ts';
 import type { Seat } from '../game/seats.ts';
 import type { BattleResult, VersusResult } from './battle-set.ts';
+import type { TurnResult } from './match.ts';
 import type { RoomSettings } from './settings.ts';
 import type { MarchProgress, Stars } from '../game/verdict.ts';
 
@@ -72,8 +73,16 @@ export type RoomEvent =
     }
   /** `token` is the SHA-256 of the token that the member's browser holds. The first member to join is the host. */
   | { readonly type: 'joined'; readonly member: Member; readonly token: string }
-  /** In a room that plays sets: the `members` whose clients predate sets. `setsOnly`: those that lack only `NEWER_SETTINGS`. */
-  | { readonly type: 'older-clients'; readonly members: readonly Member[]; readonly setsOnly?: readonly Member[] }
+  /**
+   * In a room that plays sets: the `members` whose clients predate sets. `setsOnly`: those that lack `NEWER_SETTINGS`.
+   * `noMatches`: those that lack only matches.
+   */
+  | {
+      readonly type: 'older-clients';
+      readonly members: readonly Member[];
+      readonly setsOnly?: readonly Member[];
+      readonly noMatches?: readonly Member[];
+    }
   | { readonly type: 'took-over'; readonly member: Member }
   /** The member's token is replaced. The old token stops working. */
   | { readonly type: 'rekeyed'; readonly member: Member; readonly token: string }
@@ -106,7 +115,10 @@ export type RoomEvent =
       readonly type: 'over';
       readonly result?: BattleResult;
       readonly versus?: VersusResult;
+      readonly turn?: TurnResult;
     }
+  /** The host has ended the match before everyone had a turn. */
+  | { readonly type: 'match-ended' }
   /** A night of a campaign has been judged. */
   | { readonly type: 'scored'; readonly session: string; readonly score: Score }
   | { readonly type: 'readied'; readonly member: Member; readonly on: boolean; readonly again?: true }

@@ -9,6 +9,7 @@ import type { Seat } from '../game/seats.ts';
 import type { RuleId } from '../game/verdict.ts';
 import type { BattleResult, Sets, VersusResult } from './battle-set.ts';
 import type { Member } from './events.ts';
+import type { TurnResult } from './match.ts';
 import type { RoomSettings } from './settings.ts';
 
 type Types = Readonly<Partial<Record<'move' | 'event' | 'view' | 'state', unknown>>>;
@@ -87,6 +88,8 @@ export interface HostedGame<T extends Types = ErasedTypes> {
   readonly result?: () => BattleResult<Seat> | null;
   /** How a finished game counts. Null unless a friend commanded the red army. */
   readonly versusResult?: () => VersusResult | null;
+  /** How long the commander held the armies back. Left out unless the game is a turn of a match. */
+  readonly turnResult?: () => TurnResult<Seat>;
   /** Gets every event, after the engine. */
   readonly follow?: (event: Narrowed<T>['event']) => void;
   /** The seats' lesson parts. Each stays the same object until it changes, so that its player is sent no needless update. */

@@ -11,6 +11,7 @@ import type {
   Reaction,
   Score,
 } from './events.ts';
+import { runningMatch, stillToCommand, withTurn, type Match, type TurnResult } from './match.ts';
 import { COMMON_DEFAULTS, type RoomSettings } from './settings.ts';
 import type { Outlined } from '../game/outline.ts';
 import { protocolIn } from '../game/protocol-id.ts';
@@ -71,6 +72,8 @@ export interface RoomState {
   /** With `versus`: the seat that the red army's commander gave up. */
   readonly redsSeat?: Seat | undefined;
   readonly versus?: VersusResult;
+  /** The match to which the last finished game belonged. */
+  readonly match?: Match | undefined;
   readonly speed: number;
   /** The class has paused the game for a question. `still`: it was paused before. Null while nothing is asked. */
   readonly frozen: { readonly still: boolean } | null;
@@ -107,6 +110,8 @@ export interface RoomState {
   readonly older?: readonly Member[];
   /** The members whose clients know sets, but none of `NEWER_SETTINGS`. Noted only while the room has one of those. */
   readonly setsOnly?: readonly Member[];
+  /** The members whose clients know those settings, but not matches. */
+  readonly noMatches?: readonly Member[];
   /** The room's best campaign run, which outlasts `nights`. Absent until the room has finished a campaign. */
   readonly best?: BestRun | undefined;
   /** What `best` was before the last night, in case that night is replaced. */
@@ -167,6 +172,11 @@ export const NO_ROOM: RoomState = {
 export function seatOf({ chairs }: RoomState, member: Member): Seat | null {
   for (const [seat, chair] of chairs) if (chair.member === member) return seat;
   return null;
+}
+
+/** The members who have a seat or command the red army, in order of arrival. */
+export function playersIn(room: RoomState): readonly Member[] {
+  return [...room.members.keys()].filter((member) => member === room.red || seatOf(room, member) !== null);
 }
 
 export function isCoveredByBot({ chairs }: RoomState, member: Member | null): boolean {
@@ -234,7 +244,8 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
       const members = new Map(room.members);
       members.delete(event.member);
       const ready = room.ready.filter((member) => member !== event.member);
-      return { ...withoutSeat(room, event.member), members, ready, guarded: room.guarded || event.removed === true };
+      const guarded = room.guarded || event.removed === true;
+      return withMatchDecided({ ...withoutSeat(room, event.member), members, ready, guarded });
     }
     case 'took-over': {
       const next = { ...room, host: event.member, again: undefined };
@@ -265,7 +276,7 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
       return { ...withoutSeat(room, member), ...left, red: member, held: heldNow(room, member, 'red') };
     }
     case 'stood':
-      return { ...withoutSeat(room, event.member), held: heldAfter(room, event.member) };
+      return withMatchDecided({ ...withoutSeat(room, event.member), held: heldAfter(room, event.member) });
     case 'manned': {
       const chair = room.chairs.get(event.seat) ?? FREE;
       const chairs = new Map(room.chairs).set(event.seat, { ...chair, bot: event.bot });
@@ -297,7 +308,12 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
         ...(event.newSet && room.sets && { sets: { ...room.sets, battles: [] } }),
       };
     case 'older-clients':
-      return { ...room, older: event.members, ...(event.setsOnly && { setsOnly: event.setsOnly }) };
+      return {
+        ...room,
+        older: event.members,
+        ...(event.setsOnly && { setsOnly: event.setsOnly }),
+        ...(event.noMatches && { noMatches: event.noMatches }),
+      };
     case 'resized': {
       const settings = { ...room.settings, armies: event.armies };
       return { ...room, settings, chairs: chairsFor(protocols, settings, room.chairs) };
@@ -348,8 +364,17 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
       const played = isCampaign
         ? { ...room, seatsHeld: withPresentSeats(room, room.seatsHeld) }
         : withBattle(room, event);
-      return { ...played, phase: 'over', intermission, nights: withTonight(room), formerHosts: undefined };
+      return withMatchDecided({
+        ...played,
+        ...((room.match ?? event.turn) && { match: event.turn && matchAfter(room, event.turn) }),
+        phase: 'over',
+        intermission,
+        nights: withTonight(room),
+        formerHosts: undefined,
+      });
     }
+    case 'match-ended':
+      return { ...room, match: room.match && { ...room.match, isOver: true } };
     case 'scored': {
       const { session, score } = event;
       const nights = room.nights.map((night) => (night.session === session ? { ...night, score } : night));
@@ -373,6 +398,19 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
     case 'released':
       return { ...room, released: true };
   }
+}
+
+/** A commander who stands down during the game has still had their turn. */
+function matchAfter(room: RoomState, turn: TurnResult): Match {
+  const commander = [...sightsIn(room)].find(([, sight]) => sight === 'red')?.[0] ?? null;
+  return withTurn(runningMatch(room.match), { ...turn, commander, session: room.session ?? '' }, room.predictions ?? []);
+}
+
+/** Ends the match once no player is owed a turn, so that somebody who comes later waits for the rematch. */
+function withMatchDecided(room: RoomState): RoomState {
+  const { match, phase } = room;
+  const goesOn = match === undefined || phase === 'playing' || stillToCommand(match, playersIn(room)).length > 0;
+  return goesOn ? room : { ...room, match: { ...match, isOver: true } };
 }
 
 function withTonight(room: RoomState): readonly FinishedNight[] {

@@ -1,50 +1,120 @@
 /**
  * With the setting `versus`, the players take turns to command the red army in a short game (ADR 60). The commander has a
- * few moves, and wins unless the armies have attacked together at a chosen time by the deadline.
+ * few moves, and wins unless the armies have attacked together at a chosen time by the deadline. Such a game is a turn of a
+ * match, unless the commander plays alone or somebody has an older client.
  */
-import type { RedLimits } from '../game/header.ts';
+import type { GameHeader } from '../game/header.ts';
 import type { Outline } from '../game/outline.ts';
-import { armyOf, isProposer, type Seat } from '../game/seats.ts';
-import { otherRole } from './battle-seating.ts';
+import { acceptorsOf, armyOf, isAcceptor, isProposer, proposersOf, type Seat } from '../game/seats.ts';
+import { otherRole, settingsInEffect } from './battle-seating.ts';
 import type { Member, RoomEvent } from './events.ts';
+import { runningMatch, stillToCommand } from './match.ts';
 import { rotationRing } from './rotation.ts';
 import type { RoomSettings } from './settings.ts';
-import { seatOf, type RoomState } from './state.ts';
+import { playersIn, type RoomState } from './state.ts';
 
 /**
- * The deadline in milliseconds of game time, by the number of people in the armies. Bots are quicker than people, and
- * five people make more moves than the red army can stop. `bench -- versus` measures how fair it is.
+ * Outside a match, the deadline in milliseconds of game time, by the number of people in the armies. Bots are quicker than people, and
+ * five people make more moves than the red army can stop.
  */
 const DEADLINE_MS = { none: 105_000, some: 145_000, many: 130_000 };
-/** How many moves the red army gets against one, two, or more human officers. Each officer can finish what another has begun. */
+/** The same for the red army's moves, against one, two, or more human officers. Each officer can finish what another has begun. */
 const MOVES = [6, 7, 9];
+
+/** Every turn of a match has the same deadline, so that the commanders' times can be compared. */
+const TURN_MS = 150_000;
+/** The red army's moves in a turn against one, two, or more people. `bench -- versus` measures how fair they are. */
+const TURN_MOVES = [8, 7, 8, 8, 10];
+/** How long bots think in a turn. Without a person among the generals, they take as long as people would. */
+const TURN_PACE = { withGeneral: [800, 1600], alone: [3000, 7000] } as const;
 
 /** Overrides the room's settings in the header. Messengers walk slowly enough to be tapped, and there are no last orders. */
 export function versusRules(
-  { valley }: RoomSettings,
+  room: RoomState,
   people: readonly Seat[],
-): Partial<RoomSettings> & { readonly redLimits: RedLimits } {
-  const moves = MOVES.slice(0, Math.max(1, people.filter(isProposer).length)).at(-1) ?? 0;
-  const ends = DEADLINE_MS[people.length === 0 ? 'none' : people.length < 5 ? 'some' : 'many'];
+): Partial<RoomSettings> & Pick<GameHeader, 'redLimits' | 'match'> {
+  const isMatch = room.red !== null && isTurn(room, room.red);
+  const entryFor = (table: readonly number[], count: number): number => table.slice(0, Math.max(1, count)).at(-1) ?? 0;
+  const moves = isMatch ? entryFor(TURN_MOVES, people.length) : entryFor(MOVES, people.filter(isProposer).length);
+  const ends = isMatch ? TURN_MS : DEADLINE_MS[people.length === 0 ? 'none' : people.length < 5 ? 'some' : 'many'];
   return {
-    valley: { ...valley, walk: [4000, 6000] },
+    valley: { ...room.settings.valley, walk: [4000, 6000] },
     night: ends,
     dawn: 0,
     redLimits: { moves, ends },
+    ...(isMatch && { match: true, pace: people.some(isAcceptor) ? TURN_PACE.withGeneral : TURN_PACE.alone }),
   };
 }
 
-/** The next commander: a volunteer since the last game, or else whoever has waited longest. Null with fewer than two people. */
-export function nextCommander(room: RoomState, isHere: (member: Member) => boolean): Member | null {
+/** Whether the room's games against a friend are the turns of a match. */
+export function playsMatches(room: RoomState): boolean {
+  const { battle, story, versus } = settingsInEffect(room);
+  const { host, older = [], setsOnly = [], noMatches = [] } = room;
+  const players = playersIn(room);
+  const hasOlder = [...older, ...setsOnly, ...noMatches].some((one) => one === host || players.includes(one));
+  return room.class === null && battle === true && story === undefined && versus === true && !hasOlder;
+}
+
+/** Whether a game under this commander would be a turn of a match. */
+export function isTurn(room: RoomState, commander: Member): boolean {
+  return playsMatches({ ...room, red: commander }) && playersIn(room).some((player) => player !== commander);
+}
+
+/** The players, beginning with whoever has waited longest to command. */
+function byLongestWait(room: RoomState): readonly Member[] {
   const had = room.sets?.turns['red'] ?? [];
-  const players = [...room.members.keys()].filter(
-    (one) => isHere(one) && (one === room.red || seatOf(room, one) !== null),
-  );
   // The host goes last, because the host is the one who starts each game.
   const turn = (member: Member): number =>
     had.includes(member) ? had.indexOf(member) : member === room.host ? -1 : -2;
-  const volunteer = players.find((one) => one === room.red && one !== had.at(-1));
-  return players.length < 2 ? null : (volunteer ?? players.sort((a, b) => turn(a) - turn(b))[0] ?? null);
+  return playersIn(room).toSorted((a, b) => turn(a) - turn(b));
+}
+
+/**
+ * The players in the order in which they will command: a volunteer since the last game, or a commander whose turn didn't count,
+ * then whoever has waited longest, and last those who are away.
+ */
+function queueOf(room: RoomState, isHere: (member: Member) => boolean): readonly Member[] {
+  const last = runningMatch(room.match).turns.at(-1);
+  const isVolunteer = room.red !== room.sets?.turns['red']?.at(-1);
+  const first = room.red !== null && isVolunteer ? room.red : last?.counts === false ? last.commander : null;
+  const rank = (member: Member): number => (isHere(member) ? Number(member !== first) : 2);
+  return byLongestWait(room).toSorted((a, b) => rank(a) - rank(b));
+}
+
+/** Those who will still command in the running match, or else in a new one. */
+export function turnsToCome(room: RoomState, isHere: (member: Member) => boolean): readonly Member[] {
+  return stillToCommand(runningMatch(room.match), queueOf(room, isHere));
+}
+
+/** Null with fewer than two people, and while everyone who is owed a turn is away. */
+export function nextCommander(room: RoomState, isHere: (member: Member) => boolean): Member | null {
+  if (playersIn(room).filter(isHere).length < 2) return null;
+  return (playsMatches(room) ? turnsToCome : queueOf)(room, isHere).find(isHere) ?? null;
+}
+
+/**
+ * Seats a turn of a match. Two of every three defenders are generals, and at least one is an officer. The latest commanders are
+ * the officers, so everyone has each role.
+ */
+export function seatForTurn(outline: Outline, room: RoomState, commander: Member): readonly RoomEvent[] {
+  const { armies } = room.settings;
+  const defenders = byLongestWait(room)
+    .filter((player) => player !== commander)
+    .toReversed();
+  const generals = Math.min(armies, defenders.length - 1, Math.round((2 * defenders.length) / 3));
+  // Officers fill the armies from the first and generals from the last, so that people are spread over the camps.
+  const seats = [...proposersOf(armies).slice(0, defenders.length - generals), ...acceptorsOf(armies).toReversed()];
+  const taken = seats.slice(0, defenders.length);
+  return [
+    ...(commander === room.red ? [] : [{ type: 'commanded', member: commander } as const]),
+    ...defenders.map((member, i): RoomEvent => {
+      const seat = taken[i];
+      return seat === undefined ? { type: 'stood', member } : { type: 'sat', member, seat };
+    }),
+    ...outline
+      .seats(armies)
+      .flatMap((seat): RoomEvent[] => (taken.includes(seat) ? [] : [{ type: 'manned', seat, bot: true }])),
+  ];
 }
 
 /**

@@ -32,7 +32,7 @@ export class Bots {
   /** The recent letters of a general who plays alone. Null in a lesson, which sets its own timing. */
   #solo: PlayerView | null = null;
 
-  /** In a class's battle, the views of the people's seats, which say whose move it is. Null until the log has been read. */
+  /** In a class's battle or a match, the views of the people's seats, which say whose move it is. Null until the log has been read. */
   readonly #watched = new Map<Seat, PlayerView | null>();
 
   constructor(code: string, deps: BotsDeps, room: BotsCallbacks) {
@@ -47,7 +47,7 @@ export class Bots {
     this.#people = people;
     const solo = people.length > 1 || settings.lesson !== undefined ? undefined : people.find(isAcceptor);
     if (solo !== this.#solo?.seat) this.#solo = solo === undefined ? null : game.newView(solo);
-    for (const seat of series === undefined ? [] : people) if (!this.#watched.has(seat)) this.#watch(game, seat);
+    for (const seat of series !== undefined || game.header.match ? people : []) if (!this.#watched.has(seat)) this.#watch(game, seat);
     // A campaign's night has its own timing, so read it from the header. The oldest headers have no pace.
     const { valley, pace = settings.pace } = game.header as Pick<Timing, 'valley'> & Partial<Timing>;
     const timing = { valley, pace };

@@ -20,7 +20,9 @@ import type { UncommittedRoom } from './uncommitted-room.ts';
 const COVER_AFTER = { idle: 60_000, absent: 15_000 };
 /** A battle has no clock, so among friends it waits for anyone who is connected. */
 const COVER_IN_BATTLE = { idle: Infinity, absent: 30_000 };
-const CHECK_MS = 5000;
+/** A turn of a match has a clock, and is checked more often. */
+const COVER_IN_TURN = { idle: 20_000, absent: 8000 };
+const CHECK_MS = { usual: 5000, inTurn: 1000 };
 /** How long a room without a campaign sees its result before the next mission, in milliseconds. */
 export const RESULT_MS = 15_000;
 /** The longest that a host can pause a campaign among friends, in milliseconds. */
@@ -114,7 +116,7 @@ export class MissionTimers {
     this.#wasPlaying = playing;
     if (isLive && playing && game?.header.campaign !== undefined) this.#raidIfDue();
     if (isLive && playing && (game?.header.mission ?? game?.header.battle) !== undefined)
-      this.#stopChecking ??= this.#clock.after(CHECK_MS, this.#check);
+      this.#stopChecking ??= this.#clock.after(game?.header.match ? CHECK_MS.inTurn : CHECK_MS.usual, this.#check);
     else this.#endChecks();
     if (playing || !state.settings.campaign) this.#isPreviewing = false;
     if (playing) this.#noticed = null;
@@ -214,7 +216,8 @@ export class MissionTimers {
   };
 
   #coverIdle(game: RunningGame): void {
-    const inBattle = this.#pending.state.series === undefined ? COVER_IN_BATTLE : BOT_TAKEOVER_MS;
+    const amongFriends = game.header.match ? COVER_IN_TURN : COVER_IN_BATTLE;
+    const inBattle = this.#pending.state.series === undefined ? amongFriends : BOT_TAKEOVER_MS;
     const { idle, absent } = game.header.battle ? inBattle : (game.hosted.coverAfter ?? COVER_AFTER);
     for (const [seat, { member, bot }] of this.#pending.state.chairs) {
       if (member === null || bot || !this.#holdsUp(game, seat, member)) {
@@ -238,10 +241,11 @@ export class MissionTimers {
     if (!game.header.battle) return game.hosted.isMoveDue?.(seat, game.now()) === true;
     const isHere = (one: Member): boolean => this.#presence.tabsOf(one) > 0;
     const { members, host, series } = this.#pending.state;
-    if (series === undefined) return !isHere(member) && [...members.keys()].some(isHere);
+    const others = [...members.keys()].filter((one) => series === undefined || one !== host);
+    if (!others.some(isHere)) return false;
+    if (series === undefined && !game.header.match) return !isHere(member);
     const view = this.#pending.bots.viewOf(seat);
-    const hasMove = view !== null && Boolean(game.protocol.teaching?.playing.nextMove(view, game.now()));
-    return hasMove && [...members.keys()].some((one) => one !== host && isHere(one));
+    return view !== null && Boolean(game.protocol.teaching?.playing.nextMove(view, game.now()));
   }
 
   #limitPause(game: RunningGame): void {

@@ -10,10 +10,12 @@ import { isNewRole, mayOpenGame, mayRepeat, nightsSoFar } from '../../engine/roo
 import type { Member } from '../../engine/room/events.ts';
 import type { LessonPartView } from '../../engine/room/hosting.ts';
 import { awaitsHost, seatOf, type FinishedNight, type RoomState } from '../../engine/room/state.ts';
-import { nextCommander } from '../../engine/room/versus.ts';
+import { bestGuessers, ladderOf, NEW_MATCH, runningMatch } from '../../engine/room/match.ts';
+import { nextCommander, playsMatches, turnsToCome } from '../../engine/room/versus.ts';
 import type {
   CampaignView,
   LessonView,
+  MatchView,
   NightView,
   RoomView,
   SeatView,
@@ -177,12 +179,30 @@ function predictionsFor({ phase, predictions = [] }: RoomState, viewer: Member):
 }
 
 function versusOf({ state, game, presence }: ViewedRoom): VersusView {
+  const isHere = (member: Member): boolean => presence.tabsOf(member) > 0;
+  const hasMatch =
+    state.phase === 'playing' ? game?.header.match : state.match !== undefined || (game !== null && playsMatches(state));
   const isOver = state.phase === 'over' && game?.header.redLimits !== undefined;
   const mayStart = state.phase !== 'playing' && settingsInEffect(state).versus;
   return {
     score: (state.sets ?? NO_SET_STANDINGS).total,
     ...(isOver && { winner: state.versus?.winner ?? null }),
-    next: mayStart ? nextCommander(state, (member) => presence.tabsOf(member) > 0) : null,
+    next: mayStart ? nextCommander(state, isHere) : null,
+    ...(hasMatch && { match: matchOf(state, isHere) }),
+  };
+}
+
+function matchOf(state: RoomState, isHere: (member: Member) => boolean): MatchView {
+  const isPlaying = state.phase === 'playing';
+  const match = isPlaying ? runningMatch(state.match) : (state.match ?? NEW_MATCH);
+  const last = isPlaying ? undefined : match.turns.at(-1);
+  const isInRoom = (member: Member): boolean => state.members.has(member);
+  return {
+    ladder: ladderOf(match, isInRoom),
+    waiting: match.isOver ? [] : turnsToCome(state, isHere),
+    ...(last && { last }),
+    isOver: match.isOver,
+    guessers: bestGuessers(match, isInRoom),
   };
 }
 

@@ -15,10 +15,11 @@ import type { InternalRoomCommand } from '../../engine/room/commands.ts';
 import { decideRoomInternal } from '../../engine/room/decide.ts';
 import type { Member, RoomEvent } from '../../engine/room/events.ts';
 import type { NightSetup } from '../../engine/room/hosting.ts';
+import type { TurnResult } from '../../engine/room/match.ts';
 import { gameHeader } from '../../engine/room/settings.ts';
-import { evolveRoom, NO_ROOM, type RoomState } from '../../engine/room/state.ts';
+import { evolveRoom, NO_ROOM, sightsIn, type RoomState } from '../../engine/room/state.ts';
 import { versusRules } from '../../engine/room/versus.ts';
-import { SETS_SINCE, SLOW_WALK_SINCE, BATTLE_OPTIONS_SINCE } from '../../wire/wire.ts';
+import { SETS_SINCE, SLOW_WALK_SINCE, BATTLE_OPTIONS_SINCE, MATCHES_SINCE } from '../../wire/wire.ts';
 import type { HostDeps } from '../base/deps.ts';
 import type { Append } from '../base/store.ts';
 import { EventStream, type StreamLength } from '../base/event-stream.ts';
@@ -145,7 +146,7 @@ export class UncommittedRoom {
    * gives undefined for a member about whom nothing new is known.
    */
   noteOlder(versionOf: (member: Member) => number | undefined): void {
-    const { settings, members: all, older = [], setsOnly: before = [] } = this.state;
+    const { settings, members: all, older = [], setsOnly: before = [], noMatches: noted = [] } = this.state;
     const listed = (was: readonly Member[], isOlder: (version: number) => boolean): readonly Member[] =>
       [...all.keys()].filter((member) => {
         const version = versionOf(member);
@@ -157,9 +158,13 @@ export class UncommittedRoom {
     const setsOnly = hasNewer
       ? listed(before, (version) => version >= SETS_SINCE && version < BATTLE_OPTIONS_SINCE)
       : before;
+    const noMatches = settings.versus
+      ? listed(noted, (version) => version >= BATTLE_OPTIONS_SINCE && version < MATCHES_SINCE)
+      : noted;
     const isSame = (one: readonly Member[], other: readonly Member[]) => one.join() === other.join();
-    if (isSame(members, older) && isSame(setsOnly, before)) return;
-    this.add([{ type: 'older-clients', members, ...(!isSame(setsOnly, before) && { setsOnly }) }], null);
+    const changes = { ...(!isSame(setsOnly, before) && { setsOnly }), ...(!isSame(noMatches, noted) && { noMatches }) };
+    if (isSame(members, older) && Object.keys(changes).length === 0) return;
+    this.add([{ type: 'older-clients', members, ...changes }], null);
     this.#game?.hosted.setLossless?.(needsLossless(this.state));
     this.changed();
   }
@@ -172,7 +177,17 @@ export class UncommittedRoom {
     );
     const result = played && { ...played, parts: Object.fromEntries(parts) };
     const versus = this.#game?.hosted.versusResult?.();
-    this.runInternal({ type: 'close', ...(result && { result }), ...(versus && { versus }) });
+    const turn = this.#turnResult();
+    this.runInternal({ type: 'close', ...(result && { result }), ...(versus && { versus }), ...(turn && { turn }) });
+  }
+
+  /** Names a foul by its member. Somebody who has given up the seat since is still the one who had it. */
+  #turnResult(): TurnResult | undefined {
+    const played = this.#game?.hosted.turnResult?.();
+    if (played?.foul === undefined) return played;
+    const { foul } = played;
+    const [by = ''] = [...sightsIn(this.state)].find(([, sight]) => sight === foul.by) ?? [];
+    return { ...played, foul: { ...foul, by } };
   }
 
   /** Records seat changes in the game's log too. */
@@ -259,7 +274,7 @@ function singleHeader(room: UncommittedRoom, session: string, seed: string): Gam
   const isVersus = chosen.battle && chosen.versus && red !== null && state.class === null;
   const isSlowed = chosen.battle && red !== null && (versions.get(red) ?? 0) >= SLOW_WALK_SINCE;
   const slowed = isSlowed ? { ...chosen, valley: slowedForRed(chosen.valley) } : chosen;
-  const settings = isVersus ? { ...chosen, ...versusRules(chosen, peopleIn(chairs)) } : slowed;
+  const settings = isVersus ? { ...chosen, ...versusRules(state, peopleIn(chairs)) } : slowed;
   const table = {
     settings,
     people: peopleIn(chairs),

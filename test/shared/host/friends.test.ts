@@ -11,6 +11,13 @@ import { outline } from '../../../shared/protocols/paxos/outline.ts';
 const settings = { ...friendsSettings(outline), level: 'exam' };
 const open = (names, more = {}) =>
   BattleTable.open({ seed: names, seats: names.split(' '), sets: true, settings, slowness: 0.5, ...more });
+/** The host has a client of wire 11, so games against a friend are no match. */
+async function openWithoutMatches(names, more) {
+  const table = await open(names, more);
+  table.friends[0].enter(table.room, 11);
+  await table.world.settle();
+  return table;
+}
 const tricksOf = (battles) => battles.map(({ header }) => header.ambush.trick);
 const refusalsOf = (friend) => friend.refusals.splice(0).map(({ code }) => code);
 
@@ -77,7 +84,7 @@ describe('four-battle sets after the first, with shuffling on', () => {
 
 describe('a friend who commands the red army', () => {
   async function inGame(names = 'P1 A2 P3 A1') {
-    const table = await open(names);
+    const table = await openWithoutMatches(names);
     table.friends[0].arrange({ type: 'start', red: 'm2' });
     await table.wait(60, () => table.room.game?.state.messengers.size >= 3);
     const walking = () => [...table.room.game.state.messengers.values()].map(({ letter, copy }) => ({ letter, copy }));
@@ -137,7 +144,7 @@ describe('a friend who commands the red army', () => {
   });
 
   it('wins at the deadline, loses to armies that attack together, and scores nothing in a stopped game', async () => {
-    const table = await open('P1 A2');
+    const table = await openWithoutMatches('P1 A2');
     const winners = [];
     for (const isIdle of [true, false]) {
       for (const friend of table.friends) friend.idle = isIdle;
@@ -155,7 +162,7 @@ describe('a friend who commands the red army', () => {
   it.each(['P1 A2', 'P1 A2 P3', 'P1 A2 P3 A1', 'P1 A2 P3 A1 P2 A3'])(
     'rotates through the players at %s, and nobody is a general three times running',
     async (names) => {
-      const table = await open(names);
+      const table = await openWithoutMatches(names);
       const roles = table.friends.map(() => '');
       const count = table.friends.length;
       for (const kind of `ssss${'v'.repeat(count)}ssvs`) {
@@ -254,7 +261,7 @@ describe.each([
 });
 
 it('names whoever has taken the red army’s seat as the next commander, until they have played', async () => {
-  const table = await open('P1 A2 P3');
+  const table = await openWithoutMatches('P1 A2 P3');
   const [host, , third] = table.friends;
   third.arrange({ type: 'command' });
   await table.world.settle();

@@ -263,8 +263,11 @@
       <p class="title"><b class="heading-6">{battleTitle(header.trick)}</b> {trickWords(header.trick)}</p>
     {:else if header.redLimits !== undefined}
       <p class="title">
-        <b class="heading-5">{m.versus_title({ name: room?.view?.red?.name ?? m.room_nameless() })}</b>
-        {m.versus_words({ count: header.redLimits.moves })}
+        {#if room?.view?.red === null}<b class="heading-5">{m.versus_left()}</b>
+        {:else}
+          <b class="heading-5">{m.versus_title({ name: room?.view?.red.name ?? m.room_nameless() })}</b>
+          {m.versus_words({ count: header.redLimits.moves })}
+        {/if}
       </p>
     {/if}
   {/if}

@@ -15,6 +15,7 @@
   import CreditList from '../../../game/dawn/CreditList.svelte';
   import ResultHeader from '../../../game/dawn/ResultHeader.svelte';
   import type { SetEndingProps } from '../../../game/room/protocol-parts.ts';
+  import { withBase } from '../../../platform/browser/base.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { provideCast } from '../../../ui/parts/cast.ts';
   import { battleTitle } from '../../../ui/words/story.ts';
@@ -90,6 +91,12 @@
   </ol>
   <div class="rest stack-3">
     <CreditList {credits} />
+    {#if view.class === null}
+      <p class="small breaks">
+        {m.set_real_system()}
+        <a href={withBase('/lessons')} target="_blank">{m.set_course()}</a>
+      </p>
+    {/if}
     <div class="screen-only">{@render children()}</div>
   </div>
 </section>

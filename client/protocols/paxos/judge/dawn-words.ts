@@ -105,7 +105,7 @@ function strikeWords({ strike }: DawnSummary, { who }: Narration): string {
   return blow === 'raid' && general !== null ? m.strike_raid_both(about) : messageFor(`strike_${blow}`, about);
 }
 
-function sortieWords(sortie: CommanderMove, { who, captor: red }: Narration): string {
+export function sortieWords(sortie: CommanderMove, { who, captor: red }: Narration): string {
   const { seq } = sortie;
   if (sortie.move === 'raid') return m.sortie_raid({ red, who: who(sortie.seat, seq) });
   const { letter, move } = sortie;

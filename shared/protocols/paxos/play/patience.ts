@@ -62,7 +62,7 @@ function lastProgressAt(view: PlayerView): number {
  * The waits when a person plays the red army, which sets a deadline. A reply takes about 15 seconds, and the rest of a
  * rival's round about twice that.
  */
-const FRIEND = { silence: 20_000, rival: 35_000, stagger: 5000 };
+export const FRIEND = { silence: 20_000, rival: 35_000, stagger: 5000 };
 
 function patienceWithFriend(view: PlayerView, hasRivalPerson: boolean): number {
   if (!isRefused(view)) return FRIEND.silence;

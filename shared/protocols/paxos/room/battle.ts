@@ -2,7 +2,7 @@
 import { nextArrival } from '../../../engine/game/delivery.ts';
 import type { Dice } from '../../../engine/game/dice.ts';
 import type { LetterMatch, ScriptLine } from '../../../engine/game/network.ts';
-import { acceptorsOf, armyOf, isProposer, proposerOf, quorumOf, type Seat } from '../../../engine/game/seats.ts';
+import { acceptorsOf, armyOf, isAcceptor, isProposer, proposerOf, quorumOf, type Seat } from '../../../engine/game/seats.ts';
 import type { BattleResult, VersusResult } from '../../../engine/room/battle-set.ts';
 import type { BattleSetup, BotPolicy, BotTable } from '../../../engine/room/hosting.ts';
 import { analyseGame } from '../account/ballots.ts';
@@ -10,6 +10,7 @@ import { featsIn, TEACHING_FEATS } from '../account/feats.ts';
 import { isCunning, arePeopleCutOff } from '../cunning/memory.ts';
 import { botToCue } from '../cunning/red-army.ts';
 import { judgeRecord } from '../judge/judge.ts';
+import { isRequest } from '../letters.ts';
 import { honestBot } from '../play/bots/honest-bot.ts';
 import type { PlayerCommand } from '../play/commands.ts';
 import type { GameEvent } from '../play/events.ts';
@@ -51,8 +52,14 @@ export function dealRivalry(
   return { rival, valley: { ...valley, ownCampAtOnce: false, script } };
 }
 
+/** In a match, a bot is the rival of a person who is the only officer. */
+export function dealTurn({ settings: { armies }, people }: BattleSetup): Pick<GameHeader, 'rival'> {
+  const [officer, second] = people.filter(isProposer);
+  return officer === undefined || second !== undefined ? {} : { rival: proposerOf((armyOf(officer) % armies) + 1) };
+}
+
 /** The armies win if a majority attacks at the one chosen time, and none at another. */
-function haveArmiesWon({ referee }: GameState): boolean {
+export function haveArmiesWon({ referee }: GameState): boolean {
   const attacks = [...referee.orders.values()].filter(({ value }) => value !== null);
   const isOneTime = [...referee.chosen, ...attacks].every(({ value }) => value === referee.chosen[0]?.value);
   return isOneTime && attacks.length >= referee.quorum;
@@ -108,6 +115,13 @@ const ANNOUNCE_MS = 15_000;
 const UNCUED_MS = 60_000;
 /** The rival gives way after this many rounds without a proposal. */
 const RIVAL_ROUNDS = 3;
+/**
+ * In a match, the rival's first prepare races the person's first proposal. It tries `again` after the time that another
+ * officer needs for a whole round.
+ */
+const RIVAL_MS = { first: 25_000, again: 40_000 };
+/** In a match, the longest that a bot general waits for a person to answer the same request. */
+export const ANSWER_MS = 20_000;
 
 /** A bot's move follows from its own view. It reads `state` only to wait for people, however slowly they play. */
 export function battlePolicy(
@@ -121,11 +135,45 @@ export function battlePolicy(
     next(now) {
       const move = honestBot(view, temper, now);
       if (move?.type === 'prepare') return mayBeginRound(state, view, table, now) ? move : null;
+      if (move?.type === 'answer') return awaitsPerson(state, view, table, move.re, now) ? null : move;
       if (move?.type !== 'order' || state.ends !== null) return move;
       const hasPerson = table.people().some((seat) => armyOf(seat) === armyOf(view.seat));
       return hasPerson && (now - state.at < ORDER_MS || arePeopleCutOff(state)) ? null : move;
     },
   };
+}
+
+/**
+ * In a match, bots that could form a majority by themselves let a person's reply go first. They don't wait for a letter that the
+ * red army has stopped.
+ */
+function awaitsPerson(
+  { header, referee, messengers, answered }: GameState,
+  view: PlayerView,
+  table: BotTable<PlayerView>,
+  re: string,
+  now: number,
+): boolean {
+  if (!header.match) return false;
+  const people: readonly Seat[] = table.people().filter(isAcceptor);
+  const { letter: request, firstAt = 0 } = view.received.get(re) ?? {};
+  if (request === undefined || !isRequest(request)) return false;
+  if (header.armies - people.length < referee.quorum || now - firstAt >= ANSWER_MS) return false;
+
+  const { letters, undelivered, burnt, down } = referee.messages;
+  const [shortest, longest] = table.settings.valley.walk;
+  const arrivalOf = (id: string): number =>
+    Math.min(...[...messengers.values()].map(({ letter, due }) => (letter === id ? (due ?? Infinity) : Infinity)));
+  const asks = [...letters.values()].filter(
+    (one) => one.from === request.from && one.kind === request.kind && one.n === request.n && people.includes(one.to),
+  );
+  return asks.some(({ id, to }) => {
+    if (undelivered.has(id)) return !down.has(to) && arrivalOf(id) <= now + longest;
+    if (!answered.has(id)) return !burnt.has(id);
+    const reply = [...letters.values()].find((one) => 're' in one && one.re === id);
+    const arrival = reply === undefined ? Infinity : arrivalOf(reply.id);
+    return arrival > now + shortest && arrival <= now + longest;
+  });
 }
 
 function mayBeginRound(state: GameState, view: PlayerView, table: BotTable<PlayerView>, now: number): boolean {
@@ -135,6 +183,11 @@ function mayBeginRound(state: GameState, view: PlayerView, table: BotTable<Playe
   const cue = isCunning(state) ? botToCue(state, now) : null;
   if (cue === seat || (cue !== null && now - state.at < UNCUED_MS)) return cue === seat;
   const isRival = seat === header.rival;
+  if (isRival && header.match) {
+    // A general who is still answering isn't buried in another round.
+    const isAnswering = table.people().some((one) => isAcceptor(one) && isMoveDue(state, one));
+    return !isAnswering && now >= (proposer.highest === 0 ? RIVAL_MS.first : view.lastSentAt + RIVAL_MS.again);
+  }
   if (isRival && proposer.accepts.size === 0 && proposer.prepared.size < RIVAL_ROUNDS) {
     // The rival starts once the leader's first letter has arrived, so that it doesn't overtake the leader's other letters.
     const { letters, undelivered } = referee.messages;

@@ -10,8 +10,9 @@ import { isMoveDue } from '../play/mission.ts';
 import type { GameState } from '../play/state.ts';
 import type { PlayerView } from '../play/view.ts';
 import type { StoryId } from '../outline.ts';
-import { battlePolicy, dealRivalry, MOST_EVENTS, notesMoments, resultOf, versusResultOf } from './battle.ts';
+import { battlePolicy, dealRivalry, dealTurn, MOST_EVENTS, notesMoments, resultOf, versusResultOf } from './battle.ts';
 import { botPolicy } from './bot-policy.ts';
+import { CommanderClock } from './commander-clock.ts';
 import { dealStory } from './story.ts';
 import type { Seat } from '../../../engine/game/seats.ts';
 import type { SeatInstructions } from '../play/stage.ts';
@@ -44,6 +45,8 @@ export const hosting: HostingDefinition<Types> = {
   dealBattle(table, dice) {
     const { settings, uncoached, learnt, obeying } = table;
     if (settings.story !== undefined) return dealStory(settings.story as StoryId, settings.valley);
+    // A rule that is broken spoils a turn, so everyone keeps the coach's warnings.
+    if ('match' in settings) return { valley: settings.valley, ...dealTurn(table), ...(obeying.length > 0 && { obeying }) };
     const plot =
       'redLimits' in settings ? { valley: settings.valley } : (generatePlot(table, dice) ?? dealRivalry(table, dice));
     return {
@@ -58,16 +61,19 @@ export const hosting: HostingDefinition<Types> = {
       Object.entries<SeatInstructions>(stage).map(([one, { breaks = null }]) => [one as Seat, { breaks }]),
     );
     const events: GameEvent[] = [];
+    const clock = state.header.match && new CommanderClock(state);
     return {
       newBot: (view, table) => (state.header.battle ? battlePolicy(state, view, table) : botPolicy(view, table)),
       isMoveDue: (one) => isMoveDue(state, one),
       parts: () => parts,
       setLossless: (on) => void (state.isLossless = on),
-      ...(notesMoments(state.header) && {
-        follow: (event) => void (events.length < MOST_EVENTS && events.push(event)),
-      }),
+      follow(event) {
+        if (notesMoments(state.header) && events.length < MOST_EVENTS) events.push(event);
+        clock?.follow(event);
+      },
       result: () => resultOf(state, events),
       versusResult: () => versusResultOf(state),
+      ...(clock && { turnResult: () => clock.result() }),
     };
   },
 };

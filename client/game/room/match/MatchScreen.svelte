@@ -1,0 +1,67 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { MatchView } from '../../../../shared/wire/room-view.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { listed } from '../../../ui/words/text.ts';
+  import ResultHeader from '../../dawn/ResultHeader.svelte';
+  import type { RoomProps } from '../../model/room-model.svelte.ts';
+  import BestMoment from './BestMoment.svelte';
+  import { ladderHeadline, lastTurnWords, nameIn } from './match-words.ts';
+  import MatchLadder from './MatchLadder.svelte';
+
+  /** The ladder between two turns. After the last, it also has the best guesser and the best moment. */
+  let { model, view, match, children }: RoomProps & { match: MatchView; children: Snippet } = $props();
+
+  const note = $derived(lastTurnWords(view, match));
+  const { guessers, isOver, ladder } = $derived(match);
+</script>
+
+<section class="match">
+  <div class="head"><ResultHeader headline={ladderHeadline(view, match)} /></div>
+  <div class="ladder"><MatchLadder {view} {match} /></div>
+  <div class="rest stack-2 one-column">
+    {#if note !== ''}<p class="small breaks">{note}</p>{/if}
+    {#if isOver && guessers !== null}
+      {@const names = listed(guessers.members.map((member) => nameIn(view, member)))}
+      <p class="small breaks">
+        <b>{m.match_guesser({ count: guessers.members.length })}</b>
+        {m.match_guessed({ names, right: guessers.right, made: guessers.made })}
+      </p>
+    {/if}
+    {#if isOver && ladder[0] !== undefined}
+      {#key ladder[0].session}<BestMoment {model} {view} turn={ladder[0]} />{/key}
+    {/if}
+    <div class="screen-only">{@render children()}</div>
+  </div>
+</section>
+
+<style>
+  .match {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--s-2);
+    margin-top: calc(-1 * var(--s-2));
+  }
+  .ladder {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+  }
+  @media (min-width: 62rem) {
+    .match {
+      grid-template: 'ladder head' auto 'ladder rest' 1fr / minmax(0, 1fr) 24rem;
+      gap: var(--s-5);
+      margin-top: 0;
+    }
+    .head {
+      grid-area: head;
+    }
+    .ladder {
+      grid-area: ladder;
+    }
+    .rest {
+      grid-area: rest;
+      align-content: start;
+      gap: var(--s-4);
+    }
+  }
+</style>

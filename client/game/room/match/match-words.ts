@@ -1,0 +1,47 @@
+/** What a match's screens say. */
+import type { Member } from '../../../../shared/engine/room/events.ts';
+import type { Turn } from '../../../../shared/engine/room/match.ts';
+import type { MatchView, RoomView } from '../../../../shared/wire/room-view.ts';
+import { m } from '../../../platform/i18n/generated/messages.js';
+import { formatGameTime } from '../../../ui/words/events.ts';
+import type { Headline } from '../../../ui/words/protocol-words.ts';
+import { listed } from '../../../ui/words/text.ts';
+
+export const timeWords = (seconds: number): string => formatGameTime(seconds * 1000);
+
+export function nameIn({ seats, red, watchers }: RoomView, member: Member | null): string {
+  const person = [...seats, red, ...watchers].find((one) => member !== null && one?.member === member);
+  return person === undefined ? m.match_gone() : (person?.name ?? m.room_nameless());
+}
+
+/** The verdict on a turn leads with the commander's time. Null for a turn that has none, whose usual verdict stands. */
+export function turnHeadline(view: RoomView, turn: Turn, usual: Headline): Headline | null {
+  const { commander, counts, foul, seconds } = turn;
+  if (commander === null) return { words: m.versus_left(), won: null };
+  if (!counts) return foul === undefined ? null : { words: m.match_spoilt({ kind: foul.kind, name: nameIn(view, foul.by) }), won: null };
+  const time = timeWords(seconds);
+  if (commander !== view.you.member) return { ...usual, words: m.match_held_you({ name: nameIn(view, commander), time }) };
+  const leads = view.versus?.match?.ladder.some(({ member, place }) => member === commander && place === 1) === true;
+  return { words: m.match_held_them({ time }), won: leads ? true : null };
+}
+
+export function ladderHeadline(view: RoomView, { ladder, isOver }: MatchView): Headline {
+  const leaders = ladder.filter(({ place }) => place === 1);
+  const [first] = leaders;
+  if (first === undefined) return { words: m.match_no_time(), won: null };
+  if (!isOver) return { words: m.match_to_beat({ time: timeWords(first.seconds) }), won: null };
+  const isOwn = leaders.some(({ member }) => member === view.you.member);
+  const names = listed(leaders.map(({ member }) => nameIn(view, member)));
+  const words = isOwn && leaders.length === 1 ? m.match_won_you() : m.match_won({ names, count: leaders.length });
+  return { words, won: isOwn ? true : null };
+}
+
+/** Says why the last turn is played again, or why its time is shorter than the game was. Empty if neither needs saying. */
+export function lastTurnWords(view: RoomView, { last, waiting }: MatchView): string {
+  if (last === undefined || last.commander === null) return '';
+  const name = nameIn(view, last.commander);
+  if (last.counts) return last.wasted > 0 ? m.match_wasted({ name, seconds: last.wasted }) : '';
+  if (!waiting.includes(last.commander)) return '';
+  if (last.foul === undefined) return m.match_stopped({ name });
+  return m.match_again({ name, kind: last.foul.kind, culprit: nameIn(view, last.foul.by) });
+}
