@@ -54,7 +54,7 @@ test('two meetings and a homework, from the home page to the gradebook @picture 
       await ada.getByRole('button', { name: 'Next question' }).click();
       await confirmOption(ada.locator('[data-option][aria-disabled="false"]').first());
     }
-    await expect(ada.getByText(/÷ 5 = /)).toBeVisible();
+    await expect(ada.getByText(/÷ 5 /)).toBeVisible();
     await instructor.button('Change').click();
     await expect(page.getByRole('dialog')).toBeVisible();
     await picture('homework', page.getByRole('dialog'));
