@@ -50,7 +50,7 @@ const AREAS: Readonly<Record<string, readonly string[]>> = {
     '{shared/host,shared/simulation,server/socket}/*',
     'client/{game,protocols/paxos,ui/board}/**/*',
     'client/protocols/*',
-    'e2e/{alone,battle,endings,friends,moves-in-sight,notices,poor-line,red,red-alone,saboteur,seat,story,tables-look}',
+    'e2e/{alone,battle,endings,friends,match,moves-in-sight,notices,poor-line,red,red-alone,saboteur,seat,story,tables-look}',
   ],
   lessons: ['{shared,client}/learning/lessons/*', 'e2e/{ending,first-screen,lesson*,newcomer,robots}'],
   course: [

@@ -88,8 +88,10 @@ test('four friends all see the ending of each battle in a set, and then one of t
     await ann.button('See the final score').click();
     await look(ann.page, 'friends-set', 'host');
     for (const friend of friends) await idle(friend, true);
-    await ann.button('Next: Ben commands the red army').click();
-    await expect(ben.page.getByText('Moves left: 7 of 7').or(ben.page.getByText('Moves left: 6 of 6'))).toBeVisible();
+    await expect(ann.page.getByText(/^That was Paxos/)).toBeVisible();
+    await expect(ann.page.getByRole('link', { name: 'See why it works' })).toHaveAttribute('href', '/lessons');
+    await ann.button(/^Start a match/).click();
+    await expect(ben.page.getByText('Moves left: 8 of 8')).toBeVisible();
     for (const { page } of [ann, cat, dev]) {
       await expect(page.getByText('Ben commands the red army')).toBeInViewport();
       await expect(page.getByRole('timer')).toBeInViewport();
@@ -97,7 +99,7 @@ test('four friends all see the ending of each battle in a set, and then one of t
     await look(ann.page, 'friends-versus-start', 'phone');
     for (const friend of friends) await idle(friend, false);
     await ben.page.locator('.messenger').first().click();
-    await expect(ben.page.getByText(/^Moves left: (6 of 7|5 of 6)$/)).toBeVisible();
+    await expect(ben.page.getByText('Moves left: 7 of 8')).toBeVisible();
     await look(ben.page, 'friends-red', 'phone');
     const officer = await Promise.any(
       [ann, cat, dev].map((one) =>
@@ -115,21 +117,26 @@ test('four friends all see the ending of each battle in a set, and then one of t
       .waitFor();
     await look(officer.page, 'friends-officer', 'phone');
     await ben.button('Raid Ann').click();
-    await expect(ben.page.getByText(/^Moves left: (4 of 7|3 of 6)$/)).toBeVisible();
+    await expect(ben.page.getByText('Moves left: 5 of 8')).toBeVisible();
     await atDawn(ann);
     await skipDawn(ann.page);
     await expect(dawnOn(ann.page)).toContainText('Ben captured a letter and raided you');
-    await expect(ann.page.getByText(/^All games: blue [45], red [01]$/)).toBeInViewport();
+    await expect(ann.page.getByRole('heading', { name: /^Ben held you back for / })).toBeInViewport();
     await look(ann.page, 'friends-versus-rest', 'host');
     await skipDawn(ben.page);
     await look(ben.page, 'friends-versus-rest', 'red');
   });
 
   await test.step('the command passes on, and a game that is stopped has no winner', async () => {
+    await ann.button('See the ladder').click();
     await ann.button('Next: Cat commands the red army').click();
     await expect(cat.page.getByText(/^Moves left/)).toBeVisible();
     await callOff(ann.page);
     await expect(cat.page.getByRole('heading', { name: 'The battle was stopped' })).toBeVisible();
+    await ann.button('See the ladder').click();
+    await expect(ann.page.getByText('The game was stopped, so Cat goes again.')).toBeVisible();
+    await ann.button('End the match now').click();
+    await expect(ann.page.getByRole('heading', { name: 'Ben is the best commander' })).toBeVisible();
     await ann.button('Back to sets of four').click();
     for (const { page } of friends) await expect(page.locator('.seat')).toBeVisible();
   });

@@ -79,7 +79,7 @@
   });
 </script>
 
-<div class="stack-1">
+<div class="stack-1 one-column">
   {#if view.you.host}
     {#each choices as { words, start }, i (i)}
       <button
@@ -93,7 +93,9 @@
   {:else}<ReadyButton {model} isReady={ready.includes(view.you.member)} />{/if}
   <div class="status small">
     {#if view.set?.next}<SetScore set={view.set} />
-    {:else if view.versus?.winner !== undefined && match?.last === undefined}<b>{m.versus_score(view.versus.score)}</b>{/if}
+    {:else if view.versus?.winner !== undefined && match?.last === undefined}<b>
+        {m.versus_score(view.versus.score)}
+      </b>{/if}
     {#if !view.you.host}
       <p class="muted one-line" data-cuts>
         {#if view.hostGone}{m.lobby_waiting_host()}

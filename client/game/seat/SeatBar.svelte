@@ -53,7 +53,9 @@
   <NightClock {model} {campaign} {lastOrders} />
 {:else if limits !== undefined}
   <p class="foe small">
-    <b class="one-line fault-text" data-cuts>{view?.red ? m.versus_against({ name: view.red.name ?? m.desk_red() }) : m.versus_left_short()}</b>
+    <b class="one-line fault-text" data-cuts>
+      {view?.red ? m.versus_against({ name: view.red.name ?? m.desk_red() }) : m.versus_left_short()}
+    </b>
     {#if view?.red}{m.versus_moves({ count: limits.moves })}{/if}
   </p>
   <Countdown now={model.now} until={limits.ends} label={m.versus_deadline()} />

@@ -95,7 +95,14 @@ export class RoomGameSaver {
     const isOver = view.record && this.#seen.get(session) === 'playing';
     if ((isNew || isOver) && place !== null && !isSoloCode(view.code)) {
       this.#seen.set(session, 'playing');
-      awaitGame({ session, isOver, ...sourceOf(view), place, ...among(view, [...playersIn(seated), ...commanderIn(view)]), savedAt: Date.now() });
+      awaitGame({
+        session,
+        isOver,
+        ...sourceOf(view),
+        place,
+        ...among(view, [...playersIn(seated), ...commanderIn(view)]),
+        savedAt: Date.now(),
+      });
     }
     if (view.record) this.#once(session, 'over', () => this.keepLast(view, seated, place, true));
   }
@@ -179,7 +186,11 @@ export class RoomGameSaver {
       const known = seated.length > 0 || isSoloCode(view.code);
       const company = night
         ? companyOf(protocolIn(this.#protocols, view).outline, view, night)
-        : { place: log.seat, ...(known && among(view, [...playersIn(seated), ...commanderIn(view)])), ...versusIn(view) };
+        : {
+            place: log.seat,
+            ...(known && among(view, [...playersIn(seated), ...commanderIn(view)])),
+            ...versusIn(view),
+          };
       const from = { ...sourceOf(view), lesson: await lastLessonTitle(this.#protocols, view.lesson), ...company };
       const { mistakes } = await protocolIn(this.#protocols, log.header).live.load();
       const id = await storeOwnLog(this.#library, log, verdict, mistakes?.(log) ?? [], from);

@@ -59,7 +59,12 @@ export type InternalRoomCommand =
   /** Pauses the game for a question. `still`: the game is already paused. */
   | { readonly type: 'freeze'; readonly still: boolean }
   | { readonly type: 'thaw' }
-  | { readonly type: 'close'; readonly result?: BattleResult; readonly versus?: VersusResult; readonly turn?: TurnResult }
+  | {
+      readonly type: 'close';
+      readonly result?: BattleResult;
+      readonly versus?: VersusResult;
+      readonly turn?: TurnResult;
+    }
   | { readonly type: 'score'; readonly session: string; readonly score: Score }
   /** Closes the records of the nights and battles to all but the host, or opens them again. */
   | { readonly type: 'withhold'; readonly on: boolean }

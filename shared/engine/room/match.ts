@@ -1,5 +1,5 @@
 /**
- * A match among friends (ADR 64). Everyone commands the red army for one turn, and whoever holds the armies back longest wins.
+ * A match among friends (ADR 62). Everyone commands the red army for one turn, and whoever holds the armies back longest wins.
  * A turn that a defender spoils is played again, and that defender can't finish above its commander.
  */
 import type { Member } from './events.ts';
@@ -14,6 +14,8 @@ export interface TurnResult<Player = Member> {
   /** The seconds that were lost to the defenders' own delays, and don't count for the commander. */
   readonly wasted: number;
   readonly movesLeft: number;
+  /** The game's deadline, in milliseconds. */
+  readonly ends: number;
   /** The time that was chosen first, against which the generals' guesses are marked. */
   readonly chosen: string | null;
   /** The game was stopped before it had a result. */

@@ -403,7 +403,11 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
 /** A commander who stands down during the game has still had their turn. */
 function matchAfter(room: RoomState, turn: TurnResult): Match {
   const commander = [...sightsIn(room)].find(([, sight]) => sight === 'red')?.[0] ?? null;
-  return withTurn(runningMatch(room.match), { ...turn, commander, session: room.session ?? '' }, room.predictions ?? []);
+  return withTurn(
+    runningMatch(room.match),
+    { ...turn, commander, session: room.session ?? '' },
+    room.predictions ?? [],
+  );
 }
 
 /** Ends the match once no player is owed a turn, so that somebody who comes later waits for the rematch. */

@@ -3,7 +3,7 @@
  * few moves, and wins unless the armies have attacked together at a chosen time by the deadline. Such a game is a turn of a
  * match, unless the commander plays alone or somebody has an older client.
  */
-import type { GameHeader } from '../game/header.ts';
+import type { GameHeader, RedLimits } from '../game/header.ts';
 import type { Outline } from '../game/outline.ts';
 import { acceptorsOf, armyOf, isAcceptor, isProposer, proposersOf, type Seat } from '../game/seats.ts';
 import { otherRole, settingsInEffect } from './battle-seating.ts';
@@ -21,12 +21,27 @@ const DEADLINE_MS = { none: 105_000, some: 145_000, many: 130_000 };
 /** The same for the red army's moves, against one, two, or more human officers. Each officer can finish what another has begun. */
 const MOVES = [6, 7, 9];
 
-/** Every turn of a match has the same deadline, so that the commanders' times can be compared. */
-const TURN_MS = 150_000;
-/** The red army's moves in a turn against one, two, or more people. `bench -- versus` measures how fair they are. */
-const TURN_MOVES = [8, 7, 8, 8, 10];
+/** The limits of a turn against one, two, or more people. `bench -- versus` measures how fair they are. */
+const TURN_LIMITS: readonly RedLimits[] = [
+  { moves: 8, ends: 150_000 },
+  { moves: 7, ends: 140_000 },
+  { moves: 8, ends: 150_000 },
+  { moves: 8, ends: 157_000 },
+  { moves: 10, ends: 155_000 },
+];
 /** How long bots think in a turn. Without a person among the generals, they take as long as people would. */
 const TURN_PACE = { withGeneral: [800, 1600], alone: [3000, 7000] } as const;
+
+function singleLimits(people: readonly Seat[]): RedLimits {
+  const moves = MOVES.slice(0, Math.max(1, people.filter(isProposer).length)).at(-1) ?? 0;
+  return { moves, ends: DEADLINE_MS[people.length === 0 ? 'none' : people.length < 5 ? 'some' : 'many'] };
+}
+
+/** A match keeps its first deadline while people come and go, so that the commanders' times can be compared. */
+function turnLimits(room: RoomState, people: readonly Seat[]): RedLimits {
+  const { moves = 0, ends = 0 } = TURN_LIMITS.slice(0, Math.max(1, people.length)).at(-1) ?? {};
+  return { moves, ends: runningMatch(room.match).turns[0]?.ends ?? ends };
+}
 
 /** Overrides the room's settings in the header. Messengers walk slowly enough to be tapped, and there are no last orders. */
 export function versusRules(
@@ -34,14 +49,12 @@ export function versusRules(
   people: readonly Seat[],
 ): Partial<RoomSettings> & Pick<GameHeader, 'redLimits' | 'match'> {
   const isMatch = room.red !== null && isTurn(room, room.red);
-  const entryFor = (table: readonly number[], count: number): number => table.slice(0, Math.max(1, count)).at(-1) ?? 0;
-  const moves = isMatch ? entryFor(TURN_MOVES, people.length) : entryFor(MOVES, people.filter(isProposer).length);
-  const ends = isMatch ? TURN_MS : DEADLINE_MS[people.length === 0 ? 'none' : people.length < 5 ? 'some' : 'many'];
+  const redLimits = isMatch ? turnLimits(room, people) : singleLimits(people);
   return {
     valley: { ...room.settings.valley, walk: [4000, 6000] },
-    night: ends,
+    night: redLimits.ends,
     dawn: 0,
-    redLimits: { moves, ends },
+    redLimits,
     ...(isMatch && { match: true, pace: people.some(isAcceptor) ? TURN_PACE.withGeneral : TURN_PACE.alone }),
   };
 }

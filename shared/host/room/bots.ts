@@ -47,7 +47,8 @@ export class Bots {
     this.#people = people;
     const solo = people.length > 1 || settings.lesson !== undefined ? undefined : people.find(isAcceptor);
     if (solo !== this.#solo?.seat) this.#solo = solo === undefined ? null : game.newView(solo);
-    for (const seat of series !== undefined || game.header.match ? people : []) if (!this.#watched.has(seat)) this.#watch(game, seat);
+    for (const seat of series !== undefined || game.header.match ? people : [])
+      if (!this.#watched.has(seat)) this.#watch(game, seat);
     // A campaign's night has its own timing, so read it from the header. The oldest headers have no pace.
     const { valley, pace = settings.pace } = game.header as Pick<Timing, 'valley'> & Partial<Timing>;
     const timing = { valley, pace };

@@ -181,7 +181,9 @@ function predictionsFor({ phase, predictions = [] }: RoomState, viewer: Member):
 function versusOf({ state, game, presence }: ViewedRoom): VersusView {
   const isHere = (member: Member): boolean => presence.tabsOf(member) > 0;
   const hasMatch =
-    state.phase === 'playing' ? game?.header.match : state.match !== undefined || (game !== null && playsMatches(state));
+    state.phase === 'playing'
+      ? game?.header.match
+      : state.match !== undefined || (game !== null && playsMatches(state));
   const isOver = state.phase === 'over' && game?.header.redLimits !== undefined;
   const mayStart = state.phase !== 'playing' && settingsInEffect(state).versus;
   return {

@@ -92,8 +92,7 @@ export class Room implements RegistryItem {
         // Until the next game, a member stays listed with the oldest client that they have used.
         const { older, setsOnly } = pending.state;
         const isListed = older?.includes(member) || (version >= BATTLE_OPTIONS_SINCE && setsOnly?.includes(member));
-        if (version < MATCHES_SINCE && !isListed)
-          pending.noteOlder((one) => (one === member ? version : undefined));
+        if (version < MATCHES_SINCE && !isListed) pending.noteOlder((one) => (one === member ? version : undefined));
         this.wake();
       },
       arrived: (member) => this.missions.noteActivity(member, 'entry'),

@@ -67,8 +67,8 @@ function typesOf(schema: unknown): readonly string[] {
 const UNEXERCISED = [
   // Each has an effect only once or a few times for a question, a puzzle, a game or a class.
   ...['choose', 'reply', 'hunch', 'linger', 'release', 'pick', 'try', 'end-rehearsal'],
-  // They need a battle, an absent host, a sheet that was handed in, and the film of a game.
-  ...['predict', 'take-over', 'drop-sheets', 'show-shot'],
+  // They need a battle, a match, an absent host, a sheet that was handed in, and the film of a game.
+  ...['predict', 'end-match', 'take-over', 'drop-sheets', 'show-shot'],
 ];
 
 async function expectBounded(all: Readonly<Record<string, Again>>, schema: unknown, allowed: number): Promise<void> {
@@ -192,6 +192,7 @@ test('no room command makes a log grow without bound', async () => {
     },
     'take-over': (i) => (i % 2 === 0 ? guest : host).arrange({ type: 'take-over' }),
     predict: () => guest.arrange({ type: 'predict', value: '06:00', stands: true }),
+    'end-match': () => host.arrange({ type: 'end-match' }),
     linger: () => host.arrange({ type: 'linger' }),
     stopped: async (i) => {
       if (i === 0) {

@@ -66,21 +66,24 @@ describe('a match', () => {
     [4, 1, 2],
     [5, 1, 3],
     [6, 2, 3],
-  ])('of %i people gives each one turn against %i officers and %i generals, and ends', async (size, officers, generals) => {
-    const room = await open(size);
-    const commanders = [];
-    const hasBeenOfficer = new Set();
-    for (let turn = 1; turn <= size; turn += 1) {
-      commanders.push(await room.begin());
-      expect([room.withRole(isProposer).length, room.withRole(isAcceptor).length]).toEqual([officers, generals]);
-      expect(room.table.room.game.header.rival !== undefined).toBe(officers === 1);
-      for (const { member } of room.withRole(isProposer)) hasBeenOfficer.add(member);
-      await room.finish();
-      expect(room.versus().match.isOver).toBe(turn === size);
-    }
-    expect([new Set(commanders).size, hasBeenOfficer.size]).toEqual([size, size]);
-    expect(room.ladder().toSorted()).toEqual(commanders.toSorted());
-  });
+  ])(
+    'of %i people gives each one turn against %i officers and %i generals, and ends',
+    async (size, officers, generals) => {
+      const room = await open(size);
+      const commanders = [];
+      const hasBeenOfficer = new Set();
+      for (let turn = 1; turn <= size; turn += 1) {
+        commanders.push(await room.begin());
+        expect([room.withRole(isProposer).length, room.withRole(isAcceptor).length]).toEqual([officers, generals]);
+        expect(room.table.room.game.header.rival !== undefined).toBe(officers === 1);
+        for (const { member } of room.withRole(isProposer)) hasBeenOfficer.add(member);
+        await room.finish();
+        expect(room.versus().match.isOver).toBe(turn === size);
+      }
+      expect([new Set(commanders).size, hasBeenOfficer.size]).toEqual([size, size]);
+      expect(room.ladder().toSorted()).toEqual(commanders.toSorted());
+    },
+  );
 
   it('is won by the commander who holds the armies back longest, and a rematch begins with an empty ladder', async () => {
     const room = await open(3, { m3: 'captures' });
@@ -101,12 +104,12 @@ describe('a match', () => {
     expect([room.ladder(), room.versus().next]).toEqual([[], red]);
   });
 
-  it('gives a latecomer a turn while it is on, and none once it is over', async () => {
+  it('gives a latecomer a turn with the same deadline, but none once it is over', async () => {
     const room = await open(2);
     await room.play();
     const early = await room.join();
     expect(room.versus().match.waiting).toEqual([early.member, 'm1']);
-    await room.play();
+    expect((await room.play()).battle.header.redLimits).toEqual({ moves: 7, ends: 150_000 });
     await room.play();
     await room.join();
     expect(room.versus().match).toMatchObject({ isOver: true, waiting: [] });
@@ -163,7 +166,9 @@ describe('a match', () => {
     for (const friend of room.friends) friend.enter(room.table.room);
     const second = await room.finish();
     expect(second.wasted).toBeGreaterThan(10);
-    expect(room.versus().match.ladder.map((rung) => rung.seconds)).toEqual(expect.arrayContaining([seconds, second.seconds]));
+    expect(room.versus().match.ladder.map((rung) => rung.seconds)).toEqual(
+      expect.arrayContaining([seconds, second.seconds]),
+    );
   });
 
   it('counts the generals’ guesses, and shows none before the turn is over', async () => {
@@ -242,7 +247,8 @@ describe('a defender', () => {
   const nextNumber = ({ play }) => 1 + 3 * (play.proposer.prepared.size + 1) * 2;
   const answerLate = (general, second) => {
     const move = generalBot(general.play);
-    if (move !== null && second * 1000 - (general.play.received.get(move.re)?.firstAt ?? 0) >= 18_000) general.act(move);
+    if (move !== null && second * 1000 - (general.play.received.get(move.re)?.firstAt ?? 0) >= 18_000)
+      general.act(move);
   };
   const keepSilent = (general) => {
     for (const { id } of unansweredRequests(general.play))
@@ -288,7 +294,11 @@ describe('a defender', () => {
   it('who spoils a rival’s turn finishes below that rival, even with a better time', async () => {
     const room = await open(2, { m2: 'captures' });
     await room.play();
-    await playWith(room, isProposer, (officer, second) => second === 2 && officer.act({ type: 'order', value: '06:00' }));
+    await playWith(
+      room,
+      isProposer,
+      (officer, second) => second === 2 && officer.act({ type: 'order', value: '06:00' }),
+    );
     await room.play();
     const [winner, loser] = room.versus().match.ladder;
     expect([winner.member, loser.below, loser.place]).toEqual(['m1', 'm1', 2]);

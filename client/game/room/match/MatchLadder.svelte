@@ -1,14 +1,17 @@
 <script lang="ts">
   import type { MatchView, RoomView } from '../../../../shared/wire/room-view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
+  import Icon from '../../../ui/parts/Icon.svelte';
   import { nameIn, timeWords } from './match-words.ts';
 
   /** The commanders' times as bars that run towards the deadline, and below them those who are still to command. */
   let { view, match }: { view: RoomView; match: MatchView } = $props();
 
   const deadline = $derived((view.game?.header.redLimits?.ends ?? 0) / 1000);
-  const isAway = (member: string): boolean => [...view.seats, view.red].some((one) => one?.member === member && !one.here);
-  const sharesTime = (seconds: number): boolean => match.ladder.filter((one) => one.seconds === seconds).length > 1;
+  const isAway = (member: string): boolean =>
+    [...view.seats, view.red].some((one) => one?.member === member && !one.here);
+  const isTieBroken = (seconds: number, movesLeft: number): boolean =>
+    match.ladder.some((other) => other.seconds === seconds && other.movesLeft !== movesLeft);
 </script>
 
 {#snippet name(member: string)}
@@ -18,11 +21,12 @@
 <ol aria-label={m.match_ladder()}>
   {#each match.ladder as { member, place, seconds, movesLeft, below } (member)}
     <li class={{ own: member === view.you.member, first: place === 1 }} style:--held={seconds / deadline}>
-      <span class="place">{place}</span>
+      {#if match.isOver && place === 1}<span><Icon name="host" /><span class="hidden">{place}</span></span>
+      {:else}<span class="place">{place}</span>{/if}
       {@render name(member)}
       <span class="note small one-line" data-cuts>
         {#if below !== undefined}{m.match_below({ name: nameIn(view, below) })}
-        {:else if sharesTime(seconds)}{m.match_moves_left({ count: movesLeft })}{/if}
+        {:else if isTieBroken(seconds, movesLeft)}{m.match_moves_left({ count: movesLeft })}{/if}
       </span>
       <b class="time">{timeWords(seconds)}</b>
     </li>
@@ -53,7 +57,7 @@
   }
   li {
     display: grid;
-    grid-template: auto 0.375rem / 1.25rem minmax(3rem, auto) minmax(0, 1fr) auto;
+    grid-template: auto 0.375rem / 1.25rem minmax(3rem, 1fr) fit-content(45%) auto;
     align-items: baseline;
     column-gap: var(--s-2);
     font: var(--text-3) / 1.35 var(--font-display);
@@ -94,7 +98,7 @@
       padding: var(--s-5);
     }
     li {
-      grid-template: auto 0.875rem / 2rem minmax(3rem, auto) minmax(0, 1fr) auto;
+      grid-template: auto 0.875rem / 2rem minmax(3rem, 1fr) fit-content(45%) auto;
       font-size: var(--text-5);
     }
     .first {

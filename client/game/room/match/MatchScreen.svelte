@@ -31,7 +31,7 @@
     {#if isOver && ladder[0] !== undefined}
       {#key ladder[0].session}<BestMoment {model} {view} turn={ladder[0]} />{/key}
     {/if}
-    <div class="screen-only">{@render children()}</div>
+    <div class="stack-1 one-column screen-only">{@render children()}</div>
   </div>
 </section>
 

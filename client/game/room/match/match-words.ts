@@ -18,9 +18,13 @@ export function nameIn({ seats, red, watchers }: RoomView, member: Member | null
 export function turnHeadline(view: RoomView, turn: Turn, usual: Headline): Headline | null {
   const { commander, counts, foul, seconds } = turn;
   if (commander === null) return { words: m.versus_left(), won: null };
-  if (!counts) return foul === undefined ? null : { words: m.match_spoilt({ kind: foul.kind, name: nameIn(view, foul.by) }), won: null };
+  if (!counts)
+    return foul === undefined
+      ? null
+      : { words: m.match_spoilt({ kind: foul.kind, name: nameIn(view, foul.by) }), won: null };
   const time = timeWords(seconds);
-  if (commander !== view.you.member) return { ...usual, words: m.match_held_you({ name: nameIn(view, commander), time }) };
+  if (commander !== view.you.member)
+    return { ...usual, words: m.match_held_you({ name: nameIn(view, commander), time }) };
   const leads = view.versus?.match?.ladder.some(({ member, place }) => member === commander && place === 1) === true;
   return { words: m.match_held_them({ time }), won: leads ? true : null };
 }

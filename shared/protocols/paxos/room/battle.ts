@@ -2,7 +2,15 @@
 import { nextArrival } from '../../../engine/game/delivery.ts';
 import type { Dice } from '../../../engine/game/dice.ts';
 import type { LetterMatch, ScriptLine } from '../../../engine/game/network.ts';
-import { acceptorsOf, armyOf, isAcceptor, isProposer, proposerOf, quorumOf, type Seat } from '../../../engine/game/seats.ts';
+import {
+  acceptorsOf,
+  armyOf,
+  isAcceptor,
+  isProposer,
+  proposerOf,
+  quorumOf,
+  type Seat,
+} from '../../../engine/game/seats.ts';
 import type { BattleResult, VersusResult } from '../../../engine/room/battle-set.ts';
 import type { BattleSetup, BotPolicy, BotTable } from '../../../engine/room/hosting.ts';
 import { analyseGame } from '../account/ballots.ts';

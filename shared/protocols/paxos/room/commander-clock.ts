@@ -1,5 +1,5 @@
 /**
- * Times a commander's turn in a match (ADR 64). The clock runs until a majority of the armies attacks at the chosen time. It
+ * Times a commander's turn in a match (ADR 62). The clock runs until a majority of the armies attacks at the chosen time. It
  * leaves out the delays that the defenders cause themselves, and notes the first rule that one of them breaks. All times
  * are milliseconds of game time.
  */
@@ -91,6 +91,7 @@ export class CommanderClock {
       seconds: Math.floor((this.#won?.at ?? Math.min(at, ends)) / 1000) - wasted,
       wasted,
       movesLeft: moves - (this.#won?.spent ?? catches),
+      ends,
       chosen: referee.chosen[0]?.value ?? null,
     };
     if (this.#ruleBreaker !== null) return { ...turn, foul: { by: this.#ruleBreaker, kind: 'rule' } };

@@ -46,7 +46,8 @@ export const hosting: HostingDefinition<Types> = {
     const { settings, uncoached, learnt, obeying } = table;
     if (settings.story !== undefined) return dealStory(settings.story as StoryId, settings.valley);
     // A rule that is broken spoils a turn, so everyone keeps the coach's warnings.
-    if ('match' in settings) return { valley: settings.valley, ...dealTurn(table), ...(obeying.length > 0 && { obeying }) };
+    if ('match' in settings)
+      return { valley: settings.valley, ...dealTurn(table), ...(obeying.length > 0 && { obeying }) };
     const plot =
       'redLimits' in settings ? { valley: settings.valley } : (generatePlot(table, dice) ?? dealRivalry(table, dice));
     return {

@@ -10,7 +10,8 @@ const turn = (commander, seconds, more = {}) => ({
   chosen: '06:00',
   ...more,
 });
-const matchOf = (...turns) => turns.reduce((match, { guesses = [], ...one }) => withTurn(match, one, guesses), NEW_MATCH);
+const matchOf = (...turns) =>
+  turns.reduce((match, { guesses = [], ...one }) => withTurn(match, one, guesses), NEW_MATCH);
 const placesIn = (match) => ladderOf(match, () => true).map(({ member, place }) => `${place} ${member}`);
 
 test('equal times are ranked by the moves left, and share a place if those are equal too', () => {
