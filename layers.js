@@ -12,7 +12,7 @@ export const LAYERS = {
   'client/platform': 'browser < i18n net',
   'client/ui': 'styles words < parts < board diagram',
   'client/replay': 'judge < library < viewer < debrief',
-  'client/game': 'model < seat < red-army < room < dawn',
+  'client/game': 'model < seat < red-army < room < dawn < match',
   'client/learning': 'progress questions < lessons < practice puzzles < course workshop',
   'client/class':
     'model < lessons meetings rooms < homework material projector < results < student < steps < dashboard',

@@ -26,7 +26,7 @@
   import StartGameButton from '../game/room/lobby/StartGameButton.svelte';
   import LeaveButton from '../game/room/LeaveButton.svelte';
   import NextMission from '../game/room/campaign/NextMission.svelte';
-  import MatchScreen from '../game/room/match/MatchScreen.svelte';
+  import MatchScreen from '../game/match/MatchScreen.svelte';
   import NextBattle from '../game/room/NextBattle.svelte';
   import OtherGames from '../game/room/OtherGames.svelte';
   import OwnVerdict from '../game/room/OwnVerdict.svelte';

@@ -21,7 +21,7 @@
   import type { FullSession } from '../../replay/viewer/open-session.ts';
   import { replayPartOf } from '../../replay/viewer/replay-part.ts';
   import { redCommanderName, namesByPseudonym, readerPlaceIn } from '../../replay/library/players-of.ts';
-  import { turnHeadline } from '../room/match/match-words.ts';
+  import { turnHeadline } from '../model/match-words.ts';
   import { openFort } from '../room/open-replay.ts';
   import ReplayButton from '../room/ReplayButton.svelte';
   import type { Headline } from '../../ui/words/protocol-words.ts';

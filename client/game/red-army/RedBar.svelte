@@ -8,7 +8,7 @@
   import Icon from '../../ui/parts/Icon.svelte';
   import SureButton from '../../ui/parts/SureButton.svelte';
   import type { RoomModel } from '../model/room-model.svelte.ts';
-  import { nameIn, timeWords } from '../room/match/match-words.ts';
+  import { nameIn, timeWords } from '../model/match-words.ts';
   import { formatGameTime } from '../../ui/words/events.ts';
   import { useCast } from '../../ui/parts/cast.ts';
 

@@ -2,7 +2,9 @@
  * A match among friends (ADR 62). Everyone commands the red army for one turn, and whoever holds the armies back longest wins.
  * A turn that a defender spoils is played again, and that defender can't finish above its commander.
  */
-import type { Member } from './events.ts';
+
+/** A member's pseudonym. */
+type Member = string;
 
 /** A larger group would wait too long. Those who miss their turn go first in the rematch. */
 export const MOST_TURNS = 6;

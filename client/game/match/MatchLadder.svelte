@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { MatchView, RoomView } from '../../../../shared/wire/room-view.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Icon from '../../../ui/parts/Icon.svelte';
-  import { nameIn, timeWords } from './match-words.ts';
+  import type { MatchView, RoomView } from '../../../shared/wire/room-view.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import { nameIn, timeWords } from '../model/match-words.ts';
 
   /** The commanders' times as bars that run towards the deadline, and below them those who are still to command. */
   let { view, match }: { view: RoomView; match: MatchView } = $props();

@@ -1,15 +1,16 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Rung } from '../../../../shared/engine/room/match.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { pageProtocol } from '../../../protocol.ts';
-  import { namesByPseudonym } from '../../../replay/library/players-of.ts';
-  import { sessionFrom, type FullSession } from '../../../replay/viewer/open-session.ts';
-  import { provideCast, useCast } from '../../../ui/parts/cast.ts';
-  import Icon from '../../../ui/parts/Icon.svelte';
-  import type { RoomProps } from '../../model/room-model.svelte.ts';
-  import { openTurn } from '../open-replay.ts';
-  import { nameIn } from './match-words.ts';
+  import type { Rung } from '../../../shared/engine/room/match.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { pageProtocol } from '../../protocol.ts';
+  import { namesByPseudonym } from '../../replay/library/players-of.ts';
+  import { sessionFrom, type FullSession } from '../../replay/viewer/open-session.ts';
+  import { provideCast, useCast } from '../../ui/parts/cast.ts';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import type { RoomProps } from '../model/room-model.svelte.ts';
+  import { openTurn } from '../room/open-replay.ts';
+  import { nameIn } from '../model/match-words.ts';
+  import { sentenceGap } from '../../ui/words/text.ts';
 
   /** The winner's most effective move, and its replay. Somebody who joined after that turn may not open it, and sees neither. */
   let { model, view, turn }: RoomProps & { turn: Rung } = $props();
@@ -35,7 +36,7 @@
 
 {#if moment}
   <div class="moment row-2">
-    <p class="small breaks"><b>{m.match_moment()}</b> {moment.words}</p>
+    <p class="small breaks"><b>{m.match_moment()}</b>{sentenceGap()}{moment.words}</p>
     <button class="button screen-only" onclick={() => void replay(moment.seq)}>
       <Icon name="play" />{m.match_watch()}
     </button>

@@ -1,12 +1,12 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { MatchView } from '../../../../shared/wire/room-view.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { listed } from '../../../ui/words/text.ts';
-  import ResultHeader from '../../dawn/ResultHeader.svelte';
-  import type { RoomProps } from '../../model/room-model.svelte.ts';
+  import type { MatchView } from '../../../shared/wire/room-view.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { listed, sentenceGap } from '../../ui/words/text.ts';
+  import ResultHeader from '../dawn/ResultHeader.svelte';
+  import type { RoomProps } from '../model/room-model.svelte.ts';
   import BestMoment from './BestMoment.svelte';
-  import { ladderHeadline, lastTurnWords, nameIn } from './match-words.ts';
+  import { ladderHeadline, lastTurnWords, nameIn } from '../model/match-words.ts';
   import MatchLadder from './MatchLadder.svelte';
 
   /** The ladder between two turns. After the last, it also has the best guesser and the best moment. */
@@ -24,8 +24,11 @@
     {#if isOver && guessers !== null}
       {@const names = listed(guessers.members.map((member) => nameIn(view, member)))}
       <p class="small breaks">
-        <b>{m.match_guesser({ count: guessers.members.length })}</b>
-        {m.match_guessed({ names, right: guessers.right, made: guessers.made })}
+        <b>{m.match_guesser({ count: guessers.members.length })}</b>{sentenceGap()}{m.match_guessed({
+          names,
+          right: guessers.right,
+          made: guessers.made,
+        })}
       </p>
     {/if}
     {#if isOver && ladder[0] !== undefined}
