@@ -1,7 +1,10 @@
 /** Each kind of ending, scene by scene, on a phone and on a laptop. `npm run screens -- endings` saves the pictures. */
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { BattleTable, playBattle } from '../../bench/support/battle-table.ts';
 import { Commander } from '../../bench/support/commander.ts';
+import { judgeRecord } from '../../shared/protocols/paxos/judge/judge.ts';
+import { readRecord } from '../../shared/protocols/paxos/play/record.ts';
 import { parseScene } from '../support/scene/parse.ts';
 import { playScene } from '../support/scene/play.ts';
 import { expect, test } from './fixtures.ts';
@@ -53,6 +56,20 @@ async function againstFriend(winner) {
   }
 }
 
+/** The battle of a first set that has this trick. */
+async function withTrick(trick, people, more = {}) {
+  const table = await BattleTable.open({ seed: 'endings', seats: Object.keys(people), sets: true, ...more });
+  const { header, events } = (await table.playSet()).find((one) => one.header.ambush.trick === trick);
+  await table.world.host.stop();
+  return { people, record: { header, events } };
+}
+
+function acted(story, example) {
+  const file = path.join(import.meta.dirname, `../../examples/${example}.jsonl`);
+  const { header, events } = readRecord(readFileSync(file, 'utf8')).record;
+  return { people: TWO, record: { header: { ...header, story }, events } };
+}
+
 const TWELVE = Array.from({ length: 11 }, (_, i) => round(i + 1, '06:00', i % 2 === 0 ? 'A1' : undefined)).join('');
 const ENDINGS = {
   'won-by-two': async () => ({ people: TWO, record: await played(TWO) }),
@@ -70,6 +87,14 @@ const ENDINGS = {
     people: TWO,
     record: written(`${round(1, '06:00', 'A1 A2')}${told('P1', '06:00', 'A1 A3')}A2 orders attack 09:00`),
   }),
+  'alone-first': () => ({
+    people: TWO,
+    record: written(`${round(1, '11:00', 'A1 A2')}${told('P1', '11:00', 'A1 A2')}A3 orders attack 06:00`),
+  }),
+  echo: () => withTrick('copy', TWO),
+  ambush: () => withTrick('capture', SIX, { settings: { armies: 5 } }),
+  raid: () => withTrick('raid', SIX),
+  crossing: () => acted('crossing', 'story-crossing'),
   guessed: () => ({ people: TWO, record: written(round(1, '06:00', 'A1') + told('P1', '06:00', 'A1 A2 A3')) }),
   'twelve-rounds': () => ({
     people: SIX,
@@ -85,6 +110,7 @@ test('every end-of-game animation fits the screen, and nothing covers its scener
   await openBarePage(page, info, 'endings', 'showDawn');
   for (const [ending, make] of Object.entries(ENDINGS)) {
     const game = await make();
+    const { chosen, battle } = judgeRecord(game.record);
     for (const { name, viewport, locale } of LOOKS) {
       await page.setViewportSize(viewport);
       const scenes = await page.evaluate(`showDawn(${JSON.stringify({ ...game, locale })})`);
@@ -99,7 +125,16 @@ test('every end-of-game animation fits the screen, and nothing covers its scener
         expect.soft(await coveredScenery(page), place).toEqual([]);
         expect.soft(await overflowing(page), place).toEqual([]);
         expect.soft(await page.evaluate(() => document.documentElement.scrollHeight), place).toBe(viewport.height);
+        if (type === 'trick')
+          await expect.soft(page.locator('.valley figure').first(), place).toBeInViewport({ ratio: 1 });
+        if (type === 'charge' && i === lastOfKind.length - 1)
+          await expect.soft(page.locator('.surrender'), place).toHaveCount(Number(battle.outcome === 'victory'));
+        if (type === 'rest' && chosen.length > 0)
+          await expect.soft(page.locator(`[data-round="${chosen[0].n}"]`), place).toBeInViewport({ ratio: 0.95 });
       }
+      if (ending !== 'broken') continue;
+      await page.locator('.asides button').first().click();
+      await expect.soft(page.locator('.pointed th.broke'), `why-${name}`).toBeInViewport({ ratio: 0.95 });
     }
   }
 });

@@ -71,7 +71,7 @@ test('four friends all see the ending of each battle in a set, and then one of t
     await expect(dawnOn(dev.page)).not.toHaveAttribute('data-scene');
     await playByTheRules(dev.page);
     await expect(verdictOn(ann.page)).toBeVisible();
-    await expect(dawnOn(ben.page)).toHaveAttribute('data-scene', /fog|row/);
+    await expect(dawnOn(ben.page)).toHaveAttribute('data-scene', /trick|fog|row/);
     await check(ben.page, 'a paused reveal');
     await ben.button('Resume').click();
     await expect(verdictOn(ben.page)).toBeVisible();

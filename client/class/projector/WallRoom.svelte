@@ -3,6 +3,7 @@
   import type { SeatView } from '../../../shared/wire/room-view.ts';
   import SetScore from '../../game/seat/SetScore.svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
+  import { takesCamp } from '../../ui/board/battle.ts';
   import Charge from '../../ui/board/Charge.svelte';
   import { chargeGroundOf } from '../../ui/board/layout.ts';
   import Landscape from '../../ui/board/Landscape.svelte';
@@ -80,7 +81,7 @@
   >
     {#if height > 0}
       <div class="scene" style:transform="scale({zoom})">
-        <Landscape {layout} redAt={0.5} fallen={dawn?.battle.won === true}>
+        <Landscape {layout} redAt={0.5} fallen={dawn !== null && takesCamp(dawn.battle)}>
           {#if charge !== null}<Charge battle={charge} field={chargeGroundOf(layout)} charging={false} />{/if}
         </Landscape>
       </div>

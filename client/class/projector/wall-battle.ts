@@ -1,6 +1,6 @@
 import type { BattleSetView } from '../../../shared/wire/room-view.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
-import type { DawnBattle } from '../../ui/board/battle.ts';
+import { takesCamp, type DawnBattle } from '../../ui/board/battle.ts';
 import { battleTitle } from '../../ui/words/story.ts';
 import type { RoomCardModel } from '../rooms/room-card-model.svelte.ts';
 
@@ -34,6 +34,8 @@ function dawnOf({ model: { view }, summary, review }: Parameters<typeof battleOn
   if (battle === null || (scored ? scored.alone || scored.winner === null : people.length < 2)) return null;
   const hours = new Set(battle.orders.flatMap(({ hour }) => hour ?? []));
   const [value = ''] = hours;
-  const loss = review.account.outcome === 'broken' ? m.wall_broken : hours.size > 1 ? m.wall_split : m.wall_failed;
-  return { words: battle.won ? m.wall_won({ value }) : loss(), battle };
+  if (battle.won) return { words: m.wall_won({ value }), battle };
+  if (review.account.outcome === 'broken') return { words: m.wall_broken(), battle };
+  if (hours.size > 1) return { words: m.wall_split(), battle };
+  return { words: takesCamp(battle) ? m.wall_lucky() : m.wall_failed(), battle };
 }

@@ -111,6 +111,7 @@
     letters={dawn.ending ? [] : [...waiting, ...travelling]}
     redAt={dawn.ending ? 0.5 : redAt}
     sky={dawn.sky}
+    isTaken={dawn.isCampTaken}
     {compact}
     bind:height
   >

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Seat } from '../../../shared/engine/game/seats.ts';
   import { useCast } from '../parts/cast.ts';
-  import { attackWaves, type DawnBattle } from './battle.ts';
+  import { attackWaves, takesCamp, type DawnBattle } from './battle.ts';
   import Camp from './Camp.svelte';
   import Charge from './Charge.svelte';
   import Hill from './Hill.svelte';
@@ -15,8 +15,10 @@
     /** The wave of the attack that is under way, counted from 0. Without it, all the armies set out at once. */
     wave?: number | undefined;
     charging: boolean;
+    /** Dawn hasn't come, so the sky shows no result. */
+    isNight?: boolean;
   }
-  let { battle, wave, charging }: Props = $props();
+  let { battle, wave, charging, isNight = false }: Props = $props();
 
   /** Soldiers are drawn this much larger than the map. */
   const ZOOM = 1.9;
@@ -75,7 +77,8 @@
 
   const waves = $derived(wave === undefined ? [attackWaves(battle).flat()] : attackWaves(battle));
   const current = $derived(wave ?? 0);
-  const isOver = $derived(!charging && current >= waves.length - 1);
+  const isOver = $derived(!isNight && !charging && current >= waves.length - 1);
+  const isTaken = $derived(takesCamp({ orders: waves.slice(0, charging ? current : current + 1).flat() }));
   const waiting = $derived(
     battle.orders.filter((one) => !waves.slice(0, current + 1).some((some) => some.includes(one))),
   );
@@ -102,7 +105,7 @@
       {/each}
     </svg>
     <svg {viewBox} aria-hidden="true">
-      <g transform="scale(1.6)"><RedCamp x={0} y={0} label="" fallen={isOver && battle.won} /></g>
+      <g transform="scale(1.6)"><RedCamp x={0} y={0} label="" fallen={isTaken} /></g>
       <g transform="scale({ZOOM})">
         {#each waiting as { seat, hour } (seat)}
           {@const { x, y } = field.gateOf(seat)}
@@ -111,7 +114,14 @@
           </g>
         {/each}
         {#each waves.slice(0, current + 1) as orders, i (i)}
-          <Charge battle={{ won: battle.won, orders }} {field} charging={charging && i === current} massed />
+          {@const isAvenged = isTaken && takesCamp({ orders: waves.slice(i + 1).flat() })}
+          <Charge
+            battle={{ won: battle.won, orders }}
+            {field}
+            charging={charging && i === current}
+            massed
+            {isAvenged}
+          />
         {/each}
       </g>
     </svg>
@@ -126,7 +136,7 @@
     contain: strict;
     forced-color-adjust: none;
   }
-  /* After a victory the valley is lit by the sunrise, and otherwise by the red camp's fires. */
+  /* After a victory the valley is lit by the sunrise, and otherwise by fires. */
   div::before {
     content: '';
     position: absolute;

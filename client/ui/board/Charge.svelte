@@ -12,8 +12,10 @@
     charging: boolean;
     /** There is room for whole armies, their hours and the red army's defenders. */
     massed?: boolean;
+    /** A later attack has taken the camp, so the defenders who repelled this one are gone. */
+    isAvenged?: boolean;
   }
-  let { battle, field, charging, massed = false }: Props = $props();
+  let { battle, field, charging, massed = false, isAvenged = false }: Props = $props();
 
   const RAYS = 14;
   /** In pixels: the size of an arrow's head, and the arrow's half width at the camp and at the neck. */
@@ -76,7 +78,7 @@
       </g>
     </g>
   {/if}
-  {#if repelled && massed}
+  {#if repelled && massed && !isAvenged}
     <g transform="translate({front.x} {front.y}) scale({size})">
       <g class="sally" style:--x="{red.x - front.x}px" style:--y="{red.y - front.y}px">
         <Troops army={null} turned={!turned} massed />

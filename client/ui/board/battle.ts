@@ -5,15 +5,20 @@ export interface ArmyAtDawn {
   /** The player who gave the order, if that is known. */
   readonly by?: Seat | undefined;
   readonly words: string;
-  /** When it attacked. Left out by an army that stays, and in a protocol that chooses no time. */
+  /** The time over its flag, which is when it attacks. Left out in a protocol that chooses no time, and at dawn by an army that stays. */
   readonly hour?: string;
   readonly fate: 'stays' | 'attacks' | 'repelled';
 }
 
 export interface DawnBattle {
+  /** The armies did all that was asked of them, so the sun rises. Taking the camp isn't enough. */
   readonly won: boolean;
   readonly orders: readonly ArmyAtDawn[];
 }
+
+/** Whether enough armies attack together to take the red camp, whatever becomes of the others. */
+export const takesCamp = ({ orders }: Pick<DawnBattle, 'orders'>): boolean =>
+  orders.some(({ fate }) => fate === 'attacks');
 
 /** The attacks, with those of one hour together, the earliest first. */
 export function attackWaves({ orders }: Pick<DawnBattle, 'orders'>): readonly (readonly ArmyAtDawn[])[] {

@@ -39,7 +39,7 @@ function showDawn({ record, people, red = null, predictions = [], locale }) {
   const rest = { startedAt: 0, isRed: false, retry: '/retry', onrest() {} };
   const props = { index, verdict, account, reader, story, predictions, children, ...rest };
   render(InCast, { named: record.header, names, Component: BattleDawn, props });
-  return revealTimelineOf(dawnSummaryOf(analyseGame(index, verdict), account).table, story.battle).scenes;
+  return revealTimelineOf(dawnSummaryOf(analyseGame(index, verdict), account), story.battle).scenes;
 }
 
 document.body.insertAdjacentHTML('beforeend', SVG_SYMBOLS);

@@ -63,9 +63,9 @@ describe('a set of four battles played without mistakes', () => {
     async (name, blows) => {
       for (const [i, battle] of (await (await open(name)).playSet()).entries()) {
         const [{ game, account }, [{ seat }]] = [judged(battle), battle.people];
-        const { strike, table } = dawnSummaryOf(game, account, seat);
+        const { strike, table } = dawnSummaryOf(game, account);
         expect(strike.blow).toContain(blows[i]);
-        expect([strike.officer, strike.general]).toContain(seat);
+        expect([strike.officer, ...strike.generals]).toContain(seat);
         expect(table.filter(({ blow }) => blow).map(({ n }) => n)).toEqual([strike.n]);
       }
     },

@@ -29,6 +29,8 @@
   const { state, request, arrivals = 0, broke, isLink } = $derived(cell);
   const { icon, title, label, detail, brief } = $derived(cellFace(cell, showsPromise, live));
   const look = $derived(['cell', state, { broke, link: isLink, copied: arrivals > 1, hinted: press?.hinted }]);
+  /** The detail says what the red army did, unless it names a mistake. */
+  const isBlow = $derived(cell.blow !== undefined && broke === undefined);
   const isLetter = $derived(['accepted', 'promised', 'refused'].includes(state) && cell.shutBy === undefined);
 </script>
 
@@ -43,8 +45,10 @@
     </span>{#if arrivals > 1}
       ×{arrivals}{/if}
   </b>
-  {#if detail !== ''}<small class="full">{detail}</small><small class="brief" aria-hidden="true">{brief}</small>{/if}
-  {#if cell.blow !== undefined}<span class="blow"><Icon name="attack" /></span>{/if}
+  {#if detail !== ''}
+    <small class={['full', { blow: isBlow }]}>{detail}</small>
+    <small class={['brief', { blow: isBlow }]} aria-hidden="true">{brief}</small>
+  {/if}
   {#if isLink}<span class="hidden">{m.cell_link()}</span>{/if}
 {/snippet}
 
@@ -160,22 +164,12 @@
     box-shadow: inset 0 0 0 3px var(--fault);
     color: var(--fault);
   }
-  /* A red flag marks where the red army interfered. */
   .blow {
-    position: absolute;
-    top: -0.4em;
-    right: -0.35em;
-    z-index: 1;
-    display: grid;
-    padding: 2px;
-    border-radius: 50%;
+    justify-self: center;
+    padding: 1px 2px;
+    border-radius: var(--r-paper);
     background: var(--fault);
     color: #fff;
-    font-size: var(--text-1);
-  }
-  .blow :global(.icon) {
-    width: 0.85em;
-    height: 0.85em;
   }
   :global(.rounds.mini) :is(.word, small) {
     position: absolute;

@@ -62,12 +62,11 @@
 
   /** The first round that chose a time. Promises are shown again after it, because they are how a later round learns of it. */
   const firstChoice = $derived(table.find(({ provers }) => provers !== undefined)?.n ?? Infinity);
-  /** The number of the row that stays visible, however little room there is. */
+  /** The number of the row that is scrolled into view, however little room there is. */
   const focus = $derived.by(() => {
     const shown = table.slice(0, turned);
-    const row =
-      firstChoice < Infinity ? (shown.findLast(matters) ?? shown.find(({ n }) => n === firstChoice)) : undefined;
-    return pointed ?? (row ?? shown.findLast((one) => matters(one) || one.verdict !== undefined))?.n;
+    const choice = shown.find(({ n }) => n === firstChoice);
+    return pointed ?? (choice ?? shown.findLast((one) => matters(one) || one.verdict !== undefined))?.n;
   });
   const rowHeight = $derived(laptop.current && !low ? 62 : 50);
   /** How many rows to fold beyond the estimate, because the rendered table didn't fit. */

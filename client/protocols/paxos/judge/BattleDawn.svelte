@@ -1,5 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { acceptorOf } from '../../../../shared/engine/game/seats.ts';
   import { accountOf, type Account } from '../../../../shared/protocols/paxos/account/account.ts';
   import { analyseGame } from '../../../../shared/protocols/paxos/account/ballots.ts';
   import { dawnSummaryOf } from '../../../../shared/protocols/paxos/account/dawn.ts';
@@ -14,6 +15,7 @@
   import { withBase } from '../../../platform/browser/base.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { isOwnMove } from '../../../replay/viewer/voice.ts';
+  import type { DawnBattle } from '../../../ui/board/battle.ts';
   import Battlefield from '../../../ui/board/Battlefield.svelte';
   import Icon from '../../../ui/parts/Icon.svelte';
   import { PolledValue } from '../../../ui/parts/ticking.svelte.ts';
@@ -33,6 +35,7 @@
   import DawnBoard from './DawnBoard.svelte';
   import { revealTimelineOf } from './reveal.ts';
   import { storyOf } from './story.ts';
+  import TrickBoard from './TrickBoard.svelte';
 
   /** A battle's or a scene's dawn: the reveal that every page plays together, and then one sentence and what comes next. */
   type Props = BattleDawnProps<SessionIndex, Verdict, Account>;
@@ -42,10 +45,20 @@
   // A different game creates a new component.
   const seat = untrack(() => reader.seat ?? null);
   const game = untrack(() => analyseGame(index, verdict));
-  const dawn = untrack(() => dawnSummaryOf(game, account, seat));
+  const dawn = untrack(() => dawnSummaryOf(game, account));
   const isOwn = (seq: number): boolean => seat !== null && isOwnMove(account, { seat, seq });
 
-  const reveal = untrack(() => revealTimelineOf(dawn.table, story.battle));
+  const reveal = untrack(() => revealTimelineOf(dawn, story.battle));
+  /** The armies of a scene, which stay in camp because nobody has given an order. */
+  const waiting: DawnBattle = {
+    won: false,
+    orders: (dawn.knowledge ?? []).map(({ army, value }) => ({
+      seat: acceptorOf(army),
+      words: '',
+      hour: value ?? '?',
+      fate: 'stays',
+    })),
+  };
 
   /** `lag`: how far this page's reveal is behind the others'. `pausedAt`: where it is paused. Skipping pauses it past the end. */
   let lag = 0;
@@ -56,6 +69,7 @@
     startedAt === null ? undefined : reveal.scenes.find(({ ends }) => (pausedAt ?? clock.now) < ends),
   );
   const isRevealed = $derived(scene === undefined);
+  const isWaiting = $derived(scene?.type === 'known' || scene?.type === 'moral');
 
   let step = $state<number | null>(null);
   let isAsked = $state(false);
@@ -95,7 +109,7 @@
   const { headline, battle } = $derived(other === null ? story : storyOf(other.account, reader));
 
   const words = $derived.by(() => {
-    if (scene?.type === 'charge' && moral !== '') return moral;
+    if (scene?.type === 'moral') return moral;
     if (scene !== undefined) return revealSceneWords(scene, dawn, story.battle, predictions.length > 0, telling);
     if (beat !== undefined || part === null) return beat?.words ?? '';
     if (isRed && account.mistakes.length === 0 && account.outcome !== 'broken') return m.dawn_red_moral();
@@ -123,7 +137,7 @@
 </script>
 
 <section
-  class={['dawn', { paused: !isRevealed && pausedAt !== null }]}
+  class={['dawn', { paused: !isRevealed && pausedAt !== null, map: isWaiting || scene?.type === 'charge' }]}
   aria-label={m.dawn_film()}
   data-scene={scene?.type}
 >
@@ -146,6 +160,10 @@
   <div class="board" inert={!isRevealed && pausedAt === null}>
     {#if scene?.type === 'charge' && battle !== null}
       <Battlefield {battle} wave={scene.wave} charging={scene.charging} />
+    {:else if isWaiting}
+      <Battlefield battle={waiting} charging={false} isNight />
+    {:else if scene?.type === 'trick' && dawn.strike !== null}
+      <TrickBoard strike={dawn.strike} armies={index.header.armies} you={seat} />
     {:else}
       {#key other}
         <DawnBoard
@@ -153,6 +171,7 @@
           {reader}
           battle={isRevealed && beat === undefined ? battle : null}
           stage={beat?.stage ?? 'orders'}
+          pointed={beat?.n ?? null}
           predictions={other === null ? predictions : []}
           {turning}
         />
@@ -247,7 +266,7 @@
     padding-inline: var(--s-1);
   }
   @media (min-width: 62rem) {
-    .dawn:not([data-scene='charge']) {
+    .dawn:not(.map) {
       grid-template: 'board banner' auto 'board desk' minmax(0, 1fr) / minmax(0, 1fr) 24rem;
       min-height: max(32rem, 100dvh - 3.5rem);
     }
@@ -274,12 +293,12 @@
       font-size: var(--text-5);
       text-align: start;
     }
-    [data-scene='charge'] :is(.banner, .desk) {
+    .map :is(.banner, .desk) {
       min-height: 0;
       padding-block: var(--s-2);
       background: none;
     }
-    [data-scene='charge'] .line {
+    .map .line {
       min-height: 3rem;
       text-align: center;
     }

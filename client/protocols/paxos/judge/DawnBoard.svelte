@@ -10,6 +10,7 @@
   import { wholeGameTable } from '../../../../shared/protocols/paxos/table/whole.ts';
   import type { BattleDawnProps, DawnBoardProps } from '../../../game/room/protocol-parts.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
+  import { takesCamp } from '../../../ui/board/battle.ts';
   import Board from '../../../ui/board/Board.svelte';
   import Charge from '../../../ui/board/Charge.svelte';
   import { chargeGroundOf } from '../../../ui/board/layout.ts';
@@ -23,6 +24,8 @@
   /** A finished game on the board on which it was played: the whole table, and under it what became of the armies. */
   interface Props extends DawnBoardProps<SessionIndex, Verdict, Account> {
     stage?: RevealStage;
+    /** The number of the round that the line explains, once the reveal is over. */
+    pointed?: number | null;
     predictions?: BattleDawnProps['predictions'];
     /** During the reveal: how many rows are shown, the round that is being described, and all the rounds that will be. */
     turning?: { readonly turned: number; readonly pointed: number | null; readonly told: readonly Round[] } | undefined;
@@ -35,6 +38,7 @@
     until = Infinity,
     battle,
     stage = 'orders',
+    pointed = null,
     predictions = [],
     turning,
   }: Props = $props();
@@ -48,7 +52,7 @@
   const generals = $derived(acceptorsOf(armies));
   const you = $derived(reader.seat ?? null);
   const game = $derived(analyseGame(index, verdict));
-  const dawn = $derived(dawnSummaryOf(game, account, you));
+  const dawn = $derived(dawnSummaryOf(game, account));
   const isOver = $derived(until >= (index.seqs.at(-1) ?? 0));
   const isTurning = $derived((turning?.turned ?? Infinity) < dawn.table.length);
   const rows = $derived.by(() => {
@@ -64,10 +68,12 @@
     battle && { ...battle, orders: battle.orders.map((one) => ({ ...one, seat: proposerOf(armyOf(one.seat)) })) },
   );
   const sky = $derived(battle === null ? undefined : battle.won ? 'sunrise' : 'overcast');
+  const isTaken = $derived(battle !== null && takesCamp(battle));
   const telling = $derived(dawnNarrationFor(account, reader));
   /** The rounds that dawn's sentence may mention. The others can be folded to make room for the armies. */
   const named = $derived.by(() => {
-    if (turning !== undefined) return [...turning.told, ...dawn.table.filter(hasLinkCell)].map(({ n }) => n);
+    if (turning !== undefined)
+      return [dawn.strike, ...turning.told, ...dawn.table.filter(hasLinkCell)].map((round) => round?.n);
     if (dawn.sorties.length > 0)
       return rows.flatMap(({ n, blow, cells }) => (blow || cells.some((one) => one.blow) ? n : []));
     const isNamed = battle === null || (battle.won && dawn.carry === null);
@@ -98,7 +104,7 @@
 {/snippet}
 
 <div class="dawn">
-  <Board far={generals} near={proposersOf(armies)} {you} {sky} grand={laptop.current} camp={guess} farOnly>
+  <Board far={generals} near={proposersOf(armies)} {you} {sky} {isTaken} grand={laptop.current} camp={guess} farOnly>
     {#snippet table(room, slack)}<RoundTable
         table={rows}
         {generals}
@@ -106,14 +112,30 @@
         room={room - floor}
         slack={floor + slack}
         turned={turning?.turned ?? Infinity}
-        pointed={turning?.pointed ?? (stage === 'strike' ? (dawn.strike?.n ?? null) : null)}
+        pointed={turning?.pointed ?? pointed}
         matters={({ n }: Round) => named.includes(n)}
       />{/snippet}
     {#snippet ground(layout)}
       {#if charge !== null}<Charge battle={charge} field={chargeGroundOf(layout)} charging={false} />{/if}
     {/snippet}
   </Board>
-  {#if turning === undefined && dawn.armies.some(({ army, value, hasErred }) => value !== null || hasErred || blowTo(army))}
+  {#if turning === undefined && dawn.knowledge !== null}
+    <ul class={['equal-columns', { ahead: stage !== 'orders' || !isOver }]} aria-label={m.line_knew()}>
+      {#each dawn.knowledge as { army, value, prover } (army)}
+        <li>
+          <Badge seat={proposerOf(army)} /><span class="hidden">{m.seat_army({ army })}</span>
+          <p class="small" data-cuts>
+            {#if value === null}<b>{m.knows_no()}</b><span class="muted">{m.army_untold()}</span>
+            {:else if prover === null}<b>{m.replay_told({ value })}</b>
+            {:else}
+              <b class="knows">{m.watch_knows({ value })}</b>
+              <span class="muted">{m.army_proved({ who: telling.who(prover.seat, prover.seq) })}</span>
+            {/if}
+          </p>
+        </li>
+      {/each}
+    </ul>
+  {:else if turning === undefined && dawn.armies.some(({ army, value, hasErred }) => value !== null || hasErred || blowTo(army))}
     <ul
       class={['equal-columns', { many: armies > 3, ahead: stage !== 'orders' || !isOver }]}
       aria-label={m.dawn_armies()}
@@ -158,6 +180,9 @@
     align-items: center;
     justify-content: center;
     gap: 2px;
+  }
+  .knows {
+    color: var(--known);
   }
   .guess {
     justify-self: center;

@@ -1,8 +1,9 @@
 /** Puts a battle's dawn into words. Each call reads the current language, so callers redraw. */
 import { armyOf } from '../../../../shared/engine/game/seats.ts';
 import type { Account } from '../../../../shared/protocols/paxos/account/account.ts';
-import type { DawnSummary, ArmyOrderSource } from '../../../../shared/protocols/paxos/account/dawn.ts';
+import type { DawnSummary, ArmyKnowledge, ArmyOrderSource } from '../../../../shared/protocols/paxos/account/dawn.ts';
 import type { Feat } from '../../../../shared/protocols/paxos/account/feats.ts';
+import type { Mistake } from '../../../../shared/protocols/paxos/account/mistakes.ts';
 import type { KeyMove } from '../../../../shared/protocols/paxos/account/own-move.ts';
 import type { CommanderMove } from '../../../../shared/protocols/paxos/account/strike.ts';
 import type { PlayerDebrief, AlternativeGame } from '../../../../shared/protocols/paxos/account/what-if.ts';
@@ -23,6 +24,8 @@ export type RevealStage = 'strike' | 'choice' | 'moves' | 'orders';
 export interface DawnCaption {
   readonly stage: RevealStage;
   readonly words: string;
+  /** The number of the round that it is about, which the table then points at. */
+  readonly n?: number | undefined;
 }
 
 /** Dawn speaks to one reader, who is “you” even if they have a name. */
@@ -32,7 +35,7 @@ export const dawnNarrationFor = (account: Account, reader: Reader): Narration =>
 /** A later battle of a set leaves out what the first has said already. */
 const isSequel = ({ strike }: DawnSummary): boolean => strike !== null && strike.blow !== 'late';
 
-/** What the line says during the reveal. `hasGuesses`: the generals' secret guesses are on the board. */
+/** What the line says during the reveal, apart from a scene's moral. `hasGuesses`: the generals' secret guesses are on the board. */
 export function revealSceneWords(
   scene: RevealScene,
   dawn: DawnSummary,
@@ -40,6 +43,8 @@ export function revealSceneWords(
   hasGuesses: boolean,
   telling: Narration,
 ): string {
+  if (scene.type === 'trick') return strikeWords(dawn, telling);
+  if (scene.type === 'known') return knowledgeWords(dawn.knowledge ?? [], telling);
   if (scene.type === 'link') return overlapWords(dawn, telling) || savingWords(dawn, telling);
   if (scene.type === 'charge') return battle === null ? '' : chargeWords(battle, scene, telling);
   if (scene.type === 'row' && scene.told >= 0) return rowWords(dawn, scene.told, telling);
@@ -61,48 +66,107 @@ function chargeWords(
   { wave, charging }: Extract<RevealScene, { type: 'charge' }>,
   { account }: Narration,
 ): string {
-  const orders = attackWaves(battle)[wave] ?? [];
+  const waves = attackWaves(battle);
+  const orders = waves[wave] ?? [];
   const [first] = orders;
   if (first === undefined) return m.dawn_no_charge();
   const armies = account.armies.filter(({ army }) => orders.some(({ seat }) => armyOf(seat) === army));
   const about = { armies: armiesWords(armies), value: first.hour ?? '', count: armies.length };
   if (charging) return (armies.length === account.armies.length ? m.reveal_charge : m.reveal_sets_out)(about);
-  if (first.fate === 'repelled') return m.outcome_lost(about);
-  if (battle.won) return m.reveal_taken();
-  if (attackWaves(battle).length > 1) return m.reveal_parted();
-  return account.outcome === 'broken' ? m.dawn_miss_luck() : m.reveal_unchosen(about);
+  const score = wave === waves.length - 1 ? redScoreWords(account) : '';
+  return score || (first.fate === 'repelled' ? m.outcome_lost(about) : m.reveal_taken());
+}
+
+/** Why the red army scores although a majority has taken its camp. Empty after any other ending. */
+function redScoreWords({ armies, attacked, won, outcome, isStopped }: Account): string {
+  if (attacked === null || won || isStopped === true) return '';
+  const victors = armiesWords(armies.filter(({ value }) => value === attacked));
+  const lost = armies.filter(({ value }) => value !== null && value !== attacked);
+  if (lost.length === 0)
+    return outcome === 'broken'
+      ? m.reveal_broken({ armies: victors })
+      : m.reveal_unchosen({ armies: victors, value: attacked });
+  const about = { armies: victors, lost: armiesWords(lost), count: lost.length };
+  // An army that sets out after the victory finds no camp to attack.
+  return lost.every(({ value }) => (value ?? '') > attacked) ? m.reveal_parted_late(about) : m.reveal_parted(about);
+}
+
+function knowledgeWords(armies: readonly ArmyKnowledge[], { all, cast }: Narration): string {
+  const proved = new Set(armies.flatMap(({ value, prover }) => (prover === null ? [] : (value ?? []))));
+  const proofs = [...proved].map((value) => {
+    const provers = armies.flatMap((one) => (one.value === value ? (one.prover ?? []) : []));
+    return m.reveal_knew({ who: all(provers), value });
+  });
+  const untold = armies.filter(({ value }) => value === null);
+  if (untold.length > 0) proofs.push(m.reveal_untold({ armies: armiesWords(untold) }));
+  return sentences(proofs.map(cast.sentence));
 }
 
 /** The most mistakes that dawn describes. The replay has the rest. */
 const TOLD_MISTAKES = 3;
 
+/** The steps of “Why?”. After a mistake they begin with it, and otherwise they follow the game. */
 export function dawnCaptionsOf(dawn: DawnSummary, telling: Narration): readonly DawnCaption[] {
-  const { account, rained } = telling;
-  const rain = account.blame.flatMap(({ world, by }) => (world ? rained(by) : []));
-  const mistakes = dawn.culprits.length + rain.length > 0 ? dawn.culprits : account.mistakes;
-  const faults = new Set([...rain, ...mistakes.map((one) => mistakeWords(one, telling))]);
-  // Correct players can fall short of a chosen time too, when letters are lost or time runs out.
-  const stalls =
-    account.won || account.outcome !== 'consensus' || faults.size > 0
-      ? []
-      : account.cause.filter(({ type }) => type === 'stall');
-  const causes = [...faults, ...stalls.map((point) => turningPointWords(point, telling))].slice(0, TOLD_MISTAKES);
-  const moves = causes.length > 0 ? [overlapWords(dawn, telling), ...causes] : [savingWords(dawn, telling)];
+  const { account } = telling;
+  const faults = faultCaptionsOf(dawn, telling);
+  const choice = { words: choiceWords(dawn, telling), n: account.chosen[0]?.n };
+  const strikes: readonly DawnCaption[] = [
+    // Next to a mistake that decided the battle, the trick would read as a second cause.
+    { stage: 'strike', words: dawn.culprits.length > 0 ? '' : strikeWords(dawn, telling), n: dawn.strike?.n },
+    ...dawn.sorties.map((one): DawnCaption => {
+      const n = 'letter' in one && 'n' in one.letter ? one.letter.n : undefined;
+      return { stage: 'strike', words: sortieWords(one, telling), n };
+    }),
+  ];
+  const course: readonly DawnCaption[] =
+    faults.length > 0
+      ? [...faults, { stage: 'moves', ...choice }, { stage: 'moves', words: overlapWords(dawn, telling) }, ...strikes]
+      : [...strikes, { stage: 'choice', ...choice }, ...correctPlayCaptionsOf(dawn, telling)];
   const beats: readonly DawnCaption[] = [
-    { stage: 'strike', words: strikeWords(dawn, telling) },
-    ...dawn.sorties.map((one) => ({ stage: 'strike', words: sortieWords(one, telling) }) as const),
-    { stage: 'choice', words: choiceWords(dawn, telling) },
-    ...moves.map((words) => ({ stage: 'moves', words }) as const),
+    ...course,
     { stage: 'orders', words: account.won && isSequel(dawn) ? '' : ordersWords(dawn, telling) },
+    { stage: 'orders', words: redScoreWords(account) },
   ];
   return beats.filter(({ words }) => words !== '');
 }
 
-function strikeWords({ strike }: DawnSummary, { who }: Narration): string {
+function faultCaptionsOf(dawn: DawnSummary, telling: Narration): readonly DawnCaption[] {
+  const { account, rained } = telling;
+  const rain = account.blame.flatMap(({ world, by }): DawnCaption | [] =>
+    world ? { stage: 'moves', words: rained(by) } : [],
+  );
+  const mistakes = dawn.culprits.length + rain.length > 0 ? dawn.culprits : account.mistakes;
+  const all = [
+    ...rain,
+    ...mistakes.map((one): DawnCaption => ({
+      stage: 'moves',
+      words: mistakeWords(one, telling),
+      n: roundOf(one, dawn),
+    })),
+  ];
+  return all.filter((one) => all.find(({ words }) => words === one.words) === one).slice(0, TOLD_MISTAKES);
+}
+
+/** A claim, an announcement or an order names no round, so it goes with the row that is marked for it. */
+function roundOf({ letter, by, rule }: Mistake, { table }: DawnSummary): number | undefined {
+  if (letter !== undefined && 'n' in letter) return letter.n;
+  return table.find(({ officer, broke }) => officer === by && broke === rule)?.n;
+}
+
+/** Correct players can fall short of a chosen time too, when letters are lost or time runs out. */
+function correctPlayCaptionsOf(dawn: DawnSummary, telling: Narration): readonly DawnCaption[] {
+  const { won, outcome, cause } = telling.account;
+  const stalls = won || outcome !== 'consensus' ? [] : cause.filter(({ type }) => type === 'stall');
+  if (stalls.length === 0) return [{ stage: 'moves', words: savingWords(dawn, telling), n: dawn.carry?.into }];
+  return stalls.slice(0, TOLD_MISTAKES).map((point) => ({ stage: 'moves', words: turningPointWords(point, telling) }));
+}
+
+function strikeWords({ strike }: DawnSummary, { who, all }: Narration): string {
   if (strike === null) return '';
-  const { blow, n, officer, general, seq } = strike;
-  const about = { n, officer: who(officer, seq), general: general === null ? '' : who(general, seq) };
-  return blow === 'raid' && general !== null ? m.strike_raid_both(about) : messageFor(`strike_${blow}`, about);
+  const { blow, n, officer, generals, seq } = strike;
+  const general = all(generals.map((seat) => ({ seat, seq })));
+  const about = { n, officer: who(officer, seq), general, count: generals.length };
+  return blow === 'raid' && generals.length > 0 ? m.strike_raid_both(about) : messageFor(`strike_${blow}`, about);
 }
 
 export function sortieWords(sortie: CommanderMove, { who, captor: red }: Narration): string {

@@ -1,5 +1,5 @@
 /** Puts the account of a game of Paxos into words. Each call reads the current language, so callers redraw. */
-import { acceptorOf, proposerOf, quorumOf, type Acceptor } from '../../../../shared/engine/game/seats.ts';
+import { acceptorOf, proposerOf, type Acceptor } from '../../../../shared/engine/game/seats.ts';
 import type { Violation } from '../../../../shared/engine/game/verdict.ts';
 import type { Account, ArmyAttack } from '../../../../shared/protocols/paxos/account/account.ts';
 import type { Insight } from '../../../../shared/protocols/paxos/account/insight.ts';
@@ -23,7 +23,6 @@ export function storyOf(account: Account, reader: Reader): Story {
   const isStopped =
     account.isStopped ?? (reader.isBattle === true && account.armies.every(({ value }) => value === null));
   const isFought = !isStopped && (isScene ? account.armies.some(({ value }) => value !== null) : ending !== 'chosen');
-  const sequel = isScene && !isFought && !isStopped ? sequelOf(account) : null;
   const learned = [...account.known, ...account.told].find((one) => one.seat === seat);
   const wasCovered = learned !== undefined && seatingAt(account, learned)?.player === null;
   const insight = seat === null || plain || wasCovered ? null : account.insights[seat];
@@ -58,7 +57,7 @@ export function storyOf(account: Account, reader: Reader): Story {
         : causeWords(telling, isFought),
     beats: account.points.map((point) => ({ ...point, ...captionOf(point, telling) })),
     charge: isFought ? (luckWords(account) ?? orders) || m.dawn_no_charge() : null,
-    battle: isFought ? battleFromOrders(account, won && !account.isParted) : sequel,
+    battle: isFought ? battleFromOrders(account, won && !account.isParted) : null,
     credits: telling.credits(account.deeds, (deed) => messageFor(`dawn_credit_${deed.type}`, deed)),
     facts: factsOf(account, reader),
     insight: insight && !isExcuse ? insightWords(insight, cast) : null,
@@ -186,7 +185,7 @@ function whatIfWords(blamed: Violation, telling: Narration): readonly string[] {
   }
 }
 
-export function armiesWords(armies: readonly ArmyAttack[]): string {
+export function armiesWords(armies: readonly Pick<ArmyAttack, 'army'>[]): string {
   const [army = 0, ...more] = armies.map((one) => one.army);
   return more.length === 0 ? m.seat_army({ army }) : m.seat_armies({ armies: listed([army, ...more].map(String)) });
 }
@@ -206,8 +205,11 @@ function lossWords({ armies, attacked }: Orders): readonly string[] {
 function ordersWords(orders: Orders): readonly string[] {
   const { armies, attacked: value } = orders;
   const most = armies.filter((one) => one.value === value);
-  const say = most.every(({ basis }) => basis === 'guess') ? m.outcome_guess : m.outcome_together;
-  return [...lossWords(orders), ...(value === null ? [] : [say({ armies: armiesWords(most), value })])];
+  const losses = lossWords(orders);
+  if (value === null) return losses;
+  const about = { armies: armiesWords(most), value };
+  if (most.every(({ basis }) => basis === 'guess')) return [...losses, m.outcome_guess(about)];
+  return [...losses, losses.length > 0 ? m.outcome_taken(about) : m.outcome_together(about)];
 }
 
 /** Null unless the armies attacked together although agreement broke. */
@@ -251,16 +253,6 @@ export function battleFromOrders({ armies, attacked }: Orders, won: boolean): Da
       fate: value === null ? 'stays' : value === attacked ? 'attacks' : 'repelled',
     })),
   };
-}
-
-/** The battle that would follow a scene, which ends before any order. Each army follows its officer, or else the first to know. */
-function sequelOf({ armies, known, outcome }: Account): DawnBattle | null {
-  const [first] = known;
-  if (first === undefined) return null;
-  const hours = armies.map(({ army }) => (known.find(({ seat }) => seat === proposerOf(army)) ?? first).value);
-  const attacked = hours.find((hour) => hours.filter((one) => one === hour).length >= quorumOf(hours.length)) ?? null;
-  const orders = armies.map((army, i) => ({ ...army, value: hours[i] ?? null }));
-  return battleFromOrders({ armies: orders, attacked }, outcome === 'consensus');
 }
 
 /** The most rounds to list for one chosen time. */

@@ -32,7 +32,7 @@
   const table = $derived.by(() => {
     const begun = game.ballots.filter((ballot) => ballot.seq <= seq);
     const decisive = account.points.flatMap((point) => (point.type === 'chosen' ? point.pair : []));
-    const numbers = [...begun.slice(-ROUNDS), ...decisive].map(({ n }) => n);
+    const numbers = [...begun.slice(-ROUNDS), ...verdict.chosen.slice(0, 1), ...decisive].map(({ n }) => n);
     return wholeGameTable(game, account.mistakes, seq, new Set([...numbers, pointed ?? 0]));
   });
 

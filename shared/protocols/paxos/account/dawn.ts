@@ -15,7 +15,15 @@ import { votersOf, wholeGameTable } from '../table/whole.ts';
 import type { Account, ArmyAttack } from './account.ts';
 import type { IndexedGame } from './ballots.ts';
 import type { Mistake } from './mistakes.ts';
-import { tableHitOf, commanderMovesIn, trickStrikeIn, withHits, type CommanderMove, type Strike } from './strike.ts';
+import {
+  tableHitOf,
+  tableHitsOfTrick,
+  commanderMovesIn,
+  trickStrikeIn,
+  withHits,
+  type CommanderMove,
+  type Strike,
+} from './strike.ts';
 
 /** A general's report that carried the chosen time from one round into a later one. */
 export interface CarriedReport {
@@ -40,6 +48,15 @@ export interface ArmyOrderSource extends ArmyAttack {
   readonly hasErred: boolean;
 }
 
+/** What an army knew when a scene of the story ended. */
+export interface ArmyKnowledge {
+  readonly army: number;
+  /** Null if none of its players had proof or an announcement. */
+  readonly value: string | null;
+  /** Its player who had proof. */
+  readonly prover: MoveRef | null;
+}
+
 export interface DawnSummary {
   readonly table: Table;
   /** For each of its rows, who accepted the proposal. */
@@ -58,14 +75,16 @@ export interface DawnSummary {
   /** A general who held another time after the choice, without having been told. */
   readonly unaware: (MoveRef & { readonly pair: Pair }) | null;
   readonly armies: readonly ArmyOrderSource[];
+  /** Null unless the game is a scene that got as far as a choice and ended, as the story's do, before any order. */
+  readonly knowledge: readonly ArmyKnowledge[] | null;
 }
 
-/** `reader` only decides which of the red army's actions is shown, if its trick had several. */
-export function dawnSummaryOf(game: IndexedGame, account: Account, reader: Seat | null = null): DawnSummary {
+export function dawnSummaryOf(game: IndexedGame, account: Account): DawnSummary {
   const { outcome, mistakes } = account;
-  const [strike, sorties] = [trickStrikeIn(game, reader), commanderMovesIn(game)];
-  const hits = strike ? [strike] : sorties.flatMap((one) => tableHitOf(game, one) ?? []);
-  const marked = (table: Table): Table => withHits(table, hits, strike !== null);
+  const strike = trickStrikeIn(game, account);
+  const sorties = commanderMovesIn(game);
+  const hits = strike ? tableHitsOfTrick(strike) : sorties.flatMap((one) => tableHitOf(game, one) ?? []);
+  const marked = (table: Table): Table => withHits(table, hits);
   const [first] = account.chosen;
   const agreed = outcome === 'consensus' ? first : undefined;
   const culprits = outcome === 'broken' ? breakersIn(account) : misleadersIn(game, account);
@@ -91,7 +110,17 @@ export function dawnSummaryOf(game: IndexedGame, account: Account, reader: Seat 
       source: sourceOf(game, army),
       hasErred: mistakes.some(({ by, severity }) => severity === 'belief' && armyOf(by as Seat) === army.army),
     })),
+    knowledge: knowledgeIn(account),
   };
+}
+
+function knowledgeIn({ isScene, chosen, armies, known, told }: Account): DawnSummary['knowledge'] {
+  if (!isScene || chosen.length === 0 || armies.some(({ value }) => value !== null)) return null;
+  return armies.map(({ army }) => {
+    const prover = known.find(({ seat }) => armyOf(seat) === army) ?? null;
+    const informed = prover ?? told.find(({ seat }) => armyOf(seat) === army);
+    return { army, value: informed?.value ?? null, prover };
+  });
 }
 
 const breakersIn = (account: Account): readonly Mistake[] =>

@@ -1,33 +1,66 @@
 /** Where the red army struck: with its trick in a battle of a set, or with each move of a friend who commanded it. */
 import { redMoveIn } from '../../../engine/game/commands.ts';
-import { isProposer, type Acceptor, type Proposer, type Seat } from '../../../engine/game/seats.ts';
+import { acceptorsOf, isProposer, type Acceptor, type Proposer, type Seat } from '../../../engine/game/seats.ts';
+import { seatingAt, type Account } from '../../../engine/replay/account.ts';
 import type { Trail } from '../../../engine/replay/letter-trails.ts';
 import { isRequest, type Letter } from '../letters.ts';
 import type { GameHeader } from '../play/header.ts';
 import type { RedArmyAction, Table, TrickAction } from '../table/table.ts';
 import type { IndexedGame } from './ballots.ts';
 
+/** What the red army's trick did to one round. */
 export interface Strike {
   readonly blow: TrickAction;
-  /** The round that it hit, and the general whose letter or camp that was. A raid may hit the officer alone. */
   readonly n: number;
   readonly officer: Proposer;
-  readonly general: Acceptor | null;
+  /** The generals whose letters or camps were hit, in the order of their armies. A raid may hit the officer alone. */
+  readonly generals: readonly Acceptor[];
+  /** One letter for each of those generals. Empty for a raid. */
+  readonly letters: readonly Letter[];
   readonly seq: number;
 }
 
-/** Null outside a set, and if the battle ended before the trick. If the trick hit several times, prefers a hit on the reader. */
-export function trickStrikeIn(game: IndexedGame, reader: Seat | null): Strike | null {
+/** A letter that a trick hit. */
+interface HitLetter extends Pick<Strike, 'blow' | 'n' | 'officer' | 'seq'> {
+  readonly general: Acceptor;
+  readonly letter: Letter;
+}
+
+/**
+ * Null outside a set, and if the battle ended before the trick. If the trick hit several rounds, prefers one in which it
+ * hit a person. It doesn't depend on the reader, because friends compare their screens.
+ */
+export function trickStrikeIn(game: IndexedGame, account: Pick<Account, 'seatings'>): Strike | null {
   const { trails, index } = game;
-  const hits = (blow: TrickAction, kind: Letter['kind'], isHit: (trail: Trail<Letter>) => boolean): readonly Strike[] =>
+  const hits = (
+    blow: TrickAction,
+    kind: Letter['kind'],
+    isHit: (trail: Trail<Letter>) => boolean,
+  ): readonly HitLetter[] =>
     trails.flatMap((trail) => {
       const { letter, sent: seq } = trail;
       if (letter.kind === 'announce' || letter.kind !== kind || !isHit(trail)) return [];
       const [officer, general] = isRequest(letter) ? [letter.from, letter.to] : [letter.to, letter.from];
-      return { blow, n: letter.n, officer, general, seq };
+      return { blow, n: letter.n, officer, general, letter, seq };
     });
-  const felt = (strikes: readonly Strike[]): Strike | null =>
-    strikes.find(({ officer, general }) => officer === reader || general === reader) ?? strikes[0] ?? null;
+  const hitsPerson = ({ officer, general, seq }: HitLetter): boolean =>
+    [officer, general].some((seat) => seatingAt(account, { seat, seq })?.player);
+  function felt(all: readonly HitLetter[]): Strike | null {
+    const first = all.find(hitsPerson) ?? all[0];
+    if (first === undefined) return null;
+    const { blow, n, officer, seq } = first;
+    const alike = acceptorsOf(index.header.armies).flatMap(
+      (general) => all.find((one) => one.blow === blow && one.n === n && one.general === general) ?? [],
+    );
+    return {
+      blow,
+      n,
+      officer,
+      seq,
+      generals: alike.map((one) => one.general),
+      letters: alike.map((one) => one.letter),
+    };
+  }
   const isCopied = ({ again }: Trail): boolean => again !== undefined;
   const isLost = ({ arrived, captured }: Trail): boolean => arrived === undefined && captured !== undefined;
 
@@ -39,7 +72,7 @@ export function trickStrikeIn(game: IndexedGame, reader: Seat | null): Strike | 
     case 'capture':
       return felt([...hits('lost-acceptance', 'accepted', isLost), ...hits('lost-prepare', 'prepare', isLost)]);
     case 'raid':
-      return raidIn(game, reader);
+      return raidIn(game);
     default:
       return null;
   }
@@ -53,15 +86,14 @@ function isOvertaken({ trails }: IndexedGame, { letter: late, arrived = 0 }: Tra
   );
 }
 
-function raidIn({ index, ballots }: IndexedGame, reader: Seat | null): Strike | null {
+function raidIn({ index, ballots }: IndexedGame): Strike | null {
   const raids = index.events.flatMap((event) => (event.type === 'crashed' ? event : []));
   const { seat, seq = 0 } = raids.find((one) => isProposer(one.seat)) ?? {};
   const round = ballots.findLast(
     ({ officer, proposal }) => officer === seat && proposal !== null && proposal.seq < seq,
   );
-  const generals = raids.flatMap((one) => (isProposer(one.seat) ? [] : one.seat));
-  const general = generals.find((one) => one === reader) ?? generals[0] ?? null;
-  return round ? { blow: 'raid', n: round.n, officer: round.officer, general, seq } : null;
+  const generals = acceptorsOf(index.header.armies).filter((general) => raids.some((one) => one.seat === general));
+  return round ? { blow: 'raid', n: round.n, officer: round.officer, generals, letters: [], seq } : null;
 }
 
 /** One move by a friend who commands the red army. */
@@ -81,7 +113,14 @@ export function commanderMovesIn({ index, trails }: IndexedGame): readonly Comma
 }
 
 /** The cell of the table of rounds that a red army's action hit. Without a general, it is the whole row. */
-export type TableHit = Pick<Strike, 'n' | 'officer' | 'general'> & { readonly blow: RedArmyAction };
+export interface TableHit extends Pick<Strike, 'n' | 'officer'> {
+  readonly general: Acceptor | null;
+  readonly blow: RedArmyAction;
+}
+
+/** A trick hits its whole round, and the cell of each of its generals. */
+export const tableHitsOfTrick = ({ blow, n, officer, generals }: Strike): readonly TableHit[] =>
+  [null, ...generals].map((general) => ({ blow, n, officer, general }));
 
 /** A raid hits the latest round, or its officer's. Null for an announcement, and for a raid before any round. */
 export function tableHitOf({ ballots }: IndexedGame, sortie: CommanderMove): TableHit | null {
@@ -97,8 +136,8 @@ export function tableHitOf({ ballots }: IndexedGame, sortie: CommanderMove): Tab
   return { blow: { move, kind: letter.kind }, n: letter.n, officer, general };
 }
 
-/** Marks hits on the table, the last one for each cell. `isTrick`: a trick's hit on a general also marks the whole round. */
-export function withHits(table: Table, hits: readonly TableHit[], isTrick: boolean): Table {
+/** Marks hits on the table, the last one for each cell. */
+export function withHits(table: Table, hits: readonly TableHit[]): Table {
   return table.map((row) => {
     const own = hits.filter(({ n, officer }) => n === row.n && officer === row.officer);
     if (own.length === 0) return row;
@@ -106,7 +145,7 @@ export function withHits(table: Table, hits: readonly TableHit[], isTrick: boole
       const blow = own.findLast(({ general }) => general === cell.general)?.blow;
       return blow === undefined ? cell : { ...cell, blow };
     });
-    const blow = own.findLast(({ general }) => isTrick || general === null)?.blow;
+    const blow = own.findLast(({ general }) => general === null)?.blow;
     return { ...row, cells, ...(blow !== undefined && { blow }) };
   });
 }

@@ -108,9 +108,9 @@ const MARKED = 2;
 
 /**
  * Folds plain rows until the table is no more than `room` rows high. Rounds in which nobody is known to have accepted go
- * first, and lower numbers before higher ones. `more` folds that many further rows: first the marked ones, then those in
- * which a time was chosen, and last those that `matters` selects or in which a letter waits. The round `kept` never
- * folds.
+ * first, and lower numbers before higher ones. `more` folds that many further rows: first the marked ones, then those that
+ * broke agreement, and last those that `matters` selects or in which a letter waits. The round `kept` never folds, and
+ * nor does the first round that chose a time, from which all the later ones follow.
  */
 export function foldRows(
   table: Table,
@@ -122,11 +122,11 @@ export function foldRows(
   const firstChoice = table.find(({ verdict }) => verdict === 'chosen');
   function weightOf(row: Row): number {
     if (matters(row) || row.cells.some(({ request }) => request)) return MARKED + 3;
-    if (row === firstChoice || row.verdict === 'clash') return MARKED + 2;
+    if (row.verdict === 'clash') return MARKED + 2;
     if (row.broke !== undefined || row.cells.some((cell) => cell.isLink === true || cell.broke)) return MARKED + 1;
     return row.verdict === undefined ? Math.sign(countCells(row, 'accepted')) : MARKED;
   }
-  const order = table.filter(({ n }) => n !== kept).sort((a, b) => weightOf(a) - weightOf(b));
+  const order = table.filter((row) => row !== firstChoice && row.n !== kept).sort((a, b) => weightOf(a) - weightOf(b));
   const hidden = new Set<Row>();
   for (const row of order) if (weightOf(row) < MARKED && heightInRows(linesOf(table, hidden)) > room) hidden.add(row);
   return linesOf(table, new Set(order.slice(0, hidden.size + more)));

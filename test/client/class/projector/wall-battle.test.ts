@@ -17,8 +17,8 @@ const CHOSEN = `P1 prepare 1 -> A1 A2\ndeliver prepare 1\nA1 A2 promise\ndeliver
 P1 accept 1 06:00 -> A1 A2\ndeliver accept 1\nA1 A2 accept\ndeliver accepted 1
 P1 announce 06:00 -> A1 A2\ndeliver P1 announce\nA1 orders attack 06:00\nA2 orders attack 06:00\n`;
 
-function shown(last, { phase = 'over', session = 'now', result = {} } = {}) {
-  const record = scene(`${CHOSEN}A3 orders attack ${last}`);
+function shown(last, { phase = 'over', session = 'now', result = {}, moves = CHOSEN } = {}) {
+  const record = scene(`${moves}A3 orders attack ${last}`);
   record.header.battle = true;
   const set = { trick: 'copy', battles: [{ winner: last === '06:00' ? 'blue' : 'red', ...result }] };
   return battleOnWall({
@@ -36,6 +36,11 @@ test('the projector shows no result for a battle that is still running', () => {
 test('once a battle is over, the projector shows the result without saying who made a mistake', () => {
   expect(shown('06:00').dawn).toMatchObject({ words: 'Victory at 06:00', battle: { won: true } });
   expect(shown('07:00').dawn).toMatchObject({ words: 'The armies split', battle: { won: false } });
+});
+
+test('the projector doesn’t say that the attack failed if a majority attacked together on a guess', () => {
+  expect(shown('07:00', { moves: 'A1 orders attack 07:00\n' }).dawn.words).toBe('Luck, not agreement');
+  expect(shown('07:00', { moves: '' }).dawn.words).toBe('The attack failed');
 });
 
 test.each(['06:00', '07:00'])('the projector shows no result for a battle that somebody played alone: %s', (last) => {

@@ -37,7 +37,7 @@ function tell(
   });
   const reader = { cast: namedCast(castOf(header), names), seat, people };
   const [dawn, telling, story] = [
-    dawnSummaryOf(game, account, seat),
+    dawnSummaryOf(game, account),
     words.dawnNarrationFor(account, reader),
     storyOf(account, reader),
   ];
@@ -154,9 +154,9 @@ describe('the explanation of a battle that goes wrong', () => {
     const wrong = 'Pia proposed 07:00, although a promise reported #1 06:00.';
     expect([beats, rest]).toEqual([
       [
+        wrong,
         'A majority accepted #1 06:00, and another majority accepted #2 07:00.',
         'Both majorities share a general, so the later round should have kept 06:00.',
-        wrong,
       ],
       wrong,
     ]);
@@ -178,7 +178,9 @@ describe('the explanation of a battle that goes wrong', () => {
     const hid = (general) => `${general} answers P2 prepare 2 with [2 | 1 06:00] promise nothing\n`;
     const lies = round('P2', 2, 'A1 A2').replace('A1 A2 promise\n', hid('A1') + hid('A2'));
     const { beats, rest } = tell(scene(ONE_ROUND + lies + proposal('P2', 2, '07:00', 'A2 A3')), 'A2');
-    expect(beats.slice(2)).toEqual(['Al', 'You'].map((who) => `${who} had accepted a time, but reported “nothing”.`));
+    expect(beats.slice(0, 2)).toEqual(
+      ['Al', 'You'].map((who) => `${who} had accepted a time, but reported “nothing”.`),
+    );
     expect(rest).toBe('You had accepted a time, but reported “nothing”. It took 2 mistakes together.');
   });
 
@@ -190,7 +192,7 @@ describe('the explanation of a battle that goes wrong', () => {
       rest: 'Ann called 06:00 chosen, but it never was.',
       story: { stars: { agreed: { earned: false } } },
     });
-    expect(told.beats.at(-1)).toBe('Officer 3 told army 1 to attack at 06:00. Pia told army 3 to attack at 07:00.');
+    expect(told.beats.at(-2)).toBe('Officer 3 told army 1 to attack at 06:00. Pia told army 3 to attack at 07:00.');
   });
 
   test('counts a premature claim, announcement and attack order as one mistake, and its what-if corrects the order too', () => {
@@ -204,7 +206,7 @@ describe('the explanation of a battle that goes wrong', () => {
   test('blames each attack on a guess on the player who ordered it', () => {
     const guesses = 'P1 claims 1 06:00\nA2 orders attack 06:00\nA3 orders attack 08:00';
     const { beats, rest } = tell(scene(BEGUN + guesses), 'P1');
-    expect(beats.slice(1, -1)).toEqual([rest, 'Cy ordered the attack at 08:00 on a guess.']);
+    expect(beats.slice(0, 2)).toEqual([rest, 'Cy ordered the attack at 08:00 on a guess.']);
     expect(rest).toBe('Bo ordered the attack at 06:00 on a guess.');
   });
 
@@ -239,7 +241,7 @@ describe('the explanation of a battle that goes wrong', () => {
     };
     const lost = withEvents(rained, events.length - 1, { type: 'ordered', army: 2, by: 'P2', value: '07:00' });
     const { beats, rest, table } = tell(lost, 'A2');
-    expect([beats[2], rest]).toEqual(['Rain erased Bo’s notebook.', 'Not your fault: rain erased your notebook.']);
+    expect([beats[0], rest]).toEqual(['Rain erased Bo’s notebook.', 'Not your fault: rain erased your notebook.']);
     expect(JSON.stringify(table)).not.toContain('broke');
   });
 

@@ -1,7 +1,9 @@
 /** The reveal that every page plays at a battle's dawn, and what it says of a friend's moves. */
-import { beforeEach, expect, test } from 'vitest';
+import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { BattleTable } from '../../../../bench/support/battle-table.ts';
 import { Commander } from '../../../../bench/support/commander.ts';
+import { gather, pass } from '../../../../bench/support/friend.ts';
+import { SimulatedHost } from '../../../../bench/support/simulated-host.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import {
   dawnCaptionsOf,
@@ -9,11 +11,20 @@ import {
   revealSceneWords,
   dawnNarrationFor,
 } from '../../../../client/protocols/paxos/judge/dawn-words.ts';
+import { mistakeWords } from '../../../../client/protocols/paxos/judge/point-words.ts';
 import { revealTimelineOf } from '../../../../client/protocols/paxos/judge/reveal.ts';
 import { storyOf } from '../../../../client/protocols/paxos/judge/story.ts';
+import { takesCamp } from '../../../../client/ui/board/battle.ts';
 import { namedCast } from '../../../../client/ui/words/named-cast.ts';
+import { quorumOf, seatsOf } from '../../../../shared/engine/game/seats.ts';
+import { TRICKS } from '../../../../shared/engine/room/battle-set.ts';
+import { storySettings } from '../../../../shared/engine/room/battle.ts';
 import { dawnSummaryOf } from '../../../../shared/protocols/paxos/account/dawn.ts';
-import { correctGames, example, judged, wildGames } from '../../../shared/protocols/paxos/table/games.ts';
+import { outline } from '../../../../shared/protocols/paxos/outline.ts';
+import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
+import { promptedMove } from '../../../../shared/protocols/paxos/play/scene/moves.ts';
+import { foldRows } from '../../../../shared/protocols/paxos/table/table.ts';
+import { correctGames, example, judged, wildGames, withEvents } from '../../../shared/protocols/paxos/table/games.ts';
 import { castOf } from '../../support/render.ts';
 
 beforeEach(() => language.choose('en'));
@@ -22,11 +33,11 @@ function revealed(record, seat = null) {
   const { game, account } = judged(record);
   const reader = { cast: namedCast(castOf(record.header), new Map()), seat, red: 'Rosa' };
   const [dawn, story, telling] = [
-    dawnSummaryOf(game, account, seat),
+    dawnSummaryOf(game, account),
     storyOf(account, reader),
     dawnNarrationFor(account, reader),
   ];
-  const { scenes } = revealTimelineOf(dawn.table, story.battle);
+  const { scenes } = revealTimelineOf(dawn, story.battle);
   const lines = scenes.map((one) =>
     revealSceneWords(one, dawn, story.battle, false, telling).replaceAll('\u00a0', ' '),
   );
@@ -49,13 +60,141 @@ test('the end-of-game animation is the same for every seat, lasts at most 17 s, 
   expect(types).toEqual(new Set(['fog', 'row', 'link', 'charge']));
 });
 
+describe('the attack at dawn', () => {
+  /** A battle in which 07:00 is chosen, and the armies then attack at these times. */
+  function attackingAt(times) {
+    const armies = times.length;
+    const chosen = example('story-crossing');
+    const { header, events } = armies === 3 ? chosen : { header: { ...chosen.header, armies }, events: [] };
+    const orders = times.flatMap((value, i) => (value ? { type: 'ordered', army: i + 1, by: `P${i + 1}`, value } : []));
+    const played = { header: { ...header, battle: true }, events: events.filter(({ type }) => type !== 'ended') };
+    return withEvents(played, played.events.length, ...orders);
+  }
+
+  const TIMES = ['06:00', '07:00', '11:00', null];
+  const splitsOf = (armies) =>
+    armies === 0 ? [[]] : splitsOf(armies - 1).flatMap((rest) => TIMES.map((time) => [time, ...rest]));
+
+  test.each([3, 4, 5])(
+    'takes the camp whenever a majority of %i armies attacks together, however they split',
+    (armies) => {
+      for (const times of splitsOf(armies)) {
+        const { account, dawn, story, telling, lines } = revealed(attackingAt(times));
+        const isTaken = times.some((time) => time && times.filter((one) => one === time).length >= quorumOf(armies));
+        expect(takesCamp(story.battle), String(times)).toBe(isTaken);
+        expect(/t(ake|ook) the camp/.test(lines.join()), String(times)).toBe(isTaken);
+        if (!isTaken || account.won) continue;
+        expect(lines.at(-1), String(times)).toMatch(/took the camp.* scores\.$/);
+        expect(dawnCaptionsOf(dawn, telling).at(-1).words, String(times)).toMatch(/ scores\.$/);
+      }
+    },
+  );
+
+  test.each([
+    [['11:00', '11:00', '06:00'], 'armies 1 and 2 took the camp, but army 3 was lost, so the red army scores.'],
+    [
+      ['07:00', '11:00', '07:00'],
+      'armies 1 and 3 took the camp, but the fleeing red army destroyed army 2, and so it scores.',
+    ],
+    [['11:00', '11:00', null], 'armies 1 and 2 took the camp by luck. 11:00 was never chosen, so the red army scores.'],
+    [['06:00', '07:00', '11:00'], 'army 3 attacked alone at 11:00, and was lost.'],
+    [['06:00', '06:00', '07:00', '07:00'], 'armies 3 and 4 attacked without a majority at 07:00, and were lost.'],
+  ])('at %j is a defeat, and its last line says why', (times, line) => {
+    const { story, lines } = revealed(attackingAt(times));
+    expect([story.won, story.battle.won, lines.at(-1)]).toEqual([false, false, line]);
+  });
+});
+
 test.each([
-  ['story-crossing', true, ['attacks', 'attacks', 'attacks']],
-  ['story-stubborn', false, ['repelled', 'attacks', 'attacks']],
-])('the end-of-game animation of %s shows the armies attacking, although nobody gave an order', (name, won, fates) => {
-  const { header, events } = example(name);
-  const { battle } = revealed({ header: { ...header, story: 'crossing' }, events }).story;
-  expect([battle.won, battle.orders.map(({ fate }) => fate)]).toEqual([won, fates]);
+  ['one-after-another', ['06:00', '06:00', null], 'You and officer 2 had proof of 06:00. Nobody had told army 3 yet.'],
+  ['crossing', ['07:00', '07:00', null], 'You and officer 2 had proof of 07:00. Nobody had told army 3 yet.'],
+])('the scene “%s” ends by showing who knows, and no army marches without an order', async (name, known, line) => {
+  const world = new SimulatedHost(name);
+  const room = await world.host.rooms.open(storySettings(outline, name));
+  const friends = await gather(world, room, 1, { pace: [1000, 2000], catches: 'first', choose: promptedMove });
+  friends[0].arrange({ type: 'start' });
+  await pass(world, friends, 600, () => room.state.phase === 'over');
+  const { record } = readRecord(await world.host.verdicts.record(room.state.session));
+  await world.host.stop();
+
+  const { dawn, story, scenes, lines } = revealed(record, 'P1');
+  expect(story.battle).toBeNull();
+  expect(dawn.knowledge.map(({ value }) => value)).toEqual(known);
+  expect(scenes.slice(-2).map(({ type }) => type)).toEqual(['known', 'moral']);
+  expect(lines.at(-2)).toBe(line);
+});
+
+test('the stubborn officer’s scene ends with two officers who know different times', () => {
+  const { header, events } = example('story-stubborn');
+  const { story, lines } = revealed({ header: { ...header, story: 'stubborn-officer' }, events }, 'P1');
+  expect(story.battle).toBeNull();
+  expect(lines.at(-2)).toBe('You had proof of 06:00. Officer 2 had proof of 07:00. Nobody had told army 3 yet.');
+});
+
+describe('in sets of battles on the real host', () => {
+  const COMPANIES = [
+    { seats: ['P1'] },
+    { seats: ['P1', 'A2'] },
+    { seats: ['P1', 'A1', 'A2', 'P3'] },
+    { seats: ['P2', 'A1', 'A3', 'A4'], settings: { armies: 5 } },
+    { seats: ['P1', 'A2'], mistaken: { P1: 'own-time', A2: 'first-report' } },
+    { seats: ['P1', 'P2', 'A2'], mistaken: { P1: 'one-promise', A2: 'reports-nothing' } },
+  ];
+  const battles = [];
+  beforeAll(async () => {
+    for (const [i, company] of COMPANIES.entries()) {
+      const table = await BattleTable.open({ seed: `reveal ${i}`, sets: true, ...company });
+      for (const { header, events } of await table.playSet()) battles.push({ header, events });
+      await table.world.host.stop();
+    }
+  });
+
+  test('the animation opens on the battle’s trick, and names every letter or camp that the table marks', () => {
+    const WORDS = { delay: /held back/, copy: /copied/, capture: /captured/, raid: /raid/ };
+    const shown = new Set();
+    for (const record of battles) {
+      const { id, ambush } = record.header;
+      const { account, dawn, scenes, lines } = revealed(record);
+      // A mistake may end the battle before the trick.
+      if (dawn.strike === null && account.mistakes.length > 0) continue;
+      expect([scenes[0].type, lines[0]], id).toEqual(['trick', expect.stringMatching(WORDS[ambush.trick])]);
+      expect(scenes.at(-1).ends, id).toBeLessThan(17_001);
+      for (const { general } of dawn.table.flatMap(({ cells }) => cells.filter(({ blow }) => blow)))
+        expect(lines[0], id).toContain(`general ${general.slice(1)}`);
+      shown.add(ambush.trick);
+    }
+    expect(shown).toEqual(new Set(TRICKS));
+  });
+
+  test('every seat sees the same scenes and the same marks on the table', () => {
+    for (const record of battles) {
+      const { dawn, scenes } = revealed(record);
+      for (const seat of seatsOf(record.header.armies))
+        expect(revealed(record, seat), record.header.id).toMatchObject({ dawn: { table: dawn.table }, scenes });
+    }
+  });
+
+  test('the round that was chosen first is never folded, whichever round the table points at', () => {
+    for (const record of battles) {
+      const { account, dawn } = revealed(record);
+      for (const { n } of dawn.table) {
+        const shown = foldRows(dawn.table, 0, (row) => row.n >= n, dawn.table.length, n).flatMap(
+          ({ row }) => row?.n ?? [],
+        );
+        expect(shown, record.header.id).toContain(account.chosen[0]?.n ?? n);
+      }
+    }
+  });
+
+  test('“Why?” opens on the mistake, and points at its round', () => {
+    const mistaken = battles.map((record) => revealed(record)).filter(({ account }) => account.mistakes.length > 0);
+    expect(mistaken.length).toBeGreaterThan(3);
+    for (const { account, dawn, telling } of mistaken) {
+      const [mistake] = [...dawn.culprits, ...account.mistakes];
+      const [first] = dawnCaptionsOf(dawn, telling);
+      expect(first).toEqual({ stage: 'moves', words: mistakeWords(mistake, telling), n: mistake.letter.n });
+    }
+  });
 });
 
 test.each(['captures', 'random'])(

@@ -231,16 +231,16 @@ describe('a whole game’s table of rounds', () => {
     }
   });
 
-  test('collapses one more row at each request, the first chosen round late and the pinned round never', () => {
+  test('collapses one more row at each request, but never the pinned round or the first chosen one', () => {
     for (const { id, game, account } of GAMES) {
       const table = wholeGameTable(game, account.mistakes);
       if (new Set(table.map(({ n }) => n)).size < table.length) continue;
       const shown = (more) => foldRows(table, Infinity, () => false, more, table[0]?.n).flatMap(({ row }) => row ?? []);
-      for (let more = 0; more < table.length; more += 1) expect(shown(more), id).toHaveLength(table.length - more);
-      expect(shown(99), id).toEqual(table.filter(({ n }) => n === table[0].n));
       const choice = table.find(({ verdict }) => verdict === 'chosen');
-      if (choice && table.every(({ verdict }) => verdict !== 'clash') && table.length > 1)
-        expect(shown(table.length - 2), id).toContain(choice);
+      const kept = table.filter((row) => row === table[0] || row === choice);
+      for (let more = 0; more <= table.length - kept.length; more += 1)
+        expect(shown(more), id).toHaveLength(table.length - more);
+      expect(shown(99), id).toEqual(kept);
     }
   });
 
