@@ -10,7 +10,8 @@ const zh = readMessages('zh');
 /** Each word to use, with those that it replaces. */
 const RETIRED = {
   en: {
-    promise: /\boks?\b/i,
+    promise: /\boks?\b|\bback(s|ed|ing)? ((a|the|your|their) )?(round|number|#)/i,
+    acceptance: /\bcast\b.*\bdeciding vote/i,
     // In quotation marks, it is the name of a letter's kind in a file.
     refuse: /(?<![“"])\breject/i,
     report: /\benclos|^had (nothing|…)$|previously accepted/i,
@@ -38,8 +39,8 @@ const RETIRED = {
     'standard English': /\b(anew|whoever|mend(s|ed)?|hand(ed)? (in|out)|desk|wall|sessions?)\b/i,
   },
   zh: {
-    承诺: /许诺|\bok\b/,
-    接受: /Accepted|一票|几票/,
+    承诺: /许诺|\bok\b|支持.{0,2}一轮/,
+    接受: /Accepted|一票|几票|关键票/,
     拒绝: /Rejected/,
     报告: /回报|带回(?!正式)/,
     采用: /沿用(?!旧版本|当前)/,
