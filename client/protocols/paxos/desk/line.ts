@@ -2,7 +2,7 @@
  * The status line of a Paxos desk, from the player's own view. It says what has happened, and leaves the decision to the
  * player. Each call reads the current language, so callers redraw.
  */
-import { isAcceptor, quorumOf, type Acceptor } from '../../../../shared/engine/game/seats.ts';
+import { armyOf, isAcceptor, quorumOf, type Acceptor } from '../../../../shared/engine/game/seats.ts';
 import { samePair, type Letter, type Reply, type Request } from '../../../../shared/protocols/paxos/letters.ts';
 import { isRefused } from '../../../../shared/protocols/paxos/play/patience.ts';
 import { nextNumber } from '../../../../shared/protocols/paxos/play/bots/officer-bot.ts';
@@ -10,7 +10,7 @@ import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { NamedCast } from '../../../ui/words/named-cast.ts';
 import { scenePremise } from '../../../ui/words/story.ts';
-import { listed, sentences } from '../../../ui/words/text.ts';
+import { sentences } from '../../../ui/words/text.ts';
 import { askAgainWords, doneWords } from '../lessons/next-step.ts';
 import { generalsWords } from '../words/letters.ts';
 import { ownNumbersWords } from '../words/own-numbers.ts';
@@ -159,7 +159,7 @@ const named = (generals: readonly Acceptor[], cast: NamedCast) => ({
   count: generals.length,
 });
 
-/** Describes the yes replies, if any, without revealing whether they suffice. Reports are sorted by time. */
+/** Describes the yes replies, if any, without revealing whether they suffice. */
 function yesWords({ view, cast, detail }: DeskPrompt, request: Request): string {
   const generals = sendersOf(view, yesReplyKind(request));
   const last = repliesSince(view).findLast(({ kind }) => kind === yesReplyKind(request));
@@ -169,13 +169,27 @@ function yesWords({ view, cast, detail }: DeskPrompt, request: Request): string 
       who: cast.label(last.from),
       n: last.n,
     });
-  const reports = [...(view.proposer.promises.get(request.n)?.values() ?? [])];
-  const times = [...new Set(reports.flatMap((report) => report?.value ?? []))].sort();
-  const promised = times.length === 0 ? m.desk_promised : m.desk_promised_reports;
   return sentences([
-    (last.kind === 'accepted' ? m.desk_accepted : promised)({ ...named(generals, cast), times: listed(times) }),
+    last.kind === 'accepted' ? m.desk_accepted(named(generals, cast)) : promiseWords(view, generals, cast),
     detail === 'verdicts' &&
       generals.length < view.header.armies &&
       m.desk_needed({ quorum: quorumOf(view.header.armies) }),
+  ]);
+}
+
+/** Says who reported which time. The times are sorted, so that their order doesn't reveal which to adopt. */
+function promiseWords({ proposer }: PlayerView, generals: readonly Acceptor[], cast: NamedCast): string {
+  const reports = proposer.promises.get(proposer.highest);
+  const timeOf = (general: Acceptor): string | undefined => reports?.get(armyOf(general))?.value;
+  const reportersOf = (time: string): readonly Acceptor[] => generals.filter((general) => timeOf(general) === time);
+  const times = [...new Set(generals.flatMap((general) => timeOf(general) ?? []))].sort();
+  const [first] = times;
+  if (first === undefined) return m.desk_promised(named(generals, cast));
+  if (reportersOf(first).length === generals.length)
+    return m.desk_promised_reports({ ...named(generals, cast), time: first });
+  // Naming each general twice would be too long for a phone.
+  return sentences([
+    m.desk_promised_count({ count: generals.length }),
+    ...times.map((time) => cast.sentence(m.desk_reported({ ...named(reportersOf(time), cast), time }))),
   ]);
 }

@@ -11,7 +11,7 @@ import { hintWords } from '../../../../../client/ui/words/by-id.ts';
 import { namedCast } from '../../../../../client/ui/words/named-cast.ts';
 import { Dice } from '../../../../../shared/engine/game/dice.ts';
 import { isAcceptor, seatsOf } from '../../../../../shared/engine/game/seats.ts';
-import { generalBot, unansweredRequests } from '../../../../../shared/protocols/paxos/play/bots/general-bot.ts';
+import { correctAnswerTo, generalBot, unansweredRequests } from '../../../../../shared/protocols/paxos/play/bots/general-bot.ts';
 import { adviceForOfficer, hintsOn, retryAt } from '../../../../../shared/protocols/paxos/play/help.ts';
 import { isRefused } from '../../../../../shared/protocols/paxos/play/patience.ts';
 import { seedsFrom } from '../../../../support/seeds.ts';
@@ -122,10 +122,19 @@ describe('an officer’s prompts and move buttons', () => {
       undefined,
     ]);
     expect(desk(crossing(battle('P1')))).toMatchObject({
-      line: 'A1 and A2 have promised, and report 06:00 and 07:00. You need any two generals.',
+      line: 'Two generals have promised. A1 reports 06:00. A2 reports 07:00. You need any two generals.',
       aside: m.desk_suppose_lead({ n: 2 }),
       stamps: ['Propose 06:00', 'Propose 07:00', 'Not yet'],
     });
+  });
+
+  test('the prompt names only those who reported a time, if another promise was empty', () => {
+    const game = promised(battle('P2', UNCOACHED)).by('P1', accept(1, '06:00'));
+    game.answer('A1', 'A2').by('P2', prepare(2)).wait();
+    const [, request] = unansweredRequests(game.views.A3).filter(({ kind }) => kind === 'prepare');
+    game.by('A3', correctAnswerTo(game.views.A3, request));
+    expect(desk(game.answer('A1')).line).toBe('Two generals have promised. A1 reports 06:00.');
+    expect(desk(game.answer('A2')).line).toBe('Three generals have promised. A1 and A2 report 06:00.');
   });
 
   test('the prompt says that matching reports prove a time chosen only in a coached, ungraded game', () => {
