@@ -9,7 +9,7 @@
    * Shows the host how to end a battle that isn't getting anywhere. It goes by the host's own letters and the clock, so it
    * reveals nothing, and it waits while the host has a move to make. `now` is game time.
    */
-  let { model, now }: { model: Pick<RoomModel, 'play' | 'rule'>; now: number } = $props();
+  let { model, now }: { model: Pick<RoomModel, 'view' | 'play' | 'rule'>; now: number } = $props();
 
   const SILENCE_MS = 45_000;
   /** The notice also appears after this long, because officers who keep outbidding each other never fall silent. */
@@ -18,9 +18,11 @@
 
   let snoozedUntil = $state(0);
   const isSilent = $derived(model.play !== null && now - model.play.view.at >= SILENCE_MS);
+  /** A friend who commands the red army is trying to stall the battle, and its clock will end it. */
+  const hasDeadline = $derived(model.view?.game?.header.redLimits !== undefined);
 </script>
 
-{#if !seatNotices.hasMove && now >= snoozedUntil && (isSilent || now >= LONG_MS)}
+{#if !hasDeadline && !seatNotices.hasMove && now >= snoozedUntil && (isSilent || now >= LONG_MS)}
   <!-- The notice keeps to one line, so that it fits a phone's valley. -->
   <div style:--words="3rem">
     <Notice icon="wait" onclose={() => (snoozedUntil = now + SNOOZE_MS)}>

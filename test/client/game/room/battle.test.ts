@@ -160,6 +160,12 @@ test('the host is not offered “End the battle” while a letter waits for thei
   expect(screen.queryByRole('button', { name: 'End the battle' })).toBeNull();
 });
 
+test('the host is not offered “End the battle” against a friend, who is playing for a stall', () => {
+  const view = { game: { header: { redLimits: { moves: 6, ends: 145_000 } } } };
+  render(StallNotice, { model: { view, play: { view: { at: 20_000 } } }, now: 68_000 });
+  expect(screen.queryByRole('button', { name: 'End the battle' })).toBeNull();
+});
+
 test('the host is offered “End the battle” in a long duel, although letters keep arriving', () => {
   render(StallNotice, { model: { play: { view: { at: 399_000 } } }, now: 400_000 });
   expect(screen.queryByRole('button', { name: 'End the battle' })).not.toBeNull();
