@@ -130,7 +130,7 @@ function officersLine(agenda: DeskPrompt): string {
   if (steps.includes('order')) return knowledge.told.size === 0 ? m.desk_how_order() : m.desk_told();
   if (hasOrdered(view) && steps.length === 0) return hasRetryRow(view) ? m.desk_news_unsure() : orderWords(agenda);
   // The others may be waiting for this officer, so the line mustn't suggest waiting for a reply.
-  if (view.mishap === 'raid' && steps.includes('ask')) return steps.length > 1 ? m.desk_raided() : m.desk_ask_first();
+  if (view.mishap === 'raid' && steps.includes('ask')) return raidWords(view, steps.includes('announce'));
   const [request] = currentRequests(view);
   if (request === undefined && isLesson) return idle.words;
   if (request === undefined && !isBattle(header)) return sentences([m.desk_ask_first(), ownNumbersWords(seat, header)]);
@@ -152,6 +152,12 @@ function officersLine(agenda: DeskPrompt): string {
   return proposer.prepared.size === 1 && request.kind === 'prepare' && !header.uncoached
     ? m.desk_round_promise()
     : m.desk_crossing();
+}
+
+/** Promises that arrive after a raid appear in the table, so the line has to say why they don't count. */
+function raidWords(view: PlayerView, mayProve: boolean): string {
+  if (mayProve) return m.desk_raided();
+  return sendersOf(view, 'promise').length > 0 ? m.desk_raided_ask() : m.desk_ask_first();
 }
 
 const named = (generals: readonly Acceptor[], cast: NamedCast) => ({

@@ -8,7 +8,7 @@ import {
   type Acceptor,
 } from '../../../../shared/engine/game/seats.ts';
 import { firstKnownAt } from '../../../../shared/protocols/paxos/knowledge.ts';
-import { samePair, type Reply, type Request } from '../../../../shared/protocols/paxos/letters.ts';
+import { samePair, voteIn, type Reply, type Request } from '../../../../shared/protocols/paxos/letters.ts';
 import { firstOwnNumbers } from '../../../../shared/protocols/paxos/own-numbers.ts';
 import {
   nextNumber,
@@ -79,7 +79,20 @@ function freeTurn(agenda: DeskPrompt): OfficerOptions {
     return { steps: ['announce'], mayWait: silentGenerals(view).length > 0 && !hasRetryRow(view) };
   // An order isn't enough: until the time is announced, the other armies are still waiting for it.
   if (hasAnnounced(view) && hasOrdered(view)) return only();
-  return roundTurn(agenda);
+  const turn = roundTurn(agenda);
+  // Proof can also come from reports, or from late acceptances of an older round. A guide points it out anyway.
+  const addsProof = header.level !== 'guided' && mayHaveProof(agenda) && !turn.steps.includes('announce');
+  return addsProof ? { ...turn, steps: ['announce', ...turn.steps] } : turn;
+}
+
+/** In graded work, a majority for one time is enough, under whichever numbers. Otherwise the stamp would be the answer. */
+function mayHaveProof({ view, detail }: DeskPrompt): boolean {
+  if (view.knowledge.known.size > 0) return true;
+  if (detail !== 'letters') return false;
+  const letters = lettersOf(view);
+  const countFor = (time: string): number =>
+    new Set(letters.filter((letter) => voteIn(letter)?.value === time).map(({ from }) => from)).size;
+  return timeOptionsIn(view, letters).some((time) => countFor(time) >= quorumOf(view.header.armies));
 }
 
 /** The next step's stamps appear after the first yes, so their appearance doesn't reveal that there is a majority. */
@@ -227,13 +240,13 @@ function proposing({ agenda, given, shown, sender }: Hand): readonly Offer[] {
 
 /** In a battle, one tap shows the proof, announces the time and orders the attack. */
 function announcing({ agenda, given, shown, sender }: Hand, isAll: boolean): readonly Offer[] {
-  const { view, asked, isQuiet, detail } = agenda;
+  const { view, asked, isQuiet } = agenda;
   const { header, seat, sent, claims, knowledge } = view;
   const proposal = sent.findLast((one) => one.kind === 'accept') ?? null;
   const scripted = given?.type === 'announce' ? { n: 0, value: given.value } : given?.type === 'claim' ? given : null;
   const proofs = chosenEvidenceIn(lettersOf(view), scripted ?? claims.at(-1) ?? proposal);
   const attacks = isBattle(header) && !hasOrdered(view) && !isAll;
-  const time = (detail === 'verdicts' ? firstKnownAt(knowledge.known) : null)?.value ?? proposal?.value;
+  const time = firstKnownAt(knowledge.known)?.value ?? proposal?.value;
   const to = asked?.type === 'announce' ? asked.to : seatsOf(header.armies).filter((other) => other !== seat);
 
   function movesFor(proof: ChosenEvidence): readonly PlayerCommand[] {

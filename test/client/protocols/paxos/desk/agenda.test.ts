@@ -141,11 +141,21 @@ describe('an officer’s prompts and move buttons', () => {
     const proof = { line: m.desk_how_proof(), stamps: ['Attack at 06:00', 'Not yet'] };
     const plain = {
       line: 'A1 and A2 have promised, and report 06:00.',
-      stamps: ['Propose 06:00', 'Propose 07:00', 'Not yet'],
+      stamps: ['Attack at 06:00', 'Propose 06:00', 'Propose 07:00', 'Not yet'],
     };
     expect(desk(afterChoice(battle('P2')))).toMatchObject(proof);
     expect(desk(afterChoice(battle('P2', UNCOACHED)))).toMatchObject(plain);
-    expect(desk(afterChoice(paxos('P2', { level: 'coached' })), { isMarked: true })).toMatchObject(plain);
+    expect(desk(afterChoice(paxos('P2', { level: 'coached' })), { isMarked: true }).line).toBe(plain.line);
+  });
+
+  test('in graded work, reports of one time bring the same buttons whether or not their numbers match', () => {
+    const unproven = promised(paxos('P2', { level: 'coached' })).by('P1', accept(1, '06:00', ['A1']));
+    unproven.answer('A1').by('P1', prepare(4)).answer('A1', 'A2');
+    unproven.by('P1', accept(4, '06:00', ['A2'])).answer('A2');
+    unproven.by('P2', prepare(5)).answer('A1', 'A2');
+    const proven = afterChoice(paxos('P2', { level: 'coached' }));
+    const stamps = ['Announce 06:00', 'Propose 06:00', 'Propose 07:00', 'Not yet'];
+    expect([proven, unproven].map((game) => desk(game, { isMarked: true }).stamps)).toEqual([stamps, stamps]);
   });
 
   test('at the guided level, the advised move (announcing the time) has a button, even in graded work', () => {
@@ -328,9 +338,9 @@ describe.each(['guided', 'coached', 'exam'])('in random battles at the %s level'
         if (due === null || view.down || view.ends !== null) continue;
         const right = taps.filter((moves) => !objectionTo(view, moves)).flat();
         const knows = view.knowledge.known.size > 0;
-        // Without a guide, an officer may order once told, may back off after a refusal, and may overlook a proof.
+        // Without a guide, an officer may order once told, and may back off after a refusal.
         if (level !== 'guided' && !isAcceptor(view.seat) && (knows || isRefused(view))) {
-          const isDue = view.order === undefined && (isTimedOut || (knows && level === 'coached'));
+          const isDue = view.order === undefined && (isTimedOut || knows);
           if (isDue) expect(right, where).not.toEqual([]);
           continue;
         }

@@ -213,7 +213,7 @@ describe('an officer', () => {
     await pass(game.by('host', { type: 'raid', seat: 'P1' }).by('host', { type: 'recover', seat: 'P1' }), 1);
     expect(prompt()).toContain(m.table_recovered());
     await pass(game.answer('A1'), 1);
-    expect([prompt(), stamps()]).toEqual([m.desk_ask_first(), ['Ask again with #4']]);
+    expect([prompt(), stamps()]).toEqual([m.desk_raided_ask(), ['Ask again with #4']]);
   });
 });
 
