@@ -26,7 +26,7 @@ export const playByTheRules = (page: Page): Promise<void> =>
       if (promises.length >= 2) return stamp(`propose ${asked} ${time}`);
       const proven = all('.seat tr[data-round]').findLast((row) => all('.cell.accepted', row).length >= 2);
       if (proven && stamp('prove')) return stamp(`prove ${timeIn(proven.querySelector('th b').textContent)}`);
-      // Against a friend these are always offered, so the player has to be patient.
+      // Against a friend these can be offered early, so the player has to be patient.
       if (stamp('resend') && stamp('wait') && performance.now() - movedAt < 20_000) return undefined;
       return all('.seat .cell.refused').length > 0 || !stamp('resend')
         ? (stamp('ask') ?? stamp('resend'))

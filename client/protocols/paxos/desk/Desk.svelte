@@ -8,7 +8,7 @@
   import { correctAnswerTo } from '../../../../shared/protocols/paxos/play/bots/general-bot.ts';
   import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
   import { hintsOn, retryAt } from '../../../../shared/protocols/paxos/play/help.ts';
-  import { WAIT_FOR_ORDER_MS } from '../../../../shared/protocols/paxos/play/patience.ts';
+  import { awaitsReplies, WAIT_FOR_ORDER_MS } from '../../../../shared/protocols/paxos/play/patience.ts';
   import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
   import type { RuleId } from '../../../../shared/protocols/paxos/rules.ts';
   import type { Cell, Row } from '../../../../shared/protocols/paxos/table/table.ts';
@@ -111,7 +111,7 @@
   /** Identifies the request that has timed out, so that a late reply doesn't withdraw the offer to ask again. */
   let overdue = -1;
 
-  // Only `isTimedOut` and `defersOrder` read the clock, so a tick that changes neither recomputes nothing else.
+  // Only the next three values read the clock, so a tick that changes none of them recomputes nothing else.
   const isTimedOut = $derived.by(() => {
     const { view } = play;
     if (isGeneral || view.proposer.highest === 0) return false;
@@ -119,6 +119,7 @@
     if (Math.max(clock.now, view.at) >= retryAt(view, here.company)) overdue = request;
     return overdue === request;
   });
+  const hasJustAsked = $derived(awaitsReplies(play.view, Math.max(clock.now, play.view.at)));
   const defersOrder = $derived.by(() => {
     if (!inBattle || !isGeneral || !isLive) return false;
     const [officer, [told]] = [proposerOf(armyOf(seat)), announcementsTo(play.view)];
@@ -129,7 +130,7 @@
 
   const agenda = $derived(
     deskPromptOf({
-      ...{ view: play.view, here, cast, isTimedOut, defersOrder, retry },
+      ...{ view: play.view, here, cast, isTimedOut, hasJustAsked, defersOrder, retry },
       isLesson: Boolean(desk.lesson),
       isMarked: !isLive || Boolean(desk.lesson) || (!inBattle && (room?.view?.class ?? null) !== null),
       mayCallDawn: Boolean(desk.ondawn),

@@ -122,9 +122,12 @@ export function hasRetryRow(view: PlayerView): boolean {
   return hasAnnounced(view) || (knowledge.told.size === 0 && currentRequests(view).length > 0 && mishap !== 'raid');
 }
 
-/** The stamps for resending and asking again. An officer who has announced can only resend the announcement. */
+/**
+ * The stamps for resending and asking again. They are disabled while replies may be under way, because each tap gives the
+ * generals another letter to answer. An officer who has announced can only resend the announcement.
+ */
 export function retryOffers(agenda: DeskPrompt, sender: MoveSender): readonly Offer[] {
-  const { view } = agenda;
+  const { view, hasJustAsked = false } = agenda;
   const hand = { agenda, shown: null, given: null, sender };
   const news = view.sent.findLast((one) => one.kind === 'announce');
   if (news === undefined) {
@@ -136,7 +139,7 @@ export function retryOffers(agenda: DeskPrompt, sender: MoveSender): readonly Of
       title: m.desk_ask_again(),
       detail: m.desk_gives_up({ n: view.proposer.highest }),
     }));
-    return [{ ...resend, key: 'resend' }, ...again];
+    return [{ ...resend, key: 'resend' }, ...again].map((offer) => (hasJustAsked ? { ...offer, disabled: true } : offer));
   }
   const to = seatsOf(view.header.armies).filter((other) => armyOf(other) !== armyOf(view.seat));
   const onpress = (): void => sender.submit({ type: 'announce', to, value: news.value });

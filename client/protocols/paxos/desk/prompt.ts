@@ -29,6 +29,8 @@ export interface DeskState {
   readonly mayCallDawn: boolean;
   /** An officer has waited long enough to ask again. */
   readonly isTimedOut: boolean;
+  /** Against a friend, it is too soon for an officer to expect replies to their last letters. */
+  readonly hasJustAsked?: boolean;
   /** A general who has been told the time still leaves the order to their officer. */
   readonly defersOrder: boolean;
 }

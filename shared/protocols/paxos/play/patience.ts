@@ -64,6 +64,11 @@ function lastProgressAt(view: PlayerView): number {
  */
 export const FRIEND = { silence: 20_000, rival: 35_000, stagger: 5000 };
 
+/** Against a friend: whether replies to the officer's last letters may still be under way, and could complete the round. */
+export function awaitsReplies(view: PlayerView, now: number): boolean {
+  return view.header.redLimits !== undefined && now < view.lastSentAt + FRIEND.silence && !isRefused(view);
+}
+
 function patienceWithFriend(view: PlayerView, hasRivalPerson: boolean): number {
   if (!isRefused(view)) return FRIEND.silence;
   return hasRivalPerson ? FRIEND.rival + FRIEND.stagger * (armyOf(view.seat) - 1) : 0;

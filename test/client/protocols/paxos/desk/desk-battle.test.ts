@@ -28,6 +28,8 @@ afterEach(() => {
 const WAITING = 'Waiting… tap to stop';
 const ATTACK = 'Attack at 06:00 and tell the others';
 
+const VERSUS = { level: 'exam', redLimits: { moves: 6, ends: 145_000 } };
+
 const asking = (game) => game.by('P1', prepare(1));
 const halfChosen = (game) => promised(game).by('P1', accept(1, '06:00')).answer('A1');
 const tell = (game, from, to) => game.by(from, { type: 'announce', to: [to], value: '06:00' }).wait();
@@ -141,8 +143,35 @@ describe('an officer', () => {
     expect(stamps()).toEqual(['Propose 06:00', 'Not yet']);
   });
 
-  test('against a human red army can always wait, resend or ask again, and can resend the announcement', async () => {
-    const game = await asking(battle('P1', { level: 'exam', redLimits: { moves: 6, ends: 145_000 } })).sit();
+  test('against a friend can’t resend or ask again until the last letters could have been answered', async () => {
+    const game = await asking(battle('P1', VERSUS)).sit();
+    for (const retry of [/^Ask again/, /^Resend/, /^Ask again/]) {
+      await pass(game, 19);
+      expect(stamps()).toEqual(['Wait']);
+      await pass(game, 1);
+      await tap(retry);
+    }
+    expect(game.moves).toEqual([prepare(4), prepare(4), prepare(7)]);
+  });
+
+  test('against a friend can ask again as soon as a majority has refused', async () => {
+    const game = battle('P1', VERSUS).by('P2', prepare(2)).answer('A1', 'A2');
+    await asking(game).answer('A1', 'A2').sit();
+    expect(canTap(/^Ask again/)).toBe(true);
+  });
+
+  test('against a friend can attack on matching reports, even after proposing again', async () => {
+    const game = promised(battle('P1', VERSUS)).by('P1', accept(1, '06:00'));
+    game.wait().by('host', { type: 'raid', seat: 'P1' }).answer('A1', 'A2');
+    game.by('host', { type: 'recover', seat: 'P1' }).by('P1', prepare(4)).answer('A1', 'A2');
+    await game.by('P1', accept(4, '06:00')).sit();
+    await tap(ATTACK);
+    expect([game.moves.at(-1), game.broken()]).toEqual([{ type: 'order', value: '06:00' }, []]);
+  });
+
+  test('against a friend can wait, resend or ask again at either phase, and can resend the announcement', async () => {
+    const game = await asking(battle('P1', VERSUS)).sit();
+    await pass(game, 20);
     const again = 'Ask again and give up #1';
     expect(stamps()).toEqual(['Wait', 'Resend to generals 1, 2 and 3', again]);
     await pass(game.answer('A1'), 0);
