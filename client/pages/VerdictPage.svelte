@@ -10,7 +10,6 @@
   import { lastPlayedLesson, willSeatsRotate } from '../game/model/room-view.ts';
   import { isSoloCode } from '../platform/net/solo-room-code.ts';
   import { provideCast } from '../ui/parts/cast.ts';
-  import Dialog from '../ui/parts/Dialog.svelte';
   import Fold from '../ui/parts/Fold.svelte';
   import { hideRuleIds } from '../ui/parts/RuleMark.svelte';
   import ChargeList from '../replay/viewer/ChargeList.svelte';
@@ -21,6 +20,7 @@
   import { playersOf } from '../replay/library/players-of.ts';
   import type { RoomProps } from '../game/model/room-model.svelte.ts';
   import AfterBattle from '../game/room/AfterBattle.svelte';
+  import ChangeDialog from '../game/room/lobby/ChangeDialog.svelte';
   import FirstNight from '../game/room/lobby/FirstNight.svelte';
   import GameChoice from '../game/room/settings/GameChoice.svelte';
   import StartGameButton from '../game/room/lobby/StartGameButton.svelte';
@@ -156,7 +156,6 @@
     {#if willSeatsRotate(view) && more}<p class="muted">{m.campaign_seats_rotate()}</p>{/if}
     {#if view.attempt === null}<SeatBoard {model} {view} />{/if}
     <WatcherList {model} {view} />
-    {#if view.you.host && battle !== null}<StartGameButton {model} {view} main={false} />{/if}
     {#if view.you.host}<SettingsForm {model} />
     {:else if view.class === null && (view.mission ?? battle) !== null}<p>
         <LeaveButton {model} code={view.code} />
@@ -216,7 +215,9 @@
     {/key}
   {/if}
 </div>
-{#if isChanging}<Dialog title={changeWords} roomy onclose={() => (isChanging = false)} children={change} />{/if}
+{#if isChanging}
+  <ChangeDialog {model} {view} title={changeWords} onclose={() => (isChanging = false)} children={change} />
+{/if}
 
 <style>
   .others {

@@ -1,7 +1,8 @@
-import { cleanup, fireEvent, render, screen, waitFor, OFFERED_PROTOCOLS } from '../support/render.ts';
+import { cleanup, fireEvent, render, screen, waitFor, within, OFFERED_PROTOCOLS } from '../support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { readRecord } from '../../../shared/protocols/paxos/play/record.ts';
 import { judge } from '../../../shared/engine/judge/judge.ts';
+import { NEXT_GAME_NOTICE_MS } from '../../../shared/engine/room/battle.ts';
 import { TRICKS } from '../../../shared/engine/room/battle-set.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import { Connection } from '../../../client/platform/net/connection.svelte.ts';
@@ -9,6 +10,7 @@ import { RoomModel } from '../../../client/game/model/room-model.svelte.ts';
 import { noteObjection } from '../../../client/game/model/stopped-moves.ts';
 import { exampleText } from '../../support/example-text.ts';
 import { FakeLine, settled } from '../support/fake-socket.ts';
+import { friendsView } from '../support/friends.ts';
 import { roomView } from '../support/rooms.ts';
 import VerdictPage from '../../../client/pages/VerdictPage.svelte';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
@@ -279,6 +281,31 @@ describe('the verdict of a battle in a series against the red army', () => {
       expect(result() !== null).toBe(isResting);
     },
   );
+
+  describe('has a dialog for the next game that', () => {
+    const dialog = () => screen.queryByRole('dialog');
+    const HOST = { ...roomView().you, host: true };
+
+    test.each([
+      ['a battle', {}, 'Start the battle'],
+      ['the march', { protocol: 'march', battle: false, campaign: friendsView({}, 'Ada').campaign }, /^Start/],
+    ])('ends with the button that starts %s, which closes it', async (_, chosen, name) => {
+      await over(inSet(['red'], { you: HOST, ...chosen }));
+      await fireEvent.click(screen.getByRole('button', { name: 'Change game or seats' }));
+      const start = within(dialog()).getByRole('button', { name });
+      expect(start.closest('.dialog-foot')).not.toBeNull();
+      await fireEvent.click(start);
+      expect(dialog()).toBeNull();
+    });
+
+    test('closes on a guest’s page when the countdown begins', async () => {
+      await over(inSet(['red']));
+      await fireEvent.click(screen.getByRole('button', { name: 'Seats' }));
+      expect(dialog()).not.toBeNull();
+      vi.spyOn(model, 'nextAt', 'get').mockReturnValue(performance.now() + NEXT_GAME_NOTICE_MS);
+      await waitFor(() => expect(dialog()).toBeNull());
+    });
+  });
 
   describe('has an animation that', () => {
     const sceneNow = () => film().dataset.scene ?? 'rest';
