@@ -11,6 +11,7 @@ const [UP_TO_FIVE, UP_TO_NINE] = [
 const SEATS = [
   ...['P1', 'A2'].flatMap((seat) => [
     { game: 'Paxos', seat, sizes: UP_TO_NINE },
+    { game: 'a game against a friend', seat, sizes: UP_TO_FIVE },
     { game: 'the march', seat, sizes: UP_TO_FIVE },
     { game: 'two-phase commit', seat, sizes: UP_TO_FIVE },
   ]),
@@ -19,7 +20,7 @@ const SEATS = [
 
 test.use({ viewport: { width: 360, height: 640 } });
 
-test('every offered move is visible on screen, and no move button changes position', async ({ page }, info) => {
+test('every offered move is visible on screen, and no move button changes position or takes another’s tap', async ({ page }, info) => {
   await openBarePage(page, info, 'seats', 'playSeat');
   const run = (name: string, input: object) =>
     expect.soft(page.evaluate(`${name}(${JSON.stringify(input)})`), JSON.stringify(input)).resolves;

@@ -22,6 +22,7 @@
   import Reconsider from './Reconsider.svelte';
   import { soundSettingIn } from './sound.svelte.ts';
   import type { MoveSubmitter } from './submission.svelte.ts';
+  import { guardTaps } from './tap-guard.ts';
 
   /**
    * The screen of every seat: the board in the fog, the desk on its near edge, and the drawers. Controls are fixed to the
@@ -95,6 +96,8 @@
     const overlay = { ...(warning && { warning }), ...(hint && { hint }) };
     untrack(() => shows?.(overlay));
   });
+
+  $effect(() => (isInset ? undefined : guardTaps(() => submission.pending)));
 
   // A pause may bring a question, and an open drawer would cover it.
   $effect(() => {
@@ -201,7 +204,7 @@
     {#if !isInset && room?.view?.phase === 'playing' && room.view.game?.running === false}
       <p class="paused on-valley heading-6" role="status"><Icon name="pause" />{m.room_paused()}</p>
     {/if}
-    {#key meaning}<div class="settling"></div>{/key}
+    {#key `${meaning} ${isWarning}`}<div class="settling"></div>{/key}
     {#key submission.stamped}
       {#if submission.stamped > 0}<div class="seal" aria-hidden="true"><Badge seat={play.seat} /></div>{/if}
     {/key}

@@ -3,8 +3,7 @@
  * falls empty stays so for a moment, so that a tap that was meant for its last item does nothing.
  */
 import { untrack } from 'svelte';
-
-const REST_MS = 700;
+import { REST_MS } from './tap-guard.ts';
 
 interface Keyed {
   readonly key: string;

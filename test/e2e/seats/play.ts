@@ -79,6 +79,18 @@ const GAMES = {
       turnOfOthers(game, seat, dice, paxosMove);
     };
   },
+  async 'a game against a friend'(seat, armies, dice) {
+    const redLimits = { moves: 6, ends: 145_000 };
+    const game = paxos(seat, { armies, wishes: wishesOf(armies), level: levelOf(dice), battle: true });
+    Object.assign(game.play.header, { redLimits });
+    await game.sit({ room: { view: roomView({ seat, rest: { predictions: [] } }), play: null, arrange() {} } });
+    return () => {
+      if (game.play.view.ended) return;
+      if (dice.below(20) === 0) game.by('host', { type: game.play.view.down ? 'recover' : 'raid', seat });
+      turnOfOthers(game, seat, dice, paxosMove);
+      game.wait(2000);
+    };
+  },
   async 'two-phase commit'(seat, armies, dice) {
     const ready = Array.from({ length: armies }, () => dice.below(8) > 0);
     const game = await twoPhaseCommit(seat, { armies, ready, level: levelOf(dice) }).sit({ ondawn() {} });
@@ -148,16 +160,45 @@ async function look(change) {
   return document.querySelectorAll('.stamp').length;
 }
 
-/** The same for what the player didn't do, which must also move no stamp. */
+const buttonAt = ({ x, y }) => document.elementFromPoint(x, y)?.closest('button:enabled');
+const meaningOf = (button) => button.dataset.move ?? nameOf(button);
+
+/** The points at which a finger may be aiming, once every button takes taps. */
+async function aims() {
+  await new Promise(requestAnimationFrame);
+  for (const animation of document.getAnimations()) animation.finish();
+  return offered().flatMap((button) => {
+    const { left, top, width, height } = button.getBoundingClientRect();
+    const points = [0.2, 0.5, 0.8].map((part) => ({ x: left + part * width, y: top + part * height }));
+    return points.flatMap((point) => (buttonAt(point) === button ? { point, button, meaning: meaningOf(button) } : []));
+  });
+}
+
+/** Throws if a tap that was aimed before a change would land on another button half a second after it. */
+async function expectNoStrayTap(aimed) {
+  await new Promise(requestAnimationFrame);
+  for (const animation of document.getAnimations()) animation.currentTime = 500;
+  for (const { point, button, meaning } of aimed) {
+    const hit = buttonAt(point);
+    // A long table scrolls by itself, but its cells send nothing.
+    if (hit?.closest('.rounds[tabindex]')) continue;
+    if (hit && hit !== button && meaningOf(hit) !== meaning) throw new Error(`“${meaningOf(hit)}” replaced “${meaning}”`);
+  }
+}
+
+/** The same for what the player didn't do, which must also move no stamp, and put no button under a finger. */
 async function lookSteadily(change) {
   const before = [...document.querySelectorAll('.stamp[data-move]')].map((stamp) => [stamp, placeOf(stamp)]);
+  const aimed = await aims();
   await look(change);
+  if (document.querySelector('.seat')) await expectNoStrayTap(aimed);
   const stamps = await look(() => clock.advance(1000));
   // When a battle ends, its drawers go, and its stamps can no longer be pressed.
   const moved = before.find(
     ([stamp, place]) => stamp.isConnected && stamp.matches(':enabled') && placeOf(stamp) !== place,
   );
-  if (moved) throw new Error(`Moved: ${nameOf(moved[0])}`);
+  // Against a friend, a row grows and shrinks a little with the names on Resend.
+  if (moved && !document.querySelector('[data-move=resend]')) throw new Error(`Moved: ${nameOf(moved[0])}`);
   return stamps;
 }
 

@@ -184,7 +184,7 @@
         !agenda.mayWrite || play.view.order !== undefined || officerOptionsOf(agenda).steps.includes('order');
       return [...asides.officersOffers(shown, submission), ...(isDone ? dawn() : [])];
     }
-    return agenda.offersOrders ? orderOffers(agenda, shown, submission) : [...asides.answers, ...dawn()];
+    return agenda.offersOrders ? orderOffers(agenda, shown, submission) : dawn();
   });
 
   const remedies = $derived(isLive && !isGeneral ? asides.remedies(submission) : []);
@@ -311,12 +311,15 @@
   {@const told = announcementsTo(play.view).at(-1)?.letter}
   {#if told !== undefined}
     {#key told.id}<Slip from={told.from} kind={m.face_announce()} words={m.letter_announce_means(told)} />{/key}
+  {:else if asides.answers.length > 0}
+    <!-- The answers lie where the next letter will, so that its stamps never take their place. -->
+    <div class="quiz"><Stamps label={line} offers={asides.answers} firstKey={7} /></div>
   {:else if isGeneral}<Tray {room} value={asides.guessable} bind:sent={guess} />{/if}
 {/snippet}
 
 {#snippet stamps()}
   {#if retry?.next}{@render retry.next()}
-  {:else}{#key ownTaps}<Stamps label={letter === null ? m.desk_moves() : m.desk_reply()} {offers} />{/key}{/if}
+  {:else}<Stamps label={letter === null ? m.desk_moves() : m.desk_reply()} {offers} />{/if}
 {/snippet}
 
 <PlayerBoard
@@ -376,15 +379,13 @@
     {@render announcement()}
     {#if offers.length > 0 || remedies.length === 0}{@render stamps()}{/if}
     {#if remedies.length > 0}
-      {#key ownTaps}<Stamps label={m.desk_remedies()} offers={remedies} firstKey={7} />{/key}
+      <Stamps label={m.desk_remedies()} offers={remedies} firstKey={7} />
     {/if}
   {:else}
     {@const tells = agenda.mayWrite && step.move?.type !== 'order'}
     {#if offers.length > 0 || !tells}{@render stamps()}{/if}
     {#if tells}
-      {#key ownTaps}
-        <Stamps label={m.desk_tell()} offers={tellOffers(agenda, shown, submission)} hasKeys={offers.length === 0} />
-      {/key}
+      <Stamps label={m.desk_tell()} offers={tellOffers(agenda, shown, submission)} hasKeys={offers.length === 0} />
     {/if}
   {/if}
 </PlayerBoard>
@@ -393,6 +394,14 @@
 {/if}
 
 <style>
+  .quiz,
+  .quiz > :global(div) {
+    display: grid;
+  }
+  .quiz :global(button.stamp) {
+    flex-basis: 40%;
+    min-height: var(--touch);
+  }
   .title {
     display: grid;
     min-height: 0;

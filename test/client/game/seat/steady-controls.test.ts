@@ -1,6 +1,6 @@
 /**
- * Whatever arrives, no control that takes taps changes its place or meaning. A row of stamps that has just changed takes
- * none, which is a matter of its style. test/e2e/march.spec.ts measures the pixels.
+ * Whatever arrives, no control changes its place or meaning. A row of stamps may be replaced as a whole, and
+ * test/e2e/moves-in-sight.spec.ts checks that its new stamps then ignore taps.
  */
 import { cleanup } from '../../support/render.ts';
 import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
@@ -65,12 +65,10 @@ async function playAmid(dice, turns, world) {
     const stamps = enabled().filter((one) => !one.dataset.fort || dice.below(12) === 0);
     if (stamps.length > 0 && dice.below(3) === 0) await tap(dice.pick(stamps));
     const before = controls();
-    const rested = [...document.querySelectorAll('.changed')];
     await world();
     await settled();
     for (const { element, place, meaning } of controls()) {
-      const changed = element.closest('.changed');
-      if (changed !== null && !rested.includes(changed)) continue;
+      if (element.dataset.move && !before.some((one) => one.element === element)) continue;
       const slot = (text) => text.replace(/(, \d+) of \d+$/, '$1');
       for (const earlier of before.filter((one) => one.element === element || slot(one.place) === slot(place))) {
         expect({ turn, place, meaning }).toEqual({ turn, place: earlier.place, meaning: earlier.meaning });

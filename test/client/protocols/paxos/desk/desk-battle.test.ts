@@ -275,6 +275,14 @@ describe('a general', () => {
     expect(stamps()).toEqual([]);
   });
 
+  test('finds the answers to “Is it chosen?” in the letter’s place, and not where the replies will be', async () => {
+    const game = await chosen(battle('A2')).sit();
+    const panels = screen.getByRole('group', { name: m.general_notebook() }).parentElement;
+    expect(panels.contains(control('Yes'))).toBe(true);
+    await pass(game.by('P3', prepare(3)), 1);
+    expect([canTap('Yes'), panels.querySelector('button'), canTap('Refuse')]).toEqual([false, null, true]);
+  });
+
   test('who replaces an accepted time is told why that is safe, instead of being asked whether it is chosen', async () => {
     const game = promised(battle('A1')).by('P1', accept(1, '06:00', ['A1']));
     game.answer('A1').by('P2', prepare(2, ['A2', 'A3']));
