@@ -28,6 +28,7 @@ test('every offered move is visible on screen, and no move button changes positi
   for (const locale of ['en', 'zh']) {
     await run('lateReports', { armies: 3, reports: 1, locale }).toContain('propose 5 08:00');
     await run('lateReports', { armies: 7, reports: 4, locale }).toContain('propose 9 11:00');
+    await run('sealOverLine', { locale }).toBeLessThanOrEqual(0);
     // These two reach the tightest rows: a stamp for each of many times, and three ways to ask beside the next step.
     await run('playSeat', { game: 'Paxos', seat: 'P1', armies: 6, locale, seed: 13 }).toBeGreaterThan(0);
     await run('playSeat', { game: 'the march', seat: 'P1', armies: 4, locale, seed: 14 }).toBeGreaterThan(0);

@@ -191,6 +191,9 @@
       </h2>
       {#if isStopped}<Obstacle {submission} />{/if}
       {#if !isWarning && !isMirror}{@render beside?.()}{/if}
+      {#key submission.stamped}
+        {#if submission.stamped > 0}<div class="seal" aria-hidden="true"><Badge seat={play.seat} /></div>{/if}
+      {/key}
     </div>
     <fieldset
       class={['controls', { isWarning }]}
@@ -205,9 +208,6 @@
       <p class="paused on-valley heading-6" role="status"><Icon name="pause" />{m.room_paused()}</p>
     {/if}
     {#key `${meaning} ${isWarning}`}<div class="settling"></div>{/key}
-    {#key submission.stamped}
-      {#if submission.stamped > 0}<div class="seal" aria-hidden="true"><Badge seat={play.seat} /></div>{/if}
-    {/key}
   </section>
   {#if !isInset && !play.view.ended}
     <div class="bar">
@@ -268,6 +268,9 @@
     min-height: 3.25rem;
     padding-block: var(--s-1);
   }
+  .prompt:not(.hidden) {
+    position: relative;
+  }
   h2:not(.hidden) {
     flex: 1;
     padding-left: var(--s-1);
@@ -306,10 +309,11 @@
     background: var(--sunk);
     color: var(--ink);
   }
+  /* The seal lands on the player's camp, and stays clear of the line even at its largest. */
   .seal {
     position: absolute;
     z-index: 1;
-    top: 0;
+    bottom: 100%;
     left: calc(50% - 1.5rem);
     display: grid;
     padding: 0.375rem;
@@ -323,7 +327,7 @@
   @keyframes land {
     from {
       opacity: 0.4;
-      transform: scale(2.4) rotate(-25deg);
+      transform: translateY(-70%) scale(2.4) rotate(-25deg);
     }
     20%,
     60% {

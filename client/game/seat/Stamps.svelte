@@ -29,6 +29,10 @@
 {/key}
 
 <style>
+  div :global(button.stamp[disabled]) {
+    border-style: dashed;
+    background: none;
+  }
   @media (max-width: 36rem), (max-height: 500px) {
     .tight :global(.stamp b) {
       font-size: var(--text-2);

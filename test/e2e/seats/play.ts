@@ -253,5 +253,24 @@ async function lateReports({ armies, reports, locale }) {
   return [...document.querySelectorAll('.stamp')].map(({ dataset }) => dataset.move);
 }
 
+/** How far the seal of a move reaches down over the desk's line, in pixels. */
+async function sealOverLine({ locale }) {
+  begin(locale);
+  await paxos('P1', { battle: true }).sit();
+  document.querySelector('.seat').style.setProperty('--t-seal', '1s');
+  await look(() => document.querySelector('.stamp').click());
+  const seal = document.querySelector('.seal');
+  const [landing] = seal.getAnimations();
+  const depths = [0, 100, 200, 600, 900].map((time) => {
+    landing.currentTime = time;
+    const { top, height } = seal.getBoundingClientRect();
+    // The seal is round, so the corners of its turned box are empty.
+    const { a, b } = new DOMMatrix(getComputedStyle(seal).transform);
+    const bottom = top + height / 2 + (Math.hypot(a, b) * seal.offsetHeight) / 2;
+    return bottom - document.querySelector('.desk h2').getBoundingClientRect().top;
+  });
+  return Math.max(...depths);
+}
+
 document.body.insertAdjacentHTML('beforeend', SVG_SYMBOLS);
-Object.assign(globalThis, { playSeat, lateReports });
+Object.assign(globalThis, { playSeat, lateReports, sealOverLine });
