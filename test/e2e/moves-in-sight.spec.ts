@@ -20,7 +20,9 @@ const SEATS = [
 
 test.use({ viewport: { width: 360, height: 640 } });
 
-test('every offered move is visible on screen, and no move button changes position or takes another’s tap', async ({ page }, info) => {
+test('every offered move is visible on screen, and no move button changes position or takes another’s tap', async ({
+  page,
+}, info) => {
   await openBarePage(page, info, 'seats', 'playSeat');
   const run = (name: string, input: object) =>
     expect.soft(page.evaluate(`${name}(${JSON.stringify(input)})`), JSON.stringify(input)).resolves;

@@ -182,7 +182,8 @@ async function expectNoStrayTap(aimed) {
     const hit = buttonAt(point);
     // A long table scrolls by itself, but its cells send nothing.
     if (hit?.closest('.rounds[tabindex]')) continue;
-    if (hit && hit !== button && meaningOf(hit) !== meaning) throw new Error(`“${meaningOf(hit)}” replaced “${meaning}”`);
+    if (hit && hit !== button && meaningOf(hit) !== meaning)
+      throw new Error(`“${meaningOf(hit)}” replaced “${meaning}”`);
   }
 }
 

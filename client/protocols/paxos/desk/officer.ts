@@ -139,7 +139,9 @@ export function retryOffers(agenda: DeskPrompt, sender: MoveSender): readonly Of
       title: m.desk_ask_again(),
       detail: m.desk_gives_up({ n: view.proposer.highest }),
     }));
-    return [{ ...resend, key: 'resend' }, ...again].map((offer) => (hasJustAsked ? { ...offer, disabled: true } : offer));
+    return [{ ...resend, key: 'resend' }, ...again].map((offer) =>
+      hasJustAsked ? { ...offer, disabled: true } : offer,
+    );
   }
   const to = seatsOf(view.header.armies).filter((other) => armyOf(other) !== armyOf(view.seat));
   const onpress = (): void => sender.submit({ type: 'announce', to, value: news.value });

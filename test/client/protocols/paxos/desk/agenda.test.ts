@@ -11,7 +11,11 @@ import { hintWords } from '../../../../../client/ui/words/by-id.ts';
 import { namedCast } from '../../../../../client/ui/words/named-cast.ts';
 import { Dice } from '../../../../../shared/engine/game/dice.ts';
 import { isAcceptor, seatsOf } from '../../../../../shared/engine/game/seats.ts';
-import { correctAnswerTo, generalBot, unansweredRequests } from '../../../../../shared/protocols/paxos/play/bots/general-bot.ts';
+import {
+  correctAnswerTo,
+  generalBot,
+  unansweredRequests,
+} from '../../../../../shared/protocols/paxos/play/bots/general-bot.ts';
 import { adviceForOfficer, hintsOn, retryAt } from '../../../../../shared/protocols/paxos/play/help.ts';
 import { isRefused } from '../../../../../shared/protocols/paxos/play/patience.ts';
 import { seedsFrom } from '../../../../support/seeds.ts';

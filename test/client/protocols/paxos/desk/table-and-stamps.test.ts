@@ -54,7 +54,6 @@ function expectAgreement(view, { table, taps }, where) {
 
 async function openBattle(seed, level, isVersus) {
   const armies = 3 + (seed % 3);
-  let commander;
   const table = await BattleTable.open({
     seed: `stamps ${seed}`,
     seats: ['P1', 'A3', 'P2', 'P3'].slice(0, 3 + (seed % 2)),
@@ -62,7 +61,7 @@ async function openBattle(seed, level, isVersus) {
     settings: { level, keepLevel: true, armies, versus: true, tent: seed % 4 === 3 ? 'shared' : 'separate' },
     command: (event, friend) => commander.see(event, friend),
   });
-  commander = new Commander(TACTICS[seed % TACTICS.length], armies, table.world);
+  const commander = new Commander(TACTICS[seed % TACTICS.length], armies, table.world);
   const [host, guest] = table.friends;
   await table.world.settle();
   host.arrange({ type: 'start', ...(isVersus && { red: guest.member }) });
@@ -79,24 +78,27 @@ describe.each([
   const proofs = new Set();
   afterAll(() => expect(proofs).toContain('another round'));
 
-  test.each(seedsFrom(1, 120))('an officer can propose or attack whenever their table allows it: seed %i', async (seed) => {
-    const dice = new Dice(`taps ${seed}`);
-    const table = await openBattle(seed, level, isVersus);
-    const officers = table.friends.filter(({ play }) => play !== null && isProposer(play.seat));
-    for (const officer of officers) officer.idle = true;
-    for (let second = 0; second < 180 && table.room.state.phase === 'playing'; second += 1) {
-      for (const officer of officers.filter(({ play }) => !play.down)) {
-        const view = officer.play;
-        const where = `${view.seat} at ${second} s`;
-        const desks = [false, true].map((isTimedOut) => deskAt(view, isTimedOut));
-        for (const desk of desks) proofs.add(expectAgreement(view, desk, where));
-        const isImpatient = second * 1000 - view.lastSentAt > 15_000;
-        const { taps } = desks[Number(isImpatient)];
-        const wanted = taps.filter(([{ type }]) => isImpatient || type === 'accept' || view.sent.length === 0);
-        if (wanted.length > 0 && dice.below(3) === 0) for (const move of dice.pick(wanted)) officer.act(move);
+  test.each(seedsFrom(1, 120))(
+    'an officer can propose or attack whenever their table allows it: seed %i',
+    async (seed) => {
+      const dice = new Dice(`taps ${seed}`);
+      const table = await openBattle(seed, level, isVersus);
+      const officers = table.friends.filter(({ play }) => play !== null && isProposer(play.seat));
+      for (const officer of officers) officer.idle = true;
+      for (let second = 0; second < 180 && table.room.state.phase === 'playing'; second += 1) {
+        for (const officer of officers.filter(({ play }) => !play.down)) {
+          const view = officer.play;
+          const where = `${view.seat} at ${second} s`;
+          const desks = [false, true].map((isTimedOut) => deskAt(view, isTimedOut));
+          for (const desk of desks) proofs.add(expectAgreement(view, desk, where));
+          const isImpatient = second * 1000 - view.lastSentAt > 15_000;
+          const { taps } = desks[Number(isImpatient)];
+          const wanted = taps.filter(([{ type }]) => isImpatient || type === 'accept' || view.sent.length === 0);
+          if (wanted.length > 0 && dice.below(3) === 0) for (const move of dice.pick(wanted)) officer.act(move);
+        }
+        await table.wait(1);
       }
-      await table.wait(1);
-    }
-    await table.world.host.stop();
-  });
+      await table.world.host.stop();
+    },
+  );
 });
