@@ -55,7 +55,7 @@ const AREAS: Readonly<Record<string, readonly string[]>> = {
   lessons: ['{shared,client}/learning/lessons/*', 'e2e/{ending,first-screen,lesson*,newcomer,robots}'],
   course: [
     '{shared/learning,client/learning,client/protocols/raft}/**/*',
-    'e2e/{consequence,duration,finale,opening,puzzles,raft*}',
+    'e2e/{consequence,duration,finale,one-seat,opening,puzzles,raft*}',
   ],
   meetings: ['{shared,client}/class/**/*', 'e2e/{class*,demo,desk-places,discussion,quiz,rehearsal,*material,slide*}'],
   term: [

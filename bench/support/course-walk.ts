@@ -1,7 +1,6 @@
 /** A track's core path, as a student who makes no mistakes takes it on a phone. */
 import type { Page } from '@playwright/test';
 import { itemAddress, FIRST_TRACK, type Item } from '../../shared/learning/course/course.ts';
-import { CHOICES } from '../../shared/protocols/paxos/puzzles/design.ts';
 import { HEAD_STARTS } from '../../shared/protocols/paxos/puzzles/puzzles.ts';
 import { puzzleModelOf, shortestSolution } from '../../shared/learning/puzzles/puzzles.ts';
 import { ALL_PROTOCOLS } from '../../shared/protocols/registry.ts';
@@ -23,6 +22,8 @@ const TIMER = 'input[type=range]';
 const CONTROLS: Readonly<Partial<Record<string, string>>> = {
   '>': ONWARD,
   timer: TIMER,
+  deliver: '.taps > :first-child',
+  lose: '.taps > :last-child',
   A: '[data-pick="0"]',
   E: '[data-pick="4"]',
 };
@@ -31,12 +32,14 @@ const SCRIPTS: Readonly<Partial<Record<Item['id'], string>>> = {
   'no-report': '> ask adopt',
   'no-promise': '> refuse lower',
   'who-knows': '3 2 answer 3 2 P1 answer 3 2 P2 answer 3 2 1',
-  paxos: '> d13 d31 d32',
+  'same-number': '> same',
+  'one-seat': 'd11 d12 lose l13 deliver d11 d12 c01 d22 d23 d22 d23 > d21 d22 d11 s10 d11 d12 d21 >',
   'two-endings': 'tC vCB4 aCB4-1 > oA aAB3-2 tC vCB4 > empty',
   'log-repair': 'aAC3-3 aAC3-4 aAC3-5 > aAB3-5 aAB3-4 aAB3-5',
   'split-vote': 'tA tB tC > timer > > dice',
 };
-/** Textbook Raft, in the order of the workshop's blanks. */
+/** The textbook's choices, in the order of each workshop's blanks. */
+const PAXOS_DESIGN = 'unique 2 highest accepted at-least disk 2'.split(' ');
 const RAFT_DESIGN = 'once up-to-date 2 2 own-term refuse term conflict'.split(' ');
 /** More than any item needs. */
 const MOST_PRESSES = 40;
@@ -62,7 +65,7 @@ async function solvePuzzle(reader: Reader, id: string): Promise<void> {
   const discovery = SCRIPTS[id];
   if (discovery !== undefined) await follow(reader, discovery);
   else if (puzzle.flaw !== null) {
-    await reader.press(page.locator(ONWARD));
+    await follow(reader, id === 'first-report' ? '> newer' : '>');
     await reader.press(page.locator(`[data-choice="${puzzle.flaw.right}"]`));
     // A student who makes no mistakes would predict correctly, but every option costs one press.
     await reader.watch(page.locator('[data-guess]'));
@@ -102,13 +105,9 @@ async function sellTwice(reader: Reader): Promise<void> {
 
 function complete(reader: Reader, item: Item): Promise<void> {
   if (item.id === 'replicas' || item.id === 'last-seat') return sellTwice(reader);
-  if (item.kind === 'puzzle' && item.id !== 'paxos') return solvePuzzle(reader, item.id);
+  if (item.kind === 'puzzle') return solvePuzzle(reader, item.id);
   if (item.id === 'raft-workshop') return writeDesign(reader, RAFT_DESIGN);
-  if (item.kind === 'workshop')
-    return writeDesign(
-      reader,
-      Object.values(CHOICES).map(([choice]) => choice),
-    );
+  if (item.kind === 'workshop') return writeDesign(reader, PAXOS_DESIGN);
   const script = SCRIPTS[item.id];
   if (script !== undefined) return follow(reader, script);
   return pressUntil(reader, `${ON_PAGE}, ${SUGGESTED}, ${ONWARD}`, NEXT);

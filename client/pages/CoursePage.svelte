@@ -18,6 +18,7 @@
   > = {
     'who-knows': () => import('../protocols/paxos/course/WhoKnows.svelte'),
     'why-highest': () => import('../protocols/paxos/course/WhyHighest.svelte'),
+    'one-seat': () => import('../protocols/paxos/course/OneSeat.svelte'),
     'replicated-log': () => import('../protocols/paxos/course/ReplicatedLog.svelte'),
     exam: () => import('../protocols/paxos/course/PaxosExam.svelte'),
     'quiet-term': () => import('../protocols/raft/course/QuietTerm.svelte'),

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { itemAddress, STORY, type Item } from '../../../shared/learning/course/course.ts';
+  import { itemAddress, type Item } from '../../../shared/learning/course/course.ts';
   import { nextInCourse } from '../../../shared/learning/course/paths.ts';
   import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
@@ -18,7 +18,7 @@
   let { after: id, primary = true }: Props = $props();
 
   const isDone = (other: string): boolean => progress.isDone(other);
-  const { next, track, way, finished, scene, again } = $derived(nextInCourse(id, isDone));
+  const { next, track, way, finished, again } = $derived(nextInCourse(id, isDone));
 
   function linkWords(item: Item): string {
     const title = itemTitle(item);
@@ -42,11 +42,7 @@
     >
       {next === null ? m.course_back() : linkWords(next)}<Icon name="forward" />
     </a>
-    {#if scene !== null}
-      <a class="button" href={withBase(itemAddress(scene))}>
-        {m.course_scene_offer({ number: STORY.indexOf(scene) + 1 })}
-      </a>
-    {:else if again !== null}
+    {#if again !== null}
       <a class="button" href={withBase(itemAddress(again))}>{m.course_next_again({ title: itemTitle(again) })}</a>
     {/if}
   {/if}

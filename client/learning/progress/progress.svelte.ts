@@ -1,7 +1,9 @@
 /** Stores a learner's progress in this browser. Each change rereads it first, in case another tab wrote it. */
 import { untrack } from 'svelte';
 import {
+  dueIdOf,
   FIRST_TRACK,
+  FOLLOW_UPS,
   FORMER_IDS,
   findItem,
   lessonItem,
@@ -85,7 +87,8 @@ export class LearnerProgress {
 
   /** True if the learner has finished this course item. A lesson needs only half its goals, so one slip doesn't force a replay. */
   isDone(id: string): boolean {
-    if ((findItem(id)?.kind ?? 'lesson') !== 'lesson') return this.finished(id) !== null;
+    const isLesson = (findItem(id)?.kind ?? 'lesson') === 'lesson' && !FOLLOW_UPS.map(dueIdOf).includes(id);
+    if (!isLesson) return this.finished(id) !== null;
     const climbed = this.climbed(id);
     return climbed !== null && 2 * climbed.best >= climbed.goals;
   }
@@ -94,9 +97,14 @@ export class LearnerProgress {
   finish(id: string, result: ItemResult = {}): void {
     if (findItem(id)?.kind === 'puzzle') askToPersist();
     untrack(() => rememberTrack(findItem(id)));
-    untrack(() =>
-      this.#change((kept) => ({ ...kept, items: { ...kept.items, [id]: bestOf(result, kept.items?.[id] ?? {}) } })),
-    );
+    untrack(() => {
+      const due = this.finished(id) === null ? FOLLOW_UPS.filter(({ formerEnd }) => formerEnd === id) : [];
+      const marks = Object.fromEntries(due.map((item) => [dueIdOf(item), {}]));
+      this.#change((kept) => ({
+        ...kept,
+        items: { ...kept.items, ...marks, [id]: bestOf(result, kept.items?.[id] ?? {}) },
+      }));
+    });
   }
 
   /**

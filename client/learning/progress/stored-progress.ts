@@ -1,5 +1,5 @@
 /** The format of a learner's progress, in storage and in files. It is anonymous, and parsing keeps only valid data. */
-import { FORMER_IDS, COURSE_ITEMS } from '../../../shared/learning/course/course.ts';
+import { dueIdOf, FOLLOW_UPS, FORMER_IDS, COURSE_ITEMS } from '../../../shared/learning/course/course.ts';
 import type { RuleId } from '../../../shared/engine/game/verdict.ts';
 import type { Concept } from '../../../shared/learning/questions/concepts.ts';
 
@@ -142,7 +142,7 @@ export function mergeProgress(one: StoredProgress, other: StoredProgress): Store
 
 function itemsOf(resultOf: (id: string) => ItemResult | undefined): Pick<StoredProgress, 'items'> {
   const ids = COURSE_ITEMS.flatMap(({ id, kind }) => (kind === 'lesson' ? [] : [id]));
-  const entries = [...ids, ...FORMER_IDS.values()].flatMap((id) => {
+  const entries = [...ids, ...FORMER_IDS.values(), ...FOLLOW_UPS.map(dueIdOf)].flatMap((id) => {
     const result = resultOf(id);
     return result === undefined ? [] : [[id, result] as const];
   });

@@ -85,17 +85,17 @@
 
   /** Every move that the student has tried, whether or not it was undone. */
   let tries = $state(0);
-  /** A hint that the page suggests costs no star, and neither does one that the instructor sends. */
   const suggestsHint = $derived(tries >= LONG && asked === 0);
-  let isHintFree = $state(false);
 
   const attacked = $derived(rule ?? won.faulty);
   const remark = $derived(kit.remark?.(challenge, position, unaided !== undefined) ?? null);
 
   /** The hint that the student asked for or the instructor sent. It replaces the usual line of text. */
   const help = $derived.by(() => {
-    if (undo !== null)
-      return sentences([m.puzzle_lost(), kit.lossWords(challenge, positions.slice(0, positions.length - undo + 1))]);
+    if (undo !== null) {
+      const untilLost = positions.slice(0, positions.length - undo + 1);
+      return sentences([kit.lossWords(challenge, untilLost, position), m.puzzle_lost()]);
+    }
     return hint?.text ?? (search.failed && askedAfter === moves ? m.puzzle_search_failed() : '');
   });
   const line = $derived.by(() => {
@@ -112,7 +112,6 @@
   }
 
   function askHint(): void {
-    isHintFree = suggestsHint || sentHint.id !== null;
     if (search.failed) search.start(challenge, moves);
     if (!search.result?.undo) asked += 1;
     askedAfter = moves;
@@ -125,8 +124,9 @@
     if (askedAfter !== moves) untrack(sentHint.heed);
   });
 
+  // A hint that the student asks for costs its star, even if it only points back. One that the instructor sends doesn't.
   $effect(() => {
-    if (!isHintFree && hint !== undefined) attempt.isAided = true;
+    if (askedAfter === moves && sentHint.id === null && (hint !== undefined || undo !== null)) attempt.isAided = true;
   });
 </script>
 

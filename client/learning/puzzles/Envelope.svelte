@@ -41,7 +41,8 @@
     --s-1: 0px;
     position: relative;
     display: grid;
-    width: 5.5em;
+    width: max-content;
+    min-width: 5.5em;
     font-size: var(--size);
     white-space: nowrap;
   }
@@ -53,6 +54,9 @@
     --ink: var(--red-on-valley);
     --edge: var(--red-on-valley);
     --lift-1: none;
+  }
+  .envelope :global(b) {
+    padding-inline: 0.45em;
   }
   .lost :global(b) {
     text-decoration: line-through;

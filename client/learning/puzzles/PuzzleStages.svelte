@@ -38,6 +38,9 @@
     if (isRight) run.finish();
   }
 
+  /** True once the student has been through a discovery that leads to a choice of repairs. */
+  let hasDiscovered = $state(false);
+
   $effect(() => {
     if (flaw === null && stage === 'attack' && attempt.isWon) run.markDone();
   });
@@ -87,8 +90,10 @@
       {/if}
     {/snippet}
   </AttackScreen>
-{:else if stage === 'choose' && Discovery}
+{:else if stage === 'choose' && Discovery && flaw?.repairs.length === 1}
   <Discovery attack={run.attack} {onanswer} />
+{:else if stage === 'choose' && Discovery && !hasDiscovered && run.tried.length === 0}
+  <Discovery attack={run.attack} onanswer={(isRight) => (hasDiscovered = isRight)} />
 {:else if stage === 'choose' && flaw !== null}
   <RepairChoice {run} {flaw} />
 {:else if typeof stage === 'object' && stage.step === 'predict'}

@@ -213,7 +213,7 @@
     padding: var(--s-1) 0;
     background: var(--paper);
   }
-  /* The link to the next item joins the row, and the offer of a scene takes a row of its own. */
+  /* The link to the next item joins the row, and an alternative to it takes a row of its own. */
   .actions:has(> :global(.next)) {
     flex-wrap: wrap;
   }

@@ -94,8 +94,8 @@ export interface PuzzleKit<T extends Types = Types> {
   /** The goal and the powers of an attack on a repair, which may differ from the puzzle's. */
   readonly powerWords: (challenge: T['challenge']) => string;
   readonly turnWords: (challenge: T['challenge'], positions: readonly T['position'][]) => string;
-  /** Why a game can't be won. Its last position is the first lost one. */
-  readonly lossWords: (challenge: T['challenge'], positions: readonly T['position'][]) => string;
+  /** Why a game can't be won. Its last position is the first lost one, and the board shows `now`. */
+  readonly lossWords: (challenge: T['challenge'], positions: readonly T['position'][], now: T['position']) => string;
 
   /** The line of the plan that a puzzle without a flaw puts to the test. */
   readonly testedLine?: string;
@@ -118,7 +118,7 @@ export interface PuzzleKit<T extends Types = Types> {
   readonly hidesReplay?: (challenge: T['challenge']) => boolean;
   /** An extra screen after the right repair. Its child is the control for continuing. */
   readonly interludeAfter?: (repair: string) => Component<{ children: Snippet }> | undefined;
-  /** A screen on which the student works out the repair. It replaces the choice of repairs and the prediction. */
+  /** A screen on which the student works out the repair. If there is a choice of repairs, that follows it. */
   readonly discoveryOf?: (repair: string) => Component<RepairProps> | undefined;
   /** The screen for a puzzle that can't be won. It replaces all the stages. */
   readonly Impossible?: Component<{ kit: PuzzleKit<T> }>;

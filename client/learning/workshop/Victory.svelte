@@ -10,7 +10,7 @@
   import { DawnAnimation } from '../puzzles/dawn.svelte.ts';
   import type { PuzzleEnding } from '../puzzles/scene.ts';
 
-  /** The end of a track: the armies take the red camp together, and the seat that its opening sold twice is sold only once. */
+  /** The armies take the red camp together. At the end of a track, which has `uses`, the seat of its opening is sold only once. */
   interface Props {
     heading: string;
     uses: string | undefined;
@@ -51,23 +51,25 @@
   <div class="words">
     <h2 class="heading-5 no-outline" tabindex="-1" {@attach focusScreenHeading}>{heading}</h2>
     {@render stars()}
-    <dl>
-      {#each SALES as [when, buyers] (when)}
-        <div>
-          <dt class="full-row bold">{when()}</dt>
-          {#each buyers as buyer, index (index)}
-            <dd>
-              <svg viewBox="0 0 50 44" aria-hidden="true">
-                <path d="M1 6v32a24 5 0 0 0 48 0V6A24 5 0 0 0 1 6a24 5 0 0 0 48 0" />
-              </svg>
-              <b class:fault-text={buyer !== buyers[0]}>{buyer()}</b>
-            </dd>
-          {/each}
-        </div>
-      {/each}
-    </dl>
-    <p>{m.victory_seat()}</p>
-    {#if uses}<p>{uses}</p>{/if}
+    {#if uses !== undefined}
+      <dl>
+        {#each SALES as [when, buyers] (when)}
+          <div>
+            <dt class="full-row bold">{when()}</dt>
+            {#each buyers as buyer, index (index)}
+              <dd>
+                <svg viewBox="0 0 50 44" aria-hidden="true">
+                  <path d="M1 6v32a24 5 0 0 0 48 0V6A24 5 0 0 0 1 6a24 5 0 0 0 48 0" />
+                </svg>
+                <b class:fault-text={buyer !== buyers[0]}>{buyer()}</b>
+              </dd>
+            {/each}
+          </div>
+        {/each}
+      </dl>
+      <p>{m.victory_seat()}</p>
+      <p>{uses}</p>
+    {/if}
     <div class="actions">
       {@render onward()}
       <button class="button" aria-haspopup="dialog" onclick={() => (showsPlan = true)}>{m.victory_plan()}</button>

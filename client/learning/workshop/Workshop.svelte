@@ -26,8 +26,8 @@
   interface Props extends WorkshopProps {
     kit: WorkshopKit<T, D>;
     task: WorkshopTask;
-    /** The control that leads from a track's ending into a game or a lab. */
-    lead: Snippet;
+    /** The control that leads from a track's ending into a lab. Left out if the track goes on after its workshop. */
+    lead?: Snippet;
   }
   let { kit, task, id, homework, lead }: Props = $props();
 
@@ -125,8 +125,8 @@
     <Victory heading={task.built(bench.design)} uses={task.uses?.()} {stars}>
       {#snippet plan()}<PlanCard {...code} />{@render notes()}{/snippet}
       {#snippet onward()}
-        {@render lead()}
-        <NextInCourse after={id} primary={false} />
+        {@render lead?.()}
+        <NextInCourse after={id} primary={lead === undefined} />
       {/snippet}
     </Victory>
   {:else if stage === 'won'}

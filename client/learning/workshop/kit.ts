@@ -15,7 +15,7 @@ export interface WorkshopTask extends WorkshopDemands {
   /** The task's goal, which stays on screen until the task is won. */
   readonly goal: () => string;
   readonly brief: () => string;
-  /** For the task that ends a track: names what the student has built. */
+  /** For a track's own workshop: names what the student has built. */
   readonly built?: (design: Design) => string;
   /** For the task that ends a track: the real systems that run this protocol. */
   readonly uses?: () => string;

@@ -11,6 +11,7 @@ export type PageId =
   | 'replicas'
   | 'who-knows'
   | 'why-highest'
+  | 'one-seat'
   | 'replicated-log'
   | 'exam'
   | 'last-seat'
@@ -75,7 +76,7 @@ export const RAID_LESSONS = ['one-raid', 'same-raid'] as const satisfies readonl
 
 const FIRST_SCENE = lesson('one-after-another');
 const SECOND_SCENE = lesson('crossing');
-/** The two scenes of the story that the game tells. They are the only optional items that the core path offers. */
+/** The two scenes of the story that the game tells. They are the only optional items that are listed on the core path. */
 export const STORY: readonly Item[] = [FIRST_SCENE, SECOND_SCENE];
 
 function defineTrack(id: Track['id'], chapters: readonly Chapter[]): Track {
@@ -135,10 +136,11 @@ export const FIRST_TRACK = defineTrack('paxos', [
   {
     id: 'finale',
     items: [
-      { ...core(puzzle('paxos')), formerEnd: 'workshop' },
       core(workshop('workshop')),
+      { ...core(page('one-seat')), formerEnd: 'workshop' },
       page('replicated-log'),
       page('exam'),
+      puzzle('paxos'),
       workshop('one-acceptance'),
       workshop('never-raise'),
       workshop('trust-first'),
@@ -266,9 +268,18 @@ function minutesOf(items: readonly Item[]): number {
   return items.reduce((sum, { minutes }) => sum + minutes, 0);
 }
 
+/** Progress stores this id if the student reached the item's `formerEnd` only after the item had joined the path. */
+export const dueIdOf = ({ id }: Item): string => `${id}-due`;
+
+/** The items whose `formerEnd` is still in the course, so that finishing it no longer ends the track. */
+export const FOLLOW_UPS: readonly Item[] = COURSE_ITEMS.filter(({ formerEnd }) =>
+  COURSE_ITEMS.some(({ id }) => id === formerEnd),
+);
+
 /** Whether the student must still do this item to finish its track. */
 export function isStillRequired(item: Item, isDone: (id: string) => boolean): boolean {
-  return item.core && !isDone(item.id) && (item.formerEnd === undefined || !isDone(item.formerEnd));
+  const hadFinished = item.formerEnd !== undefined && isDone(item.formerEnd) && !isDone(dueIdOf(item));
+  return item.core && !isDone(item.id) && !hadFinished;
 }
 
 export interface TrackProgress {

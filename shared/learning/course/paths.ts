@@ -53,13 +53,11 @@ export interface NextUp {
   readonly way: 'ahead' | 'back' | 'elsewhere' | 'new-track';
   /** The path, or the chapter of the core path, that the student has finished and is leaving. */
   readonly finished: Path | null;
-  /** An unfinished scene of the story that going to `next` would skip. */
-  readonly scene: Item | null;
   /** The following item of a finished path, for a student who is going through it again. */
   readonly again: Item | null;
 }
 
-const NOWHERE: NextUp = { next: null, track: FIRST_TRACK, way: 'elsewhere', finished: null, scene: null, again: null };
+const NOWHERE: NextUp = { next: null, track: FIRST_TRACK, way: 'elsewhere', finished: null, again: null };
 
 /**
  * Where a student goes after an item. They stay on its path until all of it is done, first going ahead and then back to
@@ -77,7 +75,7 @@ export function nextInCourse(id: string | null, isDone: (id: string) => boolean)
     left(items).find((one) => isBefore(item, one)) ?? left(items)[0];
 
   const coreGap = left(track.items).find((one) => isStillRequired(one, isDone));
-  // After a scene that was played where the core path offers it, the student returns to the core path.
+  // After a scene that was played where the course page lists it, the student returns to the core path.
   const isDetour = path.kind === 'story' && coreGap === coreOf(track).find((one) => isBefore(item, one));
   const next = isDetour ? undefined : nextOf(path.items);
   if (next === undefined) {
@@ -99,7 +97,6 @@ export function nextInCourse(id: string | null, isDone: (id: string) => boolean)
     track,
     way: isBefore(item, next) ? 'ahead' : 'back',
     finished: chapter !== null && isAllDone(chapter) ? chapter : null,
-    scene: left(STORY).find((scene) => isBefore(item, scene) && isBefore(scene, next)) ?? null,
   };
 }
 

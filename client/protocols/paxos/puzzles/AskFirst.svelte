@@ -65,4 +65,4 @@
   });
 </script>
 
-<Rewind heading={m.blind_heading()} {questions} {onanswer} />
+<Rewind heading={m.blind_heading({ officer: 2 })} {questions} {onanswer} />

@@ -14,7 +14,7 @@
   import Screen from '../../../learning/puzzles/Screen.svelte';
   import { m } from '../../../platform/i18n/generated/messages.js';
 
-  /** Names the finished plan, and lets the student attack it: in vain as the red army, and then by breaking a rule. */
+  /** Sums up the finished plan, and lets the student attack it: in vain as the red army, and then by breaking a rule. */
   let { kit: puzzleKit }: { kit: PuzzleKit<Types> } = $props();
 
   const CHEAT: Challenge = { ...SIEGE_CHALLENGE, plan: { ...SIEGE_CHALLENGE.plan, pick: 'own' } };
@@ -24,14 +24,19 @@
     last?.move.general === 3 && last.reply?.kind === 'reject' && last.reply.promised === 2;
   const kit = untrack((): PuzzleKit<Types> => ({
     ...puzzleKit,
-    remark: (_, position) => (showsRaise(position) ? m.siege_raise() : null),
+    remark(_, position) {
+      if (position.last?.proposed?.value === '07:00') return m.puzzle_paxos_takeaway();
+      return showsRaise(position) ? m.siege_raise() : null;
+    },
   }));
   const fair = new PuzzleAttack(kit, SIEGE_CHALLENGE);
   const cheat = new PuzzleAttack(kit, CHEAT);
 
   let stage = $state<'reveal' | 'fair' | 'cheat'>('reveal');
   /** An officer has heard from a majority, and so had to adopt the chosen time. */
-  const hasHeld = $derived(fair.position.last?.proposed !== undefined);
+  const hasHeld = $derived(
+    fair.moves.length > 0 && fair.positions.slice(-fair.moves.length).some(({ last }) => last?.proposed),
+  );
 
   keepPageState('paxos', {
     read: () => ({ stage, fair: fair.moveIds, cheat: cheat.moveIds }),
@@ -66,19 +71,6 @@
   >
     {#snippet onward()}<NextInCourse after="paxos" />{/snippet}
   </AttackScreen>
-{:else if hasHeld}
-  <Screen
-    heading={m.puzzle_paxos_earned()}
-    board={{ scene: kit.sceneOf(SIEGE_CHALLENGE, fair.positions) }}
-    code={{ plan: kit.planOf(SIEGE_CHALLENGE), active: ['pick'] }}
-  >
-    <p>{m.puzzle_paxos_takeaway()}</p>
-    {#snippet actions()}
-      <button class="button" onclick={() => fair.undo()}>{m.puzzle_undo()}</button>
-      <button class="button" onclick={() => (stage = 'cheat')}>{m.siege_cheat_button()}</button>
-      <NextInCourse after="paxos" />
-    {/snippet}
-  </Screen>
 {:else}
   <AttackScreen
     attempt={fair}
@@ -86,8 +78,13 @@
     intro={m.puzzle_paxos_brief()}
     won={{ heading: '', faulty: 'pick', words: '' }}
   >
-    <!-- These snippets are empty, because this attack can't be won and has no hints. -->
-    {#snippet unaided()}{/snippet}
+    {#snippet unaided()}
+      {#if hasHeld}
+        <button class="button" onclick={() => (stage = 'cheat')}>{m.siege_cheat_button()}</button>
+        <NextInCourse after="paxos" />
+      {/if}
+    {/snippet}
+    <!-- This attack can't be won. -->
     {#snippet onward()}{/snippet}
   </AttackScreen>
 {/if}

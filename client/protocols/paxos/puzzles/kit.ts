@@ -11,14 +11,21 @@ import { planSections } from '../words/plan.ts';
 import AskFirst from './AskFirst.svelte';
 import Comeback from './Comeback.svelte';
 import { highlight, dawnNewsOf, predictionOf } from './film.ts';
+import MixedNumbers from './MixedNumbers.svelte';
 import Overlap from './Overlap.svelte';
 import { sceneOf } from './scene.ts';
 import Siege from './Siege.svelte';
+import SilentGeneral from './SilentGeneral.svelte';
 import StaleAccept from './StaleAccept.svelte';
 import { puzzleGoalWords, puzzleHintWords, lossWords, obstacleWords, powerWords, turnWords } from './words.ts';
 import searchScript from './search.worker.ts?worker&url';
 
-const DISCOVERIES: Readonly<Partial<Record<RepairId, typeof AskFirst>>> = { ask: AskFirst, promise: StaleAccept };
+const DISCOVERIES: Readonly<Partial<Record<RepairId, typeof AskFirst>>> = {
+  ask: AskFirst,
+  promise: StaleAccept,
+  highest_report: SilentGeneral,
+  same_number: MixedNumbers,
+};
 const INTERLUDES: Readonly<Partial<Record<RepairId, typeof Overlap>>> = {
   ask_majority: Overlap,
   highest_report: Comeback,
@@ -41,12 +48,13 @@ function remark(challenge: Challenge, position: Position, unaided: boolean): str
 }
 
 /**
- * Whether the student has yet to find out that acceptances count only under one number. Winning “Almost chosen” shows
- * it, and every puzzle after that one has retries, raids or copies.
+ * Whether the student has yet to find out that acceptances count only under one number. “Almost chosen” repairs that,
+ * and every puzzle after it has retries, raids or copies.
  */
-function isChosenOpen({ plan, cast, goal }: Challenge, position?: Position): boolean {
-  if (goal.kind === 'choose') return position === undefined || position.chosen.length === 0;
-  return plan.refused === undefined && plan.storage === undefined && cast.powers?.copy === undefined;
+function isChosenOpen({ plan, cast }: Challenge): boolean {
+  return (
+    plan.mixesNumbers ?? (plan.refused === undefined && plan.storage === undefined && cast.powers?.copy === undefined)
+  );
 }
 
 /** Two of the wrong repairs are also choices in the workshop. */
@@ -60,7 +68,7 @@ const kit: PuzzleKit<Types> = {
   model: puzzles,
   searchScript,
   sceneOf,
-  planOf: (challenge, positions) => planSections(challenge.plan, isChosenOpen(challenge, positions?.at(-1))),
+  planOf: (challenge) => planSections(challenge.plan, isChosenOpen(challenge)),
   highlight,
   predictionOf,
   newsOf: dawnNewsOf,

@@ -1,6 +1,6 @@
 import { acceptorOf, armiesOf, armyOf, isAcceptor, proposerOf } from '../../../../shared/engine/game/seats.ts';
 import { samePair, type Pair } from '../../../../shared/protocols/paxos/letters.ts';
-import { misleadingVotes } from '../../../../shared/protocols/paxos/puzzles/advice.ts';
+import { misleadingVotes, misledOfficer } from '../../../../shared/protocols/paxos/puzzles/advice.ts';
 import { hasPromises, type Plan } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
 import { legalMove, moveId, nextOfficerNumber, canTimeOut } from '../../../../shared/protocols/paxos/puzzles/moves.ts';
 import {
@@ -133,11 +133,23 @@ function officerLines(game: Game, officer: number, idle: string): readonly CampL
   const { n, value, heard, isCut } = officerIn(game.position, officer);
   if (isCut) return [{ entry: m.puzzle_is_cut(), look: 'alarm' }];
   if (n === 0) return [{ entry: idle, look: 'note' }];
+  const misled = game.plan.mixesNumbers ? misledOfficer(game, game.positions) : null;
+  if (misled?.officer === officer) {
+    const votes = misleadingVotes(game, game.positions);
+    const counted = votes.map((vote): CampLabel => ({
+      label: m.puzzle_counts(),
+      entry: proposalLabel(game.plan, vote),
+    }));
+    return [...counted, { entry: m.puzzle_believes(misled), look: 'alarm' }];
+  }
+  // Once the game has moved on from an officer who is proposing, its empty reports are only clutter.
+  const isFinished = hasPromises(game.plan) && value !== null && game.position.last?.move.officer !== officer;
+  const reports = isFinished ? heard.filter(({ accepted }) => accepted !== null) : heard;
   return [
     value === null
       ? { entry: m.puzzle_replies({ n, got: heard.length, count: repliesNeeded(game) }), look: 'note' }
       : { label: m.puzzle_proposes(), entry: proposalLabel(game.plan, { n, value }) },
-    ...heard.map((report) => reportLine(game.plan, report)),
+    ...reports.map((report) => reportLine(game.plan, report)),
   ];
 }
 
@@ -157,6 +169,11 @@ function stragglerOf(game: Game, officer: number, general: number): BoardMove | 
   return offered(game, { kind: 'late', officer, general }, { title: m.puzzle_old(), detail, label })[0];
 }
 
+/** Whether the officer's round belongs to the prologue of a puzzle in which only one officer acts. Its roads then show nothing. */
+function isOffstage({ cast, position }: Game, officer: number): boolean {
+  return cast.only !== undefined && officerIn(position, officer).n <= cast.officers;
+}
+
 function stopOf(game: Game, officer: number, general: number): RoadSpot {
   const { n, value, held, acceptedBy } = officerIn(game.position, officer);
   const straggler = stragglerOf(game, officer, general);
@@ -167,7 +184,7 @@ function stopOf(game: Game, officer: number, general: number): RoadSpot {
   const label = m.puzzle_deliver_label({ letter: `${title} ${detail}`, ...seats });
   const [letter] = offered(game, { kind: 'deliver', officer, general }, { title, detail, label });
   if (letter) return { ...stop, letter: { ...letter, look: value === null ? 'ask' : 'tell' } };
-  if (n === 0 || held.includes(general)) return stop;
+  if (n === 0 || held.includes(general) || isOffstage(game, officer)) return stop;
   if (value !== null && acceptedBy.includes(general))
     return { ...stop, trace: { icon: 'check', isChosen: isChosen(game, { n, value }) } };
   const answer = game.positions.findLast(({ last }) => last?.move.officer === officer && last.move.general === general);

@@ -129,6 +129,7 @@ export function powerWords({ goal, cast: { powers = {} } }: Challenge): string {
 }
 
 export function obstacleWords(plan: Plan, obstacle: OfficerObstacle): string {
+  if (obstacle.kind === 'heard') return m.puzzle_must_adopt(obstacle);
   if (obstacle.kind !== 'refused')
     return (obstacle.kind === 'adopted' ? m.puzzle_adopted : m.puzzle_will_adopt)(obstacle);
   const { officer, n, value, generals } = obstacle;
@@ -138,8 +139,8 @@ export function obstacleWords(plan: Plan, obstacle: OfficerObstacle): string {
   return (plan.accept === 'higher' ? m.puzzle_refused_higher : m.puzzle_refused)(params);
 }
 
-/** Why a game can't be won. Its last position is the first lost one. */
-export function lossWords(challenge: Challenge, positions: readonly Position[]): string {
+/** Why a game can't be won. Its last position is the first lost one, and the words are also true of `now`, which may be later. */
+export function lossWords(challenge: Challenge, positions: readonly Position[], now: Position): string {
   const [before = opening(challenge), after = before] = positions.slice(-2);
   const [choice] = after.chosen;
   if (challenge.goal.kind !== 'split' && choice !== undefined) return m.puzzle_loss_chosen(choice);
@@ -148,13 +149,13 @@ export function lossWords(challenge: Challenge, positions: readonly Position[]):
   if (move?.kind === 'raid' || move?.kind === 'copy')
     return (move.kind === 'raid' ? m.puzzle_loss_raid : m.puzzle_loss_copy)();
   if (move?.kind === 'cut') return m.puzzle_loss_cut({ who: seatOf(move) });
-  const describe = (position: Position): readonly string[] =>
-    obstaclesIn(challenge, position).map((obstacle) => obstacleWords(challenge.plan, obstacle));
-  const known = describe(before);
-  const now = describe(after);
+  const describe = (obstacle: OfficerObstacle): string => obstacleWords(challenge.plan, obstacle);
+  const known = obstaclesIn(challenge, before).map(describe);
+  const obstacles = obstaclesIn(challenge, after);
   // If no obstacle is new, blame an older one, which became decisive when another time was chosen.
-  const decisive = now.find((words) => !known.includes(words)) ?? (after.last?.chose && now[0]);
-  return decisive ?? tooEarlyWords(challenge, after);
+  const decisive = obstacles.find((one) => !known.includes(describe(one))) ?? (after.last?.chose && obstacles[0]);
+  const standing = obstaclesIn(challenge, now).find(({ officer }) => officer === decisive?.officer);
+  return standing === undefined ? tooEarlyWords(challenge, after) : describe(standing);
 }
 
 /** The move hasn't stopped any officer yet, but a win needs it to come at another moment. */

@@ -15,12 +15,12 @@ import board from '../puzzles/kit.ts';
 export const WORKSHOP_TASKS: Readonly<Record<keyof typeof WORKSHOP_DEMANDS, WorkshopTask>> = {
   workshop: {
     ...WORKSHOP_DEMANDS.workshop,
+    given: ['count', 'raise'],
     answers: [{}, { accept: 'exactly' }, { accept: 'exactly', raise: 'no' }],
     par: 5,
     goal: m.workshop_task_down,
     brief: m.workshop_brief,
     built: () => m.workshop_built(),
-    uses: m.workshop_uses,
     notes: (design) => [writeDesign(workshop, design) === '' ? m.workshop_textbook() : m.workshop_variant()],
   },
   'one-acceptance': {

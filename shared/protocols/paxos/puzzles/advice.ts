@@ -52,6 +52,8 @@ export function hintsFor(challenge: Challenge, from: Position, solution: readonl
 /** An effect of the rules that keeps an officer from getting a new time chosen. */
 export type OfficerObstacle = { readonly officer: number } & (
   | { readonly kind: 'adopted' | 'will-adopt'; readonly value: string }
+  /** It is still asking, but this general's report already decides its time. */
+  | { readonly kind: 'heard'; readonly value: string; readonly general: number }
   /** These generals refuse its letters, and the others are too few. */
   | {
       readonly kind: 'refused';
@@ -79,7 +81,11 @@ function obstacleOf(setup: Setup, before: Position, officer: number): OfficerObs
   }
   const [only, ...others] = value === null ? new Set(proposalsAfter(setup, position, officer)) : [];
   const isBound = only !== undefined && others.length === 0 && only !== wish;
-  return isBound ? { kind: 'will-adopt', officer, value: only } : null;
+  if (!isBound) return null;
+  const report = heard.find(({ accepted }) => accepted?.value === only);
+  return report === undefined
+    ? { kind: 'will-adopt', officer, value: only }
+    : { kind: 'heard', officer, value: only, general: report.general };
 }
 
 /** The times that an officer would propose if its remaining prepares arrived now, in any order. */
@@ -107,6 +113,14 @@ export function unmatchedVotes({ generals, chosen }: Position): readonly [Pair, 
 export function misleadingVotes({ cast }: Setup, positions: readonly Position[]): readonly Pair[] {
   const seen = cast.only === undefined ? positions.slice(-1) : positions;
   return seen.map(unmatchedVotes).find((votes) => votes !== null) ?? [];
+}
+
+/** The officer who takes such votes for a chosen time, having proposed the last of them, and that time. */
+export function misledOfficer(setup: Setup, positions: readonly Position[]): { officer: number; value: string } | null {
+  const [trusted] = misleadingVotes(setup, positions).toSorted((a, b) => b.n - a.n);
+  if (trusted === undefined || setup.plan.mixesNumbers === false) return null;
+  const officer = (positions.at(-1)?.officers.findIndex(({ n }) => n === trusted.n) ?? -1) + 1;
+  return { officer, value: trusted.value };
 }
 
 /** An acceptance that made a general's earlier reply to a higher number untrue. */

@@ -11,7 +11,7 @@ export type RedArmyGoal =
   | { readonly kind: 'outage'; readonly down: 0 | 1 }
   /** Proposals are refused in this many rounds while nothing is chosen. */
   | { readonly kind: 'stall'; readonly rounds: number }
-  /** This time is the first to be chosen. */
+  /** This time is the first to be chosen, while an officer who mixes numbers believes in another. */
   | { readonly kind: 'choose'; readonly value: string };
 
 export interface Challenge extends Setup {
@@ -36,7 +36,7 @@ export function isWon(challenge: Challenge, position: Position): boolean {
     case 'stall':
       return position.chosen.length === 0 && position.spoiled >= goal.rounds;
     case 'choose':
-      return position.chosen[0]?.value === goal.value;
+      return challenge.plan.mixesNumbers === true && position.chosen[0]?.value === goal.value;
   }
 }
 

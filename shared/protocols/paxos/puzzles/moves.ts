@@ -281,7 +281,7 @@ function pick(plan: Plan, position: Position, officer: number): Report | undefin
   }
 }
 
-function withOfficer(position: Position, officer: number, change: Partial<Officer>): Position {
+export function withOfficer(position: Position, officer: number, change: Partial<Officer>): Position {
   return {
     ...position,
     officers: position.officers.map((one, i) => (i === officer - 1 ? { ...one, ...change } : one)),

@@ -25,6 +25,8 @@ export interface Plan {
   readonly storage?: 'nothing' | 'promise' | 'vote' | 'both';
   /** How many generals must accept a proposal for its time to be chosen. */
   readonly chosen: 'one' | 'majority' | 'all';
+  /** Whether an officer takes a time for chosen once a majority holds it, under any numbers. Left out, it doesn't. */
+  readonly mixesNumbers?: boolean;
 }
 
 export const PAXOS_PLAN: Plan = {

@@ -53,6 +53,7 @@ const REPAIRS = {
   keep_number: { plan: { numbers: 'own' } },
   one_number: { plan: { numbers: 'shared' }, cast: { officers: 2 } },
   raise: { plan: { raise: true } },
+  same_number: { plan: { mixesNumbers: false } },
 } as const satisfies Readonly<Record<string, Change>>;
 export type RepairId = keyof typeof REPAIRS;
 
@@ -125,9 +126,9 @@ export const roundMoves = (officer: number, ...generals: readonly number[]): rea
   ...generals.map((general) => ({ kind: 'deliver', officer, general }) as const),
 ];
 
-/** Two generals hold 06:00 under different numbers. It isn't chosen, and 07:00 can still win. */
+/** Two generals hold 06:00 under different numbers. Officer 3 takes that for chosen, but 07:00 can still win. */
 const sameNumber: Puzzle = {
-  plan: { ...INVENTED, refused: 'retry' },
+  plan: { ...INVENTED, refused: 'retry', mixesNumbers: true },
   cast: { ...THREE, only: 2 },
   goal: { kind: 'choose', value: '07:00' },
   prologue: [
@@ -137,7 +138,7 @@ const sameNumber: Puzzle = {
     { kind: 'deliver', officer: 2, general: 1 },
     { kind: 'deliver', officer: 2, general: 3 },
   ],
-  flaw: null,
+  flaw: { line: 'chosen', repairs: ['same_number'], right: 'same_number' },
 };
 
 /**

@@ -5,7 +5,7 @@ import { toReply, type ReplyDraft } from '../answer.ts';
 import type { ProtocolAct } from '../events.ts';
 import type { Request } from '../letters.ts';
 import { acceptorOf, armiesOf, proposerOf } from '../../../engine/game/seats.ts';
-import { misleadingVotes } from './advice.ts';
+import { misledOfficer } from './advice.ts';
 import { generalIn, officerIn, storedOf, timesChosen, type Position, type Setup } from './position.ts';
 
 const MS_PER_EVENT = 500;
@@ -41,11 +41,8 @@ function lastOrders(setup: Setup, positions: readonly Position[], nextId: () => 
     return firsts.filter(({ army }) => canAttack(army)).map(({ army, value }) => order(army, value));
   }
   const { value } = first;
-  const [trusted] = misleadingVotes(setup, positions).toSorted((a, b) => b.n - a.n);
-  if (trusted !== undefined && trusted.value !== value) {
-    const misled = end.officers.findIndex(({ n }) => n === trusted.n) + 1;
-    return [order(misled, trusted.value), order(first.army, value)];
-  }
+  const misled = misledOfficer(setup, positions);
+  if (misled !== null && misled.value !== value) return [order(misled.officer, misled.value), order(first.army, value)];
   return armiesOf(cast.generals)
     .filter(canAttack)
     .flatMap((army): readonly ProtocolAct[] => {

@@ -1,0 +1,137 @@
+<script lang="ts">
+  import { friendsSettings } from '../../../../shared/engine/room/battle.ts';
+  import { outline } from '../../../../shared/protocols/paxos/outline.ts';
+  import { planOf } from '../../../../shared/protocols/paxos/puzzles/design.ts';
+  import {
+    buyerKnownTo,
+    isSettled,
+    isStalled,
+    SALE,
+    saleUnder,
+    SERVERS,
+    STALL_HEAD_START,
+    STALL_ROUNDS,
+  } from '../../../../shared/protocols/paxos/puzzles/sale.ts';
+  import { keepPageState } from '../../../learning/course/keep-place.svelte.ts';
+  import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
+  import PlayButton from '../../../learning/lessons/PlayButton.svelte';
+  import { progress } from '../../../learning/progress/progress.svelte.ts';
+  import Screen from '../../../learning/puzzles/Screen.svelte';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { provideCast } from '../../../ui/parts/cast.ts';
+  import Icon from '../../../ui/parts/Icon.svelte';
+  import { builtDesign } from '../workshop/built-design.ts';
+  import { customerName, machineNames, saleMoveWords, saleScene, type Tap } from './one-seat.ts';
+
+  /** The course's opening again, under the student's own rules. They try to sell the seat twice, and then to stall the sale. */
+  const setup = saleUnder(planOf(builtDesign()));
+  provideCast(() => ({}), machineNames);
+
+  let stage = $state<'sell' | 'stall' | 'end'>('sell');
+  let ids = $state.raw<readonly string[]>([]);
+  let tap = $state<Tap>('deliver');
+  keepPageState('one-seat', {
+    read: () => ({ stage, ids }),
+    restore: (place) => ({ stage, ids } = place),
+    isAtEnd: () => stage === 'end',
+  });
+
+  const moves = $derived(SALE.movesNamed(setup, stage === 'sell' ? ids : [...STALL_HEAD_START, ...ids]));
+  const position = $derived(SALE.positionsOf(setup, moves).at(-1) ?? SALE.opening(setup));
+  const sale = $derived({ setup, moves, position });
+  const isSold = $derived(position.chosen.length > 0);
+  const isOver = $derived(stage === 'sell' ? isSettled(setup, position) : isSold || isStalled(position));
+
+  $effect(() => {
+    if (stage === 'end') progress.finish('one-seat');
+  });
+
+  const { heading, words } = $derived.by(() => {
+    const line = (intro: string): string => (ids.length === 0 ? intro : saleMoveWords(sale));
+    if (stage === 'stall' && isSold) return { heading: m.sale_unstalled_heading(), words: m.sale_stall_how() };
+    if (stage === 'stall' && isOver) return { heading: m.sale_stalled_heading(), words: m.sale_stalled() };
+    if (stage === 'stall') {
+      const task = m.sale_stall_task({ count: STALL_ROUNDS, done: position.spoiled });
+      return { heading: m.puzzle_task({ task }), words: line(m.sale_stall_how()) };
+    }
+    if (!isOver) return { heading: m.puzzle_task({ task: m.sale_task() }), words: line(m.sale_brief()) };
+    const buyer = buyerKnownTo(setup, position, 1) ?? 1;
+    const other = SERVERS.find((server) => server !== buyer) ?? 2;
+    const names = { buyer: customerName(buyer), other: customerName(other) };
+    return { heading: m.sale_once_heading(names), words: m.sale_once(names) };
+  });
+
+  function play(id: string): void {
+    if (SALE.legalMove(setup, position, id) !== undefined) ids = [...ids, id];
+  }
+
+  function begin(next: typeof stage): void {
+    stage = next;
+    ids = [];
+    tap = 'deliver';
+  }
+</script>
+
+<h1 class="hidden">{m.course_item_one_seat()}</h1>
+{#if stage === 'end'}
+  <Screen heading={m.sale_end_heading()}>
+    <p>{m.sale_end()}</p>
+    <p>{m.sale_uses()}</p>
+    <PlayButton seat="P1" settings={() => friendsSettings(outline)}><Icon name="play" />{m.sale_play()}</PlayButton>
+    {#snippet actions()}<NextInCourse after="one-seat" primary={false} />{/snippet}
+  </Screen>
+{:else}
+  <Screen
+    {heading}
+    headingAs={isOver ? 'title' : 'lead'}
+    moment={[stage, ids]}
+    reveals={isOver}
+    isFitted={isOver}
+    isSteady
+    board={{ scene: saleScene(sale, tap), onmove: isOver ? undefined : play }}
+  >
+    <div class="line breaks" role="status">{words}</div>
+    {#snippet actions()}
+      {#if !isOver}
+        <button class="button" aria-disabled={ids.length === 0} onclick={() => (ids = ids.slice(0, -1))}>
+          {m.puzzle_undo()}
+        </button>
+        <div class="taps" role="group" aria-label={m.sale_tap()}>
+          <button class="button" aria-pressed={tap === 'deliver'} onclick={() => (tap = 'deliver')}>
+            {m.sale_deliver()}
+          </button>
+          <button class="button" aria-pressed={tap === 'lose'} onclick={() => (tap = 'lose')}>{m.sale_lose()}</button>
+        </div>
+      {:else if stage === 'stall' && isSold}
+        <button class="button primary" onclick={() => begin('stall')}>{m.keep_again()}</button>
+      {:else}
+        <button class="button" onclick={() => begin(stage)}>{m.keep_again()}</button>
+        <button class="button primary" onclick={() => begin(stage === 'sell' ? 'stall' : 'end')}>
+          {stage === 'sell' ? m.sale_stall_button() : m.puzzle_continue()}
+        </button>
+      {/if}
+    {/snippet}
+  </Screen>
+{/if}
+
+<style>
+  /* This text continues on the same line as the goal. */
+  .line {
+    display: inline;
+  }
+  .taps.taps.taps {
+    flex: 3;
+    gap: 0;
+  }
+  .taps > :first-child {
+    border-radius: var(--r-control) 0 0 var(--r-control);
+  }
+  .taps > :last-child {
+    border-left: 0;
+    border-radius: 0 var(--r-control) var(--r-control) 0;
+  }
+  .taps > [aria-pressed='true'] {
+    background: var(--action);
+    color: var(--paper);
+  }
+</style>

@@ -1,0 +1,27 @@
+<script lang="ts">
+  import { positionsOf } from '../../../../shared/protocols/paxos/puzzles/moves.ts';
+  import type { Move } from '../../../../shared/protocols/paxos/puzzles/position.ts';
+  import { PUZZLES } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
+  import type { RepairProps } from '../../../learning/puzzles/kit.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import Rewind from './Rewind.svelte';
+  import { sceneOf } from './scene.ts';
+
+  /** The student takes the place of the officer who added up two different numbers, and decides what "chosen" means. */
+  let { attack, onanswer }: RepairProps = $props();
+
+  const PUZZLE = PUZZLES['same-number'];
+
+  const questions = $derived.by(() => {
+    const start = sceneOf(PUZZLE, positionsOf(PUZZLE, PUZZLE.prologue ?? []));
+    const end = sceneOf(PUZZLE, positionsOf(PUZZLE, attack as readonly Move[]));
+    const answers = [
+      { id: 'any', label: m.mixed_any(), objection: m.mixed_any_fails(), scene: end },
+      { id: 'same', label: m.mixed_same() },
+      { id: 'all', label: m.mixed_all(), objection: m.mixed_all_fails() },
+    ];
+    return [{ words: m.mixed_move(), scene: { ...start, active: 'P3', used: [] }, answers }] as const;
+  });
+</script>
+
+<Rewind heading={m.blind_heading({ officer: 3 })} {questions} {onanswer} />

@@ -1,0 +1,55 @@
+/** The course's last step on a phone. */
+import { expect, test } from './fixtures.ts';
+import { change, lookAround } from './table/look.ts';
+
+const PHONE = { viewport: { width: 390, height: 664 }, locale: 'en-US', colorScheme: 'light' } as const;
+
+test.use({ viewport: PHONE.viewport });
+
+test('a student fails to sell the seat twice, stalls the sale, and only then reads about leaders', async ({ page }) => {
+  const button = (name) => page.getByRole('button', { name, exact: true });
+  const line = page.locator('.say');
+  async function play(ids) {
+    for (const id of ids.split(' ')) await page.locator(`[data-move=${id}]`).click();
+  }
+  async function look(state) {
+    await lookAround(page, `one-seat-${state}`);
+    await change(page, PHONE);
+  }
+  await page.goto('/course/one-seat');
+  await expect(page.locator('[data-seat=P2]')).toContainText(/Bob’s server\s*officer 2/);
+  await expect(page.locator('[data-seat=A3]')).toContainText(/Replica 3\s*general 3.*disk = notebook/s);
+  await expect(line).toBeInViewport({ ratio: 1 });
+  await look('start');
+
+  await play('d11 d12');
+  await button('Lose').click();
+  await button('Lose accept #1 Alice from Alice’s server to replica 3').click();
+  await button('Deliver').click();
+  await play('d11 d12 c01');
+  await expect(page.locator('[data-seat=P1]')).toContainText('It’s yours, Alice');
+  await expect(line).toContainText('Replica 1 is down, but two are a majority.');
+  await page.reload();
+  await play('d22 d23');
+  await expect(line).toContainText('Bob’s server must now propose Alice.');
+  await look('crashed');
+  await play('d22 d23');
+  await expect(page.locator('[data-seat=P2]')).toContainText('Sorry Bob, sold out');
+  await expect(page.getByRole('heading', { name: 'Sold once, to Alice' })).toBeVisible();
+  await look('sold');
+
+  await button('Can you stall it?').click();
+  await play('d11 d12');
+  await expect(page.getByRole('heading', { name: 'The sale went through' })).toBeVisible();
+  await page.locator('.actions .primary').click();
+  await play('d21 d22 d11');
+  await look('duel');
+  await play('s10 d11 d12');
+  await expect(page.getByText('leader')).toHaveCount(0);
+  await play('d21');
+  await expect(line).toContainText('elect one as leader');
+  await look('stalled');
+  await button('Continue').click();
+  await expect(button('Play Paxos in a battle')).toBeVisible();
+  await look('end');
+});
