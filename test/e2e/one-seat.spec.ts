@@ -23,9 +23,9 @@ test('a student fails to sell the seat twice, stalls the sale, and only then rea
   await look('start');
 
   await play('d11 d12');
-  await button('Lose').click();
+  await button('Tap loses').click();
   await button('Lose accept #1 Alice from Alice’s server to replica 3').click();
-  await button('Deliver').click();
+  await button('Tap delivers').click();
   await play('d11 d12 c01');
   await expect(page.locator('[data-seat=P1]')).toContainText('It’s yours, Alice');
   await expect(line).toContainText('Replica 1 is down, but two are a majority.');

@@ -4,26 +4,32 @@ import type { BoardScene } from './scene.ts';
 
 type Rows = Pick<BoardScene, 'rows' | 'targets' | 'near'>;
 
-const ROW = 46;
+/** Beneath the far camps' power buttons, the rows are as close as they may be, so each needs room for its badge too. */
+const rowHeight = ({ targets }: Rows): number => (targets === 'far' ? 54 : 46);
 /** The heights of a camp's power buttons, and of the part of each hill that a letter may not cover. */
 const POWERS = 35;
 const FAR_HILL = 17;
 const NEAR_HILL = 33;
 
-export function minValleyHeight({ rows, targets }: Rows): number {
-  return (targets === undefined ? FAR_HILL : POWERS) + rows * ROW + (targets === 'all' ? POWERS : NEAR_HILL);
+export function minValleyHeight(scene: Rows): number {
+  const { rows, targets } = scene;
+  return (
+    (targets === undefined ? FAR_HILL : POWERS) + rows * rowHeight(scene) + (targets === 'all' ? POWERS : NEAR_HILL)
+  );
 }
 
 /** `inset`: how far the power buttons extend into the valley. `progress`: each row's place on a road from the near edge. */
-export function layOutLetterRows({ rows, targets, near }: Rows, height: number): { inset: number; progress: number[] } {
+export function layOutLetterRows(scene: Rows, height: number): { inset: number; progress: number[] } {
+  const { rows, targets, near } = scene;
+  const pitch = rowHeight(scene);
   const ridge = hillDepthOf({ height });
   const road = height - 2 * ridge;
-  const spareAbove = (y: number, taken: number): number => Math.max(0, y - taken - (rows - 0.5) * ROW);
+  const spareAbove = (y: number, taken: number): number => Math.max(0, y - taken - (rows - 0.5) * pitch);
   const inLanes = height - ridge - fanOutFraction({ near, height }) * road;
-  const last = targets === 'all' ? Math.min(inLanes, height - POWERS - ROW / 2) : inLanes;
+  const last = targets === 'all' ? Math.min(inLanes, height - POWERS - pitch / 2) : inLanes;
   const inset = Math.min(ridge - 8, spareAbove(last, POWERS));
   const top = targets === undefined ? ridge - 6 : inset + POWERS;
-  const step = ROW + spareAbove(last, top) / (rows - 0.6);
+  const step = pitch + spareAbove(last, top) / (rows - 0.6);
   const progress = Array.from({ length: rows }, (_, row) => (height - ridge - last + (rows - 1 - row) * step) / road);
   return { inset, progress };
 }

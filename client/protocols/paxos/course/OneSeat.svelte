@@ -13,6 +13,8 @@
     STALL_ROUNDS,
   } from '../../../../shared/protocols/paxos/puzzles/sale.ts';
   import { keepPageState } from '../../../learning/course/keep-place.svelte.ts';
+  import NetworkPicture from '../../../learning/course/NetworkPicture.svelte';
+  import { broadcast } from '../../../learning/course/opening-messages.ts';
   import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
   import PlayButton from '../../../learning/lessons/PlayButton.svelte';
   import { progress } from '../../../learning/progress/progress.svelte.ts';
@@ -29,10 +31,12 @@
 
   let stage = $state<'sell' | 'stall' | 'end'>('sell');
   let ids = $state.raw<readonly string[]>([]);
+  /** The customer who got the seat in the first stage. */
+  let buyer = $state(1);
   let tap = $state<Tap>('deliver');
   keepPageState('one-seat', {
-    read: () => ({ stage, ids }),
-    restore: (place) => ({ stage, ids } = place),
+    read: () => ({ stage, ids, buyer }),
+    restore: (place) => ({ stage, ids, buyer } = place),
     isAtEnd: () => stage === 'end',
   });
 
@@ -55,7 +59,6 @@
       return { heading: m.puzzle_task({ task }), words: line(m.sale_stall_how()) };
     }
     if (!isOver) return { heading: m.puzzle_task({ task: m.sale_task() }), words: line(m.sale_brief()) };
-    const buyer = buyerKnownTo(setup, position, 1) ?? 1;
     const other = SERVERS.find((server) => server !== buyer) ?? 2;
     const names = { buyer: customerName(buyer), other: customerName(other) };
     return { heading: m.sale_once_heading(names), words: m.sale_once(names) };
@@ -63,6 +66,7 @@
 
   function play(id: string): void {
     if (SALE.legalMove(setup, position, id) !== undefined) ids = [...ids, id];
+    if (stage === 'sell') buyer = buyerKnownTo(setup, position, 1) ?? buyer;
   }
 
   function begin(next: typeof stage): void {
@@ -74,11 +78,17 @@
 
 <h1 class="hidden">{m.course_item_one_seat()}</h1>
 {#if stage === 'end'}
-  <Screen heading={m.sale_end_heading()}>
-    <p>{m.sale_end()}</p>
+  <Screen heading={m.sale_end_heading()} isFitted>
+    {#snippet picture()}
+      <div class="picture"><NetworkPicture messages={broadcast(buyer, customerName(buyer), () => 'delivered')} /></div>
+    {/snippet}
     <p>{m.sale_uses()}</p>
-    <PlayButton seat="P1" settings={() => friendsSettings(outline)}><Icon name="play" />{m.sale_play()}</PlayButton>
-    {#snippet actions()}<NextInCourse after="one-seat" primary={false} />{/snippet}
+    {#snippet actions()}
+      <div class="onward stack-1">
+        <PlayButton seat="P1" settings={() => friendsSettings(outline)}><Icon name="play" />{m.sale_play()}</PlayButton>
+        <NextInCourse after="one-seat" primary={false} />
+      </div>
+    {/snippet}
   </Screen>
 {:else}
   <Screen
@@ -131,7 +141,25 @@
     border-radius: 0 var(--r-control) var(--r-control) 0;
   }
   .taps > [aria-pressed='true'] {
-    background: var(--action);
-    color: var(--paper);
+    background: var(--sunk);
+    box-shadow: inset 0 0 0 2px var(--ink);
+  }
+  .taps > [aria-pressed='false'] {
+    color: var(--ink-2);
+    font-weight: 400;
+  }
+  .picture {
+    display: grid;
+    place-items: center;
+    container-type: size;
+  }
+  .picture > :global(*) {
+    width: min(100cqw - 2rem, 108cqh);
+  }
+  .onward {
+    flex: 1;
+  }
+  .onward :global(.button) {
+    min-height: var(--touch);
   }
 </style>

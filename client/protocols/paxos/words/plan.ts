@@ -21,7 +21,9 @@ export interface PaxosPlanLine {
   readonly gap?: Gap;
 }
 
-type Words<Field extends Exclude<keyof Plan, 'raise' | 'mixesNumbers'>> = Readonly<Record<NonNullable<Plan[Field]>, () => string>>;
+type Words<Field extends Exclude<keyof Plan, 'raise' | 'mixesNumbers'>> = Readonly<
+  Record<NonNullable<Plan[Field]>, () => string>
+>;
 
 const NUMBER: Words<'numbers'> = {
   own: m.pseudocode_number,

@@ -9,6 +9,9 @@ import { generalIn, officerIn, opening, type Move, type Position, type Setup } f
  * replies than before to propose, its extra prepares are delivered, first to the generals who have something to report.
  */
 export function replayAttack(original: Challenge, attack: readonly Move[], repaired: Setup): Rematch<Position> {
+  // An attack begins with its prologue, in which every officer may act.
+  const { only: _, ...everyone } = repaired.cast;
+  const unrestricted = { ...repaired, cast: everyone };
   let position = opening(repaired);
   const positions = [position];
   let turnsAt: number | undefined;
@@ -18,7 +21,7 @@ export function replayAttack(original: Challenge, attack: readonly Move[], repai
     if (original.goal.kind === 'deadlock' && position.chosen.length > 0) break;
     const { move, request } = before.last;
     const attempt = (next: Move): void => {
-      if (legalMove(repaired, position, moveId(next)) === undefined) return;
+      if (legalMove(unrestricted, position, moveId(next)) === undefined) return;
       position = play(repaired, position, next);
       positions.push(position);
       if (differs(before, position)) turnsAt ??= positions.length - 1;

@@ -49,25 +49,32 @@ function finished(setup, from) {
 
 const buyersIn = (setup, position) => new Set(SERVERS.flatMap((one) => buyerKnownTo(setup, position, one) ?? []));
 
-describe.each([{}, { accept: 'exactly' }, { accept: 'exactly', raise: 'no' }])('with the textbook’s rules and %j', (changes) => {
-  const setup = setupOf(changes);
+describe.each([{}, { accept: 'exactly' }, { accept: 'exactly', raise: 'no' }])(
+  'with the textbook’s rules and %j',
+  (changes) => {
+    const setup = setupOf(changes);
 
-  it('no sequence of moves sells the seat twice, and the sale can always be completed', () => {
-    const buyers = new Set();
-    for (let seed = 0; seed < GAMES; seed += 1) {
-      const positions = randomGame(setup, seed);
-      const end = finished(setup, positions.at(-1));
-      expect([isSettled(setup, end), timesChosen(end).length, buyersIn(setup, end).size], `${seed}`).toEqual([true, 1, 1]);
-      buyers.add(buyerKnownTo(setup, end, 1));
-    }
-    expect(buyers.size).toBe(2);
-  });
+    it('no sequence of moves sells the seat twice, and the sale can always be completed', () => {
+      const buyers = new Set();
+      for (let seed = 0; seed < GAMES; seed += 1) {
+        const positions = randomGame(setup, seed);
+        const end = finished(setup, positions.at(-1));
+        expect([isSettled(setup, end), timesChosen(end).length, buyersIn(setup, end).size], `${seed}`).toEqual([
+          true,
+          1,
+          1,
+        ]);
+        buyers.add(buyerKnownTo(setup, end, 1));
+      }
+      expect(buyers.size).toBe(2);
+    });
 
-  it('the servers can stall the sale by overtaking each other', () => {
-    const ids = [...STALL_HEAD_START, 'd21', 'd22', 'd11', 's10', 'd11', 'd12'];
-    expect([isStalled(after(setup, ids)), isStalled(after(setup, [...ids, 'd21']))]).toEqual([false, true]);
-  });
-});
+    it('the servers can stall the sale by overtaking each other', () => {
+      const ids = [...STALL_HEAD_START, 'd21', 'd22', 'd11', 's10', 'd11', 'd12'];
+      expect([isStalled(after(setup, ids)), isStalled(after(setup, [...ids, 'd21']))]).toEqual([false, true]);
+    });
+  },
+);
 
 it.each([{ store: 'memory' }, { value: 'own' }])('the same games do sell the seat twice with the flaw %j', (flaw) => {
   const setup = setupOf(flaw);
