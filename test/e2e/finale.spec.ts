@@ -89,12 +89,12 @@ test('a student fills in a blank protocol design, and repairs it until the red a
   await page.goto('/course/assemble');
   await expect(page.getByText(/^Never choose two different attack times/)).toBeVisible();
   await picture('workshop', page);
-  await press('9 blanks left');
-  await press(/^the same, for all/, /^every general/, /^one per sender, this/, /^the highest-numbered/);
+  await press('7 blanks left');
+  await press(/^the same, for all/, /^every general/, /^the highest-numbered/);
   await check(page, 'the workshop');
 
   await page.reload();
-  await press(/^Report/, /and its number$/, /exactly n$/, /^keep your promise/, /^put it all/, /^a majority/);
+  await press(/^Report/, /and its number$/, /exactly n$/, /^put it all/, /^a majority/);
   await press('Face the red army');
   await expect(page.getByText('Two officers both used #1')).toBeVisible();
   await press('Repair the plan', 'Hint');
@@ -106,7 +106,7 @@ test('a student fills in a blank protocol design, and repairs it until the red a
   await expect(page.getByText('waits forever')).toBeVisible();
   await press('Repair the plan', /^Wait for replies/, /^a majority/);
   await press('Face the red army', 'Now cut off a general', 'Skip to the result', 'Take the victory');
-  for (const text of ['You have built Paxos', 'sell it twice', 'Spanner', 'Play Paxos in a battle'])
+  for (const text of ['You have built Paxos', 'The last seat, again'])
     await expect(page.getByText(text)).toBeInViewport({ ratio: 1 });
   await check(page, 'the victory');
   await press('Your plan');
@@ -114,6 +114,6 @@ test('a student fills in a blank protocol design, and repairs it until the red a
   await page.keyboard.press('Escape');
   const { items } = JSON.parse((await page.evaluate(() => localStorage.getItem('progress'))) ?? '');
   expect(items.workshop.stars).toEqual({ solved: true, par: true, unaided: false });
-  await press('Play Paxos in a battle');
-  await expect(page.locator('.seat .desk')).toBeVisible();
+  await activate(page, page.getByRole('link', { name: 'Next: The last seat, again' }));
+  await expect(page.getByRole('heading', { name: 'Goal: sell the seat twice' })).toBeVisible();
 });

@@ -50,6 +50,9 @@ test('a student fails to sell the seat twice, stalls the sale, and only then rea
   await expect(line).toContainText('elect one as leader');
   await look('stalled');
   await button('Continue').click();
-  await expect(button('Play Paxos in a battle')).toBeVisible();
+  for (const text of ['You saved the seat', 'Spanner', 'Play Paxos in a battle'])
+    await expect(page.getByText(text)).toBeInViewport({ ratio: 1 });
   await look('end');
+  await button('Play Paxos in a battle').click();
+  await expect(page.locator('.seat .desk')).toBeVisible();
 });

@@ -16,13 +16,15 @@ const solutionOf = (id: PuzzleId): readonly string[] =>
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 
 async function move(page: Page, ids: readonly string[] | string): Promise<void> {
-  for (const id of typeof ids === 'string' ? ids.split(' ') : ids) await page.locator(`[data-move=${id}]`).click();
+  for (const id of typeof ids === 'string' ? ids.split(' ') : ids) await page.locator(`[data-move="${id}"]`).click();
 }
 
 async function repair(page: Page, id: PuzzleId): Promise<void> {
   await button(page, 'Repair the plan').click();
   if (id === 'no-report') return move(page, 'ask adopt');
   if (id === 'no-promise') return move(page, 'refuse lower');
+  if (id === 'same-number') return move(page, 'same');
+  if (id === 'first-report') await move(page, 'newer');
   await page.locator(`[data-choice=${PUZZLES[id].flaw.right}]`).click();
   await page.locator('[data-guess]').first().click();
 }
@@ -263,6 +265,68 @@ test('on a small phone, a letter’s badge doesn’t overlap its title', async (
   expect(badge.y + badge.height).toBeLessThanOrEqual(title.y + 1);
 });
 
+/** The pairs of envelopes, badges and power buttons that overlap. A badge belongs on its own envelope. */
+function overlappingPieces(page: Page): Promise<readonly string[]> {
+  return page.locator('.envelope, .envelope > .badge, .powers button').evaluateAll((pieces) => {
+    const nameOf = (piece: Element): string => piece.textContent.trim() || `badge of ${nameOf(piece.parentElement)}`;
+    return pieces.flatMap((one, at) =>
+      pieces.slice(at + 1).flatMap((other) => {
+        const a = one.getBoundingClientRect();
+        const b = other.getBoundingClientRect();
+        const overlaps = a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+        return overlaps && !one.contains(other) ? [`${nameOf(one)} and ${nameOf(other)}`] : [];
+      }),
+    );
+  });
+}
+
+for (const width of [390, 360]) {
+  test(`at ${width} px, no envelopes, badges or Raid buttons of the Paxos puzzle overlap, and its controls stay in view`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height: 664 });
+    await page.goto('/puzzles/paxos');
+    await button(page, 'Attack this plan').click();
+    for (const moves of ['d31', 'd32', 'd11 s10']) {
+      await expect
+        .configure({ soft: true })
+        .poll(() => overlappingPieces(page), `before ${moves}`)
+        .toEqual([]);
+      await move(page, moves);
+      await expect.soft(page.getByRole('heading', { name: /^Goal/ })).toBeInViewport({ ratio: 1 });
+      for (const control of await page.locator('.actions .button, .powers button').all())
+        await expect.soft(control).toBeInViewport({ ratio: 1 });
+      expect.soft(await page.evaluate(() => document.documentElement.scrollHeight), `after ${moves}`).toBe(664);
+    }
+    await expect.poll(() => overlappingPieces(page)).toEqual([]);
+  });
+
+  test(`at ${width} px, the word “announce” clears its envelope’s edges and badge`, async ({ page }) => {
+    await page.setViewportSize({ width, height: 664 });
+    await page.goto('/course/who-knows');
+    await move(page, '3 2 answer 3 2 P1 answer 3 2 P2 answer 3 2');
+    const letters = page.locator('.envelope', { hasText: 'announce' });
+    await expect(letters.first()).toBeVisible();
+    for (const letter of await letters.all()) {
+      const edge = await letter.boundingBox();
+      const badge = await letter.locator('.badge').boundingBox();
+      const word = await letter.locator('b').evaluate((title) => {
+        const range = document.createRange();
+        range.selectNodeContents(title);
+        const { left, right, top } = range.getBoundingClientRect();
+        // The text's box is as high as the font's tallest glyph, so measure where this word's ink begins.
+        const canvas = document.createElement('canvas').getContext('2d');
+        const { fontWeight, fontSize, fontFamily } = getComputedStyle(title);
+        canvas.font = `${fontWeight} ${fontSize} ${fontFamily}`;
+        const { fontBoundingBoxAscent, actualBoundingBoxAscent } = canvas.measureText('announce');
+        return { left, right, top: top + fontBoundingBoxAscent - actualBoundingBoxAscent };
+      });
+      expect(Math.min(word.left - edge.x, edge.x + edge.width - word.right)).toBeGreaterThanOrEqual(4);
+      expect(word.top - (badge.y + badge.height)).toBeGreaterThanOrEqual(2);
+    }
+  });
+}
+
 test('a reply travels back to its officer, and the focus moves to the next letter', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.clock.install();
@@ -291,7 +355,7 @@ test('the two-phase commit puzzle leave-after-yes is solved, its repair shows bl
   await check(page, 'commit-board');
   await move(page, 't1');
   await button(page, 'Hint').click();
-  await expect(page.getByText('The plan survives this attack.')).toBeVisible();
+  await expect(page.getByText('You can’t win from here, so go back.')).toBeVisible();
   await button(page, 'Go back 1 move').click();
   await move(page, 'd2 d3 v1 v2 v3 d1 r0 r1 t2');
   await expect(page.getByText('At dawn, army 1 attacks, army 2 goes home and army 3')).toBeAttached();

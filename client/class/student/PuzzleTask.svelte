@@ -7,7 +7,7 @@
   import type { Failure } from '../../platform/net/retry-when-busy.ts';
   import AttackScreen from '../../learning/puzzles/AttackScreen.svelte';
   import { PuzzleAttack } from '../../learning/puzzles/attempt.svelte.ts';
-  import { attackedLineOf, type PuzzleKit } from '../../learning/puzzles/kit.ts';
+  import type { PuzzleKit } from '../../learning/puzzles/kit.ts';
   import Note from '../../learning/puzzles/Note.svelte';
   import Screen from '../../learning/puzzles/Screen.svelte';
   import { PuzzleSearch } from '../../learning/puzzles/search.svelte.ts';
@@ -91,7 +91,6 @@
 {#if begun}
   <AttackScreen
     {attempt}
-    rule={attackedLineOf(kit, puzzle)}
     task={kit.taskWords(id, attempt.position)}
     intro={kit.howWords()}
     firstHint={words.hint}

@@ -4,7 +4,6 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import type { EarnedStars } from '../progress/stored-progress.ts';
   import { playableProtocols } from '../../protocol.ts';
-  import { changedPlanLines } from '../../ui/parts/plan-sections.ts';
   import InstructorHint from '../../ui/parts/InstructorHint.svelte';
   import { useSentHint } from '../../ui/parts/sent-hint.ts';
   import type { PuzzleAttack } from './attempt.svelte.ts';
@@ -155,7 +154,6 @@
       plan,
       active: attacked === undefined ? [] : [attacked],
       faulty: isWon && won.faulty ? [won.faulty] : [],
-      added: isWon ? changedPlanLines(kit.planOf(challenge, positions.slice(0, -1)), plan) : [],
     }}
   >
     <div class="line breaks" role="status">

@@ -40,10 +40,6 @@
 
   /** True once the student has been through a discovery that leads to a choice of repairs. */
   let hasDiscovered = $state(false);
-
-  $effect(() => {
-    if (flaw === null && stage === 'attack' && attempt.isWon) run.markDone();
-  });
 </script>
 
 {#snippet repair()}
@@ -83,11 +79,8 @@
   >
     {#snippet onward()}
       <button class="button" onclick={() => run.begin()}>{m.puzzle_restart()}</button>
-      {#if flaw === null}<NextInCourse after={id} />
-      {:else}
-        {#if !kit.hidesReplay?.(puzzle)}<ReplayLink {attempt} id="puzzle-{id}" title={puzzleTitle(id)} />{/if}
-        {@render repair()}
-      {/if}
+      {#if !kit.hidesReplay?.(puzzle)}<ReplayLink {attempt} id="puzzle-{id}" title={puzzleTitle(id)} />{/if}
+      {@render repair()}
     {/snippet}
   </AttackScreen>
 {:else if stage === 'choose' && Discovery && flaw?.repairs.length === 1}
@@ -102,6 +95,6 @@
   <RepairTrial {run} repair={stage.repair} />
 {:else if stage === 'interlude' && run.Interlude !== undefined}
   <run.Interlude><NextInCourse after={id} /></run.Interlude>
-{:else}
-  <PuzzleSummary {run} />
+{:else if flaw !== null}
+  <PuzzleSummary {run} {flaw} />
 {/if}

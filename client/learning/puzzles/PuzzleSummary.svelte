@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { PlanFlaw } from '../../../shared/learning/puzzles/part.ts';
   import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { isFromExam } from '../lessons/from-exam.ts';
@@ -10,17 +11,13 @@
   import ReplayLink from './ReplayLink.svelte';
 
   /** What a puzzle teaches: the attack, stopped where the repair defeats it, and the takeaway. */
-  let { run }: { run: PuzzleRun } = $props();
+  let { run, flaw }: { run: PuzzleRun; flaw: PlanFlaw } = $props();
 
   const uid = $props.id();
-  const { kit, id, puzzle, attempt } = $derived(run);
+  const { kit, id, attempt } = $derived(run);
   const words = $derived(kit.puzzleWords(id));
-  const film = $derived.by(() => {
-    if (puzzle.flaw !== null) return run.trial(puzzle.flaw.right);
-    const positions = kit.model.positionsOf(puzzle, run.attack);
-    return { challenge: puzzle, added: [], positions, attackEnds: Infinity, stopAt: positions.length - 1 };
-  });
-  const guess = $derived(puzzle.flaw === null ? undefined : run.guess(puzzle.flaw.right));
+  const film = $derived(run.trial(flaw.right));
+  const guess = $derived(run.guess(flaw.right));
 </script>
 
 {#snippet verdict()}{words.takeaway}{/snippet}
@@ -30,9 +27,7 @@
     <button class="button square" popovertarget="{uid}-more" aria-label={m.puzzle_more()}><Icon name="menu" /></button>
     <div class="more floating stack-2" id="{uid}-more" popover>
       <button class="button" onclick={() => run.begin()}>{m.puzzle_again()}</button>
-      {#if puzzle.flaw !== null}
-        <button class="button" onclick={() => (run.stage = 'choose')}>{m.puzzle_other_repairs()}</button>
-      {/if}
+      <button class="button" onclick={() => (run.stage = 'choose')}>{m.puzzle_other_repairs()}</button>
       {#if attempt.isWon}<ReplayLink {attempt} id="puzzle-{id}" title={puzzleTitle(id)} />{/if}
     </div>
   {/if}

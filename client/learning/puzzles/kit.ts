@@ -1,6 +1,6 @@
 import type { Component, Snippet } from 'svelte';
 import type { SessionRecord } from '../../../shared/engine/game/record.ts';
-import type { Model, Puzzle, Types } from '../../../shared/learning/puzzles/part.ts';
+import type { Model, Types } from '../../../shared/learning/puzzles/part.ts';
 import type { PlanSection } from '../../ui/parts/plan-sections.ts';
 import type { ChosenNews, OwnScene, BoardScene } from './scene.ts';
 
@@ -26,18 +26,16 @@ export interface PuzzleWords {
   readonly takeaway: string;
 }
 
-/** Only a puzzle with a choice of repairs has a `question`, and one without a win has no `hint`. */
+/** Only a puzzle with a choice of repairs has a `question`, and one without a win has no `hint` or `why`. */
 export function puzzleWordsIn(textOf: (part: string) => string | undefined): PuzzleWords {
-  const takeaway = textOf('takeaway') ?? '';
   return {
     brief: textOf('brief') ?? '',
     headStart: textOf('head-start'),
     hint: textOf('hint') ?? '',
-    // With nothing to repair, the win itself leads to the takeaway.
-    why: textOf('why') ?? takeaway,
+    why: textOf('why') ?? '',
     question: textOf('question') ?? '',
     earned: textOf('earned') ?? '',
-    takeaway,
+    takeaway: textOf('takeaway') ?? '',
   };
 }
 
@@ -97,8 +95,6 @@ export interface PuzzleKit<T extends Types = Types> {
   /** Why a game can't be won. Its last position is the first lost one, and the board shows `now`. */
   readonly lossWords: (challenge: T['challenge'], positions: readonly T['position'][], now: T['position']) => string;
 
-  /** The line of the plan that a puzzle without a flaw puts to the test. */
-  readonly testedLine?: string;
   /** The ids of the opening moves that the course makes for the student. */
   readonly headStart?: (id: string) => readonly string[] | undefined;
   /** A remark that replaces the description of the last move. `unaided`: the student gets no hints. */
@@ -123,5 +119,3 @@ export interface PuzzleKit<T extends Types = Types> {
   /** The screen for a puzzle that can't be won. It replaces all the stages. */
   readonly Impossible?: Component<{ kit: PuzzleKit<T> }>;
 }
-
-export const attackedLineOf = (kit: PuzzleKit, { flaw }: Puzzle): string | undefined => flaw?.line ?? kit.testedLine;

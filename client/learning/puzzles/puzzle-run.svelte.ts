@@ -12,7 +12,7 @@ import { progress } from '../progress/progress.svelte.ts';
 import { keepSolution } from '../progress/solutions.ts';
 import { changedPlanLines } from '../../ui/parts/plan-sections.ts';
 import { PuzzleAttack } from './attempt.svelte.ts';
-import { attackedLineOf, type PuzzleKit, type MovePrediction } from './kit.ts';
+import type { PuzzleKit, MovePrediction } from './kit.ts';
 
 /** The stage in which a repair awaits the student's prediction, or a wrong repair is shown to fail. */
 interface Repairing {
@@ -77,7 +77,7 @@ export class PuzzleRun {
   }
 
   get rule(): string | undefined {
-    return attackedLineOf(this.kit, this.puzzle);
+    return this.puzzle.flaw?.line;
   }
 
   get isRepaired(): boolean {

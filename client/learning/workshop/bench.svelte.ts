@@ -11,7 +11,7 @@ import {
   type WorkshopTask,
   type WorkshopKit,
 } from './kit.ts';
-import { blankSavedWork, parseSavedWork, savedWorkKey, type DesignFault, type SavedWork } from './stored-work.ts';
+import { blankSavedWork, parseSavedWork, type DesignFault, type SavedWork } from './stored-work.ts';
 
 export class Workbench<T extends Types, D extends Design> {
   readonly #kit: WorkshopKit<T, D>;
@@ -25,7 +25,7 @@ export class Workbench<T extends Types, D extends Design> {
 
   constructor(kit: WorkshopKit<T, D>, id: string, task: WorkshopTask, isDone: boolean) {
     this.#kit = kit;
-    this.#key = savedWorkKey(id);
+    this.#key = `workshop:${id}`;
     this.#task = task;
     const stored = recall(this.#key) ?? '';
     const work =

@@ -21,8 +21,6 @@ const WORK = v.object({
 });
 export type SavedWork = Readonly<Omit<v.InferOutput<typeof WORK>, 'draft'> & { draft: Design }>;
 
-export const savedWorkKey = (id: string): string => `workshop:${id}`;
-
 export function blankSavedWork(): SavedWork {
   const seed = String(Math.random());
   return { seed, draft: {}, hinted: [], isAided: false, battles: 0, faced: null, defeat: null, isWon: false };

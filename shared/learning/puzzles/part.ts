@@ -60,7 +60,7 @@ export interface PlanFlaw<Line extends string = string, Repair extends string = 
 }
 
 export type Puzzle<T extends Types = Types> = T['challenge'] & {
-  /** Null if the plan is sound, so that there is nothing to repair. */
+  /** Null if the plan is sound, which makes the puzzle impossible. */
   readonly flaw: PlanFlaw | null;
   /** The goal is out of reach, and the student plays until they are convinced. */
   readonly isImpossible?: boolean;

@@ -64,6 +64,7 @@ export const outline = {
     'one-reply': 'minority-is-enough',
     'no-promise': 'lower-may-be-accepted',
     'first-report': 'first-delivered',
+    'same-number': 'numbers-add-up',
     'paxos-stall': 'always-terminates',
     'memory-only': 'memory-is-enough',
     'count-copies': 'duplicates-count',

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ShownAttempt } from '../../../../shared/class/model/puzzle-attempts.ts';
-  import { attackedLineOf, type PuzzleKit } from '../../../learning/puzzles/kit.ts';
+  import type { PuzzleKit } from '../../../learning/puzzles/kit.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import SceneBoard from '../../../learning/puzzles/SceneBoard.svelte';
   import PlanCard from '../../../ui/parts/PlanCard.svelte';
@@ -20,7 +20,7 @@
     <p>{sentences([m.puzzle_goal(), kit.taskWords(id)])}</p>
   </header>
   <Fitted reflows>
-    <PlanCard plan={kit.planOf(puzzle, positions)} active={[attackedLineOf(kit, puzzle) ?? '']} folded={false} />
+    <PlanCard plan={kit.planOf(puzzle, positions)} active={[puzzle.flaw?.line ?? '']} folded={false} />
   </Fitted>
   <Fitted reflows={false}><SceneBoard {scene} /></Fitted>
   <div class="caption" role="status">

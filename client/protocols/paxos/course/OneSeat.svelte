@@ -1,5 +1,6 @@
 <script lang="ts">
   import { friendsSettings } from '../../../../shared/engine/room/battle.ts';
+  import { readDesign } from '../../../../shared/learning/puzzles/workshop.ts';
   import { outline } from '../../../../shared/protocols/paxos/outline.ts';
   import { planOf } from '../../../../shared/protocols/paxos/puzzles/design.ts';
   import {
@@ -12,21 +13,26 @@
     STALL_HEAD_START,
     STALL_ROUNDS,
   } from '../../../../shared/protocols/paxos/puzzles/sale.ts';
+  import { workshop } from '../../../../shared/protocols/paxos/puzzles/workshop.ts';
   import { keepPageState } from '../../../learning/course/keep-place.svelte.ts';
   import NetworkPicture from '../../../learning/course/NetworkPicture.svelte';
   import { broadcast } from '../../../learning/course/opening-messages.ts';
   import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
   import PlayButton from '../../../learning/lessons/PlayButton.svelte';
   import { progress } from '../../../learning/progress/progress.svelte.ts';
+  import { solutionTo } from '../../../learning/progress/solutions.ts';
   import Screen from '../../../learning/puzzles/Screen.svelte';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { provideCast } from '../../../ui/parts/cast.ts';
   import Icon from '../../../ui/parts/Icon.svelte';
-  import { builtDesign } from '../workshop/built-design.ts';
   import { customerName, machineNames, saleMoveWords, saleScene, type Tap } from './one-seat.ts';
 
-  /** The course's opening again, under the student's own rules. They try to sell the seat twice, and then to stall the sale. */
-  const setup = saleUnder(planOf(builtDesign()));
+  /**
+   * The course's opening again, under the rules that won the workshop, or else the textbook's. The student tries to sell the
+   * seat twice, and then to stall the sale.
+   */
+  const { design } = readDesign(workshop, solutionTo('workshop') ?? '');
+  const setup = saleUnder(planOf(design));
   provideCast(() => ({}), machineNames);
 
   let stage = $state<'sell' | 'stall' | 'end'>('sell');

@@ -86,7 +86,6 @@ const kit: PuzzleKit<Types> = {
   powerWords,
   turnWords,
   lossWords,
-  testedLine: 'chosen',
   headStart: (id) => HEAD_STARTS[id],
   remark,
   isAboutProgress: ({ goal }) => goal.kind !== 'split',

@@ -32,8 +32,9 @@ async function open(Page, id: string) {
 
 test.each([
   ['replicas', CoursePage, '1 of 12 · Paxos'],
-  ['exam', CoursePage, '2 of 9 · Extras · The finished Paxos'],
-  ['workshop', CoursePage, '12 of 12 · Paxos'],
+  ['exam', CoursePage, '2 of 10 · Extras · The finished Paxos'],
+  ['workshop', CoursePage, '11 of 12 · Paxos'],
+  ['one-seat', CoursePage, '12 of 12 · Paxos'],
   ['no-promise', PuzzlePage, '6 of 12 · Paxos'],
   ['crossing', LessonPage, '2 of 2 · The story'],
   ['one-officer', LessonPage, '2 of 4 · Extras · Promises and reports'],

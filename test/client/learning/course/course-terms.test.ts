@@ -2,11 +2,11 @@
 import { cleanup, paxos, render, twoPhaseCommit } from '../../support/render.ts';
 import { afterEach, describe, expect, test } from 'vitest';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
+import { WORKSHOP_TASKS } from '../../../../client/protocols/paxos/workshop/kit.ts';
 import GlossaryPage from '../../../../client/pages/GlossaryPage.svelte';
 import { readMessages } from '../../../../messages/catalogue.ts';
 import { FIRST_TRACK, trackWith, type Item } from '../../../../shared/learning/course/course.ts';
 import { ALL_LESSONS } from '../../../support/built-in-lessons.ts';
-import { shortestWin } from '../../../support/puzzles.ts';
 
 const en = readMessages('en');
 
@@ -23,6 +23,9 @@ const KEYS = {
   'replicated-log': 'log_',
   'no-report': 'blind_',
   'no-promise': 'stale_',
+  'first-report': 'silent_',
+  'same-number': 'mixed_',
+  'one-seat': 'sale_',
   paxos: 'siege_',
   exam: 'exam_',
   'side-by-side': 'compare_',
@@ -102,7 +105,6 @@ describe.each([
     ['an army has two seats', /Each has an officer, .* and a general/],
     ['a letter can be copied', /messages are lost, late or copied/],
     ['replies count once, in their own round', /count replies: one per general, and only for this round/],
-    ['accepting raises the promise', /Accepting #2 also promised #2, so .* overwrite/],
     ['a raid can reset an officer’s number', /Officers store their numbers too, or a raid would reset them/],
   ])('teaches that %s before the workshop tests it', (_, sentence) => {
     const before = items.slice(
@@ -122,32 +124,36 @@ describe.each([
   });
 });
 
+test('the workshop gives the rule that accepting raises the promise, which only an optional puzzle teaches', () => {
+  const teachers = read(ITEMS).filter(({ text }) => /Accepting #2 also promised #2, so .* overwrite/.test(text));
+  expect(teachers.map(({ id }) => id)).toEqual(['paxos']);
+  expect(WORKSHOP_TASKS.workshop.given).toContain('raise');
+});
+
 test('the rules shown in the Paxos puzzle are tagged “phase 1” and “phase 2”, as the course teaches', () => {
   const { puzzleKit: kit } = paxos;
   const tags = kit.planOf(kit.model.puzzle('paxos')).flatMap(({ lines }) => lines.map(({ term }) => term));
   expect(tags.filter((tag) => tag.startsWith('phase'))).toEqual(['phase 1', 'phase 2', 'phase 1', 'phase 2']);
 });
 
-test('the rules shown in puzzles say that acceptances need the same number only once “Almost chosen” is won', () => {
+test('the rules shown in puzzles say that acceptances need the same number only once “Almost chosen” is repaired', () => {
   language.choose('en');
   const { planOf, model } = paxos.puzzleKit;
-  const asks = (...game) => /(same|one) (number|proposal)/.test(planOf(...game).at(-1).lines[0].text);
+  const asks = (challenge) => /(same|one) (number|proposal)/.test(planOf(challenge).at(-1).lines[0].text);
   const ids = FIRST_TRACK.items
     .filter(({ kind, id }) => kind === 'puzzle' && !model.puzzle(id).isImpossible)
     .map(({ id }) => id);
   for (const [at, id] of ids.entries()) {
     const puzzle = model.puzzle(id);
-    for (const plan of [puzzle, ...(puzzle.flaw?.repairs ?? []).map((repair) => model.repaired(puzzle, repair))])
-      expect(asks(plan), id).toBe(at > ids.indexOf('same-number'));
+    expect(asks(puzzle), id).toBe(at > ids.indexOf('same-number'));
+    for (const repair of puzzle.flaw.repairs)
+      expect(asks(model.repaired(puzzle, repair)), id).toBe(at >= ids.indexOf('same-number'));
   }
-  const puzzle = model.puzzle('same-number');
-  const game = model.positionsOf(puzzle, [...puzzle.prologue, ...shortestWin(puzzle)]);
-  expect([asks(puzzle, game.slice(0, -1)), asks(puzzle, game)]).toEqual([false, true]);
 });
 
-test('the puzzle “Almost chosen” opens by asking whether acceptances under different numbers count as chosen', () => {
+test('the puzzle “Almost chosen” opens with an officer who takes acceptances under different numbers for chosen', () => {
   language.choose('en');
-  expect(puzzleTexts('same-number')[0]).toContain('Should that count as chosen?');
+  expect(puzzleTexts('same-number')[0]).toContain('sees two 06:00s, and calls that chosen');
 });
 
 test.each(['prepare', 'accept'])(

@@ -109,9 +109,9 @@ test('a Raft track finished before the workshop was added stays finished, and of
   expect(['raft-paper', 'raft-workshop'].map((id) => progress.isDone(id))).toEqual([true, false]);
 });
 
-test('Paxos’s core path ends with the memory-only puzzle, the puzzle of full Paxos, and the workshop', () => {
+test('Paxos’s core path ends with the memory-only puzzle, the workshop, and the last seat again', () => {
   const core = FIRST_TRACK.items.filter((item) => item.core).map(({ id }) => id);
-  expect(core.slice(-3)).toEqual(['memory-only', 'paxos', 'workshop']);
+  expect(core.slice(-3)).toEqual(['memory-only', 'workshop', 'one-seat']);
 });
 
 test('progress from 0.7.0 keeps its finished track, its finished replicated-log page and its exam score', () => {

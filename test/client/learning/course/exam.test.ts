@@ -198,7 +198,7 @@ describe('the page', () => {
       await answerRight(question);
     }
     expect(text()).toContain('You got 6 of 6 right.');
-    expect([...document.querySelectorAll('a')].at(-1)?.getAttribute('href')).toBe('/course/one-acceptance');
+    expect([...document.querySelectorAll('a')].at(-1)?.getAttribute('href')).toBe('/puzzles/paxos');
     await press('Take a new exam');
     expect(stored()).toMatchObject({ answers: [], submitted: false });
     expect(stored()?.seed).not.toBe(seed);

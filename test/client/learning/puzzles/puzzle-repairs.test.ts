@@ -14,6 +14,7 @@ import {
   protocolOfPuzzle,
   allPuzzles,
   shortestSolution,
+  solvesPuzzle,
   type PuzzleId,
 } from '../../../../shared/learning/puzzles/puzzles.ts';
 import { analyse, runSearch } from '../../../../shared/learning/puzzles/search.ts';
@@ -290,6 +291,7 @@ describe('predicting a repair’s effect before the attack is replayed', () => {
     '%s, %s: the student predicts “%s”, and only the replay reveals whether that was right',
     async (id, repair, option, mark) => {
       const { kit } = open(id, won(id));
+      if (id === 'first-report') await press('07:00');
       for (const next of [() => choose(repair), () => press(option), () => press('Skip to the result')]) {
         for (const spoiler of [mark, kit.puzzleWords(id).earned]) expect(text()).not.toContain(spoiler);
         await next();
@@ -465,6 +467,48 @@ test('the same-number puzzle offers the officer’s retry as its only first move
   expect([...document.querySelectorAll('[data-move]')].map((one) => one.getAttribute('data-move'))).toEqual(['s20']);
   await press('Hint');
   expect(text()).toContain('Keep it from hearing of #3.');
+});
+
+describe('the same-number puzzle’s repair', () => {
+  /** A solution as release 0.9.0 stored it, when the puzzle had no repair. */
+  const STORED = 's20.d21.d22.d21.d22';
+  const officer = () => document.querySelector('[data-seat=P3]').textContent;
+
+  test('leaves a solution from release 0.9.0 valid, in the browser and as homework', () => {
+    expect(solvesPuzzle(PROTOCOLS, 'same-number', STORED.split('.'))).toBe(true);
+    progress.finish('same-number');
+    expect(open('same-number', `attack ${STORED} `).attempt.isWon).toBe(true);
+    expect(progress.isDone('same-number')).toBe(true);
+  });
+
+  test('is chosen after officer 3 has attacked alone, and then the armies attack together', async () => {
+    vi.useFakeTimers();
+    open('same-number', '');
+    expect(officer()).toMatch(/counts\s*#1 06:00.*counts\s*#3 06:00.*“06:00 is chosen”/s);
+    await move(STORED.replaceAll('.', ' '));
+    expect(text()).toContain('army 2 attacks at 07:00 and army 3 attacks at 06:00');
+    await press('Repair the plan');
+    for (const name of ['Two accept it', 'Rewind again', 'All three accept it']) await press(name);
+    expect(progress.isDone('same-number')).toBe(false);
+
+    await press('Two accept one number');
+    expect(progress.isDone('same-number')).toBe(true);
+    expect(document.querySelector('.added').textContent).toContain('same number');
+    expect(officer()).not.toContain('06:00 is chosen');
+    await vi.advanceTimersByTimeAsync(60_000);
+    expect(text()).toMatch(/At dawn, [^.]*07:00/);
+    expect(text()).not.toContain('attacks at 06:00');
+  });
+});
+
+test('in the first-report puzzle, the student supposes that the silent general accepted before choosing a repair', async () => {
+  open('first-report', `choose ${shortestSolution(PROTOCOLS, 'first-report').join('.')} `);
+  expect(text()).toContain('General 3 is silent. Suppose it accepted #2 too.');
+  await press('06:00');
+  expect(text()).toContain('07:00 is chosen already');
+  expect(document.querySelector('[data-choice]')).toBeNull();
+  await press('07:00');
+  expect([document.querySelectorAll('[data-choice]').length, progress.isDone('first-report')]).toEqual([4, false]);
 });
 
 test('a note that replies come straight back appears only for the first prepare that the student delivers', async () => {

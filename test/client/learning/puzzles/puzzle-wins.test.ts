@@ -14,6 +14,7 @@ import { PuzzleSearch } from '../../../../client/learning/puzzles/search.svelte.
 import commitKit from '../../../../client/protocols/two-phase-commit/puzzles/kit.ts';
 import { writeRecord } from '../../../../shared/engine/game/record.ts';
 import { judgeText } from '../../../../shared/engine/judge/judge.ts';
+import { startPosition } from '../../../../shared/protocols/paxos/puzzles/challenge.ts';
 import { timesChosen } from '../../../../shared/protocols/paxos/puzzles/position.ts';
 import { PUZZLES } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
 import { allPuzzles } from '../../../../shared/learning/puzzles/puzzles.ts';
@@ -51,7 +52,9 @@ function attack(attempt: PuzzleAttack): void {
 // The search answers at once, without a worker.
 beforeEach(() => {
   vi.spyOn(PuzzleSearch.prototype, 'start').mockImplementation(function (this: PuzzleSearch, challenge, moves) {
-    this.result = finish(analyse(kit.model, challenge, kit.model.positionsOf(challenge, moves)));
+    this.result = finish(
+      analyse(kit.model, challenge, kit.model.positionsOf(challenge, moves, startPosition(challenge))),
+    );
     return () => this.stop();
   });
 });
@@ -263,28 +266,38 @@ describe('stars', () => {
   });
 });
 
+test('a student who asks for a hint in a dead end, goes back and then wins doesn’t get the no-hints star', async () => {
+  const attempt = after(PUZZLES['same-number'], 's20 d21 d23');
+  attack(attempt);
+  await press('Hint');
+  await press('Go back 1 move');
+  play(attempt, 'd22 d21 d22');
+  expect(attempt.stars(5)).toEqual({ solved: true, par: true, unaided: false });
+});
+
 describe('a puzzle position that can no longer be won', () => {
   const wayBack = () => screen.queryByRole('button', { name: /^Go back/ })?.textContent.trim();
   const move = (id) => fireEvent.click(document.querySelector(`[data-move=${id}]`));
 
   test('allows a few more moves, and then offers “Go back” until the position is winnable again', async () => {
-    attack(after(PUZZLES['first-report'], 's20 d21 d22'));
+    const attempt = after(PUZZLES['first-report'], 's20 d21 d22');
+    attack(attempt);
     await move('d21');
     expect(wayBack()).toBeUndefined();
     await move('d22');
     expect(wayBack()).toBe('Go back 3 moves');
     await press('Undo');
     await press('Go back 2 moves');
-    expect(wayBack()).toBeUndefined();
+    expect([wayBack(), attempt.isAided]).toEqual([undefined, false]);
   });
 
-  test('is explained at once by a hint, which is free', async () => {
+  test('is explained at once by a hint, which costs the no-hints star', async () => {
     const lost = after(PUZZLES['first-report'], 's20 d21 d22');
     attack(lost);
     await press('Hint');
-    expect(screen.getByText(/^The plan survives this attack/)).toBeTruthy();
+    expect(screen.getByText(/You can’t win from here, so go back\.$/)).toBeTruthy();
     await press('Go back 1 move');
-    expect([lost.moveIds, lost.isAided]).toEqual([['s20', 'd21'], false]);
+    expect([lost.moveIds, lost.isAided]).toEqual([['s20', 'd21'], true]);
   });
 
   test('offers “Go back” at once if the board already shows that the attack has failed', () => {
@@ -292,7 +305,7 @@ describe('a puzzle position that can no longer be won', () => {
     expect(wayBack()).toBe('Go back 1 move');
   });
 
-  test('after many tries a hint is highlighted and free, and a further one costs the no-hints star', async () => {
+  test('after many tries a hint is highlighted, and costs the no-hints star like any other', async () => {
     const attempt = after(PUZZLES['no-report'], 's10');
     attack(attempt);
     for (let tries = 0; tries < 24; tries += 1) {
@@ -300,11 +313,10 @@ describe('a puzzle position that can no longer be won', () => {
       await press('Undo');
     }
     expect(count('.actions .primary')).toBe(1);
-    await press('Hint');
     expect(attempt.isAided).toBe(false);
-    expect(count('.actions .primary')).toBe(0);
-    await fireEvent.click(screen.getByRole('button', { name: /Another hint|Show a move/ }));
+    await press('Hint');
     expect(attempt.isAided).toBe(true);
+    expect(count('.actions .primary')).toBe(0);
   });
 });
 

@@ -33,7 +33,7 @@ test.each(CHALLENGES)('%s: every move, hint and loss is described in a full sent
     }
     const { undo } = finish(analyse(model, challenge, positions));
     if (undo === null) continue;
-    expect(lossWords(challenge, positions.slice(0, positions.length - undo + 1))).toMatch(SENTENCE);
+    expect(lossWords(challenge, positions.slice(0, positions.length - undo + 1), positions.at(-1))).toMatch(SENTENCE);
   }
 });
 
@@ -48,7 +48,7 @@ describe('a failed attack is explained by the rule that stopped it', () => {
   ] as const)('%s after %s', (id, moves, words) => {
     const positions = positionsOf(PUZZLES[id], movesIn(PUZZLES[id], moves));
     expect(finish(analyse(model, PUZZLES[id], positions)).undo).toBe(1);
-    expect(lossWords(PUZZLES[id], positions)).toBe(words);
+    expect(lossWords(PUZZLES[id], positions, positions.at(-1))).toBe(words);
   });
 });
 

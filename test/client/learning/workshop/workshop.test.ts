@@ -55,15 +55,18 @@ const IDS = Object.keys(WORKSHOP_TASKS);
 const benchFor = (id, isDone = false) => new Workbench(kit, id, WORKSHOP_TASKS[id], isDone);
 
 function fill(bench, changes = {}) {
-  for (const line of bench.blanks) bench.write(line, { ...TEXTBOOK, ...changes }[line]);
+  for (const line of bench.blanks) bench.write(line, TEXTBOOK[line]);
+  for (const [line, choice] of Object.entries(changes)) bench.write(line, choice);
   return bench;
 }
 
 test.each(IDS)(
-  'the task %s starts with its editable rules blank, and every solution that its hints use survives attack',
+  'the task %s starts with all but its locked and given rules blank, and every solution that its hints use survives attack',
   (id) => {
-    const { locked, answers, down } = WORKSHOP_TASKS[id];
-    expect(benchFor(id).blanks).toEqual(Object.keys(CHOICES).filter((line) => !(line in locked)));
+    const { locked, given = [], answers, down } = WORKSHOP_TASKS[id];
+    expect(benchFor(id).blanks).toEqual(
+      Object.keys(CHOICES).filter((line) => !(line in locked) && !given.includes(line)),
+    );
     for (const changes of answers) expect(battle({ ...TEXTBOOK, ...locked, ...changes }, down)).toBeNull();
   },
 );
@@ -145,7 +148,7 @@ describe('reopening saved workshop work', () => {
     bench.write('value', 'own');
     bench.hint('store');
     expect(benchFor('workshop').work).toEqual(bench.work);
-    expect(benchFor('workshop').blanks).toHaveLength(7);
+    expect(benchFor('workshop').blanks).toHaveLength(5);
 
     fill(bench).face();
     bench.lose(battle(bench.design, 1));
@@ -188,16 +191,16 @@ describe('the workshop page', () => {
   test('shows the task and blank lines without giving answers away, and a pick fills one line', async () => {
     render(Workshop, { id: 'workshop' });
     screen.getByText(/^Never choose two different attack times/);
-    expect(blanks()).toHaveLength(9);
+    expect(blanks()).toHaveLength(7);
     expect(document.querySelector('.editor').textContent).not.toMatch(/majority|quorum|highest|notebook|storage/);
     await tap(button(/^Wait for replies/));
     expect(offered().map((choice) => choice.getAttribute('aria-current'))).toEqual([null, null, null]);
     await tap(button('one general'));
-    expect(document.activeElement).toBe(screen.getByRole('button', { name: /^Count/, expanded: true }));
+    expect(document.activeElement).toBe(screen.getByRole('button', { name: /^If times are reported/, expanded: true }));
     button('Wait for replies from one general');
     // The second half of a double tap.
     await fireEvent.click(offered()[0], { detail: 2 });
-    expect(blanks()).toHaveLength(8);
+    expect(blanks()).toHaveLength(6);
   });
 
   test('the right choice’s position in the list varies with the seed', async () => {
@@ -250,7 +253,7 @@ describe('the workshop page', () => {
     render(Workshop, { id: 'workshop' });
     await tap(button(/^Before you reply/));
     await tap(button('Hint'));
-    expect(blanks()).toHaveLength(8);
+    expect(blanks()).toHaveLength(6);
     await tap(button(/in your notebook.*From a hint/));
     await tap(button(/in your memory/));
     expect(screen.queryByText('From a hint')).toBeNull();
@@ -284,12 +287,12 @@ describe('the workshop page', () => {
     progress.finish('workshop', { stars: bench.stars });
     render(Workshop, { id: 'workshop' });
     expect(document.activeElement.textContent).toBe('You have built Paxos');
-    expect(document.querySelector('.victory').textContent).toMatch(/Spanner database.*Chubby lock.*Cassandra/);
+    expect(document.querySelector('.victory').textContent).not.toContain('Spanner');
     expect(screen.queryByText(/Lamport/)).toBeNull();
     await tap(button('Your plan'));
     screen.getByText(/Lamport’s paper “Paxos Made Simple”.*highest-numbered acceptance/);
     await tap(button('Start over'));
-    expect([blanks().length, progress.isDone('workshop')]).toEqual([9, true]);
+    expect([blanks().length, progress.isDone('workshop')]).toEqual([7, true]);
   });
 
   test('a search that found no attack reports its count of positions in a sentence', () => {

@@ -6,7 +6,6 @@ import { PuzzleSearch } from '../../../../client/learning/puzzles/search.svelte.
 import { tabStorage } from '../../../../client/platform/browser/storage.ts';
 import kit from '../../../../client/protocols/paxos/puzzles/kit.ts';
 import { Dice } from '../../../../shared/engine/game/dice.ts';
-import { FIRST_TRACK, trackProgressOf } from '../../../../shared/learning/course/course.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 
 // There is no worker here.
@@ -85,6 +84,18 @@ test.each(seedsFrom(1, 30))('whatever the red army does, the next proposal is 07
   expect(proposals.map(([, , time]) => time)).toEqual(['07:00']);
 });
 
-test('a student who finished the track before this page became a core item has nothing left to do', () => {
-  expect(trackProgressOf(FIRST_TRACK, (id) => id !== 'paxos').minutesLeft).toBe(0);
+test('the board stays playable beside Next once 07:00 is adopted, and says nothing of leaders', async () => {
+  const next = () => screen.queryByRole('link', { name: /^(Next|Still to do|Go to)/ });
+  open();
+  await press('Attack this plan');
+  expect(next()).toBeNull();
+  await play('d31 d32');
+  expect(textOf('.say')).toContain('07:00 again!');
+  for (const move of ['r02', 'd11', 's10', 'd31']) {
+    expect(next()).not.toBeNull();
+    expect(document.body.textContent).not.toMatch(/leader|stall/i);
+    await play(move);
+  }
+  expect(textOf('[data-seat=A1]')).toContain('#3 07:00');
+  expect(next()).not.toBeNull();
 });

@@ -50,7 +50,7 @@ describe('the course’s Next button', () => {
     expect(nextInCourse('side-by-side', doneOf(...COMMIT))).toMatchObject({ ...closed, next: { id: 'replicas' } });
     expect(nextInCourse('side-by-side', doneOf(...COMMIT, ...coreBefore('workshop'))).next.id).toBe('workshop');
     expect(nextInCourse('side-by-side', doneOf(...COMMIT, ...CORE, 'last-seat')).next.id).toBe('quiet-term');
-    expect(nextInCourse('side-by-side', (id) => findItem(id).core).next.id).toBe('replicated-log');
+    expect(nextInCourse('side-by-side', (id) => findItem(id)?.core === true).next.id).toBe('replicated-log');
     expect(nextInCourse('side-by-side', () => true)).toMatchObject({ ...closed, next: null });
   });
 
@@ -62,18 +62,14 @@ describe('the course’s Next button', () => {
     });
   });
 
-  test('reports each chapter of the core path as finished at its last item, and offers each story scene once', () => {
+  test('reports each chapter of the core path as finished at its last item', () => {
     const steps = CORE.map((id) => ({ id, ...nextInCourse(id, doneOf(...coreBefore(id), id)) }));
     expect(steps.flatMap(({ id, finished }) => (finished ? [[id, finished.chapter?.id ?? 'all']] : []))).toEqual([
       ['one-reply', 'choosing'],
       ['first-report', 'promises'],
       ['who-knows', 'knowing'],
       ['memory-only', 'systems'],
-      ['workshop', 'all'],
-    ]);
-    expect(steps.flatMap(({ id, scene }) => (scene === null ? [] : [[id, scene.id]]))).toEqual([
-      ['no-promise', 'one-after-another'],
-      ['first-report', 'crossing'],
+      ['one-seat', 'all'],
     ]);
     expect(steps.at(-1).next.id).toBe('replicated-log');
   });
@@ -106,13 +102,13 @@ describe('the course’s Next button', () => {
     });
   });
 
-  test('leads from a scene back to the core path that offered it, and otherwise to the other scene', () => {
+  test('leads from a scene back to the core path where it is listed, and otherwise to the other scene', () => {
     expect(nextInCourse('one-after-another', doneOf(...coreBefore('first-report'))).next.id).toBe('first-report');
     expect(nextInCourse('crossing', doneOf(...coreBefore('same-number'))).next.id).toBe('same-number');
     expect(nextInCourse('one-after-another', doneOf('replicas')).next.id).toBe('crossing');
   });
 
   test('offers nothing after a lesson that is not part of the course', () => {
-    expect(nextInCourse('saboteur', doneOf())).toMatchObject({ next: null, finished: null, scene: null, again: null });
+    expect(nextInCourse('saboteur', doneOf())).toMatchObject({ next: null, finished: null, again: null });
   });
 });
