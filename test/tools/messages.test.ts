@@ -247,12 +247,12 @@ const FAMILIES: readonly string[] = [
     .map((id) => `puzzle_${underscored(id)}_title`),
   ...Object.entries(PAXOS_PUZZLES).flatMap(([id, { goal, flaw, isImpossible }]) => [
     ...[
-      ...['brief', 'earned', 'takeaway'],
+      ...['brief', 'takeaway'],
       goal.kind !== 'stall' && 'task',
       !isImpossible && 'hint',
-      flaw && 'why',
-      // In these two, the student discovers the repair.
-      flaw && !['no-report', 'no-promise'].includes(id) && 'question',
+      ...(flaw ? ['why', 'earned'] : []),
+      // In these three, the student discovers the repair.
+      flaw && !['no-report', 'no-promise', 'same-number'].includes(id) && 'question',
       id === 'first-report' && 'head_start',
     ].flatMap((part) => (part ? [`puzzle_${underscored(id)}_${part}`] : [])),
     ...(flaw?.repairs ?? [])

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
   import { prefersReducedMotion, Tween } from 'svelte/motion';
+  import { MediaQuery } from 'svelte/reactivity';
   import type { Seat } from '../../../shared/engine/game/seats.ts';
   import Board from '../../ui/board/Board.svelte';
   import Charge from '../../ui/board/Charge.svelte';
@@ -36,8 +37,10 @@
 
   let board = $state<HTMLElement>();
   let height = $state(0);
-  const least = $derived(minValleyHeight(scene));
-  const rows = $derived(layOutLetterRows(scene, Math.max(height, least)));
+  const low = new MediaQuery('max-height: 500px');
+  const spacing = $derived({ ...scene, isLow: low.current });
+  const least = $derived(minValleyHeight(spacing));
+  const rows = $derived(layOutLetterRows(spacing, Math.max(height, least)));
   /** The red camp's position. It is between two camps' roads, so that no waiting letter covers it. */
   const redAt = $derived(Math.ceil(scene.far.length / 2) / scene.far.length);
 

@@ -2,10 +2,13 @@
 import { fanOutFraction, hillDepthOf } from '../../ui/board/layout.ts';
 import type { BoardScene } from './scene.ts';
 
-type Rows = Pick<BoardScene, 'rows' | 'targets' | 'near'>;
+type Rows = Pick<BoardScene, 'rows' | 'targets' | 'near'> & {
+  /** The window is as low as a phone on its side. */
+  readonly isLow: boolean;
+};
 
-/** Beneath the far camps' power buttons, the rows are as close as they may be, so each needs room for its badge too. */
-const rowHeight = ({ targets }: Rows): number => (targets === 'far' ? 54 : 46);
+/** Rows are tightest beneath the far camps' power buttons, so there each gets room for its badge, if the window has it. */
+const rowHeight = ({ targets, isLow }: Rows): number => (targets === 'far' && !isLow ? 54 : 46);
 /** The heights of a camp's power buttons, and of the part of each hill that a letter may not cover. */
 const POWERS = 35;
 const FAR_HILL = 17;
