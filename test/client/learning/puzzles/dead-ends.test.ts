@@ -9,7 +9,7 @@ import kit from '../../../../client/protocols/paxos/puzzles/kit.ts';
 import { analyse } from '../../../../shared/learning/puzzles/search.ts';
 import { generalRefuses, play, startRound } from '../../../../shared/protocols/paxos/puzzles/moves.ts';
 import { generalIn, officerIn, timesChosen } from '../../../../shared/protocols/paxos/puzzles/position.ts';
-import { PUZZLES } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
+import { HEAD_STARTS, PUZZLES } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
 import { finish, movesIn, randomMoves } from '../../../support/puzzles.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 
@@ -116,10 +116,12 @@ const LOSABLE = Object.entries(PUZZLES).filter(([id]) => id !== 'accept-everythi
 
 test.each(LOSABLE)(
   'in %s, the hint in a dead end is true after every further move, and says to go back',
-  async (_, puzzle) => {
+  async (id, puzzle) => {
+    const headStart = kit.model.movesNamed(puzzle, HEAD_STARTS[id] ?? []);
+    const begun = { ...puzzle, prologue: puzzle.prologue ?? headStart };
     let deadEnds = 0;
     for (const seed of seedsFrom(1, 60)) {
-      const moves = randomMoves(puzzle, seed, 12);
+      const moves = [...headStart, ...randomMoves(begun, seed, 12)];
       const undo = undoFor(new PuzzleAttack(kit, puzzle, moves)) ?? 0;
       for (let lostFor = 1; lostFor <= undo; lostFor += 1) {
         const game = new PuzzleAttack(kit, puzzle, moves.slice(0, moves.length - undo + lostFor));
