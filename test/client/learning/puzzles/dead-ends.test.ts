@@ -122,14 +122,17 @@ test.each(LOSABLE)(
     let deadEnds = 0;
     for (const seed of seedsFrom(1, 60)) {
       const moves = [...headStart, ...randomMoves(begun, seed, 12)];
-      const undo = undoFor(new PuzzleAttack(kit, puzzle, moves)) ?? 0;
+      const attempt = new PuzzleAttack(kit, puzzle, moves);
+      const undo = undoFor(attempt);
+      if (undo === null) continue;
+      const untilLost = attempt.positions.slice(0, attempt.positions.length - undo + 1);
       for (let lostFor = 1; lostFor <= undo; lostFor += 1) {
         const game = new PuzzleAttack(kit, puzzle, moves.slice(0, moves.length - undo + lostFor));
-        const hint = await hintIn(game, lostFor);
-        const message = `${game.moveIds.join(' ')}: ${hint}`;
-        expect.soft([isTrue(hint, game), hint.endsWith(GO_BACK)], message).toEqual([true, true]);
-        deadEnds += 1;
+        const reason = kit.lossWords(puzzle, untilLost, game.position);
+        expect(isTrue(reason, game), `${game.moveIds.join(' ')}: ${reason}`).toBe(true);
       }
+      expect(await hintIn(attempt, undo)).toBe(kit.lossWords(puzzle, untilLost, attempt.position) + GO_BACK);
+      deadEnds += 1;
     }
     expect(deadEnds).toBeGreaterThan(0);
   },
