@@ -12,7 +12,7 @@ export interface PuzzleCast {
   /** All officers but the first arrive only once a time is chosen. */
   readonly late?: boolean;
   /** After the prologue, only this officer acts. The others' letters are lost. */
-  readonly only?: number;
+  readonly only?: number | undefined;
   /** How often the red army may use each power. */
   readonly powers?: Powers;
 }

@@ -10,8 +10,7 @@ import { generalIn, officerIn, opening, type Move, type Position, type Setup } f
  */
 export function replayAttack(original: Challenge, attack: readonly Move[], repaired: Setup): Rematch<Position> {
   // An attack begins with its prologue, in which every officer may act.
-  const { only: _, ...everyone } = repaired.cast;
-  const unrestricted = { ...repaired, cast: everyone };
+  const unrestricted = { ...repaired, cast: { ...repaired.cast, only: undefined } };
   let position = opening(repaired);
   const positions = [position];
   let turnsAt: number | undefined;
