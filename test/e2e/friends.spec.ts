@@ -128,12 +128,12 @@ test('four friends all see the ending of each battle in a set, and then one of t
   });
 
   await test.step('the command passes on, and a game that is stopped has no winner', async () => {
-    await ann.button('See the ladder').click();
+    await ann.button('See everyone’s times').click();
     await ann.button('Next: Cat commands the red army').click();
     await expect(cat.page.getByText(/^Moves left/)).toBeVisible();
     await callOff(ann.page);
     await expect(cat.page.getByRole('heading', { name: 'The battle was stopped' })).toBeVisible();
-    await ann.button('See the ladder').click();
+    await ann.button('See everyone’s times').click();
     await expect(ann.page.getByText('The game was stopped, so Cat goes again.')).toBeVisible();
     await ann.button('End the match now').click();
     await expect(ann.page.getByRole('heading', { name: 'Ben is the best commander' })).toBeVisible();

@@ -81,7 +81,7 @@ for (const size of [2, 4, 6]) {
     await look('verdict');
 
     for (let turn = 2; turn <= size; turn += 1) {
-      await ann.button('See the ladder').click();
+      await ann.button('See everyone’s times').click();
       await expect(page.getByRole('heading', { name: /^Time to beat: / })).toBeVisible();
       await expect(ladder).toHaveCount(size);
       await expect(ann.button(/^Next: /)).toBeInViewport({ ratio: 1 });
@@ -96,7 +96,7 @@ for (const size of [2, 4, 6]) {
     await ann.button('See who won the match').click();
     await expect(page.getByRole('heading', { name: 'Ben is the best commander' })).toBeVisible();
     await expect(page.getByText(/^Best guessers?:/)).toHaveCount(size > 2 ? 1 : 0);
-    await expect(page.getByText(/Ben captured .*got no further for \d+ s/)).toBeVisible();
+    await expect(page.getByText(/Ben captured .*came \d+ s later/)).toBeVisible();
     await expect(ann.button('Rematch')).toBeInViewport({ ratio: 1 });
     await look('end');
     await ann.button('Watch').click();
@@ -115,7 +115,7 @@ test('a spoilt turn and a commander who leaves are both explained', async ({ pag
   const [ben, cat] = friends;
   await playTurn(() => cat.act({ type: 'order', value: '23:00' }));
   await expect(headlineOn(page)).toHaveText('Catherine Montgomery broke a rule, so this turn doesn’t count');
-  await ann.button('See the ladder').click();
+  await ann.button('See everyone’s times').click();
   await expect(page.getByText(/so Ben goes again, and Catherine Montgomery can’t finish above Ben/)).toBeVisible();
   await look('spoilt');
   await allReady();

@@ -78,7 +78,7 @@
     place === 'red' && lesson === null ? storyForRedArmy(told) : { ...told, headline: scored(told.headline), ownSlip },
   );
   const turn = $derived(view.versus?.match?.last);
-  const story = $derived({ ...usual, headline: (turn && turnHeadline(view, turn, usual.headline)) ?? usual.headline });
+  const story = $derived({ ...usual, headline: (turn && turnHeadline(view, turn)) ?? usual.headline });
 
   /** In a game with a score, the headline always shows a loss if the red army has scored. */
   function scored(headline: Headline): Headline {

@@ -15,7 +15,7 @@ export function nameIn({ seats, red, watchers }: RoomView, member: Member | null
 }
 
 /** The verdict on a turn leads with the commander's time. Null for a turn that has none, whose usual verdict stands. */
-export function turnHeadline(view: RoomView, turn: Turn, usual: Headline): Headline | null {
+export function turnHeadline(view: RoomView, turn: Turn): Headline | null {
   const { commander, counts, foul, seconds } = turn;
   if (commander === null) return { words: m.versus_left(), won: null };
   if (!counts)
@@ -24,7 +24,7 @@ export function turnHeadline(view: RoomView, turn: Turn, usual: Headline): Headl
       : { words: m.match_spoilt({ kind: foul.kind, name: nameIn(view, foul.by) }), won: null };
   const time = timeWords(seconds);
   if (commander !== view.you.member)
-    return { ...usual, words: m.match_held_you({ name: nameIn(view, commander), time }) };
+    return { words: m.match_held_you({ name: nameIn(view, commander), time }), won: null };
   const leads = view.versus?.match?.ladder.some(({ member, place }) => member === commander && place === 1) === true;
   return { words: m.match_held_them({ time }), won: leads ? true : null };
 }

@@ -205,6 +205,20 @@ describe('a match', () => {
   });
 });
 
+it('an officer who has just resent a request keeps their seat while the desk makes them wait', async () => {
+  const room = await open(4);
+  await room.begin();
+  const [officer] = room.withRole(isProposer);
+  officer.idle = true;
+  for (let sent = 0; sent < 2; sent += 1) {
+    await room.settled(() => officer.act({ type: 'prepare', to: GENERALS, n: 1 }));
+    for (const { letter, copy } of [...room.table.room.game.state.messengers.values()])
+      room.friends[1].act({ type: 'capture', letter, copy });
+    await room.table.wait(23);
+  }
+  expect([room.table.room.state.phase, room.table.room.state.chairs.get('P1').bot]).toEqual(['playing', false]);
+});
+
 describe('the only person among the generals', () => {
   it('is in every majority of an undisturbed turn', async () => {
     const room = await open(3, {}, { slowness: 0.6 });

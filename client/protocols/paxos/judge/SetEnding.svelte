@@ -123,6 +123,10 @@
   h3 span {
     font-family: var(--font-body);
   }
+  a {
+    color: inherit;
+    font-weight: 600;
+  }
   .valley {
     border-radius: var(--r-control);
     background: var(--valley);

@@ -268,7 +268,9 @@ export function dawnTakeawayWords(dawn: DawnSummary, part: PlayerDebrief, story:
     return m.dawn_unaware({ who: who(unaware.seat, unaware.seq), held: unaware.pair.value, value });
   // Nearly every battle carries a time into a later round, so that is the takeaway only the first time.
   const { move } = part;
-  if (move !== null && (move.hasSlipped || !move.isFirst || carry === null)) return moveWords(move)[0];
+  // A player whom the referee has stopped isn't praised for what they then did instead.
+  if (move !== null && !story.ownSlip && (move.hasSlipped || !move.isFirst || carry === null))
+    return moveWords(move)[0];
   return savingWords(dawn, telling) || m.dawn_final({ value });
 }
 

@@ -12,7 +12,7 @@ import type { NotebookChange, PlayerCommand } from './commands.ts';
 import type { Hint } from './hint.ts';
 import { hintsForGeneral } from './general-hints.ts';
 import { hintsOnClaim, hintsOnProposal } from './officer-hints.ts';
-import { isRefused, patienceInBattle, patienceOf } from './patience.ts';
+import { awaitsReplies, isRefused, patienceInBattle, patienceOf } from './patience.ts';
 import type { PlayerView } from './view.ts';
 
 /** The hints on a command, in the referee's order. An impossible act gets none, because it will be refused. */
@@ -69,7 +69,10 @@ const ANY_TIME = '06:00';
  */
 export function adviceForOfficer(view: PlayerView, now: number, company = false): PlayerCommand | null {
   if (view.ended) return null;
-  return officerBot(view, { wish: view.header.wish ?? ANY_TIME, patience: advisedPatience(view, company) }, now);
+  const move = officerBot(view, { wish: view.header.wish ?? ANY_TIME, patience: advisedPatience(view, company) }, now);
+  // Against a friend, the desk offers no new round while a resend may still be answered.
+  const isTooSoon = view.proposer.highest > 0 && view.mishap !== 'raid' && awaitsReplies(view, now);
+  return move?.type === 'prepare' && isTooSoon ? null : move;
 }
 
 /** The game time from which an officer is advised to ask again, unless their letters allow another move. */

@@ -29,7 +29,7 @@ const CROSSING = example('story-crossing');
 function tell(
   { header, events },
   seat,
-  { slips = [], shown = [], names = NAMES, people = undefined, isStopped = false } = {},
+  { slips = [], shown = [], names = NAMES, people = undefined, isStopped = false, ownSlip = '' } = {},
 ) {
   const { game, account } = judged({
     header: { wishes: { P1: '06:00', P2: '07:00' }, ...header, battle: true },
@@ -39,7 +39,7 @@ function tell(
   const [dawn, telling, story] = [
     dawnSummaryOf(game, account),
     words.dawnNarrationFor(account, reader),
-    storyOf(account, reader),
+    { ...storyOf(account, reader), ownSlip },
   ];
   const isOwn = (seq) => isOwnMove(account, { seat, seq });
   const part = playerDebriefOf(game, account, dawn.culprits, { seat, isOwn, experience: { slips, shown } });
@@ -330,4 +330,9 @@ describe('the scripted scene in which two officers’ proposals cross', () => {
     expect(linesOf('P1', 'crossing', { task: 'accept' })).toMatch(/No reply from general.3\..*general.2 with #2/);
     expect(linesOf('A2', undefined)).toBe('');
   });
+});
+
+it('a player whom the referee stopped isn’t praised for the move that they made instead', () => {
+  const stopped = { slips: ['G3'], ownSlip: 'The referee stopped you from accepting #1.' };
+  expect(tell(CROSSED, 'A2', stopped).rest).not.toMatch(/^You kept your promise/);
 });
