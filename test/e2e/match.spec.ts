@@ -89,7 +89,7 @@ for (const size of [2, 4, 6]) {
       await allReady();
       await ann.button(/^Next: /).click();
       const goal = page.getByText(/^Hold the armies back for longer than Ben’s \d:\d\d\.$/);
-      await playTurn(async () => turn === size && (await expect(goal).toBeVisible()));
+      await playTurn(() => expect(turn === size ? goal : page.getByText(/best: \d:\d\d/)).toBeVisible());
     }
 
     await expect(headlineOn(page)).toHaveText(/^You held them back for \d:\d\d$/);

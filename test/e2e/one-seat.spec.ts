@@ -31,7 +31,7 @@ test('a student fails to sell the seat twice, stalls the sale, and only then rea
   await expect(line).toContainText('Replica 1 is down, but two are a majority.');
   await page.reload();
   await play('d22 d23');
-  await expect(line).toContainText('Bob’s server must now propose Alice.');
+  await expect(line).toContainText('Bob’s server must finish Alice’s booking.');
   await look('crashed');
   await play('d22 d23');
   await expect(page.locator('[data-seat=P2]')).toContainText('Sorry Bob, sold out');
@@ -53,6 +53,8 @@ test('a student fails to sell the seat twice, stalls the sale, and only then rea
   for (const text of ['You saved the seat', 'Spanner', 'Play Paxos in a battle'])
     await expect(page.getByText(text)).toBeInViewport({ ratio: 1 });
   await look('end');
+  await page.reload();
+  await expect(line).toContainText('Goal: sell the seat twice.');
   await button('Play Paxos in a battle').click();
   await expect(page.locator('.seat .desk')).toBeVisible();
 });

@@ -10,8 +10,10 @@
     until: number;
     label: string;
     isLast?: boolean;
+    /** Shows the time since the start instead of the time left. */
+    countsUp?: boolean;
   }
-  let { now, until, label, isLast = false }: Props = $props();
+  let { now, until, label, isLast = false, countsUp = false }: Props = $props();
 
   const URGENT_SECONDS = 30;
 
@@ -24,7 +26,7 @@
 <span class="hidden" role="status">{isUrgent && !isLast ? m.clock_soon() : ''}</span>
 <p class="clock" class:urgent={isUrgent} role="timer">
   {#if isLast}<Icon name="dawn" />{/if}<span class="hidden">{label}</span>
-  {formatGameTime(seconds * 1000)}
+  {formatGameTime(countsUp ? Math.min(until, clock.now) : seconds * 1000)}
 </p>
 
 <style>

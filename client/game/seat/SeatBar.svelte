@@ -14,6 +14,7 @@
   import { provideCast, useCast } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import Term from '../../ui/parts/Term.svelte';
+  import { timeWords } from '../model/match-words.ts';
   import { courseItemIn } from '../model/room-view.ts';
   import Countdown from './Countdown.svelte';
   import FoldedNotices from './FoldedNotices.svelte';
@@ -31,6 +32,8 @@
   const item = $derived(view === null ? null : courseItemIn(view));
   const lastOrders = $derived(view?.game?.header.campaign?.ends);
   const limits = $derived(view?.game?.header.redLimits);
+  const match = $derived(view?.versus?.match);
+  const best = $derived(match?.ladder[0]);
   const hasClock = $derived(campaign !== null || limits !== undefined);
 </script>
 
@@ -56,9 +59,16 @@
     <b class="one-line fault-text" data-cuts>
       {view?.red ? m.versus_against({ name: view.red.name ?? m.desk_red() }) : m.versus_left_short()}
     </b>
-    {#if view?.red}{m.versus_moves({ count: limits.moves })}{/if}
+    {#if view?.red}{best === undefined
+        ? m.versus_moves({ count: limits.moves })
+        : m.versus_best({ time: timeWords(best.seconds) })}{/if}
   </p>
-  <Countdown now={model.now} until={limits.ends} label={m.versus_deadline()} />
+  <Countdown
+    now={model.now}
+    until={limits.ends}
+    label={match ? m.versus_held() : m.versus_deadline()}
+    countsUp={match !== undefined}
+  />
 {:else}
   <div class="aside">
     {#if item !== null}<CoursePlace {item} />{/if}

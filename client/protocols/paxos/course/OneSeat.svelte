@@ -9,7 +9,6 @@
     isStalled,
     SALE,
     saleUnder,
-    SERVERS,
     STALL_HEAD_START,
     STALL_ROUNDS,
   } from '../../../../shared/protocols/paxos/puzzles/sale.ts';
@@ -25,7 +24,7 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { provideCast } from '../../../ui/parts/cast.ts';
   import Icon from '../../../ui/parts/Icon.svelte';
-  import { customerName, machineNames, saleMoveWords, saleScene, type Tap } from './one-seat.ts';
+  import { customerName, customersIf, machineNames, saleMoveWords, saleScene, type Tap } from './one-seat.ts';
 
   /**
    * The course's opening again, under the rules that won the workshop, or else the textbook's. The student tries to sell the
@@ -42,7 +41,10 @@
   let tap = $state<Tap>('deliver');
   keepPageState('one-seat', {
     read: () => ({ stage, ids, buyer }),
-    restore: (place) => ({ stage, ids, buyer } = place),
+    restore(place) {
+      // A student who comes back after the end plays again.
+      if (place.stage !== 'end') ({ stage, ids, buyer } = place);
+    },
     isAtEnd: () => stage === 'end',
   });
 
@@ -65,8 +67,7 @@
       return { heading: m.puzzle_task({ task }), words: line(m.sale_stall_how()) };
     }
     if (!isOver) return { heading: m.puzzle_task({ task: m.sale_task() }), words: line(m.sale_brief()) };
-    const other = SERVERS.find((server) => server !== buyer) ?? 2;
-    const names = { buyer: customerName(buyer), other: customerName(other) };
+    const names = customersIf(buyer);
     return { heading: m.sale_once_heading(names), words: m.sale_once(names) };
   });
 

@@ -33,6 +33,11 @@ export interface Sale {
 export type Tap = 'deliver' | 'lose';
 
 export const customerName = (server: number): string => (server === 1 ? m.replicas_first() : m.replicas_second());
+/** Both customers' names, if this one has the seat. */
+export const customersIf = (buyer: number): { buyer: string; other: string } => ({
+  buyer: customerName(buyer),
+  other: customerName(buyer === 1 ? 2 : 1),
+});
 const serverName = (server: number): string => m.sale_server({ name: customerName(server) });
 const replicaName = (number: number): string => m.replicas_replica({ number });
 const proposalLabel = ({ n, value }: Pair): string => `${ballotLabel(n)} ${customerName(customerOf(value))}`;
@@ -139,8 +144,9 @@ function deliveryWords({ position }: Sale, server: number, replica: number): str
   const n = request?.n ?? 0;
   if (reply?.kind === 'reject') return m.sale_refuses({ replica, n });
   if (chose !== undefined) {
-    const name = customerName(customerOf(chose.value));
-    return position.chosen.length === 1 ? m.sale_sold({ name }) : m.sale_confirmed({ name });
+    const names = customersIf(customerOf(chose.value));
+    const name = names.buyer;
+    return position.chosen.length === 1 ? m.sale_sold({ name, other: names.other }) : m.sale_confirmed({ name });
   }
   if (reply?.kind === 'accepted') return m.sale_accepts({ replica, n });
   const buyer = proposed === undefined ? server : customerOf(proposed.value);

@@ -332,7 +332,7 @@ describe('the scripted scene in which two officers’ proposals cross', () => {
   });
 });
 
-it('a player whom the referee stopped isn’t praised for the move that they made instead', () => {
+test('a player whom the referee stopped isn’t praised for the move that they made instead', () => {
   const stopped = { slips: ['G3'], ownSlip: 'The referee stopped you from accepting #1.' };
   expect(tell(CROSSED, 'A2', stopped).rest).not.toMatch(/^You kept your promise/);
 });
