@@ -491,7 +491,7 @@ describe('the same-number puzzle’s repair', () => {
     for (const name of ['Two accept it', 'Rewind again', 'All three accept it']) await press(name);
     expect(progress.isDone('same-number')).toBe(false);
 
-    await press('Two accept one number');
+    await press('Two accept the same number');
     expect(progress.isDone('same-number')).toBe(true);
     expect(document.querySelector('.added').textContent).toContain('same number');
     expect(officer()).not.toContain('06:00 is chosen');
