@@ -266,10 +266,11 @@ export function dawnTakeawayWords(dawn: DawnSummary, part: PlayerDebrief, story:
   if (mistake !== undefined) return sentences([mistakeWords(mistake, telling), m.dawn_harmless()]);
   if (account.isScene && unaware !== null)
     return m.dawn_unaware({ who: who(unaware.seat, unaware.seq), held: unaware.pair.value, value });
+  // A player whom the referee has stopped isn't praised for what they then did instead.
+  if (story.ownSlip) return m.dawn_final({ value });
   // Nearly every battle carries a time into a later round, so that is the takeaway only the first time.
   const { move } = part;
-  // A player whom the referee has stopped isn't praised for what they then did instead.
-  if (move !== null && !story.ownSlip && (move.hasSlipped || !move.isFirst || carry === null))
+  if (move !== null && (move.hasSlipped || !move.isFirst || carry === null))
     return moveWords(move)[0];
   return savingWords(dawn, telling) || m.dawn_final({ value });
 }
