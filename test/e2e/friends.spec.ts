@@ -109,6 +109,7 @@ test('four friends all see the ending of each battle in a set, and then one of t
           .then(() => one),
       ),
     );
+    await idle(officer, true);
     for (const name of ['Wait', /^Resend/, /^Ask again/])
       await expect(officer.stamp(name)).toBeInViewport({ ratio: 1 });
     await officer
@@ -117,6 +118,7 @@ test('four friends all see the ending of each battle in a set, and then one of t
       .waitFor();
     await look(officer.page, 'friends-officer', 'phone');
     await ben.button('Raid Ann').click();
+    await idle(officer, false);
     await expect(ben.page.getByText('Moves left: 5 of 8')).toBeVisible();
     await atDawn(ann);
     await skipDawn(ann.page);

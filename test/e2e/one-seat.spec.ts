@@ -53,8 +53,8 @@ test('a student fails to sell the seat twice, stalls the sale, and only then rea
   for (const text of ['You saved the seat', 'Spanner', 'Play Paxos in a battle'])
     await expect(page.getByText(text)).toBeInViewport({ ratio: 1 });
   await look('end');
-  await page.reload();
-  await expect(line).toContainText('Goal: sell the seat twice.');
   await button('Play Paxos in a battle').click();
   await expect(page.locator('.seat .desk')).toBeVisible();
+  await page.goto('/course/one-seat');
+  await expect(line).toContainText('Goal: sell the seat twice.');
 });

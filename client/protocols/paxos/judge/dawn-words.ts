@@ -270,8 +270,7 @@ export function dawnTakeawayWords(dawn: DawnSummary, part: PlayerDebrief, story:
   if (story.ownSlip) return m.dawn_final({ value });
   // Nearly every battle carries a time into a later round, so that is the takeaway only the first time.
   const { move } = part;
-  if (move !== null && (move.hasSlipped || !move.isFirst || carry === null))
-    return moveWords(move)[0];
+  if (move !== null && (move.hasSlipped || !move.isFirst || carry === null)) return moveWords(move)[0];
   return savingWords(dawn, telling) || m.dawn_final({ value });
 }
 
