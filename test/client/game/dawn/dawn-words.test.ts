@@ -93,7 +93,7 @@ describe('the explanation of a won battle', () => {
     ['Al carried 06:00 to #2 by reporting it. #1 was never chosen, but Pia couldn’t know.', SENT_TO_ALL + ADOPTING],
     ['Al reported 06:00, so Pia adopted it.', BEGUN + round('P2', 2, ALL) + proposal('P2', 2, '06:00', 'A1 A2')],
     ['#1 06:00 never got a majority, which left #2 free to choose 07:00.', BEGUN + OVERTAKING],
-    ['A majority accepted 06:00 under one number, so no other time can be chosen.', ONE_ROUND],
+    ['A majority accepted 06:00 under one number, so nothing can replace it.', ONE_ROUND],
   ])('can have the summary “%s”', (rest, moves) => {
     const [, officer, time] = [...moves.matchAll(/(P\d) accept \d (\S+)/g)].at(-1);
     expect(tell(scene(moves + obeyed(officer, time, ALL)), null).rest).toBe(rest);
