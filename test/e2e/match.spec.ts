@@ -40,7 +40,7 @@ async function gather(page, baseURL, size) {
   const [ben] = friends;
 
   /** As the commander, Ben captures the first replies. The generals guess, and everyone else keeps the rules. */
-  async function playTurn(first = () => undefined) {
+  async function playTurn(first = () => Promise.resolve()) {
     await ben.until(() => ben.room.phase === 'playing', 'the turn');
     for (const friend of friends) await friend.enter(true);
     for (const friend of friends) await friend.arrange({ type: 'predict', value: '23:59', stands: false });
