@@ -38,6 +38,8 @@ test('the dashboard remembers its tab, open room and hidden outcomes, and Back l
     await instructor.tab('Teach');
     await expect(room(2)).toBeVisible();
     await expect(tab('Teach')).toBeFocused();
+    // The address follows the tab a moment later.
+    await expect(page).not.toHaveURL(/tab=(students|marks)/);
     await page.reload();
     await expect(tab('Teach')).toHaveAttribute('aria-selected', 'true');
     await expect(room(2)).toBeVisible();
