@@ -4,8 +4,8 @@
   import { withBase } from '../platform/browser/base.ts';
   import { m } from '../platform/i18n/generated/messages.js';
   import Page from '../ui/parts/Page.svelte';
-  import type { ReturnTarget } from '../replay/library/way-back.ts';
-  import { recentPlacePath } from '../platform/net/recent-places.ts';
+  import { goBack, pushReplayAddress, replayOrigin } from '../platform/browser/navigation.ts';
+  import { placeAt } from '../platform/net/recent-places.ts';
   import type { Names } from '../ui/words/named-cast.ts';
   import { backLinkWords } from '../ui/words/places.ts';
   import Soon from '../ui/parts/Soon.svelte';
@@ -13,6 +13,7 @@
   import ByFort from '../replay/viewer/ByFort.svelte';
   import { fortNames, fortEventOf, withFortName } from '../replay/viewer/forts.ts';
   import { type Session, settingOf } from '../replay/viewer/open-session.ts';
+  import { puzzleIdOfGame } from '../replay/viewer/plan-game.ts';
   import SessionReplay from './SessionReplay.svelte';
   import WithViewer from '../ui/parts/WithViewer.svelte';
 
@@ -23,8 +24,6 @@
     name: string;
     names?: Names;
     blocked?: readonly BlockedMove[] | undefined;
-    /** The room or class in which the game was played, if the reader is still a member. */
-    back?: ReturnTarget | null;
     /** The game was played in a class, which decides what comes next. */
     inClass?: boolean;
     note?: string | undefined;
@@ -38,15 +37,24 @@
     name,
     names = new Map(),
     blocked = [],
-    back = null,
     inClass = false,
     note,
     share,
     beside,
   }: Props = $props();
 
-  /** True if the reader came from the game's ending. `SessionReplay` then shows the button that leads back. */
-  const isTour = $derived(session.protocol.road === undefined && new URLSearchParams(location.search).has('tour'));
+  const origin = replayOrigin();
+  const backWords = $derived.by(() => {
+    const place = origin && placeAt(origin.address);
+    if (place !== null) return backLinkWords(place);
+    return origin?.address === '/replay' ? m.back_to_library() : m.back_to_page();
+  });
+  /** After a puzzle, or if the reader came from the game's ending, `SessionReplay` shows the button that leads back. */
+  const hasOwnExit = $derived.by(() => {
+    const { outline, road } = session.protocol;
+    if (session.kind === 'record' && puzzleIdOfGame(outline, session.record.header) !== undefined) return true;
+    return road === undefined && new URLSearchParams(location.search).has('tour');
+  });
 
   let fort = $state<number | null>(null);
   const fortName = $derived(fort === null ? undefined : fortNames(session)[fort - 1]);
@@ -71,8 +79,15 @@
     // Side lines belong to one fort.
     const url = withoutPlace(location.href);
     url.search = to === null ? '' : `?fort=${to}`;
-    history.pushState(history.state, '', url);
+    pushReplayAddress(url);
     fort = to;
+  }
+
+  /** Goes back in the history instead of following the link, so that the page keeps its search. */
+  function leave(event: MouseEvent): void {
+    event.preventDefault();
+    event.stopPropagation();
+    void goBack(replayOrigin()?.steps);
   }
 </script>
 
@@ -84,13 +99,9 @@
 
 <Page title={m.replay_page({ name: title })} footer={false}>
   {#snippet bar()}
-    {#if back !== null && !isTour}
-      <a
-        class="button plain back"
-        href={withBase(recentPlacePath(back) + (back.search ?? ''))}
-        aria-label={backLinkWords(back)}
-      >
-        ←<span>{backLinkWords(back)}</span>
+    {#if origin !== null && !hasOwnExit}
+      <a class="button plain back" href={withBase(origin.address)} aria-label={backWords} onclick={leave}>
+        ←<span>{backWords}</span>
       </a>
     {/if}
     <p class="name" class:quiet={name === ''}>

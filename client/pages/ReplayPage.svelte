@@ -13,7 +13,7 @@
   import { openSession, type Session } from '../replay/viewer/open-session.ts';
   import { playerNamesOf, readerSeatOf } from '../replay/library/stored-names.ts';
   import { sessionOf } from '../replay/library/session-summary.ts';
-  import { dashboardCredential, replayReturnTarget } from '../replay/library/way-back.ts';
+  import { dashboardCredential } from '../replay/library/way-back.ts';
   import ShareButton from '../replay/library/share/ShareButton.svelte';
   import { provideOwnSeat } from '../ui/parts/cast.ts';
   import { playableProtocols } from '../protocol.ts';
@@ -86,7 +86,6 @@
         {session}
         names={result.names}
         blocked={result.team?.blocked}
-        back={replayReturnTarget(result.card)}
         note={result.note?.()}
         inClass={result.card.origin === 'class'}
       >

@@ -64,14 +64,12 @@ async function openClassGame(
   { session, room }: { readonly session: string; readonly room: string },
   go: (id: string) => Promise<unknown>,
 ): Promise<string | null> {
-  const [reply, { library }, { storeRecord }, { noteDashboardTab }] = await Promise.all([
+  const [reply, { library }, { storeRecord }] = await Promise.all([
     fetchSession(model.request, session),
     import('../../replay/library/library.ts'),
     import('../../replay/library/store-session.ts'),
-    import('../../replay/library/way-back.ts'),
   ]);
   if (!reply.ok) return refusalWords(reply);
-  noteDashboardTab(code);
   const from = { origin: 'class', name: room, codes: [room, code] } as const;
   if (reply.verdict !== null) await go(await storeRecord(library, reply.text, reply.verdict, from));
   return null;

@@ -227,13 +227,13 @@
         {#if 'lesson' in card}
           <li class="item-line"><Icon name="wait" />{m.assignment_alone()}</li>
           <li class="item-line"><Icon name="eye" />{m.assignment_exam()}</li>
-          <li class="item-line"><Icon name="back" />{m.assignment_again()}</li>
+          <li class="item-line"><Icon name="first" />{m.assignment_again()}</li>
           {#if !card.leftOut}<li class="item-line"><Icon name="slip" />{m.assignment_marked()}</li>{/if}
         {:else}
           <li class="item-line">
             <Icon name="eye" />{taskRulesWords(card.task)}
           </li>
-          <li class="item-line"><Icon name="back" />{m.homework_continue()}</li>
+          <li class="item-line"><Icon name="play" />{m.homework_continue()}</li>
         {/if}
       </ul>
       {#if questions.current?.code !== 'name-taken'}<button

@@ -253,7 +253,7 @@
     class={['button', shouldRestart && 'primary main-button']}
     onclick={() => void model.arrange({ type: 'start' })}
   >
-    <Icon name="back" />{m.lesson_again()}
+    <Icon name="first" />{m.lesson_again()}
   </button>
 {/snippet}
 

@@ -16,20 +16,53 @@ export type Pages = Record<PageAddress | typeof SIGN_IN_PAGE | '*', LazyPage>;
 
 let router: RouterApi<Pages>;
 let shown: string | null = null;
+let arrivingFrom: ReplayOrigin | null = null;
 
 /** Called once, before anything else here. */
 export function startRouter(pages: Pages, onshown: (pathname: string) => void = () => undefined): void {
   const beforeLoad = async (to: HooksContext): Promise<void> => {
+    arrivingFrom = originFor(to);
     pendingPage.want(() => loadWhole(to));
     // Renders the first page in a separate task, after the layout around it.
     if (shown === null) await nextTask();
   };
   const afterLoad = async (at: { readonly pathname: string }): Promise<void> => {
+    if (arrivingFrom !== null) history.replaceState({ ...history.state, origin: arrivingFrom }, '');
     pendingPage.want(null);
     onshown(at.pathname);
     await Promise.all([replacePrerendered(), focusNewPage(at)]);
   };
   router = createRouter({ ...pages, hooks: { beforeLoad, afterLoad } });
+}
+
+/** The page from which the reader opened a replay. It is kept in the history entry, so that it survives a reload. */
+export interface ReplayOrigin {
+  /** Without the base path. */
+  readonly address: string;
+  /** How many history entries back it is. */
+  readonly steps: number;
+}
+
+export const replayOrigin = (): ReplayOrigin | null =>
+  (history.state as { readonly origin?: ReplayOrigin | null } | null)?.origin ?? null;
+
+const isOfReplay = (pathname: string): boolean => /^\/replay\/./.test(pathname);
+
+function originOfNextEntry(): ReplayOrigin | null {
+  const origin = replayOrigin();
+  return origin && { ...origin, steps: origin.steps + 1 };
+}
+
+/** Null after a reload or Back, when the browser is at the address already and its entry has the origin. */
+function originFor({ pathname, replace }: HooksContext): ReplayOrigin | null {
+  if (shown === null || replace === true || !isOfReplay(pathname)) return null;
+  if (location.pathname === BASE_PATH + pathname) return null;
+  return isOfReplay(shown) ? originOfNextEntry() : { address: shown + location.search, steps: 1 };
+}
+
+/** Adds a history entry for another part of the replay on screen. */
+export function pushReplayAddress(url: URL): void {
+  history.pushState({ ...history.state, origin: originOfNextEntry() }, '', url);
 }
 
 /** Repairs a mangled URL. A server redirects most of these, but it never sees a fragment, and a static site has no server. */
@@ -132,8 +165,8 @@ export function goToOwnLesson(key: string): Promise<unknown> {
   return router.navigate('/lessons/edit/:id', { params: { id: key } });
 }
 
-export function goBack(): Promise<unknown> {
-  return router.navigate(-1);
+export function goBack(steps = 1): Promise<unknown> {
+  return router.navigate(-steps);
 }
 
 /** A query parameter as text. The router would turn some codes into numbers. */

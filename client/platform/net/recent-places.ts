@@ -53,3 +53,9 @@ export function forgetVisit(code: string): void {
 }
 
 export const recentPlacePath = ({ kind, code }: Pick<RecentPlace, 'kind' | 'code'>): string => `/${kind}/${code}`;
+
+/** The room or class that an address belongs to, if any. */
+export function placeAt(address: string): Pick<RecentPlace, 'kind' | 'code'> | null {
+  const [, kind, code = ''] = /^\/(room|class|desk)\/(\w+)/.exec(address) ?? [];
+  return kind === undefined ? null : { kind: kind as RecentPlace['kind'], code };
+}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
+  import type { IconName } from '../../ui/parts/drawings.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import type { ReplayPosition } from './position.svelte.ts';
   import Timeline from './Timeline.svelte';
@@ -9,44 +10,43 @@
     position: ReplayPosition;
     /** Nothing after the playhead is shown. */
     veiled: boolean;
-    /** More controls. Without them, a phone has room for the timeline between the buttons. */
+    /** More controls. Without them, a phone has room for the timeline beside the buttons. */
     children?: Snippet | undefined;
   }
   let { position, veiled, children }: Props = $props();
 
   const { head, move, moves, halts } = $derived(position);
+  const playLabel = $derived(head.playing ? m.replay_pause() : m.replay_play());
 
   $effect(() => () => head.pause());
 </script>
 
-<div class={['controls line-0 screen-only', { alone: !children }]} role="group" aria-label={m.replay_transport()}>
+{#snippet step(icon: IconName, label: string, by: number)}
   <button
-    class="button square"
-    aria-disabled={move === 0}
-    aria-label={m.replay_back_move()}
-    onclick={() => position.step(-1)}
+    class={['button square', { primary: by === 1 }]}
+    aria-disabled={move === (by < 0 ? 0 : moves)}
+    aria-label={label}
+    title={label}
+    onclick={() => position.step(by)}
   >
-    <Icon name="back" />
+    <Icon name={icon} />
   </button>
-  <button
-    class="button square"
-    aria-label={head.playing ? m.replay_pause() : m.replay_play()}
-    onclick={() => head.toggle(halts)}
-  >
+{/snippet}
+
+<div class={['controls line-0 screen-only', { alone: !children }]} role="group" aria-label={m.replay_transport()}>
+  {@render step('first', m.replay_first_move(), -Infinity)}
+  {@render step('back', m.replay_back_move(), -1)}
+  <button class="button square" aria-label={playLabel} title={playLabel} onclick={() => head.toggle(halts)}>
     <Icon name={head.playing ? 'pause' : 'play'} />
   </button>
-  <button
-    class="button square primary"
-    aria-disabled={move === moves}
-    aria-label={m.replay_on_move()}
-    onclick={() => position.step(1)}
-  >
-    <Icon name="forward" />
-  </button>
-  <p class="small muted">
-    <span aria-hidden="true">{move}/{moves}</span><span class="hidden">{m.replay_at({ at: move, of: moves })}</span>
-  </p>
-  <div class="line"><Timeline {position} {veiled} /></div>
+  {@render step('forward', m.replay_on_move(), 1)}
+  {@render step('last', m.replay_last_move(), Infinity)}
+  <div class="line">
+    <p class="small muted">
+      <span aria-hidden="true">{move}/{moves}</span><span class="hidden">{m.replay_at({ at: move, of: moves })}</span>
+    </p>
+    <Timeline {position} {veiled} />
+  </div>
   {@render children?.()}
 </div>
 
@@ -62,34 +62,40 @@
     opacity: 0.4;
   }
   p {
-    min-width: 2.5rem;
     text-align: center;
   }
   .line {
-    flex: 1;
+    display: grid;
+    flex: 1 1 10rem;
+    grid-template-columns: minmax(3rem, auto) minmax(0, 1fr);
+    align-items: center;
     min-width: 0;
     margin-right: var(--s-2);
   }
   @media (max-width: 36rem), (max-height: 500px) {
     .controls {
-      padding-top: 0;
+      gap: 0;
+      padding: 0 var(--s-1) 2px var(--s-2);
+    }
+    button:not(.primary) {
+      border-color: transparent;
+      background: none;
     }
     .line {
       --touch: 2.25rem;
       flex-basis: 100%;
       order: -1;
-      margin: 0;
-    }
-    .alone {
-      padding: var(--s-1) var(--s-2);
+      margin-right: var(--s-1);
     }
     .alone .line {
-      --touch: 2.75rem;
+      --touch: 1.875rem;
+      --inset: 0.375rem;
       flex-basis: 0;
-      order: 1;
+      grid-template-columns: minmax(0, 1fr);
     }
-    .alone button + button {
-      order: 2;
+    .alone p {
+      font-size: var(--text-1);
+      line-height: 1;
     }
   }
 </style>

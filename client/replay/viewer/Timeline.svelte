@@ -58,7 +58,7 @@
   }
   ol {
     position: absolute;
-    inset: 0.5rem 0;
+    inset: var(--inset, 0.5rem) 0;
     border-radius: var(--r-paper);
     background: var(--sunk);
   }
@@ -68,7 +68,7 @@
     padding-inline: 3px;
     overflow: hidden;
     font-size: var(--text-1);
-    line-height: calc(var(--touch) - 1rem);
+    line-height: calc(var(--touch) - 2 * var(--inset, 0.5rem));
     text-align: center;
     word-break: keep-all;
   }

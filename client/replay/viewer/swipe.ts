@@ -1,32 +1,48 @@
-/** Recognises a sideways swipe of one finger. The element needs `touch-action: pan-y`, or the browser takes the gesture. */
+/** Recognises a sideways swipe of one finger, unless the browser needs the gesture to pan. */
 import type { Attachment } from 'svelte/attachments';
 
 /** In pixels. */
 const SHORTEST = 40;
 
+/** Whether a sideways drag pans something here: the page, if it is zoomed in, or a part that is wider than its box. */
+function pans(target: EventTarget | null): boolean {
+  if ((window.visualViewport?.scale ?? 1) > 1.01) return true;
+  for (let part = target instanceof Element ? target : null; part !== null; part = part.parentElement) {
+    if (part.scrollWidth > part.clientWidth + 1 && /auto|scroll/.test(getComputedStyle(part).overflowX)) return true;
+  }
+  return false;
+}
+
+const isSideways = (from: Touch, to: Touch): boolean =>
+  Math.abs(to.clientX - from.clientX) > 2 * Math.abs(to.clientY - from.clientY);
+
 /** `onswipe` gets 1 for a swipe to the left, which turns to the next page, and -1 for one to the right. */
 export function swipe(onswipe: (by: 1 | -1) => void): Attachment<HTMLElement> {
   return (element) => {
-    let start: PointerEvent | null = null;
-    function begin(event: PointerEvent): void {
-      start = event.isPrimary && event.pointerType !== 'mouse' ? event : null;
+    let start: Touch | undefined;
+
+    function begin({ touches, target }: TouchEvent): void {
+      start = touches.length === 1 && !pans(target) ? touches[0] : undefined;
     }
-    function end({ clientX, clientY }: PointerEvent): void {
-      if (start === null) return;
-      const [across, down] = [clientX - start.clientX, clientY - start.clientY];
-      start = null;
-      if (Math.abs(across) > Math.max(SHORTEST, 2 * Math.abs(down))) onswipe(across < 0 ? 1 : -1);
-    }
+
     /** Otherwise Chrome would start an invisible fling scroll, and use up the next tap to stop it. */
     function claim(event: TouchEvent): void {
-      const [touch] = event.touches;
-      if (start === null || touch === undefined || !event.cancelable) return;
-      if (Math.abs(touch.clientX - start.clientX) > 2 * Math.abs(touch.clientY - start.clientY)) event.preventDefault();
+      const [touch, second] = event.touches;
+      if (second !== undefined) start = undefined;
+      if (start && touch && event.cancelable && isSideways(start, touch)) event.preventDefault();
     }
+
+    function end({ changedTouches: [touch] }: TouchEvent): void {
+      if (!start || !touch || !isSideways(start, touch)) return;
+      const across = touch.clientX - start.clientX;
+      if (Math.abs(across) > SHORTEST) onswipe(across < 0 ? 1 : -1);
+    }
+
     const listening = new AbortController();
-    element.addEventListener('pointerdown', begin, { signal: listening.signal });
-    element.addEventListener('touchmove', claim, { signal: listening.signal, passive: false });
-    element.addEventListener('pointerup', end, { signal: listening.signal });
+    const { signal } = listening;
+    element.addEventListener('touchstart', begin, { signal, passive: true });
+    element.addEventListener('touchmove', claim, { signal, passive: false });
+    element.addEventListener('touchend', end, { signal });
     return () => listening.abort();
   };
 }
