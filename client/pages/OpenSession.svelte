@@ -31,17 +31,7 @@
     beside?: Snippet<[fort: number | null]>;
   }
   /** One session on its own page. The URL stores which of a night's forts is open. */
-  let {
-    id,
-    session,
-    name,
-    names = new Map(),
-    blocked = [],
-    inClass = false,
-    note,
-    share,
-    beside,
-  }: Props = $props();
+  let { id, session, name, names = new Map(), blocked = [], inClass = false, note, share, beside }: Props = $props();
 
   const origin = replayOrigin();
   const backWords = $derived.by(() => {

@@ -14,6 +14,8 @@
   import { playerNamesOf, readerSeatOf } from '../replay/library/stored-names.ts';
   import { sessionOf } from '../replay/library/session-summary.ts';
   import { dashboardCredential } from '../replay/library/way-back.ts';
+  import type { SessionSummary } from '../replay/library/stored-session.ts';
+  import { occasionOf, provideOccasion } from '../replay/viewer/occasion.ts';
   import ShareButton from '../replay/library/share/ShareButton.svelte';
   import { provideOwnSeat } from '../ui/parts/cast.ts';
   import { playableProtocols } from '../protocol.ts';
@@ -30,8 +32,9 @@
   const protocols = playableProtocols();
   const id = $derived(route.params.id ?? '');
   const found = $derived(open(id));
-  let ownSeat = $state<Seat | null>(null);
-  provideOwnSeat(() => ownSeat);
+  let shown = $state.raw<SessionSummary | null>(null);
+  provideOwnSeat(() => shown && readerSeatOf(shown));
+  provideOccasion(() => occasionOf(shown));
 
   async function open(wanted: string) {
     const kept = await findFullestGame(protocols, wanted);
@@ -46,7 +49,7 @@
         ),
     ]);
     if (kept.insteadOf !== undefined && opened.ok) readdress(wanted, card.id, opened.session, kept.insteadOf);
-    ownSeat = readerSeatOf(card);
+    shown = card;
     const game = { card, body: kept.body, opened, id: kept.isFetched ? null : card.id };
     // The dashboard may be hiding names, so don't fall back on the names that a player left in this browser.
     if (team === 'unreachable') return { ...game, team: null, names: playerNamesOf({}), note: m.library_lack_names };

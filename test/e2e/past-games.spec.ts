@@ -37,6 +37,9 @@ test('a night that ended while a guest was away is saved, and its replay leads b
   await page.waitForURL(/\/replay\/./);
   await page.reload();
   await expect(page.getByLabel('View as')).toContainText('Bartholomew');
+  // The arrow leads to where the reader came from, and not to the game's room.
+  await page.getByRole('link', { name: 'Back to past games' }).click();
+  await expect(page).toHaveURL('/replay');
   await back.click();
   await expect(page.locator('.desk')).toBeVisible();
   expect(seat()).toMatchObject({ seat: before, bot: false });

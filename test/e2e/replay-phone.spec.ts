@@ -11,7 +11,7 @@ import { LAPTOP, look } from './table/look.ts';
 import { picture } from './table/picture.ts';
 
 const PHONE = { width: 390, height: 664 };
-const SIZES = [{ width: 360, height: 640 }, PHONE, LAPTOP];
+const SIZES = [{ width: 360, height: 640 }, PHONE, { width: 844, height: 390 }, { width: 768, height: 1024 }, LAPTOP];
 
 test.use({ viewport: PHONE, locale: 'en-US', colorScheme: 'light', hasTouch: true, reducedMotion: 'reduce' });
 
@@ -21,7 +21,7 @@ const exampleText = (name: string) => readFileSync(new URL(`../../examples/${nam
 const longBattle = async () =>
   writeRecord(await playBattle({ seed: 'long', seats: ['P1', 'P2', 'P3', 'A1', 'A2'], sets: true, patience: 6000 }));
 
-function sloppyGame(armies: 3 | 5): string {
+function sloppyGame(armies: number): string {
   const { header, events } = randomGame(7, { armies, slips: 0.12, length: 160 });
   return writeRecord({ header: { format: RECORD_FORMAT, ...header }, events });
 }
@@ -42,20 +42,21 @@ const tab = (page: Page, name: string) => page.locator('.tabs').getByRole('butto
 async function swipe(page: Page, from: number, to: number): Promise<void> {
   const touches = await page.context().newCDPSession(page);
   const touch = (type, x?: number) =>
-    touches.send('Input.dispatchTouchEvent', { type, touchPoints: x === undefined ? [] : [{ x, y: 230 }] });
+    touches.send('Input.dispatchTouchEvent', { type, touchPoints: x === undefined ? [] : [{ x, y: 150 }] });
   await touch('touchStart', from);
   for (const part of [0.3, 0.6, 1]) await touch('touchMove', from + part * (to - from));
   await touch('touchEnd');
 }
 
-test('a phone shows the table, the caption and the timeline whole, and the rest after one press @picture @ci', async ({
-  page,
-}) => {
+test('on a phone, the table stays above the moves, the questions and the letters @picture @ci', async ({ page }) => {
   await page.goto('/replay/story-stubborn');
   await expect(page.getByText('Move 20 of 24')).toBeAttached();
-  for (const part of ['.result', '.rounds', '.caption', '.timeline', '.tabs'])
+  const position = ['.notebooks', '[data-round="1"]', '[data-round="3"]', '.caption', '.timeline'];
+  for (const part of [...position, '.result', '.question', '.moves [aria-current]', '.controls', '.tabs'])
     await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
   expect(await page.evaluate(() => document.documentElement.scrollHeight - innerHeight)).toBe(0);
+  await expect(page.locator('.notebooks .accepted td')).toHaveText([/#1 06:00/, /#2 07:00/, /#2 07:00/]);
+  await expect(page.locator('.tabs button')).toHaveText(['Moves', 'What if?', 'Letters', 'Diagram']);
   await picture('replay-phone', page);
 
   await swipe(page, 300, 120);
@@ -63,21 +64,20 @@ test('a phone shows the table, the caption and the timeline whole, and the rest 
   await swipe(page, 120, 300);
   await expect(page.getByText('Move 20 of 24')).toBeAttached();
 
-  for (const [name, sight] of [
-    ['Notebooks', '[data-seat=A2] .page'],
-    ['Table', '[data-round="3"]'],
-    ['Letters', 'li .slip >> nth=0'],
-    ['Moves', '.moves [aria-current]'],
-    ['Diagram', '.diagram'],
-    ['What if?', '.question >> nth=0'],
+  for (const [name, ...sights] of [
+    ['Letters', 'li .slip >> nth=0', ...position],
+    ['Moves', '.moves [aria-current]', ...position],
+    ['Diagram', '.diagram svg >> nth=0'],
+    ['What if?', '.question >> nth=2', ...position],
   ]) {
     await tab(page, name).tap();
-    await expect(page.locator(sight)).toBeInViewport({ ratio: 0.99 });
+    for (const sight of sights) await expect(page.locator(sight)).toBeInViewport({ ratio: 0.99 });
     await look(page, `replay-${name.toLowerCase().replaceAll(/\W/g, '')}`, 'phone');
   }
   await page.locator('.question').first().tap();
   await expect(page.locator('.result')).toContainText('Consensus reached: 07:00.');
-  await expect(page.locator('.rounds')).toBeInViewport();
+  for (const part of ['.rounds', '.moves [aria-current]', '.tabs'])
+    await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
   await look(page, 'replay-answer', 'phone');
 
   await page.getByRole('button', { name: 'Back to the game as played' }).tap();
@@ -92,6 +92,50 @@ test('a phone shows the table, the caption and the timeline whole, and the rest 
   await page.getByRole('button', { name: 'Let correct players finish' }).tap();
   await expect(page.locator('.result')).toContainText(/Agreement broken|Consensus reached/);
   await expect(page.locator('.rounds')).toBeInViewport();
+});
+
+test('once the page is zoomed in, a sideways drag pans it and leaves the move alone @ci', async ({ browser }) => {
+  const context = await browser.newContext({ viewport: PHONE, locale: 'en-US', hasTouch: true, isMobile: true });
+  const page = await context.newPage();
+  await page.goto('/replay/story-stubborn');
+  await expect(page.locator('.rounds')).toBeVisible();
+  const devtools = await context.newCDPSession(page);
+  await devtools.send('Emulation.setPageScaleFactor', { pageScaleFactor: 2 });
+  await swipe(page, 180, 40);
+  await expect.poll(() => page.evaluate(() => visualViewport.offsetLeft)).toBeGreaterThan(20);
+  await expect(page.getByText('Move 20 of 24')).toBeAttached();
+  await context.close();
+});
+
+test('with seven armies, every notebook can be reached on a phone @ci', async ({ page }) => {
+  await open(page, sloppyGame(7));
+  await expect(page.locator('.notebooks .accepted td')).toHaveCount(7);
+  await expect(page.locator('.notebooks .accepted td').last()).toBeInViewport({ ratio: 0.99 });
+
+  // A game without a table of rounds keeps its board, which scrolls sideways.
+  const header = { format: RECORD_FORMAT, id: 'seven', armies: 7, acceptRule: 'textbook', tent: 'separate' };
+  const letter = { id: 'L1', from: 'P1', to: 'P7', kind: 'announce', value: '06:00' };
+  const events = [{ seq: 1, at: 0, type: 'sent', letter }];
+  await open(page, writeRecord({ header: { ...header, letters: 'announcements' }, events }));
+  const slider = page.getByRole('slider');
+  const move = await slider.inputValue();
+  await swipe(page, 340, 40);
+  await expect(page.locator('[data-seat=P7]')).toBeInViewport({ ratio: 0.9 });
+  await expect(slider).toHaveValue(move);
+});
+
+test('the diagram opens on the whole game, and no label is cut at any move, zoomed in or not @ci', async ({ page }) => {
+  await open(page, exampleText('story-stubborn'));
+  for (const size of [PHONE, LAPTOP]) {
+    await page.setViewportSize(size);
+    await page.getByRole('button', { name: 'Diagram', exact: true }).click();
+    for (const words of ['prepare #1', '06:00 chosen'])
+      await expect(page.locator('.diagram .label', { hasText: words })).toBeInViewport({ ratio: 0.99 });
+    expect.soft(await clippedAtEachMove(page), `${size.width} px`).toEqual([]);
+    await page.getByRole('button', { name: 'Zoom in' }).click();
+    expect.soft(await clippedAtEachMove(page), `${size.width} px, zoomed in`).toEqual([]);
+    await page.getByRole('button', { name: 'Whole game' }).click();
+  }
 });
 
 test('a replay’s URL opens the same move and the same what-if moves in a friend’s browser @ci', async ({
@@ -117,6 +161,8 @@ test('the diagram keeps the current move in view when switching between the Diag
   await page.setViewportSize(LAPTOP);
   await open(page, await longBattle());
   await page.getByRole('slider').fill('26');
+  await page.getByRole('button', { name: 'Diagram', exact: true }).click();
+  await page.getByRole('button', { name: 'Zoom in' }).click();
   for (const name of ['Diagram', 'Both', 'Diagram', 'Both']) {
     await page.getByRole('button', { name, exact: true }).click();
     await expect(page.locator('.diagram .cursor')).toBeInViewport();
@@ -160,7 +206,11 @@ for (const [name, text, tag] of [
       await page.setViewportSize(size);
       for (const seat of seats) {
         await page.getByLabel('View as').selectOption(seat, { force: true });
-        expect.soft(await clippedAtEachMove(page), `${size.width} px, as ${seat}`).toEqual([]);
+        const views = await page.locator('.tabs button', { hasText: /Board|Moves/ }).all();
+        for (const view of views.length > 0 ? views : [null]) {
+          await view?.click();
+          expect.soft(await clippedAtEachMove(page), `${size.width} px, as ${seat}`).toEqual([]);
+        }
       }
     }
   });

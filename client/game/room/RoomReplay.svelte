@@ -1,6 +1,5 @@
 <script lang="ts">
   import { onMount, tick, untrack } from 'svelte';
-  import type { Seat } from '../../../shared/engine/game/seats.ts';
   import { focusContent } from '../../platform/browser/keep-focus.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { library } from '../../replay/library/library.ts';
@@ -8,6 +7,8 @@
   import ShareButton from '../../replay/library/share/ShareButton.svelte';
   import DownloadButton from '../../replay/viewer/DownloadButton.svelte';
   import { playerNamesOf, readerSeatOf } from '../../replay/library/stored-names.ts';
+  import type { SessionSummary } from '../../replay/library/stored-session.ts';
+  import { occasionOf, provideOccasion } from '../../replay/viewer/occasion.ts';
   import { sessionTitle } from '../../replay/library/words.ts';
   import { provideOwnSeat } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
@@ -25,9 +26,10 @@
   /** A replay inside the room, so that the player stays present. The model closes it when the next game begins. */
   let { model, id, seq }: { model: Pick<RoomModel, 'replay' | 'nextAt' | 'view'>; id: string; seq: number } = $props();
 
-  let ownSeat = $state<Seat | null>(null);
+  let card = $state.raw<SessionSummary | null>(null);
   const protocols = playableProtocols();
-  provideOwnSeat(() => ownSeat);
+  provideOwnSeat(() => card && readerSeatOf(card));
+  provideOccasion(() => occasionOf(card));
   const clock = new PolledValue(() => performance.now());
   const seconds = $derived(model.nextAt === null ? null : Math.max(0, Math.round((model.nextAt - clock.now) / 1000)));
 
@@ -42,7 +44,7 @@
     const opened = kept && (await openSession(protocols, kept.body));
     if (kept === null || opened?.ok !== true) throw new Error(`${id} can't be replayed`);
     const { session } = opened;
-    ownSeat = readerSeatOf(kept.card);
+    card = kept.card;
     const fort = model.replay?.fort ?? null;
     place = (fort === null ? fortEventOf(session, seq) : null) ?? { fort, seq };
     if (place.fort !== fort && replayInAddress() === id) addReplayToAddress(id, place.fort);

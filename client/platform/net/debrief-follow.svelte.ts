@@ -48,6 +48,10 @@ export class DebriefFollower {
     this.#named = room !== null && named ? { room } : {};
   }
 
+  get isOfClass(): boolean {
+    return this.#room === null;
+  }
+
   /** Takes the cursor that the server reported when this page entered the room or class. */
   entered(led: DebriefCursor | undefined): void {
     if (this.leading && (led === undefined || this.#isOwn(led))) {

@@ -3,6 +3,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import FlawNote from '../judge/FlawNote.svelte';
   import { refusalWords } from '../../ui/words/refusals.ts';
+  import { provideOccasion } from '../viewer/occasion.ts';
   import { openRecord, type FullSession } from '../viewer/open-session.ts';
   import type { DebriefFollower } from '../../platform/net/debrief-follow.svelte.ts';
   import WithProtocol from '../../ui/parts/WithProtocol.svelte';
@@ -20,6 +21,7 @@
   let { debrief, onfort, above, children: present }: Props = $props();
 
   const protocols = playableProtocols();
+  provideOccasion(() => ({ isLesson: false, isInClass: debrief.isOfClass }));
   let found = $state.raw(open());
 
   async function open() {

@@ -77,7 +77,9 @@
   @media (max-width: 36rem), (max-height: 500px) {
     .commentary {
       --caption: var(--text-2);
-      padding-block: var(--s-1) 0;
+      --touch: 2.25rem;
+      gap: 2px;
+      padding-block: var(--s-1) 2px;
     }
   }
   @media (min-width: 62rem) {

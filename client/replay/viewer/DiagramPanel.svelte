@@ -1,10 +1,11 @@
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
   import { EMPTY_FILTER, ballotNumbersIn, type Filter } from '../../../shared/engine/diagram/filter.ts';
-  import type { Viewport } from '../../../shared/engine/diagram/viewport.ts';
+  import { wholeViewport, type Viewport } from '../../../shared/engine/diagram/viewport.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import DiagramExport from '../../ui/diagram/DiagramExport.svelte';
   import DiagramFilter from '../../ui/diagram/DiagramFilter.svelte';
+  import OverviewDiagram from '../../ui/diagram/OverviewDiagram.svelte';
   import RecordDiagram from '../../ui/diagram/RecordDiagram.svelte';
   import ScrollingDiagram from '../../ui/diagram/ScrollingDiagram.svelte';
   import { useCast } from '../../ui/parts/cast.ts';
@@ -12,7 +13,7 @@
   import { sessionSeats, type FullSession } from './open-session.ts';
   import type { Playhead } from './playhead.svelte.ts';
 
-  /** A replay's space-time diagram, with its filter and export. It fills its container. A printout shows the whole game. */
+  /** A replay's space-time diagram, with its filter and export. It opens on the whole game, and fills its container. */
   interface Props {
     session: FullSession;
     head: Playhead;
@@ -32,6 +33,11 @@
   let diagram = $state<{ inView: () => Viewport }>();
   let filter = $state.raw<Filter>(EMPTY_FILTER);
   let opener = $state<HTMLElement>();
+  let isZoomed = $state(false);
+
+  const passed = $derived(veiled ? EMPTY_FILTER : filter);
+  const onpick = (seq: number): void => head.go(seq);
+  const inView = (): Viewport => diagram?.inView() ?? wholeViewport(index.drawing.time);
 
   $effect(() => {
     if (!exports) return;
@@ -45,43 +51,56 @@
     <RecordDiagram {index} names={cast.names} {filter} across />
   </div>{/if}
 <div class="panel" class:screen-only={!veiled}>
-  <ScrollingDiagram
-    bind:this={diagram}
-    {index}
-    seq={head.seq}
-    moment={head.moment}
-    scrubbing={head.dragged}
-    {veiled}
-    filter={veiled ? EMPTY_FILTER : filter}
-    onpick={(seq: number) => head.go(seq)}
-  />
-  {#if !veiled && name !== undefined && index.drawing.posted.size > 0}
-    <button
-      class="button square"
-      class:primary={filter.n !== null || filter.seat !== null}
-      popovertarget={id}
-      bind:this={opener}
-      aria-label={m.diagram_options()}
-      title={m.diagram_options()}
-    >
-      <Icon name="filter" />
+  {#if isZoomed}
+    <ScrollingDiagram
+      bind:this={diagram}
+      {index}
+      seq={head.seq}
+      moment={head.moment}
+      scrubbing={head.dragged}
+      {veiled}
+      filter={passed}
+      {onpick}
+    />
+  {:else}<OverviewDiagram {index} seq={head.seq} moment={head.moment} {veiled} filter={passed} {onpick} />{/if}
+  <div class="tools screen-only">
+    <button class="button plain" onclick={() => (isZoomed = !isZoomed)}>
+      <Icon name={isZoomed ? 'shrink' : 'enlarge'} />{isZoomed ? m.diagram_whole() : m.diagram_zoom()}
     </button>
-    <div class="menu floating stack-2 pad-4" {id} popover>
-      <DiagramFilter seats={sessionSeats(session)} numbers={ballotNumbersIn(index.drawing)} bind:filter />
-      <DiagramExport {index} name={name === '' ? index.header.id : name} {filter} inView={() => diagram?.inView()} />
-    </div>
-  {/if}
+    {#if !veiled && name !== undefined && index.drawing.posted.size > 0}
+      <button
+        class={['button plain', { filtered: filter.n !== null || filter.seat !== null }]}
+        popovertarget={id}
+        bind:this={opener}
+      >
+        <Icon name="filter" />{m.diagram_options()}
+      </button>
+      <div class="menu floating stack-2 pad-4" {id} popover>
+        <DiagramFilter seats={sessionSeats(session)} numbers={ballotNumbersIn(index.drawing)} bind:filter />
+        <DiagramExport {index} name={name === '' ? index.header.id : name} {filter} {inView} />
+      </div>
+    {/if}
+  </div>
 </div>
 
 <style>
   .panel {
-    position: relative;
+    display: grid;
+    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
     height: 100%;
   }
-  button {
-    position: absolute;
-    right: var(--s-3);
-    bottom: var(--s-2);
+  .tools {
+    display: flex;
+    justify-content: space-between;
+    padding-inline: var(--s-1);
+  }
+  .tools > button {
+    min-height: 2.25rem;
+    padding: 0 var(--s-2);
+    font-size: var(--text-2);
+  }
+  .tools > .filtered {
+    box-shadow: inset 0 0 0 2px var(--action);
   }
   .menu {
     position: fixed;

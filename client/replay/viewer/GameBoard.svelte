@@ -30,8 +30,6 @@
     filmed?: boolean;
     /** A table above the letters. It is given its target height, and how much more it may take. */
     table?: Snippet<[room: number, slack: number]> | undefined;
-    /** Shows the near camps only when they have something new to show. */
-    brief?: boolean;
     /** Shows all the letters, when the board has left some out. */
     onmore?: (() => void) | undefined;
     /** Lets the reader pick a letter or a seat. The keyboard has the seats in a list beside the board. */
@@ -47,7 +45,6 @@
     lit = [],
     filmed = false,
     table,
-    brief = false,
     onmore,
     hand,
   }: Props = $props();
@@ -113,24 +110,11 @@
 
 {#snippet above(room: number, slack: number)}
   <!-- Plain rows collapse to leave room for letters or the attack. Rows with a verdict may use most of that room. -->
-  {@const kept = battle === null ? (brief ? 0 : SLIP * Math.max(1, Math.min(2, longest))) : FLOOR}
+  {@const kept = battle === null ? SLIP * Math.max(1, Math.min(2, longest)) : FLOOR}
   {@render table?.(room - kept, onstage.length > 0 ? kept - SLIP : kept + slack)}
 {/snippet}
 
-<div
-  class={[
-    'game',
-    {
-      filmed,
-      movable: hand,
-      tabled: table,
-      over: battle,
-      calm: brief && !battle && down.length + lit.length === 0,
-    },
-  ]}
-  role="presentation"
-  onclick={pick}
->
+<div class={['game', { filmed, movable: hand, tabled: table, over: battle }]} role="presentation" onclick={pick}>
   <Board {...sides} {down} {you} {sky} {isTaken} table={table && above} grand={!!table && laptop.current}>
     {#snippet camp(seat)}
       {#if lit.includes(seat)}<i class="spot a{cast.army(seat)}"></i>{/if}
@@ -249,8 +233,5 @@
   }
   .filmed .road {
     overflow: visible;
-  }
-  .calm :global(.camps:last-child) {
-    display: none;
   }
 </style>

@@ -3,16 +3,17 @@
   import type { BlockedMove } from '../../../shared/class/marks/blocked-moves.ts';
   import { pressedKey } from '../../platform/browser/keyboard.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import Badge from '../../ui/parts/Badge.svelte';
   import { useCast } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { ruleWords } from '../../ui/words/by-id.ts';
+  import { listed } from '../../ui/words/text.ts';
   import type { GameAnalysis } from './analysis.svelte.ts';
-  import { lineIndexAt, moverIn, seqOfLine, type MoveLine } from './moves.ts';
+  import { groupMoves, isSameRound, listMoves, type ListedMove, type Routine } from './move-groups.ts';
+  import MoveButton from './MoveButton.svelte';
+  import { lineIndexAt, seqOfLine } from './moves.ts';
   import type { ReplayPosition } from './position.svelte.ts';
-  import type { TourStop } from './replay-part.ts';
 
-  /** The moves of the game on screen, which follow the playhead. Every other line is listed where it branches off. */
+  /** The moves of the game on screen, by round. The list follows the playhead. Every other line is listed where it branches off. */
   interface Props {
     position: ReplayPosition;
     analysis: GameAnalysis;
@@ -23,10 +24,19 @@
   let { position, analysis, blocked, led }: Props = $props();
 
   /** A list of more than `WHOLE` lines shows only those near the playhead, and grows on request. */
-  const [WHOLE, NEAR] = [160, 20];
+  const WHOLE = 160;
+  const NEAR = 30;
+
+  const FOLDED: Readonly<Record<Routine, (inputs: { count: number }) => string>> = {
+    copy: m.fold_copy,
+    repeat: m.fold_repeat,
+    claim: m.fold_claim,
+    announcement: m.fold_announcement,
+    order: m.fold_order,
+  };
 
   const cast = useCast();
-  const { game, head, as, lines } = $derived(position);
+  const { game, head, as, track, lines } = $derived(position);
   const isLong = $derived(lines.length > WHOLE);
 
   // A drag can cross hundreds of lines in a second, so a long list updates only when the drag ends.
@@ -41,8 +51,36 @@
   const end = $derived(led ? current + 1 : lines.length);
 
   const shared = $derived(analysis.isEmptyBoard ? Infinity : (game.firstChange?.first ?? Infinity) - 1);
+  /** The number of a side line's first move of its own. */
+  const firstOwn = $derived(lineIndexAt(lines, shared) + 1);
   const branches = $derived(led || as !== 'all' ? [] : analysis.branches);
   const attempts = $derived(blocked.filter(({ seq, seat }) => seq <= shared && (as === 'all' || as === seat)));
+
+  const rounds = $derived(game.isPlain(cast) ? undefined : game.part.rounds);
+  const moves = $derived(listMoves(lines, track, rounds));
+  const groups = $derived(groupMoves(moves.slice(from, Math.min(to, end)), matters, firstOwn));
+  const resultOf = $derived.by(() => {
+    const { session, verdict, isOpen } = game;
+    const whole = session.kind === 'record' && verdict && track.log === null ? { index: session.index, verdict } : null;
+    const isWithheld = led && end < lines.length;
+    return rounds?.results({ track, whole, until: isWithheld ? head.seq : Infinity, isOver: !isWithheld && !isOpen });
+  });
+
+  const branchesAt = (index: number) => branches.filter(({ after }) => lineIndexAt(lines, after) === index);
+  const attemptsAt = (index: number) => attempts.filter(({ seq }) => lineIndexAt(lines, seq) === index);
+
+  /** Whether a routine move stays in sight. In one seat's view, each of its moves is a stop, so only those with an icon count. */
+  function matters({ index, line: { fault, stops, dropped } }: ListedMove): boolean {
+    const isStop = stops.some(({ icon, reason }) => icon !== undefined || reason !== undefined);
+    return isStop || Boolean(fault ?? dropped) || branchesAt(index).length + attemptsAt(index).length > 0;
+  }
+
+  function foldedWords(folded: readonly ListedMove[]): string {
+    const kinds = folded.flatMap(({ routine }) => routine ?? []);
+    return listed(
+      [...new Set(kinds)].map((kind) => FOLDED[kind]({ count: kinds.filter((one) => one === kind).length })),
+    );
+  }
 
   let box = $state<HTMLElement>();
   let height = $state(0);
@@ -58,7 +96,8 @@
     const row = box?.querySelector<HTMLElement>('[aria-current]');
     if (!box || !row) return;
     if (hasFocus) row.focus({ preventScroll: true });
-    const [top, room] = [row.offsetTop - box.scrollTop, box.clientHeight - row.offsetHeight];
+    const top = row.offsetTop - box.scrollTop;
+    const room = box.clientHeight - row.offsetHeight;
     if (top < 0 || top > room * 0.85) box.scrollTop += top - room * 0.4;
   }
 
@@ -69,69 +108,52 @@
     event.preventDefault();
     head.go(seqOfLine(line));
   }
-
-  /** Icons for what a move decided, or that it broke a rule. The caption explains them. */
-  const signsOf = ({ stops }: MoveLine): readonly TourStop[] =>
-    stops.filter(({ icon, seq }) => icon !== undefined && (!led || seq <= head.seq));
 </script>
+
+{#snippet shown(move: ListedMove)}
+  {@const { index, line, round, opensRound } = move}
+  {@const result = round && opensRound ? (resultOf?.(round) ?? null) : null}
+  <MoveButton {position} {move} isCurrent={index === current} veiled={led} {result} onkeydown={press} />
+  {#each line.dropped ?? [] as one (one)}
+    <p class="note breaks"><s>{analysis.played.words(one, as, cast)}</s> <i>{m.move_dropped()}</i></p>
+  {/each}
+  {#each attemptsAt(index) as { seat, rule }, n (n)}
+    <p class="note warn breaks">{m.move_blocked({ who: cast.label(seat), name: ruleWords(rule) })}</p>
+  {/each}
+  {#each branchesAt(index) as branch (branch.game)}
+    <button class="bare-button branch" onclick={() => analysis.show(branch.game, seqOfLine(branch.move))}>
+      <Icon name="fork" />
+      <span class="breaks"><b>{analysis.nameOf(branch.game, cast)}</b> {branch.game.result(cast)}</span>
+    </button>
+  {/each}
+{/snippet}
 
 <div class="box" bind:this={box} bind:clientHeight={height}>
   {#if from > 0}
     <button class="button plain" onclick={() => (from = Math.max(0, from - WHOLE))}>{m.move_earlier()}</button>
   {/if}
-  <ol aria-label={m.move_list()}>
-    {#each lines.slice(from, Math.min(to, end)) as line, i (line)}
-      {@const {
-        first,
-        events: [event],
-        stops,
-        replaces,
-        dropped = [],
-      } = line}
-      {@const seat = moverIn(line)}
-      {@const isCurrent = from + i === current}
-      <li class:side={first > shared}>
-        <button
-          class={['bare-button', { wrong: line.fault, red: event?.type === 'captured' }]}
-          aria-current={isCurrent ? 'step' : undefined}
-          tabindex={isCurrent ? 0 : -1}
-          onclick={() => head.go(seqOfLine(line))}
-          onkeydown={press}
-        >
-          <span class="seq" aria-hidden="true">{from + i || ''}</span>
-          <span class="who">
-            {#if seat !== null}<Badge {seat} />{/if}
-          </span>
-          <span class="move breaks">
-            {#if first === 0}{m.move_start()}
-            {:else if event !== undefined}{game.words(line, as, cast)}
-            {:else}{cast.sentence(stops[0]?.words(cast) ?? '')}{/if}
-            {#if replaces}<i>{m.move_changed()}</i>{/if}
-          </span>
-          <span class="signs">
-            {#each signsOf(line) as { icon = 'warn', words }, n (n)}
-              <span class={icon}>
-                {#if icon === 'diamond'}<svg class="icon" aria-hidden="true"><use href="#lozenge" /></svg>
-                {:else}<Icon name={icon} />{/if}
-                {#if event !== undefined}<span class="hidden">{cast.sentence(words(cast))}</span>{/if}
-              </span>
-            {/each}
-          </span>
-        </button>
-        {#each dropped as one (one)}
-          <p class="breaks"><s>{analysis.played.words(one, as, cast)}</s> <i>{m.move_dropped()}</i></p>
-        {/each}
-        {#each attempts.filter(({ seq }) => lineIndexAt(lines, seq) === from + i) as { seat: by, rule }, n (n)}
-          <p class="warn breaks">
-            {m.move_blocked({ who: cast.label(by), name: ruleWords(rule) })}
+  <ol aria-label={m.move_list()} class:plain={rounds === undefined}>
+    {#each groups as { round, runs } (runs[0]?.moves[0]?.line)}
+      <li
+        class={{ side: (runs[0]?.index ?? 0) >= firstOwn, opens: runs[0]?.moves[0]?.opensRound }}
+        style:--officer={round && `var(--army-${cast.army(round.officer)}, var(--ink-2))`}
+      >
+        {#if round !== null}
+          <p class="number" class:now={isSameRound(round, moves[current]?.round ?? null)}>
+            <span aria-hidden="true">#{round.n}</span><span class="hidden">{m.move_round({ n: round.n })}</span>
           </p>
-        {/each}
-        {#each branches.filter(({ after }) => lineIndexAt(lines, after) === from + i) as branch (branch.game)}
-          <button class="bare-button branch" onclick={() => analysis.show(branch.game, seqOfLine(branch.move))}>
-            <span class="who"><Icon name="fork" /></span>
-            <span class="breaks"><b>{analysis.nameOf(branch.game, cast)}</b> {branch.game.result(cast)}</span>
-          </button>
-        {/each}
+        {/if}
+        <div class="flow">
+          {#each runs as run (run.index)}
+            {#if run.folds && (current < run.index || current >= run.index + run.moves.length)}
+              <button class="bare-button fold" tabindex="-1" onclick={() => head.go(position.seqOf(run.index))}>
+                {foldedWords(run.moves)}<Icon name="down" />
+              </button>
+            {:else}
+              {#each run.moves as move (move.line)}{@render shown(move)}{/each}
+            {/if}
+          {/each}
+        </div>
       </li>
     {/each}
   </ol>
@@ -140,73 +162,95 @@
 
 <style>
   .box {
+    --move-height: 1.625rem;
+    --move-size: var(--text-2);
     position: relative;
     height: 100%;
     overflow-y: auto;
   }
-  button {
+  .box > button {
     width: 100%;
   }
-  li button {
-    display: grid;
-    grid-template-columns: minmax(1.5rem, auto) 1.25rem minmax(0, 1fr) auto;
-    gap: 0.4rem;
-    align-content: center;
-    padding: var(--s-1) var(--s-2) var(--s-1) 0;
-    border-left: 4px solid transparent;
-    outline-offset: -2px;
-    color: var(--ink);
-    font: var(--text-2) / 1.25rem var(--font-body);
-    text-align: left;
+  ol {
+    padding: var(--s-1);
   }
-  li button:hover {
-    background: var(--paper);
+  li {
+    display: grid;
+    grid-template-columns: minmax(2.125rem, auto) minmax(0, 1fr);
+    margin-top: 2px;
+  }
+  .plain li {
+    grid-template-columns: 0 minmax(0, 1fr);
+  }
+  .opens {
+    margin-top: var(--s-1);
+    padding-top: 3px;
+    border-top: 1px solid var(--edge);
   }
   .side {
-    margin-left: var(--s-3);
+    padding-left: var(--s-1);
     border-left: 2px dashed var(--line);
   }
-  li p {
-    margin: 2px var(--s-2) 2px 3.75rem;
-    font: var(--text-1) / 1.25rem var(--font-body);
+  /* A round's number and its bar have its officer's colour. The round of the current move is filled. */
+  .number {
+    padding-inline: 2px;
+    border-right: 3px solid var(--officer);
+    border-radius: var(--r-control) 0 0 var(--r-control);
+    color: var(--officer);
+    font: 700 var(--text-1) / var(--move-height) var(--font-body);
+    text-align: center;
   }
-  li .branch {
-    grid-template-columns: 1.25rem minmax(0, 1fr);
-    width: calc(100% - 2.25rem);
-    margin: 2px 0 2px 1.75rem;
-    padding-left: 0.35rem;
-    border: 1px dashed var(--line);
-    border-radius: var(--r-control);
-  }
-  li button[aria-current] {
-    border-left-color: var(--action);
-    background: var(--sunk);
-    font-weight: 600;
-  }
-  .seq {
-    color: var(--ink-3);
-    font-variant-numeric: tabular-nums;
-    text-align: right;
-  }
-  .signs {
-    display: flex;
-  }
-  li :global(:is(.badge, .icon)) {
+  .number > :first-child {
+    position: sticky;
+    top: 0;
     display: block;
-    width: 1.25rem;
-    height: 1.25rem;
   }
-  .red .move {
-    color: var(--captured);
+  .now {
+    background: var(--officer);
+    color: var(--on-army);
   }
-  .wrong {
-    background: var(--violation-soft);
+  .flow {
+    display: flex;
+    flex-wrap: wrap;
+    grid-column: 2;
+    padding-left: 2px;
+  }
+  .fold,
+  .branch {
+    display: flex;
+    align-items: center;
+    gap: var(--s-1);
+    min-height: var(--move-height);
+    padding: 1px var(--s-1);
+    border-radius: var(--r-control);
+    outline-offset: -2px;
+    text-align: left;
+  }
+  .fold {
+    color: var(--ink-2);
+    font: var(--text-1) / 1.2 var(--font-body);
+  }
+  .fold :global(.icon) {
+    width: 0.9em;
+    height: 0.9em;
+  }
+  .branch {
+    width: 100%;
+    margin-block: 2px;
+    border: 1px dashed var(--line);
+    color: var(--ink);
+    font: var(--move-size) / 1.2 var(--font-body);
+  }
+  :is(.fold, .branch):hover {
+    background: var(--sunk);
+  }
+  .note {
+    width: 100%;
+    margin: 2px var(--s-1);
+    font: var(--text-1) / 1.2 var(--font-body);
   }
   .warn {
     color: var(--violation);
-  }
-  .eye {
-    color: var(--known);
   }
   i {
     color: var(--ink-2);
@@ -219,8 +263,8 @@
     }
   }
   @media (pointer: coarse) {
-    li button {
-      min-height: var(--touch);
+    .box {
+      --move-height: 2rem;
     }
   }
 </style>

@@ -11,7 +11,9 @@
   import GameBoard from './GameBoard.svelte';
   import LetterList from './LetterList.svelte';
   import { roadLetterKey, lettersOnRoads, type RoadLetter } from './letters-on-roads.ts';
+  import { useOccasion } from './occasion.ts';
   import type { ReplayPosition } from './position.svelte.ts';
+  import SeatList from './SeatList.svelte';
   import SeatTable from './SeatTable.svelte';
 
   /** The board at the playhead: without fog, or as one player's table. With `analysis`, its pieces can be moved. */
@@ -19,12 +21,13 @@
     position: ReplayPosition;
     analysis?: GameAnalysis | undefined;
     still?: boolean;
-    /** A phone shows one part of the board at a time. */
-    only?: 'table' | 'notebooks' | 'letters' | undefined;
+    /** A small screen shows the table with the generals' notebooks, and the letters with the officers in a list. */
+    only?: 'table' | 'letters' | undefined;
   }
   let { position, analysis, still = false, only }: Props = $props();
 
   const { game, head, track, lines, seq, last, story } = $derived(position);
+  const occasion = useOccasion(() => game.setting);
   const index = $derived(game.session.kind === 'record' ? game.session.index : null);
   const standings = $derived(index && game.part.standings(index));
   const letters = $derived(index && lettersOnRoads(index));
@@ -47,7 +50,7 @@
     return !!letter && game.session.protocol.words.vanguard?.wrote(letter) === true;
   }
   const players = useCast();
-  const { Table } = viewerProtocol().replay ?? {};
+  const { Table, seatRounds } = viewerProtocol().replay ?? {};
   const names = $derived.by(() => {
     if (!('fort' in game.setting)) return players.names;
     const yesterdays = seatsOf(game.setting.armies).filter(isVanguards);
@@ -58,7 +61,7 @@
     () => names,
   );
 
-  const hasTable = $derived(Table !== undefined && !game.isPlain(players) && only !== 'notebooks');
+  const hasTable = $derived(Table !== undefined && !game.isPlain(players));
   let listsLetters = $state(false);
 
   function onletter(one: RoadLetter): void {
@@ -69,14 +72,14 @@
   }
 
   function ask(seat: Seat): void {
-    // On a phone, the seat's form would replace the board that the reader has just touched.
-    if (analysis === undefined || only !== undefined) return;
+    if (analysis === undefined) return;
     head.pause();
-    [analysis.isAsking, analysis.seat] = [true, analysis.seat === seat ? null : seat];
+    analysis.isAsking = true;
+    analysis.seat = analysis.seat === seat ? null : seat;
   }
 </script>
 
-{#snippet table(room: number, slack: number)}
+{#snippet table(room?: number, slack = 0)}
   {#if Table && index && game.verdict && game.account}
     <Table
       {index}
@@ -84,26 +87,33 @@
       account={game.account}
       seq={moment}
       events={position.line?.events ?? []}
-      {room}
-      {slack}
+      valley={room === undefined ? undefined : { room, slack }}
       onpick={still ? undefined : (to: number) => head.go(position.seqOfMoveAt(to))}
     />
   {/if}
 {/snippet}
 
 {#if track.log !== null}
-  {#key track.log}<WithProtocol of={game.setting}><SeatTable log={track.log} seq={shown} /></WithProtocol>{/key}
+  {#key track.log}
+    <WithProtocol of={game.setting}>
+      <SeatTable log={track.log} seq={shown} occasion={occasion()} rounds={only === 'table' ? seatRounds : undefined} />
+    </WithProtocol>
+  {/key}
+{:else if only === 'table'}
+  {@render table()}
 {:else if only === 'letters'}
-  <div class="pad-4"><LetterList letters={underWay} onpick={analysis && onletter} /></div>
+  <div class="letters stack-2">
+    <LetterList letters={underWay} onpick={analysis && onletter} />
+    <SeatList setting={game.setting} standing={(seat) => standings?.(seat, seq) ?? null} />
+  </div>
 {:else if index !== null}
   <GameBoard
     setting={game.setting}
-    standing={(seat) => (only === 'table' ? null : (standings?.(seat, seq) ?? null))}
-    letters={only === 'table' ? [] : underWay}
-    brief={only === 'table'}
+    standing={(seat) => standings?.(seat, seq) ?? null}
+    letters={underWay}
     onmore={still ? undefined : () => (listsLetters = true)}
     {down}
-    battle={only === 'notebooks' ? null : battle}
+    {battle}
     lit={analysis?.isAsking && analysis.seat ? [analysis.seat] : []}
     table={hasTable ? table : undefined}
     hand={analysis && { picked: analysis.letter ? roadLetterKey(analysis.letter) : undefined, onseat: ask, onletter }}
@@ -114,3 +124,9 @@
     <LetterList letters={underWay} onpick={analysis && onletter} />
   </Dialog>
 {/if}
+
+<style>
+  .letters {
+    padding: var(--s-1) var(--s-2);
+  }
+</style>

@@ -14,8 +14,10 @@
     analysis: GameAnalysis;
     /** Runs a button's action, and then moves the focus, since the button disappears. */
     run: (act: () => unknown) => void;
+    /** Shows only the first question, which at a mistake is its correction. */
+    isFirstOnly?: boolean;
   }
-  let { position, analysis, run }: Props = $props();
+  let { position, analysis, run, isFirstOnly = false }: Props = $props();
 
   /** How long the playhead must be still before the search for questions starts, in milliseconds. */
   const REST = 80;
@@ -41,6 +43,7 @@
       for await (const found of suggester?.suggest(asked, veiled, cast) ?? []) {
         if (isStale) return;
         lines = found;
+        if (isFirstOnly) return;
       }
     }
     const timer = setTimeout(() => void look(), REST);

@@ -25,6 +25,7 @@
   import Picture, { PICTURE_MODES, SIDE_BY_SIDE_QUERY, type PictureMode } from './Picture.svelte';
   import PicturePicker from './PicturePicker.svelte';
   import { ReplayPosition } from './position.svelte.ts';
+  import PositionBoard from './PositionBoard.svelte';
   import Questions from './Questions.svelte';
   import ReplayMenu from './ReplayMenu.svelte';
   import ResultLine from './ResultLine.svelte';
@@ -36,7 +37,7 @@
 
   /**
    * One screen for studying a game and its side lines. A laptop shows the picture, the questions and the moves together. A
-   * smaller screen shows one of them at a time, between the result and the caption.
+   * smaller screen has tabs for what appears beneath the picture, and one for the diagram.
    */
   interface Props {
     /** The game as played. It never changes: another game gets a new instance of this component. */
@@ -110,7 +111,7 @@
   const cast = useCast();
   const wide = new MediaQuery('(min-width: 62rem)');
   const roomy = new MediaQuery(SIDE_BY_SIDE_QUERY);
-  const phone = new MediaQuery('(max-width: 36rem), (max-height: 500px)');
+  const small = new MediaQuery('(max-width: 36rem), (max-height: 52rem)');
   const printed = new MediaQuery('print');
   const isTabbed = $derived(!wide.current && !printed.current);
 
@@ -135,22 +136,36 @@
   let exports = $state(false);
   let commentary = $state<{ run: (act: () => unknown) => Promise<void> }>();
 
-  /** On a phone, the table takes the whole board, and the notebooks have a view of their own. */
-  const isTable = $derived(isTabbed && phone.current && whole !== null && !!replay?.Table && !game.isPlain(cast));
+  /** A small screen has no room for the board above a tab, so it shows only the table of rounds, if the game has one. */
+  const isSmall = $derived(isTabbed && small.current);
+  const isTable = $derived(isSmall && !!replay?.Table && !game.isPlain(cast));
+  const keepsPicture = $derived(!isSmall || isTable);
   const views = $derived.by((): readonly View[] => {
-    if (whole === null) return ['board', 'moves'];
+    if (whole === null) return isSmall ? ['board', 'moves'] : ['moves'];
     const asks = analyser !== undefined || (!led && game.side === null && !!game.account?.mistakes.length);
-    const all = ['board', isTable && 'notebooks', 'letters', asks && 'questions', 'moves', 'diagram'] as const;
+    const all = [!keepsPicture && 'board', 'moves', asks && 'questions', isTable && 'letters', 'diagram'] as const;
     return all.filter((one) => one !== false);
   });
-  /** The open tab. Switching lines resets it to the board, where the change shows. An empty board opens on the questions. */
-  let tab = $derived.by((): View => (game.isOpen && game.side === null ? 'questions' : 'board'));
-  const view = $derived((analysis.letter ?? analysis.seat) ? 'questions' : views.includes(tab) ? tab : 'board');
+  /** The open tab. Switching lines resets it to the first, where the change shows, unless the reader is making moves. */
+  let tab = $derived.by((): View | undefined => {
+    const makesMoves = game.side === null ? game.isOpen : untrack(() => keepsPicture && analysis.isAsking);
+    return makesMoves ? 'questions' : undefined;
+  });
+  const view = $derived(
+    (analysis.letter ?? analysis.seat) ? 'questions' : (views.find((one) => one === tab) ?? views[0] ?? 'board'),
+  );
+  const hasPanel = $derived(isTabbed && view !== 'board' && view !== 'diagram');
+  /** On the first tab, a mistake's correction is one press away. */
+  const offersCorrection = $derived(
+    view === views[0] && !led && whole !== null && game.side === null && position.line?.fault !== undefined,
+  );
 
   provideGoToEvent((seq) => {
     dialog = null;
     head.go(seq);
   });
+
+  const swiped = swipe((by) => position.step(by));
 
   function show(one: PictureMode): void {
     wanted = one;
@@ -158,7 +173,9 @@
   }
 
   function openTab(to: View): void {
-    [tab, analysis.letter, analysis.seat] = [to, null, null];
+    tab = to;
+    analysis.letter = null;
+    analysis.seat = null;
     // A side line has no questions of its own, so it goes straight to the moves that can be made.
     analysis.isAsking = to === 'questions' && (game.side !== null || game.isOpen);
   }
@@ -203,6 +220,10 @@
   {/if}
 {/snippet}
 
+{#snippet correction()}
+  <Questions {position} {analysis} run={(act) => void commentary?.run(act)} isFirstOnly />
+{/snippet}
+
 {#snippet otherMoves(engine: NonNullable<typeof analyser>)}
   <section class="panel screen-only" aria-label={m.line_other()}>
     <Later part={async () => (await engine.load()).moves()}>
@@ -211,26 +232,49 @@
   </section>
 {/snippet}
 
-{#snippet side()}
-  <div class="side">
-    {#if analyser !== undefined && asking}{@render otherMoves(analyser)}
-    {:else if facts !== undefined && whole !== null && pseudocode.shown}
-      <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
-      <section class="panel screen-only" aria-label={m.replay_pseudocode()} tabindex="0">
-        <Later part={facts}>{#snippet children(Facts)}<Facts index={whole.index} seq={head.seq} />{/snippet}</Later>
-      </section>
-    {/if}
-    <div class="moves">
-      <Soon now={printed.current}><MoveList {position} {analysis} {blocked} led={veiled} /></Soon>
-    </div>
+{#snippet moves()}
+  {#if analyser !== undefined && asking}{@render otherMoves(analyser)}
+  {:else if facts !== undefined && whole !== null && pseudocode.shown}
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
+    <section class="panel screen-only" aria-label={m.replay_pseudocode()} tabindex="0">
+      <Later part={facts}>{#snippet children(Facts)}<Facts index={whole.index} seq={head.seq} />{/snippet}</Later>
+    </section>
+  {/if}
+  <div class="moves">
+    <Soon now={printed.current}><MoveList {position} {analysis} {blocked} led={veiled} /></Soon>
   </div>
+{/snippet}
+
+{#snippet panel()}
+  {#if !isTabbed || view === 'moves'}{@render moves()}
+  {:else if view === 'letters'}
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
+    <section class="panel" aria-label={m.replay_show_letters()} tabindex="0">
+      <PositionBoard {position} only="letters" analysis={analyser && analysis} />
+    </section>
+  {:else if analyser !== undefined && asking && analysis.letter === null}{@render otherMoves(analyser)}
+  {:else}
+    <div class="asked" role="group" aria-label={m.line_ask()}>
+      {@render questions()}
+      {#if analyser === undefined && !position.line?.fault}<p class="muted">{m.line_no_question()}</p>{/if}
+    </div>
+  {/if}
 {/snippet}
 
 {#if address?.isReading}
   <p class="muted waiting-note" role="status">{m.replay_opening()}</p>
 {:else}
   <div
-    class={['desk', { sideline: game.side !== null && !analysis.isEmptyBoard }]}
+    class={[
+      'desk',
+      {
+        sideline: game.side !== null && !analysis.isEmptyBoard,
+        split: hasPanel && keepsPicture,
+        replaced: hasPanel && !keepsPicture,
+        dense: isSmall,
+        working: hasPanel && (asking || (view === 'moves' && facts !== undefined && pseudocode.shown)),
+      },
+    ]}
     role="group"
     aria-label={m.replay_stage()}
     {@attach measureTop}
@@ -252,43 +296,33 @@
         onkeys={() => (dialog = 'keys')}
       />
     </div>
-    <div class="picture" {@attach view !== 'diagram' && swipe((by) => position.step(by))}>
-      {#if isTabbed && view === 'moves'}{@render side()}
-      {:else if isTabbed && view === 'questions'}
-        {#if analyser !== undefined && asking && analysis.letter === null}{@render otherMoves(analyser)}
-        {:else}
-          <div class="asked" role="group" aria-label={m.line_ask()}>
-            {@render questions()}
-            {#if analyser === undefined && !position.line?.fault}<p class="muted">{m.line_no_question()}</p>{/if}
-          </div>
-        {/if}
-      {:else}
-        {@const part = isTabbed && (view === 'notebooks' || view === 'letters') ? view : undefined}
+    {#if !hasPanel || keepsPicture}
+      <div class="picture" {@attach view !== 'diagram' && swiped}>
         <Picture
           {position}
           shown={!isTabbed ? shown : view === 'diagram' ? 'diagram' : 'board'}
-          only={part ?? (isTable ? 'table' : undefined)}
+          only={isTable && hasPanel ? 'table' : undefined}
           {veiled}
           {name}
           bind:exports
           analysis={analyser && analysis}
         />
-      {/if}
-    </div>
-    <div class="comment" {@attach swipe((by) => position.step(by))}>
+      </div>
+    {/if}
+    <div class="comment" {@attach swiped}>
       <Commentary
         bind:this={commentary}
         {position}
         {analysis}
         {led}
         canMove={analyser !== undefined}
-        children={isTabbed ? undefined : questions}
+        children={!isTabbed ? questions : offersCorrection ? correction : undefined}
       />
     </div>
-    {#if !isTabbed}{@render side()}{/if}
+    {#if !isTabbed || hasPanel}<div class="side" {@attach swiped}>{@render panel()}</div>{/if}
     <div class="helm">
       <Controls {position} {veiled} children={whole === null || isTabbed ? undefined : picker} />
-      {#if isTabbed}<ViewTabs {views} bind:view={() => view, openTab} {isTable} />{/if}
+      {#if isTabbed && views.length > 1}<ViewTabs {views} bind:view={() => view, openTab} />{/if}
     </div>
     {#if printed.current && isJudged}<div class="pad-4 stack-3"><VerdictPanel {game} /></div>{/if}
   </div>
@@ -335,11 +369,6 @@
   .comment {
     border-top: 1px solid var(--edge);
   }
-  .comment,
-  .picture,
-  .picture :global(:is(.field, .board, .rounds, .road, .box, .panel, .asked)) {
-    touch-action: pan-y pinch-zoom;
-  }
   .other {
     flex: none;
     padding: 0 var(--s-2);
@@ -348,9 +377,9 @@
   .asked {
     display: grid;
     align-content: start;
-    gap: var(--s-2);
+    gap: var(--s-1);
     height: 100%;
-    padding: var(--s-3);
+    padding: var(--s-2) var(--s-3);
     overflow: auto;
   }
   @media screen {
@@ -359,9 +388,30 @@
       --screen: calc(100svh - var(--top, 0px) - var(--foot, 0px));
       display: grid;
       grid-template:
-        'result' minmax(3.25rem, auto) 'picture' minmax(14rem, 1fr) 'comment' minmax(4.75rem, auto)
+        'result' minmax(3rem, auto) 'picture' minmax(14rem, 1fr) 'comment' minmax(4.75rem, auto)
         'helm' auto / minmax(0, 1fr);
       min-height: var(--screen);
+    }
+    /* The picture's height is the same at every move, so that the list doesn't shift under a finger. */
+    .split {
+      --picture: calc(0.5 * var(--screen));
+      grid-template:
+        'result' minmax(3rem, auto) 'picture' minmax(10rem, var(--picture)) 'comment' minmax(4.5rem, auto)
+        'side' minmax(5.5rem, 1fr)
+        'helm' auto / minmax(0, 1fr);
+      height: max(33rem, var(--screen));
+    }
+    .split.dense {
+      --picture: max(14.75rem, 0.39 * var(--screen));
+    }
+    .split.dense.working {
+      --picture: max(10rem, 0.28 * var(--screen));
+    }
+    .split .side {
+      border-block: 1px solid var(--edge);
+    }
+    .replaced .side {
+      grid-area: picture;
     }
     .picture,
     .side {
@@ -392,7 +442,7 @@
   @media not all and (min-width: 62rem) {
     .result {
       gap: var(--s-1);
-      padding-right: var(--s-1);
+      padding: 1px var(--s-1) 1px var(--s-3);
     }
     .result > :global(.button) {
       gap: 0;
@@ -405,6 +455,15 @@
     @media not all and (max-width: 36rem) {
       .desk {
         grid-template: 'picture result' auto 'picture comment' 1fr 'picture helm' auto / minmax(0, 1fr) 21.5rem;
+      }
+      .split {
+        grid-template:
+          'picture result' auto 'picture side' minmax(5.5rem, 1fr) 'comment helm' minmax(5.5rem, auto) / minmax(0, 1fr)
+          21.5rem;
+        height: auto;
+      }
+      .helm {
+        align-self: end;
       }
     }
   }

@@ -2,15 +2,20 @@
   import { CheckpointedFold } from '../../../shared/engine/replay/checkpointed-fold.ts';
   import { countUpTo } from '../../../shared/engine/replay/value-timeline.ts';
   import type { Perspective } from '../../../shared/engine/replay/perspective.ts';
-  import { appendNotebook, type PlayerGame } from '../../ui/board/player-game.ts';
+  import { appendNotebook, type Occasion, type PlayerGame } from '../../ui/board/player-game.ts';
+  import Later from '../../ui/parts/Later.svelte';
   import { liveProtocol } from '../../protocol.ts';
+  import type { ReplayPanels } from './replay-panels.ts';
 
   /** A read-only view of a player's table at a past moment, with only that player's letters and notebook. */
   interface Props {
     log: Perspective;
     seq: number;
+    occasion: Occasion;
+    /** Loads a table of rounds, to be shown in place of the whole desk. */
+    rounds: ReplayPanels['seatRounds'];
   }
-  let { log, seq }: Props = $props();
+  let { log, seq, occasion, rounds }: Props = $props();
 
   const protocol = liveProtocol();
   const count = $derived(countUpTo(log.seqs, seq));
@@ -41,7 +46,11 @@
     if (event?.type === 'delivered') return event.letter.id;
     return event?.type === 'answered' ? event.re : null;
   });
-  const past = $derived({ letter });
+  const past = $derived({ letter, occasion });
 </script>
 
-<protocol.desk {play} act={() => Promise.resolve(null)} now={() => play.view.at} connected paused {past} />
+{#if rounds}
+  <Later part={rounds}>{#snippet children(Rounds)}<Rounds {play} {occasion} />{/snippet}</Later>
+{:else}
+  <protocol.desk {play} act={() => Promise.resolve(null)} now={() => play.view.at} connected paused {past} />
+{/if}

@@ -1,17 +1,16 @@
 <script lang="ts" module>
-  export type View = 'board' | 'notebooks' | 'letters' | 'questions' | 'moves' | 'diagram';
+  export type View = 'board' | 'letters' | 'questions' | 'moves' | 'diagram';
 </script>
 
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
 
-  /** Below a laptop's width, a replay shows one view at a time. `isTable`: the board has only the table of rounds. */
-  let { views, view = $bindable(), isTable }: { views: readonly View[]; view: View; isTable: boolean } = $props();
+  /** Below a laptop's width, a replay shows one view at a time. */
+  let { views, view = $bindable() }: { views: readonly View[]; view: View } = $props();
 
   const TABS = {
-    board: ['table', () => (isTable ? m.replay_show_table() : m.replay_show_board())],
-    notebooks: ['notes', m.replay_show_notebooks],
+    board: ['table', m.replay_show_board],
     letters: ['letters', m.replay_show_letters],
     questions: ['fork', m.line_ask],
     moves: ['list', m.move_list],
@@ -35,16 +34,21 @@
     background: var(--sunk);
   }
   button {
-    display: grid;
+    display: flex;
     flex: auto;
-    place-content: center;
-    justify-items: center;
-    min-height: var(--touch);
+    align-items: center;
+    justify-content: center;
+    gap: var(--s-1);
+    min-height: 2.5rem;
     padding: 0 2px;
     color: var(--ink-2);
     font-size: var(--text-1);
     line-height: 1.1;
     outline-offset: -3px;
+  }
+  button :global(.icon) {
+    width: 1.125rem;
+    height: 1.125rem;
   }
   [aria-pressed='true'] {
     background: var(--raised);

@@ -165,13 +165,15 @@ export class ReplayedGame<S extends Session = Session> {
     return lines;
   }
 
-  /** A move as a sentence, with the names of those who had the seats then. */
+  /** Names the seats after those who had them at this move. */
+  castAt(line: MoveLine, as: Viewpoint, cast: NamedCast): NamedCast {
+    if (line.first <= this.track(as).vanguard) return vanguardCast(cast);
+    return this.account === null ? cast : namedCastAt(this.account, cast, { seq: line.first });
+  }
+
+  /** A move as a sentence. */
   words(line: MoveLine, as: Viewpoint, cast: NamedCast): string {
-    const named = this.account === null ? cast : namedCastAt(this.account, cast, { seq: line.first });
-    const track = this.track(as);
-    return cast.sentence(
-      moveLineWords(line, this.session, track, line.first <= track.vanguard ? vanguardCast(cast) : named),
-    );
+    return cast.sentence(moveLineWords(line, this.session, this.track(as), this.castAt(line, as, cast)));
   }
 
   /** The timeline's phases, in order. Once safety is broken, only `broken` phases follow. A seat's show only what it learned. */

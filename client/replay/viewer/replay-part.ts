@@ -15,6 +15,7 @@ import { diagramPartOf, type DiagramProtocol } from '../../ui/diagram/diagram-pa
 import { m } from '../../platform/i18n/generated/messages.js';
 import { ruleWords } from '../../ui/words/by-id.ts';
 import type { RoadPart } from './road-part.ts';
+import type { ReplayTrack } from './track.ts';
 import type { Setting } from '../../../shared/engine/game/header.ts';
 import type { Letter } from '../../../shared/engine/game/message-log.ts';
 
@@ -49,6 +50,41 @@ export interface SeatCard extends LetterFace {
   readonly note?: { readonly words: string; readonly look?: 'known' | 'fault' } | undefined;
 }
 
+/** One officer's attempt under one number. */
+export interface RoundId {
+  readonly officer: Seat;
+  readonly n: number;
+}
+
+/** What was proposed in a round, and what came of it. */
+export interface RoundResult {
+  readonly words: string;
+  readonly look?: 'chosen' | 'conflict';
+}
+
+/** The part of a game that the reader may see. */
+export interface GameInSight {
+  readonly track: ReplayTrack;
+  /** Null in one seat's view. */
+  readonly whole: { readonly index: SessionIndex; readonly verdict: Verdict } | null;
+  /** The seq of the last event that may be used. */
+  readonly until: number;
+  /** The game has no later event, so a round that is still open has failed. */
+  readonly isOver: boolean;
+}
+
+/** What the move list needs to group a game's moves by round. */
+export interface RoundsPart {
+  /** Null for a letter that belongs to no round. */
+  roundOf(letter: Letter, find: ReplayTrack['find']): RoundId | null;
+  /** What a letter's sender does, without the names and the number, which the list shows beside it. */
+  brief(letter: Letter): string;
+  /** What a letter is called, without its contents. */
+  kind(letter: Letter): string;
+  /** Looks up a round's result. Null if there is nothing to say yet. */
+  results(game: GameInSight): (round: RoundId) => RoundResult | null;
+}
+
 export interface ReplayPart {
   /** Builds the index of a record, which is passed to the other members. */
   index(record: SessionRecord): SessionIndex;
@@ -67,6 +103,8 @@ export interface ReplayPart {
   /** Looks up a seat's standing after an event. Null if the game has no notebooks. */
   standings(index: SessionIndex): (seat: Seat, seq: number) => SeatCard | null;
 
+  /** Left out by a protocol that has no rounds. */
+  readonly rounds?: RoundsPart;
   /** What a player does by sending a letter, in plain words. `earlier` lists the letters that they sent before it. */
   moveWords?(
     letter: Letter,

@@ -39,10 +39,17 @@ export interface PlayerGame<View extends PlayerView = PlayerView, Command extend
   readonly stopped?: ((move: StoppedMove, wasMade: boolean) => void) | undefined;
 }
 
+/** Where a game was played. A desk gives less away where the moves are marked. */
+export interface Occasion {
+  readonly isLesson: boolean;
+  readonly isInClass: boolean;
+}
+
 /** A replayed game is read-only. Nothing can be written or sent. */
 export interface ReplayedDesk {
   /** The letter at the replay's current position. It is shown open. */
   readonly letter: string | null;
+  readonly occasion?: Occasion;
 }
 
 /** Appends an event's notebook to a player's history of notebooks. Rain erases the earlier ones. */

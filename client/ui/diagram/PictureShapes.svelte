@@ -1,6 +1,6 @@
 <script lang="ts">
   import { polylinePath, crossPath, discPath, linePath, type Point } from '../../../shared/engine/diagram/geometry.ts';
-  import { LINE_HEIGHT, widthOf } from '../../../shared/engine/diagram/labels.ts';
+  import { LINE_HEIGHT, contains, widthOf, type Box } from '../../../shared/engine/diagram/labels.ts';
   import type { Picture, PictureLetter } from '../../../shared/engine/diagram/picture.ts';
   import { labelScale } from '../../../shared/engine/diagram/picture-labels.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
@@ -23,8 +23,10 @@
     cursor?: Cursor | null;
     /** False if the lanes' names are drawn separately. */
     heads?: boolean;
+    /** The part that is scrolled into view. A label that its edge would cut is hidden. */
+    sight?: Box;
   }
-  let { part, picture, cursor = null, heads = true }: Props = $props();
+  let { part, picture, cursor = null, heads = true, sight }: Props = $props();
 
   const turned = $derived(picture.turned);
   const clip = $derived({
@@ -52,6 +54,7 @@
   );
 
   const lineHeight = $derived(LINE_HEIGHT * labelScale(picture));
+  const visibility = (box: Box) => (sight === undefined || contains(sight, box) ? undefined : 'hidden');
   const later = (seq: number): boolean => cursor !== null && seq > cursor.seq;
 
   /** Where a letter crosses the cursor's line. */
@@ -138,8 +141,13 @@
           {#if turned}<path class="wax" d={discPath(point, 4)} />{:else}{@render slip(point)}{/if}
         </g>{/each}
     {/if}
-    {#each picture.labels as { key, seq, leader } (key)}
-      {#if leader}<path class="leader" class:later={later(seq)} d={linePath(leader) + discPath(leader.end, 2)} />{/if}
+    {#each picture.labels as { key, seq, box, leader } (key)}
+      {#if leader}<path
+          class="leader"
+          class:later={later(seq)}
+          visibility={visibility(box)}
+          d={linePath(leader) + discPath(leader.end, 2)}
+        />{/if}
     {/each}
     {#each picture.detail === 'least' ? [] : picture.marks as placed (placed.key)}
       {@const { seq } = placed.mark}
@@ -153,8 +161,8 @@
         />
       </g>
     {/each}
-    {#each picture.labels as { key, lines, at, anchor, kind, army, seq } (key)}
-      <text class="label {kind}" data-seq={seq} class:end={anchor === 'end'} class:later={later(seq)}>
+    {#each picture.labels as { key, lines, at, anchor, box, kind, army, seq } (key)}
+      <text class="label {kind} {anchor}" data-seq={seq} class:later={later(seq)} visibility={visibility(box)}>
         {#each lines as line, i (i)}<tspan
             class={army === null ? '' : `army a${army}`}
             x={at.x}

@@ -12,7 +12,7 @@
   import { viewerProtocol } from '../../protocol.ts';
   import { useCast } from '../parts/cast.ts';
   import { diagramPartOf } from './diagram-part.ts';
-  import { nearestItem, diagramItemsOf } from './items.ts';
+  import { diagramItemsOf, picksItems } from './items.ts';
   import LaneHeads from './LaneHeads.svelte';
   import PictureShapes from './PictureShapes.svelte';
   import { pictureWords, summaryWords } from './picture-words.ts';
@@ -49,8 +49,6 @@
   const AUDIENCE_SEES = 600;
   /** As fractions of the visible height: the range in which the playhead may move, and where it is scrolled to on leaving it. */
   const FOLLOW = { from: 0.15, to: 0.85, rest: 0.5 };
-  /** A click picks an item within this many units. */
-  const REACH = 12;
   /** A reader who has scrolled further than this many pixels from a running game's end isn't scrolled back automatically. */
   const NEAR_END = 40;
 
@@ -64,6 +62,7 @@
   let height = $state(0);
   /** How far the box is scrolled, in units. */
   let top = $state(0);
+  let left = $state(0);
   /** Nothing is drawn until the box is measured and scrolled, which happens before the first paint. */
   let placed = $state(false);
   let rough = $state(false);
@@ -90,6 +89,12 @@
   const look = $derived({ ...rowPictureOptions(rows, breadth, from, length), filter });
   const picture = $derived(pictureOf(rows, rough ? { ...look, detail: 'least' } : look, pictureWords(part)));
   const items = $derived(diagramItemsOf(part, picture));
+  const sight = $derived({
+    x: left,
+    y: top - from + sheet.edge,
+    width: (width ?? 0) / zoom + 1,
+    height: visible - sheet.edge,
+  });
   const playhead = $derived(sheet.frame.start + playheadTime(rows, seq, moment) / MS_PER_UNIT);
 
   $effect(() => {
@@ -133,18 +138,6 @@
     return true;
   }
 
-  function picks(svg: SVGSVGElement): () => void {
-    const pick = ({ target, clientX, clientY }: MouseEvent) => {
-      const hit = target instanceof Element ? target.closest('[data-seq]') : null;
-      if (hit !== null) return onpick?.(Number(hit.getAttribute('data-seq')));
-      const { x, y } = svg.getBoundingClientRect();
-      const near = nearestItem(items, { x: (clientX - x) / zoom, y: (clientY - y) / zoom }, REACH);
-      if (near !== null) onpick?.(near.seq);
-    };
-    svg.addEventListener('click', pick);
-    return () => svg.removeEventListener('click', pick);
-  }
-
   /** The visible events, in the drawn time of `index.drawing`. */
   export function inView(): Viewport {
     const { moments, time: end } = index.drawing;
@@ -161,7 +154,8 @@
   bind:this={box}
   bind:clientWidth={width}
   bind:clientHeight={height}
-  onscroll={({ currentTarget: { scrollTop, scrollHeight, clientHeight } }) => {
+  onscroll={({ currentTarget: { scrollTop, scrollLeft, scrollHeight, clientHeight } }) => {
+    left = scrollLeft / zoom;
     if (!rough) top = scrollTop / zoom;
     isAtEnd = scrollHeight - clientHeight - scrollTop < NEAR_END;
   }}
@@ -182,7 +176,7 @@
           role="group"
           aria-label={m.diagram_title()}
           aria-describedby={id}
-          {@attach picks}
+          {@attach onpick && picksItems(() => items, onpick)}
         >
           <desc {id}>{summaryWords(part, rows)}</desc>
           <PictureShapes
@@ -190,6 +184,7 @@
             {picture}
             cursor={!isLive && !veiled && rows.posted.size > 0 ? { seq, place: playhead - from } : null}
             heads={false}
+            {sight}
           />
           {#if !scrubbing}<Spots {items} from={seq} {onpick} {turnpage} />{/if}
         </svg>

@@ -1,4 +1,6 @@
 /** The items that can be picked in a picture, in time order. Keys step through them; a click picks the nearest. */
+import type { Attachment } from 'svelte/attachments';
+import { on } from 'svelte/events';
 import type { Point } from '../../../shared/engine/diagram/geometry.ts';
 import type { Picture } from '../../../shared/engine/diagram/picture.ts';
 import type { DiagramWithWords } from './diagram-part.ts';
@@ -13,9 +15,12 @@ export interface DiagramItem {
   readonly words: () => string;
 }
 
-/** The items that pass the filter and begin within the picture, in which time runs down. */
-export function diagramItemsOf(part: DiagramWithWords, { letters, marks, edge }: Picture): readonly DiagramItem[] {
-  const inside = (point: Point) => point.y >= edge;
+/** The items that pass the filter and begin within the picture. */
+export function diagramItemsOf(
+  part: DiagramWithWords,
+  { letters, marks, edge, turned }: Picture,
+): readonly DiagramItem[] {
+  const inside = (point: Point) => (turned ? point.y : point.x) >= edge;
   const items = [
     ...letters
       .filter(({ pale, start }) => !pale && inside(start))
@@ -32,7 +37,26 @@ export function diagramItemsOf(part: DiagramWithWords, { letters, marks, edge }:
   return items.sort((a, b) => a.seq - b.seq);
 }
 
-export function nearestItem(items: readonly DiagramItem[], point: Point, reach: number): DiagramItem | null {
+/** A click picks an item within this many units. */
+const REACH = 12;
+
+/** Reports the event that each click on a picture means: the shape under the pointer, or else the nearest item. */
+export function picksItems(
+  items: () => readonly DiagramItem[],
+  onpick: (seq: number) => void,
+): Attachment<SVGSVGElement> {
+  return (svg) =>
+    on(svg, 'click', (event) => {
+      const { target, clientX, clientY } = event as MouseEvent;
+      const hit = target instanceof Element ? target.closest('[data-seq]') : null;
+      if (hit !== null) return onpick(Number(hit.getAttribute('data-seq')));
+      const point = new DOMPoint(clientX, clientY).matrixTransform(svg.getScreenCTM()?.inverse());
+      const near = nearestItem(items(), point, REACH);
+      if (near !== null) onpick(near.seq);
+    });
+}
+
+function nearestItem(items: readonly DiagramItem[], point: Point, reach: number): DiagramItem | null {
   let best: DiagramItem | null = null;
   let least = reach;
   for (const item of items) {

@@ -68,6 +68,8 @@ export const ICONS = {
   table: { line: 'M3.5 5h17v14h-17zM3.5 9.7h17M3.5 14.3h17M9 5v14' },
   list: { line: 'M4 6.5h1M9 6.5h11M4 12h1M9 12h11M4 17.5h1M9 17.5h11' },
   diagram: { line: 'M4 3.5v17M20 3.5v17M4 6l12 3.5M13.5 6.5l2.5 3-3.7 1.2M20 14L8 17.5M10.5 14.5l-2.5 3 3.7 1.2' },
+  enlarge: { line: 'M3.5 10.5a7 7 0 1 0 14 0a7 7 0 1 0 -14 0zM15.5 15.5l5 5M7.5 10.5h6M10.5 7.5v6' },
+  shrink: { line: 'M3.5 10.5a7 7 0 1 0 14 0a7 7 0 1 0 -14 0zM15.5 15.5l5 5M7.5 10.5h6' },
   filter: { line: 'M4 7h16M7 12h10M10 17h4' },
   menu: { thick: { width: 4, path: 'M5 12v.01M12 12v.01M19 12v.01' } },
   letters: { line: 'M3 8h15v11H3zM3 8.5l7.5 6 7.5-6M6 5h15v11' },

@@ -1,7 +1,7 @@
 /**
  * Places labels. Each label names its possible places in order, and gets the first free one. A label without a free
- * place is shortened or left out; the list beside the picture has its text. One that must be shown moves further away
- * instead, and a leader line joins it to what it names.
+ * place is shortened or left out; the list beside the picture has its text. One that must be shown lies on its own line
+ * instead, or moves further away with a leader line that joins it to what it names.
  */
 import type { Line, Point } from './geometry.ts';
 
@@ -13,9 +13,9 @@ export interface Box {
 }
 
 export interface LabelPosition {
-  /** The start or end of the first text line, on its baseline. */
+  /** The start, middle or end of the first text line, on its baseline. */
   readonly at: Point;
-  readonly anchor: 'start' | 'end';
+  readonly anchor: 'start' | 'middle' | 'end';
 }
 
 export interface LabelToPlace {
@@ -31,6 +31,8 @@ export interface LabelToPlace {
   readonly needed?: boolean;
   /** If no place is free, the label goes to the nearest free space, with a leader to one of these points. */
   readonly targets?: readonly Point[] | undefined;
+  /** If no place is free, the label takes whichever of these places on its own line covers the fewest letters. */
+  readonly onLine?: readonly LabelPosition[] | undefined;
   /** The label may cover a lane. */
   readonly inLane?: boolean;
   /** The label names a cross, and so may stand close to one. */
@@ -80,7 +82,7 @@ export function widthOf(words: string): number {
 function boxOf(lines: readonly string[], least: number, { at, anchor }: LabelPosition, size: number): Box {
   const width = Math.max(least, ...lines.map(widthOf)) * size;
   const height = (ASCENT + DESCENT + (lines.length - 1) * LINE_HEIGHT) * size;
-  return { x: anchor === 'start' ? at.x : at.x - width, y: at.y - ASCENT * size, width, height };
+  return { x: at.x - width * { start: 0, middle: 0.5, end: 1 }[anchor], y: at.y - ASCENT * size, width, height };
 }
 
 export interface Obstacles {
@@ -120,6 +122,13 @@ export function placeLabels(
       if (!alone || lineGrid.count(padded(box)) <= 1) return { key, lines: words, box, ...place };
     }
     return undefined;
+  }
+
+  function upon({ key, lines: words, onLine = [] }: LabelToPlace): Label | undefined {
+    const free = onLine
+      .map((place) => ({ key, lines: words, box: boxOf(words, 0, place, size), ...place }))
+      .filter(({ box }) => isClear(box));
+    return free.sort((a, b) => lineGrid.count(a.box) - lineGrid.count(b.box))[0];
   }
 
   function apart({ key, lines: given, unwrapped, width = 0, targets = [] }: LabelToPlace): Label | undefined {
@@ -166,7 +175,8 @@ export function placeLabels(
     const label =
       beside(one, opaque) ??
       (needed ? beside(one, true) : undefined) ??
-      (short ? beside({ ...one, lines: [short] }) : undefined) ??
+      upon(one) ??
+      (short ? (beside({ ...one, lines: [short] }) ?? upon({ ...one, lines: [short] })) : undefined) ??
       (searches < LEADER.most * Math.max(1, within.height / 1000)
         ? apart(short ? { ...one, lines: [short] } : one)
         : undefined);
@@ -271,7 +281,7 @@ export function boxesOverlap(a: Box, b: Box): boolean {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 }
 
-function contains(outer: Box, { x, y, width, height }: Box): boolean {
+export function contains(outer: Box, { x, y, width, height }: Box): boolean {
   return x >= outer.x && y >= outer.y && x + width <= outer.x + outer.width && y + height <= outer.y + outer.height;
 }
 

@@ -72,15 +72,18 @@ export function labelsIn(
   words: PictureWords,
 ): readonly PictureLabel[] {
   const least = view.detail === 'least';
+  const isOverview = view.layout === 'overview';
+  const isBare = least || isOverview;
   const brightMarks = marks.filter(({ pale }) => !pale);
   const bright = flights.filter(({ pale }) => !pale);
   const requests = [
     ...newlyChosen(view, brightMarks).flatMap((each) => chosenLabel(view, each, words)),
     ...brightMarks.flatMap((each) => mishapLabel(view, each, words)),
     ...(least ? [] : periods.flatMap((each) => doubtLabel(view, each, words))),
-    ...(least ? [] : letterLabels(view, bright, brightMarks, words)),
-    ...(least ? [] : ruleLabels(view, brightMarks, words)),
-    ...brightMarks.flatMap((each) => markLabel(view, each, words)),
+    ...(isOverview ? requestLabels(view, bright, words) : []),
+    ...(isBare ? [] : letterLabels(view, bright, brightMarks, words)),
+    ...(isBare ? [] : ruleLabels(view, brightMarks, words)),
+    ...(isOverview ? [] : brightMarks.flatMap((each) => markLabel(view, each, words))),
   ].sort((a, b) => RANKS.indexOf(a.rank ?? 'routine') - RANKS.indexOf(b.rank ?? 'routine'));
   const byKey = new Map(requests.map((request) => [request.key, request]));
   const obstacles = {
@@ -117,6 +120,7 @@ function chosenLabel(view: View, { key, mark, point }: PlacedMark, words: Pictur
   const places = rulePlaces(view, point);
   const label = { key, lines: [line], width, places, kind: 'chosen', army: null, seq: mark.seq } as const;
   const isFirst = view.state.chosen.find(({ value }) => value === mark.value) === mark;
+  if (view.layout === 'overview') return [{ ...label, rank: 'decision', needed: true }];
   const top = { x: point.x, y: (view.lanes[0]?.at ?? 0) - 48 };
   return [isFirst ? { ...label, rank: 'decision', targets: view.frame.turned ? [point] : [point, top] } : label];
 }
@@ -263,8 +267,11 @@ function letterLabels(
       // Of equal letters and of copies, only the first must have a label.
       const rank = offences.delete(seq) ? 'offence' : said.has(content) ? 'routine' : usual;
       said.add(content);
-      const targets = rank === 'routine' ? undefined : pointsOn(view, line, isReply);
-      const shared = { key, lines, kind: 'letter', army: flight.army, seq, rank, targets } as const;
+      // In rows, the lines are long and far apart, so a label on its line is clearer than one with a leader.
+      const lastResort =
+        view.layout === 'rows' ? { onLine: placesOn(line, lines.length) } : { targets: pointsOn(view, line, isReply) };
+      const label = { key, lines, kind: 'letter', army: flight.army, seq, rank } as const;
+      const shared = rank === 'routine' ? label : { ...label, ...lastResort };
       if (isReply) {
         // Where space is tight, a reply shows only its kind. A second line is too important to drop.
         const short = lines.length === 1 && rank !== 'offence' ? lines[0]?.split(' ')[0] : undefined;
@@ -283,6 +290,32 @@ function letterLabels(
       if (rank === 'routine' && before !== undefined && Math.abs(start - before) <= FAN_MS) return taken;
       return [...taken, { ...shared, places: fanPlaces(view, letter.from, line) }];
     });
+}
+
+/** In an overview: a label for each different request, where it first leaves its officer. */
+function requestLabels(view: View, flights: readonly DrawnFlight[], words: PictureWords): readonly LabelRequest[] {
+  const said = new Set<string>();
+  return flights
+    .filter(({ flight }) => isProposer(flight.letter.from))
+    .sort((a, b) => a.flight.nth - b.flight.nth)
+    .flatMap(({ flight: { letter, nth, army, style, sent: seq }, line }): LabelRequest[] => {
+      const lines = words.letter(letter);
+      const content = `${letter.from} ${lines.join(' ')}`;
+      if (said.has(content)) return [];
+      said.add(content);
+      const places = fanPlaces(view, letter.from, line);
+      const rank = style === 'thick' ? 'proposal' : 'routine';
+      return [{ key: `letter ${nth}`, lines, places, needed: true, kind: 'letter', army, seq, rank }];
+    });
+}
+
+/** Positions at which a label is centred on a line. Those near the middle come first. */
+function placesOn({ start, end }: Line, lines: number): readonly LabelPosition[] {
+  const drop = 4 - ((lines - 1) * LINE_HEIGHT * TURNED_SCALE) / 2;
+  return [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9].map((part) => ({
+    at: { x: start.x + (end.x - start.x) * part, y: start.y + (end.y - start.y) * part + drop },
+    anchor: 'middle',
+  }));
 }
 
 /** The visible points of a letter at which a leader may end. An officer's letters are named where they leave. */

@@ -19,6 +19,7 @@ import {
   marksBetween,
   spansIn,
   type DetailLevel,
+  type Layout,
   type PlacedPeriod,
   type View,
 } from './view.ts';
@@ -93,6 +94,8 @@ export interface PictureOptions {
   readonly filter?: Filter;
   /** By default, the detail depends on how crowded the picture is. */
   readonly detail?: DetailLevel;
+  /** By default, the picture is to the scale of game time. */
+  readonly layout?: Layout;
 }
 
 /** On a page narrower than this, time runs down. */
@@ -108,12 +111,20 @@ export function unitsForPrint({ length }: Viewport): number {
   return MARGIN + Math.ceil((Math.max(VIEWPORT_MS / 2, length) * UNITS * 1.25) / VIEWPORT_MS);
 }
 
+/** The units of an overview that is `length` long with its headings, and how many of them lie after the first moment. */
+export function overviewUnits(length: number, turned: boolean): { readonly units: number; readonly drawn: number } {
+  const units = Math.max(2 * OVERVIEW.margin, length - (turned ? TURNED_EDGE : EDGE) - AFTER);
+  return { units, drawn: units - OVERVIEW.margin };
+}
+
 const UNITS = 938;
 const EDGE = 106;
 const TURNED_EDGE = 64;
 const AFTER = 16;
 /** Between the edge and the first moment: room for its marks. */
 export const MARGIN = 56;
+/** An overview's margin, and the least gap between its lanes, which is the width of a badge. */
+const OVERVIEW = { margin: 20, gap: 24 };
 const SPACING: Spacing = { start: 78, gap: 84, silentGap: 48 };
 const TURNED: Spacing = { start: 38, gap: 56, silentGap: 30 };
 /** The gap between lanes if they have `page` marks, which are wider than stamps. */
@@ -130,7 +141,12 @@ export function pictureOf(state: SpaceTime, look: PictureOptions, words: Picture
   const { moment, viewport, turned, filter = EMPTY_FILTER } = look;
   const { spacing, lanes, edge, units, width, height, frame } = pictureLayoutOf(state, look);
   const view: View = {
-    ...{ state, frame, lanes, moment, gap: spacing.gap },
+    state,
+    frame,
+    lanes,
+    moment,
+    gap: spacing.gap,
+    layout: look.layout ?? 'timed',
     detail: look.detail ?? detailOf(state, viewport, units),
     from: Math.max(0, viewport.start - MARGIN / frame.scale),
     until: drawnTimeOf(state, moment),
@@ -163,16 +179,18 @@ interface Sheet extends Pick<Picture, 'lanes' | 'edge' | 'width' | 'height' | 'f
 /** The picture's size and time axis. It is cheap to compute, because nothing is drawn yet. */
 export function pictureLayoutOf(
   state: SpaceTime,
-  { turned, units = UNITS, breadth = 0, viewport }: PictureOptions,
+  { turned, units = UNITS, breadth = 0, viewport, layout }: PictureOptions,
 ): Sheet {
-  const spacing = turned ? turnedSpacing(state, breadth) : SPACING;
+  const usual = turned ? turnedSpacing(state, breadth) : SPACING;
+  const spacing = layout === 'overview' ? fittedSpacing(state, turned, breadth) : usual;
+  const margin = layout === 'overview' ? OVERVIEW.margin : MARGIN;
   const lanes = lanesOf(state, spacing);
   const edge = turned ? TURNED_EDGE : EDGE;
   const [length, last] = [edge + units + AFTER, lanes.at(-1)?.at ?? spacing.start];
   const size = turned
     ? { width: Math.max(last + TURNED.start, breadth), height: length }
     : { width: length, height: last + spacing.start * 0.6 };
-  const frame = { turned, from: viewport.start, start: edge + MARGIN, scale: (units - MARGIN) / viewport.length };
+  const frame = { turned, from: viewport.start, start: edge + margin, scale: (units - margin) / viewport.length };
   return { spacing, lanes, edge, units, frame, ...size };
 }
 
@@ -186,6 +204,18 @@ function turnedSpacing(state: SpaceTime, breadth: number): Spacing {
   if (even >= least) return { start, gap: even, silentGap: even };
   const factor = Math.max(least / TURNED.gap, room / ((lanes.at(-1)?.at ?? 0) - start));
   return { start, gap: TURNED.gap * factor, silentGap: TURNED.silentGap * factor };
+}
+
+/** Spreads the lanes over the whole breadth. */
+function fittedSpacing(state: SpaceTime, turned: boolean, breadth: number): Spacing {
+  const usual = turned ? TURNED : SPACING;
+  const { start } = usual;
+  const room = breadth - start * (turned ? 2 : 1.6);
+  const factor = room / ((lanesOf(state, usual).at(-1)?.at ?? 0) - start);
+  if (usual.silentGap * factor >= OVERVIEW.gap)
+    return { start, gap: usual.gap * factor, silentGap: usual.silentGap * factor };
+  const gap = Math.max(OVERVIEW.gap, room / (lanesOf(state, usual).length - 1));
+  return { start, gap, silentGap: gap };
 }
 
 /** Depends on the whole game, so the style does not change while the reader scrolls. */

@@ -15,8 +15,8 @@ import { markBox } from './view.ts';
 /** Drawn milliseconds in a unit of the picture. */
 export const MS_PER_UNIT = 50;
 
-/** Vertical spacing, in units of the picture. */
-const ROOM = {
+/** Spacing along the time axis, in units of the picture. */
+const ROOMY = {
   /** From one visible event to the next, and between two things on a lane. */
   step: 10,
   /** The least that a letter descends on its way. */
@@ -29,14 +29,26 @@ const ROOM = {
   /** After the last event. */
   tail: 40,
 };
+/** An overview has small marks, and keeps no room for labels. */
+const TIGHT: typeof ROOMY = { step: 2, walk: 16, label: 4, breach: 0, decision: 0, tail: 8 };
 
 /** The letters that are still under way end one below another, in at most this many rows. */
 const OPEN_ROWS = 12;
 
-const FULL_SIZE = { detail: 'full', frame: { turned: true, from: 0, start: 0, scale: 1 } } as const;
+/** How the marks are drawn: at full size in the scrolling picture, and smaller in an overview. */
+interface MarkStyle {
+  readonly detail: 'full' | 'less';
+  readonly turned: boolean;
+}
 
 /** `drawing` is the fold of `seen` in game time. It says which marks each event has. */
-export function layOutInRows(drawing: SpaceTime, setting: Setting, seen: readonly JudgedEvent[]): SpaceTime {
+export function layOutInRows(
+  drawing: SpaceTime,
+  setting: Setting,
+  seen: readonly JudgedEvent[],
+  style: MarkStyle = { detail: 'full', turned: true },
+): SpaceTime {
+  const room = style.detail === 'full' ? ROOMY : TIGHT;
   const state = newSpaceTime(drawing.outline, drawing.notation, setting);
   /** Where each lane is free again. */
   const free = new Map<Seat, number>();
@@ -48,27 +60,27 @@ export function layOutInRows(drawing: SpaceTime, setting: Setting, seen: readonl
     const { event } = judged;
     const end = binarySearch(drawing.marks, ({ seq }) => seq > event.seq);
     const marks = drawing.marks.slice(state.marks.length, end);
-    const needs = marks.map(needOf);
+    const needs = marks.map((mark) => needOf(mark, style));
     // Letters that leave together start at one point, and share a label.
     const joinsFan = event.type === 'sent' && fan !== null && isSameFan(fan, event.letter);
-    if (event.type === 'sent') needs.push({ seat: event.letter.from, above: ROOM.label, below: 0 });
-    else if (event.type === 'answered') needs.push({ seat: event.by, above: ROOM.step, below: 0 });
+    if (event.type === 'sent') needs.push({ seat: event.letter.from, above: room.label, below: 0 });
+    else if (event.type === 'answered') needs.push({ seat: event.by, above: room.step, below: 0 });
     else if (event.type === 'delivered' || event.type === 'captured') {
       const posted = state.posted.get(event.letter);
       if (posted !== undefined) {
         const { letter, flights } = posted;
         const lines = state.notation.isCrucial?.(letter) === true ? 2 : 1;
-        row = Math.max(row, (flights.get(event.copy) ?? posted).start / MS_PER_UNIT + ROOM.walk);
-        needs.push({ seat: letter.to, above: ROOM.label * lines, below: 0 });
+        row = Math.max(row, (flights.get(event.copy) ?? posted).start / MS_PER_UNIT + room.walk);
+        needs.push({ seat: letter.to, above: room.label * lines, below: 0 });
       }
     }
     if (needs.length > 0 && !joinsFan) {
-      row = Math.max(row, floor, ...needs.map(({ seat, above }) => (free.get(seat) ?? -above) + above)) + ROOM.step;
+      row = Math.max(row, floor, ...needs.map(({ seat, above }) => (free.get(seat) ?? -above) + above)) + room.step;
       fan = event.type === 'sent' ? event.letter : null;
     }
     for (const { seat, below } of needs) free.set(seat, Math.max(free.get(seat) ?? 0, row + below));
-    if (marks.some(({ shape }) => shape === 'diamond')) floor = row + ROOM.decision;
-    if (marks.some(({ shape }) => shape === 'triangle')) floor = row + ROOM.breach;
+    if (marks.some(({ shape }) => shape === 'diamond')) floor = row + room.decision;
+    if (marks.some(({ shape }) => shape === 'triangle')) floor = row + room.breach;
     // Waiting adds no height, because rows are spaced by their events and not by game time.
     state.longest = 0;
     passTime(state, event.seq, event.at, row * MS_PER_UNIT);
@@ -79,10 +91,10 @@ export function layOutInRows(drawing: SpaceTime, setting: Setting, seen: readonl
   open.forEach((flight, i) => {
     // Ignore the messenger's progress. A held one may still be on its lane, where its line wouldn't show whom the letter is for.
     flight.walker = null;
-    flight.end = (row + ROOM.label * (1 + (i % OPEN_ROWS))) * MS_PER_UNIT;
+    flight.end = (row + room.label * (1 + (i % OPEN_ROWS))) * MS_PER_UNIT;
   });
   state.time =
-    (Math.max(row + ROOM.label * Math.min(OPEN_ROWS, open.length), ...free.values()) + ROOM.tail) * MS_PER_UNIT;
+    (Math.max(row + room.label * Math.min(OPEN_ROWS, open.length), ...free.values()) + room.tail) * MS_PER_UNIT;
   // No wait is to scale, so none is marked as shortened.
   return { ...state, folds: [] };
 }
@@ -91,15 +103,19 @@ const contentOf = (letter: Letter): string => JSON.stringify({ ...letter, id: nu
 const isSameFan = (a: Letter, b: Letter): boolean => a.to !== b.to && contentOf(a) === contentOf(b);
 
 /** How much of its lane a mark takes, above and below its event. */
-function needOf(mark: Mark): { readonly seat: Seat; readonly above: number; readonly below: number } {
-  const { y, height } = markBox(FULL_SIZE, mark.shape, { x: 0, y: 0 });
-  return { seat: mark.seat, above: -y, below: y + height };
+function needOf(
+  { seat, shape }: Mark,
+  { detail, turned }: MarkStyle,
+): { readonly seat: Seat; readonly above: number; readonly below: number } {
+  const frame = { turned, from: 0, start: 0, scale: 1 };
+  const { x, y, width, height } = markBox({ detail, frame }, shape, { x: 0, y: 0 });
+  return turned ? { seat, above: -y, below: y + height } : { seat, above: -x, below: x + width };
 }
 
 /** Shows `length` units of the rows, beginning at `from`. */
 export function rowPictureOptions({ at }: SpaceTime, breadth: number, from: number, length: number): PictureOptions {
   const viewport = { start: from * MS_PER_UNIT, length: length * MS_PER_UNIT };
-  return { moment: at, viewport, turned: true, breadth, units: MARGIN + length, detail: 'full' };
+  return { moment: at, viewport, turned: true, breadth, units: MARGIN + length, detail: 'full', layout: 'rows' };
 }
 
 /** The drawn time of a playhead. It moves evenly from one event to the next, and ends below everything. */

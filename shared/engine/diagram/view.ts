@@ -18,6 +18,13 @@ import type { Flight, Mark, Period, SpaceTime, Span, Spans } from './space-time.
 /** The level of detail: readable stamps, small stamps, or plain squares. */
 export type DetailLevel = 'full' | 'less' | 'least';
 
+/**
+ *  timed     to the scale of game time, as in an exported picture
+ *  rows      each event has the room that its labels need, and the picture scrolls
+ *  overview  the lanes are squeezed into the picture's breadth, and only requests and decisions have labels
+ */
+export type Layout = 'timed' | 'rows' | 'overview';
+
 export interface View {
   readonly state: SpaceTime;
   readonly frame: TimeAxis;
@@ -25,6 +32,7 @@ export interface View {
   /** Between two lanes. */
   readonly gap: number;
   readonly detail: DetailLevel;
+  readonly layout: Layout;
   /** Game time. */
   readonly moment: number;
   /** In drawn time. */

@@ -4,8 +4,10 @@ import type { Page } from '@playwright/test';
 /** Steps through the whole game. Returns a line for each of the first few rows, times, letters or captions that aren't whole. */
 export function clippedAtEachMove(page: Page): Promise<readonly string[]> {
   return page.evaluate(async () => {
-    const PIECES =
-      'tr[data-round], tr[data-round] th b, tr.folded, .lanes .slip, .board .page, .road .more, .caption, .timeline, .desk article';
+    const PIECES = [
+      'tr[data-round], tr[data-round] th b, tr.folded, .lanes .slip, .board .page, .road .more, .desk article',
+      '.notebooks td, .caption, .timeline, .controls > button, .tabs button, .moves [aria-current]',
+    ].join();
     const SLACK = 1.5;
     const slider = document.querySelector<HTMLInputElement>('.timeline input');
     const frame = () => new Promise(requestAnimationFrame);
@@ -22,12 +24,31 @@ export function clippedAtEachMove(page: Page): Promise<readonly string[]> {
         if ((overflowY !== 'visible' || contain === 'strict') && out > SLACK) return `is clipped by ${at.classList[0]}`;
       }
       const cover = [...document.querySelectorAll(PIECES)].find((other) => {
-        const { top, bottom, left, right } = other.getBoundingClientRect();
-        const across = Math.min(right, box.right) - Math.max(left, box.left);
-        const down = Math.min(bottom, box.bottom) - Math.max(top, box.top);
-        return !other.contains(piece) && !piece.contains(other) && Math.min(across, down) > SLACK;
+        return !other.contains(piece) && !piece.contains(other) && overlap(other.getBoundingClientRect(), box) > SLACK;
       });
       return cover ? `overlaps “${cover.textContent.trim().slice(0, 20)}”` : null;
+    }
+
+    const overlap = (a: DOMRect, b: DOMRect) =>
+      Math.min(
+        Math.min(a.right, b.right) - Math.max(a.left, b.left),
+        Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top),
+      );
+
+    /** The attacking armies that lie under the table, and the diagram's labels that its edge or its headings cut. */
+    function coveredDrawings(): readonly string[] {
+      const boxOf = (selector: string) => document.querySelector(selector)?.getBoundingClientRect();
+      const table = boxOf('.board .rounds');
+      const armies = [...document.querySelectorAll('.board :is(.march, .arrow)')].filter(
+        (army) => table && overlap(army.getBoundingClientRect(), table) > SLACK,
+      );
+      const sight = boxOf('.diagram');
+      const labels = [...document.querySelectorAll('.diagram .label:not([visibility])')].filter((label) => {
+        const { top, bottom, left, right } = label.getBoundingClientRect();
+        const edge = boxOf('.diagram .heads')?.bottom ?? sight.top;
+        return Math.max(edge - top, bottom - sight.bottom, sight.left - left, right - sight.right) > 2 * SLACK;
+      });
+      return [...armies.map(() => 'an army is under the table'), ...labels.map((one) => `“${one.textContent}” is cut`)];
     }
 
     const found: string[] = [];
@@ -36,6 +57,7 @@ export function clippedAtEachMove(page: Page): Promise<readonly string[]> {
       slider.dispatchEvent(new Event('input', { bubbles: true }));
       // What measures its own size draws itself anew in the next frame.
       for (let frames = 0; frames < 2; frames += 1) await frame();
+      found.push(...coveredDrawings().map((fault) => `move ${move}: ${fault}`));
       for (const piece of document.querySelectorAll(PIECES)) {
         const fault = faultOf(piece);
         if (fault) found.push(`move ${move}: “${piece.textContent.replaceAll(/\s+/g, ' ').slice(0, 30)}” ${fault}`);

@@ -2,7 +2,13 @@
   import { tick } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { isAcceptor, type Acceptor, type Seat } from '../../../../shared/engine/game/seats.ts';
-  import { withUnknownCells, foldRows, heightInRows, rowKey } from '../../../../shared/protocols/paxos/table/table.ts';
+  import {
+    withUnknownCells,
+    withOneFold,
+    foldRows,
+    heightInRows,
+    rowKey,
+  } from '../../../../shared/protocols/paxos/table/table.ts';
   import type { Cell, Row, Table } from '../../../../shared/protocols/paxos/table/table.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Badge from '../../../ui/parts/Badge.svelte';
@@ -22,6 +28,8 @@
     mini?: boolean;
     /** Uses a phone's shorter rows on a laptop too. */
     low?: boolean;
+    /** Uses the shortest rows, and one line for all the folded ones. */
+    dense?: boolean;
     /** The height that the table may take, in pixels. To fit, it folds rows that don't matter. */
     room?: number;
     /** How many pixels the table may exceed `room` by before it folds rows with a verdict or a mistake. */
@@ -44,6 +52,7 @@
     headed = false,
     mini = false,
     low = false,
+    dense = false,
     room = Infinity,
     slack = 0,
     scrolls = false,
@@ -68,12 +77,15 @@
     const choice = shown.find(({ n }) => n === firstChoice);
     return pointed ?? (choice ?? shown.findLast((one) => matters(one) || one.verdict !== undefined))?.n;
   });
-  const rowHeight = $derived(laptop.current && !low ? 62 : 50);
+  const rowHeight = $derived(dense ? 36 : laptop.current && !low ? 62 : 50);
   /** How many rows to fold beyond the estimate, because the rendered table didn't fit. */
   let more = $derived.by(() => (void [table, room, slack, pointed, turned, isUnfolded], 0));
-  const lines = $derived(
-    foldRows(table, isUnfolded ? Infinity : room / rowHeight, matters, more, focus ?? table.at(-1)?.n),
-  );
+  const lines = $derived.by(() => {
+    const fold = (rows: number) => foldRows(table, rows, matters, more, focus ?? table.at(-1)?.n);
+    if (isUnfolded) return fold(Infinity);
+    // The estimate counts a line for each run of folded rows, so a dense table starts higher and folds by measuring.
+    return dense ? withOneFold(fold(room / rowHeight + 1.5)) : fold(room / rowHeight);
+  });
   /** On a laptop the rows grow into the room that they have. Up to four, they keep their height as more are added. */
   const cellHeight = $derived.by(() => {
     if (!laptop.current || low || headed || room === Infinity) return undefined;
@@ -113,7 +125,7 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls if its rows outgrow the valley) -->
 <div
-  class={['rounds', { headed, mini, low, many: !mini && generals.length > 3, packed: generals.length > 5 }]}
+  class={['rounds', { headed, mini, low, dense, many: !mini && generals.length > 3, packed: generals.length > 5 }]}
   style:--generals={generals.length}
   style:--cell={cellHeight}
   style:max-height={room < Infinity ? `${Math.max(room + slack, rowHeight)}px` : undefined}
@@ -175,7 +187,9 @@
           <tr role="row" class="folded">
             <td role="cell" colspan={generals.length + 2}>
               <button class="bare-button" type="button" onclick={unfold}>
-                {foldedRoundsWords(line.folded)}<Icon name="down" />
+                {dense ? m.rounds_more({ count: line.folded.length }) : foldedRoundsWords(line.folded)}<Icon
+                  name="down"
+                />
               </button>
             </td>
           </tr>
@@ -281,6 +295,22 @@
     height: 1em;
     margin-right: 0.25em;
     vertical-align: -0.15em;
+  }
+  .dense {
+    --cell: 2rem;
+  }
+  .dense tr {
+    row-gap: 0;
+    padding-block: 2px;
+  }
+  .dense th b {
+    font-size: var(--text-3);
+  }
+  .dense .folded {
+    padding-block: 0;
+  }
+  .dense .folded button {
+    min-height: 1.5rem;
   }
   .chosen,
   .clash {

@@ -24,6 +24,9 @@ export function paxosStandingOf(index: SessionIndex, seat: Seat, seq: number): S
 export const knowsNote = (known: readonly string[]): SeatCard['note'] =>
   known.length === 0 ? undefined : { words: m.watch_knows({ value: known.join(m.list_comma()) }), look: 'known' };
 
+export const notebookAt = (index: SessionIndex, seat: Acceptor, seq: number): Notebook =>
+  at(index.generals.get(seat), seq, BLANK_GENERAL).notebook;
+
 function generalAt(index: SessionIndex, seat: Acceptor, seq: number): SeatCard {
   const { notebook, owed } = at(index.generals.get(seat), seq, BLANK_GENERAL);
   return generalStanding(

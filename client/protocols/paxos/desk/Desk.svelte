@@ -43,7 +43,7 @@
   import RuleCard from '../lessons/RuleCard.svelte';
   import { letterWords } from '../words/letters.ts';
   import words from '../words/words.ts';
-  import { deskPromptOf, isBattle, deskNextStep } from './prompt.ts';
+  import { deskPromptOf, isBattle, isMarkedOn, deskNextStep } from './prompt.ts';
   import { LocalDeskActions } from './asides.svelte.ts';
   import { replyProgressOf, replyOffers, draftedReplyFor } from './general.ts';
   import GeneralDesk from './GeneralDesk.svelte';
@@ -128,11 +128,14 @@
     return clock.now < told.firstAt + WAIT_FOR_ORDER_MS;
   });
 
+  const occasion = $derived(
+    desk.past?.occasion ?? { isLesson: Boolean(desk.lesson), isInClass: (room?.view?.class ?? null) !== null },
+  );
   const agenda = $derived(
     deskPromptOf({
       ...{ view: play.view, here, cast, isTimedOut, hasJustAsked, defersOrder, retry },
       isLesson: Boolean(desk.lesson),
-      isMarked: !isLive || Boolean(desk.lesson) || (!inBattle && (room?.view?.class ?? null) !== null),
+      isMarked: Boolean(retry) || isMarkedOn(occasion, header),
       mayCallDawn: Boolean(desk.ondawn),
     }),
   );
@@ -211,7 +214,7 @@
 
   function press(row: Row, cell: Cell): CellAction | undefined {
     const { request } = cell;
-    if (play.view.ended) return undefined;
+    if (play.view.ended || past !== null) return undefined;
     if (request === undefined) return asides.supposing(row, cell);
     const onpress = request === letter ? undefined : inbox.opener(request);
     const label = m.board_letter_from({ who: cast.label(request.from), letter: letterWords(request) });

@@ -11,6 +11,7 @@ import type { Detail } from '../../../../shared/protocols/paxos/table/seen.ts';
 import { scriptedCommand, isBoundToScript, scriptedStep } from '../../../compat/lessons/script.ts';
 import type { MoveRetry } from '../../../game/seat/desk-props.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
+import type { Occasion } from '../../../ui/board/player-game.ts';
 import type { NamedCast } from '../../../ui/words/named-cast.ts';
 import type { LessonContext } from '../lessons/lesson-context.svelte.ts';
 import { isSecretOrderDue, nextStepFor, waitFor, type NextStep } from '../lessons/next-step.ts';
@@ -59,6 +60,18 @@ export interface DeskPrompt extends DeskState {
 /** The story's scenes have `battle` too, but are led like lessons. */
 export const isBattle = ({ battle, story }: PlayerHeader): boolean => battle === true && story === undefined;
 
+/** Whether the player's decisions are graded. A class doesn't grade battles. */
+export const isMarkedOn = ({ isLesson, isInClass }: Occasion, header: PlayerHeader): boolean =>
+  isLesson || (isInClass && !isBattle(header));
+
+const choosesStepIn = ({ header, cue }: PlayerView): boolean => header.mission !== undefined || cue?.open === true;
+
+/** How much the player's table works out for them. */
+export function tableDetailOf(view: PlayerView, isMarked: boolean): Detail {
+  if (isMarked || choosesStepIn(view)) return 'letters';
+  return view.header.level === 'exam' ? 'inferences' : 'verdicts';
+}
+
 export function deskPromptOf(state: DeskState): DeskPrompt {
   const { view, here, isLesson, isMarked, mayCallDawn, defersOrder } = state;
   const { header, cue, order, seat, knowledge } = view;
@@ -68,7 +81,7 @@ export function deskPromptOf(state: DeskState): DeskPrompt {
   const scripted = scriptedCommand(here.part, view);
   const asked = here.asked(view) ?? scripted;
   const offersOrders = !defersOrder && isSecretOrderDue(isLed, view, idle);
-  const choosesStep = header.mission !== undefined || cue?.open === true;
+  const choosesStep = choosesStepIn(view);
   // Dawn isn't offered between letters, when a newcomer would mistake a lone stamp for their next step.
   const isBetweenLetters = !isLesson && isAcceptor(seat) && knowledge.told.size === 0 && order === undefined;
   return {
@@ -76,7 +89,7 @@ export function deskPromptOf(state: DeskState): DeskPrompt {
     ...{ idle, isLed, isDictated, asked, choosesStep, offersOrders },
     isQuiet: asked?.type === 'claim' && (isDictated || cue?.task === 'claim' || cue?.task === 'order'),
     isUrgent: (view.ends !== null && order === undefined) || (scripted !== null && scripted.type !== 'answer'),
-    detail: isMarked || choosesStep ? 'letters' : header.level === 'exam' ? 'inferences' : 'verdicts',
+    detail: tableDetailOf(view, isMarked),
     mayWrite:
       !view.down &&
       (isLed ? asked !== null || offersOrders : header.letters !== 'announcements' || order === undefined),

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { letterSentBy } from '../../../../shared/engine/game/events.ts';
-  import { acceptorsOf } from '../../../../shared/engine/game/seats.ts';
+  import { acceptorsOf, type Acceptor } from '../../../../shared/engine/game/seats.ts';
+  import { valueAt } from '../../../../shared/engine/replay/value-timeline.ts';
   import type { Account } from '../../../../shared/protocols/paxos/account/account.ts';
   import { analyseGame } from '../../../../shared/protocols/paxos/account/ballots.ts';
   import type { Verdict } from '../../../../shared/protocols/paxos/judge/verdict.ts';
@@ -12,16 +13,19 @@
   import { useCast } from '../../../ui/parts/cast.ts';
   import type { CellAction } from '../boards/RoundCell.svelte';
   import RoundTable from '../boards/RoundTable.svelte';
+  import { notebookAt, paxosStandingOf } from '../boards/standing.ts';
   import { cellFace } from '../boards/table-words.ts';
+  import DenseTable, { type ShownNotebook } from './DenseTable.svelte';
 
   /** The table of rounds at a replay's playhead. A cell leads to the move that filled it. */
-  let { index, verdict, account, seq, events, room, slack, onpick }: ReplayTableProps<SessionIndex, Verdict, Account> =
+  let { index, verdict, account, seq, events, valley, onpick }: ReplayTableProps<SessionIndex, Verdict, Account> =
     $props();
 
   /** A longer game shows this many of its latest rounds, and those that decided it. */
   const ROUNDS = 16;
 
   const cast = useCast();
+  const generals = $derived(acceptorsOf(index.header.armies));
   const game = $derived(analyseGame(index, verdict));
   const pointed = $derived.by(() => {
     const [event] = events;
@@ -51,6 +55,13 @@
     const label = m.replay_cell({ who: cast.label(cell.general), n: row.n, state: cellFace(cell, false).title });
     return { label, onpress: () => onpick(momentOf(row, cell)) };
   }
+
+  function notebookOf(general: Acceptor): ShownNotebook {
+    const { look, note } = paxosStandingOf(index, general, seq) ?? {};
+    const isWrong = note?.look === 'fault' && account.mistakes.length + account.blame.length > 0;
+    return { ...notebookAt(index, general, seq), look: isWrong ? 'fault' : look === 'blank' ? undefined : look };
+  }
 </script>
 
-<RoundTable {table} generals={acceptorsOf(index.header.armies)} {room} {slack} {pointed} {press} low />
+{#if valley}<RoundTable {table} {generals} {...valley} {pointed} {press} low />
+{:else}<DenseTable {table} {generals} {notebookOf} down={valueAt(index.down, seq)} {pointed} {press} />{/if}

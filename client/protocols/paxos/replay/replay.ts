@@ -18,6 +18,7 @@ import { readFortNote } from '../../../../shared/protocols/paxos/march/fort-game
 import { fortNameInNote } from '../words/forts.ts';
 import { repairedGame } from '../../../../shared/protocols/paxos/replay/repaired-game.ts';
 import { whatIfQuestion, letterMoveWords } from './move-words.ts';
+import { rounds } from './rounds.ts';
 import { Lazy } from '../../../platform/browser/lazy.svelte.ts';
 
 const analyser = new Lazy(() => import('./what-if/analyser.ts'));
@@ -40,6 +41,7 @@ export default {
     mistakesIn(log).flatMap(({ count, remarks }) =>
       remarks.slice(0, 1).map(({ rule, severity }) => ({ rule, severity, root: true, by: log.seat, seq: count + 1 })),
     ),
+  rounds,
   moveWords: letterMoveWords,
   moveQuestion: whatIfQuestion,
   correct: repairedGame,
@@ -47,6 +49,7 @@ export default {
   // A game of announcements has no correct way to finish.
   analyser: (header: object) => ('letters' in header && header.letters === 'announcements' ? undefined : analyser),
   Table: ReplayTable,
+  seatRounds: () => import('./SeatRounds.svelte'),
   facts: () => import('./Facts.svelte'),
   PlayLive,
 } satisfies Record<Exclude<keyof (Replay.ReplayPart & ReplayPanels), 'puzzleFault'>, unknown>;

@@ -113,6 +113,7 @@ function headerFields({ format, protocol, armies }: BaseHeader, value: Copy): Fi
     tent: oneOf('separate', 'shared'),
     letters: oneOf('announcements'),
     level: oneOf(...HELP_LEVELS),
+    uncoached: list(seat),
     wishes: (given) => wishes(given) ?? list(wishes)(given),
     ready: list(flag),
     valley: object({ ...network, script: () => [] }),
@@ -129,6 +130,7 @@ function headerFields({ format, protocol, armies }: BaseHeader, value: Copy): Fi
     turncoat: spell,
     // A replay checks only whether these fields are present, so their contents are dropped.
     ambush: object({}),
+    lesson: () => '-',
     story: () => '-',
     road: () => '-',
   };

@@ -143,6 +143,12 @@ function linesOf(table: Table, hidden: ReadonlySet<Row>): readonly TableLine[] {
   return lines;
 }
 
+/** Gathers all the folded rows in one line, at the end. */
+export function withOneFold(lines: readonly TableLine[]): readonly TableLine[] {
+  const folded = lines.flatMap((line) => ('folded' in line ? line.folded : []));
+  return folded.length === 0 ? lines : [...lines.filter((line) => 'row' in line), { folded }];
+}
+
 export function heightInRows(lines: readonly TableLine[]): number {
   const isTagged = ({ verdict, broke, mark, blow }: Row): boolean =>
     (verdict ?? broke ?? mark) !== undefined || blow === 'raid';

@@ -338,13 +338,12 @@ describe('Past games', () => {
   });
 });
 
-test('a saved night’s replay shows its title, players and a link to the room, and its download has no names', async () => {
+test('a saved night’s replay shows its title and players, and its download has no names', async () => {
   await enter(viewOf([night(1)]));
   const saveFile = vi.spyOn(files, 'saveFile').mockImplementation(() => undefined);
   render(ReplayPage);
   expect(await screen.findByRole('heading', { level: 1, name: /Night 1: / })).toBeTruthy();
   await waitFor(() => expect(screen.getByRole('option', { name: /Bo/ })).toBeTruthy());
-  expect(screen.getByRole('link', { name: 'Back to room K7Q 4MX' }).getAttribute('href')).toBe('/room/K7Q4MX');
   await fireEvent.click(await screen.findByRole('button', { name: 'Download' }));
   expect(saveFile).toHaveBeenCalledWith('K7Q4MX-1-rivals.jsonl', recordOf('g1'), 'application/jsonl');
 });

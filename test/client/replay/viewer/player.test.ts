@@ -36,14 +36,23 @@ describe('the controls', () => {
     expect(screen.getByRole('button', { name: 'Next move' }).getAttribute('aria-disabled')).toBe('true');
   });
 
-  test('step through every move of the list, which numbers them from 1', async () => {
+  test('step through every move of the list, and show each one there, even if it was folded', async () => {
     openDesk(stubborn);
-    const numbers = texts('.seq').slice(1);
-    expect(numbers).toEqual(Array.from({ length: 24 }, (_, i) => `${i + 1}`));
-    for (const number of numbers) {
+    for (let move = 1; move <= 24; move += 1) {
       await press('Next move');
-      expect(texts('[aria-current] .seq')).toEqual([number]);
+      expect(screen.getByText(`Move ${move} of 24`)).toBeTruthy();
+      expect(texts('.moves [aria-current]')).toHaveLength(1);
     }
+  });
+
+  test('go to the first and the last move, in the order that players usually have', async () => {
+    openDesk(stubborn, { at: 30 });
+    const labels = [...document.querySelectorAll('.controls > button')].map((one) => one.getAttribute('aria-label'));
+    expect(labels).toEqual(['First move', 'Previous move', 'Play', 'Next move', 'Last move']);
+    await press('Last move');
+    expect(screen.getByText('Move 24 of 24')).toBeTruthy();
+    await press('First move');
+    expect(screen.getByText('Move 0 of 24')).toBeTruthy();
   });
 
   test('caption an event that lies between two moves', () => {
@@ -205,5 +214,5 @@ test('players are named on the board, in captions and on lanes, exactly as they 
   flushSync();
   expect(caption()).toContain('Ann and general 3 accepted');
   await showDiagram();
-  expect(texts('.heads text')).toEqual(expect.arrayContaining(['Ann', expect.stringMatching(/^bel.*…$/)]));
+  expect(texts('.diagram text')).toEqual(expect.arrayContaining(['Ann', expect.stringMatching(/^bel.*…$/)]));
 });

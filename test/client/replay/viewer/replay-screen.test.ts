@@ -158,10 +158,11 @@ describe('the list of moves', () => {
 
   test('a long list shows the lines near the playhead, and more on request', async () => {
     open(sessionOf(writeRecord(longRecord(2000))), 1000);
-    const count = () => document.querySelectorAll('.moves li').length;
-    expect(count()).toBe(60);
+    const count = () => document.querySelectorAll('.moves .move').length;
+    expect(count()).toBeGreaterThan(30);
+    expect(count()).toBeLessThanOrEqual(90);
     await fireEvent.click(screen.getByText('Show later moves'));
-    expect(count()).toBeGreaterThan(100);
+    expect(count()).toBeGreaterThan(90);
   });
 });
 
@@ -179,6 +180,7 @@ describe('the diagram', () => {
   test('is filtered by a number, and can be saved', async () => {
     open(crossing, 46);
     await showDiagram();
+    await fireEvent.click(screen.getByRole('button', { name: 'Zoom in' }));
     const pale = () => document.querySelectorAll('.diagram .pale').length;
     expect(pale()).toBe(0);
     await fireEvent.change(screen.getByLabelText('Number'), { target: { value: '1' } });

@@ -4,7 +4,8 @@ import { diagramPartOf } from '../../../../client/ui/diagram/diagram-part.ts';
 import { pictureWords } from '../../../../client/ui/diagram/picture-words.ts';
 import { replayPartForGame } from '../../../../client/replay/viewer/plan-game.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import { lineCrossesBox, boxesOverlap } from '../../../../shared/engine/diagram/labels.ts';
+import { lineCrossesBox, boxesOverlap, contains } from '../../../../shared/engine/diagram/labels.ts';
+import { overviewOf } from '../../../../shared/engine/diagram/overview.ts';
 import { pictureOf, unitsForWidth } from '../../../../shared/engine/diagram/picture.ts';
 import { layOutInRows, rowPictureOptions, MS_PER_UNIT } from '../../../../shared/engine/diagram/rows.ts';
 import { markBox } from '../../../../shared/engine/diagram/view.ts';
@@ -109,13 +110,50 @@ test.each([
         const label = picture.labels.find(({ key }) => key === `letter ${letter.key}`);
         if (label === undefined) return false;
         checked += 1;
-        return !lineCrossesBox(
-          letter,
-          label.leader ? grown({ ...label.leader.end, width: 0, height: 0 }, 1) : grown(label.box, 9),
-        );
+        return !lineCrossesBox(letter, grown(label.box, 9));
       });
       expect({ covered, touching, adrift }, `seed ${seed}`).toEqual({ covered: [], touching: [], adrift: [] });
     }
     expect(checked).toBeGreaterThan(50);
   },
 );
+
+describe.each([
+  ['paxos', paxos, { width: 890, height: 450 }],
+  ['paxos', paxos, { width: 360, height: 330 }],
+  ['two-phase-commit', twoPhaseCommit, { width: 390, height: 350 }],
+])('the overview of %s', (id, protocol, box) => {
+  function overview(record) {
+    const { drawing, header, seen } = replayPartForGame(protocol, record.header).index(record);
+    const { rows, options } = overviewOf(drawing, header, seen, box);
+    return { drawing, picture: pictureOf(rows, options, pictureWords(diagramPartOf(protocol))) };
+  }
+
+  test(`has every letter within ${box.width} × ${box.height} pixels, and every label whole and by its letter`, () => {
+    for (const seed of seedsFrom(1, 100)) {
+      const { drawing, picture } = overview(sloppyGame(id, seed));
+      const sheet = grown({ x: 0, y: 0, width: picture.width, height: picture.height }, 1);
+      // The lanes of seven armies need a little more, and the page scales the picture down.
+      expect(Math.max(picture.width / box.width, picture.height / box.height), `seed ${seed}`).toBeLessThan(1.1);
+      const ends = picture.letters.flatMap(({ start, end }) => [start, end]);
+      const adrift = picture.labels.filter(({ key, box: own, leader }) => {
+        const letter = picture.letters.find((one) => key === `letter ${one.key}`);
+        return leader !== undefined || (letter !== undefined && !lineCrossesBox(letter, grown(own, 30)));
+      });
+      const outside = [
+        ...ends.map((end) => ({ ...end, width: 0, height: 0 })),
+        ...picture.labels.map((one) => one.box),
+      ];
+      expect(picture.letters, `seed ${seed}`).toHaveLength(drawing.flights.done.length + drawing.flights.open.size);
+      expect({ adrift, outside: outside.filter((one) => !contains(sheet, one)) }, `seed ${seed}`).toEqual({
+        adrift: [],
+        outside: [],
+      });
+    }
+  });
+
+  test.runIf(id === 'paxos')(`names each round of the crossing scene at a width of ${box.width}`, () => {
+    const said = overview(exampleSession('story-crossing').record).picture.labels.map(({ lines }) => lines.join(' '));
+    expect(said).toEqual(expect.arrayContaining(['prepare #1', 'prepare #2', 'prepare #3', '07:00 chosen']));
+  });
+});

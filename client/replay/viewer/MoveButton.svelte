@@ -1,0 +1,165 @@
+<script lang="ts">
+  import { letterSentBy } from '../../../shared/engine/game/events.ts';
+  import { isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Badge from '../../ui/parts/Badge.svelte';
+  import { useCast } from '../../ui/parts/cast.ts';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import type { ListedMove } from './move-groups.ts';
+  import { moverIn, seqOfLine } from './moves.ts';
+  import type { ReplayPosition } from './position.svelte.ts';
+  import type { RoundResult } from './replay-part.ts';
+
+  /** One move of the list. Within a round it is a badge and a verb. A mistake, or a move outside the rounds, is a sentence. */
+  interface Props {
+    position: ReplayPosition;
+    move: ListedMove;
+    isCurrent: boolean;
+    /** Nothing after the playhead is shown. */
+    veiled: boolean;
+    /** How the round ended, if this move opens one. */
+    result: RoundResult | null;
+    onkeydown: (event: KeyboardEvent) => void;
+  }
+  let { position, move, isCurrent, veiled, result, onkeydown }: Props = $props();
+
+  const cast = useCast();
+  const { game, head, as, track } = $derived(position);
+  const { line, letter, round, opensRound } = $derived(move);
+  const [event] = $derived(line.events);
+
+  const sentence = $derived.by(() => {
+    if (line.first === 0) return m.move_start();
+    return event === undefined ? cast.sentence(line.stops[0]?.words(cast) ?? '') : game.words(line, as, cast);
+  });
+
+  const brief = $derived.by((): { readonly seat: Seat; readonly words: string } | null => {
+    const { rounds } = game.part;
+    if (!rounds || !round || !letter || !event || line.fault) return null;
+    // To one seat, a letter's arrival is all there is to see of its sender's move.
+    if (letterSentBy(event) !== null || (event.type === 'delivered' && track.log !== null)) {
+      const does = rounds.brief(letter);
+      const who = game.castAt(line, as, cast).label(letter.from);
+      return { seat: letter.from, words: opensRound ? cast.sentence(m.move_by({ who, does })) : does };
+    }
+    const fate = { captured: m.move_captured, departed: m.move_copied, delivered: m.move_arrives }[
+      event.type as string
+    ];
+    const general = isAcceptor(letter.to) ? letter.to : letter.from;
+    return fate ? { seat: general, words: fate({ letter: rounds.kind(letter) }) } : null;
+  });
+
+  const seat = $derived(brief?.seat ?? moverIn(line));
+  /** Icons for what the move decided, or that it broke a rule. The caption explains them. */
+  const signs = $derived(line.stops.filter(({ icon, seq }) => icon !== undefined && (!veiled || seq <= head.seq)));
+  const isBlamed = $derived(
+    !veiled && track.log === null && game.account?.blame.some(({ seq }) => seq >= line.first && seq <= line.last),
+  );
+</script>
+
+<button
+  class={[
+    'move bare-button',
+    { whole: brief === null || opensRound, opens: opensRound, wrong: line.fault, red: event?.type === 'captured' },
+  ]}
+  aria-current={isCurrent ? 'step' : undefined}
+  tabindex={isCurrent ? 0 : -1}
+  title={brief ? sentence : undefined}
+  onclick={() => head.go(seqOfLine(line))}
+  {onkeydown}
+>
+  {#if seat !== null}<Badge {seat} size="1.25rem" />{/if}
+  <span class="words breaks">
+    {#if brief === null}{sentence}{#if isBlamed}<b class="warn">{m.move_blamed()}</b>{/if}
+    {:else}<span aria-hidden="true">{brief.words}</span><span class="hidden">{sentence}</span>{/if}
+    {#if line.replaces}<i>{m.move_changed()}</i>{/if}
+  </span>
+  {#each signs as { icon = 'warn', words }, n (n)}
+    <span class={['sign', icon]}>
+      {#if icon === 'diamond'}<svg class="icon" aria-hidden="true"><use href="#lozenge" /></svg>
+      {:else}<Icon name={icon} />{/if}
+      {#if event !== undefined}<span class="hidden">{cast.sentence(words(cast))}</span>{/if}
+    </span>
+  {/each}
+  {#if result !== null}<span class={['outcome breaks', result.look]}>{result.words}</span>{/if}
+</button>
+
+<style>
+  .move {
+    position: relative;
+    display: flex;
+    align-items: center;
+    gap: var(--s-1);
+    max-width: 100%;
+    min-height: var(--move-height);
+    padding: 1px 0.3rem 1px 3px;
+    border-radius: var(--r-control);
+    outline-offset: -2px;
+    color: var(--ink);
+    font: var(--move-size) / 1.2 var(--font-body);
+    text-align: left;
+  }
+  .whole {
+    width: 100%;
+  }
+  .words {
+    flex: 1 1 auto;
+  }
+  .opens .words {
+    font-weight: 600;
+  }
+  .move:hover {
+    background: var(--sunk);
+  }
+  .wrong {
+    background: var(--violation-soft);
+  }
+  .move[aria-current] {
+    box-shadow: inset 0 0 0 2px var(--action);
+  }
+  .move[aria-current]:not(.wrong) {
+    background: var(--sunk);
+  }
+  .red .words {
+    color: var(--captured);
+  }
+  b {
+    display: block;
+  }
+  i {
+    color: var(--ink-2);
+  }
+  .sign :global(.icon) {
+    display: block;
+    width: 1.125rem;
+    height: 1.125rem;
+  }
+  .warn {
+    color: var(--violation);
+  }
+  .eye {
+    color: var(--known);
+  }
+  .outcome {
+    padding: 1px var(--s-1);
+    border-radius: var(--r-paper);
+    color: var(--ink-2);
+    font-size: var(--text-1);
+    text-align: right;
+  }
+  .chosen {
+    background: var(--chosen);
+    color: #241d14;
+    font-weight: 700;
+  }
+  .conflict {
+    background: var(--violation);
+    color: var(--raised);
+    font-weight: 700;
+  }
+  @media (forced-colors: active) {
+    .move[aria-current] {
+      border: 2px solid;
+    }
+  }
+</style>

@@ -1,0 +1,73 @@
+<script lang="ts">
+  import type { Filter } from '../../../shared/engine/diagram/filter.ts';
+  import { positionOnAxis } from '../../../shared/engine/diagram/geometry.ts';
+  import { overviewOf } from '../../../shared/engine/diagram/overview.ts';
+  import { pictureOf } from '../../../shared/engine/diagram/picture.ts';
+  import { playheadTime } from '../../../shared/engine/diagram/rows.ts';
+  import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { viewerProtocol } from '../../protocol.ts';
+  import { useCast } from '../parts/cast.ts';
+  import { diagramPartOf } from './diagram-part.ts';
+  import { diagramItemsOf, picksItems } from './items.ts';
+  import PictureShapes from './PictureShapes.svelte';
+  import { pictureWords, summaryWords } from './picture-words.ts';
+  import Spots from './Spots.svelte';
+
+  /** A whole game at once, with a cursor at the playhead. It fills its container, and never scrolls. */
+  interface Props {
+    index: SessionIndex;
+    /** The playhead's event and game time. Everything after it is pale. */
+    seq: number;
+    moment: number;
+    /** Nothing after the playhead is drawn. */
+    veiled: boolean;
+    filter: Filter;
+    onpick: (seq: number) => void;
+  }
+  let { index, seq, moment, veiled, filter, onpick }: Props = $props();
+
+  const id = $props.id();
+  const protocol = viewerProtocol();
+  const here = useCast();
+  let width = $state<number>();
+  let height = $state(0);
+
+  const part = $derived(diagramPartOf(protocol, here.names));
+  const seen = $derived(veiled ? index.seen.filter(({ event }) => event.seq <= seq) : index.seen);
+  const { rows, options } = $derived(overviewOf(index.drawing, index.header, seen, { width: width ?? 0, height }));
+  const picture = $derived(pictureOf(rows, { ...options, filter }, pictureWords(part)));
+  const items = $derived(diagramItemsOf(part, picture));
+  const place = $derived(positionOnAxis(picture.frame, playheadTime(rows, seq, moment)));
+</script>
+
+<figure class="diagram" bind:clientWidth={width} bind:clientHeight={height}>
+  {#if width !== undefined}
+    <svg
+      viewBox="0 0 {picture.width} {picture.height}"
+      role="group"
+      aria-label={m.diagram_title()}
+      aria-describedby={id}
+      {@attach picksItems(() => items, onpick)}
+    >
+      <desc {id}>{summaryWords(part, rows)}</desc>
+      <PictureShapes {part} {picture} cursor={!veiled && rows.posted.size > 0 ? { seq, place } : null} />
+      <Spots {items} from={seq} {onpick} turnpage={() => false} />
+    </svg>
+  {/if}
+</figure>
+
+<style>
+  figure {
+    height: 100%;
+    background: var(--raised);
+    contain: strict;
+  }
+  svg {
+    display: block;
+    width: 100%;
+    height: 100%;
+    cursor: pointer;
+    user-select: none;
+  }
+</style>

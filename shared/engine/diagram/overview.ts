@@ -1,0 +1,43 @@
+/** Fits a whole game into a box. Time runs across a wide box, and down a narrow one. */
+import type { Setting } from '../game/header.ts';
+import type { JudgedEvent } from '../game/verdict.ts';
+import { overviewUnits, pictureLayoutOf, VERTICAL_BELOW_PX, type PictureOptions } from './picture.ts';
+import { layOutInRows, MS_PER_UNIT } from './rows.ts';
+import type { SpaceTime } from './space-time.ts';
+import { markSizeOf } from './view.ts';
+
+/** Marks keep their numbers while their rows are squeezed to no less than this fraction of their length. */
+const MOST_SQUEEZED = 0.8;
+/** A short game is stretched to at most this many times its length. */
+const MOST_STRETCHED = 3;
+
+export interface Overview {
+  readonly rows: SpaceTime;
+  readonly options: PictureOptions;
+}
+
+/** `drawing` is the fold of `seen` in game time. The box's size is in pixels, which are the picture's units. */
+export function overviewOf(
+  drawing: SpaceTime,
+  setting: Setting,
+  seen: readonly JudgedEvent[],
+  { width, height }: { readonly width: number; readonly height: number },
+): Overview {
+  const turned = width < VERTICAL_BELOW_PX && width < 1.5 * height;
+  const rows = layOutInRows(drawing, setting, seen, { detail: 'less', turned });
+  const { units, drawn } = overviewUnits(turned ? height : width, turned);
+  const viewport = { start: 0, length: Math.max(rows.time, (drawn * MS_PER_UNIT) / MOST_STRETCHED) };
+  const options = {
+    moment: rows.at,
+    viewport,
+    turned,
+    units,
+    breadth: turned ? width : height,
+    layout: 'overview',
+  } as const;
+  const { gap } = pictureLayoutOf(rows, options).spacing;
+  const isReadable =
+    drawn * MS_PER_UNIT >= MOST_SQUEEZED * rows.time &&
+    rows.marks.every(({ shape }) => markSizeOf({ detail: 'less' }, shape)[turned ? 'width' : 'height'] <= gap);
+  return { rows, options: { ...options, detail: isReadable ? 'less' : 'least' } };
+}
