@@ -86,6 +86,7 @@ test('a letter that is lost on the board changes the chosen time @picture @ci', 
   await expect(page.locator('.caption')).toContainText('In round #3, general 1 reported 06:00');
   await picture('side-line', page);
   await lookAround(page, 'side-line');
+  await page.setViewportSize(LAPTOP);
   await page.locator('.board [data-seat=A2]').click();
   await lookAround(page, 'side-line-form');
 });

@@ -15,7 +15,7 @@ async function stepToTheEnd(page: Page): Promise<void> {
   const next = page.getByRole('button', { name: 'Next move' });
   let steps = 0;
   for (let more = true; more; steps += 1) {
-    for (const part of ['.game', '.caption .words', '.controls']) {
+    for (const part of [':is(.game, .position)', '.caption .words', '.controls']) {
       expect(await isWhollyInSight(page.locator(`.desk ${part}`)), `${part}, step ${steps}`).toBe(true);
     }
     const hidden = await page.locator('.pictures > *').evaluate((one) => one.scrollHeight - one.clientHeight);
@@ -73,14 +73,14 @@ test('the ending and its replay name the players, and a shared link doesn’t @c
   await friend.sit('A1');
   await host.button('Start the battle').click();
   await endBattle(page);
-  const camp = (on: Page) => on.locator(':is(.dawn, .desk) [data-seat=A1] .name b');
+  const camp = (on: Page) => on.locator(':is(.dawn, .desk) [data-seat=A1] :is(.name b, .one-line)');
   await expect(camp(page)).toHaveText('ms wu', { useInnerText: true });
 
   await host.button('Replay the game').click();
   await expect(page.getByLabel('View as')).toContainText('ms wu');
   const { page: theirs } = await Person.arrive(browser, 'Sam', {});
   await theirs.goto(await expiringLink(page));
-  await expect(camp(theirs)).toHaveText('general 1');
+  await expect(camp(theirs)).toHaveText(/^general 1$/i);
   expect(await theirs.content()).not.toContain('ms wu');
   friend.close();
 });

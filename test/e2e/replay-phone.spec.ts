@@ -111,8 +111,9 @@ test('with seven armies, every notebook can be reached on a phone @ci', async ({
   await open(page, sloppyGame(7));
   await expect(page.locator('.notebooks .accepted td')).toHaveCount(7);
   await expect(page.locator('.notebooks .accepted td').last()).toBeInViewport({ ratio: 0.99 });
+});
 
-  // A game without a table of rounds keeps its board, which scrolls sideways.
+test('a board that is wider than a phone scrolls sideways, and leaves the move alone @ci', async ({ page }) => {
   const header = { format: RECORD_FORMAT, id: 'seven', armies: 7, acceptRule: 'textbook', tent: 'separate' };
   const letter = { id: 'L1', from: 'P1', to: 'P7', kind: 'announce', value: '06:00' };
   const events = [{ seq: 1, at: 0, type: 'sent', letter }];
@@ -128,6 +129,7 @@ test('the diagram opens on the whole game, and no label is cut at any move, zoom
   await open(page, exampleText('story-stubborn'));
   for (const size of [PHONE, LAPTOP]) {
     await page.setViewportSize(size);
+    await expect(page.locator('.tabs')).toHaveCount(size === PHONE ? 1 : 0);
     await page.getByRole('button', { name: 'Diagram', exact: true }).click();
     for (const words of ['prepare #1', '06:00 chosen'])
       await expect(page.locator('.diagram .label', { hasText: words })).toBeInViewport({ ratio: 0.99 });

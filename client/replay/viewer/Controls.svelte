@@ -77,6 +77,9 @@
       gap: 0;
       padding: 0 var(--s-1) 2px var(--s-2);
     }
+    .controls:not(.alone) {
+      --touch: 2.5rem;
+    }
     button:not(.primary) {
       border-color: transparent;
       background: none;

@@ -33,4 +33,9 @@
     box-shadow: inset 0 0 0 2px var(--action);
     color: var(--ink);
   }
+  @media (max-width: 36rem), (max-height: 500px) {
+    button {
+      padding: 0 var(--s-2);
+    }
+  }
 </style>

@@ -112,6 +112,7 @@
   const wide = new MediaQuery('(min-width: 62rem)');
   const roomy = new MediaQuery(SIDE_BY_SIDE_QUERY);
   const small = new MediaQuery('(max-width: 36rem), (max-height: 52rem)');
+  const sideways = new MediaQuery('(min-width: 36.01rem) and (max-height: 500px)');
   const printed = new MediaQuery('print');
   const isTabbed = $derived(!wide.current && !printed.current);
 
@@ -141,7 +142,8 @@
   const isTable = $derived(isSmall && !!replay?.Table && !game.isPlain(cast));
   const keepsPicture = $derived(!isSmall || isTable);
   const views = $derived.by((): readonly View[] => {
-    if (whole === null) return isSmall ? ['board', 'moves'] : ['moves'];
+    // On a phone that is held sideways, a player's desk would leave their table no room.
+    if (whole === null) return !isSmall || (isTable && sideways.current) ? ['moves'] : ['board', 'moves'];
     const asks = analyser !== undefined || (!led && game.side === null && !!game.account?.mistakes.length);
     const all = [!keepsPicture && 'board', 'moves', asks && 'questions', isTable && 'letters', 'diagram'] as const;
     return all.filter((one) => one !== false);

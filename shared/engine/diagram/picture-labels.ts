@@ -57,6 +57,8 @@ export interface PlacedMark {
 /** An officer's equal letters share one label if they leave within this time of each other. */
 const FAN_MS = 4000;
 const RULE_WIDTH = 210;
+/** More requests than this would hide an overview under their labels. */
+const OVERVIEW_LABELS = 16;
 
 const TURNED_SCALE = 12 / 14;
 
@@ -292,10 +294,10 @@ function letterLabels(
     });
 }
 
-/** In an overview: a label for each different request, where it first leaves its officer. */
+/** In an overview: a label for each different request, where it first leaves its officer. Of many, only proposals have one. */
 function requestLabels(view: View, flights: readonly DrawnFlight[], words: PictureWords): readonly LabelRequest[] {
   const said = new Set<string>();
-  return flights
+  const labels = flights
     .filter(({ flight }) => isProposer(flight.letter.from))
     .sort((a, b) => a.flight.nth - b.flight.nth)
     .flatMap(({ flight: { letter, nth, army, style, sent: seq }, line }): LabelRequest[] => {
@@ -307,6 +309,7 @@ function requestLabels(view: View, flights: readonly DrawnFlight[], words: Pictu
       const rank = style === 'thick' ? 'proposal' : 'routine';
       return [{ key: `letter ${nth}`, lines, places, needed: true, kind: 'letter', army, seq, rank }];
     });
+  return labels.length <= OVERVIEW_LABELS ? labels : labels.filter(({ rank }) => rank === 'proposal');
 }
 
 /** Positions at which a label is centred on a line. Those near the middle come first. */
@@ -337,11 +340,11 @@ function endBox({ flight, line: { end } }: DrawnFlight): readonly Box[] {
 }
 
 /** Positions for a shared label at the letters' start: outside the outer lane, or above if time runs down. */
-function fanPlaces({ frame, lanes }: View, seat: Seat, line: Line): readonly LabelPosition[] {
+function fanPlaces({ frame, lanes, layout }: View, seat: Seat, line: Line): readonly LabelPosition[] {
   const { x, y } = line.start;
   if (frame.turned) {
     const sides = sidePlaces({ x, y: y - 6 }, 8);
-    return [...(line.end.x < x ? sides.toReversed() : sides), ...cornerPlaces(line, 1)];
+    return [...(line.end.x < x ? sides.toReversed() : sides), ...(layout === 'overview' ? [] : cornerPlaces(line, 1))];
   }
   const above = lanes[0]?.seat === seat;
   const rows = above ? [-14, -32] : [22, 40];

@@ -124,7 +124,7 @@ const AFTER = 16;
 /** Between the edge and the first moment: room for its marks. */
 export const MARGIN = 56;
 /** An overview's margin, and the least gap between its lanes, which is the width of a badge. */
-const OVERVIEW = { margin: 20, gap: 24 };
+const OVERVIEW = { margin: 24, gap: 24 };
 const SPACING: Spacing = { start: 78, gap: 84, silentGap: 48 };
 const TURNED: Spacing = { start: 38, gap: 56, silentGap: 30 };
 /** The gap between lanes if they have `page` marks, which are wider than stamps. */

@@ -84,7 +84,9 @@
     const fold = (rows: number) => foldRows(table, rows, matters, more, focus ?? table.at(-1)?.n);
     if (isUnfolded) return fold(Infinity);
     // The estimate counts a line for each run of folded rows, so a dense table starts higher and folds by measuring.
-    return dense ? withOneFold(fold(room / rowHeight + 1.5)) : fold(room / rowHeight);
+    if (dense) return withOneFold(fold(room / rowHeight + 1.5));
+    // When no further row can fold, the folded lines themselves are what doesn't fit.
+    return more > 0 && more >= table.length ? withOneFold(fold(0)) : fold(room / rowHeight);
   });
   /** On a laptop the rows grow into the room that they have. Up to four, they keep their height as more are added. */
   const cellHeight = $derived.by(() => {
@@ -187,9 +189,7 @@
           <tr role="row" class="folded">
             <td role="cell" colspan={generals.length + 2}>
               <button class="bare-button" type="button" onclick={unfold}>
-                {dense ? m.rounds_more({ count: line.folded.length }) : foldedRoundsWords(line.folded)}<Icon
-                  name="down"
-                />
+                {foldedRoundsWords(line.folded, table)}<Icon name="down" />
               </button>
             </td>
           </tr>

@@ -141,7 +141,10 @@ export function roundVerdictWords(
   }
 }
 
-export function foldedRoundsWords(rows: Table): string {
+/** Names a run of rounds by its numbers, and counts rounds that aren't next to each other. */
+export function foldedRoundsWords(rows: Table, table: Table): string {
+  const start = table.findIndex((row) => row === rows[0]);
+  if (rows.some((row, i) => row !== table[start + i])) return m.rounds_more({ count: rows.length });
   const [first = 0, last = first] = [rows[0]?.n, rows.at(-1)?.n];
   const numbers = first === last ? ballotLabel(first) : `${ballotLabel(first)}–${ballotLabel(last)}`;
   return m.rounds_folded({ numbers });

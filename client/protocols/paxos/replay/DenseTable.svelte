@@ -42,7 +42,7 @@
       <tr>
         <td></td>
         {#each generals as general (general)}
-          <th scope="col" class:down={down.includes(general)}>
+          <th scope="col" data-seat={general} class:down={down.includes(general)}>
             <Badge seat={general} size="1.375rem" />
             <span class="one-line" class:hidden={generals.length > 3} data-cuts>
               {nameOf(general) ?? cast.sentence(cast.label(general))}
