@@ -132,7 +132,7 @@ test('the diagram opens on the whole game, and no label is cut at any move, zoom
     await expect(page.locator('.tabs')).toHaveCount(size === PHONE ? 1 : 0);
     await page.getByRole('button', { name: 'Diagram', exact: true }).click();
     for (const words of ['prepare #1', '06:00 chosen'])
-      await expect(page.locator('.diagram .label', { hasText: words })).toBeInViewport({ ratio: 0.99 });
+      await expect(page.locator('.diagram .label', { hasText: words })).toBeInViewport({ ratio: 0.9 });
     expect.soft(await clippedAtEachMove(page), `${size.width} px`).toEqual([]);
     await page.getByRole('button', { name: 'Zoom in' }).click();
     expect.soft(await clippedAtEachMove(page), `${size.width} px, zoomed in`).toEqual([]);

@@ -1,6 +1,5 @@
 <script lang="ts">
   import { letterSentBy } from '../../../shared/engine/game/events.ts';
-  import { isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Badge from '../../ui/parts/Badge.svelte';
   import { useCast } from '../../ui/parts/cast.ts';
@@ -10,7 +9,7 @@
   import type { ReplayPosition } from './position.svelte.ts';
   import type { RoundResult } from './replay-part.ts';
 
-  /** One move of the list. Within a round it is a badge and a verb. A mistake, or a move outside the rounds, is a sentence. */
+  /** One move of the list. A letter of a round has short words, unless it is a mistake. */
   interface Props {
     position: ReplayPosition;
     move: ListedMove;
@@ -25,7 +24,7 @@
 
   const cast = useCast();
   const { game, head, as, track } = $derived(position);
-  const { line, letter, round, opensRound } = $derived(move);
+  const { index, line, letter, round } = $derived(move);
   const [event] = $derived(line.events);
 
   const sentence = $derived.by(() => {
@@ -33,23 +32,13 @@
     return event === undefined ? cast.sentence(line.stops[0]?.words(cast) ?? '') : game.words(line, as, cast);
   });
 
-  const brief = $derived.by((): { readonly seat: Seat; readonly words: string } | null => {
-    const { rounds } = game.part;
-    if (!rounds || !round || !letter || !event || line.fault) return null;
-    // To one seat, a letter's arrival is all there is to see of its sender's move.
-    if (letterSentBy(event) !== null || (event.type === 'delivered' && track.log !== null)) {
-      const does = rounds.brief(letter);
-      const who = game.castAt(line, as, cast).label(letter.from);
-      return { seat: letter.from, words: opensRound ? cast.sentence(m.move_by({ who, does })) : does };
-    }
-    const fate = { captured: m.move_captured, departed: m.move_copied, delivered: m.move_arrives }[
-      event.type as string
-    ];
-    const general = isAcceptor(letter.to) ? letter.to : letter.from;
-    return fate ? { seat: general, words: fate({ letter: rounds.kind(letter) }) } : null;
+  /** The letter that the move sends. To one seat, its arrival is all there is to see of that move. */
+  const sent = $derived(event?.type === 'delivered' && track.log !== null ? letter : event && letterSentBy(event));
+  const seat = $derived(sent?.from ?? moverIn(line));
+  const brief = $derived.by(() => {
+    const does = sent && round && !line.fault && game.part.rounds?.brief(sent);
+    return does ? cast.sentence(m.move_by({ who: game.castAt(line, as, cast).label(sent.from), does })) : null;
   });
-
-  const seat = $derived(brief?.seat ?? moverIn(line));
   /** Icons for what the move decided, or that it broke a rule. The caption explains them. */
   const signs = $derived(line.stops.filter(({ icon, seq }) => icon !== undefined && (!veiled || seq <= head.seq)));
   const isBlamed = $derived(
@@ -58,20 +47,17 @@
 </script>
 
 <button
-  class={[
-    'move bare-button',
-    { whole: brief === null || opensRound, opens: opensRound, wrong: line.fault, red: event?.type === 'captured' },
-  ]}
+  class={['move bare-button', { wrong: line.fault, red: event?.type === 'captured' }]}
   aria-current={isCurrent ? 'step' : undefined}
   tabindex={isCurrent ? 0 : -1}
-  title={brief ? sentence : undefined}
   onclick={() => head.go(seqOfLine(line))}
   {onkeydown}
 >
+  <span class="seq" aria-hidden="true">{index || ''}</span>
   {#if seat !== null}<Badge {seat} size="1.25rem" />{/if}
   <span class="words breaks">
     {#if brief === null}{sentence}{#if isBlamed}<b class="warn">{m.move_blamed()}</b>{/if}
-    {:else}<span aria-hidden="true">{brief.words}</span><span class="hidden">{sentence}</span>{/if}
+    {:else}<span aria-hidden="true">{brief}</span><span class="hidden">{sentence}</span>{/if}
     {#if line.replaces}<i>{m.move_changed()}</i>{/if}
   </span>
   {#each signs as { icon = 'warn', words }, n (n)}
@@ -86,27 +72,28 @@
 
 <style>
   .move {
-    position: relative;
     display: flex;
     align-items: center;
     gap: var(--s-1);
-    max-width: 100%;
+    width: 100%;
     min-height: var(--move-height);
-    padding: 1px 0.3rem 1px 3px;
+    padding: 2px 0.375rem;
     border-radius: var(--r-control);
     outline-offset: -2px;
     color: var(--ink);
     font: var(--move-size) / 1.2 var(--font-body);
     text-align: left;
   }
-  .whole {
-    width: 100%;
+  /* The number stands in the list's margin, left of the round's. */
+  .seq {
+    position: absolute;
+    right: calc(100% + var(--s-1));
+    color: var(--ink-3);
+    font-size: var(--text-1);
+    font-variant-numeric: tabular-nums;
   }
   .words {
     flex: 1 1 auto;
-  }
-  .opens .words {
-    font-weight: 600;
   }
   .move:hover {
     background: var(--sunk);
@@ -143,19 +130,23 @@
   .outcome {
     padding: 1px var(--s-1);
     border-radius: var(--r-paper);
+    box-shadow: inset 0 0 0 1px var(--line);
     color: var(--ink-2);
     font-size: var(--text-1);
-    text-align: right;
+    text-align: center;
+  }
+  .chosen,
+  .conflict {
+    box-shadow: none;
+    font-weight: 700;
   }
   .chosen {
     background: var(--chosen);
     color: #241d14;
-    font-weight: 700;
   }
   .conflict {
     background: var(--violation);
     color: var(--raised);
-    font-weight: 700;
   }
   @media (forced-colors: active) {
     .move[aria-current] {

@@ -30,9 +30,7 @@
   const FOLDED: Readonly<Record<Routine, (inputs: { count: number }) => string>> = {
     copy: m.fold_copy,
     repeat: m.fold_repeat,
-    claim: m.fold_claim,
-    announcement: m.fold_announcement,
-    order: m.fold_order,
+    news: m.fold_news,
   };
 
   const cast = useCast();
@@ -96,7 +94,7 @@
     const row = box?.querySelector<HTMLElement>('[aria-current]');
     if (!box || !row) return;
     if (hasFocus) row.focus({ preventScroll: true });
-    const top = row.offsetTop - box.scrollTop;
+    const top = row.getBoundingClientRect().top - box.getBoundingClientRect().top;
     const room = box.clientHeight - row.offsetHeight;
     if (top < 0 || top > room * 0.85) box.scrollTop += top - room * 0.4;
   }
@@ -132,10 +130,10 @@
   {#if from > 0}
     <button class="button plain" onclick={() => (from = Math.max(0, from - WHOLE))}>{m.move_earlier()}</button>
   {/if}
-  <ol aria-label={m.move_list()} class:plain={rounds === undefined}>
+  <ol aria-label={m.move_list()} style:--digits={String(lines.length).length}>
     {#each groups as { round, runs } (runs[0]?.moves[0]?.line)}
       <li
-        class={{ side: (runs[0]?.index ?? 0) >= firstOwn, opens: runs[0]?.moves[0]?.opensRound }}
+        class={{ side: (runs[0]?.index ?? 0) >= firstOwn, round }}
         style:--officer={round && `var(--army-${cast.army(round.officer)}, var(--ink-2))`}
       >
         {#if round !== null}
@@ -143,7 +141,7 @@
             <span aria-hidden="true">#{round.n}</span><span class="hidden">{m.move_round({ n: round.n })}</span>
           </p>
         {/if}
-        <div class="flow">
+        <div class="rows">
           {#each runs as run (run.index)}
             {#if run.folds && (current < run.index || current >= run.index + run.moves.length)}
               <button class="bare-button fold" tabindex="-1" onclick={() => head.go(position.seqOf(run.index))}>
@@ -172,29 +170,30 @@
     width: 100%;
   }
   ol {
-    padding: var(--s-1);
+    padding: var(--s-1) var(--s-1) var(--s-1) calc(max(2, var(--digits)) * 0.5rem + var(--s-2));
   }
   li {
-    display: grid;
-    grid-template-columns: minmax(2.125rem, auto) minmax(0, 1fr);
-    margin-top: 2px;
+    position: relative;
+    display: flex;
   }
-  .plain li {
-    grid-template-columns: 0 minmax(0, 1fr);
-  }
-  .opens {
+  li + li {
     margin-top: var(--s-1);
-    padding-top: 3px;
-    border-top: 1px solid var(--edge);
+  }
+  /* Each stretch of a round is a card of its own, in its officer's colour, so that no move seems to fall under another round. */
+  .round {
+    border-radius: var(--r-control);
+    box-shadow: inset 0 0 0 1px var(--officer);
   }
   .side {
-    padding-left: var(--s-1);
-    border-left: 2px dashed var(--line);
+    background: var(--paper);
+    outline: 2px dashed var(--line);
+    outline-offset: -1px;
   }
-  /* A round's number and its bar have its officer's colour. The round of the current move is filled. */
+  /* The round of the current move has its number filled. */
   .number {
+    flex: none;
+    min-width: 2.125rem;
     padding-inline: 2px;
-    border-right: 3px solid var(--officer);
     border-radius: var(--r-control) 0 0 var(--r-control);
     color: var(--officer);
     font: 700 var(--text-1) / var(--move-height) var(--font-body);
@@ -209,19 +208,18 @@
     background: var(--officer);
     color: var(--on-army);
   }
-  .flow {
-    display: flex;
-    flex-wrap: wrap;
-    grid-column: 2;
-    padding-left: 2px;
+  .rows {
+    flex: 1;
+    min-width: 0;
   }
   .fold,
   .branch {
     display: flex;
     align-items: center;
     gap: var(--s-1);
+    width: 100%;
     min-height: var(--move-height);
-    padding: 1px var(--s-1);
+    padding: 2px 0.375rem;
     border-radius: var(--r-control);
     outline-offset: -2px;
     text-align: left;
@@ -235,7 +233,6 @@
     height: 0.9em;
   }
   .branch {
-    width: 100%;
     margin-block: 2px;
     border: 1px dashed var(--line);
     color: var(--ink);
@@ -245,7 +242,6 @@
     background: var(--sunk);
   }
   .note {
-    width: 100%;
     margin: 2px var(--s-1);
     font: var(--text-1) / 1.2 var(--font-body);
   }
@@ -264,7 +260,7 @@
   }
   @media (pointer: coarse) {
     .box {
-      --move-height: 2rem;
+      --move-height: 1.875rem;
     }
   }
 </style>

@@ -384,6 +384,11 @@
     padding: var(--s-2) var(--s-3);
     overflow: auto;
   }
+  .dense .asked {
+    --touch: 2.25rem;
+    gap: 2px;
+    padding-block: var(--s-1) 0;
+  }
   @media screen {
     /* Most captions fit the minimum height, so the picture seldom changes its size. */
     .desk {

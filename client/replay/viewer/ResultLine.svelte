@@ -1,7 +1,7 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
   import { useCast } from '../../ui/parts/cast.ts';
-  import { sentenceGap, sentences } from '../../ui/words/text.ts';
+  import { sentenceGap } from '../../ui/words/text.ts';
   import type { ReplayPosition } from './position.svelte.ts';
   import { sideLineQuestion } from './questions.ts';
 
@@ -14,16 +14,22 @@
   const side = $derived(isEmptyBoard ? null : game.side);
   const isBroken = $derived(story?.upset === 'broken' && (side === null || !game.isOpen));
 
-  /** Notes on a side line's result, such as caveats and how it compares with the game as played. */
-  const aside = $derived.by(() => {
+  /** The move that broke the game as played, to which its result leads. */
+  const blamed = $derived(game.account?.blame[0]?.seq);
+
+  /** What else differs in a side line, apart from the one thing in its question. */
+  const caveat = $derived.by(() => {
     if (side === null) return '';
     const { played, line } = side;
-    if (game.isOpen) return line.more ? m.line_more() : '';
+    if (line.more) return m.line_more();
     const first = game.firstChange?.first ?? 0;
-    const mends = !line.corrects && played.account?.mistakes.some(({ seq }) => seq > first);
-    const isSame = played.result(cast) === game.result(cast);
-    const before = isSame ? m.why_same_result() : m.why_played_result({ result: played.result(cast) });
-    return sentences([line.more ? m.line_more() : mends && m.line_mends(), before]);
+    const mends = !game.isOpen && !line.corrects && played.account?.mistakes.some(({ seq }) => seq > first);
+    return mends ? m.line_mends() : '';
+  });
+  const comparison = $derived.by(() => {
+    if (side === null || game.isOpen) return '';
+    const result = side.played.result(cast);
+    return result === game.result(cast) ? m.why_same_result() : m.why_played_result({ result });
   });
 </script>
 
@@ -34,14 +40,29 @@
   {:else if side !== null}
     <h2>{sideLineQuestion(side, cast)}</h2>
     {#if !withheld && story !== null}
-      <p><b class:fault-text={isBroken}>{m.dawn_sentence({ words: game.result(cast) })}</b>{sentenceGap()}{aside}</p>
+      <p>
+        <b class:fault-text={isBroken}>
+          {m.dawn_sentence({ words: game.result(cast) })}
+        </b>{sentenceGap()}{caveat}{caveat && sentenceGap()}<span class="comparison">{comparison}</span>
+      </p>
     {/if}
   {:else if withheld}
     <p>{m.replay_result_later()}</p>
   {:else if story === null}
     <p>{game.failed ? m.replay_judge_failed() : m.judging_short()}</p>
   {:else}
-    <h2 class:fault-text={isBroken}>{game.result(cast)}</h2>
+    <h2 class:fault-text={isBroken}>
+      {#if blamed === undefined}{game.result(cast)}
+      {:else}
+        <button
+          class="bare-button"
+          title={m.replay_to_blamed()}
+          onclick={() => game.head.go(position.seqOfMoveAt(blamed))}
+        >
+          {game.result(cast)}
+        </button>
+      {/if}
+    </h2>
     {#if game.isOpen && position.moves === 0}<p>{m.line_empty_words()}</p>{/if}
   {/if}
 </div>
@@ -53,6 +74,15 @@
   }
   h2 {
     font: 600 var(--text-4) / 1.15 var(--font-display);
+  }
+  button {
+    min-height: 1.5rem;
+    padding: 0;
+    color: inherit;
+    font: inherit;
+    text-align: inherit;
+    text-decoration: underline dotted 1px;
+    text-underline-offset: 3px;
   }
   p {
     color: var(--ink-2);
@@ -68,6 +98,10 @@
     }
     p {
       font-size: var(--text-1);
+    }
+    /* The move list has the result of the game as played too. */
+    .comparison {
+      display: none;
     }
   }
 </style>

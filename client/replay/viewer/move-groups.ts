@@ -6,8 +6,8 @@ import type { MoveLine } from './moves.ts';
 import type { RoundId, RoundsPart } from './replay-part.ts';
 import type { ReplayTrack } from './track.ts';
 
-/** The kinds of move that add nothing to a round. */
-export type Routine = 'copy' | 'repeat' | 'claim' | 'announcement' | 'order';
+/** The kinds of move that add nothing to a round. `news`: a claim, an announcement or an order, which follow from one. */
+export type Routine = 'copy' | 'repeat' | 'news';
 
 export interface ListedMove {
   /** The move's number. */
@@ -63,10 +63,8 @@ export function listMoves(lines: readonly MoveLine[], track: ReplayTrack, rounds
     if (event.type === 'departed') return 'copy';
     if (isRepeat) return 'repeat';
     if (rounds === undefined) return null;
-    const type: string = event.type;
-    if (type === 'claimed') return 'claim';
-    if (type === 'ordered') return 'order';
-    return keys[0] !== null && letter?.kind === 'announce' ? 'announcement' : null;
+    const isAnnouncement = keys[0] !== null && letter?.kind === 'announce';
+    return isAnnouncement || ['claimed', 'ordered'].includes(event.type) ? 'news' : null;
   }
 
   return lines.map((line, index) => {

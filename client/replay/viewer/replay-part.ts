@@ -5,7 +5,7 @@ import type { PlayerEvent } from '../../../shared/engine/game/redact.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { Verdict, Violation } from '../../../shared/engine/game/verdict.ts';
 import { defaultAccount, type Account, type MoveRef } from '../../../shared/engine/replay/account.ts';
-import type { PlayerLog } from '../../../shared/engine/replay/perspective.ts';
+import type { Perspective, PlayerLog } from '../../../shared/engine/replay/perspective.ts';
 import { indexRecord, type SessionIndex } from '../../../shared/engine/replay/session-index.ts';
 import type { Reader, Story } from './story.ts';
 import { plainStory } from './voice.ts';
@@ -15,7 +15,7 @@ import { diagramPartOf, type DiagramProtocol } from '../../ui/diagram/diagram-pa
 import { m } from '../../platform/i18n/generated/messages.js';
 import { ruleWords } from '../../ui/words/by-id.ts';
 import type { RoadPart } from './road-part.ts';
-import type { ReplayTrack } from './track.ts';
+import type { GameEvent } from '../../../shared/engine/game/events.ts';
 import type { Setting } from '../../../shared/engine/game/header.ts';
 import type { Letter } from '../../../shared/engine/game/message-log.ts';
 
@@ -62,9 +62,18 @@ export interface RoundResult {
   readonly look?: 'chosen' | 'conflict';
 }
 
+/** A game's events from one viewpoint. */
+export interface SeenEvents {
+  /** Null for the viewpoint that shows everything. */
+  readonly log: Perspective | null;
+  readonly events: readonly GameEvent[];
+  /** Looks up a letter by its id. */
+  readonly find: (id: string) => Letter | null;
+}
+
 /** The part of a game that the reader may see. */
 export interface GameInSight {
-  readonly track: ReplayTrack;
+  readonly track: SeenEvents;
   /** Null in one seat's view. */
   readonly whole: { readonly index: SessionIndex; readonly verdict: Verdict } | null;
   /** The seq of the last event that may be used. */
@@ -76,11 +85,9 @@ export interface GameInSight {
 /** What the move list needs to group a game's moves by round. */
 export interface RoundsPart {
   /** Null for a letter that belongs to no round. */
-  roundOf(letter: Letter, find: ReplayTrack['find']): RoundId | null;
+  roundOf(letter: Letter, find: SeenEvents['find']): RoundId | null;
   /** What a letter's sender does, without the names and the number, which the list shows beside it. */
   brief(letter: Letter): string;
-  /** What a letter is called, without its contents. */
-  kind(letter: Letter): string;
   /** Looks up a round's result. Null if there is nothing to say yet. */
   results(game: GameInSight): (round: RoundId) => RoundResult | null;
 }

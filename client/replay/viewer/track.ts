@@ -10,25 +10,21 @@ import { countUpTo } from '../../../shared/engine/replay/value-timeline.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { eventWords, seatingTime } from '../../ui/words/events.ts';
 import type { Cast, Words } from '../../ui/words/protocol-words.ts';
-import type { ReplayProtocol } from './replay-part.ts';
+import type { ReplayProtocol, SeenEvents } from './replay-part.ts';
 
 export type Viewpoint = 'all' | Seat;
 
-export interface ReplayTrack {
-  /** Null for the perspective that shows everything. */
-  readonly log: Perspective | null;
+export interface ReplayTrack extends SeenEvents {
   /** Ascending, each once. */
   readonly seqs: readonly number[];
   readonly steps: ReplayStops;
-  readonly events: readonly GameEvent[];
-  readonly find: Find;
   /** The seq of the vanguard's last event, or 0. */
   readonly vanguard: number;
   /** Describes the event with this seq. Each call reads the current language. */
   readonly words: (seq: number, cast: Cast) => string;
 }
 
-type Find = (id: string) => Letter | null;
+type Find = SeenEvents['find'];
 
 export function trackOfRecord({ words }: ReplayProtocol, { events, seqs, drawing, seen }: SessionIndex): ReplayTrack {
   const find: Find = (id) => drawing.posted.get(id)?.letter ?? null;

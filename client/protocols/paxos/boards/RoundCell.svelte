@@ -164,6 +164,9 @@
     box-shadow: inset 0 0 0 3px var(--fault);
     color: var(--fault);
   }
+  :global(.rounds.dense) .broke {
+    box-shadow: inset 0 0 0 1px var(--fault);
+  }
   .blow {
     justify-self: center;
     padding: 1px 2px;

@@ -77,7 +77,11 @@
       </tbody>
     {/if}
   </table>
-  <div class="valley" bind:clientHeight={room}><RoundTable {...rounds} room={room || Infinity} dense /></div>
+  <div class="valley" bind:clientHeight={room}>
+    <RoundTable {...rounds} room={room || Infinity} dense />{#if rounds.table.length === 0}<p>
+        {m.replay_no_rounds()}
+      </p>{/if}
+  </div>
 </div>
 
 <style>
@@ -153,5 +157,11 @@
   .valley {
     overflow: hidden;
     background: var(--valley);
+  }
+  .valley p {
+    padding: var(--s-4);
+    color: var(--on-valley-2);
+    font-size: var(--text-2);
+    text-align: center;
   }
 </style>

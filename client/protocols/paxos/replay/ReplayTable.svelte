@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { letterSentBy } from '../../../../shared/engine/game/events.ts';
+  import { letterSentBy, type GameEvent } from '../../../../shared/engine/game/events.ts';
   import { acceptorsOf, type Acceptor } from '../../../../shared/engine/game/seats.ts';
   import { valueAt } from '../../../../shared/engine/replay/value-timeline.ts';
   import type { Account } from '../../../../shared/protocols/paxos/account/account.ts';
@@ -27,12 +27,7 @@
   const cast = useCast();
   const generals = $derived(acceptorsOf(index.header.armies));
   const game = $derived(analyseGame(index, verdict));
-  const pointed = $derived.by(() => {
-    const [event] = events;
-    const id = event && 'letter' in event && typeof event.letter === 'string' ? event.letter : '';
-    const letter = (event && letterSentBy(event)) ?? index.drawing.posted.get(id)?.letter;
-    return letter && 'n' in letter ? Number(letter.n) : null;
-  });
+  const pointed = $derived(events[0] ? roundIn(events[0]) : null);
   const table = $derived.by(() => {
     const begun = game.ballots.filter((ballot) => ballot.seq <= seq);
     const decisive = account.points.flatMap((point) => (point.type === 'chosen' ? point.pair : []));
@@ -40,7 +35,23 @@
     return wholeGameTable(game, account.mistakes, seq, new Set([...numbers, pointed ?? 0]));
   });
 
-  function momentOf({ n }: Row, { general, state }: Cell): number {
+  function roundIn(event: GameEvent): number | null {
+    const id = 'letter' in event && typeof event.letter === 'string' ? event.letter : '';
+    const letter = letterSentBy(event) ?? index.drawing.posted.get(id)?.letter;
+    return letter && 'n' in letter ? Number(letter.n) : null;
+  }
+
+  function roundAt(at: number): number | null {
+    const event = index.events.find((one) => one.seq === at);
+    return event ? roundIn(event) : null;
+  }
+
+  /** Where a cell leads: to its mistake if it shows one, or else to the move that filled it. */
+  function momentOf({ n }: Row, { general, state, broke }: Cell): number {
+    const mistake = account.mistakes.find(
+      (one) => one.seq <= seq && one.by === general && one.rule === broke && roundAt(one.seq) === n,
+    );
+    if (mistake !== undefined) return mistake.seq;
     const own = game.trails.filter(
       ({ letter, sent }) =>
         sent <= seq && 'n' in letter && letter.n === n && [letter.from, letter.to].includes(general),

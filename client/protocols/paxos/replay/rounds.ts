@@ -5,13 +5,12 @@ import { isRequest, voteIn, type Letter, type Pair } from '../../../../shared/pr
 import type { Verdict } from '../../../../shared/protocols/paxos/judge/verdict.ts';
 import type { SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import type { GameInSight, RoundId, RoundResult } from '../../../replay/viewer/replay-part.ts';
-import type { ReplayTrack } from '../../../replay/viewer/track.ts';
+import type { GameInSight, RoundId, RoundResult, SeenEvents } from '../../../replay/viewer/replay-part.ts';
 import { listed } from '../../../ui/words/text.ts';
-import { kindWords, pairSign } from '../words/letters.ts';
+import { pairSign } from '../words/letters.ts';
 
 /** A reply belongs to the round of its request, even if it names another number. */
-function roundOf(letter: Letter, find: ReplayTrack['find']): RoundId | null {
+function roundOf(letter: Letter, find: SeenEvents['find']): RoundId | null {
   if (letter.kind === 'announce') return null;
   if (isRequest(letter)) return { officer: letter.from, n: letter.n };
   const request = find(letter.re) as Letter | null;
@@ -36,7 +35,7 @@ function brief(letter: Letter): string {
 }
 
 /** The letter that an event shows for the first time. A seat sees the letters of others only when they arrive. */
-function letterShownBy(event: GameEvent, { log, find }: ReplayTrack): Letter | null {
+function letterShownBy(event: GameEvent, { log, find }: SeenEvents): Letter | null {
   return (log !== null && event.type === 'delivered' ? find(event.letter) : letterSentBy(event)) as Letter | null;
 }
 
@@ -117,4 +116,4 @@ function results(game: GameInSight): (round: RoundId) => RoundResult | null {
   };
 }
 
-export const rounds = { roundOf, brief, kind: ({ kind }: Letter): string => kindWords(kind), results };
+export const rounds = { roundOf, brief, results };

@@ -143,10 +143,10 @@ function linesOf(table: Table, hidden: ReadonlySet<Row>): readonly TableLine[] {
   return lines;
 }
 
-/** Gathers all the folded rows in one line, at the end. */
+/** Gathers several runs of folded rows in one line, at the end. */
 export function withOneFold(lines: readonly TableLine[]): readonly TableLine[] {
-  const folded = lines.flatMap((line) => ('folded' in line ? line.folded : []));
-  return folded.length === 0 ? lines : [...lines.filter((line) => 'row' in line), { folded }];
+  const runs = lines.flatMap((line) => ('folded' in line ? [line.folded] : []));
+  return runs.length < 2 ? lines : [...lines.filter((line) => 'row' in line), { folded: runs.flat() }];
 }
 
 export function heightInRows(lines: readonly TableLine[]): number {

@@ -16,7 +16,7 @@ afterEach(cleanup);
 /** An element's text as it is seen, without what only a screen reader gets. */
 function seen(element) {
   const copy = element.cloneNode(true);
-  for (const hidden of copy.querySelectorAll('.hidden')) hidden.remove();
+  for (const hidden of copy.querySelectorAll('.hidden, .seq')) hidden.remove();
   return copy.textContent.replaceAll(/\s+/g, ' ').trim();
 }
 const all = (selector) => [...document.querySelectorAll(`.moves ${selector}`)].map(seen);
@@ -38,11 +38,18 @@ test('overlapping rounds stay in the order of time, and each one’s first move 
   openDesk(exampleSession('story-crossing'));
   expect(groups().slice(0, 5)).toEqual([
     'The game begins',
-    '#1 | Officer 1 asks 06:00 accepted by 1 | promises | promises | prepare captured',
-    '#2 | Officer 2 asks 07:00 chosen | promises | promises | prepare captured',
-    '#1 | proposes 06:00 | accepts | refuses',
-    '#2 | proposes 07:00 | accepts | accepts | Officer 2 got proof that 07:00 was chosen.',
+    expect.stringMatching(
+      /^#1 \| Officer 1 asks 06:00, 1 acceptance \| General 1 promises \| General 2 promises \| Prepare #1 .* captured$/,
+    ),
+    expect.stringMatching(
+      /^#2 \| Officer 2 asks 07:00 chosen \| General 2 promises \| General 3 promises \| Prepare #2 /,
+    ),
+    '#1 | Officer 1 proposes 06:00 | General 1 accepts | General 2 refuses',
+    expect.stringMatching(
+      /^#2 \| Officer 2 proposes 07:00 \| General 2 accepts \| General 3 accepts \| Officer 2 got proof/,
+    ),
   ]);
+  expect([...document.querySelectorAll('.moves .seq')].slice(1, 4).map(seen)).toEqual(['1', '2', '3']);
 });
 
 test('a screen reader gets each move as a whole sentence', () => {
@@ -56,6 +63,18 @@ test('a round that chose a second time says so, and the move to blame is named',
   expect(all('.wrong')).toEqual([expect.stringMatching(/^Officer 1 proposes #3 06:00.*This broke agreement\.$/)]);
 });
 
+test('the result of a broken game leads back to the move that broke it, and so does a cell that shows a mistake', async () => {
+  const session = exampleSession('break-g4');
+  const { head } = openDesk(session, { at: Infinity });
+  const current = () => document.querySelector('.moves [aria-current]');
+  await fireEvent.click(document.querySelector('.result h2 button'));
+  expect(seen(current())).toContain('This broke agreement.');
+  head.go(Infinity);
+  flushSync();
+  await fireEvent.click(document.querySelector('.cell.broke'));
+  expect(seen(current())).toContain('This broke agreement.');
+});
+
 describe('routine moves', () => {
   const battle = async () =>
     sessionOf(writeRecord(await playBattle({ seed: 'fold', seats: ['P2', 'A1'], sets: true })));
@@ -63,8 +82,8 @@ describe('routine moves', () => {
   test('are folded until the playhead reaches them, and fold again behind it', async () => {
     const { head } = openDesk(await battle());
     const before = all('.fold');
-    expect(before.join()).toMatch(/\d orders?/);
-    await fireEvent.click([...document.querySelectorAll('.fold')].find((one) => /order/.test(one.textContent)));
+    expect(before.join()).toMatch(/\d routine moves/);
+    await fireEvent.click([...document.querySelectorAll('.fold')].at(-1));
     expect(all('.fold')).toHaveLength(before.length - 1);
     expect(all('.move').join()).toContain('orders their army');
     head.go(0);
@@ -109,7 +128,7 @@ describe('under “Hide what comes next”', () => {
     expect(all('.outcome')).toEqual([]);
     head.go(34);
     flushSync();
-    expect(all('.outcome')).toEqual(['06:00 accepted by 1', '07:00 chosen']);
+    expect(all('.outcome')).toEqual(['06:00, 1 acceptance', '07:00 chosen']);
   });
 
   test('the move to blame isn’t named before agreement has broken', async () => {
