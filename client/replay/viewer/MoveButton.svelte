@@ -67,7 +67,7 @@
       {#if event !== undefined}<span class="hidden">{cast.sentence(words(cast))}</span>{/if}
     </span>
   {/each}
-  {#if result !== null}<span class={['outcome breaks', result.look]}>{result.words}</span>{/if}
+  {#if result !== null}<span class={['outcome', result.look]}>{result.words}</span>{/if}
 </button>
 
 <style>
@@ -128,12 +128,18 @@
     color: var(--known);
   }
   .outcome {
+    flex: none;
+    max-width: 55%;
     padding: 1px var(--s-1);
     border-radius: var(--r-paper);
     box-shadow: inset 0 0 0 1px var(--line);
     color: var(--ink-2);
     font-size: var(--text-1);
-    text-align: center;
+    overflow-wrap: anywhere;
+  }
+  /* The arrow says that the result came later than this move. */
+  .outcome::before {
+    content: '→ ' / '';
   }
   .chosen,
   .conflict {

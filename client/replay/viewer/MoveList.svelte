@@ -186,7 +186,8 @@
   }
   .side {
     background: var(--paper);
-    outline: 2px dashed var(--line);
+    box-shadow: none;
+    outline: 1px dashed var(--officer, var(--line));
     outline-offset: -1px;
   }
   /* The round of the current move has its number filled. */

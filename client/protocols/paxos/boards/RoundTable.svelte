@@ -107,6 +107,7 @@
     isUnfolded = true;
     await tick();
     scroller?.focus({ preventScroll: true });
+    scroller?.querySelector(`[data-round='${focus}']`)?.scrollIntoView({ block: 'nearest' });
   }
 
   /** Scrolls a row into view. An observer reports after layout, so this doesn't force a reflow. */

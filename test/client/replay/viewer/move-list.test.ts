@@ -39,10 +39,10 @@ test('overlapping rounds stay in the order of time, and each one’s first move 
   expect(groups().slice(0, 5)).toEqual([
     'The game begins',
     expect.stringMatching(
-      /^#1 \| Officer 1 asks 06:00, 1 acceptance \| General 1 promises \| General 2 promises \| Prepare #1 .* captured$/,
+      /^#1 \| Officer 1 asks for promises 06:00, 1 acceptance \| General 1 promises \| General 2 promises \| Prepare #1 .* captured$/,
     ),
     expect.stringMatching(
-      /^#2 \| Officer 2 asks 07:00 chosen \| General 2 promises \| General 3 promises \| Prepare #2 /,
+      /^#2 \| Officer 2 asks for promises 07:00 chosen \| General 2 promises \| General 3 promises \| Prepare #2 /,
     ),
     '#1 | Officer 1 proposes 06:00 | General 1 accepts | General 2 refuses',
     expect.stringMatching(
