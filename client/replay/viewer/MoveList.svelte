@@ -25,7 +25,7 @@
 
   /** A list of more than `WHOLE` lines shows only those near the playhead, and grows on request. */
   const WHOLE = 160;
-  const NEAR = 30;
+  const NEAR = 20;
 
   const FOLDED: Readonly<Record<Routine, (inputs: { count: number }) => string>> = {
     copy: m.fold_copy,

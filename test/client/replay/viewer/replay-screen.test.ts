@@ -159,10 +159,10 @@ describe('the list of moves', () => {
   test('a long list shows the lines near the playhead, and more on request', async () => {
     open(sessionOf(writeRecord(longRecord(2000))), 1000);
     const count = () => document.querySelectorAll('.moves .move').length;
-    expect(count()).toBeGreaterThan(30);
-    expect(count()).toBeLessThanOrEqual(90);
+    expect(count()).toBeGreaterThan(20);
+    expect(count()).toBeLessThanOrEqual(60);
     await fireEvent.click(screen.getByText('Show later moves'));
-    expect(count()).toBeGreaterThan(90);
+    expect(count()).toBeGreaterThan(60);
   });
 });
 
