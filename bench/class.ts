@@ -4,14 +4,13 @@
  * A class joins from one address, plays battles and goes on to a discussion, under the server's default limits. Prints
  * tables, then one line of JSON. docs/contributors/benchmarks.md explains the figures.
  */
-import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { LIMITS } from '../server/limits/limits.ts';
 import { BATTLE_AGENDAS } from '../shared/class/model/agenda.ts';
 import { buildIfStale } from '../tools/build.ts';
 import { ROOT } from '../tools/command.ts';
 import { FullHall } from './support/full-hall.ts';
-import { importFrom, keepCoreBusy, ServerProcess } from './support/server-process.ts';
+import { keepCoreBusy, requireBuilt, startCheckout } from './support/server-process.ts';
 import { rounded } from './support/speed.ts';
 import { temporaryFolders } from './support/temporary-folders.ts';
 
@@ -26,6 +25,8 @@ const { values } = parseArgs({
 const [STUDENTS, SECONDS] = [Number(values.students ?? LIMITS.students), Number(values.seconds)];
 const SMALL_CLASS = 40;
 const BUSY_PROCESSES = 5;
+/** In a gradual join, this many students arrive in a second. */
+const ARRIVALS = 400 / 30;
 
 if (![STUDENTS, SECONDS].every((number) => Number.isInteger(number) && number >= 1) || STUDENTS > LIMITS.students) {
   console.error(`--students takes a whole number from 1 to ${LIMITS.students}, and --seconds one from 1.`);
@@ -35,16 +36,11 @@ if (![STUDENTS, SECONDS].every((number) => Number.isInteger(number) && number >=
 const newFolder = temporaryFolders('bench-class-');
 
 /** Returns a function that runs `use` on a new server of this checkout. */
-async function hallsIn(checkout: string) {
-  const { WIRE_VERSION } = await importFrom<{ readonly WIRE_VERSION: number }>(checkout, 'shared/wire/wire.ts');
+function hallsIn(checkout: string) {
   return async <Figures>(use: (hall: FullHall) => Promise<Figures>): Promise<Figures> => {
-    const server = await ServerProcess.start({
-      name: checkout,
-      command: [path.resolve(checkout, 'dist/server/main.js')],
-      env: { DATA: newFolder(), LOG_LEVEL: 'warn' },
-    });
+    const { server, version } = await startCheckout(checkout, { DATA: newFolder() });
     const stopBusy = keepCoreBusy(values.busy ? BUSY_PROCESSES : 0);
-    const hall = new FullHall(server, WIRE_VERSION, BATTLE_AGENDAS.free);
+    const hall = new FullHall(server, version, BATTLE_AGENDAS.free);
     try {
       return await use(hall);
     } finally {
@@ -76,12 +72,22 @@ const meeting = (title: string, students: number) => async (hall: FullHall) => {
   };
 };
 
-const inOther = values.beside === undefined ? null : await hallsIn(values.beside);
+/** The bytes that are sent while 400 students join gradually, relative to 100 who come at the same pace. */
+async function joinGrowthIn(inHall: ReturnType<typeof hallsIn>) {
+  const bytesFor = (students: number) => inHall((hall) => hall.bytesToJoin(students, students / ARRIVALS));
+  const few = await bytesFor(100);
+  const many = await bytesFor(400);
+  return { joinMB: { 100: rounded(few / 1e6), 400: rounded(many / 1e6) }, joinGrowth: rounded(many / few) };
+}
+
+if (values.beside !== undefined) requireBuilt(values.beside);
+const inOther = values.beside === undefined ? null : hallsIn(values.beside);
 await buildIfStale();
-const inOurs = await hallsIn(ROOT);
+const inOurs = hallsIn(ROOT);
 
 const others = values.students === undefined && {
   overHalfAMinute: await inOurs((hall) => shown('overHalfAMinute', hall.join(STUDENTS, 30))),
+  ...(await shown('joinGrowth', joinGrowthIn(inOurs))),
   small: await inOurs(meeting('This checkout', SMALL_CLASS)),
 };
 const ours = await inOurs(meeting('This checkout', STUDENTS));
@@ -89,6 +95,7 @@ const beside = await inOther?.(meeting('Beside it', STUDENTS));
 const ratios = beside && {
   joinPerBeside: rounded(ours.atOnce.serverCpuMs / beside.atOnce.serverCpuMs),
   startPerBeside: rounded(ours.start.serverCpuMs / beside.start.serverCpuMs),
+  playPerBeside: rounded(ours.play.serverCpuMs / beside.play.serverCpuMs),
   discussPerBeside: rounded(ours.discuss.serverCpuMs / beside.discuss.serverCpuMs),
 };
 console.log(JSON.stringify({ busy: values.busy, ...ours, ...ratios, ...others, beside }));

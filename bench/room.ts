@@ -46,11 +46,14 @@ const spread = {
   perRelay: ratioOf('perSecond', own, speeds.get(wsRelay.name)),
   perSocketIo: ratioOf('perSecond', own, socketIo),
   perDurable: ratioOf('perSecond', own, durable),
+  oneInFlightPerSocketIo: ratioOf('perSecond', own, socketIo, 'oneInFlight'),
+  oneInFlightPerDurable: ratioOf('perSecond', own, durable, 'oneInFlight'),
   p99At3000: steadyP99(own),
   durableP99At3000: steadyP99(durable),
   ...(other && {
     besidePerSocketIo: ratioOf('perSecond', other, socketIo),
     perBeside: ratioOf('perSecond', own, other),
+    oneInFlightPerBeside: ratioOf('perSecond', own, other, 'oneInFlight'),
     cpuPerBeside: ratioOf('cpuPerLetter', own, other),
   }),
 };
@@ -66,15 +69,29 @@ const costs = {
 };
 const table = (load: keyof Speed) =>
   Object.fromEntries([...speeds].map(([name, speed]) => [name, mediansOf(speed[load])]));
-const [best, atRate] = [table('fullSpeed'), table('atRate')];
+const best = table('fullSpeed');
+const oneInFlight = table('oneInFlight');
+const atRate = table('atRate');
 
-console.log('As fast as it goes');
+console.log('As fast as it goes, with 16 requests in flight for each officer');
 console.table(best);
+console.log('The same with one request in flight');
+console.table(oneInFlight);
 console.log(`At ${STEADY.rate} letters a second`);
 console.table(atRate);
 console.table(spread);
 console.table(costs);
 console.log(
-  JSON.stringify({ bench: 'room', quick, pinned: serverCore !== null, ...medians, ...costs, spread, best, atRate }),
+  JSON.stringify({
+    bench: 'room',
+    quick,
+    pinned: serverCore !== null,
+    ...medians,
+    ...costs,
+    spread,
+    best,
+    oneInFlight,
+    atRate,
+  }),
 );
 process.exit(0);

@@ -4,6 +4,7 @@ import type { Logger } from 'pino';
 import { newLog } from './system/log.ts';
 import { startMessage } from './start-message.ts';
 import { awakeClock } from './system/awake-clock.ts';
+import { coarseClock } from './system/coarse-clock.ts';
 import { packageRoot } from './system/package-root.ts';
 import { createApplication } from './application.ts';
 import { systemClock, wallTime } from './system/system-clock.ts';
@@ -47,7 +48,7 @@ const { http, close } = createApplication({
   compat: COMPAT_SERVER_PARTS,
   page: path.join(ROOT, 'dist', 'client'),
   config,
-  clock: awakeClock(systemClock, wallTime),
+  clock: awakeClock(coarseClock(systemClock), wallTime),
   store: await openStore(config, log),
   judge: judgeInThread(),
   judgeDesign: judgeDesignsInThread(),

@@ -14,7 +14,7 @@ import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
 import { RECONNECTION, type Answer, type ResponseCallback } from '../../shared/wire/wire.ts';
 import type { ServerProcess } from './server-process.ts';
 import { SimulatedDashboard } from './simulated-dashboard.ts';
-import { rounded } from './speed.ts';
+import { percentile, rounded } from './speed.ts';
 
 const PACE = [3000, 8000] as const;
 /** How often a student looks at their page. */
@@ -26,9 +26,6 @@ const REST = { ms: 1000, cpuMs: 100 };
 const STUCK_MS = 180_000;
 
 type Accepted<Name extends RequestName> = Extract<Answer<Name>, { ok: true }>;
-
-const percentile = (times: readonly number[], share: number): number =>
-  Math.round(times.toSorted((a, b) => a - b)[Math.floor(share * (times.length - 1))] ?? NaN);
 
 async function until(holds: () => boolean): Promise<void> {
   for (const from = performance.now(); !holds(); await wait(20))
@@ -58,6 +55,9 @@ class Page {
       ...(compress && { query: { compress: 1 }, perMessageDeflate: { threshold: 0 } }),
     });
     this.on = this.socket.on.bind(this.socket);
+    this.socket.io.on('open', () =>
+      this.socket.io.engine.on('message', (text) => (hall.received += Buffer.byteLength(text as string))),
+    );
     this.on('disconnect', (reason) => {
       this.unanswered = 0;
       if (reason === 'io client disconnect') return;
@@ -92,10 +92,12 @@ export class FullHall {
   readonly version: number;
   /** How many connections have ended that their pages didn't close. */
   drops = 0;
+  /** The bytes of all the messages that its pages have received, before compression. */
+  received = 0;
   /** The pages' own requests since the last change of step. */
   readonly waits: { readonly name: RequestName; readonly ms: number }[] = [];
   readonly #pages: Page[] = [];
-  readonly #students: { isPlaying: boolean; isAsked: boolean }[] = [];
+  readonly #students: { waiting: number; isPlaying: boolean; isAsked: boolean }[] = [];
   readonly #timers: NodeJS.Timeout[] = [];
   readonly #plan: readonly MeetingStep[];
   #code = '';
@@ -108,6 +110,11 @@ export class FullHall {
     this.#plan = plan;
     this.server = server;
     this.version = version;
+  }
+
+  /** How long each move since the last change of step waited for its answer. */
+  get moves(): readonly number[] {
+    return this.waits.flatMap(({ name, ms }) => (name === 'act' ? ms : []));
   }
 
   /** Opens the class, and the students join it at an even pace over `seconds`. */
@@ -134,20 +141,30 @@ export class FullHall {
     };
   }
 
-  /** Lasts until everybody has their first battle. */
+  /** Like `join`, but lasts until every student's page has counted the whole class. Returns the bytes sent to all pages. */
+  async bytesToJoin(students: number, seconds: number): Promise<number> {
+    await this.join(students, seconds);
+    await until(() => this.#students.every(({ waiting }) => waiting === students));
+    return this.received;
+  }
+
+  /** Measures `begin` on a server that has come to rest. */
   async start() {
     await this.#serverRests();
-    return this.#measure(async () => {
-      const nextMs = await timed(this.#teach({ type: 'go', from: 0, to: 1 }));
-      await until(() => this.#students.every(({ isPlaying }) => isPlaying));
-      return { nextMs };
-    });
+    return this.#measure(() => this.begin());
+  }
+
+  /** Lasts until everybody has their first battle. */
+  async begin() {
+    const nextMs = await timed(this.#teach({ type: 'go', from: 0, to: 1 }));
+    await until(() => this.#students.every(({ isPlaying }) => isPlaying));
+    return { nextMs };
   }
 
   play(seconds: number) {
     return this.#measure(async () => {
       await this.#think(wait(1000 * seconds));
-      const moves = this.waits.flatMap(({ name, ms }) => (name === 'act' ? ms : []));
+      const { moves } = this;
       return { moves: moves.length, medianMoveMs: percentile(moves, 0.5), p95MoveMs: percentile(moves, 0.95) };
     });
   }
@@ -236,7 +253,8 @@ export class FullHall {
 
   async #arrive(i: number): Promise<void> {
     const [code, name, token] = [this.#code, `Student ${i + 1}`, newToken()];
-    const [page, seen] = [new Page(this), { isPlaying: false, isAsked: false }];
+    const page = new Page(this);
+    const seen = { waiting: 0, isPlaying: false, isAsked: false };
     this.#pages.push(page);
     await page.ask('look', { code });
     await page.ask('attend', { code, name, token });
@@ -245,7 +263,10 @@ export class FullHall {
     const student = new SimulatedStudent(PROTOCOLS.filter(isTeachable), page, options);
     const look = (): void => void (page.socket.connected && student.tick(this.#now()));
     page.socket.once('class', () => this.#timers.push(setInterval(look, TICK_MS)));
-    page.on('class', ({ discussion }: StudentView) => (seen.isAsked = discussion !== null));
+    page.on('class', ({ waiting, discussion }: StudentView) => {
+      seen.waiting = waiting;
+      seen.isAsked = discussion !== null;
+    });
     const saved = new Set<string>();
     page.on('room', ({ game, record }: RoomView) => {
       seen.isPlaying ||= game !== null;

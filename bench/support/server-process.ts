@@ -32,13 +32,28 @@ export function keepCoreBusy(processes: number): () => void {
   return () => children.forEach((child) => child.kill());
 }
 
+/** Ends this process with advice, unless the checkout has a built server. */
+export function requireBuilt(checkout: string): void {
+  if (existsSync(path.join(checkout, 'dist/server/main.js'))) return;
+  console.error(`${checkout} has no built server. Run "npm run build" there first.`);
+  process.exit(2);
+}
+
 /** Imports a module of a checkout whose server is to be measured. */
 export async function importFrom<Module>(checkout: string, file: string): Promise<Module> {
-  if (!existsSync(path.join(checkout, 'dist/server/main.js'))) {
-    console.error(`${checkout} has no built server. Run "npm run build" there first.`);
-    process.exit(2);
-  }
+  requireBuilt(checkout);
   return (await import(pathToFileURL(path.resolve(checkout, file)).href)) as Module;
+}
+
+/** Starts the built server of a checkout. `version` is the wire version that its own pages send. */
+export async function startCheckout(
+  checkout: string,
+  env: Contender['env'],
+): Promise<{ readonly server: ServerProcess; readonly version: number }> {
+  const { WIRE_VERSION } = await importFrom<{ readonly WIRE_VERSION: number }>(checkout, 'shared/wire/wire.ts');
+  const command = [path.resolve(checkout, 'dist/server/main.js')];
+  const server = await ServerProcess.start({ name: checkout, command, env: { LOG_LEVEL: 'warn', ...env } });
+  return { server, version: WIRE_VERSION };
 }
 
 export class ServerProcess {

@@ -7,56 +7,61 @@ import type { Contender } from './contender.ts';
 import { Load, type Measured } from './load.ts';
 import { ServerProcess } from './server-process.ts';
 
-/** `letters` are those of one board in one sample. */
-const FULL_SPEED = { boards: 30, inFlight: 16, letters: 960, samples: 5 };
-export const STEADY = { boards: 100, rate: 3000, warmUp: 0.5, seconds: 1.5, samples: 3 };
+/**
+ * `letters` are those of one board in one sample. A sample takes seconds, so that it includes the garbage collection that
+ * its letters cause. With one request in flight it takes more boards to keep a core busy.
+ */
+const FULL_SPEED = {
+  fullSpeed: { boards: 30, inFlight: 16, warmUp: 960, letters: 2880 },
+  oneInFlight: { boards: 100, inFlight: 1, warmUp: 180, letters: 720 },
+};
+const SAMPLES = 3;
+/** A major collection comes every ten seconds or so at this rate. */
+export const STEADY = { rate: 3000, warmUp: 2, seconds: 20 };
 
-export interface Speed {
-  readonly fullSpeed: Measured[];
-  readonly atRate: Measured[];
-}
+export type FullLoad = keyof typeof FULL_SPEED;
+export type Speed = Readonly<Record<FullLoad | 'atRate', Measured[]>>;
 
-/** Each trial calls `contenders` again, so that it can begin with empty databases. */
+/** Each load has new processes, for which it calls `contenders` again, so that it can begin with empty databases. */
 export async function speedsOf(
   contenders: () => readonly Contender[],
   trials: number,
 ): Promise<ReadonlyMap<string, Speed>> {
   const speeds = new Map<string, Speed>();
-  for (let trial = 1; trial <= trials; trial += 1) {
-    const running: { server: ServerProcess; load: Load; speed: Speed }[] = [];
+  function speedOf({ name }: Contender): Speed {
+    const speed = speeds.get(name) ?? { fullSpeed: [], oneInFlight: [], atRate: [] };
+    speeds.set(name, speed);
+    return speed;
+  }
+
+  async function run(kind: FullLoad): Promise<void> {
+    const { boards, inFlight, warmUp, letters } = FULL_SPEED[kind];
+    const running: { server: ServerProcess; load: Load; samples: Measured[] }[] = [];
     for (const contender of contenders()) {
-      console.error(`… ${contender.name}, trial ${trial} of ${trials}`);
-      const speed = speeds.get(contender.name) ?? { fullSpeed: [], atRate: [] };
-      speeds.set(contender.name, speed);
       const server = await ServerProcess.start(contender);
-      const load = await Load.start(contender, server, FULL_SPEED.boards);
+      const load = await Load.start(contender, server, boards);
       // The first letters cost three times as much, while Node compiles the code.
-      await load.thisMany(FULL_SPEED.letters, FULL_SPEED.inFlight);
-      speed.atRate.push(...(await steadySamples(contender, server)));
-      running.push({ server, load, speed });
+      await load.thisMany(warmUp, inFlight);
+      if (kind === 'oneInFlight')
+        speedOf(contender).atRate.push(await load.atRate(STEADY.rate, STEADY.warmUp, STEADY.seconds));
+      running.push({ server, load, samples: speedOf(contender)[kind] });
     }
-    // The servers take short turns, so that a machine whose speed drifts slows them equally.
-    for (let sample = 0; sample < FULL_SPEED.samples; sample += 1) {
-      for (const { load, speed } of running)
-        speed.fullSpeed.push(await load.thisMany(FULL_SPEED.letters, FULL_SPEED.inFlight));
+    // The servers take turns, so that a machine whose speed drifts slows them equally.
+    for (let sample = 0; sample < SAMPLES; sample += 1) {
+      for (const { load, samples } of running) samples.push(await load.thisMany(letters, inFlight));
     }
     for (const { load, server } of running) {
       load.close();
       await server.stop();
     }
   }
-  return speeds;
-}
 
-async function steadySamples(contender: Contender, server: ServerProcess): Promise<readonly Measured[]> {
-  const load = await Load.start(contender, server, STEADY.boards, FULL_SPEED.boards);
-  const sample = () => load.atRate(STEADY.rate, STEADY.warmUp, STEADY.seconds);
-  // Small commits and new connections take paths that the warm-up didn't.
-  await sample();
-  const samples: Measured[] = [];
-  while (samples.length < STEADY.samples) samples.push(await sample());
-  load.close();
-  return samples;
+  for (let trial = 1; trial <= trials; trial += 1) {
+    console.error(`… trial ${trial} of ${trials}`);
+    await run('fullSpeed');
+    await run('oneInFlight');
+  }
+  return speeds;
 }
 
 export interface Spread {
@@ -67,6 +72,10 @@ export interface Spread {
 
 export const rounded = (figure: number): number => Math.round(figure * 100) / 100;
 
+/** In whole milliseconds. */
+export const percentile = (times: readonly number[], share: number): number =>
+  Math.round(times.toSorted((a, b) => a - b)[Math.floor(share * (times.length - 1))] ?? NaN);
+
 export function spreadOf(samples: readonly number[]): Spread {
   const sorted = samples.toSorted((a, b) => a - b);
   const at = (share: number): number => rounded(sorted[Math.round(share * (sorted.length - 1))] ?? NaN);
@@ -74,8 +83,13 @@ export function spreadOf(samples: readonly number[]): Spread {
 }
 
 /** Divides each sample at full speed by the one that was taken next to it. */
-export function ratioOf(figure: keyof Measured, one: Speed | undefined, other: Speed | undefined): Spread {
-  return spreadOf(one?.fullSpeed.map((sample, i) => sample[figure] / (other?.fullSpeed[i]?.[figure] ?? NaN)) ?? []);
+export function ratioOf(
+  figure: keyof Measured,
+  one: Speed | undefined,
+  other: Speed | undefined,
+  load: FullLoad = 'fullSpeed',
+): Spread {
+  return spreadOf(one?.[load].map((sample, i) => sample[figure] / (other?.[load][i]?.[figure] ?? NaN)) ?? []);
 }
 
 export function steadyP99(speed: Speed | undefined): Spread {

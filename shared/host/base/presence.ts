@@ -94,15 +94,20 @@ export abstract class Presence<Each extends Subscriber, Sent> {
     this.presenter.close();
   }
 
-  readonly #showAll = (): void => {
-    this.#stopShowing = null;
-    if (this.#closed) return;
-    const began = this.clock.now();
+  /** Sends every subscriber its update. */
+  protected showEach(): void {
     for (const [subscriber, sent] of this.sent) {
       if (this.show(subscriber, sent)) continue;
       this.#remove(subscriber);
       subscriber.out('removed');
     }
+  }
+
+  readonly #showAll = (): void => {
+    this.#stopShowing = null;
+    if (this.#closed) return;
+    const began = this.clock.now();
+    this.showEach();
     const ended = this.clock.now();
     this.#restUntil = ended + Math.min(REST.mostMs, REST.factor * (ended - began));
   };

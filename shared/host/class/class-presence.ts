@@ -31,6 +31,13 @@ export interface ClassSubscriber extends Subscriber, ClassViewer {
 const GONE_MS = 300_000;
 /** The minimum interval between view updates, because many students arrive at once. */
 const GAP_MS = 80;
+/**
+ * Every arrival changes `waiting` in every student's view. Views that bring nothing else go out at no more than one in this
+ * many milliseconds on average, so a class of 40 has its count within two seconds, and one of 400 within twenty.
+ */
+const COUNT_MS = 50;
+/** Reports are frequent, and each one rebuilds the dashboard's list of students, so they wait this long for each open page. */
+const REPORT_MS = 2;
 
 /** A subscriber's last view, so that an unchanged view is not sent again. */
 interface Sent {
@@ -51,6 +58,16 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
   /** For each absent person, a timer that fires once they count as gone. Null covers all who never connected. */
   readonly #goneTimers = new Map<ClassViewerId | null, () => void>();
   readonly #since: number;
+  /** False while the only changes since the last update are reports, which no student sees. */
+  #concernsStudents = true;
+  /** Set while reports wait to be shown. */
+  #stopGathering: (() => void) | null = null;
+  /** From when a view may again be sent for its count alone. */
+  #countsDueAt = -Infinity;
+  /** Set while such views are held back. */
+  #stopHolding: (() => void) | null = null;
+  /** What the update under way does for students. */
+  #update: 'nothing' | 'all but counts' | 'everything' = 'everything';
 
   /** `viewFor` returns null for a viewer who is no longer in the class. */
   constructor(clock: Clock, viewFor: (viewer: ClassViewer) => ClassView | null) {
@@ -124,7 +141,15 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
   noteReport(student: Student, report: Report): void {
     if (Object.keys(report).length > 0) this.#reports.set(student, report);
     else if (!this.#reports.delete(student)) return;
-    this.changed();
+    this.#stopGathering ??= this.clock.after(REPORT_MS * this.tabs, () => {
+      this.#stopGathering = null;
+      super.changed();
+    });
+  }
+
+  override changed(): void {
+    this.#concernsStudents = true;
+    super.changed();
   }
 
   nudge(student: Student): void {
@@ -133,6 +158,8 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
 
   override close(): void {
     super.close();
+    this.#stopGathering?.();
+    this.#stopHolding?.();
     for (const who of this.#goneTimers.keys()) this.#stopGoneTimer(who);
   }
 
@@ -152,12 +179,36 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
     }
   }
 
+  protected override showEach(): void {
+    const sendsCounts = this.clock.now() >= this.#countsDueAt;
+    this.#update = !this.#concernsStudents ? 'nothing' : sendsCounts ? 'everything' : 'all but counts';
+    this.#concernsStudents = false;
+    this.#stopGathering?.();
+    this.#stopGathering = null;
+    super.showEach();
+  }
+
   protected override show(subscriber: ClassSubscriber, sent: Sent): boolean {
+    if (this.#update === 'nothing' && subscriber.who !== INSTRUCTOR) return true;
     const view = this.#viewFor(subscriber);
     if (view === null) return false;
+    if (differsOnlyInCount(view, sent.view)) {
+      if (this.#update !== 'everything') {
+        this.#holdCounts();
+        return true;
+      }
+      this.#countsDueAt = Math.max(this.#countsDueAt, this.clock.now()) + COUNT_MS;
+    }
     if (!isSameJson(view, sent.view)) subscriber.show(view);
     sent.view = view;
     return true;
+  }
+
+  #holdCounts(): void {
+    this.#stopHolding ??= this.clock.after(this.#countsDueAt - this.clock.now(), () => {
+      this.#stopHolding = null;
+      this.changed();
+    });
   }
 
   #away(who: ClassViewerId): void {
@@ -183,6 +234,11 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
   #isHere(student: Student): boolean {
     return this.#tabs.has(student);
   }
+}
+
+function differsOnlyInCount(view: ClassView, last: ClassView | null): boolean {
+  if (view.role !== 'student' || last?.role !== 'student' || view.waiting === last.waiting) return false;
+  return isSameJson({ ...view, waiting: last.waiting }, last);
 }
 
 /** What a student's page last said about its player. */
