@@ -50,10 +50,12 @@ export function withCunning(protocol: Protocol): Protocol {
   };
 }
 
-/** Results cached for one state, because between two events the host asks several times, and each bot once a second. */
+/**
+ * Results cached for one state, because between two events the host asks several times, and each bot once a second. The
+ * survey behind them isn't kept: it is large, and on a busy server would outlive the young generation's collections.
+ */
 interface Findings {
   readonly seq: number;
-  survey?: LetterSurvey;
   move?: TimedEvents | null;
   cue?: { readonly from: number; readonly until: number; readonly bot: Proposer | undefined };
 }
@@ -65,9 +67,6 @@ function findingsFor(state: CunningState): Findings {
   if (findings?.seq !== state.seq) FINDINGS.set(state, (findings = { seq: state.seq }));
   return findings;
 }
-
-const fieldAt = (state: CunningState, now: number): Situation =>
-  new Situation(state, (findingsFor(state).survey ??= new LetterSurvey(state)), now);
 
 function moveIn(state: CunningState): TimedEvents | null {
   const findings = findingsFor(state);
@@ -103,7 +102,7 @@ export function botToCue(state: CunningState, now: number): Proposer | undefined
   const findings = findingsFor(state);
   const { cue } = findings;
   if (cue !== undefined && cue.from <= now && now < cue.until) return cue.bot;
-  const field = fieldAt(state, now);
+  const field = new Situation(state, new LetterSurvey(state), now);
   const people = [...state.memory.people];
   // Bots don't play an officer's battle for them while everyone is away.
   const bot = people.some(isProposer) && people.every((seat) => field.isIdle(seat)) ? undefined : planFor(field).cue;
@@ -121,8 +120,9 @@ function nextMove(state: CunningState): TimedEvents | null {
     return diverting(state.at, all, state.at + state.header.valley.walk[1]);
   }
   const arrival = nextArrival(state) ?? Infinity;
+  const survey = new LetterSurvey(state);
   for (let now = state.at; now < Infinity;) {
-    const field = fieldAt(state, now);
+    const field = new Situation(state, survey, now);
     const step = now >= arrival ? intercept : arrival === Infinity && isLull(field) ? endLull : release;
     const move = (now === state.at ? dueStrike(field, heldIn(state), now) : null) ?? step(field, now);
     if (move !== null || now >= arrival) return move;
