@@ -42,7 +42,15 @@ export const RULES = [
   { id: 'D4', name: 'value-unconventional', severity: 'odd', by: 'officer', cause: 'act' },
 ] as const satisfies readonly { id: string; name: string; severity: Severity; by: RuleRole; cause: Cause }[];
 
-export type RuleId = (typeof RULES)[number]['id'];
+type Rule = (typeof RULES)[number];
+
+/** Key every table about rules by this type, without `Partial`, so that the compiler lists each one that a new rule needs. */
+export type RuleId = Rule['id'];
+
+/** The ids of the rules whose rows match, as in `RuleIdWith<{ by: 'general' }>`. */
+export type RuleIdWith<Row extends Partial<Record<keyof Rule, string>>> = Extract<Rule, Row>['id'];
+
+export const RULE_IDS: readonly RuleId[] = RULES.map(({ id }) => id);
 
 const SEVERITIES = new Map<RuleId, Severity>(RULES.map(({ id, severity }) => [id, severity]));
 

@@ -52,7 +52,7 @@ export function cellFace(cell: Cell, showsPromise: boolean, live = false): CellF
 function detailOf(cell: Cell, showsPromise: boolean, live: boolean): readonly [detail: string, brief?: string] {
   const { state, promise, reply, broke, shutBy, isLink, blow } = cell;
   const report = promise?.report;
-  if (broke !== undefined) return [(GENERALS_FAULTS[broke] ?? m.fault_other)()];
+  if (broke !== undefined) return [FAULTS[broke]()];
   if (blow !== undefined) return [state === 'captured' && typeof blow !== 'string' ? '' : redMoveWords(blow)];
   if (reply !== undefined && !(isLink && showsPromise))
     return [reply === 'captured' ? m.cell_reply_captured() : m.cell_reply_delayed()];
@@ -84,7 +84,8 @@ const BLOWS: Readonly<Record<TrickAction, () => string>> = {
   raid: m.cell_raided,
 };
 
-const GENERALS_FAULTS: Partial<Record<RuleId, () => string>> = {
+/** A general's mistake is named in their cell, and an officer's under the row. */
+const FAULTS: Readonly<Record<RuleId, () => string>> = {
   G1: m.fault_promise,
   G2: m.fault_unwritten,
   G3: m.fault_promise,
@@ -95,9 +96,7 @@ const GENERALS_FAULTS: Partial<Record<RuleId, () => string>> = {
   G8: m.fault_unwritten,
   G9: m.fault_unwritten,
   G10: m.fault_erased,
-};
-
-const OFFICERS_FAULTS: Partial<Record<RuleId, () => string>> = {
+  G11: m.fault_twice,
   O1: m.fault_early,
   O2: m.fault_early,
   O3: m.fault_ignored,
@@ -107,12 +106,18 @@ const OFFICERS_FAULTS: Partial<Record<RuleId, () => string>> = {
   O7: m.fault_unproven,
   O8: m.fault_unproven,
   X1: m.fault_unproven,
+  L1: m.fault_needless,
+  L2: m.fault_wrong_number,
+  D1: m.fault_raised,
+  D2: m.fault_silent,
+  D3: m.fault_lowered,
+  D4: m.fault_ignored,
 };
 
 /** The label of a row's mistake. Empty for a row without one, or whose mistake its cell names. */
 export function rowFaultWords({ broke, mark }: Row): string {
   if (mark !== undefined) return mark === 'answer' ? m.round_answer() : m.round_sequel();
-  return broke === undefined ? '' : (OFFICERS_FAULTS[broke] ?? m.fault_other)();
+  return broke === undefined ? '' : FAULTS[broke]();
 }
 
 /** Empty for a row without a verdict. */

@@ -1,4 +1,5 @@
 import { seatsOf, type Seat } from '../../../../shared/engine/game/seats.ts';
+import type { RuleId } from '../../../../shared/protocols/paxos/rules.ts';
 import type { DashboardPart } from '../../../class/model/protocol-parts.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { formatGameTime } from '../../../ui/words/events.ts';
@@ -7,6 +8,36 @@ import { capitalised, listed } from '../../../ui/words/text.ts';
 import { watchedTableOf } from '../boards/watched-table.ts';
 import CardTable from './CardTable.svelte';
 import { newReader, type PaxosGameStatus } from './room-reader.ts';
+
+/** What an instructor can ask a student who has broken a rule. */
+const RULE_QUESTIONS: Readonly<Record<RuleId, () => string>> = {
+  G1: m.ask_lower,
+  G2: m.ask_forget_promise,
+  G3: m.ask_lower,
+  G4: m.ask_report,
+  G5: m.ask_report,
+  G6: m.ask_report,
+  G7: m.ask_shared,
+  G8: m.ask_forget_vote,
+  G9: m.ask_forget_promise,
+  G10: m.ask_forget_promise,
+  G11: m.ask_shared,
+  O1: m.ask_majority,
+  O2: m.ask_majority,
+  O3: m.ask_reported,
+  O4: m.ask_reports,
+  O5: m.ask_shared,
+  O6: m.ask_shared,
+  O7: m.ask_proof,
+  O8: m.ask_proof,
+  X1: m.ask_order,
+  L1: m.ask_letter,
+  L2: m.ask_refusal,
+  D1: m.ask_letter,
+  D2: m.ask_letter,
+  D3: m.ask_again,
+  D4: m.ask_reports,
+};
 
 const dashboard: DashboardPart<PaxosGameStatus> = {
   outcomes: { consensus: m.quadrant_sound, undecided: m.quadrant_stuck, broken: m.quadrant_fatal },
@@ -18,13 +49,14 @@ const dashboard: DashboardPart<PaxosGameStatus> = {
     rounds: { of: watchedTableOf, Table: CardTable },
     hasHints: true,
     questions: {
-      ...{ letter: m.ask_letter, first: m.ask_first, again: m.ask_again, accept: m.ask_reports },
-      ...{ claim: m.ask_proof, announce: m.ask_announce, order: m.ask_order },
-      ...{ G1: m.ask_lower, G3: m.ask_lower, G11: m.ask_shared, L1: m.ask_letter, L2: m.ask_refusal },
-      ...{ G2: m.ask_forget_promise, G9: m.ask_forget_promise, G10: m.ask_forget_promise, G8: m.ask_forget_vote },
-      ...{ G4: m.ask_report, G5: m.ask_report, G6: m.ask_report, G7: m.ask_shared },
-      ...{ O1: m.ask_majority, O2: m.ask_majority, O3: m.ask_reported, O4: m.ask_reports },
-      ...{ O5: m.ask_shared, O6: m.ask_shared, O7: m.ask_proof, O8: m.ask_proof, X1: m.ask_order },
+      letter: m.ask_letter,
+      first: m.ask_first,
+      again: m.ask_again,
+      accept: m.ask_reports,
+      claim: m.ask_proof,
+      announce: m.ask_announce,
+      order: m.ask_order,
+      ...RULE_QUESTIONS,
     },
     undone: {
       letter: [m.people_short_letter, m.people_stuck_letter],

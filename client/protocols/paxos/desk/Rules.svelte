@@ -1,17 +1,50 @@
 <script lang="ts" module>
+  import type { RuleId } from '../../../../shared/protocols/paxos/rules.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
 
-  /** Each rule, with the referee's rules that it covers. The first of those supplies its reason. */
+  /** The three rules of each role. `reason` is the referee's rule whose reason explains it. */
   const GENERALS = [
-    [m.rules_refuse, ['G3', 'G1']],
-    [m.rules_write, ['G2', 'G8', 'G9', 'L1']],
-    [m.rules_report, ['G4', 'G5', 'G6']],
+    { id: 'refuse', words: m.rules_refuse, reason: 'G3' },
+    { id: 'write', words: m.rules_write, reason: 'G2' },
+    { id: 'report', words: m.rules_report, reason: 'G4' },
   ] as const;
   const OFFICERS = [
-    [m.rules_ask, ['O1', 'O2']],
-    [m.rules_propose, ['O3', 'O4', 'O5']],
-    [m.rules_attack, ['X1', 'O7', 'O8']],
+    { id: 'ask', words: m.rules_ask, reason: 'O1' },
+    { id: 'propose', words: m.rules_propose, reason: 'O3' },
+    { id: 'attack', words: m.rules_attack, reason: 'X1' },
   ] as const;
+
+  type DeskRule = (typeof GENERALS | typeof OFFICERS)[number]['id'];
+
+  /** Which of those covers each of the referee's rules. */
+  const COVERED_BY: Readonly<Record<RuleId, DeskRule>> = {
+    G1: 'refuse',
+    G2: 'write',
+    G3: 'refuse',
+    G4: 'report',
+    G5: 'report',
+    G6: 'report',
+    G7: 'write',
+    G8: 'write',
+    G9: 'write',
+    G10: 'write',
+    G11: 'refuse',
+    O1: 'ask',
+    O2: 'ask',
+    O3: 'propose',
+    O4: 'propose',
+    O5: 'propose',
+    O6: 'ask',
+    O7: 'attack',
+    O8: 'attack',
+    X1: 'attack',
+    L1: 'write',
+    L2: 'refuse',
+    D1: 'write',
+    D2: 'write',
+    D3: 'ask',
+    D4: 'propose',
+  };
 </script>
 
 <script lang="ts">
@@ -31,17 +64,17 @@
   const rules = $derived(isAcceptor(view.seat) ? GENERALS : OFFICERS);
   const lit = $derived.by(() => {
     if (detail !== 'verdicts') return -1;
-    if (warned !== undefined) return rules.findIndex(([, ids]) => ids.some((id) => id === warned));
+    if (warned !== undefined) return rules.findIndex(({ id }) => id === COVERED_BY[warned as RuleId]);
     const [step] = isAcceptor(view.seat) ? [] : officerOptionsOf(agenda).steps;
     return step === undefined ? -1 : { ask: 0, resend: -1, propose: 1, announce: 2, order: -1 }[step];
   });
 </script>
 
 <ol class="stack-3 large">
-  {#each rules as [words, [id]], i (id)}
+  {#each rules as { id, words, reason }, i (id)}
     <li aria-current={i === lit ? 'step' : undefined}>
       {words({ quorum: quorumOf(view.header.armies) })}
-      {#if explains}<p class="small muted">{ruleWords(id, 'why')}</p>{/if}
+      {#if explains}<p class="small muted">{ruleWords(reason, 'why')}</p>{/if}
     </li>
   {/each}
 </ol>

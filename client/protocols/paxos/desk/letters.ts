@@ -5,6 +5,7 @@ import { samePair, voteIn } from '../../../../shared/protocols/paxos/letters.ts'
 import type { AnnounceLetter, Letter, Pair, Reply, Request } from '../../../../shared/protocols/paxos/letters.ts';
 import { ownNumbers } from '../../../../shared/protocols/paxos/own-numbers.ts';
 import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
+import type { RuleId } from '../../../../shared/protocols/paxos/rules.ts';
 import type { MoveWarning } from '../../../game/seat/desk-props.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { PinnedCard } from '../../../ui/board/pieces.ts';
@@ -40,11 +41,38 @@ export function sendersOf(view: PlayerView, kind: Reply['kind']): readonly Accep
   return [...new Set(replies.map(({ from }) => from))];
 }
 
+/** Which fact of a warning is the number of the round that it points at. `n` is the move's own. */
+const ROUND_FACTS: Readonly<Record<RuleId, 'n' | 'promised' | 'accepted_n' | 'highest_n'>> = {
+  G1: 'promised',
+  G2: 'n',
+  G3: 'promised',
+  G4: 'accepted_n',
+  G5: 'accepted_n',
+  G6: 'n',
+  G7: 'n',
+  G8: 'n',
+  G9: 'n',
+  G10: 'n',
+  G11: 'n',
+  O1: 'n',
+  O2: 'n',
+  O3: 'highest_n',
+  O4: 'highest_n',
+  O5: 'n',
+  O6: 'n',
+  O7: 'n',
+  O8: 'n',
+  X1: 'n',
+  L1: 'n',
+  L2: 'n',
+  D1: 'n',
+  D2: 'n',
+  D3: 'n',
+  D4: 'n',
+};
+
 export function roundWarnedOf({ rule, facts }: MoveWarning): number | null {
-  const fact = { G1: 'promised', G3: 'promised', G4: 'accepted_n', G5: 'accepted_n', O3: 'highest_n', O4: 'highest_n' }[
-    rule
-  ];
-  const n = facts[fact ?? 'n'];
+  const n = facts[ROUND_FACTS[rule as RuleId]];
   return typeof n === 'number' ? n : null;
 }
 

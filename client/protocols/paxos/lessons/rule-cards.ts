@@ -4,7 +4,7 @@
  */
 import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
 import { isRequest, type LetterKind, type Request } from '../../../../shared/protocols/paxos/letters.ts';
-import type { RuleId } from '../../../../shared/protocols/paxos/rules.ts';
+import { RULE_IDS, type RuleId } from '../../../../shared/protocols/paxos/rules.ts';
 import { isAcceptor, quorumOf } from '../../../../shared/engine/game/seats.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { progress } from '../../../learning/progress/progress.svelte.ts';
@@ -19,6 +19,41 @@ export interface CardRule {
   readonly words: (view: PlayerView) => string;
   readonly isMet: (view: PlayerView) => boolean;
 }
+
+/** Where a rule is on the card: under its own name, under another rule's, or nowhere, because breaking it does no harm. */
+const SHOWN_UNDER: Readonly<Record<RuleId, RuleId | null>> = {
+  G1: 'G3',
+  G2: 'G2',
+  G3: 'G3',
+  G4: 'G4',
+  G5: 'G4',
+  G6: 'G4',
+  G7: 'G8',
+  G8: 'G8',
+  G9: 'G8',
+  G10: 'G2',
+  G11: 'G11',
+  O1: 'O1',
+  O2: 'O1',
+  O3: 'O3',
+  O4: 'O3',
+  O5: 'O3',
+  O6: 'O6',
+  O7: 'O7',
+  O8: 'O8',
+  X1: 'X1',
+  L1: 'G3',
+  L2: 'G3',
+  D1: null,
+  D2: null,
+  D3: 'D3',
+  D4: null,
+};
+
+const coveredBy = (first: RuleId): CardRule['ids'] => [
+  first,
+  ...RULE_IDS.filter((id) => id !== first && SHOWN_UNDER[id] === first),
+];
 
 const hasReceived = ({ received }: PlayerView, kind: LetterKind): boolean =>
   [...received.values()].some(({ letter }) => letter.kind === kind);
@@ -44,63 +79,63 @@ function hasSharedNumber(view: PlayerView): boolean {
 
 const OF_GENERALS: readonly CardRule[] = [
   {
-    ids: ['G2', 'G10'],
+    ids: coveredBy('G2'),
     name: m.card_promise_name,
     term: m.terms_storage,
     words: () => m.card_promise(),
     isMet: (view) => hasReceived(view, 'prepare'),
   },
   {
-    ids: ['G4', 'G5', 'G6'],
+    ids: coveredBy('G4'),
     name: m.card_report_name,
     words: () => m.card_report(),
     isMet: (view) => hasReceived(view, 'prepare'),
   },
   {
-    ids: ['G8', 'G7', 'G9'],
+    ids: coveredBy('G8'),
     name: m.card_accept_name,
     words: () => m.card_accept(),
     isMet: (view) => hasReceived(view, 'accept'),
   },
   {
-    ids: ['G3', 'G1', 'L1', 'L2'],
+    ids: coveredBy('G3'),
     name: m.card_reject_name,
     words: () => m.card_reject(),
     isMet: (view) => hasLowRequest(view) || hasSent(view, 'reject'),
   },
-  { ids: ['G11'], name: m.rule_G11_name, words: () => m.card_shared(), isMet: hasSharedNumber },
+  { ids: coveredBy('G11'), name: m.rule_G11_name, words: () => m.card_shared(), isMet: hasSharedNumber },
 ];
 
 const OF_OFFICERS: readonly CardRule[] = [
   {
-    ids: ['O6'],
+    ids: coveredBy('O6'),
     name: m.rule_O6_name,
     term: m.terms_ballot,
     words: ({ seat, header }) => ownNumbersWords(seat, header),
     isMet: () => true,
   },
   {
-    ids: ['O1', 'O2'],
+    ids: coveredBy('O1'),
     name: m.card_majority_name,
     term: m.terms_quorum,
     words: ({ header: { armies } }) => m.card_majority({ quorum: quorumOf(armies), armies }),
     isMet: (view) => hasSent(view, 'prepare') || hasSent(view, 'accept'),
   },
   {
-    ids: ['O3', 'O4', 'O5'],
+    ids: coveredBy('O3'),
     name: m.card_time_name,
     term: m.terms_value,
     words: () => m.card_time(),
     isMet: (view) => hasReceived(view, 'promise'),
   },
   {
-    ids: ['D3'],
+    ids: coveredBy('D3'),
     name: m.rule_D3_name,
     words: () => m.card_retry(),
     isMet: (view) => hasReceived(view, 'reject'),
   },
   {
-    ids: ['O7'],
+    ids: coveredBy('O7'),
     name: m.rule_O7_name,
     term: m.terms_learner,
     words: ({ header: { armies } }) => m.card_claim({ quorum: quorumOf(armies), armies }),
@@ -109,14 +144,14 @@ const OF_OFFICERS: readonly CardRule[] = [
 ];
 
 const ANNOUNCE: CardRule = {
-  ids: ['O8'],
+  ids: coveredBy('O8'),
   name: m.rule_O8_name,
   words: () => m.rule_O8_right(),
   isMet: (view) => view.knowledge.known.size > 0 || hasSent(view, 'announce'),
 };
 
 const ORDER: CardRule = {
-  ids: ['X1'],
+  ids: coveredBy('X1'),
   name: m.rule_X1_name,
   words: () => m.card_order(),
   isMet: ({ ends, knowledge }) => ends !== null || knowledge.known.size + knowledge.told.size > 0,

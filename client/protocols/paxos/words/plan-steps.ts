@@ -26,15 +26,34 @@ const LINES: Readonly<Record<PseudocodeStep, readonly [LineId, ...LineId[]]>> = 
   'on-announce': ['chosen'],
 };
 
-/** Any other rule is about the first line of the step that breaks it. */
-const LINE_OF_RULE: Readonly<Partial<Record<RuleId, LineId>>> = {
+/** The line that a rule is about. Null: the first line of the step that breaks it. */
+const LINE_OF_RULE: Readonly<Record<RuleId, LineId | null>> = {
+  G1: null,
   G2: 'store',
+  G3: null,
+  G4: null,
+  G5: null,
+  G6: null,
+  G7: null,
   G8: 'store',
+  G9: null,
   G10: 'store',
-  D1: 'store',
+  G11: null,
   O1: 'wait',
   O2: 'wait',
+  O3: null,
+  O4: null,
   O5: 'propose',
+  O6: null,
+  O7: null,
+  O8: null,
+  X1: null,
+  L1: null,
+  L2: null,
+  D1: 'store',
+  D2: null,
+  D3: null,
+  D4: null,
 };
 
 export interface PlanHighlight {

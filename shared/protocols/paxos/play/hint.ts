@@ -1,13 +1,9 @@
 /** A hint: what the referee would find in an act before it is done, with the facts for a sentence. */
-import type { RuleId } from '../rules.ts';
+import { RULE_IDS, type RuleId } from '../rules.ts';
 import type { Severity } from '../../../engine/game/verdict.ts';
 
-/** A rule that can be broken in two ways has one sentence for each way. */
-export const HINT_SENTENCES = [
-  ...(['G1', 'G2', 'G3', 'G4', 'G5', 'G6', 'G7', 'G7_entry', 'G8', 'G9', 'G10', 'G10_entry', 'G11'] as const),
-  ...(['O1', 'O1_unprepared', 'O2', 'O3', 'O4', 'O5', 'O6', 'O6_foreign', 'O7', 'O8', 'X1', 'L1', 'L2'] as const),
-  ...(['D1', 'D2', 'D3', 'D4'] as const),
-] as const;
+/** Each rule has a sentence of its name. A rule that can be broken in two ways has a second one. */
+export const HINT_SENTENCES = [...RULE_IDS, 'G7_entry', 'G10_entry', 'O1_unprepared', 'O6_foreign'] as const;
 
 export type HintSentence = (typeof HINT_SENTENCES)[number];
 

@@ -1,5 +1,5 @@
 /** Explains the result of `check` to a programmer, in the textbook's terms. */
-import type { RuleId } from '../rules.ts';
+import type { RuleId, RuleIdWith } from '../rules.ts';
 import { isProposer } from '../../../engine/game/seats.ts';
 import { acceptorAdvice } from './acceptor-advice.ts';
 import { brokenRules } from './broken-rules.ts';
@@ -12,8 +12,13 @@ import { downAcceptors, sentNothing, diagnoseStall } from './stall.ts';
 import { MOST_TIMEOUTS, type Exchange, type RemarkId, type Trial } from './trial.ts';
 import { isSafeVariant, SAFE_VARIANTS } from './variants.ts';
 
+type Explanation = readonly [mistake: string, reason: string];
+
+/** The rules whose breach fails a check. Only a general or an officer can break them, since a program sends no announcement. */
+type FailingRule = RuleIdWith<{ severity: 'unsafe' | 'belief'; by: 'general' | 'officer' }>;
+
 /** The rules that a program can break among honest peers: what went wrong, and why it matters. Neither names a cause. */
-const RULES: Readonly<Partial<Record<RuleId, readonly [mistake: string, reason: string]>>> = {
+const RULES: Readonly<Partial<Record<RuleId, Explanation>>> = {
   G1: [
     'The acceptor promised a number below one that it had already promised.',
     'Lowering the promise lets in proposals that it has promised to refuse.',
@@ -54,6 +59,10 @@ const RULES: Readonly<Partial<Record<RuleId, readonly [mistake: string, reason: 
     'The acceptor lowered its stored promise, or erased its stored proposal.',
     'Proposers rely on its promises and votes for good.',
   ],
+  G11: [
+    'The acceptor promised one number to two different proposers.',
+    'Both may then gather a majority, and propose different values under that number.',
+  ],
   O1: [
     'The proposer sent an accept without promises for that number from a majority.',
     'Only a majority is sure to report a chosen value.',
@@ -82,7 +91,7 @@ const RULES: Readonly<Partial<Record<RuleId, readonly [mistake: string, reason: 
     'The proposer decided without knowing that a majority had accepted that proposal.',
     'Until a majority has accepted the same number and value, another value may be chosen.',
   ],
-};
+} satisfies Record<FailingRule, Explanation>;
 
 const REMARKS: Readonly<Partial<Record<RuleId, string>>> = {
   G1: 'It sometimes promises a number below its stored promise, which cannot help that proposer.',
@@ -92,7 +101,7 @@ const REMARKS: Readonly<Partial<Record<RuleId, string>>> = {
   D2: 'It sometimes stores a vote without telling the proposer, which may then need another round.',
   D3: 'It sometimes starts a round with a lower number than an earlier one, which acceptors are likely to reject. Store the highest number used, and continue above it.',
   D4: 'It sometimes takes a value that a majority of the promises allows, although another promise reported a higher-numbered one. The textbook takes the highest.',
-};
+} satisfies Record<RuleIdWith<{ severity: 'slow' | 'odd' }> | 'G1', string>;
 
 /** How many lines of a stalled game to show. It repeats itself, so the beginning is enough. */
 const STALLED_LINES = 10;

@@ -1,17 +1,19 @@
 /** The slips that an exploration can let happen: rules by their id, and G1 apart for its two severities. */
 import type { Finding } from '../../../../shared/protocols/paxos/finding.ts';
-import type { RuleId } from '../../../../shared/protocols/paxos/rules.ts';
+import { RULES, type RuleId, type RuleIdWith } from '../../../../shared/protocols/paxos/rules.ts';
 import type { Severity } from '../../../../shared/engine/game/verdict.ts';
 
-/** `G1` is the unsafe one, where the notebook fell with the promise; with `G1-odd` it still shows the higher number. */
-export const GENERAL_SLIPS = [
-  ...(['G1', 'G2', 'G3', 'G4', 'G5', 'G6', 'G7', 'G8', 'G9', 'G10', 'G11'] as const),
-  ...(['L1', 'L2', 'D1', 'D2', 'G1-odd'] as const),
-] as const;
-export const OFFICER_SLIPS = ['O1', 'O2', 'O3', 'O4', 'O5', 'O6', 'D3', 'D4'] as const;
+/**
+ * A slip breaks a rule about requests and replies. `G1` is the unsafe one, where the notebook fell with the promise; with
+ * `G1-odd` it still shows the higher number.
+ */
+export type SlipId = Exclude<RuleId, RuleIdWith<{ severity: 'belief' }>> | 'G1-odd';
 
-export type SlipId = (typeof GENERAL_SLIPS)[number] | (typeof OFFICER_SLIPS)[number];
-export const SLIPS: readonly SlipId[] = [...GENERAL_SLIPS, ...OFFICER_SLIPS];
+const slipsBy = (role: 'general' | 'officer'): readonly SlipId[] =>
+  RULES.flatMap((rule) => (rule.by === role && rule.severity !== 'belief' ? [rule.id] : []));
+
+export const OFFICER_SLIPS = slipsBy('officer');
+export const SLIPS: readonly SlipId[] = [...slipsBy('general'), 'G1-odd', ...OFFICER_SLIPS];
 
 export function isSlipId(id: string): id is SlipId {
   return SLIPS.some((slip) => slip === id);
