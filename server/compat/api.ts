@@ -17,7 +17,7 @@ import { unpackRequest } from '../../shared/compat/wire/step-ids.ts';
 import { anySettingsSchema } from '../../shared/engine/room/settings-schema.ts';
 import { isPlayable, type BaseProtocols } from '../../shared/full-protocol.ts';
 import { code, requestSchemas, type RequestSchemas } from '../../shared/wire/schemas.ts';
-import { BONUS_SINCE } from '../../shared/wire/wire.ts';
+import { BONUS_SINCE } from '../../shared/compat/wire/versions.ts';
 import {
   checkAccess,
   checkRequirement,

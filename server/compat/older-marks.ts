@@ -10,7 +10,8 @@ import { recordOf, type RecordCommand, type Register } from '../../shared/class/
 import { pointsOf, withBonus, type UploadedMark } from '../../shared/class/students/uploaded-marks.ts';
 import type { RequestSchemas } from '../../shared/wire/schemas.ts';
 import { markSchema, markListSchema, record, uploadShapes } from '../../shared/wire/student-schemas.ts';
-import { BONUS_SINCE, EXCUSES_SINCE, MARK_DETAILS_SINCE, RECORDS_SINCE } from '../../shared/wire/wire.ts';
+import { MARK_DETAILS_SINCE } from '../../shared/wire/wire.ts';
+import { BONUS_SINCE, EXCUSES_SINCE, RECORDS_SINCE } from '../../shared/compat/wire/versions.ts';
 import { MARKS_HANDLERS } from '../socket/handlers/marks.ts';
 import { RECORDS } from '../socket/handlers/records.ts';
 import type { Handlers, Caller } from '../socket/caller.ts';

@@ -5,7 +5,7 @@ import type { Room } from '../../shared/host/room/room.ts';
 import type { Member } from '../../shared/engine/room/events.ts';
 import { sameName } from '../../shared/engine/room/names.ts';
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
-import { BATTLES_SINCE, LONG_LETTERS_SINCE } from '../../shared/wire/wire.ts';
+import { BATTLES_SINCE, LONG_LETTERS_SINCE } from '../../shared/compat/wire/versions.ts';
 import { newToken } from '../system/random-ids.ts';
 import type { Handlers, Caller } from '../socket/caller.ts';
 import { JOIN_HANDLERS } from '../socket/handlers/join.ts';

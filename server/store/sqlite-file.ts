@@ -10,13 +10,14 @@
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import Database from 'better-sqlite3';
+import { LOG_VERSION } from '../../shared/host/base/log-version.ts';
 import { headChecksum, isIntactRow, nameChecksum, rowChecksum } from './row-checksum.ts';
 
-/**
- * The schema version, which is stored in the file. When you change the tables, raise it and add a migration. Also raise
- * it with LOG_VERSION, so that an older server refuses the file.
- */
-export const SCHEMA_VERSION = 13;
+/** Raise this when you change the tables, and add a migration to `STEPS`. */
+const AHEAD_OF_LOG = 3;
+
+/** The schema version, which is stored in the file. It rises with the log's version, so that an older server refuses the file. */
+export const SCHEMA_VERSION = LOG_VERSION + AHEAD_OF_LOG;
 
 export const NAMES_TABLE_SQL = `CREATE TABLE IF NOT EXISTS names (
     stream TEXT NOT NULL,
@@ -64,8 +65,6 @@ const STEPS: Readonly<Record<number, string>> = {
   `,
   // Version 2 rows have no checksum.
   2: 'ALTER TABLE log ADD COLUMN sum INTEGER',
-  // Version 3 only lacks a table.
-  3: '',
   // Version 4 heads and names have no checksum.
   4: 'ALTER TABLE heads ADD COLUMN sum INTEGER; ALTER TABLE names ADD COLUMN sum INTEGER',
   // Version 5 files still hold the unchecked rows of all earlier versions.
@@ -74,20 +73,6 @@ const STEPS: Readonly<Record<number, string>> = {
     UPDATE heads SET sum = head_checksum(stream, length, last, at) WHERE sum IS NULL;
     UPDATE names SET sum = name_checksum(stream, member, name) WHERE sum IS NULL;
   `,
-  // Version 6 has the same tables, and logs of version 2.
-  6: '',
-  // Version 7 has the same tables, and logs of version 3.
-  7: '',
-  // Version 8 has the same tables, and logs up to version 5.
-  8: '',
-  // Version 9 has the same tables, and logs up to version 6.
-  9: '',
-  // Version 10 has the same tables, and logs up to version 7.
-  10: '',
-  // Version 11 has the same tables, and logs up to version 8.
-  11: '',
-  // Version 12 has the same tables, and logs up to version 9.
-  12: '',
 };
 
 function migrate(db: Database.Database, version: number): void {
@@ -103,7 +88,8 @@ function migrate(db: Database.Database, version: number): void {
     nameChecksum({ stream, member, name }),
   );
   db.transaction(() => {
-    for (let from = version; from in STEPS; from += 1) db.exec(STEPS[from] ?? '');
+    // A new file has version 0, and no tables to migrate.
+    for (let from = version; from > 0 && from < SCHEMA_VERSION; from += 1) db.exec(STEPS[from] ?? '');
     db.exec(TABLES);
   }).immediate();
   // Backfilling can put a copy of the whole file into the write-ahead log.

@@ -1,7 +1,7 @@
 /** Homework on version-1 lessons, which a client of that version also gets in place of today's built-in ones. */
 import type { Assignment } from '../../class/model/homework.ts';
 import { Attempts, type AttemptGame, type AttemptRequest } from '../../host/class/attempts.ts';
-import { SCENES_SINCE } from '../../wire/wire.ts';
+import { SCENES_SINCE } from '../wire/versions.ts';
 import { assignedScriptFor } from './built-in.ts';
 import { withoutScript } from './format.ts';
 

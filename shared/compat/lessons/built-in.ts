@@ -4,7 +4,7 @@
  */
 import type { Assignment } from '../../class/model/homework.ts';
 import type { Lesson } from '../../learning/lessons/lesson.ts';
-import { SCENES_SINCE } from '../../wire/wire.ts';
+import { SCENES_SINCE } from '../wire/versions.ts';
 import lessons from './built-in.json' with { type: 'json' };
 
 /** Undefined if the client can play today's lesson, or if the lesson is newer than the client. */

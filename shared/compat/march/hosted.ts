@@ -6,7 +6,7 @@ import type { MarchHeader } from '../../protocols/paxos/march/header.ts';
 import { dealNight } from '../../protocols/paxos/march/nights.ts';
 import type { Types as Today } from '../../protocols/paxos/march/protocol.ts';
 import type { HostingDefinition, NightSetup } from '../../engine/room/hosting.ts';
-import { LONG_LETTERS_SINCE } from '../../wire/wire.ts';
+import { LONG_LETTERS_SINCE } from '../wire/versions.ts';
 import { FIRST_EDITION } from './nights.ts';
 import { isFirstEdition, protocol, type Types } from './protocol.ts';
 import { defineFullProtocol } from '../../full-protocol.ts';

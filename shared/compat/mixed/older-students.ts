@@ -9,7 +9,8 @@ import type { ClassPresence } from '../../host/class/class-presence.ts';
 import type { ClassRooms } from '../../host/class/class-rooms.ts';
 import type { ClassDeps } from '../../host/class/deps.ts';
 import type { ClassView } from '../../wire/class-view.ts';
-import { ABSENCE_SINCE, LONG_LETTERS_SINCE, MARCH_SINCE } from '../../wire/wire.ts';
+import { MARCH_SINCE } from '../../wire/wire.ts';
+import { ABSENCE_SINCE, LONG_LETTERS_SINCE } from '../wire/versions.ts';
 import { secondEditionIn } from '../march/protocol.ts';
 import { canPlayIn, decideOldClientSeat, isMarching, compatiblePlace, type Versions } from './seating.ts';
 

@@ -11,7 +11,8 @@ import { meetingProtocol, type ClassProtocols } from '../../class/protocol.ts';
 import { placesIn } from '../../class/state/seating.ts';
 import { outlineInPlay } from '../../class/state/games.ts';
 import { decideNextMission, latecomerPlace } from '../../class/steps/missions.ts';
-import { CAMPAIGNS_SINCE, LONG_LETTERS_SINCE, MARCH_SINCE, OLDEST_WIRE_VERSION } from '../../wire/wire.ts';
+import { MARCH_SINCE, OLDEST_WIRE_VERSION } from '../../wire/wire.ts';
+import { CAMPAIGNS_SINCE, LONG_LETTERS_SINCE } from '../wire/versions.ts';
 import { acceptStored, evolveStored, refuse, type StoredDecision, type StoredEvent } from '../class/log.ts';
 
 export interface Versions {

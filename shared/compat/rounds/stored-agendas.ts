@@ -6,7 +6,7 @@ import type { ClassCommand, ClassState } from '../../class/model/class.ts';
 import { AGENDAS, minutesOf, stepId, type StoredStep } from '../../class/model/agenda.ts';
 import { isCurrentMeeting } from '../../class/state/meeting-list.ts';
 import { isHiddenStep, isRetiredStep, shownAgenda } from '../../class/state/shown-agenda.ts';
-import { RECORDS_SINCE } from '../../wire/wire.ts';
+import { RECORDS_SINCE } from '../wire/versions.ts';
 import type { StoredEvent } from '../class/log.ts';
 import type { ClassWithPolls } from '../poll/model.ts';
 import { oldStep, type OldStep } from './model.ts';

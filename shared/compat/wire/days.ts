@@ -3,7 +3,7 @@ import { memo } from '../../class/collections.ts';
 import type { Material } from '../../class/model/material.ts';
 import type { MeetingSummary } from '../../class/model/meetings.ts';
 import type { ClassView } from '../../wire/class-view.ts';
-import { DAYS_SINCE } from '../../wire/wire.ts';
+import { DAYS_SINCE } from './versions.ts';
 
 export function meetingForVersion<One extends Pick<MeetingSummary, 'dates'>>(meeting: One, version: number): One {
   if (version >= DAYS_SINCE || meeting.dates === undefined) return meeting;

@@ -1,7 +1,8 @@
 /** A student's evidence and activities, as an older client knows them. */
 import type { ActivityView } from '../../class/marks/activities.ts';
 import type { EvidenceView, StudentMarksView } from '../../wire/marks-view.ts';
-import { CLASS_BATTLES_SINCE, EXCUSES_SINCE, MARK_DETAILS_SINCE } from '../../wire/wire.ts';
+import { MARK_DETAILS_SINCE } from '../../wire/wire.ts';
+import { CLASS_BATTLES_SINCE, EXCUSES_SINCE } from './versions.ts';
 import { isTooNew } from './own-questions.ts';
 
 /** The first version that knows evidence of the rules that a move kept. */

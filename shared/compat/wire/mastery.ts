@@ -5,7 +5,7 @@
 import type { ClassCommand, ClassState } from '../../class/model/class.ts';
 import type { HomeworkDraft, Task } from '../../class/model/homework.ts';
 import { draftIn, masteryCount } from '../../class/state/assignments.ts';
-import { MASTERY_SINCE } from '../../wire/wire.ts';
+import { MASTERY_SINCE } from './versions.ts';
 import { changedAt, isRaw, type Raw } from './raw-request.ts';
 
 type QuestionsTask = Extract<Task, { kind: 'questions' }>;

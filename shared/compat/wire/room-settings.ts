@@ -3,19 +3,24 @@
  * kept if they still fit, and dropped if the program has chosen a game that can't have them.
  */
 import * as v from 'valibot';
-import { NEWER_SETTINGS } from '../../engine/room/battle-seating.ts';
 import type { SettingsSchema } from '../../engine/room/settings-schema.ts';
-import { BATTLES_SINCE, CLASS_BATTLES_SINCE, SETS_SINCE, BATTLE_OPTIONS_SINCE } from '../../wire/wire.ts';
+import { settingTableOf } from '../../engine/room/settings.ts';
+import { PROTOCOLS } from '../../protocols/registry.ts';
 import { changedAt, type Raw } from './raw-request.ts';
+import { BATTLES_SINCE } from './versions.ts';
 
-/** The settings that a page's room may have, with the version that introduced them. Each group builds on the one below it. */
-const GROUPS: readonly (readonly [since: number, ...names: string[]])[] = [
-  [BATTLE_OPTIONS_SINCE, ...NEWER_SETTINGS],
-  [SETS_SINCE, 'sets'],
-  [CLASS_BATTLES_SINCE, 'cunning', 'keepLevel'],
-  [BATTLES_SINCE, 'story'],
-  [BATTLES_SINCE, 'battle'],
-];
+/** The settings that a page's room may have, which came with battles or later. */
+const SETTINGS = PROTOCOLS.flatMap(({ outline }) => Object.entries(settingTableOf(outline))).filter(
+  ([, { since }]) => since >= BATTLES_SINCE,
+);
+
+/** The settings that a version doesn't know, in groups, of which each builds on those after it. A scene builds on a battle. */
+function unknownTo(version: number): readonly (readonly string[])[] {
+  const unknown = SETTINGS.filter(([, { since }]) => since > version);
+  const ranked = unknown.map(([name, { since }]) => ({ name, rank: name === 'story' ? since + 0.5 : since }));
+  const ranks = [...new Set(ranked.map(({ rank }) => rank))].sort((a, b) => b - a);
+  return ranks.map((rank) => ranked.flatMap((one) => (one.rank === rank ? [one.name] : [])));
+}
 
 /** Where a request has a room's settings. */
 const PATHS = [
@@ -27,7 +32,7 @@ const PATHS = [
 ].map((path) => path.split('.'));
 
 export function withFittingSettings(schema: SettingsSchema, request: unknown, version: number): unknown {
-  const unknown = GROUPS.flatMap(([since, ...names]) => (version < since ? [names] : []));
+  const unknown = unknownTo(version);
   if (unknown.length === 0) return request;
   const fitted = (sent: Raw): Raw =>
     unknown.reduce(

@@ -2,7 +2,7 @@
 import { unansweredSkips } from '../../class/model/questions.ts';
 import type { QuizView } from '../../class/questions/quiz.ts';
 import type { ClassView } from '../../wire/class-view.ts';
-import { SKIPS_SINCE } from '../../wire/wire.ts';
+import { SKIPS_SINCE } from './versions.ts';
 
 /** `picked`: the id of the question that the client has just answered. */
 export function quizForVersion(quiz: QuizView, version: number, picked?: string): QuizView {

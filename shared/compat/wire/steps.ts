@@ -10,7 +10,7 @@ import { hasOtherConcept } from '../../class/steps/table.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
 import { findProtocol, type Named } from '../../engine/game/protocol-id.ts';
 import type { ClassView } from '../../wire/class-view.ts';
-import { CLASS_BATTLES_SINCE, DISCUSSION_FIELDS_SINCE, MASTERY_SINCE, SETS_SINCE } from '../../wire/wire.ts';
+import { CLASS_BATTLES_SINCE, DISCUSSION_FIELDS_SINCE, MASTERY_SINCE, SETS_SINCE } from './versions.ts';
 
 /** The version that introduced each field. */
 const SINCE: Readonly<Record<string, number>> = {

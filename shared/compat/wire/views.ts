@@ -17,7 +17,7 @@ import {
   type WallScene,
 } from '../rounds/model.ts';
 import { handInStatus, NO_SHEETS } from '../sheets/sheets.ts';
-import { ABSENCE_SINCE } from '../../wire/wire.ts';
+import { ABSENCE_SINCE } from './versions.ts';
 
 export interface OldDashboardView {
   readonly round: number;

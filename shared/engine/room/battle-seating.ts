@@ -3,11 +3,11 @@ import type { Outline } from '../game/outline.ts';
 import { acceptorOf, armyOf, isProposer, proposerOf, type Seat } from '../game/seats.ts';
 import { NO_SET_STANDINGS } from './battle-set.ts';
 import { neededSeat } from './campaign-seating.ts';
+import { settingsInEffect } from './client-versions.ts';
 import type { Member, RoomEvent } from './events.ts';
 import type { PlayHistory } from './hosting.ts';
 import { nextInRing, rotationRing } from './rotation.ts';
-import type { RoomSettings } from './settings.ts';
-import { programSeats, seatOf, seatOrRedOf, type RoomState } from './state.ts';
+import { programSeats, type RoomState } from './state.ts';
 
 function withParts({ story }: Outline, { settings }: RoomState, seats: readonly Seat[]): readonly Seat[] {
   return settings.story === undefined ? seats : seats.filter((seat) => story?.seats.includes(seat));
@@ -82,22 +82,4 @@ export function playHistoryOf(room: RoomState): PlayHistory {
         ? { ...sets, members: new Map(people.map(({ seat, member }) => [seat, member])) }
         : null,
   };
-}
-
-/** Whether a seat has a program or an older client, which expects the red army only to delay and copy. */
-export function needsLossless(room: RoomState): boolean {
-  const isSeated = (member: Member): boolean => seatOf(room, member) !== null || room.partners.has(member);
-  return programSeats(room).length > 0 || room.older?.some(isSeated) === true;
-}
-
-/** The settings that change a battle in ways that clients of wire version 10 don't expect. */
-export const NEWER_SETTINGS = ['drawn', 'versus', 'predictions', 'standingOrders'] as const;
-
-/** The settings of the next game. While a program or an older client takes part, the newer ones have no effect. */
-export function settingsInEffect(room: RoomState): RoomSettings {
-  const { settings, older = [], setsOnly = [] } = room;
-  const hasOlder =
-    programSeats(room).length > 0 || [...older, ...setsOnly].some((one) => seatOrRedOf(room, one) !== null);
-  const isKept = ([name]: readonly [string, unknown]): boolean => !NEWER_SETTINGS.some((newer) => newer === name);
-  return hasOlder ? (Object.fromEntries(Object.entries(settings).filter(isKept)) as RoomSettings) : settings;
 }

@@ -1,5 +1,6 @@
 import { isAcceptor, type Seat } from '../game/seats.ts';
-import { seatForBattle, seatsForNewcomer, settingsInEffect } from './battle-seating.ts';
+import { seatForBattle, seatsForNewcomer } from './battle-seating.ts';
+import { settingsInEffect } from './client-versions.ts';
 import { addArmy, neededSeat, seatForNight } from './campaign-seating.ts';
 import type { RoomCommand, InternalRoomCommand, RoomRefusal } from './commands.ts';
 import type { PlayerHelp, Member, Prediction, RoomEvent } from './events.ts';

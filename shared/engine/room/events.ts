@@ -73,16 +73,9 @@ export type RoomEvent =
     }
   /** `token` is the SHA-256 of the token that the member's browser holds. The first member to join is the host. */
   | { readonly type: 'joined'; readonly member: Member; readonly token: string }
-  /**
-   * In a room that plays sets: the `members` whose clients predate sets. `setsOnly`: those that lack `NEWER_SETTINGS`.
-   * `noMatches`: those that lack only matches.
-   */
-  | {
-      readonly type: 'older-clients';
-      readonly members: readonly Member[];
-      readonly setsOnly?: readonly Member[];
-      readonly noMatches?: readonly Member[];
-    }
+  /** The wire version of each member who has an older client. Logs before version 10 have the two lists instead. */
+  | { readonly type: 'older-clients'; readonly versions: Readonly<Record<Member, number>> }
+  | { readonly type: 'older-clients'; readonly members: readonly Member[]; readonly setsOnly?: readonly Member[] }
   | { readonly type: 'took-over'; readonly member: Member }
   /** The member's token is replaced. The old token stops working. */
   | { readonly type: 'rekeyed'; readonly member: Member; readonly token: string }

@@ -106,12 +106,11 @@ export interface RoomState {
   readonly battles?: readonly Pick<FinishedNight, 'session' | 'witnesses'>[];
   /** Absent until a battle of a set has ended. */
   readonly sets?: Sets;
-  /** The members whose clients don't know sets. */
+  /** The wire version of each member who has an older client. Read it with `olderClientsIn`. */
+  readonly versions?: Readonly<Record<Member, number>>;
+  /** What logs before version 10 have instead: the members whose clients don't know sets, and those that know nothing newer. */
   readonly older?: readonly Member[];
-  /** The members whose clients know sets, but none of `NEWER_SETTINGS`. Noted only while the room has one of those. */
   readonly setsOnly?: readonly Member[];
-  /** The members whose clients know those settings, but not matches. */
-  readonly noMatches?: readonly Member[];
   /** The room's best campaign run, which outlasts `nights`. Absent until the room has finished a campaign. */
   readonly best?: BestRun | undefined;
   /** What `best` was before the last night, in case that night is replaced. */
@@ -308,12 +307,8 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
         ...(event.newSet && room.sets && { sets: { ...room.sets, battles: [] } }),
       };
     case 'older-clients':
-      return {
-        ...room,
-        older: event.members,
-        ...(event.setsOnly && { setsOnly: event.setsOnly }),
-        ...(event.noMatches && { noMatches: event.noMatches }),
-      };
+      if ('versions' in event) return { ...room, versions: event.versions };
+      return { ...room, older: event.members, ...(event.setsOnly && { setsOnly: event.setsOnly }) };
     case 'resized': {
       const settings = { ...room.settings, armies: event.armies };
       return { ...room, settings, chairs: chairsFor(protocols, settings, room.chairs) };

@@ -6,7 +6,8 @@
 import type { GameHeader, RedLimits } from '../game/header.ts';
 import type { Outline } from '../game/outline.ts';
 import { acceptorsOf, armyOf, isAcceptor, isProposer, proposersOf, type Seat } from '../game/seats.ts';
-import { otherRole, settingsInEffect } from './battle-seating.ts';
+import { otherRole } from './battle-seating.ts';
+import { settingsInEffect, clientsBefore } from './client-versions.ts';
 import type { Member, RoomEvent } from './events.ts';
 import { runningMatch, stillToCommand } from './match.ts';
 import { rotationRing } from './rotation.ts';
@@ -59,12 +60,14 @@ export function versusRules(
   };
 }
 
+/** The first wire version in which games against a friend are the turns of a match. */
+const MATCHES_SINCE = 12;
+
 /** Whether the room's games against a friend are the turns of a match. */
 export function playsMatches(room: RoomState): boolean {
   const { battle, story, versus } = settingsInEffect(room);
-  const { host, older = [], setsOnly = [], noMatches = [] } = room;
   const players = playersIn(room);
-  const hasOlder = [...older, ...setsOnly, ...noMatches].some((one) => one === host || players.includes(one));
+  const hasOlder = clientsBefore(room, MATCHES_SINCE).some((one) => one === room.host || players.includes(one));
   return room.class === null && battle === true && story === undefined && versus === true && !hasOlder;
 }
 

@@ -1,6 +1,6 @@
 /**
  * The version of the log format. Increase it whenever an older server would misread a log. That applies to a new event,
- * or to a field that changes the meaning of other fields. SQLite's schema version must rise with it.
+ * or to a field that changes the meaning of other fields. SQLite's schema version follows from it.
  */
 export const LOG_VERSION = 10;
 

@@ -2,7 +2,7 @@
 import { protocolIdOf, protocolIn } from '../../engine/game/protocol-id.ts';
 import type { LessonForPlayers } from '../../learning/lessons/for-players.ts';
 import { isAcceptor, type Seat } from '../../engine/game/seats.ts';
-import { needsLossless, settingsInEffect } from '../../engine/room/battle-seating.ts';
+import { needsLossless, settingsInEffect } from '../../engine/room/client-versions.ts';
 import { nextTrick, NO_SET_STANDINGS, setSoFar, type Trick } from '../../engine/room/battle-set.ts';
 import { nextLineup } from '../../engine/room/campaign-seating.ts';
 import { nightOf } from '../../engine/room/campaign.ts';

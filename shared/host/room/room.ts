@@ -5,8 +5,9 @@ import type { RoomSettings } from '../../engine/room/settings.ts';
 import { memberWith, seatOf, type RoomState } from '../../engine/room/state.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { RoomView } from '../../wire/room-view.ts';
+import { olderClientsIn } from '../../engine/room/client-versions.ts';
 import type { LastSeen, WireCommand } from '../../wire/schemas.ts';
-import { BATTLE_OPTIONS_SINCE, MATCHES_SINCE, WIRE_VERSION } from '../../wire/wire.ts';
+import { WIRE_VERSION } from '../../wire/wire.ts';
 import type { HostDowntime } from '../base/clock.ts';
 import type { StreamLength } from '../base/event-stream.ts';
 import { LogBudget } from '../base/log-budget.ts';
@@ -90,9 +91,8 @@ export class Room implements RegistryItem {
       entered: ({ member, version = WIRE_VERSION }) => {
         pending.versions.set(member, version);
         // Until the next game, a member stays listed with the oldest client that they have used.
-        const { older, setsOnly } = pending.state;
-        const isListed = older?.includes(member) || (version >= BATTLE_OPTIONS_SINCE && setsOnly?.includes(member));
-        if (version < MATCHES_SINCE && !isListed) pending.noteOlder((one) => (one === member ? version : undefined));
+        const noted = olderClientsIn(pending.state)[member] ?? WIRE_VERSION;
+        if (version < noted) pending.noteOlder((one) => (one === member ? version : undefined));
         this.wake();
       },
       arrived: (member) => this.missions.noteActivity(member, 'entry'),

@@ -7,7 +7,8 @@ import type { Move } from '../../engine/game/commands.ts';
 import { Dice } from '../../engine/game/dice.ts';
 import type { GameHeader } from '../../engine/game/header.ts';
 import type { Seat } from '../../engine/game/seats.ts';
-import { playHistoryOf, needsLossless, NEWER_SETTINGS, settingsInEffect } from '../../engine/room/battle-seating.ts';
+import { playHistoryOf } from '../../engine/room/battle-seating.ts';
+import { needsLossless, settingsInEffect, dependsOnClients, olderClientsIn } from '../../engine/room/client-versions.ts';
 import { slowedForRed } from '../../engine/room/battle.ts';
 import { nightOf } from '../../engine/room/campaign.ts';
 import { redCommanderIn } from '../../engine/room/finished-nights.ts';
@@ -19,7 +20,7 @@ import type { TurnResult } from '../../engine/room/match.ts';
 import { gameHeader } from '../../engine/room/settings.ts';
 import { evolveRoom, NO_ROOM, sightsIn, type RoomState } from '../../engine/room/state.ts';
 import { versusRules } from '../../engine/room/versus.ts';
-import { SETS_SINCE, SLOW_WALK_SINCE, BATTLE_OPTIONS_SINCE, MATCHES_SINCE } from '../../wire/wire.ts';
+import { SLOW_WALK_SINCE, WIRE_VERSION } from '../../wire/wire.ts';
 import type { HostDeps } from '../base/deps.ts';
 import type { Append } from '../base/store.ts';
 import { EventStream, type StreamLength } from '../base/event-stream.ts';
@@ -146,25 +147,15 @@ export class UncommittedRoom {
    * gives undefined for a member about whom nothing new is known.
    */
   noteOlder(versionOf: (member: Member) => number | undefined): void {
-    const { settings, members: all, older = [], setsOnly: before = [], noMatches: noted = [] } = this.state;
-    const listed = (was: readonly Member[], isOlder: (version: number) => boolean): readonly Member[] =>
-      [...all.keys()].filter((member) => {
-        const version = versionOf(member);
-        return version === undefined ? was.includes(member) : isOlder(version);
-      });
-    const hasNewer = NEWER_SETTINGS.some((name) => settings[name]);
-    if (!settings.sets && !hasNewer) return;
-    const members = listed(older, (version) => version < SETS_SINCE);
-    const setsOnly = hasNewer
-      ? listed(before, (version) => version >= SETS_SINCE && version < BATTLE_OPTIONS_SINCE)
-      : before;
-    const noMatches = settings.versus
-      ? listed(noted, (version) => version >= BATTLE_OPTIONS_SINCE && version < MATCHES_SINCE)
-      : noted;
-    const isSame = (one: readonly Member[], other: readonly Member[]) => one.join() === other.join();
-    const changes = { ...(!isSame(setsOnly, before) && { setsOnly }), ...(!isSame(noMatches, noted) && { noMatches }) };
-    if (isSame(members, older) && Object.keys(changes).length === 0) return;
-    this.add([{ type: 'older-clients', members, ...changes }], null);
+    if (!dependsOnClients(this.state.settings)) return;
+    const noted = olderClientsIn(this.state);
+    const older = [...this.state.members.keys()].flatMap((member) => {
+      const version = versionOf(member) ?? noted[member] ?? WIRE_VERSION;
+      return version < WIRE_VERSION ? [[member, version] as const] : [];
+    });
+    const isSame = older.length === Object.keys(noted).length && older.every(([member, version]) => noted[member] === version);
+    if (isSame) return;
+    this.add([{ type: 'older-clients', versions: Object.fromEntries(older) }], null);
     this.#game?.hosted.setLossless?.(needsLossless(this.state));
     this.changed();
   }

@@ -1,7 +1,6 @@
 /**
  * Logs as servers have written them to disk. They must load to the same state for ever, so these files never change. A new
- * type of event gets a line at the end of one of them; `npx vitest run test/compat/golden -u` then writes the new states. If the
- * state of a class changes for the same lines, raise `VERSION` in `shared/host/class/snapshots.ts`.
+ * type of event gets a line at the end of one of them; `npx vitest run test/compat/golden -u` then writes the new states.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';

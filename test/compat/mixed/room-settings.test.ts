@@ -2,7 +2,6 @@
 import { expect, test } from 'vitest';
 import { InProcessServer } from '../../../bench/support/in-process-server.ts';
 import { newToken } from '../../../server/system/random-ids.ts';
-import { NEWER_SETTINGS } from '../../../shared/engine/room/battle-seating.ts';
 import { friendsSettings, storySettings } from '../../../shared/engine/room/battle.ts';
 import { settingTableOf } from '../../../shared/engine/room/settings.ts';
 import { outline as paxos } from '../../../shared/protocols/paxos/outline.ts';
@@ -21,7 +20,7 @@ const ADDED = {
   8: 'battle story',
   9: 'cunning keepLevel',
   10: 'sets',
-  11: NEWER_SETTINGS.join(' '),
+  11: 'drawn versus predictions standingOrders',
 };
 const knownTo = (version) =>
   Object.entries(ADDED).flatMap(([since, names]) => (since <= version ? names.split(' ') : []));
@@ -41,7 +40,7 @@ const ONLY_PAXOS = [
   'cunning',
   'keepLevel',
   'sets',
-  ...NEWER_SETTINGS,
+  ...ADDED[11].split(' '),
 ];
 const ONLY_BATTLES = ['battle', 'story'];
 

@@ -6,8 +6,7 @@ import { playerHeader } from '../../../../shared/protocols/paxos/play/header.ts'
 import { oneOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { lessonRoomSettings } from '../../../../shared/learning/lessons/settings-of.ts';
 import { ROOM_DEFAULTS } from '../../../../shared/protocols/paxos/room/settings.ts';
-import { NEWER_SETTINGS } from '../../../../shared/engine/room/battle-seating.ts';
-import { gameHeader, settingTableOf } from '../../../../shared/engine/room/settings.ts';
+import { CUNNING_SETTINGS, gameHeader, settingTableOf } from '../../../../shared/engine/room/settings.ts';
 import { WIRE_VERSION } from '../../../../shared/wire/wire.ts';
 import { paxos } from '../../../../shared/protocols/paxos/index.ts';
 
@@ -27,10 +26,7 @@ const WITHOUT_CHOICE = [
   'stage',
   'battle',
   'story',
-  'cunning',
-  'sets',
-  'keepLevel',
-  ...NEWER_SETTINGS,
+  ...Object.keys(CUNNING_SETTINGS),
 ];
 
 describe.each(names)('the setting %s', (name) => {
@@ -39,7 +35,7 @@ describe.each(names)('the setting %s', (name) => {
     expect(section).toMatch(new RegExp(`["\`]${name}["\`]`));
     const fields = textOf('docs/reference/lesson-files.md').split('\n## Fields\n')[1]?.split('\n## ')[0];
     if (
-      !['lesson', 'mission', 'campaign', 'battle', 'story', 'cunning', 'sets', 'keepLevel', ...NEWER_SETTINGS].includes(
+      !['lesson', 'mission', 'campaign', 'battle', 'story', ...Object.keys(CUNNING_SETTINGS)].includes(
         name,
       )
     )
@@ -109,6 +105,10 @@ const SETTINGS_BY_VERSION: Readonly<Record<number, number>> = {
 test('a new setting comes with a new WIRE_VERSION, because an older server refuses it', () => {
   const advice = `Raise WIRE_VERSION if it has been released, and set its count in SETTINGS_BY_VERSION to ${names.length}.`;
   expect(SETTINGS_BY_VERSION[WIRE_VERSION], advice).toBe(names.length);
+  const rows = Object.values(settingTableOf(paxos.outline));
+  const newest = rows.filter(({ since }) => since === WIRE_VERSION);
+  const added = SETTINGS_BY_VERSION[WIRE_VERSION] - SETTINGS_BY_VERSION[WIRE_VERSION - 1];
+  expect(newest, `Give a new setting \`since: ${WIRE_VERSION}\`.`).toHaveLength(added);
 });
 
 test('the handshake in docs/reference/protocol.md has the current WIRE_VERSION', () => {
