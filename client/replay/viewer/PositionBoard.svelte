@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { seatsOf, type Seat } from '../../../shared/engine/game/seats.ts';
+  import type { Seat } from '../../../shared/engine/game/seats.ts';
   import { endOfMove } from '../../../shared/engine/replay/steps.ts';
   import { valueAt } from '../../../shared/engine/replay/value-timeline.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
@@ -39,23 +39,9 @@
 
   const underWay = $derived(battle === null ? (letters?.(moment, lines[position.move]?.first ?? seq) ?? []) : []);
 
-  /** Whether to label a seat as the vanguard's. In a player's view, it is if the vanguard wrote the latest letter from it. */
-  function isVanguards(seat: Seat): boolean {
-    if (position.isYesterday) return true;
-    if (track.log === null) return false;
-    const letter = track.events
-      .filter((event) => event.seq <= shown)
-      .map((event) => track.find(event.type === 'delivered' ? event.letter : event.type === 'answered' ? event.re : ''))
-      .findLast((one) => one?.from === seat);
-    return !!letter && game.session.protocol.words.vanguard?.wrote(letter) === true;
-  }
   const players = useCast();
   const { Table, seatRounds } = viewerProtocol().replay ?? {};
-  const names = $derived.by(() => {
-    if (!('fort' in game.setting)) return players.names;
-    const yesterdays = seatsOf(game.setting.armies).filter(isVanguards);
-    return new Map([...players.names, ...yesterdays.map((seat) => [seat, m.fort_vanguard_name()] as const)]);
-  });
+  const names = $derived(new Map([...players.names, ...(game.part.standIns?.(game.setting, track, shown) ?? [])]));
   provideCast(
     () => game.setting,
     () => names,

@@ -125,6 +125,8 @@ export interface ReplayPart {
   /** Explains how a side line's result compares with the game as played. If it returns null, the line's story is used. */
   contrast?(index: SessionIndex, verdict: Verdict, played: Verdict, cast: NamedCast): readonly string[] | null;
 
+  /** Names for the seats that somebody other than their players holds after the event `seq`, as far as the reader can tell. */
+  standIns?(header: Setting, track: SeenEvents, seq: number): ReadonlyMap<Seat, string>;
   /** The name of the fort at which the game was played, if it was. */
   fortName?(header: Setting): string | null;
   /** Each value that a player has learned, with the number of events in their log at that point. */

@@ -48,6 +48,9 @@ export interface Cast {
   /** The seats that have no part in the scene of this lesson or header, and so no camp on its board. */
   readonly offstage: (setting: Setting) => readonly Seat[];
   readonly redGoal: () => string;
+  /** What the lobby calls its campaign, and how it describes it. */
+  readonly campaignName: () => string;
+  readonly campaignHint: () => string;
   /** The nights of its campaign, by id. A briefing says what is at stake, and never who will be hit. Watchers read it too. */
   readonly nights: Readonly<Record<string, readonly [name: () => string, briefing: () => string]>>;
   /** The nights that differ under the first edition of the rules, which stored games and older clients keep. */
@@ -78,6 +81,8 @@ export function defineCast(own: Pick<Cast, 'outline' | 'title'> & Partial<Cast>)
     secret: () => '',
     offstage: () => [],
     redGoal: m.red_goal,
+    campaignName: m.lobby_campaign,
+    campaignHint: m.lobby_campaign_hint,
     nights: {},
     starRules: m.lobby_rules_campaign,
     redTip: () => m.red_night_job(),

@@ -17,8 +17,7 @@
 
   const { outline, cast } = $derived(subjectOf(protocols, view));
   const campaign = $derived(protocolIn(protocols, { protocol: campaignOutline(protocols, outline).id }));
-  const isMarch = $derived(campaign.outline !== outline);
-  const campaignName = $derived(isMarch ? campaign.cast.title() : m.lobby_campaign());
+  const campaignName = $derived(campaign.cast.campaignName());
 
   /** Null in a room that a program has set up in some other way. */
   const chosen = $derived.by((): GameKind | null => {
@@ -78,7 +77,7 @@
       />
     {/if}
     {#if view.story !== null}{scenePremise(view.story)}
-    {:else if chosen === 'campaign'}{isMarch ? m.lobby_march_hint() : m.lobby_campaign_hint()}
+    {:else if chosen === 'campaign'}{campaign.cast.campaignHint()}
     {:else if chosen === 'battle'}
       {outline.officerCampsAlone ? m.lobby_battle_of({ protocol: cast.title() }) : m.lobby_battle_hint()}
     {/if}

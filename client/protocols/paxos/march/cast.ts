@@ -8,6 +8,8 @@ export const MULTI_PAXOS_NIGHT = outline.nights.indexOf('raids') + 1;
 export const castOfMarch = defineCast({
   outline,
   title: m.march_title,
+  campaignName: m.march_title,
+  campaignHint: m.lobby_march_hint,
   starRules: m.march_rules_stars,
   job: (seat) => (isAcceptor(seat) ? m.lobby_job_general() : m.march_council_officer()),
   nights: {

@@ -19,6 +19,7 @@ import { fortNameInNote } from '../words/forts.ts';
 import { repairedGame } from '../../../../shared/protocols/paxos/replay/repaired-game.ts';
 import { whatIfQuestion, letterMoveWords } from './move-words.ts';
 import { rounds } from './rounds.ts';
+import { standIns } from './stand-ins.ts';
 import { Lazy } from '../../../platform/browser/lazy.svelte.ts';
 
 const analyser = new Lazy(() => import('./what-if/analyser.ts'));
@@ -31,6 +32,7 @@ export default {
   standings: (index: SessionIndex) => (seat: Seat, seq: number) => paxosStandingOf(index, seat, seq),
   account: accountOf,
   story: storyOf,
+  standIns,
   fortName(header: object) {
     const fort = readFortNote(header);
     return fort && fortNameInNote(fort);

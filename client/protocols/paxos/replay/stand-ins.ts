@@ -1,0 +1,27 @@
+import type { Setting } from '../../../../shared/engine/game/header.ts';
+import { seatsOf, type Seat } from '../../../../shared/engine/game/seats.ts';
+import { lastVanguardSeq, readFortNote } from '../../../../shared/protocols/paxos/march/fort-game.ts';
+import { m } from '../../../platform/i18n/generated/messages.js';
+import type { SeenEvents } from '../../../replay/viewer/replay-part.ts';
+import words from '../words/words.ts';
+
+/**
+ * Names the seats that are the vanguard's, in a fort of the march. They all are until the players sit down. After that, a
+ * player still takes a seat for the vanguard's while its latest letter to them is one that the vanguard wrote.
+ */
+export function standIns(header: Setting, { log, events, find }: SeenEvents, seq: number): ReadonlyMap<Seat, string> {
+  if (readFortNote(header) === null) return new Map();
+  const handover = lastVanguardSeq(events);
+  const read = (log === null ? [] : events)
+    .filter((event) => event.seq <= seq)
+    .map((event) => find(event.type === 'delivered' ? event.letter : event.type === 'answered' ? event.re : ''));
+
+  function isVanguards(seat: Seat): boolean {
+    if (handover > 0 && seq <= handover) return true;
+    const letter = read.findLast((one) => one?.from === seat);
+    return !!letter && words.vanguard?.wrote(letter) === true;
+  }
+
+  const seats = seatsOf(header.armies).filter(isVanguards);
+  return new Map(seats.map((seat) => [seat, m.fort_vanguard_name()]));
+}
