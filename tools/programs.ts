@@ -71,11 +71,11 @@ export function howToInstall(program: Program): string {
   return `To run the skipped tests, install ${program} (on Debian: apt-get install ${PROGRAMS[program].packages}).${others}`;
 }
 
-/** How to run apt-get as root, or null where it is absent or we may not. */
+/** How to run apt-get as root, or null where it is absent or we may not. On somebody's own machine, we never ask sudo. */
 function aptGet(): readonly string[] | null {
   if (!works('apt-get', '--version')) return null;
   if (isRoot) return ['apt-get'];
-  return works('sudo', '-n', 'true') ? ['sudo', '-n', 'apt-get'] : null;
+  return process.env['CI'] && works('sudo', '-n', 'true') ? ['sudo', '-n', 'apt-get'] : null;
 }
 
 /** Does nothing without apt or permission. If apt fails, it prints its own error. */

@@ -1,9 +1,6 @@
 /**
  * npm start: builds if the build is stale, then runs `three-armies serve` with a clone's data folder.
- *
- * npm sends signals only to its shell, so Node has to replace that shell with `exec`, which Windows lacks. The script in
- * package.json is written for both. A Unix shell reads its first half as a function that runs Node with `exec`, and cmd.exe
- * as the value of an unused variable. The second half is the same command for both, and npm appends the user's arguments to it.
+ * CONTRIBUTING.md explains the script in package.json that calls this.
  */
 import { pathToFileURL } from 'node:url';
 import { buildIfStale, BUILT_SERVER } from './build.ts';
