@@ -3,6 +3,12 @@
  *
  * Simulated people play a room's first set, with help off. Each size of group plays this many correct sets, and as many in which
  * one person has a misconception. A quarter of the correct groups play on, for the later sets. Prints tables, then one line of JSON.
+ *
+ * People take 3–8 s a move, and 25 s one time in twenty. Officers skip numbers, resend after 30 s, ask again when their desk
+ * advises it, and back off at random. Six moments teach the rules: an officer adopts another's time, sees their own chosen, and
+ * chooses between two reports, and a general refuses a late proposal, reports an acceptance, and replaces an accepted time.
+ * `unchosen` counts correct battles in which an officer follows a report that wasn't chosen, `silenceP90S` is a player's longest
+ * wait for a letter, and `later.firstWins` counts battles in which the first time proposed is chosen.
  */
 import { Dice } from '../shared/engine/game/dice.ts';
 import { acceptorsOf, isAcceptor, isProposer, proposersOf } from '../shared/engine/game/seats.ts';
@@ -10,6 +16,19 @@ import { TRICKS } from '../shared/engine/room/battle-set.ts';
 import { featsOf, followsUnchosen, gameIn, isParted, longestSilence } from './support/battle-figures.ts';
 import { MOMENTS, predictionsIn, refutedFor, secondsOf, SHORTCUTS } from './support/battle-figures.ts';
 import { BattleTable, MISCONCEPTIONS, type Company, type Misconception } from './support/battle-table.ts';
+import { report, type Targets } from './support/targets.ts';
+
+const TARGETS: Targets = {
+  'groups.*.allSix': { least: 0.9, about: 'People who meet all six moments that teach the rules, for each size of group.' },
+  'groups.*.shortcuts': { least: 0.9, about: 'Sets with a move at which a shortcut, such as “my own time” or “the left button”, is wrong.' },
+  'groups.*.partedInSet': { least: 0.9, about: 'Sets in which a misconception makes armies attack at different times.' },
+  partedInFirst: { least: 0.75, about: 'The same for first battles, if the misconception concerns its holder’s role in them.' },
+  partedIfCorrect: { most: 0, about: 'The same for correct battles.' },
+  'groups.*.inFourMinutes': { least: 0.95, about: 'Correct battles that end within four minutes.' },
+  'groups.*.officersWait': { most: 0.7, about: 'The share of the time in which an officer has no move.' },
+  'later.*.bestRule': { most: 0.7, about: 'Later battles that the best rule about the hour or the order of proposals predicts.' },
+  'later.*.bestRuleByPlace': { most: 0.7, about: 'The same, with a rule for each place in the set.' },
+};
 
 const [SETS = 40, slowness = 1, patience] = process.argv.slice(2).map(Number);
 const LATER_SETS = 4;
@@ -149,4 +168,4 @@ const later = {
   all: laterOf(trials),
 };
 console.table(later);
-console.log(JSON.stringify({ sets: SETS, ...ofSets(trials), groups, tricks, later }));
+report({ sets: SETS, ...ofSets(trials), groups, tricks, later }, TARGETS);

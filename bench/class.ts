@@ -2,7 +2,11 @@
  * npm run --silent bench -- class [--students N] [--seconds N] [--busy] [--beside CHECKOUT]
  *
  * A class joins from one address, plays battles and goes on to a discussion, under the server's default limits. Prints
- * tables, then one line of JSON. docs/contributors/benchmarks.md explains the figures.
+ * tables, then one line of JSON.
+ *
+ * The stages last until everyone has joined (`atOnce`), has a battle (`start`), has played for `--seconds` (`play`), until the
+ * dashboard has the shortlist (`discuss`), and until everyone has the first question (`ask`) and has voted (`vote`). `small` has the
+ * same for a class of 40. `--busy` puts five busy processes on the server's core.
  */
 import { parseArgs } from 'node:util';
 import { LIMITS } from '../server/limits/limits.ts';
@@ -13,6 +17,16 @@ import { FullHall } from './support/full-hall.ts';
 import { keepCoreBusy, requireBuilt, startCheckout } from './support/server-process.ts';
 import { rounded } from './support/speed.ts';
 import { temporaryFolders } from './support/temporary-folders.ts';
+import { report, type Targets } from './support/targets.ts';
+
+const TARGETS: Targets = {
+  'atOnce.allInSeconds': { most: 10, about: 'Until everyone has joined. After ten seconds, a student would reload the page.' },
+  'start.seconds': { most: 5, about: 'Until everyone has a battle. An instructor needs about five seconds to say what comes next.' },
+  'discuss.shortlistMs': { most: 5000, about: 'Until every game is marked and the dashboard has the shortlist, for the same reason.' },
+  joinGrowth: { most: 5, about: 'The bytes sent while 400 join gradually, relative to 100. In step with the class, it would be 4.' },
+  drops: { most: 0, about: 'Connections that were lost, also with --busy.' },
+  peakMB: { most: 400, about: 'The server’s highest resident memory.' },
+};
 
 const { values } = parseArgs({
   options: {
@@ -98,5 +112,5 @@ const ratios = beside && {
   playPerBeside: rounded(ours.play.serverCpuMs / beside.play.serverCpuMs),
   discussPerBeside: rounded(ours.discuss.serverCpuMs / beside.discuss.serverCpuMs),
 };
-console.log(JSON.stringify({ busy: values.busy, ...ours, ...ratios, ...others, beside }));
+report({ busy: values.busy, ...ours, ...ratios, ...others, beside }, TARGETS);
 process.exit(0);

@@ -14,6 +14,12 @@ import { BUILT_SERVER, buildIfStale } from '../tools/build.ts';
 import { chromiumPath } from '../tools/chromium.ts';
 import { PHONE, walkCourse } from './support/course-walk.ts';
 import { ServerProcess } from './support/server-process.ts';
+import { report, type Targets } from './support/targets.ts';
+
+const TARGETS: Targets = {
+  'total.presses': { most: 170, about: 'Presses on the core path. This and the next are set for Paxos’s track.' },
+  'total.words': { most: 4000, about: 'Words on the core path.' },
+};
 
 const { values: options } = parseArgs({
   options: {
@@ -82,4 +88,4 @@ if (options.write === true) {
 
 const figures = { ...Object.fromEntries(rows), total };
 console.table(figures);
-console.log(JSON.stringify(figures));
+report(figures, TARGETS);

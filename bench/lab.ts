@@ -3,6 +3,10 @@
  *
  * Measures a passing `check raft` of a Python program, and the stories of the tests' faulty servers. It needs Linux and
  * python3. Prints a table, then one line of JSON.
+ *
+ * `passPerProgram` is a check's time relative to the program's own CPU time. `caught` counts the faulty servers that fail in the
+ * scripted games, out of `bugs`. Those games were tuned on these servers, so it overstates how often an unfamiliar bug is found.
+ * `SEEDS=all npm test -- test/server/programs/raft-matrix` checks the other direction: that correct servers pass.
  */
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -12,6 +16,13 @@ import path from 'node:path';
 import { MEGABYTE } from '../shared/files/text-file.ts';
 import { buildIfStale } from '../tools/build.ts';
 import { ROOT } from '../tools/command.ts';
+import { report, type Targets } from './support/targets.ts';
+
+const TARGETS: Targets = {
+  passSeconds: { most: 30, about: 'The median time of a passing check, so that a student can run it after every change.' },
+  peakMB: { most: 300, about: 'Resident memory of the checker and all of its processes.' },
+  medianMoves: { most: 12, about: 'The median length of a failure’s trace, counting a calm or a run of like moves as one.' },
+};
 
 const SEEDS = ['1', '2', '3'];
 const SAMPLE_MS = 250;
@@ -101,4 +112,4 @@ const figures = {
   mostMoves: Math.max(...moves),
 };
 console.table(figures);
-console.log(JSON.stringify(figures));
+report(figures, TARGETS);

@@ -2,7 +2,11 @@
  * npm run --silent bench -- march [MARCHES] [--records DIR]
  *
  * Six players march on the real host in simulated time, in each way of playing. Prints tables, then one line of JSON.
- * docs/contributors/benchmarks.md explains the figures.
+ *
+ * Each player sees only their own page, and takes 3–7 s a move. The figures leave out the first night, when the referee blocks
+ * mistakes. `resends` is the share of the officers' moves that repeat a request, and `refusals` the share of the letters, or pages of
+ * long letters, that a general must refuse. `forts` compares the `STYLES` by the mean number of forts taken in a row, out of twelve.
+ * Each of them changes one thing in `usual`, and plays half as many marches. `--records` saves the first five marches of `usual`.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -27,6 +31,15 @@ import { advisedAnswer, hintsOn } from '../shared/protocols/paxos/play/help.ts';
 import { campaignSettings } from '../shared/engine/room/campaign.ts';
 import { march, muster, type Habits } from './support/marcher.ts';
 import { SimulatedHost } from './support/simulated-host.ts';
+import { report, type Targets } from './support/targets.ts';
+
+const TARGETS: Targets = {
+  generalsWait: { most: 0.4, about: 'The share of the time with no useful move. Clearing the vanguard’s stale letters counts as waiting.' },
+  officersWait: { most: 0.4, about: 'The same for loyal officers.' },
+  turncoatWaits: { most: 0.4, about: 'The same for the turncoat.' },
+  adopted: { least: 0.3, about: 'The share of proposals that must carry a reported time.' },
+  turncoatWins: { least: 0.25, most: 0.6, about: 'The share of last nights that the turncoat wins, when each player votes once without talking.' },
+};
 
 interface Style extends Partial<Strategy> {
   readonly pace?: Habits['pace'];
@@ -38,16 +51,21 @@ interface Style extends Partial<Strategy> {
 
 const STYLES: Readonly<Record<string, Style>> = {
   usual: {},
+  // Of the officers, who usually write to a majority, and take over a friend's fort that lags.
   neverResend: { patience: Infinity },
   resendAtOnce: { patience: 5000 },
   allThree: { writesToAll: true },
   neverTakeOver: { takeOver: Infinity },
+  // Of the generals.
   oldestFirst: { triage: false },
   noHorse: { horse: false },
-  slowPlayers: { pace: [5000, 11_000] },
+  // One general says yes to everything and reports nothing.
   carelessGeneral: { careless: true },
+  slowPlayers: { pace: [5000, 11_000] },
+  // Usually, officers send long letters for their own forts. Here nobody sends one, or each asks for the whole road.
   fortByFort: { leads: 'fort' },
   everyoneLeads: { leads: 'road' },
+  // One order a night has no proof.
   oneWrongOrder: { hasty: true },
 };
 
@@ -224,4 +242,4 @@ for (const [name, style] of Object.entries(STYLES)) {
 }
 console.table(Object.fromEntries([...nightly].map(([night, means]) => [night, means.all])));
 console.table(forts);
-console.log(JSON.stringify({ marches, ...overall.all, forts }));
+report({ marches, ...overall.all, forts }, TARGETS);

@@ -10,6 +10,13 @@ import { chromiumPath } from '../tools/chromium.ts';
 import { ServerProcess } from './support/server-process.ts';
 import { rounded } from './support/speed.ts';
 import { temporaryFolders } from './support/temporary-folders.ts';
+import { report, type Targets } from './support/targets.ts';
+
+const TARGETS: Targets = {
+  'cold.painted': { most: 1800, about: 'First paint with an empty cache, in milliseconds: the Web Vitals’ limit for a good one.' },
+  'cold.inCourse': { most: 2500, about: 'Until the course is ready: their limit for the main content.' },
+  'join.kilobytes': { most: 150, about: 'What a link to a class loads before the name field.' },
+};
 
 const ROUNDS = 5;
 const BITS = 1.6e6;
@@ -172,4 +179,4 @@ const ratios = {
 };
 console.table(figures);
 console.table(ratios);
-console.log(JSON.stringify({ ...figures, ...ratios }));
+report({ ...figures, ...ratios }, TARGETS);

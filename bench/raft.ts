@@ -3,6 +3,8 @@
  *
  * Times Raft's workshop in Chromium at a quarter of the CPU, from pressing the button to the first test's result.
  * Prints a table, then one line of JSON.
+ *
+ * Each design gets a fresh page, whose process is paused three quarters of the time. `workerSlowdown` is the effect of that.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { chromium } from '@playwright/test';

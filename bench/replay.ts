@@ -25,6 +25,13 @@ import { ours } from './support/our-board.ts';
 import { ServerProcess } from './support/server-process.ts';
 import { SimulatedHost } from './support/simulated-host.ts';
 import { temporaryFolders } from './support/temporary-folders.ts';
+import { report, type Targets } from './support/targets.ts';
+
+const TARGETS: Targets = {
+  kilobytes: { most: 180, about: 'Compressed script for a direct link to the long game, with workers.' },
+  'drags.*.work': { most: 8, about: 'A frame’s CPU time during a drag, in milliseconds. That leaves half of each frame to the browser.' },
+  workPerBeginning: { most: 1.1, about: 'The same late in the game, relative to its beginning. A frame draws only what is in view.' },
+};
 
 const ARMIES = 3;
 const EVENTS = 5000;
@@ -215,7 +222,5 @@ console.table({ pastGames });
 
 await browser.close();
 await server.stop();
-console.log(
-  JSON.stringify({ bench: 'replay', events: EVENTS, opened, drags, workPerBeginning, kilobytes, night, pastGames }),
-);
+report({ bench: 'replay', events: EVENTS, opened, drags, workPerBeginning, kilobytes, night, pastGames }, TARGETS);
 process.exit(0);

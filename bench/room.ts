@@ -12,6 +12,14 @@ import { DURABLE, durableRelay, socketIoRelay, wsRelay } from './support/relay-b
 import { importFrom, serverCore } from './support/server-process.ts';
 import { mediansOf, ratioOf, rounded, speedsOf, STEADY, steadyP99, type Speed } from './support/speed.ts';
 import { temporaryFolders } from './support/temporary-folders.ts';
+import { report, type Targets } from './support/targets.ts';
+
+const TARGETS: Targets = {
+  oneInFlightPerSocketIo: { least: 1, about: 'Throughput with one request in flight, as in real play, relative to a bare Socket.IO relay.' },
+  perSocketIo: { least: 0.77, about: 'The same with 16 in flight, which must not fall below that of release 0.9.0.' },
+  memoryKiB: { most: 25, about: 'Memory for an idle connection with its game, so that the default limit of 10,000 fits in 256 MiB.' },
+  growth: { most: 0.1, about: 'How a letter’s CPU time grows over a game of 10,000 letters.' },
+};
 
 const { quick, beside } = parseArgs({
   options: { quick: { type: 'boolean', default: false }, beside: { type: 'string' } },
@@ -81,8 +89,7 @@ console.log(`At ${STEADY.rate} letters a second`);
 console.table(atRate);
 console.table(spread);
 console.table(costs);
-console.log(
-  JSON.stringify({
+report({
     bench: 'room',
     quick,
     pinned: serverCore !== null,
@@ -92,6 +99,5 @@ console.log(
     best,
     oneInFlight,
     atRate,
-  }),
-);
+  }, TARGETS);
 process.exit(0);

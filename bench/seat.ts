@@ -5,6 +5,9 @@
  * general, on a phone's screen, with bots in the other seats. Compares the thread time of each tap with that of a tap on a
  * bare page. Prints a table, then one line of JSON with the worse figures. `--server` measures another checkout's
  * dist/server/main.js.
+ *
+ * A tap's time is the CPU time of the page's main thread, from the touch to the end of the next frame. It leaves out the input queue
+ * and drawing the server's answer. `idleMsPerSecond` is the work while nobody taps, including the rain and arriving letters.
  */
 import { setTimeout } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
@@ -24,6 +27,13 @@ import { SocketIoClient } from './support/socket-io-client.ts';
 import { rounded, spreadOf } from './support/speed.ts';
 import { temporaryFolders } from './support/temporary-folders.ts';
 import { forcedLayouts, tapCosts, threadTime, traceMainThreads } from './support/main-thread.ts';
+import { report, type Targets } from './support/targets.ts';
+
+const TARGETS: Targets = {
+  tapMs: { most: 50, about: 'The slowest tap but one in twenty, in the storm. On a phone a quarter as fast it is 200 ms, the Web Vitals’ limit.' },
+  battleTapMs: { most: 50, about: 'The same in a battle.' },
+  forcedLayouts: { most: 0, about: 'Layouts that a script forced during a tap.' },
+};
 
 const { values: options } = parseArgs({
   options: {
@@ -184,5 +194,5 @@ const figures = {
   tapMs: Math.max(seats.officer.tapMs, seats.general.tapMs),
   battleTapMs: Math.max(seats.battleOfficer.tapMs, seats.battleGeneral.tapMs),
 };
-console.log(JSON.stringify({ bench: 'seat', ...figures, ...seats }));
+report({ bench: 'seat', ...figures, ...seats }, TARGETS);
 process.exit(0);

@@ -2,7 +2,12 @@
  * npm run --silent bench -- teaching [SEEDS]
  *
  * Takes simulated classes of 36 through the 50-minute plan and one generated homework, on the real server in simulated
- * time. Prints a table, then one line of JSON. docs/contributors/benchmarks.md explains the figures.
+ * time. Prints a table, then one line of JSON.
+ *
+ * Half of the students have a misconception, and err on 80% of its items. Others are correct, slip now and then, guess, leave early
+ * or do nothing, and none ever sees a key. `missShown` also counts students who happened to move correctly, so that there was nothing
+ * to show. The `listed` figures are the shares who are listed for help after the battles: of those who are lost, have one
+ * misconception, or are sound.
  */
 import { CONCEPTS } from '../shared/protocols/paxos/questions/concepts.ts';
 import { outline } from '../shared/protocols/paxos/outline.ts';
@@ -10,6 +15,33 @@ import { practise } from './support/practice.ts';
 import { teachClass, type Behaviour, type StudentResult } from './support/simulated-class.ts';
 import { searchFigures } from './support/consequences.ts';
 import type { ConceptStanding } from '../shared/class/marks/standing.ts';
+import { NEWEST_GENERATOR } from '../shared/learning/questions/question.ts';
+import { report, type Targets } from './support/targets.ts';
+
+const TARGETS: Targets = {
+  'understanding.correct': { least: 95, about: 'The mean mark of correct students.' },
+  'understanding.guesser': { most: 40, about: 'Of those who guess.' },
+  'understanding.cannotTell': { most: 40, about: 'Of those who always answer “I can’t tell”.' },
+  'understanding.helpOnly': { most: 40, about: 'Of those who rely on help.' },
+  'understanding.idle': { most: 0, about: 'Of those who do nothing.' },
+  'understanding.leaves': { least: 38, most: 38, about: 'Of those who leave after three right answers of eight.' },
+  leaversIncomplete: { most: 0, about: 'The share of those who are marked incomplete.' },
+  ranked: { least: 0.9, about: 'How often a student who slips outscores one with a core misconception, on first answers.' },
+  'needWork.afterHour.mistaken': { least: 0.6, about: 'Of those with a core misconception, the share who need work on its concept after the meeting.' },
+  'needWork.afterHour.sound': { most: 0.1, about: 'Of those who are correct or slip, the share who need work on any concept.' },
+  'needWork.afterHomework.mistaken': { least: 0.9, about: 'The first of those after the homework, leaving out students who mastered the concept.' },
+  'needWork.afterHomework.sound': { most: 0.1, about: 'The second of those after the homework.' },
+  diagnosed: { least: 0.8, about: 'The share whose misconception is their only weakest concept after the homework.' },
+  missShownIfErred: { least: 1, about: 'Of those whose misconception led to a wrong move, the share for whom the grid shows a miss.' },
+  missShownIfCorrect: { most: 0, about: 'The correct students for whom it shows one.' },
+  questionsIfCorrect: { most: 25, about: 'The questions that a correct student answers in the homework: no more than in one attempt.' },
+  'practice.*.guessing': { most: 40, about: 'The mean homework mark after five minutes of blind guessing, with 1, 5 and 9 concepts.' },
+  'practice.*.learners': { least: 100, about: 'The lowest mark of students who learn from an explanation.' },
+  [`search.${NEWEST_GENERATOR - 1}.found`]: { least: 0.99, about: 'Of the unsafe options in the newest generator’s questions, the share that get a game.' },
+  'search.*.inFourRows': { least: 0.98, about: 'The share of those games with at most four rows.' },
+  'search.*.slowestMs': { most: 500, about: 'The slowest search for a wrong option’s game.' },
+  idleSeconds: { most: 45, about: 'The median active student’s longest wait during the battles.' },
+};
 
 const SEEDS = Number(process.argv[2] ?? 4);
 
@@ -120,6 +152,4 @@ const practice = practiceFigures();
 console.table(practice);
 const search = searchFigures(50 * SEEDS);
 console.table(search);
-console.log(
-  JSON.stringify({ seeds: SEEDS, students: HABITS.length, ...figuresOf(classes.flat()), needWork, practice, search }),
-);
+report({ seeds: SEEDS, students: HABITS.length, ...figuresOf(classes.flat()), needWork, practice, search }, TARGETS);

@@ -2,12 +2,23 @@
  * npm run --silent bench -- term [STUDENTS] [WEEKS]
  *
  * Takes a simulated class through a term under the default limits, and measures what it costs to open a class and to
- * keep its dashboard up to date. Prints tables, then one line of JSON. docs/contributors/benchmarks.md explains the figures.
+ * keep its dashboard up to date. Prints tables, then one line of JSON.
+ *
+ * Each meeting has ten new pictures of 480 kB, and is held for each of four sections. The server restarts in between, and the
+ * benchmark fails unless every student ends with all of their marks. Each time to open is the best of eleven.
  */
 import { MessageCompression } from '../server/socket/message-compression.ts';
 import type { FrozenClass } from './support/frozen-class.ts';
 import type { Message } from './support/in-process-server.ts';
 import { SimulatedTerm } from './support/simulated-term.ts';
+import { report, type Targets } from './support/targets.ts';
+
+const TARGETS: Targets = {
+  refused: { most: 0, about: 'Refused requests, apart from races such as a move just after dawn.' },
+  openByStudents: { most: 12, about: 'CPU time to open a class of 300, relative to one of 30.' },
+  openByMeetings: { most: 2, about: 'The same after the last meeting, relative to after the first.' },
+  dashboardMB: { most: 4, about: 'Compressed data sent to the dashboard in a meeting of 200.' },
+};
 
 const STUDENTS = Number(process.argv[2] ?? 400);
 const WEEKS = Number(process.argv[3] ?? 15);
@@ -130,8 +141,7 @@ const openByMeetings = await compareOpenings('by meetings', last, first);
 const { refusals } = term.server;
 if (refusals.size > 0) console.table(Object.fromEntries(refusals));
 const races = sum(RACES.map((race) => refusals.get(race) ?? 0));
-console.log(
-  JSON.stringify({
+report({
     students: STUDENTS,
     weeks: WEEKS,
     sections: SECTIONS,
@@ -143,6 +153,5 @@ console.log(
     dashboardMB: megabytes(sum([...received.values()].map(({ sent }) => sent))),
     dashboardJsonMB: megabytes(sum([...received.values()].map(({ json }) => json))),
     classJsonMB: megabytes(sum(['enterClass', 'class'].map((kind) => received.get(kind)?.json ?? 0))),
-  }),
-);
+  }, TARGETS);
 process.exit(full === STUDENTS ? 0 : 1);

@@ -3,11 +3,24 @@
  *
  * Simulated friends take turns to command the red army, and the others play correctly. Each size of group plays this many games
  * against each tactic, and then matches between a good commander and random ones. Prints a table of the red army's wins, then one line of JSON.
+ *
+ * A commander needs 1.5 s to react. Officers resend a request after 20 s of silence, and an announcement after 12 s. Four tactics
+ * strike at the reply that would complete a majority, and the fifth moves at random. `repeated` counts turns that are played again,
+ * although nobody cheats.
  */
 import { isAcceptor } from '../shared/engine/game/seats.ts';
 import { isParted, majoritiesIn, secondsOf } from './support/battle-figures.ts';
 import { BattleTable } from './support/battle-table.ts';
 import { Commander, TACTICS, type Tactic } from './support/commander.ts';
+import { report, type Targets } from './support/targets.ts';
+
+const TARGETS: Targets = {
+  best: { least: 0.3, most: 0.5, about: 'The red army’s share of the wins with its best tactic. Five seconds on a deadline can move it by 0.2.' },
+  random: { most: 0.15, about: 'The same with random moves.' },
+  parted: { most: 0, about: 'Games in which armies attack at different times.' },
+  personInMajority: { least: 0.85, about: 'Officers’ majorities that include a person’s reply, in the group where that is rarest.' },
+  beatsRandom: { least: 0.8, about: 'Matches in which a good commander finishes above a given random one.' },
+};
 
 const [GAMES = 48, slowness = 1] = process.argv.slice(2).map(Number);
 const GROUPS = [2, 3, 4, 5, 6];
@@ -101,4 +114,4 @@ for (const size of GROUPS) {
 const inMajority = Object.values(groups).map((group) => group['personInMajority'] ?? NaN);
 const all = { ...overall, personInMajority: Math.min(...inMajority.filter(isFinite)), beatsRandom: share(matches) };
 console.table({ ...groups, all });
-console.log(JSON.stringify({ games: GAMES, ...all, groups }));
+report({ games: GAMES, ...all, groups }, TARGETS);
