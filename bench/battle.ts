@@ -19,14 +19,29 @@ import { BattleTable, MISCONCEPTIONS, type Company, type Misconception } from '.
 import { report, type Targets } from './support/targets.ts';
 
 const TARGETS: Targets = {
-  'groups.*.allSix': { least: 0.9, about: 'People who meet all six moments that teach the rules, for each size of group.' },
-  'groups.*.shortcuts': { least: 0.9, about: 'Sets with a move at which a shortcut, such as “my own time” or “the left button”, is wrong.' },
-  'groups.*.partedInSet': { least: 0.9, about: 'Sets in which a misconception makes armies attack at different times.' },
-  partedInFirst: { least: 0.75, about: 'The same for first battles, if the misconception concerns its holder’s role in them.' },
+  'groups.*.allSix': {
+    least: 0.9,
+    about: 'People who meet all six moments that teach the rules, for each size of group.',
+  },
+  'groups.*.shortcuts': {
+    least: 0.9,
+    about: 'Sets with a move at which a shortcut, such as “my own time” or “the left button”, is wrong.',
+  },
+  'groups.*.partedInSet': {
+    least: 0.9,
+    about: 'Sets in which a misconception makes armies attack at different times.',
+  },
+  partedInFirst: {
+    least: 0.75,
+    about: 'The same for first battles, if the misconception concerns its holder’s role in them.',
+  },
   partedIfCorrect: { most: 0, about: 'The same for correct battles.' },
   'groups.*.inFourMinutes': { least: 0.95, about: 'Correct battles that end within four minutes.' },
   'groups.*.officersWait': { most: 0.7, about: 'The share of the time in which an officer has no move.' },
-  'later.*.bestRule': { most: 0.7, about: 'Later battles that the best rule about the hour or the order of proposals predicts.' },
+  'later.*.bestRule': {
+    most: 0.7,
+    about: 'Later battles that the best rule about the hour or the order of proposals predicts.',
+  },
   'later.*.bestRuleByPlace': { most: 0.7, about: 'The same, with a rule for each place in the set.' },
 };
 

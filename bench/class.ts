@@ -20,10 +20,22 @@ import { temporaryFolders } from './support/temporary-folders.ts';
 import { report, type Targets } from './support/targets.ts';
 
 const TARGETS: Targets = {
-  'atOnce.allInSeconds': { most: 10, about: 'Until everyone has joined. After ten seconds, a student would reload the page.' },
-  'start.seconds': { most: 5, about: 'Until everyone has a battle. An instructor needs about five seconds to say what comes next.' },
-  'discuss.shortlistMs': { most: 5000, about: 'Until every game is marked and the dashboard has the shortlist, for the same reason.' },
-  joinGrowth: { most: 5, about: 'The bytes sent while 400 join gradually, relative to 100. In step with the class, it would be 4.' },
+  'atOnce.allInSeconds': {
+    most: 10,
+    about: 'Until everyone has joined. After ten seconds, a student would reload the page.',
+  },
+  'start.seconds': {
+    most: 5,
+    about: 'Until everyone has a battle. An instructor needs about five seconds to say what comes next.',
+  },
+  'discuss.shortlistMs': {
+    most: 5000,
+    about: 'Until every game is marked and the dashboard has the shortlist, for the same reason.',
+  },
+  joinGrowth: {
+    most: 5,
+    about: 'The bytes sent while 400 join gradually, relative to 100. In step with the class, it would be 4.',
+  },
   drops: { most: 0, about: 'Connections that were lost, also with --busy.' },
   peakMB: { most: 400, about: 'The server’s highest resident memory.' },
 };

@@ -19,9 +19,15 @@ import { ROOT } from '../tools/command.ts';
 import { report, type Targets } from './support/targets.ts';
 
 const TARGETS: Targets = {
-  passSeconds: { most: 30, about: 'The median time of a passing check, so that a student can run it after every change.' },
+  passSeconds: {
+    most: 30,
+    about: 'The median time of a passing check, so that a student can run it after every change.',
+  },
   peakMB: { most: 300, about: 'Resident memory of the checker and all of its processes.' },
-  medianMoves: { most: 12, about: 'The median length of a failure’s trace, counting a calm or a run of like moves as one.' },
+  medianMoves: {
+    most: 12,
+    about: 'The median length of a failure’s trace, counting a calm or a run of like moves as one.',
+  },
 };
 
 const SEEDS = ['1', '2', '3'];

@@ -34,11 +34,18 @@ import { SimulatedHost } from './support/simulated-host.ts';
 import { report, type Targets } from './support/targets.ts';
 
 const TARGETS: Targets = {
-  generalsWait: { most: 0.4, about: 'The share of the time with no useful move. Clearing the vanguard’s stale letters counts as waiting.' },
+  generalsWait: {
+    most: 0.4,
+    about: 'The share of the time with no useful move. Clearing the vanguard’s stale letters counts as waiting.',
+  },
   officersWait: { most: 0.4, about: 'The same for loyal officers.' },
   turncoatWaits: { most: 0.4, about: 'The same for the turncoat.' },
   adopted: { least: 0.3, about: 'The share of proposals that must carry a reported time.' },
-  turncoatWins: { least: 0.25, most: 0.6, about: 'The share of last nights that the turncoat wins, when each player votes once without talking.' },
+  turncoatWins: {
+    least: 0.25,
+    most: 0.6,
+    about: 'The share of last nights that the turncoat wins, when each player votes once without talking.',
+  },
 };
 
 interface Style extends Partial<Strategy> {

@@ -13,7 +13,10 @@ import { temporaryFolders } from './support/temporary-folders.ts';
 import { report, type Targets } from './support/targets.ts';
 
 const TARGETS: Targets = {
-  'cold.painted': { most: 1800, about: 'First paint with an empty cache, in milliseconds: the Web Vitals’ limit for a good one.' },
+  'cold.painted': {
+    most: 1800,
+    about: 'First paint with an empty cache, in milliseconds: the Web Vitals’ limit for a good one.',
+  },
   'cold.inCourse': { most: 2500, about: 'Until the course is ready: their limit for the main content.' },
   'join.kilobytes': { most: 150, about: 'What a link to a class loads before the name field.' },
 };

@@ -29,8 +29,14 @@ import { report, type Targets } from './support/targets.ts';
 
 const TARGETS: Targets = {
   kilobytes: { most: 180, about: 'Compressed script for a direct link to the long game, with workers.' },
-  'drags.*.work': { most: 8, about: 'A frame’s CPU time during a drag, in milliseconds. That leaves half of each frame to the browser.' },
-  workPerBeginning: { most: 1.1, about: 'The same late in the game, relative to its beginning. A frame draws only what is in view.' },
+  'drags.*.work': {
+    most: 8,
+    about: 'A frame’s CPU time during a drag, in milliseconds. That leaves half of each frame to the browser.',
+  },
+  workPerBeginning: {
+    most: 1.1,
+    about: 'The same late in the game, relative to its beginning. A frame draws only what is in view.',
+  },
 };
 
 const ARMIES = 3;

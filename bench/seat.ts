@@ -30,7 +30,11 @@ import { forcedLayouts, tapCosts, threadTime, traceMainThreads } from './support
 import { report, type Targets } from './support/targets.ts';
 
 const TARGETS: Targets = {
-  tapMs: { most: 50, about: 'The slowest tap but one in twenty, in the storm. On a phone a quarter as fast it is 200 ms, the Web Vitals’ limit.' },
+  tapMs: {
+    most: 50,
+    about:
+      'The slowest tap but one in twenty, in the storm. On a phone a quarter as fast it is 200 ms, the Web Vitals’ limit.',
+  },
   battleTapMs: { most: 50, about: 'The same in a battle.' },
   forcedLayouts: { most: 0, about: 'Layouts that a script forced during a tap.' },
 };

@@ -141,7 +141,8 @@ const openByMeetings = await compareOpenings('by meetings', last, first);
 const { refusals } = term.server;
 if (refusals.size > 0) console.table(Object.fromEntries(refusals));
 const races = sum(RACES.map((race) => refusals.get(race) ?? 0));
-report({
+report(
+  {
     students: STUDENTS,
     weeks: WEEKS,
     sections: SECTIONS,
@@ -153,5 +154,7 @@ report({
     dashboardMB: megabytes(sum([...received.values()].map(({ sent }) => sent))),
     dashboardJsonMB: megabytes(sum([...received.values()].map(({ json }) => json))),
     classJsonMB: megabytes(sum(['enterClass', 'class'].map((kind) => received.get(kind)?.json ?? 0))),
-  }, TARGETS);
+  },
+  TARGETS,
+);
 process.exit(full === STUDENTS ? 0 : 1);

@@ -15,10 +15,17 @@ import { Commander, TACTICS, type Tactic } from './support/commander.ts';
 import { report, type Targets } from './support/targets.ts';
 
 const TARGETS: Targets = {
-  best: { least: 0.3, most: 0.5, about: 'The red army’s share of the wins with its best tactic. Five seconds on a deadline can move it by 0.2.' },
+  best: {
+    least: 0.3,
+    most: 0.5,
+    about: 'The red army’s share of the wins with its best tactic. Five seconds on a deadline can move it by 0.2.',
+  },
   random: { most: 0.15, about: 'The same with random moves.' },
   parted: { most: 0, about: 'Games in which armies attack at different times.' },
-  personInMajority: { least: 0.85, about: 'Officers’ majorities that include a person’s reply, in the group where that is rarest.' },
+  personInMajority: {
+    least: 0.85,
+    about: 'Officers’ majorities that include a person’s reply, in the group where that is rarest.',
+  },
   beatsRandom: { least: 0.8, about: 'Matches in which a good commander finishes above a given random one.' },
 };
 

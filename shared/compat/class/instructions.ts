@@ -17,7 +17,17 @@ import { placesIn } from '../../class/state/seating.ts';
 import { shownSteps } from '../../class/state/shown-agenda.ts';
 import { gameKindIn, traitsOf } from '../../class/steps/traits.ts';
 import { MARCH_SINCE, OLDEST_WIRE_VERSION } from '../../wire/wire.ts';
-import { CLASS_BATTLES_SINCE, COUNTING_SINCE, DISCUSSION_FIELDS_SINCE, EARLIER_ACTIVITIES_SINCE, MASTERY_SINCE, MEETING_LIST_SINCE, NEXT_PUZZLES_SINCE, ONE_ROTATION_SINCE, RECORDS_SINCE } from '../wire/versions.ts';
+import {
+  CLASS_BATTLES_SINCE,
+  COUNTING_SINCE,
+  DISCUSSION_FIELDS_SINCE,
+  EARLIER_ACTIVITIES_SINCE,
+  MASTERY_SINCE,
+  MEETING_LIST_SINCE,
+  NEXT_PUZZLES_SINCE,
+  ONE_ROTATION_SINCE,
+  RECORDS_SINCE,
+} from '../wire/versions.ts';
 import type { PolledGames } from '../poll/model.ts';
 import { activePoll, startPoll, showPollResults, endPoll } from '../poll/poll.ts';
 import { oldRotation } from '../rounds/rotation.ts';

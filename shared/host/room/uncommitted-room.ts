@@ -8,7 +8,12 @@ import { Dice } from '../../engine/game/dice.ts';
 import type { GameHeader } from '../../engine/game/header.ts';
 import type { Seat } from '../../engine/game/seats.ts';
 import { playHistoryOf } from '../../engine/room/battle-seating.ts';
-import { needsLossless, settingsInEffect, dependsOnClients, olderClientsIn } from '../../engine/room/client-versions.ts';
+import {
+  needsLossless,
+  settingsInEffect,
+  dependsOnClients,
+  olderClientsIn,
+} from '../../engine/room/client-versions.ts';
 import { slowedForRed } from '../../engine/room/battle.ts';
 import { nightOf } from '../../engine/room/campaign.ts';
 import { redCommanderIn } from '../../engine/room/finished-nights.ts';
@@ -153,7 +158,8 @@ export class UncommittedRoom {
       const version = versionOf(member) ?? noted[member] ?? WIRE_VERSION;
       return version < WIRE_VERSION ? [[member, version] as const] : [];
     });
-    const isSame = older.length === Object.keys(noted).length && older.every(([member, version]) => noted[member] === version);
+    const isSame =
+      older.length === Object.keys(noted).length && older.every(([member, version]) => noted[member] === version);
     if (isSame) return;
     this.add([{ type: 'older-clients', versions: Object.fromEntries(older) }], null);
     this.#game?.hosted.setLossless?.(needsLossless(this.state));

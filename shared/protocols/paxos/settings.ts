@@ -12,7 +12,8 @@ export const SETTINGS = {
   letters: { is: ['announcements'], since: 1 },
   /** The time that each officer wishes for, army 1 first. */
   wishes: {
-    is: { each: TIME_PATTERN, least: 1, most: MAX_ARMIES }, since: 1,
+    is: { each: TIME_PATTERN, least: 1, most: MAX_ARMIES },
+    since: 1,
     default: ['06:00', '07:00', '08:00', '09:00', '10:00', '11:00', '12:00', '13:00', '14:00'],
   },
 } as const satisfies SettingTable;

@@ -34,11 +34,7 @@ describe.each(names)('the setting %s', (name) => {
     const section = textOf('docs/reference/protocol.md').split('\n## Settings\n')[1]?.split('\n## ')[0];
     expect(section).toMatch(new RegExp(`["\`]${name}["\`]`));
     const fields = textOf('docs/reference/lesson-files.md').split('\n## Fields\n')[1]?.split('\n## ')[0];
-    if (
-      !['lesson', 'mission', 'campaign', 'battle', 'story', ...Object.keys(CUNNING_SETTINGS)].includes(
-        name,
-      )
-    )
+    if (!['lesson', 'mission', 'campaign', 'battle', 'story', ...Object.keys(CUNNING_SETTINGS)].includes(name))
       expect(fields).toMatch(new RegExp(`^\\|.*\`${name}\`.*\\|`, 'm'));
   });
 });
