@@ -43,7 +43,7 @@
 
   function roundAt(at: number): number | null {
     const event = index.events.find((one) => one.seq === at);
-    return event ? roundIn(event) : null;
+    return event?.type === 'sent' || event?.type === 'answered' ? roundIn(event) : null;
   }
 
   /** Where a cell leads: to its mistake if it shows one, or else to the move that filled it. */

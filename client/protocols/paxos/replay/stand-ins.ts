@@ -1,6 +1,6 @@
 import type { Setting } from '../../../../shared/engine/game/header.ts';
 import { seatsOf, type Seat } from '../../../../shared/engine/game/seats.ts';
-import { lastVanguardSeq, readFortNote } from '../../../../shared/protocols/paxos/march/fort-game.ts';
+import { readFortNote } from '../../../../shared/protocols/paxos/march/fort-game.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { SeenEvents } from '../../../replay/viewer/replay-part.ts';
 import words from '../words/words.ts';
@@ -11,7 +11,7 @@ import words from '../words/words.ts';
  */
 export function standIns(header: Setting, { log, events, find }: SeenEvents, seq: number): ReadonlyMap<Seat, string> {
   if (readFortNote(header) === null) return new Map();
-  const handover = lastVanguardSeq(events);
+  const handover = words.vanguard?.end(events) ?? 0;
   const read = (log === null ? [] : events)
     .filter((event) => event.seq <= seq)
     .map((event) => find(event.type === 'delivered' ? event.letter : event.type === 'answered' ? event.re : ''));
