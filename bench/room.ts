@@ -15,9 +15,18 @@ import { temporaryFolders } from './support/temporary-folders.ts';
 import { report, type Targets } from './support/targets.ts';
 
 const TARGETS: Targets = {
-  oneInFlightPerSocketIo: { least: 1, about: 'Throughput with one request in flight, as in real play, relative to a bare Socket.IO relay.' },
-  perSocketIo: { least: 0.77, about: 'The same with 16 in flight, which must not fall below that of release 0.9.0.' },
-  memoryKiB: { most: 25, about: 'Memory for an idle connection with its game, so that the default limit of 10,000 fits in 256 MiB.' },
+  oneInFlightPerSocketIo: {
+    least: 1,
+    about: 'Throughput with one request in flight, as in real play, relative to a bare Socket.IO relay.',
+  },
+  perSocketIo: {
+    least: 0.9,
+    about: 'The same with 16 in flight. It must not fall below that of release 0.9.0, which is about this on an EPYC.',
+  },
+  memoryKiB: {
+    most: 25,
+    about: 'Memory for an idle connection with its game, so that the default limit of 10,000 fits in 256 MiB.',
+  },
   growth: { most: 0.1, about: 'How a letter’s CPU time grows over a game of 10,000 letters.' },
 };
 
@@ -89,7 +98,8 @@ console.log(`At ${STEADY.rate} letters a second`);
 console.table(atRate);
 console.table(spread);
 console.table(costs);
-report({
+report(
+  {
     bench: 'room',
     quick,
     pinned: serverCore !== null,
@@ -99,5 +109,7 @@ report({
     best,
     oneInFlight,
     atRate,
-  }, TARGETS);
+  },
+  TARGETS,
+);
 process.exit(0);
