@@ -3,12 +3,19 @@ import type { Member } from './events.ts';
 import { CUNNING_SETTINGS, NEEDED_VERSIONS, type RoomSettings } from './settings.ts';
 import { programSeats, seatOf, seatOrRedOf, type RoomState } from './state.ts';
 
+/** The first wire version in which games against a friend are the turns of a match. */
+export const MATCHES_SINCE = 12;
+
 /** The wire version of each member who has an older client. */
-export function olderClientsIn({ versions, older = [], setsOnly = [] }: RoomState): Readonly<Record<Member, number>> {
-  if (versions !== undefined) return versions;
+export function olderClientsIn(room: RoomState): Readonly<Record<Member, number>> {
+  if (room.versions !== undefined) return room.versions;
+  const at = (version: number, members: readonly Member[] = []) => members.map((member) => [member, version] as const);
   const { since } = CUNNING_SETTINGS.sets;
-  const listed = [...setsOnly.map((member) => [member, since]), ...older.map((member) => [member, since - 1])];
-  return Object.fromEntries(listed) as Record<Member, number>;
+  return Object.fromEntries([
+    ...at(MATCHES_SINCE - 1, room.noMatches),
+    ...at(since, room.setsOnly),
+    ...at(since - 1, room.older),
+  ]);
 }
 
 /** The members whose clients are older than this wire version. */

@@ -73,9 +73,14 @@ export type RoomEvent =
     }
   /** `token` is the SHA-256 of the token that the member's browser holds. The first member to join is the host. */
   | { readonly type: 'joined'; readonly member: Member; readonly token: string }
-  /** The wire version of each member who has an older client. Logs before version 10 have the two lists instead. */
+  /** The wire version of each member who has an older client. Earlier logs have the lists of `RoomState` instead. */
   | { readonly type: 'older-clients'; readonly versions: Readonly<Record<Member, number>> }
-  | { readonly type: 'older-clients'; readonly members: readonly Member[]; readonly setsOnly?: readonly Member[] }
+  | {
+      readonly type: 'older-clients';
+      readonly members: readonly Member[];
+      readonly setsOnly?: readonly Member[];
+      readonly noMatches?: readonly Member[];
+    }
   | { readonly type: 'took-over'; readonly member: Member }
   /** The member's token is replaced. The old token stops working. */
   | { readonly type: 'rekeyed'; readonly member: Member; readonly token: string }

@@ -108,9 +108,10 @@ export interface RoomState {
   readonly sets?: Sets;
   /** The wire version of each member who has an older client. Read it with `olderClientsIn`. */
   readonly versions?: Readonly<Record<Member, number>>;
-  /** What logs before version 10 have instead: the members whose clients don't know sets, and those that know nothing newer. */
+  /** Earlier logs instead list the members whose clients lack sets, know nothing newer than sets, or lack only matches. */
   readonly older?: readonly Member[];
   readonly setsOnly?: readonly Member[];
+  readonly noMatches?: readonly Member[];
   /** The room's best campaign run, which outlasts `nights`. Absent until the room has finished a campaign. */
   readonly best?: BestRun | undefined;
   /** What `best` was before the last night, in case that night is replaced. */
@@ -308,7 +309,12 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
       };
     case 'older-clients':
       if ('versions' in event) return { ...room, versions: event.versions };
-      return { ...room, older: event.members, ...(event.setsOnly && { setsOnly: event.setsOnly }) };
+      return {
+        ...room,
+        older: event.members,
+        ...(event.setsOnly && { setsOnly: event.setsOnly }),
+        ...(event.noMatches && { noMatches: event.noMatches }),
+      };
     case 'resized': {
       const settings = { ...room.settings, armies: event.armies };
       return { ...room, settings, chairs: chairsFor(protocols, settings, room.chairs) };

@@ -7,7 +7,7 @@ import type { GameHeader, RedLimits } from '../game/header.ts';
 import type { Outline } from '../game/outline.ts';
 import { acceptorsOf, armyOf, isAcceptor, isProposer, proposersOf, type Seat } from '../game/seats.ts';
 import { otherRole } from './battle-seating.ts';
-import { settingsInEffect, clientsBefore } from './client-versions.ts';
+import { clientsBefore, MATCHES_SINCE, settingsInEffect } from './client-versions.ts';
 import type { Member, RoomEvent } from './events.ts';
 import { runningMatch, stillToCommand } from './match.ts';
 import { rotationRing } from './rotation.ts';
@@ -59,9 +59,6 @@ export function versusRules(
     ...(isMatch && { match: true, pace: people.some(isAcceptor) ? TURN_PACE.withGeneral : TURN_PACE.alone }),
   };
 }
-
-/** The first wire version in which games against a friend are the turns of a match. */
-const MATCHES_SINCE = 12;
 
 /** Whether the room's games against a friend are the turns of a match. */
 export function playsMatches(room: RoomState): boolean {

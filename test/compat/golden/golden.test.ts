@@ -23,7 +23,7 @@ import { withEvent } from '../../support/class-state.ts';
 import { unionMembers } from '../../support/union-members.ts';
 import { parseLesson } from '../../../shared/compat/lessons/files.ts';
 
-const ROOMS = ['room', 'attempt', 'campaign', 'mission', 'aided', 'series', 'match'];
+const ROOMS = ['room', 'attempt', 'campaign', 'mission', 'aided', 'series', 'match', 'versions'];
 const EARLY_CLASSES = ['class', 'term'];
 const CLASSES = ['prepared', 'battles'];
 const GAMES = ['session', 'scene'];

@@ -15,7 +15,7 @@ import { withEvent } from '../../support/class-state.ts';
  * covers. Never edit a row. Raise `SNAPSHOT_VERSION` and add one.
  */
 const DIGESTS = {
-  7: { lines: [73, 24, 64, 31], digest: 'DIGEST' },
+  7: { lines: [73, 24, 64, 31], digest: '1c23aec4a9faf482' },
 };
 
 const LOGS = ['class', 'term', 'prepared', 'battles'];
