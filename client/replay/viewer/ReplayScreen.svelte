@@ -111,8 +111,10 @@
   const cast = useCast();
   const wide = new MediaQuery('(min-width: 62rem)');
   const roomy = new MediaQuery(SIDE_BY_SIDE_QUERY);
-  const small = new MediaQuery('(max-width: 36rem), (max-height: 52rem)');
-  const sideways = new MediaQuery('(min-width: 36.01rem) and (max-height: 500px)');
+  const narrow = new MediaQuery('(max-width: 36rem)');
+  const low = new MediaQuery('(max-height: 500px)');
+  /** Too short for the board above a tab. */
+  const short = new MediaQuery('(max-height: 52rem)');
   const printed = new MediaQuery('print');
   const isTabbed = $derived(!wide.current && !printed.current);
 
@@ -138,12 +140,13 @@
   let commentary = $state<{ run: (act: () => unknown) => Promise<void> }>();
 
   /** A small screen has no room for the board above a tab, so it shows only the table of rounds, if the game has one. */
-  const isSmall = $derived(isTabbed && small.current);
+  const isSmall = $derived(isTabbed && (narrow.current || short.current));
   const isTable = $derived(isSmall && !!replay?.Table && !game.isPlain(cast));
+  const isSideways = $derived(low.current && !narrow.current);
   const keepsPicture = $derived(!isSmall || isTable);
   const views = $derived.by((): readonly View[] => {
     // On a phone that is held sideways, a player's desk would leave their table no room.
-    if (whole === null) return !isSmall || (isTable && sideways.current) ? ['moves'] : ['board', 'moves'];
+    if (whole === null) return !isSmall || (isTable && isSideways) ? ['moves'] : ['board', 'moves'];
     const asks = analyser !== undefined || (!led && game.side === null && !!game.account?.mistakes.length);
     const all = [!keepsPicture && 'board', 'moves', asks && 'questions', isTable && 'letters', 'diagram'] as const;
     return all.filter((one) => one !== false);
