@@ -28,7 +28,10 @@ export default defineConfig(
     languageOptions: {
       globals: globals.browser,
       parserOptions: {
-        ...{ parser: ts.parser, svelteConfig, projectService: true, tsconfigRootDir: import.meta.dirname },
+        parser: ts.parser,
+        svelteConfig,
+        projectService: true,
+        tsconfigRootDir: import.meta.dirname,
         extraFileExtensions: ['.svelte'],
       },
     },

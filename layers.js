@@ -21,15 +21,25 @@ export const LAYERS = {
 
 /** Only these reach into `protocols/` from outside. Everything else is handed a protocol as an argument. */
 export const ENTRY_POINTS = [
-  ...['client/main.ts', 'client/pages/first-screen.ts', 'client/pages/pages.ts'],
-  ...['server/main.ts', 'server/commands/judge.ts', 'server/commands/site.ts', 'server/judge/judge-thread.ts'],
+  'client/main.ts',
+  'client/pages/first-screen.ts',
+  'client/pages/pages.ts',
+  'server/main.ts',
+  'server/commands/judge.ts',
+  'server/commands/site.ts',
+  'server/judge/judge-thread.ts',
   'server/commands/recover.ts',
   // Workers bundle only the parts that they need.
-  ...['client/platform/net/solo/solo-host.worker.ts', 'client/replay/judge/judge.worker.ts'],
+  'client/platform/net/solo/solo-host.worker.ts',
+  'client/replay/judge/judge.worker.ts',
   // These show pages and terms that only one protocol has.
-  ...['client/pages/CoursePage.svelte', 'client/pages/GlossaryPage.svelte', 'client/pages/LabReplayPage.svelte'],
+  'client/pages/CoursePage.svelte',
+  'client/pages/GlossaryPage.svelte',
+  'client/pages/LabReplayPage.svelte',
   // A program that plays in a live room speaks Paxos.
-  ...['server/commands/play.ts', 'server/programs/commentary.ts', 'server/programs/live-play.ts'],
+  'server/commands/play.ts',
+  'server/programs/commentary.ts',
+  'server/programs/live-play.ts',
   'server/programs/room-connection.ts',
 ];
 
@@ -39,7 +49,9 @@ export const LAB_USERS = ['server/commands/', 'server/programs/', 'server/system
 /** `compat` depends on today's code. Only these depend on `compat`, whatever their layer. */
 export const COMPAT_USERS = [
   // They plug it in.
-  ...['server/main.ts', 'shared/protocols/registry.ts', 'client/platform/net/solo/solo-host.worker.ts'],
+  'server/main.ts',
+  'shared/protocols/registry.ts',
+  'client/platform/net/solo/solo-host.worker.ts',
   ...['index.ts', 'march/index.ts', 'march/live.ts'].map((file) => `client/protocols/paxos/${file}`),
   'server/commands/recover.ts',
   // They show a version-1 lesson, or a night of the march's first edition.
@@ -53,5 +65,6 @@ export const COMPAT_USERS = [
     .concat(['lessons/edit/LessonEditor.svelte', 'lessons/edit/lesson-intake.svelte.ts'])
     .map((file) => `client/protocols/paxos/${file}`),
   // They export the single grade and the progress sheets.
-  ...['client/class/dashboard/gradebook/column-details.ts', 'client/pages/InDashboard.svelte'],
+  'client/class/dashboard/gradebook/column-details.ts',
+  'client/pages/InDashboard.svelte',
 ];

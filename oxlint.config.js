@@ -36,15 +36,17 @@ export default defineConfig({
   options: { typeAware: true, reportUnusedDisableDirectives: 'error' },
   // What is in public/ and site/ goes to the browser as it is, and the starters to students: plain scripts that no build and no type check sees.
   ignorePatterns: [
-    ...[
-      'client/public/',
-      'client/platform/site/',
-      'examples/starters/',
-      'client/platform/i18n/generated/',
-      'dist/',
-      'test/tools/bad/',
-    ],
-    ...['test-results/', 'playwright-report/', 'coverage/', '**/*.svelte', '**/*.svelte.ts'],
+    'client/public/',
+    'client/platform/site/',
+    'examples/starters/',
+    'client/platform/i18n/generated/',
+    'dist/',
+    'test/tools/bad/',
+    'test-results/',
+    'playwright-report/',
+    'coverage/',
+    '**/*.svelte',
+    '**/*.svelte.ts',
   ],
   rules: named(RULES),
   overrides: [

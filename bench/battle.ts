@@ -74,19 +74,24 @@ async function trialOf(size: number, number: number) {
     ...(patience !== undefined && { patience: patience * 1000 }),
   };
   // Half of the misconceptions are about the role that their holder takes in the second battle.
-  const [culprit, isAtOnce] = [dice.pick(seats), number % 4 < 2];
+  const culprit = dice.pick(seats);
+  const isAtOnce = number % 4 < 2;
   const belief = dice.pick<Misconception>(MISCONCEPTIONS[isAcceptor(culprit) === isAtOnce ? 'general' : 'officer']);
   const mistaken = await play({ ...company, mistaken: { [culprit]: belief } }, 1);
   const exposed = mistaken
     .filter((_, i) => (i % 2 === 0) === isAtOnce)
     .map((one) => ({ trick: one.header.ambush?.trick, isParted: isParted(one) }));
   // Three officers can't all have their own time chosen in the two battles that one set gives them.
-  const [teaching, later] = [size > 4 ? 2 : 1, number % 8 < 2 ? LATER_SETS : 0];
+  const teaching = size > 4 ? 2 : 1;
+  const later = number % 8 < 2 ? LATER_SETS : 0;
   const all = (await play(company, teaching + later)).map((battle) => {
     const game = gameIn(battle);
     const people = battle.people.map(({ seat, busy }) => ({
-      ...{ seat, feats: featsOf(game, seat), refuted: refutedFor(game, seat) },
-      ...{ waits: 1 - busy / 1000 / secondsOf(battle), silence: longestSilence(battle, seat) },
+      seat,
+      feats: featsOf(game, seat),
+      refuted: refutedFor(game, seat),
+      waits: 1 - busy / 1000 / secondsOf(battle),
+      silence: longestSilence(battle, seat),
     }));
     return {
       trick: battle.header.ambush?.trick,
@@ -117,7 +122,8 @@ const quantile = (values: readonly number[], q: number): number =>
   Math.round(values.toSorted((a, b) => a - b)[Math.ceil(q * values.length) - 1] ?? NaN);
 
 function ofBattles(battles: Trial['correct']): Figures {
-  const [people, lengths] = [battles.flatMap((one) => one.people), battles.map(({ seconds }) => seconds)];
+  const people = battles.flatMap((one) => one.people);
+  const lengths = battles.map(({ seconds }) => seconds);
   return {
     partedIfCorrect: mean(battles.map((one) => one.isParted)),
     unchosen: mean(battles.map((one) => one.isUnchosen)),
@@ -144,7 +150,9 @@ function ofLaterSets(battles: Trial['drawn']): Figures {
     firstWins: mean(battles.map(({ predictions }) => predictions['first'] ?? 0)),
     bestRule: bestFor(battles),
     bestRuleByPlace: mean(byPlace),
-    ...{ partedIfCorrect, medianS, inFourMinutes },
+    partedIfCorrect,
+    medianS,
+    inFourMinutes,
   };
 }
 

@@ -77,7 +77,8 @@ const shareOf = (nights: readonly Night[], won: boolean): number =>
   rounded(nights.filter((night) => night.won === won).length / nights.length, 2);
 
 function figuresOf(nights: readonly Night[]): Record<string, number> {
-  const [red, calm] = [nights.filter(({ hasRed }) => hasRed), nights.filter(({ hasRed }) => !hasRed)];
+  const red = nights.filter(({ hasRed }) => hasRed);
+  const calm = nights.filter(({ hasRed }) => !hasRed);
   return {
     ...(calm.length > 0 && { agreed: shareOf(calm, true) }),
     nightSeconds: rounded(median(nights.map(({ seconds }) => seconds))),

@@ -48,7 +48,8 @@ const { values } = parseArgs({
     beside: { type: 'string' },
   },
 });
-const [STUDENTS, SECONDS] = [Number(values.students ?? LIMITS.students), Number(values.seconds)];
+const STUDENTS = Number(values.students ?? LIMITS.students);
+const SECONDS = Number(values.seconds);
 const SMALL_CLASS = 40;
 const BUSY_PROCESSES = 5;
 /** In a gradual join, this many students arrive in a second. */

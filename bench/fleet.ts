@@ -18,7 +18,8 @@ import { cpuOf, ServerProcess } from './support/server-process.ts';
 import { mediansOf, ratioOf, speedsOf, steadyP99, type Speed } from './support/speed.ts';
 import { temporaryFolders } from './support/temporary-folders.ts';
 
-const [FILE, POSTGRES] = ['a file', 'PostgreSQL'];
+const FILE = 'a file';
+const POSTGRES = 'PostgreSQL';
 
 /** The minimum throughput on PostgreSQL, as a fraction of the throughput on a file. */
 const LEAST_RATIO = 0.7;
@@ -87,7 +88,8 @@ function databaseCpu(): number {
 }
 
 function figuresOf({ fullSpeed, atRate }: Speed): object {
-  const [{ perSecond, cpuPerLetter }, { p50, p99 }] = [mediansOf(fullSpeed), mediansOf(atRate)];
+  const { perSecond, cpuPerLetter } = mediansOf(fullSpeed);
+  const { p50, p99 } = mediansOf(atRate);
   return { perSecond, cpuPerLetter, p50At3000: p50, p99At3000: p99 };
 }
 

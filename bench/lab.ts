@@ -57,7 +57,8 @@ function readProcess(pid: string): Process | [] {
       .replace(/\(.*\)/s, 'name')
       .split(' ');
     const field = (number: number): number => Number(stat[number - 1]);
-    const [own, ended] = [TICK * (field(14) + field(15)), TICK * (field(16) + field(17))];
+    const own = TICK * (field(14) + field(15));
+    const ended = TICK * (field(16) + field(17));
     return { pid: Number(pid), parent: field(4), bytes: 1024 * Number(kilobytes), own, ended };
   } catch {
     // It has just ended.
@@ -84,7 +85,8 @@ async function passingCheck(seed: string): Promise<{ seconds: number; programSec
     cwd: tmpdir(),
     stdio: ['ignore', process.stderr, process.stderr],
   });
-  let [bytes, programSeconds] = [0, 0];
+  let bytes = 0;
+  let programSeconds = 0;
   const sampler = setInterval(() => {
     const family = familyOf(child.pid);
     bytes = Math.max(bytes, sum(family.map((one) => one.bytes)));

@@ -54,7 +54,10 @@ const rows = [500, 5000, 30_000].map((length) => {
   const { letters, detail } = pictureOf(state, whole, WORDS);
   const folding = milliseconds(() => void fold());
   return {
-    ...{ events: seen.length, letters: letters.length, detail, folding },
+    events: seen.length,
+    letters: letters.length,
+    detail,
+    folding,
     whole: milliseconds(() => void pictureOf(state, whole, WORDS)),
     minute: milliseconds(() => void pictureOf(state, minute, WORDS)),
     // The whole game at the usual scale, as in an exported file.

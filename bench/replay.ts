@@ -79,7 +79,8 @@ function longRecord(): string {
   for (let n = 1; events.length < EVENTS; n += 1) {
     const from = proposerOf(((n - 1) % ARMIES) + 1);
     for (const to of acceptorsOf(ARMIES)) {
-      const [re, id] = [`${to}-${n}`, `${to}-${n}-reply`];
+      const re = `${to}-${n}`;
+      const id = `${to}-${n}-reply`;
       add({ type: 'sent', letter: { id: re, from, to, kind: 'prepare', n } });
       add({ type: 'delivered', letter: re });
       const reply = { id, from: to, to: from, re, kind: 'promise', n, accepted: null };
@@ -205,7 +206,9 @@ async function list(count: number): Promise<object> {
 const opened = await openings(await store('long.jsonl', longRecord()), board);
 console.table({ opened });
 
-const [beginning, middle, end] = [await drag(PARTS.beginning), await drag(PARTS.middle), await drag(PARTS.end)];
+const beginning = await drag(PARTS.beginning);
+const middle = await drag(PARTS.middle);
+const end = await drag(PARTS.end);
 const drags = { beginning: rounded(beginning), middle: rounded(middle), end: rounded(end) };
 const workPerBeginning = Number((Math.max(middle.work, end.work) / beginning.work).toFixed(2));
 console.table(drags);

@@ -167,7 +167,8 @@ async function play(game: Game, seat: Seat, bare: Page): Promise<Figures> {
   await page.close();
   const taps = tapCosts(own).toSorted((a, b) => a - b);
   if (taps.length === 0) throw new Error(`No tap reached a control of seat ${seat}.`);
-  const [medianMs, bareMs] = [spreadOf(taps).median, spreadOf(tapCosts(baseline)).median];
+  const medianMs = spreadOf(taps).median;
+  const bareMs = spreadOf(tapCosts(baseline)).median;
   return {
     taps: taps.length,
     medianMs,

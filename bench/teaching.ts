@@ -73,9 +73,24 @@ const SEEDS = Number(process.argv[2] ?? 4);
 const HABITS: readonly Behaviour[] = [
   ...CONCEPTS,
   ...CONCEPTS,
-  ...(['correct', 'correct', 'correct', 'correct', 'correct', 'idle'] as const),
-  ...(['guesser', 'guesser', 'cannot-tell', 'cannot-tell', 'help-only', 'help-only'] as const),
-  ...(['slips', 'slips', 'slips', 'slips', 'slips', 'leaves'] as const),
+  'correct',
+  'correct',
+  'correct',
+  'correct',
+  'correct',
+  'idle',
+  'guesser',
+  'guesser',
+  'cannot-tell',
+  'cannot-tell',
+  'help-only',
+  'help-only',
+  'slips',
+  'slips',
+  'slips',
+  'slips',
+  'slips',
+  'leaves',
 ];
 
 const mean = (numbers: readonly number[]): number => numbers.reduce((sum, one) => sum + one, 0) / numbers.length;
@@ -148,7 +163,8 @@ function practiceFigures() {
   return [CONCEPTS.slice(1, 2), CONCEPTS.slice(0, 5), CONCEPTS].map((concepts) => {
     const all = (way: 'guesses' | 'learns') =>
       Array.from({ length: 25 * SEEDS }, (_, i) => practise(way, concepts, `${way} ${i}`));
-    const [guessers, learners] = [all('guesses'), all('learns')];
+    const guessers = all('guesses');
+    const learners = all('learns');
     return {
       concepts: concepts.length,
       guessing: rounded(mean(guessers.map(({ mark }) => mark)), 0),

@@ -62,10 +62,12 @@ async function teachWeeks(students: number, weeks: number, sections = 1) {
     await term.doHomework();
     await term.nextWeek();
     if (atEnd !== null) frozen.push({ atEnd, prepared: await term.freeze() });
-    const [size, seconds] = [megabytes(await term.logSize()), Math.round((performance.now() - began) / 1000)];
+    const size = megabytes(await term.logSize());
+    const seconds = Math.round((performance.now() - began) / 1000);
     console.log(`${students} students, week ${week}: the log has ${size} MB (simulated in ${seconds} s)`);
   }
-  const [first, last] = [frozen[0], frozen.at(-1)];
+  const first = frozen[0];
+  const last = frozen.at(-1);
   if (first === undefined || last === undefined) throw new Error('A term has at least one week.');
   return { term, first, last };
 }
@@ -74,7 +76,8 @@ async function teachWeeks(students: number, weeks: number, sections = 1) {
 async function compareOpenings(title: string, large: Week, small: Week): Promise<number> {
   const rows: Record<string, { largerMs: number; smallerMs: number; ratio: number }> = {};
   for (const when of ['atEnd', 'prepared'] as const) {
-    let [larger, smaller] = [Infinity, Infinity];
+    let larger = Infinity;
+    let smaller = Infinity;
     for (let i = 0; i < OPENINGS; i += 1) {
       larger = Math.min(larger, await large[when].timeOpening());
       smaller = Math.min(smaller, await small[when].timeOpening());

@@ -71,7 +71,10 @@ function take(log: Log): void {
     waiting = [];
   }
   // Something was missed: enter again with what is there.
-  if (log.from !== have) return void enter();
+  if (log.from !== have) {
+    enter();
+    return;
+  }
   have += log.events.length;
   let question: number | null = null;
   for (const event of log.events) {

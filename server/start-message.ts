@@ -38,7 +38,8 @@ function whereGamesAre({ data, database }: Config): string {
 /** Each character is two modules high. The colours are set, because cameras need dark on light in any terminal. */
 function qrCode(text: string): readonly string[] {
   const { data } = encode(text, { border: 2 });
-  const [blackOnWhite, reset] = ['\u001B[38;5;16;48;5;231m', '\u001B[0m'];
+  const blackOnWhite = '\u001B[38;5;16;48;5;231m';
+  const reset = '\u001B[0m';
   return data.flatMap((top, y) => {
     if (y % 2 === 1) return [];
     const blocks = top.map((isDark, x) => ' ▀▄█'[Number(isDark) + 2 * Number(data[y + 1]?.[x] ?? false)]);

@@ -44,7 +44,9 @@ const SHORTCUTS: readonly { readonly files: readonly string[]; readonly moves: R
   },
   {
     files: [
-      ...['pages/ReplayPage.svelte', 'protocols/paxos/viewer.ts', 'protocols/paxos/march/viewer.ts'],
+      'pages/ReplayPage.svelte',
+      'protocols/paxos/viewer.ts',
+      'protocols/paxos/march/viewer.ts',
       // A replay loads this to find its questions.
       'protocols/paxos/replay/what-if/analyser.ts',
     ],

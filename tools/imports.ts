@@ -33,7 +33,8 @@ function intoCompat([from, to]: Import): string | undefined {
 
 /** A file that lies directly in a layered folder, such as `client/protocol.ts`, joins its layers and belongs to none. */
 function againstLayers([from, to]: Import): string | undefined {
-  const [own, other] = [path.dirname(from).split('/'), path.dirname(to).split('/')];
+  const own = path.dirname(from).split('/');
+  const other = path.dirname(to).split('/');
   const depth = own.findIndex((name, i) => name !== other[i]);
   const names = [own[depth], other[depth]];
   const order = (LAYERS as Record<string, string>)[own.slice(0, depth).join('/') || '.'];

@@ -32,7 +32,10 @@ export async function buildForNode(entry: string, folder: string): Promise<strin
     // Bundle the libraries, because the output folder has none.
     ssr: { noExternal: true },
     build: {
-      ...{ ssr: entry, outDir: folder, copyPublicDir: false, ssrEmitAssets: true },
+      ssr: entry,
+      outDir: folder,
+      copyPublicDir: false,
+      ssrEmitAssets: true,
       // Emit one file, so that importing it again reloads all of its modules.
       rolldownOptions: { output: { codeSplitting: false, entryFileNames: 'page.js', assetFileNames: 'page[extname]' } },
     },

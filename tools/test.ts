@@ -66,7 +66,8 @@ async function resultsOf(run: Run, runners: readonly Runner[]): Promise<readonly
 export async function runTests(run: Run, isStrict: boolean): Promise<readonly TestResult[]> {
   const { files, tag } = run;
   installWithApt(missingFor(files).filter((program) => isStrict || program === 'Chromium'));
-  const [inBrowser, inNode] = [files.filter(isBrowserTest), files.filter((file) => !isBrowserTest(file))];
+  const inBrowser = files.filter(isBrowserTest);
+  const inNode = files.filter((file) => !isBrowserTest(file));
   const options = [...(tag === undefined ? [] : [`--grep=${tag}`]), ...(run.name === 'quick' ? ['--workers=2'] : [])];
   const results = await resultsOf(run, [
     ...(inNode.length > 0 ? [vitest(run, inNode)] : []),

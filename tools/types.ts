@@ -10,7 +10,11 @@ export const TSC: readonly Step[] = [tsc('.'), tsc('shared')];
 /** svelte-check also uses the native compiler, through an API that it still calls experimental. */
 export const SVELTE_CHECK: Step = packageStep('svelte-check', 'svelte-check/bin/svelte-check', [
   '--tsgo-experimental-api',
-  ...['--tsconfig', 'client/tsconfig.json', '--fail-on-warnings', '--output', 'human'],
+  '--tsconfig',
+  'client/tsconfig.json',
+  '--fail-on-warnings',
+  '--output',
+  'human',
 ]);
 
 if (import.meta.filename === process.argv[1]) {

@@ -75,7 +75,9 @@ export const followsUnchosen = ({ ballots, verdict }: IndexedGame): boolean =>
 /** The longest time, in seconds, from a move or a letter of this seat to the next letter that reaches it, or to the end. */
 export function longestSilence(battle: PlayedBattle, seat: Seat): number {
   const letters = lettersIn(battle);
-  let [last, longest, open] = [0, 0, 0];
+  let last = 0;
+  let longest = 0;
+  let open = 0;
   for (const event of battle.events) {
     const letter = event.type === 'delivered' ? letters.get(event.letter) : undefined;
     const isNews = letter?.to === seat || event.type === 'ended';

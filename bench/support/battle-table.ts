@@ -77,7 +77,8 @@ function generalMove(
   { dawdling = 0 }: Company,
   belief?: Misconception,
 ): PlayerCommand | null {
-  const [move, [letter]] = [generalBot(view), unansweredRequests(view)];
+  const move = generalBot(view);
+  const [letter] = unansweredRequests(view);
   if (move?.type !== 'answer') return move;
   if (dawdling > 0 && now - Math.max(view.lastSentAt, view.received.get(move.re)?.firstAt ?? 0) < dawdling) return null;
   if (belief === 'accepts-all' && letter?.kind === 'accept') {
@@ -150,7 +151,9 @@ export class BattleTable {
   room: Room;
 
   private constructor(world: SimulatedHost, room: Room, friends: readonly Friend[]) {
-    [this.world, this.room, this.friends] = [world, room, friends];
+    this.world = world;
+    this.room = room;
+    this.friends = friends;
   }
 
   /** A room with the cunning red army, and with help off unless `settings` say otherwise. */

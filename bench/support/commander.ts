@@ -37,7 +37,10 @@ export class Commander {
   #freeAt = 0;
 
   constructor(tactic: Tactic, armies: number, { clock, dice }: { readonly clock: Clock; readonly dice: Dice }) {
-    [this.#tactic, this.#armies, this.#clock, this.#dice] = [tactic, armies, clock, dice];
+    this.#tactic = tactic;
+    this.#armies = armies;
+    this.#clock = clock;
+    this.#dice = dice;
     this.#lookout = new Lookout(armies);
   }
 

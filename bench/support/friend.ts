@@ -122,7 +122,10 @@ export class Friend {
   #lookout = new Lookout(0);
 
   constructor(world: SimulatedHost, room: Room, member: Member, habits: Habits) {
-    [this.#world, this.#room, this.member, this.#habits] = [world, room, member, habits];
+    this.#world = world;
+    this.#room = room;
+    this.member = member;
+    this.#habits = habits;
     const ignore = (): void => undefined;
     const frames = { room: this.#show, log: this.#take, verdict: ignore, out: ignore, led: ignore, followers: ignore };
     this.#subscriber = { member, atServer: false, ...frames };
@@ -130,7 +133,8 @@ export class Friend {
   }
 
   enter(room: Room, version = WIRE_VERSION): void {
-    [this.#room, this.#session] = [room, null];
+    this.#room = room;
+    this.#session = null;
     Object.assign(this.#subscriber, { version });
     room.presence.enter(this.#subscriber);
   }
@@ -186,10 +190,15 @@ export class Friend {
   };
 
   readonly #show = (view: RoomView): void => {
-    [this.view, this.#seenAt] = [view, this.#world.clock.now()];
+    this.view = view;
+    this.#seenAt = this.#world.clock.now();
     const { game, you } = view;
     if (game === null || game.session === this.#session) return;
-    [this.#session, this.moves, this.longestWait, this.#waitsSince, this.#movesAt] = [game.session, 0, 0, 0, null];
+    this.#session = game.session;
+    this.moves = 0;
+    this.longestWait = 0;
+    this.#waitsSince = 0;
+    this.#movesAt = null;
     this.busy = 0;
     this.play = you.seat === null ? null : (protocol.newView(game.header, you.seat) as NightPlayerView);
     this.#lookout = new Lookout(view.armies);

@@ -50,7 +50,10 @@ class Page {
   constructor(hall: FullHall, compress = false) {
     this.#hall = hall;
     this.socket = io(`http://127.0.0.1:${hall.server.port}`, {
-      ...{ auth: { version: hall.version }, forceNew: true, transports: ['websocket'], ...RECONNECTION },
+      auth: { version: hall.version },
+      forceNew: true,
+      transports: ['websocket'],
+      ...RECONNECTION,
       // Chromium compresses every message that it sends, however short.
       ...(compress && { query: { compress: 1 }, perMessageDeflate: { threshold: 0 } }),
     });
@@ -126,7 +129,8 @@ export class FullHall {
     this.#desk = await this.#openDashboard(token);
     // The projector follows the class and its rooms in the same way.
     await this.#openDashboard(token);
-    const [cpu, from] = [this.server.cpu(), performance.now()];
+    const cpu = this.server.cpu();
+    const from = performance.now();
     const took = await Promise.all(
       Array.from({ length: students }, (_, i) =>
         wait((seconds * 1000 * i) / students).then(() => timed(this.#arrive(i))),
@@ -207,7 +211,8 @@ export class FullHall {
   }
 
   async #measure<Figures>(stage: () => Promise<Figures>) {
-    const [cpu, from] = [this.server.cpu(), performance.now()];
+    const cpu = this.server.cpu();
+    const from = performance.now();
     this.waits.length = 0;
     const figures = await stage();
     await until(() => this.#pages.every(({ unanswered }) => unanswered === 0));
@@ -252,7 +257,9 @@ export class FullHall {
   }
 
   async #arrive(i: number): Promise<void> {
-    const [code, name, token] = [this.#code, `Student ${i + 1}`, newToken()];
+    const code = this.#code;
+    const name = `Student ${i + 1}`;
+    const token = newToken();
     const page = new Page(this);
     const seen = { waiting: 0, isPlaying: false, isAsked: false };
     this.#pages.push(page);

@@ -179,7 +179,9 @@ export class InProcessServer {
     const both = { protocols, clock, limits: LIMITS, log, metrics: newMetrics() };
     const host = createHost(
       {
-        ...{ ...both, store, wallTime },
+        ...both,
+        store,
+        wallTime,
         ids: { ...randomIds, seed: () => `game ${this.#dice.below(1e9)}` },
         chance: () => this.#dice.below(1000) / 1000,
         judge: (text) => Promise.resolve(judgeGame(protocols, text)),
@@ -189,7 +191,10 @@ export class InProcessServer {
     );
     const deps: CallerDeps = {
       designs: new DesignChecks(judgeDesignsInThread()),
-      ...{ ...both, rooms: host.rooms, classes: host.classes, verdicts: host.verdicts },
+      ...both,
+      rooms: host.rooms,
+      classes: host.classes,
+      verdicts: host.verdicts,
       ...(compat?.createApi ?? createApi)(protocols),
       classPassword: null,
       signIn: refused('no-sign-in'),

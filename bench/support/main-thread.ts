@@ -50,8 +50,10 @@ export function tapCosts(events: readonly TraceEvent[]): readonly number[] {
   let isClicked = false;
   for (const event of events) {
     const { name, tts = Number.NaN, tdur = 0 } = event;
-    if (isInput(event, 'pointerdown')) [touched, isClicked] = [tts, false];
-    else if (isInput(event, 'click')) isClicked = true;
+    if (isInput(event, 'pointerdown')) {
+      touched = tts;
+      isClicked = false;
+    } else if (isInput(event, 'click')) isClicked = true;
     else if (name === 'Commit' && isClicked) {
       costs.push((tts + tdur - touched) / 1000);
       isClicked = false;

@@ -34,7 +34,10 @@ export class Marcher {
   #movesAt: number | null = null;
 
   constructor(world: SimulatedHost, room: Room, member: Member, habits: Habits) {
-    [this.#world, this.#room, this.member, this.#habits] = [world, room, member, habits];
+    this.#world = world;
+    this.#room = room;
+    this.member = member;
+    this.#habits = habits;
     const ignore = (): void => undefined;
     const frames = { room: this.#show, log: this.#take, verdict: ignore, out: ignore, led: ignore, followers: ignore };
     this.#subscriber = { member, atServer: false, ...frames };
@@ -42,7 +45,8 @@ export class Marcher {
   }
 
   enter(room: Room): void {
-    [this.#room, this.view] = [room, null];
+    this.#room = room;
+    this.view = null;
     room.presence.enter(this.#subscriber);
   }
 
@@ -81,10 +85,12 @@ export class Marcher {
   readonly #show = (view: RoomView): void => {
     const { game, you } = view;
     const isNew = game?.session !== this.view?.game?.session;
-    [this.view, this.#seenAt] = [view, this.#world.clock.now()];
+    this.view = view;
+    this.#seenAt = this.#world.clock.now();
     if (game === null || !isNew) return;
     this.play = you.seat === null ? null : newView(game.header as PlayerHeader, you.seat);
-    [this.seen, this.#movesAt] = [[], null];
+    this.seen = [];
+    this.#movesAt = null;
     this.#room.presence.follow(this.#subscriber, null, 0, (frame) => {
       if (frame !== null && 'text' in frame) this.#take(frame);
     });

@@ -2,8 +2,9 @@
 import { createHash } from 'node:crypto';
 import { crc32, deflateSync } from 'node:zlib';
 
-/** One byte for each pixel makes 480 kB. */
-const [WIDTH, HEIGHT] = [800, 600];
+// One byte for each pixel makes 480 kB.
+const WIDTH = 800;
+const HEIGHT = 600;
 
 const word = (value: number): Buffer => Buffer.from(value.toString(16).padStart(8, '0'), 'hex');
 

@@ -25,11 +25,13 @@ export interface Practice {
  * have read two explanations of it, and takes 8 to 25 s for a question and as long for its explanation.
  */
 export function practise(way: 'guesses' | 'learns', concepts: readonly Concept[], seed: string): Practice {
-  const [dice, task] = [new Dice(seed), masterySet(concepts)];
+  const dice = new Dice(seed);
+  const task = masterySet(concepts);
   const sheet = { assignment: 1, person: 'p1', at: 0, tokens: [], solved: [] };
   const explained = new Map<Concept | null, number>();
   let state: ClassState = { ...NO_CLASS, link: seed };
-  let [now, waitMs] = [0, 0];
+  let now = 0;
+  let waitMs = 0;
 
   const apply = (decision: ClassDecision): void =>
     void (state = applyClassEvents(protocols, state, eventsOf(decision)));
@@ -52,7 +54,8 @@ export function practise(way: 'guesses' | 'learns', concepts: readonly Concept[]
     explained.set(question.concept, (explained.get(question.concept) ?? 0) + 1);
     think();
     const wait = quiz()?.mastery?.waitMs ?? 0;
-    [now, waitMs] = [now + wait, Math.max(waitMs, wait)];
+    now = now + wait;
+    waitMs = Math.max(waitMs, wait);
   }
   return { mark: studentMarksIn(protocols, state, { assignment: 1 }, 'p1').understanding, waitSeconds: waitMs / 1000 };
 }

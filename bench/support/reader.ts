@@ -110,7 +110,9 @@ export class Reader {
     const read = [...this.#read.values()];
     const words = read.reduce((sum, text) => sum + wordsIn(text), 0);
     const visit = { presses: this.#presses, words, filmSeconds: Math.round(this.#playedMs / 1000), read };
-    [this.#read, this.#presses, this.#playedMs] = [new Map<string, string>(), 0, 0];
+    this.#read = new Map<string, string>();
+    this.#presses = 0;
+    this.#playedMs = 0;
     return visit;
   }
 

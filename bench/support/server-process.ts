@@ -14,7 +14,9 @@ export const serverCore = takeCores();
 
 function takeCores(): string | null {
   const allowed = /^Cpus_allowed_list:\s*(.+)$/m.exec(readFileSync('/proc/self/status', 'utf8'))?.[1] ?? '';
-  const [server = '', load = server] = [allowed.split(/[-,]/)[0], allowed.split(/[-,]/).at(-1)];
+  const cores = allowed.split(/[-,]/);
+  const server = cores[0] ?? '';
+  const load = cores.at(-1) ?? server;
   const moved = server !== load && spawnSync('taskset', ['-a', '-c', '-p', load, String(process.pid)]).status === 0;
   if (!moved) console.error('Not pinned: that takes two cores and taskset. Server and load disturb each other.');
   return moved ? server : null;

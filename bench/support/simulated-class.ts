@@ -143,7 +143,8 @@ async function startServer(seed: string) {
   };
   /** Starts a new server on the same store. Everyone who was connected connects again. */
   async function restart(): Promise<void> {
-    const [port, connected] = [portOf(), sockets.filter(({ active }) => active)];
+    const port = portOf();
+    const connected = sockets.filter(({ active }) => active);
     await stop();
     running = await listen(port);
     for (const socket of connected) socket.connect();

@@ -84,7 +84,8 @@ export class SimulatedDashboard {
   }
 
   #isDue(what: string, inputs: unknown, now: number, pause: number): boolean {
-    const [last, text] = [this.#fetched.get(what), JSON.stringify(inputs)];
+    const last = this.#fetched.get(what);
+    const text = JSON.stringify(inputs);
     if (last !== undefined && (last.text === text || now < last.at + pause)) return false;
     this.#fetched.set(what, { text, at: now });
     return true;

@@ -11,9 +11,19 @@ import { PROTOCOLS } from '../../shared/protocols/registry.ts';
 import { MIXED_HOST } from '../../shared/compat/host.ts';
 
 const LIMITS = {
-  ...{ members: 80, students: 400, tailEvents: 10_000, idleMinutes: 15 },
-  ...{ roomLog: 1e7, classLog: 1e7, logAtOnce: 1e6, logPerSecond: 1e4 },
-  ...{ unfinishedDays: 7, finishedDays: 30, classDays: 180, scheduledDays: 730, longestDays: 365 },
+  members: 80,
+  students: 400,
+  tailEvents: 10_000,
+  idleMinutes: 15,
+  roomLog: 1e7,
+  classLog: 1e7,
+  logAtOnce: 1e6,
+  logPerSecond: 1e4,
+  unfinishedDays: 7,
+  finishedDays: 30,
+  classDays: 180,
+  scheduledDays: 730,
+  longestDays: 365,
 };
 
 export class SimulatedHost {

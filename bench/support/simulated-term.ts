@@ -165,7 +165,8 @@ export class SimulatedTerm {
   }
 
   async #restart(): Promise<void> {
-    [this.#pages, this.#desk] = [[], null];
+    this.#pages = [];
+    this.#desk = null;
     await this.server.restart();
   }
 
@@ -232,8 +233,12 @@ export class SimulatedTerm {
       if (section !== null && section !== this.#sectionOf(i)) return [];
       const from = this.server.clock.now() + dice.below(1000 * seconds);
       const student = new SimulatedStudent(PROTOCOLS.filter(isTeachable), this.server.connect() as StudentSocket, {
-        ...{ code: this.#code, name, token: this.#tokenOf(name), habit: HABITS[i % HABITS.length] ?? 'correct' },
-        ...{ seed: `${this.#seed} ${occasion} ${name}`, pace: () => this.#rhythm.pace },
+        code: this.#code,
+        name,
+        token: this.#tokenOf(name),
+        habit: HABITS[i % HABITS.length] ?? 'correct',
+        seed: `${this.#seed} ${occasion} ${name}`,
+        pace: () => this.#rhythm.pace,
       });
       return { tick: async (now) => (now < from ? undefined : student.tick(now)) };
     });

@@ -19,7 +19,8 @@
   let isBlocked = $state(false);
 
   function reopen(): void {
-    [opening, fort] = [openLinkedSelection(protocols, location), null];
+    opening = openLinkedSelection(protocols, location);
+    fort = null;
   }
 
   function boardAt(search: string): string {

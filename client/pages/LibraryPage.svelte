@@ -69,7 +69,10 @@
   async function loadClasses(): Promise<void> {
     const asked = describe;
     const list = await listClassGames(protocols, asked, !hidden.names);
-    if (asked === describe) [ofClasses, isSearching] = [list, false];
+    if (asked === describe) {
+      ofClasses = list;
+      isSearching = false;
+    }
   }
   void load();
   void loadClasses();
@@ -78,7 +81,8 @@
   $effect(() => {
     history.replaceState({ ...history.state, search: text }, '');
     if (text === '' || describe === 'all' || !ofClasses?.games.some(({ listed }) => !listed?.students)) return;
-    [describe, isSearching] = ['all', true];
+    describe = 'all';
+    isSearching = true;
     void loadClasses();
   });
 

@@ -46,7 +46,8 @@
     if (protocol === null) return scrollTo(0, 0);
     const concepts = nextSet(masteryByConcept(offered.outline, progress.kept)).map((concept) => only ?? concept);
     questions = concepts.map((concept) => newQuestion([protocol], concept, String(Math.random())));
-    [latest, answers] = [offered, []];
+    latest = offered;
+    answers = [];
   }
 
   function answer(id: string, { concept, key }: Question): void {

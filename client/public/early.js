@@ -77,7 +77,10 @@
   const retry = async (failed) => {
     if (!failed.isConnected) return;
     const answer = await fetch(failed.src ?? failed.href, { method: 'HEAD', cache: 'no-store' }).catch(() => null);
-    if (answer === null || answer.status >= 500) return void setTimeout(retry, 1000, failed);
+    if (answer === null || answer.status >= 500) {
+      setTimeout(retry, 1000, failed);
+      return;
+    }
     if (!answer.ok) return;
     if ('again' in failed.dataset && failed.src) return restart();
     const again = document.createElement(failed.tagName);

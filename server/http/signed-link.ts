@@ -21,7 +21,8 @@ export function verifyLink(link: string, key: Buffer): LinkGrant | null {
   const dot = link.indexOf('.');
   const payload = link.slice(0, Math.max(0, dot));
   // Compares the encoded text. Several encodings can give the same bytes, but only one was issued.
-  const [right, given] = [Buffer.from(signatureOf(payload, key)), Buffer.from(link.slice(dot + 1))];
+  const right = Buffer.from(signatureOf(payload, key));
+  const given = Buffer.from(link.slice(dot + 1));
   if (dot < 0 || right.length !== given.length || !timingSafeEqual(right, given)) return null;
   return JSON.parse(Buffer.from(payload, 'base64url').toString('utf8')) as LinkGrant;
 }

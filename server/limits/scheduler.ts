@@ -136,7 +136,8 @@ export class Scheduler {
     if (this.#isPaused) return this.#background.take(at - LONGEST_WAIT_MS);
     const lane = this.#background.take();
     if (lane === undefined) return undefined;
-    const [busy, before] = [this.#busy(), this.#spare];
+    const busy = this.#busy();
+    const before = this.#spare;
     const earned = this.#share * (at - before.at) - (busy - before.busy);
     const ms = Math.max(-DEBT_MS, Math.min(CREDIT_MS, before.ms + earned));
     this.#spare = { ms, at, busy };

@@ -122,7 +122,8 @@ export class LivePlay {
 
   #seeRoom(room: RoomView): void {
     const before = this.#room;
-    [this.#room, this.#roomSeenAt] = [room, performance.now()];
+    this.#room = room;
+    this.#roomSeenAt = performance.now();
     const obstacle = obstacleIn(room, this.#to);
     if (obstacle !== null) {
       this.#isStopped = true;

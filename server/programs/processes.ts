@@ -24,8 +24,9 @@ interface Running {
   lastInput: Input;
 }
 
-/** A recording keeps at most `DEBUG_LENGTH` characters of stderr for each of its first `DEBUG_INPUTS` inputs. */
-const [DEBUG_LENGTH, DEBUG_INPUTS] = [4000, 600];
+// A recording keeps at most `DEBUG_LENGTH` characters of stderr for each of its first `DEBUG_INPUTS` inputs.
+const DEBUG_LENGTH = 4000;
+const DEBUG_INPUTS = 600;
 /** Stderr is a pipe of its own, so it may arrive just after the answer. */
 const DEBUG_WAIT_MS = 3;
 

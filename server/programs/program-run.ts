@@ -79,7 +79,8 @@ export class ProgramRun {
         await this.#play(failed);
         await processes.confirmLockstep();
       }
-      const [longer, isLeftover] = [await this.#playOn(failed), await this.#passesAfresh(failed)];
+      const longer = await this.#playOn(failed);
+      const isLeftover = await this.#passesAfresh(failed);
       if (!isLeftover) await this.#examine(failed);
       return { ...checked, longer, isLeftover };
     });
@@ -127,7 +128,8 @@ export class ProgramRun {
   async #examine(trial: Trial): Promise<void> {
     const processes = this.#processes;
     this.#log = this.log;
-    [processes.isMuted, processes.onFirstHang] = [true, undefined];
+    processes.isMuted = true;
+    processes.onFirstHang = undefined;
     const deadline = performance.now() + EXAMINE_MS;
     const subject: TestedProgram = {
       restart: (node) => processes.restart(node),

@@ -201,7 +201,10 @@ export class RoomConnection {
         if (this.#state !== 'seated') return;
         this.#listener.room(entered.room);
         if (entered.log !== null) {
-          if (entered.log.from === 0) [this.#session, this.#have] = [entered.log.session, 0];
+          if (entered.log.from === 0) {
+            this.#session = entered.log.session;
+            this.#have = 0;
+          }
           this.#seeLog(entered.log);
         }
         if (entered.verdict !== null) this.#listener.verdict(entered.verdict);

@@ -89,7 +89,8 @@ function kindOf(file: string): 'file' | 'folder' | null {
 export function readFileStart(file: string): Buffer | null {
   if (kindOf(file) !== 'file') return null;
   try {
-    const [descriptor, buffer] = [openSync(file, 'r'), Buffer.alloc(1024)];
+    const descriptor = openSync(file, 'r');
+    const buffer = Buffer.alloc(1024);
     const length = readSync(descriptor, buffer);
     closeSync(descriptor);
     return buffer.subarray(0, length);

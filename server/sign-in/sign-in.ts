@@ -39,7 +39,8 @@ interface SignInDeps {
 /** The maximum number of claim names in a proof, so that it fits in a request. */
 const MOST_CLAIMS = 40;
 const LIFETIME_MS = 60 * 60_000;
-const [IV_BYTES, TAG_BYTES] = [12, 16];
+const IV_BYTES = 12;
+const TAG_BYTES = 16;
 
 /** Campus sign-in, or the answer to its requests if there is none. It doesn't wait for the provider. */
 export function startSignIn(settings: SignInSettings | undefined, deps: SignInDeps): SignIn | Refused {
@@ -141,7 +142,8 @@ export class SignIn {
 
   /** Null if it has expired, or if these servers didn't seal it as this kind. */
   async #unseal<Kind extends keyof Sealed>(kind: Kind, sealed: string): Promise<Sealed[Kind] | null> {
-    const [key, bytes] = [await this.#key(kind), Buffer.from(sealed, 'base64url')];
+    const key = await this.#key(kind);
+    const bytes = Buffer.from(sealed, 'base64url');
     try {
       const decipher = createDecipheriv('aes-256-gcm', key, bytes.subarray(0, IV_BYTES), { authTagLength: TAG_BYTES });
       decipher.setAuthTag(bytes.subarray(-TAG_BYTES));

@@ -37,7 +37,8 @@ export class MessageCompression {
   deflate(text: string): Buffer | null {
     if (!COMPRESSIBLE.test(text)) return null;
     const { server_max_window_bits: most = WINDOW_BITS, server_no_context_takeover: forgets } = this.#negotiated;
-    const [bytes, windowBits] = [Buffer.from(text), Math.min(WINDOW_BITS, most)];
+    const bytes = Buffer.from(text);
+    const windowBits = Math.min(WINDOW_BITS, most);
     const deflated = deflateRawSync(bytes, { ...OPTIONS, windowBits, dictionary: this.#sent });
     if (!forgets) this.#sent = Buffer.concat([this.#sent, bytes]).subarray(-(2 ** windowBits));
     return deflated.subarray(0, -TAIL.length);

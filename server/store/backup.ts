@@ -46,7 +46,8 @@ export async function backUp(folder: string, file: string): Promise<string | nul
 
 /** The streams with damaged rows in a backup. A server corrects those in `correctable` when it opens the file. */
 export function damageIn(file: string): Readonly<Record<'correctable' | 'lost', readonly string[]>> | 'structure' {
-  const [correctable, lost] = [new Set<string>(), new Set<string>()];
+  const correctable = new Set<string>();
+  const lost = new Set<string>();
   const db = new Database(file, { readonly: true });
   try {
     if (db.pragma('quick_check(1)', { simple: true }) !== 'ok') return 'structure';

@@ -74,7 +74,8 @@ export function eraserOf(db: Database.Database): Eraser {
     for (let free = number('freelist_count'), before = Infinity; free > 0 && free < before;) {
       db.exec(`PRAGMA incremental_vacuum(${PAGES})`);
       yield;
-      [before, free] = [free, number('freelist_count')];
+      before = free;
+      free = number('freelist_count');
     }
     while (!emptyLog()) yield;
   }

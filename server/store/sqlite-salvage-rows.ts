@@ -87,7 +87,8 @@ interface Keys {
 export function keysInPages(file: string): Keys {
   const found: Keys = { heads: [], names: [], dropped: new Set(), realigned: [] };
   for (const { values, variants } of scan(file, cellsOn)) {
-    const [head, name] = [headIn(values), nameIn(values)];
+    const head = headIn(values);
+    const name = nameIn(values);
     if (shapeOf(values) === '-s') found.dropped.add(String(values[1]));
     else if (head !== null) found.heads.push(head);
     else if (name !== null && shapeOf(values) === 'sssn') found.names.push(name);
@@ -188,7 +189,8 @@ function valuesAt(page: Buffer, start: number, isTable: boolean, pageAt: Page): 
 function payload(page: Buffer, start: number, length: number, isTable: boolean, pageAt: Page): Buffer {
   const size = page.length;
   const share = (parts: number) => Math.floor(((size - 12) * parts) / 255) - 23;
-  const [most, least] = [isTable ? size - 35 : share(64), share(32)];
+  const most = isTable ? size - 35 : share(64);
+  const least = share(32);
   const fitting = least + ((length - least) % (size - 4));
   const here = length <= most ? length : fitting <= most ? fitting : least;
   const parts = [page.subarray(start, start + here)];

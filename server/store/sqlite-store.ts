@@ -84,7 +84,9 @@ export function sqliteStore(
       added.lines,
       rowChecksum(added),
     );
-    const [length, last, at] = [after + lines.length, Number(lastInsertRowid), quiet && found ? found.at : now()];
+    const length = after + lines.length;
+    const last = Number(lastInsertRowid);
+    const at = quiet && found ? found.at : now();
     setHead.run(stream, length, last, at, headChecksum({ stream, length, last, at }));
     return 'kept';
   }

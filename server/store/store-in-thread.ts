@@ -55,7 +55,18 @@ export async function storeInThread(
   const { commit, idleSince, lengths, lastAt, remove, setName, setNames, names, damagedNames, forgetName, scrub } =
     thread;
   return {
-    ...{ commit, read, idleSince, lengths, lastAt, remove },
-    ...{ setName, setNames, names, damagedNames, forgetName, scrub, close },
+    commit,
+    read,
+    idleSince,
+    lengths,
+    lastAt,
+    remove,
+    setName,
+    setNames,
+    names,
+    damagedNames,
+    forgetName,
+    scrub,
+    close,
   };
 }

@@ -13,7 +13,8 @@ const SHORTEST_STANDSTILL_MS = 5000;
 
 export function awakeClock(system: Clock, wallTime: () => number): Clock {
   const listeners: ((standstill: HostDowntime) => void)[] = [];
-  let [lastTime, lastWallTime] = [system.now(), wallTime()];
+  let lastTime = system.now();
+  let lastWallTime = wallTime();
   let skipped = 0;
 
   /** Notifies the listeners later, because the caller may be in the middle of a decision that they must not interrupt. */
@@ -33,7 +34,8 @@ export function awakeClock(system: Clock, wallTime: () => number): Clock {
   }
 
   function after(milliseconds: number, callback: () => void): () => void {
-    const [due, skippedBefore] = [now() + milliseconds, skipped];
+    const due = now() + milliseconds;
+    const skippedBefore = skipped;
     let cancel = system.after(milliseconds, () => {
       const left = due - now();
       if (skipped === skippedBefore) callback();

@@ -27,7 +27,8 @@ function manifestFrom(text: string): string {
 }
 
 function entry(name: string, content: Buffer | string): readonly Buffer[] {
-  const [block, body] = [Buffer.alloc(BLOCK), Buffer.from(content)];
+  const block = Buffer.alloc(BLOCK);
+  const body = Buffer.from(content);
   new Header({ path: `package/${name}`, type: 'File', mode: 0o644, size: body.length }).encode(block);
   return [block, body, Buffer.alloc((BLOCK - (body.length % BLOCK)) % BLOCK)];
 }

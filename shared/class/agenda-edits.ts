@@ -86,7 +86,8 @@ export function assignStepIds(loaded: readonly MeetingStep[], { steps, at }: Age
 
 /** Puts the class's current step back if an edit lacks it, as when the class has moved on in the meantime. */
 export function withCurrentStep(edited: Steps, { steps, at }: AgendaView): Steps {
-  const [current, keys] = [steps[at], edited.map(stepKeyOf)];
+  const current = steps[at];
+  const keys = edited.map(stepKeyOf);
   if (at === 0 || current === undefined || keys.includes(stepKeyOf(current))) return edited;
   const place = Math.max(...steps.slice(0, at).map((step) => keys.indexOf(stepKeyOf(step)))) + 1;
   return [...edited.slice(0, place), current, ...edited.slice(place)];

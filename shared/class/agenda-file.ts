@@ -206,7 +206,8 @@ export function faultInAgenda(
 export function schemaFaultOf(issue: v.BaseIssue<unknown>): AgendaFault {
   const { type, input, message, expected, requirement } = issue;
   const path = (issue.path ?? []).map(({ key }) => key as string | number);
-  const [limit, field] = [Number(requirement), path.at(-1)];
+  const limit = Number(requirement);
+  const field = path.at(-1);
   if (message === 'size') return fault('too-big', AGENDA_LIMITS.size, path);
   if (message === 'blank' || message === 'repeated' || message === 'time') return fault(message, 0, path);
   if (expected === 'never') return fault('unknown-field', 0, path);

@@ -45,21 +45,19 @@ interface AnyPart {
 }
 
 const PARTS = Object.values({
-  ...{
-    team: teamPart,
-    roster: rosterPart,
-    sections: sectionsPart,
-    rooms: roomsPart,
-    games: gamesPart,
-    term: termPart,
-    meetingList: meetingListPart,
-    plan: agendaPart,
-    homework: homeworkPart,
-    attempts: attemptsPart,
-    marks: marksPart,
-    answerKeys: answerKeysPart,
-    material: materialPart,
-  },
+  team: teamPart,
+  roster: rosterPart,
+  sections: sectionsPart,
+  rooms: roomsPart,
+  games: gamesPart,
+  term: termPart,
+  meetingList: meetingListPart,
+  plan: agendaPart,
+  homework: homeworkPart,
+  attempts: attemptsPart,
+  marks: marksPart,
+  answerKeys: answerKeysPart,
+  material: materialPart,
   ...STEP_PARTS,
 } satisfies { [Name in keyof DeclaredParts]: ClassPart<DeclaredParts[Name]> }) as readonly AnyPart[];
 

@@ -33,7 +33,8 @@ export function botSeatFor(outline: Outline, state: ClassState, student: Student
 
 export function roomsToSeat(outline: Outline, state: ClassState, all: boolean): number {
   if (!hasSeats(outline) || returnsToBattles(state, all)) return 0;
-  const [waiting, boards] = [toSeat(state, all).length, boardsOf(outline, state, all)];
+  const waiting = toSeat(state, all).length;
+  const boards = boardsOf(outline, state, all);
   if (!isSizedToGroup(outline, state.settings.room))
     return newRoomsNeeded(waiting, boards, seatingRules(outline, state));
   if (waiting < FEWEST_IN_NEW_ROOM && boards.length > 0) return 0;
@@ -187,7 +188,8 @@ export function moveByHand(
 }
 
 export function swapStudents({ students }: ClassState, [one, other]: readonly [Student, Student]): ClassDecision {
-  const [a, b] = [students.get(one), students.get(other)];
+  const a = students.get(one);
+  const b = students.get(other);
   if (!a || !b) return refuse('unknown-student');
   // Swapping two students who merely lack seats isn't `byHand`, which would keep them out of the game.
   const moved = (student: Student, from: EnrolledStudent, { place }: EnrolledStudent): ClassEvent =>

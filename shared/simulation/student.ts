@@ -109,7 +109,9 @@ export class SimulatedStudent {
     socket.on('out', () => (this.#room = null));
     socket.on('outOfClass', () => (this.#class = null));
     socket.on('disconnect', () => {
-      [this.#class, this.#room, this.#isBusy] = [null, null, false];
+      this.#class = null;
+      this.#room = null;
+      this.#isBusy = false;
     });
   }
 
@@ -175,7 +177,8 @@ export class SimulatedStudent {
   }
 
   #seeLog({ session, from, events }: LogFrame): void {
-    const [game, valley] = [this.#game, this.#valley];
+    const game = this.#game;
+    const valley = this.#valley;
     if (valley?.session === session) for (const event of events) seeInValley(valley, event as RedEvent);
     if (game?.session !== session) return;
     if (from !== game.events) this.#game = null;
@@ -217,7 +220,8 @@ export class SimulatedStudent {
   }
 
   #move(): Task | null {
-    const [room, game] = [this.#room, this.#game];
+    const room = this.#room;
+    const game = this.#game;
     if (game === null || room?.game?.session !== game.session || room.phase !== 'playing') return null;
     const { view } = game;
     if (view.ended || !room.game.running || this.#class?.place?.role !== 'player') return null;
@@ -232,7 +236,8 @@ export class SimulatedStudent {
 
   /** The red army makes a few catches in a night of a campaign, and raids one seat in any other game. */
   #ambush(): Task | null {
-    const [room, valley] = [this.#room, this.#valley];
+    const room = this.#room;
+    const valley = this.#valley;
     if (valley === null || room?.game?.session !== valley.session) return null;
     if (room.phase !== 'playing' || !room.game.running) return null;
     const { session, messengers, catches } = valley;

@@ -40,7 +40,8 @@ export function patchBetween(before: unknown, after: unknown): Patch {
     return isFields(after) || isList(after) ? ['set', after] : (after as Patch);
   return Object.fromEntries(
     Object.keys({ ...before, ...after }).flatMap((name) => {
-      const [was, is] = [fieldOf(before, name), fieldOf(after, name)];
+      const was = fieldOf(before, name);
+      const is = fieldOf(after, name);
       return isSameJson(was, is) ? [] : [[name, patchBetween(was, is)]];
     }),
   );

@@ -30,7 +30,8 @@ export class LastViews {
   deskFrame(view: DashboardView): PatchFrame | null {
     const seconds = secondsBetween(this.#desk, view);
     const before = aged(this.#desk, seconds);
-    const [was, is] = [before.agenda.elapsed, view.agenda.elapsed];
+    const was = before.agenda.elapsed;
+    const is = view.agenda.elapsed;
     const elapsed = was !== null && is !== null && is >= was ? is : was;
     // Older clients read the same time in `plan`.
     const old = 'plan' in before && { plan: { ...(before.plan as object), elapsed } };

@@ -127,7 +127,8 @@ describe('a built-in lesson as homework', () => {
       class: { assignments: [{ lesson: { goals: card.lesson.goals, questions: card.lesson.questions.length } }] },
     });
 
-    const [page, token] = [instructorAt(driver), tokenOf('page')];
+    const page = instructorAt(driver);
+    const token = tokenOf('page');
     const begun = await page.request('attempt', { code, assignment: 1, name: 'Ida', role: 'P1', token });
     const entered = await page.request('enter', { code: begun.ok ? begun.code : '', token, session: null, have: 0 });
     expect(entered).toMatchObject({ room: { lesson: { own: { questions: card.lesson.questions } } } });

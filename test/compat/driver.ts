@@ -110,7 +110,10 @@ export class Driver {
     const [method = '', route] = request.split(' ');
     if (route !== undefined) return this.#fetch(method, route, payload);
     const socket = this.#sockets.get(who) ?? (await this.#connect(who, agent, replaces));
-    if (noCallback) return void (await flush(socket.emit(request, payload)));
+    if (noCallback) {
+      await flush(socket.emit(request, payload));
+      return;
+    }
     return new Promise((resolve, reject) => {
       // A patch may arrive right behind the answer, before a promise would have settled.
       socket.timeout(PATIENCE_MS).emit(request, payload, (error: Error | null, answer?: { class?: View }) => {
@@ -186,7 +189,8 @@ export class Driver {
       return;
     }
     const frames = ((this.#frames[who] ??= {})[name] ??= []);
-    const [last, next] = [frames.at(-1)?.[0], args[0]] as (LogFrame | undefined)[];
+    const last = frames.at(-1)?.[0] as LogFrame | undefined;
+    const next = args[0] as LogFrame | undefined;
     if (name === 'log' && last && last.session === next?.session) last.events.push(...next.events);
     else frames.push(args);
   }

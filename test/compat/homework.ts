@@ -86,7 +86,9 @@ async function play(
   const events = [...entered.log.events];
   const view = role === 'red' ? null : newView(room.game?.header as PlayerHeader, role);
   const answered = new Set<number>();
-  let [commands, read, quiet] = [0, 0, 0];
+  let commands = 0;
+  let read = 0;
+  let quiet = 0;
 
   const perform = async (request: string, payload: unknown) => {
     const { answer, frames, views } = await driver.perform({ who: 'program', request, payload });
@@ -100,7 +102,8 @@ async function play(
   for (let second = 0; room.phase === 'playing'; second += 1) {
     if (second > 2 * LONGEST_SECONDS) throw new Error(`The attempt as ${role} does not end.`);
     const news = events.slice(read);
-    [read, quiet] = [events.length, news.length > 0 ? 0 : quiet + 1];
+    read = events.length;
+    quiet = news.length > 0 ? 0 : quiet + 1;
     if (view === null) {
       for (const { type, letter, copy } of news as readonly Readonly<Record<string, unknown>>[])
         if (type === 'departed') await send('act', { type: 'capture', letter, copy });

@@ -99,7 +99,8 @@ describe.each(Object.entries(DAYS))('marks exported %s', (day, start) => {
   test.each(releases)(
     'a class stored by release %s keeps its meetings, and exports the same marks',
     async (_, name) => {
-      const [before, after] = [stored(name).files[day], await exportedToday(name, start)];
+      const before = stored(name).files[day];
+      const after = await exportedToday(name, start);
       expect(changes(before, after)).toEqual([]);
 
       const roster = ROSTER.map((student) => student.name);

@@ -45,7 +45,8 @@ async function earlierFiles(page, { request, desk }: Dashboard): Promise<Files> 
 async function recordMarks(commit: string, earlier: string | undefined): Promise<void> {
   const release = await loadRelease(commit);
   const name = earlier === undefined ? commit : `${earlier}-${commit}`;
-  const [database, copy] = [path.join(output, `${name}.db`), path.join(scratch, 'copy.db')];
+  const database = path.join(output, `${name}.db`);
+  const copy = path.join(scratch, 'copy.db');
   async function visit<Result>(
     file: string,
     start: number,

@@ -158,7 +158,8 @@ function materialIn(returned: readonly Step[]): object {
 
 async function recordVisits(code: ReleaseCode, folder: string): Promise<void> {
   const storeIn = (folder: string) => code.sqliteStore(path.join(folder, 'three-armies.db'), () => Date.now());
-  const [data, copy] = [path.join(output, 'sqlite'), path.join(scratch, 'copy')];
+  const data = path.join(output, 'sqlite');
+  const copy = path.join(scratch, 'copy');
   const stored = await recordFirstVisit(code, storeIn(data));
 
   // Everything else works on a copy, so the data folder stays as the server left it.

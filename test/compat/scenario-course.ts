@@ -63,8 +63,11 @@ async function ownMeeting(recording: Recording) {
   await dean.teach('keep-lesson', { lesson: SCENE_LESSON });
   await dean.teach('set-steps', { steps: OWN_STEPS });
   const entries = ['Zoe Park', 'Abe Stone', 'Mia Holt', 'Eli Roth'].map((name, i) => ({
-    ...{ name, id: `20${i}`, email: `student${i}@example.org` },
-    ...{ canvasId: `44${i}`, section: i < 2 ? 'Lab A' : 'Lab B' },
+    name,
+    id: `20${i}`,
+    email: `student${i}@example.org`,
+    canvasId: `44${i}`,
+    section: i < 2 ? 'Lab A' : 'Lab B',
   }));
   await dean.send('roster', { students: entries.slice(0, 3), only: false, mode: 'replace' });
   await dean.send('roster', { students: entries.slice(3), only: false, mode: 'add' });

@@ -34,9 +34,13 @@ async function answerLetters(general: Client, careless: boolean): Promise<void> 
 /** Takes the officer's latest round one step further, if its letters allow that. */
 async function continueRound(officer: Client, army: number): Promise<void> {
   if (officer.seen('ordered').length > 0) return;
-  const [sent, received] = [lettersOf(officer, 'sent'), lettersOf(officer, 'delivered')];
+  const sent = lettersOf(officer, 'sent');
+  const received = lettersOf(officer, 'delivered');
   const news = received.find(({ kind }) => kind === 'announce');
-  if (news !== undefined) return void (await officer.act('order', { value: news.value }));
+  if (news !== undefined) {
+    await officer.act('order', { value: news.value });
+    return;
+  }
   const last = sent.at(-1);
   if (last === undefined) return;
   const { n } = last;
@@ -46,7 +50,8 @@ async function continueRound(officer: Client, army: number): Promise<void> {
   if (new Set(replies.map(({ from }) => from)).size < MAJORITY) return;
   if (last.kind === 'prepare') {
     const [highest] = replies.flatMap(({ accepted }) => accepted ?? []).sort((a, b) => b.n - a.n);
-    return void (await officer.act('accept', { to: GENERALS, n, value: highest?.value ?? WISHES[army - 1] }));
+    await officer.act('accept', { to: GENERALS, n, value: highest?.value ?? WISHES[army - 1] });
+    return;
   }
   const { value } = last;
   await officer.act('claim', { n, value, evidence: replies.map(({ id }) => id) });

@@ -58,7 +58,8 @@ async function preparedMeeting(recording: Recording, code: string): Promise<void
   const enter = async ({ send, token }: typeof Zoe) => (await send('enterClass', { code, token })).class;
   const [puzzle] = PUZZLES;
   const steps = ['arrive', 'warm-up', 'missions', 'ticket', 'end'].map((kind) => ({
-    ...{ kind, minutes: null },
+    kind,
+    minutes: null,
     ...(kind === 'warm-up' && { puzzle }),
   }));
   await teacher.teach('add-meeting', { id: 'week-3', topic: 'The march', protocol: 'paxos', steps });
@@ -85,8 +86,12 @@ async function battlesMeeting(recording: Recording, code: string, meeting: numbe
   const { teacher, Zoe, Mia, Abe, Kim } = clientsOf(recording, 'teacher', 'Zoe', 'Mia', 'Abe', 'Kim');
   const enter = async ({ send, token }: typeof Zoe) => (await send('enterClass', { code, token })).class;
   const steps = [
-    ...[{ kind: 'arrive' }, { kind: 'battles' }, { kind: 'vote', question: RICH_QUESTION }],
-    ...[{ kind: 'battles', optional: true }, { kind: 'ticket', concepts: ['promising'] }, { kind: 'end' }],
+    { kind: 'arrive' },
+    { kind: 'battles' },
+    { kind: 'vote', question: RICH_QUESTION },
+    { kind: 'battles', optional: true },
+    { kind: 'ticket', concepts: ['promising'] },
+    { kind: 'end' },
   ].map((step) => ({ ...step, minutes: null }));
   await teacher.teach('add-meeting', { id: 'battles', topic: 'Battles', protocol: 'paxos', steps });
   await teacher.teach('next-meeting', { from: meeting - 1 });
@@ -126,8 +131,11 @@ async function secondSchemeMeeting(recording: Recording, code: string, meeting: 
   const { teacher, Zoe, Mia, Abe, Kim } = clientsOf(recording, 'teacher', 'Zoe', 'Mia', 'Abe', 'Kim');
   const enter = async ({ send, token }: typeof Zoe) => (await send('enterClass', { code, token })).class;
   const steps = [
-    ...[{ kind: 'arrive' }, { kind: 'battles', sets: true }, { kind: 'vote', question: RICH_QUESTION }],
-    ...[{ kind: 'ticket', concepts: ['promising'] }, { kind: 'end' }],
+    { kind: 'arrive' },
+    { kind: 'battles', sets: true },
+    { kind: 'vote', question: RICH_QUESTION },
+    { kind: 'ticket', concepts: ['promising'] },
+    { kind: 'end' },
   ].map((step) => ({ ...step, minutes: null }));
   await teacher.teach('add-meeting', { id: 'sets', topic: 'Sets', protocol: 'paxos', steps });
   await teacher.teach('next-meeting', { from: meeting - 1 });
@@ -249,7 +257,8 @@ async function homework(recording: Recording, code: string): Promise<number> {
   ];
   const own = { lesson: lesson.id, own: true };
   const kinds = [
-    ...[own, ...(recording.offers('beginWorksheet') ? tasks.map((task) => ({ task })) : [])],
+    own,
+    ...(recording.offers('beginWorksheet') ? tasks.map((task) => ({ task })) : []),
     ...(recording.wireVersion >= 10 ? [{ task: { ...tasks[0], count: 3 }, scheme: 2 }] : []),
   ];
   let assignment = 0;

@@ -7,8 +7,12 @@ import { SCENE_LESSON } from './scenario-term.ts';
 const PUZZLE = 'no-report';
 const DEADLINE = Date.UTC(2026, 1, 1);
 const STUDENTS = ['Cam Young', 'Dev Adler', 'Ela Moss'].map((name, i) => ({
-  ...{ name, id: `40${i}`, email: `40${i}@example.org` },
-  ...{ family: name.split(' ')[1], section: 'Lecture, Lab', meetsWith: 'Lab' },
+  name,
+  id: `40${i}`,
+  email: `40${i}@example.org`,
+  family: name.split(' ')[1],
+  section: 'Lecture, Lab',
+  meetsWith: 'Lab',
 }));
 const stepOf = (kind: string, fields: object = {}) => ({ kind, minutes: null, ...fields });
 const planOf = (...steps: readonly object[]) => [stepOf('arrive'), ...steps, stepOf('end')];
@@ -16,7 +20,10 @@ const planOf = (...steps: readonly object[]) => [stepOf('arrive'), ...steps, ste
 /** A column out of 20 with a bonus, which is then counted out of 25. The third mark doesn't depend on the scale. */
 export const scaledMarks = (column: string) => [
   {
-    ...{ type: 'add', title: 'Quiz', outOf: 20, bonus: 'keep' },
+    type: 'add',
+    title: 'Quiz',
+    outOf: 20,
+    bonus: 'keep',
     marks: [
       { record: 'r1', mark: 85, points: 17 },
       { record: 'r2', mark: 130, points: 26 },
@@ -24,7 +31,10 @@ export const scaledMarks = (column: string) => [
     ],
   },
   {
-    ...{ type: 'update', column, outOf: 25, bonus: 'keep' },
+    type: 'update',
+    column,
+    outOf: 25,
+    bonus: 'keep',
     marks: ['r1', 'r2'].map((record) => ({ record, mark: 'rescaled' })),
   },
 ];
@@ -107,7 +117,8 @@ async function drafts(recording: Recording): Promise<void> {
 async function dates(recording: Recording): Promise<void> {
   const { planner } = clientsOf(recording, 'planner');
   const on = (meeting: number | string, day: number | null, section: string | null = null) => ({
-    ...{ meeting, section },
+    meeting,
+    section,
     at: day === null ? null : Date.UTC(2026, 0, day, 12),
   });
   await planner.teach('set-dates', { dates: [on(1, 5), on(2, 12), on('raft', 19), on('puzzle', 26)] });

@@ -11,8 +11,15 @@ import {
 } from './recording.ts';
 
 const MARCH = {
-  ...{ protocol: 'march', campaign: true, armies: 3, clock: 'relaxed', road: 'SILKROAD' },
-  ...{ level: 'coached', valley: VALLEY, pace: SETTINGS.pace, dawn: 1000 },
+  protocol: 'march',
+  campaign: true,
+  armies: 3,
+  clock: 'relaxed',
+  road: 'SILKROAD',
+  level: 'coached',
+  valley: VALLEY,
+  pace: SETTINGS.pace,
+  dawn: 1000,
 };
 /** People hold every seat, so nothing depends on the bots. */
 const FRIENDS = ['Ari', 'Bea', 'Col', 'Dot', 'Eno', 'Fay'];

@@ -39,7 +39,9 @@ async function openClass(recording: Recording): Promise<string> {
   const { code } = await head.send('openClass', { token, settings: { room, leftovers: 'bots' } });
   await head.send('enterClass', { code, token });
   const students = [...SECTION_A, ...SECTION_B].map((name, i) => ({
-    ...{ name, id: `30${i}`, email: `${name.toLowerCase()}@example.org` },
+    name,
+    id: `30${i}`,
+    email: `${name.toLowerCase()}@example.org`,
     section: SECTION_A.includes(name) ? 'A' : 'B',
   }));
   await head.send('roster', { students, only: false });

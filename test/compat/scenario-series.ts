@@ -17,9 +17,11 @@ export const BATTLE_STEPS = [
 ];
 
 const PLAN = [
-  ...[stepOf('arrive'), stepOf('battles')],
+  stepOf('arrive'),
+  stepOf('battles'),
   ...['vote', 'again'].map((id) => stepOf('vote', { id, question: { ...RICH_QUESTION, text: `A majority? (${id})` } })),
-  ...[stepOf('ticket', { concepts: ['promising'], questions: [RICH_QUESTION] }), stepOf('end')],
+  stepOf('ticket', { concepts: ['promising'], questions: [RICH_QUESTION] }),
+  stepOf('end'),
 ];
 
 async function studentsEnter(recording: Recording, code: string): Promise<void> {

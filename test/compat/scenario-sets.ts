@@ -5,8 +5,12 @@ import { gather, hangUp, openRoom, type Company } from './scenario-rooms.ts';
 import { RICH_QUESTION } from './scenario-sections.ts';
 
 const SETS = {
-  ...{ ...SETTINGS, armies: 3, wishes: ['06:00', '07:00', '08:00'] },
-  ...{ battle: true, cunning: true, sets: true },
+  ...SETTINGS,
+  armies: 3,
+  wishes: ['06:00', '07:00', '08:00'],
+  battle: true,
+  cunning: true,
+  sets: true,
 };
 /** Each group fills one room, so nothing depends on the bots. */
 const FRIENDS = ['Abi', 'Bram', 'Cleo', 'Dara', 'Emre', 'Fumi'];
@@ -16,8 +20,12 @@ const SCHEME = { scheme: 2 };
 
 const stepOf = (kind: string, fields: object = {}) => ({ id: kind, kind, minutes: null, ...fields });
 const PLAN = [
-  ...[stepOf('arrive'), stepOf('battles', { sets: true }), stepOf('discuss')],
-  ...[stepOf('vote', { question: RICH_QUESTION }), stepOf('ticket', { concepts: ['promising'] }), stepOf('end')],
+  stepOf('arrive'),
+  stepOf('battles', { sets: true }),
+  stepOf('discuss'),
+  stepOf('vote', { question: RICH_QUESTION }),
+  stepOf('ticket', { concepts: ['promising'] }),
+  stepOf('end'),
 ];
 
 /** What an agenda can hold besides. */

@@ -4,7 +4,8 @@ import { clientsOf, tokenOf, type Client, type Recording } from './recording.ts'
 import { hangUp } from './scenario-rooms.ts';
 
 const ROSTER = ['Ana', 'Ben', 'Cho', 'Dua'].map((name, i) => ({
-  ...{ name, id: `60${i}` },
+  name,
+  id: `60${i}`,
   email: `${name.toLowerCase()}@example.edu`,
 }));
 

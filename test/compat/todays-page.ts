@@ -11,7 +11,13 @@ import { readRecord } from '../../shared/engine/judge/judge.ts';
 import { ALL_PROTOCOLS, PROTOCOLS } from '../../shared/protocols/registry.ts';
 
 export const TODAYS_PAGE = {
-  ...{ readRecord: (text: string) => readRecord(PROTOCOLS, text), actRows, attemptsCsv },
-  ...{ withStudents, byAlias: indexByAlias, countedColumns, gradeFile },
-  ...{ csvOf: actRowsCsv.bind(null, PROTOCOLS), fetchDetails: fetchDetailColumns.bind(null, ALL_PROTOCOLS) },
+  readRecord: (text: string) => readRecord(PROTOCOLS, text),
+  actRows,
+  attemptsCsv,
+  withStudents,
+  byAlias: indexByAlias,
+  countedColumns,
+  gradeFile,
+  csvOf: actRowsCsv.bind(null, PROTOCOLS),
+  fetchDetails: fetchDetailColumns.bind(null, ALL_PROTOCOLS),
 };

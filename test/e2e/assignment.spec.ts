@@ -67,14 +67,26 @@ test('an assignment is handed out, played at home, judged, exported as CSV and c
   await instructor.openHomework('Week 3');
   const [cells] = await csvOf(page);
   expect(cells).toMatchObject({
-    ...{ assignment: '1', title: 'Week 3', lesson: 'one-officer', person: 'p1', attempt: '1', best: 'yes', seat: 'P1' },
+    assignment: '1',
+    title: 'Week 3',
+    lesson: 'one-officer',
+    person: 'p1',
+    attempt: '1',
+    best: 'yes',
+    seat: 'P1',
     // A name that a spreadsheet would calculate.
     name: `'${NAME}`,
-    ...{ state: 'finished', outcome: 'consensus', agreement: 'yes', goals: '4', goals_reached: `${3 + right}` },
+    state: 'finished',
+    outcome: 'consensus',
+    agreement: 'yes',
+    goals: '4',
+    goals_reached: `${3 + right}`,
     ...(right === 1
       ? { reached: 'consensus clean decide answer', missed: '' }
       : { reached: 'consensus clean decide', missed: 'answer' }),
-    ...{ broken_roots: '', questions: '1', answers_right: `${right}` },
+    broken_roots: '',
+    questions: '1',
+    answers_right: `${right}`,
   });
   await card.getByLabel('Leave out names').check();
   expect(Object.keys((await csvOf(page))[0] ?? {})).not.toContain('name');

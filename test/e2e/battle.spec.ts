@@ -23,7 +23,8 @@ const consensus = ({ page }: Person, time = '06:00') =>
 test('two people go from the home page to a verdict, and the guest replays it from Past games @picture @journey', async ({
   browser,
 }) => {
-  const [ann, bo] = [await onPhone(browser, 'Ann'), await onPhone(browser, 'Bo')];
+  const ann = await onPhone(browser, 'Ann');
+  const bo = await onPhone(browser, 'Bo');
 
   await bo.join(await ann.createRoom());
   await expect(bo.button('Leave seat: general 2')).toBeVisible();

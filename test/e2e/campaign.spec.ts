@@ -70,7 +70,8 @@ test('a guest plays two nights through a reload and a dropout, and replays the f
   const last = page.getByRole('link', { name: 'Licences' });
   await last.focus();
   await expect(guest.button('Ready')).toBeInViewport({ ratio: 1 });
-  const [link, bar] = [await last.boundingBox(), await page.locator('.pinned-bar').boundingBox()];
+  const link = await last.boundingBox();
+  const bar = await page.locator('.pinned-bar').boundingBox();
   expect((link?.y ?? Infinity) + (link?.height ?? 0)).toBeLessThanOrEqual(bar?.y ?? 0);
   for (const friend of friends) await friend.arrange({ type: 'ready', on: true });
   await guest.button('Ready').click();

@@ -18,7 +18,8 @@ test('each class meeting starts the campaign of its own protocol, when Paxos and
   const instructor = new LiveInstructor(baseURL, 'instructor');
   const code = await instructor.openClass(CLASS_DEFAULTS);
   const { page } = await attend(browser, code, 'Ann', { baseURL, viewport: PHONE });
-  const [paxos, commit] = [page.getByRole('button', { name: /^Citadel/ }), page.getByText('Night 1/4')];
+  const paxos = page.getByRole('button', { name: /^Citadel/ });
+  const commit = page.getByText('Night 1/4');
   for (const [i, protocol] of ['paxos', 'two-phase-commit', 'paxos'].entries()) {
     if (i > 0) await instructor.rule({ type: 'next-meeting', from: i });
     await instructor.rule({ type: 'set-steps', steps, protocol });

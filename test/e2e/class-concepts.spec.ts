@@ -12,8 +12,18 @@ import { laptopPicture } from './table/picture.ts';
 
 const PROJECTOR = { width: 1280, height: 720 };
 const HABITS = {
-  ...{ Ada: 'correct', Ben: 'choosing', Cem: 'reporting', Dara: 'stubborn', Eli: 'reporting', Fay: 'reporting' },
-  ...{ Gus: 'choosing', Hana: 'choosing', Ivo: 'guesser', Jun: 'choosing', Kai: 'slips', Lea: 'correct' },
+  Ada: 'correct',
+  Ben: 'choosing',
+  Cem: 'reporting',
+  Dara: 'stubborn',
+  Eli: 'reporting',
+  Fay: 'reporting',
+  Gus: 'choosing',
+  Hana: 'choosing',
+  Ivo: 'guesser',
+  Jun: 'choosing',
+  Kai: 'slips',
+  Lea: 'correct',
 };
 
 test.use({ viewport: { width: 1280, height: 800 } });

@@ -46,11 +46,9 @@ test('an instructor leads a class through the default plan from a laptop and fro
     await openInstructorLink(page, address);
     return page;
   };
-  const [desk, phone, wall] = [
-    await open(1366, 768),
-    await open(390, 844),
-    await open(1024, 768, link.replace('#', '/wall#')),
-  ] as const;
+  const desk = await open(1366, 768);
+  const phone = await open(390, 844);
+  const wall = await open(1024, 768, link.replace('#', '/wall#'));
 
   // Who comes first is seated first: officers.
   const people: Person[] = [];

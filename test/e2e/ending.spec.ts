@@ -48,7 +48,8 @@ test('the ending shows a lone attacking army’s defeat in full before the resul
   const { page } = olga;
   for (const name of ['Menu', 'End now', 'Yes, end it now']) await olga.button(name).click();
 
-  const [film, result] = [page.getByRole('region', { name: 'Dawn' }), page.getByRole('heading', { name: /chosen/ })];
+  const film = page.getByRole('region', { name: 'Dawn' });
+  const result = page.getByRole('heading', { name: /chosen/ });
   await expect(film.getByText('Army 2 attacked alone at 06:00, and was lost.')).toBeInViewport({ ratio: 1 });
   await expect(film.locator('.fallen')).toBeInViewport();
   await expect(result).toHaveText('No consensus: no time was chosen');

@@ -69,7 +69,8 @@ test('a guest joins by room code and sits down, and the host sees the seat fill 
   const begin = host.button('Start the battle');
   await page.setViewportSize({ width: 360, height: 640 });
   await expect(begin).toBeInViewport({ ratio: 1 });
-  const [button, seats] = [await begin.boundingBox(), await page.locator('.seat-board').boundingBox()];
+  const button = await begin.boundingBox();
+  const seats = await page.locator('.seat-board').boundingBox();
   expect(button.y + button.height).toBeLessThanOrEqual(seats.y);
   await begin.click();
   await guest.atTable('A2');

@@ -10,7 +10,9 @@ const EVERY: readonly Looks[] = [PHONE, LAPTOP].flatMap((viewport) =>
   (['en-US', 'zh-CN'] as const).flatMap((locale) =>
     (['light', 'dark'] as const).map((colorScheme) => ({
       name: `${viewport.width} px, ${locale}, ${colorScheme}`,
-      ...{ viewport, locale, colorScheme },
+      viewport,
+      locale,
+      colorScheme,
     })),
   ),
 );

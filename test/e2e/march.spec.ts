@@ -115,7 +115,8 @@ test('a guest plays two nights of the march, in both roles, through a reload and
 async function tableOf(browser, baseURL, armies, night, nameOf) {
   const friends = {};
   for (const seat of seatsOf(armies)) {
-    const [player, host] = [new LivePlayer(baseURL, nameOf(seat)), Object.values(friends)[0]];
+    const player = new LivePlayer(baseURL, nameOf(seat));
+    const host = Object.values(friends)[0];
     friends[seat] = await (host ? player.join(host.code) : player.open(settings(armies, night)));
     await player.sit(seat);
   }

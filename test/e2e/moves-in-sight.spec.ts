@@ -3,11 +3,9 @@ import { seedsFrom } from '../support/seeds.ts';
 import { expect, test } from './fixtures.ts';
 import { openBarePage } from './table/bare-page.ts';
 
-/** The seeds take these numbers of armies in turn, so the first two have the usual game and the largest. */
-const [UP_TO_FIVE, UP_TO_NINE] = [
-  [3, 5, 4],
-  [3, 9, 5, 2, 4, 6, 7, 8],
-];
+// The seeds take these numbers of armies in turn, so the first two have the usual game and the largest.
+const UP_TO_FIVE = [3, 5, 4];
+const UP_TO_NINE = [3, 9, 5, 2, 4, 6, 7, 8];
 const SEATS = [
   ...['P1', 'A2'].flatMap((seat) => [
     { game: 'Paxos', seat, sizes: UP_TO_NINE },

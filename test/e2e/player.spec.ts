@@ -49,7 +49,8 @@ for (const name of ['five-armies', 'story-stubborn', 'two-phase-commit/break-t3'
 }
 
 function isInItsPanel(cursor: Element): boolean {
-  const [{ top }, panel] = [cursor.getBoundingClientRect(), cursor.closest('.chart')?.getBoundingClientRect()];
+  const { top } = cursor.getBoundingClientRect();
+  const panel = cursor.closest('.chart')?.getBoundingClientRect();
   return panel !== undefined && top > panel.top && top < panel.bottom;
 }
 

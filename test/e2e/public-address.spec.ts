@@ -22,7 +22,8 @@ import { IPHONE } from './table/table.ts';
 const test = watched.extend({
   // eslint-disable-next-line no-empty-pattern
   laptop: async ({}, use) => {
-    const [port, DATA] = [await freePort(), mkdtempSync(path.join(tmpdir(), 'three-armies-laptop-'))];
+    const port = await freePort();
+    const DATA = mkdtempSync(path.join(tmpdir(), 'three-armies-laptop-'));
     const tunnel = createServer((outer) => {
       const inner = connect(port, '127.0.0.1');
       for (const end of [inner, outer]) end.on('error', () => [inner, outer].map((one) => one.destroy()));

@@ -261,7 +261,8 @@ test('on a small phone, a letter’s badge doesn’t overlap its title', async (
   await page.goto('/puzzles/first-report');
   await move(page, 's20');
   const letter = page.locator('.envelope', { has: page.locator('[data-move=d21]') });
-  const [badge, title] = [await letter.locator('.badge').boundingBox(), await letter.locator('b').boundingBox()];
+  const badge = await letter.locator('.badge').boundingBox();
+  const title = await letter.locator('b').boundingBox();
   expect(badge.y + badge.height).toBeLessThanOrEqual(title.y + 1);
 });
 
@@ -378,7 +379,8 @@ test('on a short phone, an answer’s explanation is scrolled clear of the pinne
   await page.setViewportSize({ width: 390, height: 540 });
   await page.goto('/practice?concept=reporting');
   await page.locator('[data-option]').first().click();
-  const [result, next] = [page.locator('.question > .result > [role=status]'), button(page, 'Next question')];
+  const result = page.locator('.question > .result > [role=status]');
+  const next = button(page, 'Next question');
   const bottomOf = ({ y, height }) => y + height;
   await expect.poll(async () => (await next.boundingBox()).y - bottomOf(await result.boundingBox())).toBeGreaterThan(0);
   await expect(result).toBeInViewport({ ratio: 0.99 });

@@ -60,7 +60,8 @@ test('on a phone, an append is large enough to read, with its heading clear of t
   async function expectHeading(move, title) {
     const letter = page.locator(`[data-move=${move}]`);
     const heading = letter.locator('.head').getByText(title);
-    const [head, box] = [await letter.locator('.head').boundingBox(), await letter.locator('.previous').boundingBox()];
+    const head = await letter.locator('.head').boundingBox();
+    const box = await letter.locator('.previous').boundingBox();
     expect((await heading.boundingBox()).width).toBeGreaterThan(20);
     expect((await letter.boundingBox()).width).toBeGreaterThan(100);
     const size = await heading.evaluate((text) => parseFloat(getComputedStyle(text).fontSize));

@@ -52,7 +52,8 @@ test('a red commander holds, delays, copies, captures and releases, and never ge
   const valley = page.getByRole('region', { name: 'In the valley' });
 
   const nameAt = (seat: string) => NAMES[players.findIndex(({ desk }) => desk.place?.seat === seat)];
-  const [second, third] = [`${nameAt('P1')} to ${nameAt('A2')}`, `${nameAt('P1')} to ${nameAt('A3')}`];
+  const second = `${nameAt('P1')} to ${nameAt('A2')}`;
+  const third = `${nameAt('P1')} to ${nameAt('A3')}`;
   const officer = players.find(({ desk }) => desk.place?.seat === 'P1');
   await officer?.do({ type: 'prepare', n: NUMBER, to: ['A2'] });
   /** Taps a messenger, and then a stamp. */

@@ -86,7 +86,9 @@ test('the diagram is saved as a drawing, an image and a text @ci', async ({ page
   const formats = page.locator('[popover]:popover-open button');
   await expect(formats.first()).toBeVisible();
   const names = await formats.allTextContents();
-  const [svg, png, mermaid] = [await saved(names[0] ?? ''), await saved(names[1] ?? ''), await saved(names[2] ?? '')];
+  const svg = await saved(names[0] ?? '');
+  const png = await saved(names[1] ?? '');
+  const mermaid = await saved(names[2] ?? '');
   expect(files).toEqual(['story-crossing.svg', 'story-crossing.png', 'story-crossing.mmd']);
   expect(svg.toString('utf8')).toContain('<svg');
   expect(png.subarray(1, 4).toString('latin1')).toBe('PNG');

@@ -22,18 +22,34 @@ const MASHED = ['five-armies as P2', 'one-general as A2', 'retry as P1', 'vanish
 /** In these parts the first stamp is always right, so only the question stops the masher. Don't add to them lightly. */
 const QUESTION_ONLY = [
   // The officer has only one time to choose from.
-  ...['one-officer as P1', 'crossing as P2', 'overtaken as P2', 'same-raid as P2'],
+  'one-officer as P1',
+  'crossing as P2',
+  'overtaken as P2',
+  'same-raid as P2',
   // The stamps are in the order of the clock, and the reported time is the earlier one.
-  ...['one-after-another as P2', 'vanished as P2'],
+  'one-after-another as P2',
+  'vanished as P2',
   // The general gets no letter that must be refused. No lesson recommends these seats, apart from the first.
-  ...['no-general-knows as A1', 'no-general-knows as A3', 'one-officer as A2', 'crossing as A3', 'overtaken as A2'],
-  ...['retry as A2', 'vanished as A2'],
+  'no-general-knows as A1',
+  'no-general-knows as A3',
+  'one-officer as A2',
+  'crossing as A3',
+  'overtaken as A2',
+  'retry as A2',
+  'vanished as A2',
 ];
 
 /** In these it gets no decision wrong, but never finishes: it keeps asking with a used number, or ordering the wrong time. */
 const STUCK = [
-  ...['retry as P1', 'ghost-letter as P1', 'sleeping-officer as P1', 'duel as P1', 'duel as P2'],
-  ...['crossing as A1', 'overtaken as A1', 'sleeping-officer as A1', 'five-armies as A2'],
+  'retry as P1',
+  'ghost-letter as P1',
+  'sleeping-officer as P1',
+  'duel as P1',
+  'duel as P2',
+  'crossing as A1',
+  'overtaken as A1',
+  'sleeping-officer as A1',
+  'five-armies as A2',
 ];
 
 for (const [index, lesson] of LESSONS.entries()) {

@@ -59,9 +59,16 @@ const test = watched.extend({
         () => cluster?.stop(),
       );
       const env = {
-        ...{ ...process.env, ...PATIENT_SERVER, ...campus.env, OIDC_INSTRUCTORS: instructors },
-        ...{ BASE: '/paxos', PORT: '0', HOST: '127.0.0.1', LOG_LEVEL: 'debug' },
-        ...{ DATA: folder, DATABASE_URL: cluster?.address ?? '' },
+        ...process.env,
+        ...PATIENT_SERVER,
+        ...campus.env,
+        OIDC_INSTRUCTORS: instructors,
+        BASE: '/paxos',
+        PORT: '0',
+        HOST: '127.0.0.1',
+        LOG_LEVEL: 'debug',
+        DATA: folder,
+        DATABASE_URL: cluster?.address ?? '',
       };
       const log: string[] = [];
       while (ports.length < (many ? 2 : 1)) {

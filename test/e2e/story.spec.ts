@@ -51,8 +51,12 @@ test('six phones play the second scripted scene, one by keyboard, with no typing
 }) => {
   const settings = lessonRoomSettings(paxos, crossingLesson, false);
   const table = await onPhones(browser, baseURL ?? '', { ...settings, valley: { ...settings.valley, walk: [0, 0] } });
-  const [olga, omar, otto] = [table.at('P1'), table.at('P2'), table.at('P3')];
-  const [ann, bo, cem] = [table.at('A1'), table.at('A2'), table.at('A3')];
+  const olga = table.at('P1');
+  const omar = table.at('P2');
+  const otto = table.at('P3');
+  const ann = table.at('A1');
+  const bo = table.at('A2');
+  const cem = table.at('A3');
   olga.hands = 'keys';
   const chores = await Promise.all(table.people.map(({ page }) => watchForChores(page)));
 
@@ -121,7 +125,8 @@ test('the first scripted scene, in which the officers propose one after the othe
   // In the story, each officer finds out alone.
   const script = [{ match: { kind: 'announce' }, do: 'capture' }] as const;
   const table = await sitDown(await sixPeople(browser), { level: 'Silent', script });
-  const [first, second] = [table.at('P1'), table.at('P2')];
+  const first = table.at('P1');
+  const second = table.at('P2');
   const generals = ALL.map(table.at);
   await ask(first, 1);
   for (const general of generals) await promise(general, 1);
@@ -153,8 +158,11 @@ test('an officer who ignores the highest report is warned, insists, breaks agree
   browser,
 }) => {
   const table = await sitDown(await sixPeople(browser), { level: 'Warns', script: CAPTURES });
-  const [first, second] = [table.at('P1'), table.at('P2')];
-  const [ann, bo, cem] = [table.at('A1'), table.at('A2'), table.at('A3')];
+  const first = table.at('P1');
+  const second = table.at('P2');
+  const ann = table.at('A1');
+  const bo = table.at('A2');
+  const cem = table.at('A3');
   await ask(first, 1);
   for (const general of [ann, bo]) await promise(general, 1);
   await ask(second, 2);

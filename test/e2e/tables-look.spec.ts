@@ -51,8 +51,10 @@ test('the players’ desks pass the visual checks, from the first letter to a br
     await player.enter(true);
   }
 
-  const [olga, bo] = [await takeOver(p1, browser, options), await takeOver(a2, browser, options)];
-  const [officer, general] = [olga.page, bo.page];
+  const olga = await takeOver(p1, browser, options);
+  const bo = await takeOver(a2, browser, options);
+  const officer = olga.page;
+  const general = bo.page;
   await lookAround(officer, 'officer-first');
   await lookAround(general, 'general-first');
 

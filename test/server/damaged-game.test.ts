@@ -14,7 +14,8 @@ import { temporaryFolder } from '../support/temporary-folder.ts';
 test('a game whose stored order was altered is refused as damaged and logged, and another game goes on', async () => {
   const file = path.join(temporaryFolder(), 'games.db');
   const before = await startServer({ store: sqliteStore(file) });
-  const [damaged, other] = [await seatTable(before), await seatTable(before)];
+  const damaged = await seatTable(before);
+  const other = await seatTable(before);
   for (const table of [damaged, other]) {
     expect(await table.at('A1').act({ type: 'order', value: '06:00' })).toMatchObject({ ok: true });
   }

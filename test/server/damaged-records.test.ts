@@ -275,7 +275,8 @@ test('a server logs the class whose row its SQLite thread has corrected', async 
 });
 
 test('backup and restore name the damage that the file holds', async () => {
-  const [data, cwd] = [temporaryFolder(), temporaryFolder()];
+  const data = temporaryFolder();
+  const cwd = temporaryFolder();
   const db = inSqlite(databaseFileIn(data));
   await fill(await db.open());
   vi.spyOn(console, 'log').mockReturnValue();

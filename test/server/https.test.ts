@@ -19,7 +19,8 @@ import { temporaryFolder } from '../support/temporary-folder.ts';
 test.runIf(isInstalled('Caddy'))(
   'Caddy serves pages and WebSockets over HTTPS, and passes on no forged address',
   async () => {
-    const [port, folder] = [await freePort(), temporaryFolder()];
+    const port = await freePort();
+    const folder = temporaryFolder();
     const DOMAIN = `localhost:${port}`;
     const { environment } = parse(readFileSync(path.join(ROOT, 'compose.https.yaml'), 'utf8')).services['three-armies'];
     const settings = { PUBLIC_URL: `https://${DOMAIN}`, TRUST_PROXY: environment.TRUST_PROXY, LOG_LEVEL: 'debug' };

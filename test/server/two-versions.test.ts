@@ -99,8 +99,10 @@ test('an older server that cannot read a room written by a newer one turns away 
   const store = memoryStore(Date.now);
   const latest = await startServer({ store, shared: true });
   onTestFinished(latest.close);
-  const [instructor, stranger] = [instructorAt(latest), instructorAt(latest)];
-  const [own, other] = [await instructor.openClass(), await stranger.openClass()];
+  const instructor = instructorAt(latest);
+  const stranger = instructorAt(latest);
+  const own = await instructor.openClass();
+  const other = await stranger.openClass();
   const [student] = await studentsAt(latest, own, 1);
   await instructor.rule({ type: 'seat', all: false });
   await student?.enterRoom();

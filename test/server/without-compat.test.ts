@@ -33,7 +33,8 @@ async function playOut(settings, seat) {
   await enter();
   await command('arrange', { type: 'sit', seat });
   expect(await command('arrange', { type: 'start' })).toEqual({ ok: true });
-  let [now, moves] = [await enter(), 0];
+  let now = await enter();
+  let moves = 0;
   const tick = async () => {
     now = await enter();
     const { header, now: at } = now.room.game;

@@ -10,7 +10,8 @@ import { LiveInstructor } from './live-class.ts';
 import { accepted } from './term-class.ts';
 
 export async function uploadTo(origin: string, { code, token }, data: string) {
-  const [headers, body] = [{ 'Content-Type': 'application/json' }, JSON.stringify({ code, token, data })];
+  const headers = { 'Content-Type': 'application/json' };
+  const body = JSON.stringify({ code, token, data });
   return (await fetch(`${origin}/pictures`, { method: 'POST', headers, body })).json();
 }
 

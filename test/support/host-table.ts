@@ -108,8 +108,14 @@ export async function hostTable(
         log.push(...((JSON.parse(frame.text) as LogFrame).events as PlayerEvent[]));
     };
     const subscriber = {
-      ...{ member, atServer: false, log: take, room: nothing, verdict: nothing },
-      ...{ led: nothing, followers: nothing, out: nothing },
+      member,
+      atServer: false,
+      log: take,
+      room: nothing,
+      verdict: nothing,
+      led: nothing,
+      followers: nothing,
+      out: nothing,
     };
     room.presence.enter(subscriber);
     room.presence.follow(subscriber, null, 0, take);

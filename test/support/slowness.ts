@@ -8,7 +8,8 @@ const SLACK = 2;
  * It is for timeouts that a test needs to run out. All others get `PATIENCE_MS`.
  */
 export function measureSlowness(): number {
-  const [start, before] = [performance.now(), process.cpuUsage()];
+  const start = performance.now();
+  const before = process.cpuUsage();
   const usedMs = (): number => {
     const { user, system } = process.cpuUsage(before);
     return (user + system) / 1000;

@@ -66,7 +66,8 @@ export function syntheticTerm(seed: string, shape: TermShape): readonly Batch[] 
   function meet(meeting: number): void {
     const scope = { meeting };
     for (const [i, number] of numbers.entries()) {
-      const [student, room] = [`s${number}`, `R${meeting}-${Math.floor(i / 5)}`];
+      const student = `s${number}`;
+      const room = `R${meeting}-${Math.floor(i / 5)}`;
       batches.push([{ type: 'arrived', student, token: hash(student) }]);
       batches.push([{ type: 'enrolled', room, members: { [`m${i % 5}`]: student } }]);
       for (let night = 0; night < games; night += 1) {
@@ -97,7 +98,8 @@ export function syntheticTerm(seed: string, shape: TermShape): readonly Batch[] 
   }
 
   function setLesson(assignment: number): void {
-    const [lesson, scope] = [findBuiltInLesson(PROTOCOLS, 'one-officer'), { assignment }];
+    const lesson = findBuiltInLesson(PROTOCOLS, 'one-officer');
+    const scope = { assignment };
     if (lesson === null) throw new Error('The built-in lesson is missing.');
     batches.push([{ type: 'assigned', assignment, lesson, own: false, title: null, until: null }]);
     for (const person of numbers.map((number) => `p${number}`)) {

@@ -22,7 +22,10 @@ const LIMITS = { requestsAtOnce: 1e6, roomsPerConnection: 1e6, passphrasesPerAdd
 export type Said = Omit<Requests['beginWorksheet'], 'code' | 'assignment' | 'token'>;
 
 export const entry = (name: string, id: string | null = null, email: string | null = null): RosterEntry => ({
-  ...{ name, id, email, username: null },
+  name,
+  id,
+  email,
+  username: null,
 });
 
 export function accepted<Given extends { ok: boolean }>(answer: Given): Extract<Given, { ok: true }> {

@@ -26,9 +26,15 @@ const about = (file: string): string => complaints.filter((line) => line.startsW
 
 const FOLDERS = ['client', 'server', 'shared'];
 const CONFIGS = [
-  ...['package.json', 'tsconfig.json', 'tsconfig.base.json', 'lint-rules.js'],
-  ...['eslint.config.js', 'oxlint.config.js'],
-  ...['shared/tsconfig.json', 'client/tsconfig.json', 'client/svelte.config.js'],
+  'package.json',
+  'tsconfig.json',
+  'tsconfig.base.json',
+  'lint-rules.js',
+  'eslint.config.js',
+  'oxlint.config.js',
+  'shared/tsconfig.json',
+  'client/tsconfig.json',
+  'client/svelte.config.js',
 ];
 
 beforeAll(() => {
@@ -106,7 +112,10 @@ test('tsc rejects DOM globals and Node modules in shared/', () => {
 test('svelte-check reports a type error in a component', () => {
   const { text, status } = output(
     'svelte-check/bin/svelte-check',
-    ...['--tsconfig', 'client/tsconfig.json', '--output', 'machine'],
+    '--tsconfig',
+    'client/tsconfig.json',
+    '--output',
+    'machine',
   );
   expect(status).not.toBe(0);
   expect(text).toMatch(/ERROR .*Careless\.svelte.*not assignable to type 'number'/);

@@ -122,7 +122,8 @@ test('the package can be published, and depends only on the SQLite driver', () =
 
 /** `npm install git+file://…`, from a repository that holds the working tree and no build. Returns the executable. */
 function installFromGit(): string {
-  const [repository, project] = [path.join(folder, 'repository'), path.join(folder, 'project')];
+  const repository = path.join(folder, 'repository');
+  const project = path.join(folder, 'project');
   copySource(repository);
   const git = (...args: string[]) => execFileSync('git', args, { cwd: repository, stdio: 'pipe' });
   git('init');

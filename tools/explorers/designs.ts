@@ -83,7 +83,8 @@ export function checkDesign<T extends Types, D extends Design>(
 function paxosMove(position: PaxosPosition): string {
   if (position.last === null) return '';
   const { move, request, reply, proposed, chose } = position.last;
-  const [officer, general] = [`P${move.officer ?? ''}`, `A${move.general ?? ''}`];
+  const officer = `P${move.officer ?? ''}`;
+  const general = `A${move.general ?? ''}`;
   if (move.kind === 'raid') return `${move.general === undefined ? officer : general} crashes and restarts`;
   if (move.kind === 'start') return `${officer} starts a round`;
   const report = reply?.kind === 'promise' && reply.accepted ? `(${reply.accepted.n}, ${reply.accepted.value})` : '';

@@ -120,7 +120,9 @@ function stepsOf(rm: Seat, state: State): readonly Step[] {
   const becomes = (next: NotebookState): State => ({ ...state, rmState: { ...rmState, [rm]: next } });
   const vote = { id: `yes ${rm}`, from: rm, to: OFFICER, kind: 'yes', re: `prepare ${rm}` } as const;
   const receive = (name: string, decision: Decision): Step => {
-    const [re, written, enabled] = [`${decision} ${rm}`, STATE_OF[decision], decisions.includes(decision)];
+    const re = `${decision} ${rm}`;
+    const written = STATE_OF[decision];
+    const enabled = decisions.includes(decision);
     const answer: ProtocolAct = { type: 'answered', by: rm, re, notebook: { state: written }, reply: null };
     return {
       name: `${name}(${rm})`,

@@ -34,7 +34,10 @@
     const reply = await (demo ? openDemo : openClass)(password);
     if (reply.ok) await onopened?.();
     opening = false;
-    if (reply.ok) return void goToDashboard(reply.code);
+    if (reply.ok) {
+      goToDashboard(reply.code);
+      return;
+    }
     refusal = reply;
     if (reply.code === 'wrong-password') asked = true;
     await tick();

@@ -164,7 +164,8 @@
   async function drop(): Promise<void> {
     if (replaces === undefined) return;
     await model.teach({ type: 'drop-draft', draft: replaces });
-    [isSaved, unfinished.value] = [true, null];
+    isSaved = true;
+    unfinished.value = null;
     onclose(false);
   }
 
@@ -197,10 +198,15 @@
         : { type: 'save-draft', homework: whole, ...(replaces !== undefined && { replaces }) },
     );
     error = refusal && (() => refusalWords(refusal));
-    if (refusal?.code === 'changed-meanwhile') [error, replaces, model.refusal] = [m.draft_changed, undefined, null];
+    if (refusal?.code === 'changed-meanwhile') {
+      error = m.draft_changed;
+      replaces = undefined;
+      model.refusal = null;
+    }
     stage = refusal === null && assigns ? 'assigned' : 'editing';
     if (refusal !== null) return;
-    [isSaved, unfinished.value] = [true, null];
+    isSaved = true;
+    unfinished.value = null;
     if (kind === 'own') typed.value = null;
     // Closing the element, unlike removing it, returns the focus to the button that opened it.
     dialog?.close();

@@ -30,7 +30,10 @@
 
   export async function add(meeting: MeetingKey): Promise<void> {
     const reply = await model.request('meeting', { meeting });
-    if (!reply.ok) return void (model.refusal = reply);
+    if (!reply.ok) {
+      model.refusal = reply;
+      return;
+    }
     const { outline } = protocolIn(protocols, reply.meeting);
     const taught = conceptsTaught(outline, reply.meeting.steps, positionIn(view.meetings, meeting));
     form = { opening: { meeting, taught }, last };

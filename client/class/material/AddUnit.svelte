@@ -28,7 +28,9 @@
   /** The `first` option replaces only a class's first meeting, so a later meeting is edited in place instead. */
   function commands(): readonly Parameters<ClassModel['teach']>[0][] {
     const material = unitFromWeek(unit, week);
-    const [[first], [homework], meeting] = [material.meetings, material.homework, currentKey(view)];
+    const [first] = material.meetings;
+    const [homework] = material.homework;
+    const meeting = currentKey(view);
     const seen = digestOfTopics(view.meetings);
     if (!isSpare || view.meeting === 1 || !first || !homework)
       return [{ type: 'add-material', material, first: true, seen }];

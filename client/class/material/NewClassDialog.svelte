@@ -97,7 +97,8 @@
       isWarned ||= passphrase === '';
       return document.getElementById(`${uid}-passphrase`)?.focus();
     }
-    [progress, refusal] = [0, null];
+    progress = 0;
+    refusal = null;
     const tidy = tidyText(name, LONGEST_TOPIC);
     const named = { ...moved, ...(tidy && { name: tidy }) };
     const reply = await openClassWith(
@@ -106,8 +107,12 @@
       { password: password ?? '', passphrase },
       (share) => (progress = share),
     );
-    if (reply.ok) return void goToDashboard(reply.code);
-    [progress, refusal] = [null, reply];
+    if (reply.ok) {
+      goToDashboard(reply.code);
+      return;
+    }
+    progress = null;
+    refusal = reply;
     if (reply.code !== 'wrong-password') return;
     password ??= '';
     await tick();

@@ -27,7 +27,8 @@
 
   export async function take(to: 'class' | 'file'): Promise<void> {
     if (stage === 'busy') return;
-    [stage, error] = ['busy', null];
+    stage = 'busy';
+    error = null;
     const reply = await fetchMaterial(model.request);
     if (!reply.ok) error = () => refusalWords(reply);
     else if (reply.material.meetings.length > MOST_MEETINGS) error = () => m.material_too_many({ most: MOST_MEETINGS });

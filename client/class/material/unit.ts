@@ -22,7 +22,9 @@ function focused(plan: readonly MeetingStep[], puzzle: string, concepts: readonl
 
 export function unitMaterial(protocols: ClassPageProtocols): Material {
   const named = (protocol: string) => protocolIn(protocols, { protocol });
-  const [paxos, raft, commit] = [named('paxos'), named('raft'), named('two-phase-commit')];
+  const paxos = named('paxos');
+  const raft = named('raft');
+  const commit = named('two-phase-commit');
   const sequel = paxos.lecture?.sequel;
   const plans = {
     phases: focused(BATTLE_AGENDAS[50], 'accept-everything', [

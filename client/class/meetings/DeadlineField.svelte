@@ -31,7 +31,8 @@
   });
 
   function edit(value: string): void {
-    [typed, error] = [value, null];
+    typed = value;
+    error = null;
     onedit?.();
   }
 

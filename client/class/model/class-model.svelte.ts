@@ -39,8 +39,14 @@ const BEGINS_WORK: readonly ClassCommand['type'][] = ['go', 'seat', 'move', 'dis
 
 /** These commands don't name their step, so one that arrived late would act on the wrong step. */
 const WITHIN_STEP: ReadonlySet<ClassCommand['type']> = new Set([
-  ...(['slide', 'hold-wall', 'hold-nights', 'show-solution', 'show-attempt'] as const),
-  ...(['discuss', 'show-shortlist', 'open-moment'] as const),
+  'slide',
+  'hold-wall',
+  'hold-nights',
+  'show-solution',
+  'show-attempt',
+  'discuss',
+  'show-shortlist',
+  'open-moment',
 ]);
 
 /** The props shared by an instructor's components. `view` may differ from the model's, for example by using roster names. */
@@ -281,7 +287,10 @@ export class ClassModel {
   }
 
   #show(view: ClassView): void {
-    if (screenOf(view) !== screenOf(this.view)) [this.refusal, this.wasLate] = [null, false];
+    if (screenOf(view) !== screenOf(this.view)) {
+      this.refusal = null;
+      this.wasLate = false;
+    }
     this.view = view;
     this.#withdrawRefusal();
     this.seenAt = performance.now();

@@ -27,8 +27,12 @@ export const storedEdits = (code: string, meeting: MeetingKey): StoredDraft<Agen
 
 /** Earlier releases kept one draft for a class, which belongs to its current meeting. */
 export function adoptEarlierDraft(code: string, current: MeetingKey): void {
-  const [earlier, own] = [editsAt(code), storedEdits(code, current)];
-  if (earlier.value !== null && own.value === null) [own.value, earlier.value] = [earlier.value, null];
+  const earlier = editsAt(code);
+  const own = storedEdits(code, current);
+  if (earlier.value !== null && own.value === null) {
+    own.value = earlier.value;
+    earlier.value = null;
+  }
 }
 
 /** The meeting that is being rehearsed. Null if an earlier release began the rehearsal. */
@@ -41,9 +45,11 @@ export const rehearsedSteps = (code: string): StoredDraft<Steps> =>
 
 /** Copies a rehearsal's agenda changes into the real class's draft, alongside any unsaved changes already there. */
 export function copyRehearsalEdits(rehearsal: string, real: string, steps: Steps, protocol: string): void {
-  const [begun, meeting] = [rehearsedSteps(rehearsal), rehearsedMeeting(rehearsal)];
+  const begun = rehearsedSteps(rehearsal);
+  const meeting = rehearsedMeeting(rehearsal);
   const draft = meeting.value === null ? editsAt(real) : storedEdits(real, meeting.value);
-  const [base, waiting] = [begun.value, draft.value];
+  const base = begun.value;
+  const waiting = draft.value;
   begun.value = null;
   meeting.value = null;
   if (base === null || isSame(base, steps)) return;

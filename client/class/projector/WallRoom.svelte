@@ -26,7 +26,8 @@
   /** The valley's height before scaling: while the battle's title is shown, and during the charge. */
   const HEIGHT = { title: 200, charge: 150 };
 
-  let [width, height] = $state([0, 0]);
+  let width = $state(0);
+  let height = $state(0);
 
   const { title, set, dawn } = $derived(battleOnWall(card));
   const seats = $derived(card.model.view?.seats ?? []);

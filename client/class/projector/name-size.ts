@@ -104,7 +104,8 @@ type Size = Readonly<Record<'width' | 'height', number>>;
 /** The grid in which this many tiles get the largest type. The `area` is in pixels, and what a tile `needs` is in ems. */
 export function tileGridFor(count: number, area: Size, needs: Size): Record<'columns' | 'rows' | 'size', number> {
   return Array.from({ length: Math.max(1, count) }, (_, i) => {
-    const [columns, rows] = [i + 1, Math.ceil(count / (i + 1))];
+    const columns = i + 1;
+    const rows = Math.ceil(count / (i + 1));
     const size = Math.min(area.width / columns / needs.width, area.height / rows / needs.height, area.height / 8);
     return { columns, rows, size };
   }).reduce((best, one) => (one.size > best.size ? one : best));

@@ -18,7 +18,8 @@
 
   async function open(): Promise<void> {
     if (isBusy) return;
-    [isBusy, said] = [true, null];
+    isBusy = true;
+    said = null;
     const reply = await withRetry(() => model.request('standings', { scope }));
     isBusy = false;
     proposed = reply.ok ? proposedPractice(protocols, reply.standings) : [];

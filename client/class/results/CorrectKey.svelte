@@ -62,14 +62,24 @@
             type="radio"
             name={uid}
             checked={id === key}
-            onchange={() => ([picked, outcome] = [id, null])}
+            onchange={() => {
+              picked = id;
+              outcome = null;
+            }}
           />
           <AnswerText of={question} {text} />
         </label>
       {/each}
     </div>
     {#if before.some((id) => id !== key)}
-      <TickBox label={m.own_question_keep()} checked={keep} onchange={() => ([kept, outcome] = [!keep, null])} />
+      <TickBox
+        label={m.own_question_keep()}
+        checked={keep}
+        onchange={() => {
+          kept = !keep;
+          outcome = null;
+        }}
+      />
     {/if}
     <p class="small" role="status">{statusWords()}</p>
     <p>

@@ -43,7 +43,8 @@
   const namesakes = $derived(grouped(rows, ({ name }) => [plainKey(name ?? '')]));
 
   function sort(next: RowOrder<Row>): void {
-    [chosenOrder, chosenPage] = [next, 0];
+    chosenOrder = next;
+    chosenPage = 0;
     remember('name-order', next.names);
   }
 </script>

@@ -40,7 +40,8 @@
   function gameWords(session: string): string {
     const game = view.played.findLast((one) => one.session === session);
     if (game === undefined) return m.concepts_questions();
-    const [room, { battle, night }] = [m.desk_room({ number: game.roomNumber ?? 0 }), game];
+    const room = m.desk_room({ number: game.roomNumber ?? 0 });
+    const { battle, night } = game;
     if (battle !== undefined) return m.discuss_battle({ room, battle });
     return night === undefined ? room : m.discuss_night({ room, night });
   }

@@ -25,7 +25,8 @@
 
   async function open(student: Student, column: number): Promise<void> {
     const pressed = { student, column };
-    [cell, reply] = [pressed, null];
+    cell = pressed;
+    reply = null;
     const answer = await withRetry(() => model.request('ticketAnswers', { cell: pressed }));
     if (cell === pressed) reply = answer;
   }

@@ -3,8 +3,14 @@ import { pressedKey } from '../../platform/browser/keyboard.ts';
 
 /** Rows down and columns to the right. A move stops at the edge. */
 const MOVES: Readonly<Record<string, readonly [down: number, right: number]>> = {
-  ...{ ArrowUp: [-1, 0], ArrowDown: [1, 0], ArrowLeft: [0, -1], ArrowRight: [0, 1] },
-  ...{ PageUp: [-10, 0], PageDown: [10, 0], Home: [0, -Infinity], End: [0, Infinity] },
+  ArrowUp: [-1, 0],
+  ArrowDown: [1, 0],
+  ArrowLeft: [0, -1],
+  ArrowRight: [0, 1],
+  PageUp: [-10, 0],
+  PageDown: [10, 0],
+  Home: [0, -Infinity],
+  End: [0, Infinity],
 };
 
 const stopsIn = (part: Element | undefined): HTMLElement[] =>
@@ -25,7 +31,8 @@ export function attachGridKeys(table: HTMLTableElement): () => void {
   function move(event: KeyboardEvent): void {
     const [down, right] = MOVES[pressedKey(event)] ?? [];
     const from = event.target as HTMLElement;
-    const [cell, row] = [from.closest<HTMLTableCellElement>('td, th'), from.closest('tr')];
+    const cell = from.closest<HTMLTableCellElement>('td, th');
+    const row = from.closest('tr');
     if (down === undefined || right === undefined || !cell || !row || event.altKey || event.metaKey) return;
     // A presentation clicker sends the same keys, so stop them from also moving the class to another step.
     event.preventDefault();

@@ -25,7 +25,8 @@
   const SLOW_MS = 25_000;
 
   const { seat, bot, member, here, program } = $derived(place);
-  const [isCompact, isLarge] = $derived([size === 'compact', size === 'large']);
+  const isCompact = $derived(size === 'compact');
+  const isLarge = $derived(size === 'large');
   const { cast } = $derived(card.protocol);
   const name = $derived(hidden.names ? cast.role(seat) : (place.name ?? m.room_nameless()));
   const isAway = $derived(member !== null && !here);

@@ -1,7 +1,8 @@
 <script lang="ts" module>
   import { hillFootPath, HACHURE_SCALE, hachures, outline, type Point } from '../../ui/board/hill.ts';
 
-  const [WIDTH, HEIGHT] = [450, 120];
+  const WIDTH = 450;
+  const HEIGHT = 120;
   /** The outline of the mountain range along the top edge, clockwise, with a spur for each camp. It is the same on every card. */
   const RANGE: readonly Point[] = [
     { x: -60, y: -40 },
@@ -10,7 +11,8 @@
   ];
   const HILL = hillFootPath(RANGE);
   const SLOPE = outline(RANGE, 3).filter(({ x, y }) => y > 0 && x > -5 && x < WIDTH + 5);
-  const [BELOW, ABOVE] = [hachures(SLOPE, -11, 11, 0.7, 7), hachures(SLOPE, 0.5, 6, 0.7, 8)];
+  const BELOW = hachures(SLOPE, -11, 11, 0.7, 7);
+  const ABOVE = hachures(SLOPE, 0.5, 6, 0.7, 8);
 </script>
 
 <script lang="ts">
@@ -37,7 +39,8 @@
 
   const letters = $derived(
     (showsLetters ? card.letters.filter(({ isHeld }) => !isHeld) : []).map(({ key, letter, progress }) => {
-      const [from, to] = [gateOf(letter.from), gateOf(letter.to)];
+      const from = gateOf(letter.from);
+      const to = gateOf(letter.to);
       const at = { x: from.x + (to.x - from.x) * progress, y: from.y + (to.y - from.y) * progress };
       return { key, army: card.protocol.cast.army(letter.from), from, to, at };
     }),

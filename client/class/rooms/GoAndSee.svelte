@@ -92,12 +92,26 @@
     {#if needy.length > 0}<span class="chip">{m.people_in_trouble({ count: needy.length })}</span>{/if}
   </div>
   {#if entries.length > 0}
-    <PeopleList people={entries} {cards} onpick={(student: string) => ([picked, held] = [student, null])} />
+    <PeopleList
+      people={entries}
+      {cards}
+      onpick={(student: string) => {
+        picked = student;
+        held = null;
+      }}
+    />
   {:else if isDeserted}<p class="calm row-2 bold"><Icon name="offline" />{m.wall_nobody_connected()}</p>
   {:else if hidesMistakes}<p class="calm">{m.people_help_hidden()}</p>
   {:else}<p class="calm row-2 bold"><Icon name="check" />{m.people_help_nobody()}</p>{/if}
   {#if unlisted > 0 || (showsAll && needy.length > MOST)}
-    <button class="button" aria-expanded={showsAll} onclick={() => ([showsAll, held] = [!showsAll, null])}>
+    <button
+      class="button"
+      aria-expanded={showsAll}
+      onclick={() => {
+        showsAll = !showsAll;
+        held = null;
+      }}
+    >
       {showsAll ? m.people_fewer() : m.people_more({ count: unlisted })}
     </button>
   {/if}

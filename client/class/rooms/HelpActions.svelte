@@ -51,7 +51,13 @@
   const [first, ...others] = $derived(actions);
 
   $effect(() => {
-    const timer = said === null ? undefined : setTimeout(() => ([done, said] = [null, null]), DONE_MS);
+    const timer =
+      said === null
+        ? undefined
+        : setTimeout(() => {
+            done = null;
+            said = null;
+          }, DONE_MS);
     return () => clearTimeout(timer);
   });
 

@@ -56,7 +56,10 @@
   function setSpeed(list: HTMLSelectElement): void {
     const { value } = list;
     isJustListed = value === 'more';
-    if (isJustListed) [listsAll, list.value] = [true, current];
+    if (isJustListed) {
+      listsAll = true;
+      list.value = current;
+    }
     const speed = SPEEDS.find((one) => String(one) === value);
     if (speed !== undefined) void each(cards, (room) => room.arrange({ type: 'speed', speed }));
   }

@@ -46,7 +46,10 @@
 
   // A watcher's header lacks the seats' secrets, such as an officer's own time. The record's has them.
   void untrack(() => model.request('session', { session })).then((reply) => {
-    if (!reply.ok) return void (failure = refusalWords(reply));
+    if (!reply.ok) {
+      failure = refusalWords(reply);
+      return;
+    }
     const header = JSON.parse(reply.text.split('\n', 1).join('')) as GameHeader;
     game = { header, play: new LivePlayerGame(protocol.playerHeader(header, seat), seat, protocol) };
   });

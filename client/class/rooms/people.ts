@@ -90,7 +90,15 @@ export function studentStatuses(
     const hasRecovered = broken.length > 0 && room?.summary?.recovered.some((other) => other === seat) === true;
     const isPast = hasRecovered || room?.summary?.phase === 'over';
     return {
-      ...{ student, name, seat, plays, trouble, struggle, broken, hasRecovered, hasHadHint },
+      student,
+      name,
+      seat,
+      plays,
+      trouble,
+      struggle,
+      broken,
+      hasRecovered,
+      hasHadHint,
       ...(one.screen && { screen: one.screen }),
       wrongMove: plays ? wrongMoveOf(one, trouble, room.summary) : undefined,
       isHere: one.is === 'here',

@@ -192,7 +192,9 @@ export class RoomCardModel {
     const verdict = isOver && frame?.session === session ? frame.verdict : null;
     const source = verdict ?? (phase !== 'lobby' && outcome?.kind === 'chosen' ? watched : null);
     if (source === this.#judged) return;
-    [this.#judged, this.review, this.isGoalMet] = [source, null, null];
+    this.#judged = source;
+    this.review = null;
+    this.isGoalMet = null;
     if (source === null || watched === null) return;
     const protocol = protocolIn(this.#protocols, this.#trace.settings);
     const goals = lastPlayedLesson(protocol.lessons, view)?.goals ?? [];
@@ -203,7 +205,8 @@ export class RoomCardModel {
       this.review = instructorReviewOf(protocol, record, verdict, goals);
       this.isGoalMet = this.review.isGoalMet;
     } else if (goals.length > 0) {
-      const [soFar, clock] = [protocol.judge(record), gameTimesOf(record.events)];
+      const soFar = protocol.judge(record);
+      const clock = gameTimesOf(record.events);
       const early = goals.filter(({ kind }) => EARLY_GOALS.has(kind));
       if (isRoomGoalMet(protocol, early, soFar, clock) === false) this.isGoalMet = false;
       else if (isRoomGoalMet(protocol, goals, soFar, clock) === true) this.isGoalMet = true;

@@ -55,7 +55,8 @@ export function movesFor(
       inside.find(({ place }) => place?.seat === seat && place.role === role);
     const places = [
       ...seatsIn(cast.outline, view.settings.room, view.students, room).map((seat) => {
-        const [player, who] = [holder(seat, 'player'), cast.label(seat)];
+        const player = holder(seat, 'player');
+        const who = cast.label(seat);
         if (player === undefined) return { seat, role: 'player', label: who } as const;
         return { seat, role: 'partner', label: m.desk_beside({ who, name: nameWords(player) }) } as const;
       }),

@@ -19,7 +19,8 @@
     score: { width: 5, height: 1.6 },
   };
 
-  let [width, height] = $state([0, 0]);
+  let width = $state(0);
+  let height = $state(0);
 
   const { games, nightsHeld } = $derived(view.agenda);
   const all = $derived(

@@ -107,7 +107,13 @@
 <svelte:document onvisibilitychange={catchUp} />
 
 {#snippet leave()}
-  <button class="button" onclick={() => ([opened, isInExam] = [null, false])}>
+  <button
+    class="button"
+    onclick={() => {
+      opened = null;
+      isInExam = false;
+    }}
+  >
     {task.kind === 'puzzles' ? m.homework_all_puzzles() : m.homework_all_items()}
   </button>
 {/snippet}

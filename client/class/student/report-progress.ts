@@ -16,7 +16,8 @@ export function reportProgress(current: () => PuzzleReport, send: SendProgress):
     const text = JSON.stringify(report);
     quiet += 1;
     if (text === sent && quiet < REPEAT_AFTER) return;
-    [sent, quiet] = [text, 0];
+    sent = text;
+    quiet = 0;
     void send(report);
   }, INTERVAL_MS);
   return () => clearInterval(timer);

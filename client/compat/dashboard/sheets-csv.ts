@@ -40,7 +40,13 @@ function rowsOf(protocols: Outlined, { key, name, sheet }: SheetView): readonly 
     const { times, best, goals, done } = lesson;
     return [
       {
-        ...{ ...blank, what: 'lesson', id, step: STEPS.get(id) ?? '', times, goals_reached: best, goals },
+        ...blank,
+        what: 'lesson',
+        id,
+        step: STEPS.get(id) ?? '',
+        times,
+        goals_reached: best,
+        goals,
         done: best === goals ? 'yes' : 'no',
         done_at: done === undefined ? '' : new Date(done).toISOString(),
       },

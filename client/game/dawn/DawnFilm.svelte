@@ -47,7 +47,10 @@
     if (index === undefined) waited = elapsed;
   });
   $effect.pre(() => {
-    if (held !== undefined) [began, clock.now] = [performance.now(), 0];
+    if (held !== undefined) {
+      began = performance.now();
+      clock.now = 0;
+    }
   });
 
   const frame = $derived.by(() => {

@@ -1,8 +1,11 @@
 /** The film's timeline. It depends only on the story, so every phone shows the same moment. */
 import { MOST_TURNING_POINTS } from '../../../shared/engine/replay/account.ts';
 
-/** Milliseconds. */
-const [FOG, BEAT, CHARGE, CLASH] = [2000, 3000, 1900, 2100];
+// Milliseconds.
+const FOG = 2000;
+const BEAT = 3000;
+const CHARGE = 1900;
+const CLASH = 2100;
 
 export const FILM_TICK_MS = 50;
 

@@ -55,7 +55,8 @@ export function applyRedEvent(state: RedView, event: RedEvent): void {
     case 'diverted': {
       const before = state.walkers.get(`${event.letter} ${event.copy}`);
       if (before === undefined) return;
-      const [held, { at }] = [event.held || move === 'hold', event];
+      const held = event.held || move === 'hold';
+      const { at } = event;
       // A held messenger is released. A walking messenger that is not held now is only slowed.
       const slowed = !held && !before.held;
       const walker = { ...before, since: at, gone: estimateProgress(before, at), held, slowed };

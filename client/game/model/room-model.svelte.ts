@@ -311,7 +311,9 @@ export class RoomModel {
     if (!isSameGamePhase(room, this.view)) {
       const sinceDawn = room.sinceDawn ?? Infinity;
       this.dawnAt = sinceDawn < LATE_MS ? performance.now() - sinceDawn : null;
-      [this.replay, this.refusal, this.wasOvertaken] = [null, null, false];
+      this.replay = null;
+      this.refusal = null;
+      this.wasOvertaken = false;
     }
     this.view = room;
     this.#load(room);

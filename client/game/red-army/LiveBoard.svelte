@@ -78,7 +78,8 @@
   // When the messenger that the keyboard is at has gone, the focus moves to the first one that is left.
   $effect.pre(() => {
     void messengers;
-    const [root, focused] = [section, document.activeElement];
+    const root = section;
+    const focused = document.activeElement;
     if (focused === null || !root?.contains(focused)) return;
     const wasPicked = key !== undefined && picked === undefined;
     void tick().then(() => {

@@ -64,7 +64,8 @@ function cellsOf({ far, width, height }: Layout, size: Size, scale: number): rea
   const columns = most < far.length ? most : most - (most % far.length);
   const rows = Math.floor(height / (size.height * scale));
   return Array.from({ length: columns * rows }, (_, i) => {
-    const [column, row] = [i % columns, Math.floor(i / columns)];
+    const column = i % columns;
+    const row = Math.floor(i / columns);
     return { column, row, x: (width * (column + 0.5)) / columns, y: (height * (row + 0.5)) / rows };
   });
 }

@@ -62,7 +62,8 @@
   let heading: HTMLElement;
 
   onMount(() => {
-    const [{ pathname }, room] = [location, model];
+    const { pathname } = location;
+    const room = model;
     if (replayInAddress() !== id) addReplayToAddress(id, room.replay?.fort);
     scrollTo({ top: 0 });
     heading.focus({ preventScroll: true });

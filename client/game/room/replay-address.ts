@@ -30,7 +30,9 @@ export function dropReplayFromAddress(): void {
 
 /** Opens the replay that the address names, if the room offers it now. Having its record in this browser isn't enough. */
 export async function reopenReplay(model: RoomModel): Promise<void> {
-  const [{ href, search }, asked, { view }] = [location, replayInAddress(), model];
+  const { href, search } = location;
+  const asked = replayInAddress();
+  const { view } = model;
   if (asked === null || view === null) return;
   const fort = Number(new URLSearchParams(search).get('fort'));
   const go = (id: string): Promise<void> => {

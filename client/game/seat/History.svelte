@@ -29,7 +29,9 @@
     // The same letter to several seats takes one row.
     const merged: { letter: L; arrivals: number; text: string; to: string[] }[] = [];
     for (const { letter, arrivals } of all) {
-      const [last, text, to] = [merged.at(-1), words.letter(letter), cast.label(letter.to)];
+      const last = merged.at(-1);
+      const text = words.letter(letter);
+      const to = cast.label(letter.to);
       if (arrivals === 0 && last?.arrivals === 0 && last.text === text && !last.to.includes(to)) last.to.push(to);
       else merged.push({ letter, arrivals, text, to: [to] });
     }

@@ -10,7 +10,9 @@
   let { children }: { children: Snippet } = $props();
 
   let list = $state<HTMLElement>();
-  let [width, room, needed] = $state([0, 0, 0]);
+  let width = $state(0);
+  let room = $state(0);
+  let needed = $state(0);
   let summary = $state.raw<NoticeSummary | null>(null);
   let comesFirst = $state(false);
 

@@ -113,7 +113,8 @@
   const FRESH = 3000;
   let before = untrack(() => ({ arrivals, waits }));
   $effect(() => {
-    const [isTurn, isLetter] = [before.waits && !waits, arrivals > before.arrivals];
+    const isTurn = before.waits && !waits;
+    const isLetter = arrivals > before.arrivals;
     before = { arrivals, waits };
     untrack(() => {
       if (isLetter) submission.reconsider();

@@ -92,7 +92,8 @@
   });
 
   $effect(() => {
-    const [{ shows }, { warning }] = [play, submission];
+    const { shows } = play;
+    const { warning } = submission;
     const overlay = { ...(warning && { warning }), ...(hint && { hint }) };
     untrack(() => shows?.(overlay));
   });

@@ -57,7 +57,8 @@ class Sound {
 const hasBeenTapped = (): boolean => (navigator as Partial<Navigator>).userActivation?.hasBeenActive !== false;
 
 function strike(context: AudioContext, hertz: number, at: number, rings: number): void {
-  const [tone, volume] = [context.createOscillator(), context.createGain()];
+  const tone = context.createOscillator();
+  const volume = context.createGain();
   tone.frequency.value = hertz;
   volume.gain.setValueAtTime(0, at);
   volume.gain.linearRampToValueAtTime(VOLUME, at + 0.01);

@@ -79,7 +79,8 @@
   }
 
   function race(): void {
-    [step, arrived] = ['race', []];
+    step = 'race';
+    arrived = [];
   }
 
   function deliver(general: string): void {

@@ -119,6 +119,7 @@ function keysIn(text: string | null): readonly string[] {
 
 function lessonIn(key: string, stored: string | null): OwnLesson | null {
   const body = jsonIn(stored ?? 'null');
-  const [text, at] = [valueAtPath(body, 'text'), valueAtPath(body, 'at')];
+  const text = valueAtPath(body, 'text');
+  const at = valueAtPath(body, 'at');
   return typeof text === 'string' ? { key, text, at: typeof at === 'number' ? at : 0 } : null;
 }

@@ -134,7 +134,8 @@ export function mergeProgress(one: StoredProgress, other: StoredProgress): Store
     streaks: most(one.streaks, other.streaks),
     sessions: [...new Set([...other.sessions, ...one.sessions])].slice(-MAX_COUNTED_GAMES),
     ...conceptsOf(keysIn({ ...one.concepts, ...other.concepts }), (concept) => {
-      const [here, there] = [one.concepts?.[concept], other.concepts?.[concept]];
+      const here = one.concepts?.[concept];
+      const there = other.concepts?.[concept];
       return (there?.asked ?? 0) > (here?.asked ?? 0) ? there : here;
     }),
   };

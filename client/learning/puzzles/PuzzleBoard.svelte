@@ -69,7 +69,8 @@
     scene.stops.map((stop): Piece => ({ ...stop, key: `${stop.from} ${stop.to}`, progress: placeOf(stop) })),
   );
   const travelling = $derived.by((): readonly Piece[] => {
-    const [{ delivered, reply }, t] = [scene, trip.current];
+    const { delivered, reply } = scene;
+    const t = trip.current;
     if (t < OUTWARD && delivered) {
       const progress = placeOf(delivered) + ((1 - placeOf(delivered)) * t) / OUTWARD;
       return [{ key: 'out', from: delivered.from, to: delivered.to, progress, text: '' }];

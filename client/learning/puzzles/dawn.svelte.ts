@@ -4,8 +4,10 @@ import { armyOf, proposerOf } from '../../../shared/engine/game/seats.ts';
 import { attackWaves, takesCamp, type DawnBattle } from '../../ui/board/battle.ts';
 import type { PuzzleEnding, BoardScene } from './scene.ts';
 
-/** Milliseconds. The night lasts long enough for the last letter to arrive. */
-const [NIGHT, CHARGE, CLASH] = [700, 950, 650];
+// Milliseconds. The night lasts long enough for the last letter to arrive.
+const NIGHT = 700;
+const CHARGE = 950;
+const CLASH = 650;
 
 /** Moves each army that follows its officer to that officer's camp, from where it then charges. */
 export function withArmiesAtOfficers(ending: PuzzleEnding, { officersOrder, near }: BoardScene): PuzzleEnding {

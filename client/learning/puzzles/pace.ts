@@ -3,8 +3,12 @@
 /** Milliseconds for a move without a caption, and for one with. */
 export const MOVE_FRAME_MS = 550;
 const DWELL = 1100;
-/** Milliseconds to notice a caption, to read a word, and to read a Chinese character. */
-const [GLANCE, WORD, CHARACTER] = [300, 260, 170];
+/** Milliseconds to notice a caption. */
+const GLANCE = 300;
+/** Milliseconds to read a word. */
+const WORD = 260;
+/** Milliseconds to read a Chinese character. */
+const CHARACTER = 170;
 
 export function readingTime(text: string): number {
   const characters = text.match(/\p{Script=Han}/gu) ?? [];

@@ -124,7 +124,8 @@ export class PuzzleRun {
       const prediction = this.kit.predictionOf(challenge, positions.slice(0, at + 1), at === stopAt);
       if (prediction !== null) return { ...prediction, at };
     }
-    const [works, stopped] = [m.puzzle_predict_works(), m.puzzle_predict_stopped()];
+    const works = m.puzzle_predict_works();
+    const stopped = m.puzzle_predict_stopped();
     return {
       at: 0,
       question: m.puzzle_predict_attack(),

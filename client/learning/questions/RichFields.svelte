@@ -77,13 +77,16 @@
   }
 
   async function send(files: readonly File[]): Promise<void> {
-    [isSending, fault, passedOver] = [true, null, []];
+    isSending = true;
+    fault = null;
+    passedOver = [];
     const refusals: string[] = [];
     for (const file of files) {
       const reason = await store(file);
       if (reason !== null) refusals.push(m.picture_refused({ name: file.name, reason }));
     }
-    [isSending, fault] = [false, refusals.join('\n') || null];
+    isSending = false;
+    fault = refusals.join('\n') || null;
   }
 
   function take(event: Event, data: DataTransfer | null): void {
@@ -104,7 +107,8 @@
   }
 
   function pasteTable(event: Event, field: HTMLTextAreaElement, table: string): void {
-    const [before, after] = [field.value.slice(0, field.selectionStart), field.value.slice(field.selectionEnd)];
+    const before = field.value.slice(0, field.selectionStart);
+    const after = field.value.slice(field.selectionEnd);
     const isInCode = before.split(/^\s*(?:```|~~~)/m).length % 2 === 0;
     if (isInCode) return;
     const gap = (text: string, breaks: RegExp): string => text && '\n\n'.slice(breaks.exec(text)?.[0].length);
@@ -132,7 +136,9 @@
   }
 
   function next(): void {
-    [waiting, description, fault] = [waiting.slice(1), '', null];
+    waiting = waiting.slice(1);
+    description = '';
+    fault = null;
     currentField()?.focus();
   }
 

@@ -57,8 +57,9 @@
     return [...before, ...kit.freshRound(outage, before.at(-1) ?? model.opening(outage), down)];
   }
 
-  /** While the search runs, the board plays random attacks, as a sample of those that it covers. */
-  const [PROBE_MS, PROBE_MOVES] = [400, 10];
+  // While the search runs, the board plays random attacks, as a sample of those that it covers.
+  const PROBE_MS = 400;
+  const PROBE_MOVES = 10;
   const dice = new Dice('probes');
   const start = $derived(model.positionsOf(attack, played));
   let probe = $derived(start);

@@ -79,11 +79,15 @@
     if (questions.isWaiting) return;
     const wanted = findJoinCode(code);
     const secret = /\/class\//i.test(decodeLink(code)) ? secretIn(code) : null;
-    if (wanted !== null && secret !== null) return void goToClass(wanted, secret);
+    if (wanted !== null && secret !== null) {
+      goToClass(wanted, secret);
+      return;
+    }
     const assignment = /\/assignment\/(\d+)/i.exec(plainText(decodeLink(code)))?.[1];
     if (wanted !== null && assignment !== undefined) {
       if (name.trim() !== '') rememberName(name.trim());
-      return void goToAssignment(wanted, assignment);
+      goToAssignment(wanted, assignment);
+      return;
     }
     refusal = null;
     codeMissing = wanted === null;
@@ -91,7 +95,10 @@
     if (wanted !== null && !nameMissing && !backoff.busy) {
       const reply = await backoff.ask(() => enter(findJoinCode(code) ?? wanted, answer));
       if (reply === null) return;
-      if (reply.ok) return void reply.go();
+      if (reply.ok) {
+        reply.go();
+        return;
+      }
       if (!questions.take(reply)) refusal = reply;
     }
     requestAnimationFrame(() => form?.querySelector<HTMLElement>('[aria-invalid=true], #identifier')?.focus());

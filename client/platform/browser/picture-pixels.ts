@@ -33,7 +33,8 @@ export async function shrink(
 ): Promise<Pixels> {
   const sums = new Float32Array(4 * width * height);
   const rowAt = (row: number): Float32Array => sums.subarray(4 * width * row, 4 * width * (row + 1));
-  const [across, down] = [width / from.width, height / from.height];
+  const across = width / from.width;
+  const down = height / from.height;
   for await (const tile of tiles) {
     for (let y = 0; y < tile.height; y += 1) {
       const row = Math.floor((tile.top + y) * down);
@@ -69,7 +70,10 @@ const FILLED = 0.9;
 
 /** Chooses a backdrop from the pixels that border the transparent area: a white box with a black border shows well on white. */
 export function backdropFor({ data, width, height }: Pixels): keyof typeof BACKDROPS {
-  let [outline, light, dark, opaque] = [0, 0, 0, 0];
+  let outline = 0;
+  let light = 0;
+  let dark = 0;
+  let opaque = 0;
   for (let at = 0; at < data.length; at += 4) {
     const opacity = data[at + 3] ?? 0;
     if (opacity === 255) opaque += 1;

@@ -77,7 +77,8 @@ async function* tilesOf(image: Drawable): AsyncGenerator<PixelTile> {
   const context = newCanvas({ width: TILE, height: TILE });
   for (let top = 0; top < image.height; top += TILE) {
     for (let left = 0; left < image.width; left += TILE) {
-      const [width, height] = [Math.min(TILE, image.width - left), Math.min(TILE, image.height - top)];
+      const width = Math.min(TILE, image.width - left);
+      const height = Math.min(TILE, image.height - top);
       context.clearRect(0, 0, TILE, TILE);
       context.drawImage(image, -left, -top);
       yield { left, top, width, height, data: context.getImageData(0, 0, width, height).data };

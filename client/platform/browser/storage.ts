@@ -26,7 +26,8 @@ function webStorage(area: () => Storage, prefix = ''): KeyValueStorage {
   };
   return {
     recall: (key) => {
-      const [value, newer] = [stored(key), held.get(key)];
+      const value = stored(key);
+      const newer = held.get(key);
       return newer?.replaces === value ? newer.value : value;
     },
     remember: (key, value, rescue) => {

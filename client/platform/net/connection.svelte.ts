@@ -40,9 +40,18 @@ interface Waiting {
 
 /** Requests that are safe to resend: they are idempotent, and work without entering a room or a class. */
 const RESENT: ReadonlySet<RequestName> = new Set([
-  ...(['look', 'join', 'attend', 'signIn', 'openClass'] as const),
-  ...(['assignment', 'attempt', 'beginWorksheet', 'worksheet'] as const),
-  ...(['beginSignIn', 'accountLink', 'accountClasses'] as const),
+  'look',
+  'join',
+  'attend',
+  'signIn',
+  'openClass',
+  'assignment',
+  'attempt',
+  'beginWorksheet',
+  'worksheet',
+  'beginSignIn',
+  'accountLink',
+  'accountClasses',
 ]);
 
 /** How long a request waits for a lost connection. A slow connection has no timeout, because pings detect a dead one. */
@@ -111,7 +120,8 @@ export class Connection {
   /** Sends the request as soon as there is a connection. */
   readonly request: Requester = (name, request, take) =>
     new Promise((resolve) => {
-      let [isSent, isOverdue] = [false, false];
+      let isSent = false;
+      let isOverdue = false;
       let timeout: ReturnType<typeof setTimeout> | undefined;
       const lag = setTimeout(() => {
         isOverdue = true;
@@ -129,7 +139,8 @@ export class Connection {
       const waiting: Waiting = {
         send: () => {
           clearTimeout(timeout);
-          [isSent, timeout] = [true, undefined];
+          isSent = true;
+          timeout = undefined;
           this.#socket.emit(name, request, settle);
         },
         interrupt: () => {

@@ -55,7 +55,8 @@ export function credentialsIn(kind: 'room' | 'class'): CredentialStore {
   };
   const ownToken = (code: string): string | null => {
     if (!held.has(code)) {
-      const [chosen, places] = [tabStorage.recall(keyOf(code)), stored(code)];
+      const chosen = tabStorage.recall(keyOf(code));
+      const places = stored(code);
       const token = chosen ?? places.at(-1)?.token;
       if (token !== undefined) held.set(code, token);
       if (chosen === null || places.length > 1 || !isReload()) resumed.add(code);

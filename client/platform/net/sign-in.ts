@@ -58,7 +58,8 @@ export async function beginSignIn(
 
 /** Takes the provider's response out of the address bar and the history. */
 export function takeSignInResponse(): void {
-  const [visit, response] = [recallVisit(), location.search];
+  const visit = recallVisit();
+  const response = location.search;
   if (response === '') return;
   history.replaceState(history.state, '', location.pathname);
   if (visit !== null) keep({ purpose: visit.purpose, to: visit.to, flow: visit.flow, response });

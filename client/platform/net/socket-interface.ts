@@ -60,7 +60,10 @@ export function connectSocket(home: string, { brief = false, compress = false }:
   async function connect(): Promise<void> {
     wanted = true;
     addEventListener('pagehide', handOn);
-    if (socket !== null) return void socket.connect();
+    if (socket !== null) {
+      socket.connect();
+      return;
+    }
     try {
       const { io } = await library();
       if (isSettled()) return;

@@ -3,8 +3,9 @@ import type { CoachingHistory } from '../../../shared/protocols/paxos/account/ow
 import { recall, remember, tabStorage } from '../../platform/browser/storage.ts';
 
 const MET = 'battles/met';
-/** These two keys hold data about the tab's latest game. */
-const [SLIPS, MET_BEFORE] = ['battles/slips', 'battles/met-before'];
+// These two keys hold data about the tab's latest game.
+const SLIPS = 'battles/slips';
+const MET_BEFORE = 'battles/met-before';
 
 const wordsIn = (text: string | null): readonly string[] => text?.split(' ') ?? [];
 

@@ -9,7 +9,8 @@ import { stateWords } from './words.ts';
 export function standingOf({ seats }: Referee, seat: Seat): SeatCard | null {
   const own = seats.get(seat);
   if (own === undefined) return null;
-  const [{ state }, { duty }] = [own.notebook, own];
+  const { state } = own.notebook;
+  const { duty } = own;
   const owed = duty.decision === null ? (duty.promised ? 'prepared' : state) : STATE_OF[duty.decision];
   const fault = { words: m.watch_owed({ duty: stateWords(owed) }), look: 'fault' } as const;
   const note = owed !== state ? fault : isInDoubt(duty) ? { words: m.tpc_in_doubt() } : undefined;

@@ -65,7 +65,8 @@ export function unpackFragment(text: string): UnpackResult {
 /** Null if the text is too large. */
 function inflate(deflated: Uint8Array): string | null {
   const decoder = new TextDecoder();
-  let [text, size] = ['', 0];
+  let text = '';
+  let size = 0;
   const stream = new Inflate((chunk, isLast) => {
     size += chunk.length;
     text += decoder.decode(chunk, { stream: !isLast });

@@ -46,7 +46,8 @@ function versusTitle({ players = [], place, versus, night }: PastGame): string |
 export function gameTitle(protocols: readonly Offered[], game: PastGame): string {
   const { roomNumber: number, battle, night } = game.listed ?? {};
   if (number === undefined) return versusTitle(game) ?? sessionDisplayName(protocols, game);
-  const [room, subject] = [m.board_room({ number }), gameSubjectWords(protocols, game)];
+  const room = m.board_room({ number });
+  const subject = gameSubjectWords(protocols, game);
   if (subject !== null) return m.library_in_room({ room, subject });
   if (battle !== undefined) return m.discuss_battle({ room, battle });
   return night === undefined ? room : m.keep_night({ room, night });
@@ -60,7 +61,8 @@ export function gameGroupTitle(games: GameGroup): string {
 }
 
 function dayWords(at: number): string {
-  const [day, today] = [new Date(at), new Date()];
+  const day = new Date(at);
+  const today = new Date();
   if (day.toDateString() === today.toDateString()) return m.library_today();
   const year = day.getFullYear() === today.getFullYear() ? undefined : 'numeric';
   return day.toLocaleDateString(language.regional, { weekday: 'short', month: 'short', day: 'numeric', year });

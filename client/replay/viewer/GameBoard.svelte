@@ -49,8 +49,10 @@
     hand,
   }: Props = $props();
 
-  /** In pixels: a letter's height, and that of the valley's floor during the attack at dawn. */
-  const [SLIP, FLOOR] = [40, 76];
+  /** A letter's height, in pixels. */
+  const SLIP = 40;
+  /** The height of the valley's floor during the attack at dawn, in pixels. */
+  const FLOOR = 76;
   /** The most letters in a lane. */
   const DEEPEST = 6;
 
@@ -75,7 +77,8 @@
   const longest = $derived(Math.max(0, ...wanted.map(({ length }) => length)));
 
   let box = $state<HTMLElement>();
-  let [width, height] = $state([0, 0]);
+  let width = $state(0);
+  let height = $state(0);
   /** How many letters a lane shows. It shrinks until they all fit, because their words may wrap. */
   let depth = $derived.by(() => (void [wanted, width, height], Math.min(DEEPEST, longest)));
   const lanes = $derived(wanted.map((lane) => lane.slice(0, depth)));

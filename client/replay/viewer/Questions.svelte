@@ -37,7 +37,8 @@
 
   $effect(() => {
     if (!suggests || head.playing || head.dragged || suggester === null) return;
-    const [asked, veiled] = [move, hidesFuture];
+    const asked = move;
+    const veiled = hidesFuture;
     let isStale = false;
     async function look(): Promise<void> {
       for await (const found of suggester?.suggest(asked, veiled, cast) ?? []) {

@@ -96,7 +96,8 @@
     () => names,
   );
   provideShownGame(() => {
-    const [original, { session, side }] = [played.session, game];
+    const original = played.session;
+    const { session, side } = game;
     if (original.kind !== 'record' || session.kind !== 'record') return null;
     return {
       played: original.record,
@@ -194,7 +195,8 @@
 
   function ask(): void {
     analysis.isAsking = !asking || analysis.letter !== null;
-    [tab, analysis.letter] = ['questions', null];
+    tab = 'questions';
+    analysis.letter = null;
   }
 
   function press(event: KeyboardEvent): void {

@@ -102,7 +102,9 @@ export class GameAnalysis {
       this.game = game;
     }
     this.head.go(seq);
-    [this.seat, this.letter, this.error] = [null, null, null];
+    this.seat = null;
+    this.letter = null;
+    this.error = null;
   }
 
   nameOf(game: ReplayedGame, cast: NamedCast): string {
@@ -128,7 +130,8 @@ export class GameAnalysis {
 
   /** Replaces the lines with ones that were made earlier, and clears the undo history. */
   adopt(lines: readonly ReplayedGame[]): void {
-    [this.lines, this.#history] = [lines, []];
+    this.lines = lines;
+    this.#history = [];
   }
 
   /** Adopts the lines, and shows `game` if it is one of them. */
@@ -162,7 +165,10 @@ export class GameAnalysis {
    */
   add(line: SideLine, at: 'change' | 'end' = 'change'): void {
     const made = this.played.along(line);
-    if (made === null) return void (this.error = m.line_failed);
+    if (made === null) {
+      this.error = m.line_failed;
+      return;
+    }
     this.#remember();
     const { game, lines } = this;
     const known = [game, ...lines].find((one) => one.side !== null && beginsWith(one, made));
@@ -216,12 +222,16 @@ export class GameAnalysis {
     isChange: boolean,
     at: 'change' | 'end',
   ): Promise<void> {
-    const [{ game, analyser }, played] = [this, this.played.session];
+    const { game, analyser } = this;
+    const played = this.played.session;
     if (analyser === undefined || game.session.kind !== 'record' || played.kind !== 'record') return;
     const engine = analyser.value ?? (await analyser.load().catch(() => null));
     if (game !== this.game) return;
     const events = engine === null ? m.part_lost : play(engine, game.session.record);
-    if (typeof events === 'function') return void (this.error = events);
+    if (typeof events === 'function') {
+      this.error = events;
+      return;
+    }
     const line = sideLineOf(played.record, events);
     const before = game.side?.line;
     const keepsChange = before !== undefined && sharedBy(eventsOf(game), events) >= (game.firstChange?.first ?? 0);

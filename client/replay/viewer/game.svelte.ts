@@ -85,7 +85,8 @@ export class ReplayedGame<S extends Session = Session> {
 
   /** The turning points, in order. One moment may have several. */
   stops(as: Viewpoint): readonly TourStop[] {
-    const [{ session, account }, track] = [this, this.track(as)];
+    const { session, account } = this;
+    const track = this.track(as);
     if (track.log !== null) return this.#ownStops(track, track.log);
     if (account === null || session.kind !== 'record') return [];
     const stops = this.#turningPoints();
@@ -94,7 +95,8 @@ export class ReplayedGame<S extends Session = Session> {
       seq: track.seqs.at(-1) ?? 0,
       words: (cast) => endingWords(this.story(cast)),
       reason: (cast) => {
-        const [verdict, played] = [this.verdict, this.side?.played.verdict];
+        const verdict = this.verdict;
+        const played = this.side?.played.verdict;
         const contrast = verdict && played && this.part.contrast?.(session.index, verdict, played, cast);
         return sentences((contrast ?? this.story(cast)?.cause.slice(0, 2) ?? []).map(cast.sentence));
       },
@@ -158,7 +160,8 @@ export class ReplayedGame<S extends Session = Session> {
   }
 
   #linesAs(as: Viewpoint): readonly MoveLine[] {
-    const [track, stops] = [this.track(as), this.stops(as)];
+    const track = this.track(as);
+    const stops = this.stops(as);
     const rain = track.log === null ? (this.account?.blame.filter(({ world }) => world) ?? []) : [];
     const lines = moveLinesOf(track, stops, [...this.#mistakes(track), ...rain]);
     if (this.side?.line.corrects) noteChanges(lines, this.side.played.lines(as));
@@ -178,7 +181,8 @@ export class ReplayedGame<S extends Session = Session> {
 
   /** The timeline's phases, in order. Once safety is broken, only `broken` phases follow. A seat's show only what it learned. */
   phases(as: Viewpoint): readonly TimelinePhase[] {
-    const [{ session, account }, { log }] = [this, this.track(as)];
+    const { session, account } = this;
+    const { log } = this.track(as);
     if (log !== null)
       return [...(this.part.learned?.(log) ?? [])].map(([value, count]) => ({
         seq: log.seqs[count - 1] ?? 0,

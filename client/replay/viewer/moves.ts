@@ -84,7 +84,8 @@ export function divergenceOf(
   other: readonly MoveLine[],
 ): { readonly move: MoveLine; readonly after: number } | null {
   const isMove = ({ events }: MoveLine): boolean => events.length > 0;
-  const [own, theirs] = [lines.filter(isMove), other.filter(isMove)];
+  const own = lines.filter(isMove);
+  const theirs = other.filter(isMove);
   const isSame = (a: MoveLine, b?: MoveLine): boolean =>
     a.events.length === b?.events.length && contentOf(a) === contentOf(b);
   const differs = own.findIndex((line, i) => !isSame(line, theirs[i]));

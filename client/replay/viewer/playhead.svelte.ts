@@ -9,14 +9,15 @@ export const PLAYBACK_SPEEDS = [0.5, 1, 2, 4, 8, 16] as const;
 /** The longest wait for the next event, in milliseconds of game time. The diagram folds time in the same way. */
 const LONGEST_WAIT = 8000;
 
-/** In milliseconds: the longest that playback takes to reach the next turning point, and the pause to read its caption. */
-const [WALK, READ] = [1800, 3200];
+/** The longest that playback takes to reach the next turning point, in milliseconds. */
+const WALK = 1800;
+/** The pause to read a turning point's caption, in milliseconds. */
+const READ = 3200;
 
-/**
- * In a game of more than `LONG` events, each pixel of a drag shows a new round, so redraws are `BETWEEN_PICTURES` ms
- * apart. Nobody can read more than a dozen a second.
- */
-const [LONG, BETWEEN_PICTURES] = [1000, 80];
+// In a game of more than `LONG` events, each pixel of a drag shows a new round, so redraws are `BETWEEN_PICTURES` ms
+// apart. Nobody can read more than a dozen a second.
+const LONG = 1000;
+const BETWEEN_PICTURES = 80;
 
 export class Playhead {
   /** The last event that has happened; 0 before the first. */
@@ -61,7 +62,10 @@ export class Playhead {
     this.pause();
     const draw = (now: number): void => {
       const isEarly = this.dragged && this.#seqs.length > LONG && now - this.#lastFrameAt < BETWEEN_PICTURES;
-      if (isEarly) return void (this.#frame = requestAnimationFrame(draw));
+      if (isEarly) {
+        this.#frame = requestAnimationFrame(draw);
+        return;
+      }
       this.#lastFrameAt = now;
       this.seek(seq);
     };

@@ -56,7 +56,8 @@ export class ReplayPosition {
   readonly here = $derived(this.line?.stops.filter(({ seq }) => seq <= this.#told) ?? []);
 
   readonly caption = $derived.by(() => {
-    const [{ game, as, cast }, { here, line }] = [this.#source, this];
+    const { game, as, cast } = this.#source;
+    const { here, line } = this;
     // A seat's ordinary move is worded as in the move list, where letters that are sent together are one move.
     if (here.some(({ icon }) => icon !== undefined || this.track.log === null))
       return sentences(here.map((stop) => cast.sentence(stop.words(cast))));

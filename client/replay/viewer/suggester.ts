@@ -51,8 +51,10 @@ interface Trial {
   readonly kind: string;
 }
 
-/** How many questions to offer, and how many moves to look through for them. */
-const [OFFERED, SEARCHED] = [3, 24];
+/** How many questions to offer. */
+const OFFERED = 3;
+/** How many moves to look through for them. */
+const SEARCHED = 24;
 /** The most events in a game whose questions are tried. Each is played out, which would block the page in a longer game. */
 const LONGEST = 1000;
 
@@ -95,7 +97,8 @@ export class WhatIfSuggester {
     // Turning points are the likeliest to matter.
     const distance = (i: number): number => Math.abs(i - move) / (!veiled && lines[i]?.stops.length ? 4 : 1);
     const nearest = [...lines.keys()].filter((i) => !veiled || i <= move).sort((a, b) => distance(a) - distance(b));
-    const [kinds, spare] = [new Set<string>(), [] as Trial[]];
+    const kinds = new Set<string>();
+    const spare: Trial[] = [];
     for (const line of nearest.slice(0, SEARCHED).flatMap((i) => lines[i] ?? [])) {
       if (!this.#trials.has(line)) yield await new Promise<null>((resolve) => setTimeout(resolve, 0, null));
       const trials = this.#trials.get(line) ?? this.#try(line, analyser);

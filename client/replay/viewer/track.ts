@@ -70,7 +70,8 @@ export function trackOfSeat({ words, replay }: ReplayProtocol, log: Perspective)
     find,
     words: (seq, cast) => {
       const at = countUpTo(seqs, seq) - 1;
-      const [own, event] = [numbered[at], whole[at]];
+      const own = numbered[at];
+      const event = whole[at];
       if (own === undefined || event === undefined) return '';
       return replay?.ownWords?.(own) ?? anyEventWords({ ...words, cast }, event, find);
     },

@@ -107,7 +107,10 @@ export function storyPhrases<L extends Letter>(account: Account, reader: Reader,
       groups.set(key, group);
     }
     return [...groups.values()].map(({ words, first: { by, seq, rule, severity }, all }) => ({
-      ...{ kind, words, rule, severity },
+      kind,
+      words,
+      rule,
+      severity,
       who: moverNameAt(account, reader, by, seq).name,
       isOwn: kind !== 'rain' && moverNameAt(account, reader, by, seq).isOwn,
       seqs: all.map((one) => one.seq),

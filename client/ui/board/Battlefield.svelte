@@ -33,7 +33,8 @@
 
   const cast = useCast();
 
-  let [width, height] = $state([0, 0]);
+  let width = $state(0);
+  let height = $state(0);
 
   const scale = $derived(Math.min(Math.sqrt(width * height) / 810, width / 640, height / 640));
   /** The map's half width and half height. Its origin is the red camp. */
@@ -45,7 +46,8 @@
   const hills = $derived(
     Array.from({ length: armies }, (_, i) => {
       const degrees = (armies === 3 ? [225, 315, 90][i] : undefined) ?? 90 + (360 * (i + 1)) / armies;
-      const [x, y] = [Math.cos((degrees * Math.PI) / 180), Math.sin((degrees * Math.PI) / 180)];
+      const x = Math.cos((degrees * Math.PI) / 180);
+      const y = Math.sin((degrees * Math.PI) / 180);
       const edge = Math.max(Math.abs(x), Math.abs(y));
       const camp = { x: (x / edge) * (right - 78), y: (y / edge) * (bottom - 72) };
       const way = Math.hypot(camp.x, camp.y);
@@ -54,9 +56,11 @@
         x: camp.x + out.x * ahead - out.y * aside,
         y: camp.y + out.y * ahead + out.x * aside,
       });
-      const [deep, broad] = [Math.min(150, way / 2.6), armies > 3 ? 170 : 290];
+      const deep = Math.min(150, way / 2.6);
+      const broad = armies > 3 ? 170 : 290;
       const corners = Array.from({ length: 12 }, (__, k) => {
-        const [turn, wobble] = [(k * Math.PI) / 6, 1 + 0.1 * Math.sin(2.2 * k + 2 * i)];
+        const turn = (k * Math.PI) / 6;
+        const wobble = 1 + 0.1 * Math.sin(2.2 * k + 2 * i);
         return place(90 + (deep + 90) * wobble * Math.cos(turn), broad * wobble * Math.sin(turn));
       });
       return { camp, corners, gate: place(-0.5 * deep, 0) };

@@ -76,7 +76,8 @@
   const uid = $props.id();
   const cast = useCast();
 
-  let [width, tableHeight] = $state([0, 0]);
+  let width = $state(0);
+  let tableHeight = $state(0);
   const gutter = $derived(table && (grand ? 104 : 68));
   const ridge = $derived(hillDepthOf({ height: height || 240, grand, gutter }));
   // Compare the seats as a string, because callers rebuild equal lists, and a new layout would redraw the scenery. Svelte

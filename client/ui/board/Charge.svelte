@@ -18,8 +18,12 @@
   let { battle, field, charging, massed = false, isAvenged = false }: Props = $props();
 
   const RAYS = 14;
-  /** In pixels: the size of an arrow's head, and the arrow's half width at the camp and at the neck. */
-  const [HEAD, BROAD, NECK] = [22, 13, 7];
+  /** The size of an arrow's head, in pixels. */
+  const HEAD = 22;
+  /** The arrow's half width at the camp, in pixels. */
+  const BROAD = 13;
+  /** The same at its neck. */
+  const NECK = 7;
 
   const uid = $props.id();
   const cast = useCast();
@@ -34,10 +38,12 @@
   /** An arrow along the x axis, which is turned so that it runs from a camp to just before the red one. */
   function attackFrom(seat: Seat) {
     const { x, y } = field.gateOf(seat);
-    const [dx, dy] = [red.x - x, red.y - y];
+    const dx = red.x - x;
+    const dy = red.y - y;
     const way = Math.hypot(dx, dy) || 1;
     const tip = Math.max(HEAD + 6, way - field.palisade);
-    const [neck, bend] = [tip - HEAD, (Math.sign(dx) * tip) / 9];
+    const neck = tip - HEAD;
+    const bend = (Math.sign(dx) * tip) / 9;
     const at = (gone: number) => ({ x: x + (dx * gone) / way, y: y + (dy * gone) / way });
     return {
       tip,

@@ -54,7 +54,8 @@
         DEPTH * (0.74 - 0.28 * Math.cos((2 * Math.PI * camps * i) / steps / (1 - inset / width))) +
         6 * Math.sin(2.3 * i),
     }));
-    const [left, right] = [-OUTSIDE, long + OUTSIDE];
+    const left = -OUTSIDE;
+    const right = long + OUTSIDE;
     return [
       { x: left, y: -OUTSIDE },
       { x: right, y: -OUTSIDE },

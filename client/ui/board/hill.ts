@@ -29,7 +29,10 @@ const slope = (t: number, p: number, q: number, r: number, s: number): number =>
 export function outline(corners: readonly Point[], gap: number): readonly Step[] {
   const at = (i: number) => corners[(i + corners.length) % corners.length] ?? { x: 0, y: 0 };
   return corners.flatMap((_, i) => {
-    const [a, b, c, d] = [at(i - 1), at(i), at(i + 1), at(i + 2)];
+    const a = at(i - 1);
+    const b = at(i);
+    const c = at(i + 1);
+    const d = at(i + 2);
     const count = Math.max(1, Math.round(Math.hypot(c.x - b.x, c.y - b.y) / gap));
     return Array.from({ length: count }, (__, k) => {
       const t = k / count;
@@ -48,7 +51,9 @@ export function outline(corners: readonly Point[], gap: number): readonly Step[]
 export function hillFootPath(corners: readonly Point[]): string {
   const at = (i: number) => corners[(i + corners.length) % corners.length] ?? { x: 0, y: 0 };
   const arcs = corners.map((b, i) => {
-    const [a, c, d] = [at(i - 1), at(i + 1), at(i + 2)];
+    const a = at(i - 1);
+    const c = at(i + 1);
+    const d = at(i + 2);
     const bend = (from: Point, p: Point, q: Point) =>
       `${near(from.x + (q.x - p.x) / 6)} ${near(from.y + (q.y - p.y) / 6)}`;
     return `C${bend(b, a, c)} ${bend(c, d, b)} ${near(c.x)} ${near(c.y)}`;
@@ -72,7 +77,8 @@ export function contourPath(steps: readonly Step[], height: number): string {
 export function pineWoodPath({ x, y }: Point, trees: number, seed: number): string {
   const next = chance(seed);
   return Array.from({ length: trees }, (_, i) => {
-    const [angle, far] = [2.4 * i + seed, Math.sqrt(i + next())];
+    const angle = 2.4 * i + seed;
+    const far = Math.sqrt(i + next());
     const top = `${near(x + 17 * far * Math.cos(angle))} ${near(y + 8 * far * Math.sin(angle))}`;
     return `M${top}l3.5 6h-1.5l3.5 6h-4.7v3h-1.6v-3h-4.7l3.5 -6h-1.5z`;
   }).join('');

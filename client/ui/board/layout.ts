@@ -95,7 +95,8 @@ export function gateOf(layout: Layout, seat: Seat): Point {
  */
 export function pointOnRoad(layout: Layout, from: Seat, to: Seat, t: number): Point {
   const { far, near, width, height } = layout;
-  const [a, b] = [gateOf(layout, from), gateOf(layout, to)];
+  const a = gateOf(layout, from);
+  const b = gateOf(layout, to);
   if (a.y === b.y) return { x: mix(a.x, b.x, t), y: mix(a.y, height / 2, 2.4 * t * (1 - t)) };
   if (far.includes(from)) return pointOnRoad(layout, to, from, 1 - t);
   const side = near.length === 1 ? 0 : (2 * near.indexOf(from)) / (near.length - 1) - 1;

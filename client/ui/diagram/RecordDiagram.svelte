@@ -24,8 +24,10 @@
   }
   let { index, seq = null, names, filter = EMPTY_FILTER, across = false }: Props = $props();
 
-  /** When time runs down: drawn milliseconds per unit, and the limits of the time axis in units. */
-  const [PER_UNIT, SHORTEST, LONGEST] = [38, 620, 1000];
+  // When time runs down: drawn milliseconds per unit, and the limits of the time axis in units.
+  const PER_UNIT = 38;
+  const SHORTEST = 620;
+  const LONGEST = 1000;
   /** Drawn milliseconds after the last event, for its labels and for whatever is still going on. */
   const AFTER = 3000;
 

@@ -41,8 +41,10 @@
     onpick,
   }: Props = $props();
 
-  /** Lengths in drawing units. A game up to `SHORT` is drawn whole. A longer one is drawn in pages around the visible part. */
-  const [SHORT, PAGE, ROUGH_PAGE] = [4000, 700, 20];
+  // Lengths in drawing units. A game up to `SHORT` is drawn whole. A longer one is drawn in pages around the visible part.
+  const SHORT = 4000;
+  const PAGE = 700;
+  const ROUGH_PAGE = 20;
   /** Pixels per unit. The picture grows in a box wider than `from`. At `least`, it scrolls sideways instead of shrinking. */
   const ZOOM = { least: 0.72, most: 1.25, from: 560 };
   /** With future events hidden, the zoom may exceed `ZOOM.most`, as long as this many units of time stay in view. */

@@ -69,7 +69,8 @@ function nearestItem(items: readonly DiagramItem[], point: Point, reach: number)
 }
 
 function distance({ x, y }: Point, { start, end }: DiagramItem): number {
-  const [dx, dy] = [end.x - start.x, end.y - start.y];
+  const dx = end.x - start.x;
+  const dy = end.y - start.y;
   const part = ((x - start.x) * dx + (y - start.y) * dy) / (dx * dx + dy * dy || 1);
   const on = Math.min(1, Math.max(0, part));
   return Math.hypot(x - start.x - on * dx, y - start.y - on * dy);

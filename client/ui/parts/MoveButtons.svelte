@@ -19,7 +19,8 @@
 
   async function move(button: HTMLElement, way: string, to: number): Promise<void> {
     if (!(to in items)) return;
-    const [list, first] = [button.closest('ol'), Math.min(at, to)];
+    const list = button.closest('ol');
+    const first = Math.min(at, to);
     onmove([...items.slice(0, first), ...items.slice(first, first + 2).reverse(), ...items.slice(first + 2)]);
     await tick();
     list?.children[to]?.querySelector<HTMLElement>(`[data-way=${way}]`)?.focus();

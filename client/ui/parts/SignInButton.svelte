@@ -24,7 +24,8 @@
 
   async function begin(): Promise<void> {
     if (isBusy) return;
-    [isBusy, refusal] = [true, null];
+    isBusy = true;
+    refusal = null;
     if (another) requireFreshSignIn();
     const { beginSignIn } = await import('../../platform/net/sign-in.ts');
     refusal = await beginSignIn(purpose, to);

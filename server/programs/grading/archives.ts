@@ -89,7 +89,8 @@ async function unzip(archive: string, target: Target, stop: AbortSignal): Promis
     }
     const isLink = entry.externalFileAttributes >>> 28 === SYMBOLIC_LINK && entry.uncompressedSize <= LONGEST_LINK;
     const file = isLink ? null : target.addFile(name, entry.uncompressedSize);
-    let [checksum, destination] = [0, ''];
+    let checksum = 0;
+    let destination = '';
     // The stream fails if an entry is longer than it claims, but it doesn't compare checksums.
     for await (const chunk of (await zip.openReadStreamPromise(entry)) as AsyncIterable<Buffer>) {
       checksum = crc32(chunk, checksum);
@@ -110,7 +111,9 @@ function nameOf({ generalPurposeBitFlag, fileNameRaw, extraFields }: Entry): str
 
 function untar(archive: string, target: Target): void {
   list({
-    ...{ file: archive, sync: true, strict: true },
+    file: archive,
+    sync: true,
+    strict: true,
     onReadEntry(entry) {
       const { path: name, type, size, linkpath = '' } = entry;
       if (isSkipped(name)) return;
@@ -171,7 +174,8 @@ class Target {
   createLinks(): string[] {
     const isSound = ({ destination }: { destination: string }): boolean =>
       destination.startsWith(this.#root + path.sep) && existsSync(destination);
-    const [sound, unsound] = [this.#links.filter(isSound), this.#links.filter((link) => !isSound(link))];
+    const sound = this.#links.filter(isSound);
+    const unsound = this.#links.filter((link) => !isSound(link));
     for (const { file, destination } of sound) symlinkSync(path.relative(path.dirname(file), destination), file);
     return unsound.map(({ file }) => file);
   }

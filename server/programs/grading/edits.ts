@@ -54,7 +54,8 @@ export function readGradesTable(text: string, lab: Lab): GradesTable | null {
 /** Whether a cell is the computed one, perhaps as a spreadsheet rewrites it: 007 as 7, or a long ID as 2.02E+11. */
 function isSame(cell: string, computed: string): boolean {
   const plain = (text: string): string => text.trim().replace(/^'/, '');
-  const [saved, original] = [plain(cell), plain(computed)];
+  const saved = plain(cell);
+  const original = plain(computed);
   if (saved === original) return true;
   if (saved === '' || !/^\d+$/.test(original)) return false;
   const decimals = /^\d(?:[.,](\d+))?E\+\d+$/i.exec(saved);

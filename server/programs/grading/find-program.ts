@@ -168,7 +168,8 @@ function isStarter(role: Role, file: string, content: Buffer): boolean {
 
 /** Makes the file available under another name in its folder, and returns that name. */
 function supply({ root }: WorkingCopy, file: string, name: string): string {
-  const [source, target] = [path.join(root, file), path.join(root, path.dirname(file), name)];
+  const source = path.join(root, file);
+  const target = path.join(root, path.dirname(file), name);
   if (isReadable(target) && readFileSync(target).equals(readFileSync(source))) return name;
   // The target may be a link, which must not be written through.
   rmSync(target, { force: true });

@@ -153,7 +153,10 @@ async function gradeRole(
   const isLate = error === undefined ? text.includes(`stopped the check: ${late}`) : error === late;
   return {
     hasAnswered: hasPlayed || error === undefined || !isBeforeFirstAnswer(error),
-    ...{ role, scores, rules, remarks: summary.remarks.map(({ id }) => id) },
+    role,
+    scores,
+    rules,
+    remarks: summary.remarks.map(({ id }) => id),
     status: passed ? 'passed' : isLate ? 'timeout' : error === undefined ? 'failed' : 'error',
     reason: passed ? '' : cut(parts.join(' ').trim(), LONGEST_REASON),
     feedback: `${text.replace(/(?<=^The game is saved in ).*/m, `${role.name}.jsonl`)}\n`,

@@ -45,9 +45,22 @@ export function columnsFor(roles: readonly Role[]): string[] {
   const perRole = (names: readonly string[]): string[] =>
     roles.flatMap((role) => names.map((name) => `${role.name}_${name}`));
   return [
-    ...['submission', 'total', 'max', 'status', ...roles.flatMap(scoreColumnsOf), 'rules', 'reason', 'remarks', 'seed'],
+    'submission',
+    'total',
+    'max',
+    'status',
+    ...roles.flatMap(scoreColumnsOf),
+    'rules',
+    'reason',
+    'remarks',
+    'seed',
     ...perRole(['status', 'feedback', 'record']),
-    ...['name', 'id', 'email', 'late', 'edited', 'computed_total'],
+    'name',
+    'id',
+    'email',
+    'late',
+    'edited',
+    'computed_total',
   ];
 }
 
@@ -56,8 +69,15 @@ export function gradeRowsOf(result: GradeRecord, seed: string, pathOf: (file: st
   const { submission, marks } = result;
   const total = totalScoreOf(result) ?? '';
   const shared = {
-    ...{ submission: submission.name, total, max: maxScoreOf(result), status: statusOf(result), seed },
-    ...{ reason: reasonOf(result), late: submission.isLate ? 'late' : '', edited: '', computed_total: total },
+    submission: submission.name,
+    total,
+    max: maxScoreOf(result),
+    status: statusOf(result),
+    seed,
+    reason: reasonOf(result),
+    late: submission.isLate ? 'late' : '',
+    edited: '',
+    computed_total: total,
     rules: marks.flatMap(({ rules = [] }) => rules).join(' '),
     remarks: marks.flatMap(({ remarks = [] }) => remarks).join(' '),
     ...Object.fromEntries(

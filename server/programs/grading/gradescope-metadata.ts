@@ -12,7 +12,8 @@ export const METADATA_FILE = 'submission_metadata.yml';
 
 /** In megabytes: the whole file, and what is left to parse. */
 const LIMITS = { file: 500, parsed: 4 };
-const [NEWLINE, SPACE] = [0x0a, 0x20];
+const NEWLINE = 0x0a;
+const SPACE = 0x20;
 const KEY = /^["']?:?(\w+)["']?:(\s|$)/;
 /** A blank line, a comment, an item of a list, or a closing quote, which Ruby may leave unindented. */
 const CONTINUATION = /^(['"]?\s*$|#|-\s)/;
@@ -40,7 +41,8 @@ export function readSubmitters(file: Buffer): Map<string, Submitter[]> {
 /** Cuts the file by indentation, marking a submission's fields other than its submitters as not needed. */
 function piecesOf(file: Buffer): Piece[] {
   const pieces: Piece[] = [];
-  let [start, isNeeded] = [0, true];
+  let start = 0;
+  let isNeeded = true;
   /** The indentation of the current submission's fields: infinite before the first, and 0 outside a submission. */
   let depth = 0;
   for (let line = 0, end: number; line < file.length; line = end) {
@@ -54,7 +56,8 @@ function piecesOf(file: Buffer): Piece[] {
     const needsLine = indent === 0 || (KEY.exec(text)?.[1] ?? 'submitters') === 'submitters';
     if (needsLine === isNeeded) continue;
     pieces.push({ bytes: file.subarray(start, line), isNeeded });
-    [start, isNeeded] = [line, needsLine];
+    start = line;
+    isNeeded = needsLine;
   }
   return [...pieces, { bytes: file.subarray(start), isNeeded }];
 }

@@ -22,7 +22,8 @@ export async function relocateProgram(
     process.on('exit', () => rmSync(scratch, { recursive: true, force: true }));
     if (!path.relative(cwd, scratch).startsWith('..')) throw new Error('this folder holds the temporary one.');
     const parts = [{ entry: { name: '', location: Buffer.from(cwd), isFolder: true }, path: '' }];
-    const [root, stop] = [path.join(scratch, 'submission'), new AbortController().signal];
+    const root = path.join(scratch, 'submission');
+    const stop = new AbortController().signal;
     const copy = await makeWorkingCopy(parts, root, command.join(' '), stop);
     const found = findProgram(copy, role, command.map(withSlashes));
     if ('file' in found)

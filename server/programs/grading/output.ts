@@ -63,7 +63,8 @@ export class GradesWriter {
     this.#seed = seed;
     this.#read();
     makeFolder(this.feedback);
-    const [files, mark] = [readdirSync(this.feedback), path.join(this.feedback, FEEDBACK_MARK)];
+    const files = readdirSync(this.feedback);
+    const mark = path.join(this.feedback, FEEDBACK_MARK);
     if (files.length > 0 && !files.includes(FEEDBACK_MARK)) throw new Error(`${this.feedback} contains other files`);
     writeFileSync(mark, '', { flag: 'a' });
     this.#memory = memoryIn(readFileSync(mark, 'utf8'));
@@ -107,7 +108,8 @@ export class GradesWriter {
     const folder = path.join(this.feedback, submission.name);
     for (const role of this.#lab.roles) {
       const { feedback, record } = marks.find((mark) => mark.role === role) ?? {};
-      const [text, game] = [path.join(folder, `${role.name}.txt`), path.join(folder, `${role.name}.jsonl`)];
+      const text = path.join(folder, `${role.name}.txt`);
+      const game = path.join(folder, `${role.name}.jsonl`);
       if (this.#isChanged(text) && readFileSync(text, 'utf8') !== feedback) this.#backUp(text);
       for (const file of [text, game]) rmSync(file, { force: true });
       if (feedback !== undefined) this.#write(text, feedback);

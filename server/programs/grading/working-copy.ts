@@ -49,7 +49,8 @@ export async function makeWorkingCopy(
     if (name !== '') names.add(target, target, listed);
     await mkdir(target, { recursive: true });
     for (const entry of isFolder ? readdirSync(source, { withFileTypes: true, encoding: 'buffer' }) : []) {
-      const [from, own] = [joinPathBytes(source, entry.name), decodeName(entry.name)];
+      const from = joinPathBytes(source, entry.name);
+      const own = decodeName(entry.name);
       if (entry.isDirectory() || entry.isFile()) await copy(from, `${name}/${own}`, entry.isDirectory());
       else if (entry.isSymbolicLink()) links.push({ destination: await readlink(from), file: path.join(target, own) });
     }
@@ -87,7 +88,8 @@ async function unpackArchives(root: string, names: FormerNames, stop: AbortSigna
     if (archives.length === 0) break;
     for (const name of archives) {
       tried.add(name);
-      const [file, moved] = [path.join(root, name), `${root}.archive`];
+      const file = path.join(root, name);
+      const moved = `${root}.archive`;
       await rename(file, moved);
       try {
         if (depth === DEEPEST_NESTING) throw new ArchiveError('is inside too many other archives');

@@ -38,7 +38,8 @@ export function attendanceAt(
     const puzzles: Record<string, Attendee['puzzles'][string]> = {};
     for (const { sitting, work } of visits) {
       for (const [activity, done] of Object.entries(work?.activities ?? {})) {
-        const [id, moves] = [activityPuzzleOf(protocols, state, sitting, activity), work?.solutions?.[activity]];
+        const id = activityPuzzleOf(protocols, state, sitting, activity);
+        const moves = work?.solutions?.[activity];
         if (id !== undefined)
           puzzles[id] = {
             ...(moves && { moves }),

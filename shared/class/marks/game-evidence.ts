@@ -198,7 +198,8 @@ class SeatAttempts {
 
   /** Whether this is the player's first routine move of this kind. Also records the kind as seen. */
   #isFirst(kind: string): boolean {
-    const [{ routine }, key] = [this.#options, `${this.#player} ${kind}`];
+    const { routine } = this.#options;
+    const key = `${this.#player} ${kind}`;
     return !routine.has(key) && Boolean(routine.add(key));
   }
 

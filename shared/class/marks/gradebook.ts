@@ -164,7 +164,8 @@ export function isFallingBehind(book: Gradebook, row: GradebookRow): boolean {
   const { columns, gradeBy } = book;
   const grades = columns
     .flatMap((column, i) => {
-      const [date, { grade }] = [columnTraits(column).place?.date ?? null, cellOf(book, row, i, gradeBy)];
+      const date = columnTraits(column).place?.date ?? null;
+      const { grade } = cellOf(book, row, i, gradeBy);
       return grade === null || date === null || !isCounted(column) ? [] : { date, grade };
     })
     .toSorted((a, b) => b.date - a.date);
@@ -180,7 +181,8 @@ export function countedColumns(book: Gradebook, kind: MarkKind): readonly number
 
 /** Only an uploaded column can have a weight other than 1, and a blank doesn't count. */
 export function weightedTotalOf(book: Gradebook, row: GradebookRow, kind: MarkKind): { sum: number; weights: number } {
-  let [sum, weights] = [0, 0];
+  let sum = 0;
+  let weights = 0;
   for (const [i, column] of book.columns.entries()) {
     const { grade } = cellOf(book, row, i, kind);
     if (grade === null || !isCounted(column)) continue;

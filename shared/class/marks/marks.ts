@@ -86,7 +86,8 @@ export function participationOf(work: Work): Participation {
 
 function countOf(evidence: readonly Evidence[], concept: Concept | null): ConceptCount {
   const attempts = evidence.filter((one) => one.concept === concept);
-  const [outcomes, routine] = [attempts.map(attemptOutcomeOf), attempts.filter((one) => one.routine).length];
+  const outcomes = attempts.map(attemptOutcomeOf);
+  const routine = attempts.filter((one) => one.routine).length;
   const count = (outcome: AttemptOutcome): number => outcomes.filter((one) => one === outcome).length;
   const counts = { asked: outcomes.length, right: count('right'), wrong: count('wrong'), helped: count('helped') };
   return routine > 0 ? { ...counts, routine } : counts;

@@ -91,7 +91,8 @@ function meetingSums(
 
 export function meetingMarks(protocols: Outlined, state: ClassState, meeting: number, work: Work = NO_WORK): Marks {
   if (!isGradedByTicket(state, meeting)) return marksOf(protocols, work);
-  const [size = 0, counted] = [state.term.ticketSizes[meeting], state.term.counted?.[meeting]];
+  const size = state.term.ticketSizes[meeting] ?? 0;
+  const counted = state.term.counted?.[meeting];
   const marks = ticketMarks(protocols, work, size, schemeOf(state, { meeting }));
   const counts = counted === undefined || (counted.ticket ?? marks.graded?.answered === size);
   if (counts) return marks;

@@ -311,7 +311,8 @@ function homeworkColumns(
     // An earlier release gave one grade, which doesn't say whether the work is finished.
     const isLegacy = !('task' in assignment) && hasLegacyGrades(state, { assignment: i + 1 });
     const isPending: Column['isPending'] = (record, marks) => {
-      const [extension, section] = [extensionOf(record, i + 1), sectionOf(state, register, record.id)];
+      const extension = extensionOf(record, i + 1);
+      const section = sectionOf(state, register, record.id);
       // Up to 0.3.0, any mark counted at once, even a 0.
       const isEarlier = record.pseudonyms.some((who) => state.earlierWork.get(i + 1)?.has(who));
       if (isEarlier && marks !== null && extension === undefined) return false;

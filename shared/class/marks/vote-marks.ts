@@ -7,7 +7,8 @@ import { currentDiscussion, isWatchingFilm, wasRevealed } from '../state/discuss
 import { closeActivity, offerActivity, type OpenActivity } from './counting.ts';
 
 export function voteActivityOf(state: ClassState): OpenActivity | null {
-  const [vote, { since }] = [currentDiscussion(state), state.plan];
+  const vote = currentDiscussion(state);
+  const { since } = state.plan;
   if (vote === null) return null;
   const isOpen = !wasRevealed(vote) && !isWatchingFilm(state, vote) && since !== null;
   return { activity: `vote ${vote.number}`, since: isOpen ? Math.max(since, vote.since ?? 0) : null };

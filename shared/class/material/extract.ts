@@ -36,7 +36,9 @@ export function materialOf(
     lessons: [...state.lessons.values()],
     meetings: meetings.map(
       ({ topic, protocol, steps, began, dates = began === null ? undefined : [{ section: null, at: began }] }) => ({
-        ...{ topic, protocol, steps: steps.map(withoutId) },
+        topic,
+        protocol,
+        steps: steps.map(withoutId),
         ...(dates && { dates }),
       }),
     ),
@@ -45,7 +47,9 @@ export function materialOf(
       gradeBy: marking.gradeBy,
       leftOutMeetings: meetings.map((_, i) => i + 1).filter((number) => marking.leftOut.includes(`meeting_${number}`)),
       columns: uploadsIn(marking).map(({ id, title, weight, missingIsZero, outOf }) => ({
-        ...{ title, weight, missingIsZero },
+        title,
+        weight,
+        missingIsZero,
         ...(outOf !== undefined && { outOf }),
         ...counting(id),
       })),

@@ -173,7 +173,10 @@ function stepped({ plan, round, students }: ClassState, event: EventOf<'stepped'
   return {
     ...newAgenda(plan.steps, round, plan.previous),
     ...(keepsGames && plan.nightsHeld === true && { nightsHeld: true }),
-    ...{ at, slide, since, finished: [...new Set([...plan.finished, ...left])] },
+    at,
+    slide,
+    since,
+    finished: [...new Set([...plan.finished, ...left])],
     ...(campaign && { campaign }),
     ...(roads !== undefined && { roads }),
     ...(preview && { preview }),

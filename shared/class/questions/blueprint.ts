@@ -23,7 +23,8 @@ export function conceptBlueprint(
   const rounds = Array.from(
     { length: core.length > 0 ? Math.ceil(size / core.length) : size * CORE_WEIGHT },
     (_, i) => {
-      const [from, to] = [othersBefore(turn + i), othersBefore(turn + i + 1)];
+      const from = othersBefore(turn + i);
+      const to = othersBefore(turn + i + 1);
       return [...core, ...Array.from({ length: to - from }, (_, k) => others[(from + k) % others.length] ?? [])].flat();
     },
   );

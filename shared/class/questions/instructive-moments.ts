@@ -165,7 +165,9 @@ export function pickBestMoments(
 
   const invented = (concept: Concept): RankedSubject => ({
     question: generateQuestion([protocol], concept, seedFor(concept)),
-    ...{ origin: null, upset: null, erring: 0 },
+    origin: null,
+    upset: null,
+    erring: 0,
   });
   const moments = [
     ...leading.map((concept) => list.find(({ question }) => question.concept === concept) ?? invented(concept)),

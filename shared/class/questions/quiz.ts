@@ -145,7 +145,8 @@ export function quizAtStep(
 
 /** Whether the student has questions left in a ticket they were shown. The first scheme drops a short one they haven't begun. */
 function isFinishing(outline: Outline, state: ClassState, ticket: Quiz): boolean {
-  const [counted, { length }] = [state.term.counted?.[state.meeting], answersTo(state, ticket)];
+  const counted = state.term.counted?.[state.meeting];
+  const { length } = answersTo(state, ticket);
   const hasBegun = length > 0 || 'scheme' in schemeOf(state, { meeting: state.meeting });
   const isOn = counted === undefined ? ticketContents(outline, state).fixed : (counted.ticket ?? hasBegun);
   return isOn && posedIn(state, ticket).length > 0 && length < ticket.size;
@@ -275,7 +276,8 @@ export function quizView(protocols: QuestionSources, state: ClassState, quiz: Qu
     posed.map((one) => (one.skipped || one === posed.at(-1) ? questionIn(protocols, quiz, one) : undefined)),
   );
   function shown(index: number): QuizQuestion | null {
-    const [one, question] = [posed[index], questions[index]];
+    const one = posed[index];
+    const question = questions[index];
     if (one === undefined || question === undefined) return null;
     const answer = optionOf(quizAnswerTo(state, quiz, one));
     return { id: questionId(quiz, index), question: answer === null ? withoutKey(question) : question, answer };

@@ -61,10 +61,8 @@ export function ticketGrid(
       if (answer === undefined) continue;
       const key = keyOf(places[i]);
       cells.set(key, answer.right ? TICKET_CELLS.right : TICKET_CELLS.wrong);
-      const [tally, choice] = [
-        columns.get(key)?.tally,
-        'own' in (places[i] ?? {}) ? optionOf(answer) : answer.misconception,
-      ];
+      const tally = columns.get(key)?.tally;
+      const choice = 'own' in (places[i] ?? {}) ? optionOf(answer) : answer.misconception;
       if (tally && choice) tally[choice] = (tally[choice] ?? 0) + 1;
     }
     // A phone asks for the first question by itself, so only an answer or a skip shows that a student has begun.

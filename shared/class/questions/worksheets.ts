@@ -76,7 +76,8 @@ function decidePose(
   mastery: Mastery,
   now: number,
 ): ClassDecision {
-  const [posed, answers] = [posedIn(state, quiz), answersTo(state, quiz)];
+  const posed = posedIn(state, quiz);
+  const answers = answersTo(state, quiz);
   if (answers.length < posed.length || answers.length === quiz.size) return done();
   const hours = Math.ceil(waitForTomorrow(posed, now) / 3_600_000);
   if (hours > 0) return { ok: false, code: 'daily-limit', params: { hours } };
@@ -142,7 +143,8 @@ export function worksheetView(
   isSealed: boolean,
   now: number,
 ): WorksheetView {
-  const [quiz, { solved }] = [quizOf(state, task, sheet, null), sheet];
+  const quiz = quizOf(state, task, sheet, null);
+  const { solved } = sheet;
   if (quiz === null) return { quiz, solved };
   const view = quizView(protocols, state, quiz);
   if (quiz.mastery === undefined) return { quiz: isSealed ? sealed(view) : view, solved };

@@ -195,7 +195,10 @@ export function attemptToEvict(
   for (const attempt of attemptsAt(state, assignment)) {
     const { session, result, room } = attempt;
     const left = session !== null && (result === null || result.acted === false) ? leftFor(room) : 0;
-    if (left > longest) [spare, longest] = [attempt, left];
+    if (left > longest) {
+      spare = attempt;
+      longest = left;
+    }
   }
   return spare;
 }

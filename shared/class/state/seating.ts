@@ -21,7 +21,8 @@ export interface RoomVacancies {
 
 /** The number of new rooms that the students need after the free seats in `boards` are filled. */
 export function newRoomsNeeded(students: number, boards: readonly RoomVacancies[], rules: SeatingRules): number {
-  const [seats, leftovers] = [rules.seats.length, rules.leftovers];
+  const seats = rules.seats.length;
+  const leftovers = rules.leftovers;
   const over = students - boards.reduce((sum, { free }) => sum + free.length, 0);
   if (over <= 0) return 0;
   // With bots, each student gets a seat alone. Without bots, no seat may stay empty unless there is only one room.

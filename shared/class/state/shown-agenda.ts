@@ -26,7 +26,8 @@ const PLAN = memo<ShownAgenda>();
 export function shownSteps(steps: readonly StoredStep[]): AgendaView['steps'] {
   return STEPS([steps], () =>
     steps.flatMap((step, at): AgendaView['steps'] => {
-      const [id, { minutes }] = [stepId({ steps, at }), step];
+      const id = stepId({ steps, at });
+      const { minutes } = step;
       if (isHiddenStep(step, at)) return [];
       if (isRetiredStep(step)) return [{ kind: step.kind === 'look-back' ? 'discuss' : 'arrive', minutes, id }];
       // Any stored step may name a lesson, but only a step with a single game plays it.

@@ -258,7 +258,8 @@ export function decideNextBattle(
   { room, after }: Pick<NextBattleEvent, 'room' | 'after'>,
   attendance: LiveAttendance,
 ): readonly ClassEvent[] {
-  const [last, before] = [currentBattle(state, room), placesIn(state, room)];
+  const last = currentBattle(state, room);
+  const before = placesIn(state, room);
   if (!startsBattles(state) || last?.after === after) return [];
   const { whereabouts } = attendance;
   const leavers = playsSets(state) ? regroup(outline, state, room, attendance) : new Map<Student, SeatPlace>();
@@ -268,7 +269,8 @@ export function decideNextBattle(
   if (!players.some(([student]) => whereabouts(student) === 'here')) return [...leavers].map((one) => placed(...one));
   const earlier = last === undefined ? 0 : last.earlier + 1;
   const number = (state.battles?.get(room)?.number ?? 0) + 1;
-  const [ring, parts] = [rotationRing(outline, state.settings.room.armies), partsOf(outline, state, earlier)];
+  const ring = rotationRing(outline, state.settings.room.armies);
+  const parts = partsOf(outline, state, earlier);
   const swaps = number > 1 && !followsSet(outline, state, earlier);
   const wanted = players.map(
     ([student, { seat }]) => [student, seat && swaps ? otherRole(outline, seat, ring) : seat] as const,

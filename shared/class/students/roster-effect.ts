@@ -33,7 +33,8 @@ export interface RosterEffect {
 type Edited = Pick<ClassState, 'sections'>;
 
 export function rosterEffect(state: Edited, before: Register, after: Register, nameOf: NameOf): RosterEffect {
-  const [old, next] = [sectionSizes(state, before), sectionSizes(state, after)];
+  const old = sectionSizes(state, before);
+  const next = sectionSizes(state, after);
   return {
     students: [...studentChanges(state, before, after, nameOf)],
     sections: [...new Set([...next.keys(), ...old.keys()])]
@@ -50,7 +51,9 @@ function* studentChanges(state: Edited, before: Register, after: Register, nameO
   const origins = grouped(recordsIn(before), ({ id }) => [recordOf(after, id)?.id]);
   for (const { id, listed } of recordsIn(after)) {
     if (listed === null) continue;
-    const [student, section, earlier] = [listed.entry, sectionOf(state, after, id), origins.get(id) ?? []];
+    const student = listed.entry;
+    const section = sectionOf(state, after, id);
+    const earlier = origins.get(id) ?? [];
     if (earlier.every((old) => old.listed === null)) yield { kind: 'added', student, section };
     if (section !== listedSection(state, after, id)) yield { kind: 'kept', student, section };
     for (const old of earlier) {

@@ -59,7 +59,8 @@ function comparable(entry: RosterEntry): readonly (string | null)[] {
 
 /** Whether the strongest identifier that both entries have is the same. Null if they have none in common. */
 function agree(a: RosterEntry, b: RosterEntry): boolean | null {
-  const [one, other] = [comparable(a), comparable(b)];
+  const one = comparable(a);
+  const other = comparable(b);
   const strongest = one.findIndex((key, i) => key !== null && other[i] !== null);
   return strongest === -1 ? null : one[strongest] === other[strongest];
 }

@@ -42,7 +42,8 @@ export function sectionLookup(state: Edited, register: Register): SectionLookup 
     all: sectionsIn(state, register),
     find: (handle) => {
       const records = recordOf(register, handle)?.parts.map(({ id }) => id);
-      const [section, listed] = [sectionOf(state, register, handle), listedSection(state, register, handle)];
+      const section = sectionOf(state, register, handle);
+      const listed = listedSection(state, register, handle);
       return records === undefined ? null : { records, section, listed };
     },
   };

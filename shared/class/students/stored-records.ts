@@ -92,7 +92,8 @@ function matchesOf(strays: readonly string[], known: readonly StoredRecord[], ro
   const index = indexRoster(roster);
   const spelledAs = spellingIndex(roster);
   const claims = strays.map((who) => {
-    const [key, name] = [rows.get(who), nameOf(who) ?? ''];
+    const key = rows.get(who);
+    const name = nameOf(who) ?? '';
     const entry = key === undefined ? index.only(name) : (byKey.get(key) ?? null);
     if (entry === null && key === undefined) return { who, entry: spelledAs(name), rank: null };
     const rank = key === undefined ? Number(sameName(entry?.name ?? '', name)) : 2;

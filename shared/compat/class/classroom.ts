@@ -59,7 +59,8 @@ export class MixedClassroom extends Classroom {
   }
 
   override viewFor(viewer: ClassViewer): ClassView | null {
-    const [view, { version }] = [super.viewFor(viewer), viewer];
+    const view = super.viewFor(viewer);
+    const { version } = viewer;
     const known = view && this.older.withoutMarch(withoutAbsence(withKnownSteps(view, version), version), version);
     if (known === null) return null;
     const older = [withoutSkips, withoutDays, withTasksAsLessons].reduce((one, adapt) => adapt(one, version), known);

@@ -169,7 +169,8 @@ function decideWithoutBattles(
     case 'set-steps': {
       // The current step may be turned into a real `play` step, unless a page has started its battles.
       if (gameKindIn(plan) === 'battles') return null;
-      const [current, restored] = [plan.steps[plan.at], withHiddenFields(protocols, state, command, version)];
+      const current = plan.steps[plan.at];
+      const restored = withHiddenFields(protocols, state, command, version);
       const sent = restored.steps.find((_, at) => stepId({ ...restored, at }) === stepId(plan));
       if (current?.kind !== 'battles' || sent?.kind !== 'play' || !isCurrentMeeting(state, command.meeting))
         return null;

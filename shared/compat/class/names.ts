@@ -23,7 +23,8 @@ export function detachPseudonym(register: Register, who: string): Register {
 
 /** Moves a pseudonym that is alone in its record to the work that was done under its name. */
 export function attachPseudonym(register: Register, who: string, nameOf: NameOf): Register {
-  const [own, name] = [recordOf(register, who), nameOf(who)];
+  const own = recordOf(register, who);
+  const name = nameOf(who);
   if (own === null || name === null || own.pseudonyms.length > 1 || !isTiedByName(own)) return register;
   const other = recordsIn(register).find(
     (one) => one !== own && one.listed === null && one.pseudonyms.some((alias) => sameName(nameOf(alias) ?? '', name)),

@@ -54,7 +54,8 @@ function blockedMistakes(
   { temper, breaks }: SeatScript,
   sound: ValidPaths['sound'],
 ): readonly LessonFault[] {
-  const [tempered, broken] = [`stage.${seat}.temper`, `stage.${seat}.breaks`];
+  const tempered = `stage.${seat}.temper`;
+  const broken = `stage.${seat}.breaks`;
   return [
     ...(temper !== undefined && sound(tempered) ? [guidedConflict(tempered, temper)] : []),
     ...(breaks !== undefined && sound(broken) && isBlockedWhenGuided(breaks) ? [guidedConflict(broken, breaks)] : []),

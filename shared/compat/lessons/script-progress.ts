@@ -32,7 +32,8 @@ export function newProgressBySeat(stage: LessonScript): ProgressBySeat {
   const parts = new Map<Seat, Part>();
   for (const [seat, plan] of Object.entries(stage)) {
     const cues = plan.cues ?? [];
-    const [met, reached] = [cues.map(() => 0), cues.map(() => new Set<Seat>())];
+    const met = cues.map(() => 0);
+    const reached = cues.map(() => new Set<Seat>());
     parts.set(seat as Seat, { plan, cues, done: 0, met, reached, astray: null });
   }
   return parts;

@@ -87,7 +87,8 @@ function revealAsBefore({ messages, turncoat }: MarchReferee, event: Types['even
   if (event.type === 'flooded' && event.seat !== seat) return null;
   if (event.type !== 'departed' && event.type !== 'captured') return redactMarchEvent(event, seat);
   if (seat !== turncoat || (event.type === 'captured' && !event.byRed)) return null;
-  const [letter, fort] = [letterOf(messages, event.letter), fortOfLetter(event.letter)];
+  const letter = letterOf(messages, event.letter);
+  const fort = fortOfLetter(event.letter);
   if (letter === null || fort === null || letter.kind === 'announce') return null;
   return { at, type: event.type === 'departed' ? 'spotted' : 'caught', fort, from: letter.from, to: letter.to };
 }
@@ -120,7 +121,8 @@ export const protocol = defineProtocol<Types>({
     const notYours = { code: 'not-your-act', params: { act: move.type } } as const;
     if (!isFirstEdition(state.header) && !(UNCHECKED_ATTACK in move))
       return move.type === 'ambush' ? notYours : today.decide(state, move, by, at);
-    const [view, { forts }] = [viewAt(state, by), state.header.march];
+    const view = viewAt(state, by);
+    const { forts } = state.header.march;
     if ('fort' in move && move.fort > forts) return { code: 'unknown-fort', params: { forts } };
     if (move.type !== 'signal' && view.isTurncoat !== (move.type === 'ambush')) return notYours;
     if (move.type === 'ambush')

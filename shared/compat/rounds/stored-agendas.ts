@@ -19,7 +19,8 @@ export function needsAgendaUpgrade(state: ClassState, command: ClassCommand, ver
   if (type === 'slide') {
     // Older clients send `slide` too, but never at a hidden step that current pages show as the briefing before it.
     const { steps, at } = state.plan;
-    const [step, shown] = [steps[at], shownAgenda(state.plan)];
+    const step = steps[at];
+    const shown = shownAgenda(state.plan);
     return step !== undefined && isHiddenStep(step, at) && shown.steps[shown.at]?.kind === 'brief';
   }
   return (

@@ -84,7 +84,8 @@ function unpackedSteps(
   if (steps.length > AGENDA_LIMITS.steps) return steps;
   const ids = steps.map((step) => (isRaw(step) ? step['id'] : undefined));
   return steps.map((step, at) => {
-    const [sent, digits] = [ids[at], digitsOf(ids[at])];
+    const sent = ids[at];
+    const digits = digitsOf(ids[at]);
     if (!isRaw(step) || typeof sent !== 'string' || digits === undefined) return step;
     const repeats = ids.slice(0, at).filter((one) => one === sent).length;
     const id =

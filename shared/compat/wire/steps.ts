@@ -14,8 +14,15 @@ import { CLASS_BATTLES_SINCE, DISCUSSION_FIELDS_SINCE, MASTERY_SINCE, SETS_SINCE
 
 /** The version that introduced each field. */
 const SINCE: Readonly<Record<string, number>> = {
-  ...{ rich: 7, puzzle: 7, clock: 7, firstNight: 8 },
-  ...{ story: 9, optional: 9, concepts: 9, sets: SETS_SINCE, campaign: MASTERY_SINCE },
+  rich: 7,
+  puzzle: 7,
+  clock: 7,
+  firstNight: 8,
+  story: 9,
+  optional: 9,
+  concepts: 9,
+  sets: SETS_SINCE,
+  campaign: MASTERY_SINCE,
   concept: DISCUSSION_FIELDS_SINCE,
   reasons: DISCUSSION_FIELDS_SINCE,
 };
@@ -67,7 +74,8 @@ export function withKnownSteps(view: ClassView, version: number): ClassView {
     return kind === view.activity.kind ? view : { ...view, activity: { ...view.activity, kind } };
   }
   const { agenda, counting, ...rest } = view;
-  const [steps, previous] = [agenda.steps, agenda.previous];
+  const steps = agenda.steps;
+  const previous = agenda.previous;
   return {
     ...rest,
     ...(counting && (version >= CLASS_BATTLES_SINCE || !isPlayActivity(counting.activity)) && { counting }),

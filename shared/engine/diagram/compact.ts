@@ -18,9 +18,25 @@ import { at, drawFlight, type View } from './view.ts';
 
 /** The drawing order, from back to front. */
 const KINDS = [
-  ...(['rule', 'thread', 'glow'] as const),
-  ...(['waiting', 'dotted', 'thin', 'thick', 'dashed', 'head', 'open', 'walker', 'cross'] as const),
-  ...(['promise', 'refusal', 'vote', 'page', 'order', 'diamond', 'violation'] as const),
+  'rule',
+  'thread',
+  'glow',
+  'waiting',
+  'dotted',
+  'thin',
+  'thick',
+  'dashed',
+  'head',
+  'open',
+  'walker',
+  'cross',
+  'promise',
+  'refusal',
+  'vote',
+  'page',
+  'order',
+  'diamond',
+  'violation',
 ];
 
 /** One path with everything of one kind. For letters, each army has its own. */

@@ -195,7 +195,10 @@ const PENALTY = { onLetter: 50, onLane: 110, throughMark: 60, throughLabel: 150 
 
 /** Positions of the shape on all four sides of the point, `gap` away from it. Those above and below are kept in view. */
 function boxesAround({ x, y }: Point, { width, height }: Box, gap: number, within: Box): readonly Box[] {
-  const [left, right, top, bottom] = [x - gap - width, x + gap, y - gap - height, y + gap];
+  const left = x - gap - width;
+  const right = x + gap;
+  const top = y - gap - height;
+  const bottom = y + gap;
   const boxes: Box[] = [];
   for (let at = Math.min(right, within.x + within.width - width - 1); at >= Math.max(left, within.x); at -= 32)
     boxes.push({ x: at, y: top, width, height }, { x: at, y: bottom, width, height });
@@ -287,8 +290,10 @@ export function contains(outer: Box, { x, y, width, height }: Box): boolean {
 
 /** Whether the line meets the box. Clips the line against each side (Liang and Barsky) and checks for a remainder. */
 export function lineCrossesBox({ start, end }: Line, { x, y, width, height }: Box): boolean {
-  const [dx, dy] = [end.x - start.x, end.y - start.y];
-  let [from, to] = [0, 1];
+  const dx = end.x - start.x;
+  const dy = end.y - start.y;
+  let from = 0;
+  let to = 1;
   const sides = [
     [-dx, start.x - x],
     [dx, x + width - start.x],

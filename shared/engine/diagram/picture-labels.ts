@@ -157,7 +157,8 @@ function mishapLabel(
 /** The label lies in the lane, at the first free place of the period. In a vertical diagram, it is centred on the lane. */
 function doubtLabel(view: View, { seat, kind, seq, start, end }: Period, words: PictureWords): readonly LabelRequest[] {
   if (kind !== 'doubt') return [];
-  const [from, to] = [at(view, Math.max(start, view.from), seat), at(view, end ?? view.until, seat)];
+  const from = at(view, Math.max(start, view.from), seat);
+  const to = at(view, end ?? view.until, seat);
   const { turned } = view.frame;
   const width = widthOf(words.doubt) * (turned ? TURNED_SCALE : 1);
   const room = turned ? to.y - from.y - 20 : to.x - from.x - width;

@@ -162,7 +162,14 @@ export function pictureOf(state: SpaceTime, look: PictureOptions, words: Picture
       .filter(([, time]) => time <= to)
       .map(([seat, time]) => ({ seat, lane: laneOf(view, seat), since: Math.max(edge, positionOnAxis(frame, time)) }));
   return {
-    ...{ turned, width, height, edge, lanes, frame, across, detail: view.detail },
+    turned,
+    width,
+    height,
+    edge,
+    lanes,
+    frame,
+    across,
+    detail: view.detail,
     bound: since(state.bound),
     knows: since(state.knowing),
     ...(state.prelude !== undefined && { prelude: positionOnAxis(frame, timeOfSeq(state, state.prelude)) }),
@@ -186,7 +193,8 @@ export function pictureLayoutOf(
   const margin = layout === 'overview' ? OVERVIEW.margin : MARGIN;
   const lanes = lanesOf(state, spacing);
   const edge = turned ? TURNED_EDGE : EDGE;
-  const [length, last] = [edge + units + AFTER, lanes.at(-1)?.at ?? spacing.start];
+  const length = edge + units + AFTER;
+  const last = lanes.at(-1)?.at ?? spacing.start;
   const size = turned
     ? { width: Math.max(last + TURNED.start, breadth), height: length }
     : { width: length, height: last + spacing.start * 0.6 };
@@ -263,8 +271,14 @@ function contents(
   });
   return {
     letters: flights.map(({ flight, line, arrow, pale }) => ({
-      ...{ key: flight.nth, letter: flight.letter, army: flight.army, pale },
-      ...{ style: flight.style, fate: flight.fate, sent: flight.sent, ended: flight.ended },
+      key: flight.nth,
+      letter: flight.letter,
+      army: flight.army,
+      pale,
+      style: flight.style,
+      fate: flight.fate,
+      sent: flight.sent,
+      ended: flight.ended,
       // At the least detail, letters are drawn as merged paths. Only their positions are needed here.
       shaft: least ? '' : linePath(arrow ?? line),
       head: least || arrow === null ? '' : polygonPath(arrow.head),

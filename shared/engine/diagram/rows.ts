@@ -121,7 +121,8 @@ export function rowPictureOptions({ at }: SpaceTime, breadth: number, from: numb
 /** The drawn time of a playhead. It moves evenly from one event to the next, and ends below everything. */
 export function playheadTime({ moments, time: end }: SpaceTime, seq: number, moment: number): number {
   const count = binarySearch(moments, (each) => each.seq > seq);
-  const [{ at, time } = { at: 0, time: 0 }, next] = [moments[count - 1], moments[count]];
+  const { at, time } = moments[count - 1] ?? { at: 0, time: 0 };
+  const next = moments[count];
   if (next === undefined) return end;
   return time + (next.time - time) * Math.min(1, Math.max(0, moment - at) / Math.max(1, next.at - at));
 }

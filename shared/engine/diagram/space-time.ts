@@ -162,12 +162,22 @@ export interface SpaceTime extends TimeScale {
 
 export function newSpaceTime(outline: Outline, notation: DiagramNotation, setting: Setting): SpaceTime {
   const state: SpaceTime = {
-    ...{ ...newTimeScale(), notation, outline, armies: setting.armies },
-    ...{ first: null, active: new Set(), bound: new Map(), knowing: new Map() },
+    ...newTimeScale(),
+    notation,
+    outline,
+    armies: setting.armies,
+    first: null,
+    active: new Set(),
+    bound: new Map(),
+    knowing: new Map(),
     flights: { open: new Set(), done: [], longest: 0 },
     waits: { open: new Set(), done: [], longest: 0 },
     periods: { open: new Set(), done: [], longest: 0 },
-    ...{ marks: [], chosen: [], posted: new Map(), arrived: new Map(), replied: new Map() },
+    marks: [],
+    chosen: [],
+    posted: new Map(),
+    arrived: new Map(),
+    replied: new Map(),
   };
   return notation.extend?.(state) ?? state;
 }
@@ -309,8 +319,17 @@ function addFlight(state: SpaceTime, posted: PostedLetter, copy: number, start: 
   const { letter, seq: sent, flights } = posted;
   const nth = state.flights.done.length + state.flights.open.size;
   const flight: Flight = {
-    ...{ nth, letter, army: campOf(state, letter.from), sent, start, end: null, ended: null },
-    ...{ style: state.notation.lines[letter.kind] ?? 'dotted', fate: 'walking', walker: null, eye: false },
+    nth,
+    letter,
+    army: campOf(state, letter.from),
+    sent,
+    start,
+    end: null,
+    ended: null,
+    style: state.notation.lines[letter.kind] ?? 'dotted',
+    fate: 'walking',
+    walker: null,
+    eye: false,
   };
   flights.set(copy, flight);
   state.flights.open.add(flight);

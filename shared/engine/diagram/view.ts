@@ -61,7 +61,8 @@ export interface DrawnFlight {
 /** A letter's line, from its sender to the point that it has reached. */
 export function drawFlight(view: Ways, flight: Flight, head: ArrowheadSize): DrawnFlight {
   const { letter, start, end } = flight;
-  const [a, b] = [laneOf(view, letter.from), laneOf(view, letter.to)];
+  const a = laneOf(view, letter.from);
+  const b = laneOf(view, letter.to);
   const lane = a + (b - a) * reachOf(flight, Math.abs(b - a) / view.gap, view.moment);
   const line = { start: pointAt(view.frame, start, a), end: pointAt(view.frame, end ?? view.until, lane) };
   const { turned } = view.frame;
@@ -81,8 +82,12 @@ export function placePeriods(view: Ways, periods: readonly Period[]): readonly P
   return [...periods]
     .sort((a, b) => Number(a.kind === 'down') - Number(b.kind === 'down'))
     .map(({ kind, seq, seat, start, end }) => ({
-      ...{ kind, seq, seat, lane: laneOf(view, seat) },
-      ...{ from: positionOnAxis(view.frame, start), to: positionOnAxis(view.frame, end ?? view.until) },
+      kind,
+      seq,
+      seat,
+      lane: laneOf(view, seat),
+      from: positionOnAxis(view.frame, start),
+      to: positionOnAxis(view.frame, end ?? view.until),
     }));
 }
 
@@ -137,7 +142,8 @@ export const TRIANGLE_LIFT = 20;
 
 /** What the mark of an act at this point covers. */
 export function markBox(view: Pick<View, 'frame' | 'detail'>, shape: Mark['shape'], point: Point): Box {
-  const [{ width, height }, { x, y }] = [markSizeOf(view, shape), centreOf(view, shape, point)];
+  const { width, height } = markSizeOf(view, shape);
+  const { x, y } = centreOf(view, shape, point);
   if (shape === 'pennant') return { x, y: y - height, width, height };
   const top = y - height / 2 - (shape === 'triangle' ? TRIANGLE_LIFT : 0);
   return { x: x - width / 2, y: top, width, height };

@@ -87,10 +87,21 @@ export type Actor =
 
 const SENDERS: Readonly<Record<EngineCommand['type'], readonly Actor['role'][]>> = {
   choose: ['player'],
-  ...{ pause: ['host'], resume: ['host'], dawn: ['host'], end: ['host', 'world'] },
-  ...{ capture: ['host', 'red'], hold: ['host', 'red'], release: ['host', 'red'], delay: ['host', 'red'] },
-  ...{ copy: ['host', 'red'], raid: ['host', 'red'], recover: ['host', 'red'] },
-  ...{ step: ['world'], cue: ['world'], seat: ['room'], arrive: ['clock'] },
+  pause: ['host'],
+  resume: ['host'],
+  dawn: ['host'],
+  end: ['host', 'world'],
+  capture: ['host', 'red'],
+  hold: ['host', 'red'],
+  release: ['host', 'red'],
+  delay: ['host', 'red'],
+  copy: ['host', 'red'],
+  raid: ['host', 'red'],
+  recover: ['host', 'red'],
+  step: ['world'],
+  cue: ['world'],
+  seat: ['room'],
+  arrive: ['clock'],
 };
 
 export function isEngineCommand(command: Command): command is EngineCommand {

@@ -126,7 +126,8 @@ function hasReservedKey(value: unknown): boolean {
 }
 
 function outOfOrder({ seq, at }: RecordEvent, last: RecordEvent | undefined): FieldFault | null {
-  const [want, before] = [(last?.seq ?? 0) + 1, last?.at ?? 0];
+  const want = (last?.seq ?? 0) + 1;
+  const before = last?.at ?? 0;
   if (seq !== want) return { code: 'seq-gap', params: { want, got: seq } };
   if (at < before) return { code: 'time-runs-back', params: { before, at } };
   return last?.type === 'ended' ? { code: 'after-end', params: {} } : null;

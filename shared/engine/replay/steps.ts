@@ -40,7 +40,8 @@ export function endOfMove({ events, seqs }: Pick<SessionIndex, 'events' | 'seqs'
   for (let next = events[count]; next !== undefined; next = events[count]) {
     const isOnItsWay = (next.type === 'departed' && next.copy === 1) || (next.type === 'delivered' && next.copy === 0);
     if (!(isOnItsWay && next.at === last.at) && !isSameAct(act, next) && !arriveTogether(act, next)) break;
-    [last, count] = [next, count + 1];
+    last = next;
+    count = count + 1;
   }
   return Math.max(seq, seqs[count - 1] ?? 0);
 }
@@ -55,8 +56,20 @@ function isMovement(event: SequencedEvent): boolean {
 
 /** The event types that are not acts. Listing these means that a protocol's own events count as acts. */
 const NO_ACTS: ReadonlySet<string> = new Set([
-  ...['departed', 'diverted', 'delivered', 'captured', 'recovered', 'paused', 'resumed', 'dawn', 'ended'],
-  ...['seated', 'stepped', 'narrated', 'cued', 'chose'],
+  'departed',
+  'diverted',
+  'delivered',
+  'captured',
+  'recovered',
+  'paused',
+  'resumed',
+  'dawn',
+  'ended',
+  'seated',
+  'stepped',
+  'narrated',
+  'cued',
+  'chose',
 ]);
 
 export function isAct({ type }: SequencedEvent): boolean {
@@ -75,9 +88,11 @@ function nextAct(events: readonly SequencedEvent[], from: number): SequencedEven
 
 /** Accepts any protocol's events. */
 export function isSameAct(first: { readonly type: string }, second: { readonly type: string } | null): boolean {
-  const [event, next] = [first as SequencedEvent, second as SequencedEvent | null];
+  const event = first as SequencedEvent;
+  const next = second as SequencedEvent | null;
   if (event.type !== 'sent' || next?.type !== 'sent') return false;
-  const [one, other] = [event.letter, next.letter];
+  const one = event.letter;
+  const other = next.letter;
   const same = one.from === other.from && one.kind === other.kind && one.to !== other.to;
   return same && contentOf(one) === contentOf(other);
 }

@@ -103,7 +103,8 @@ export function withoutNumber(name: string): string {
 
 /** Whether `label` is this name, with or without a suffix such as "(2)". */
 export function isNamesake(label: string, name: string): boolean {
-  const [key, bare] = [nameKey(name), withoutNumber(label)];
+  const key = nameKey(name);
+  const bare = withoutNumber(label);
   return nameKey(label) === key || (bare !== label && nameKey(bare) === key);
 }
 

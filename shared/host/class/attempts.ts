@@ -182,7 +182,8 @@ export class Attempts {
   /** The worksheet that this token opens, and whose it is. */
   holderOf(assignment: number, tokenHash: string): (Newcomer & { readonly sheet: Worksheet }) | Refused {
     const sheet = worksheetByToken(this.#log.state, assignment, tokenHash);
-    const [record, name] = [sheet && this.#names.recordOf(sheet.person), sheet && this.#names.of(sheet.person)];
+    const record = sheet && this.#names.recordOf(sheet.person);
+    const name = sheet && this.#names.of(sheet.person);
     // After the instructor has deleted a person's name, that person begins again.
     if (sheet === null || record === null || name === null) return refused('bad-token');
     // After two records are merged, the student may continue only the worksheet that is marked.

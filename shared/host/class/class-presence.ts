@@ -98,10 +98,8 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
   /** A student who has not connected since the class was loaded is away since then, or since they joined. `awayFor` is in seconds. */
   whereabouts(student: Student): { readonly is: PresenceInClass; readonly awayFor: number } {
     if (this.#isHere(student)) return { is: 'here', awayFor: 0 };
-    const [now, left] = [
-      this.clock.now(),
-      this.#leftAt.get(student) ?? Math.max(this.#since, this.history.arrivalOf(student)),
-    ];
+    const now = this.clock.now();
+    const left = this.#leftAt.get(student) ?? Math.max(this.#since, this.history.arrivalOf(student));
     // Rounds to the clock's whole seconds, so all students' counts tick together and one number in a patch updates them all.
     const awayFor = Math.max(0, Math.floor(now / 1000) - Math.ceil(left / 1000));
     return { is: now - left >= GONE_MS ? 'gone' : 'away', awayFor };

@@ -186,7 +186,14 @@ function agendaOf(plan: ShownAgenda, elapsed: number | null): AgendaView {
   const held = PINNED_SCREENS.find((scene) => scene === plan.held) ?? null;
   const games = gamesOf(plan);
   return {
-    ...{ steps, at, slide, beat, finished, elapsed, held, games },
+    steps,
+    at,
+    slide,
+    beat,
+    finished,
+    elapsed,
+    held,
+    games,
     nightsHeld: plan.nightsHeld ?? false,
     gamesAt: games === 'none' ? null : gamesAt(plan),
     previous,
@@ -264,9 +271,11 @@ export function studentView(classroom: ViewedClass, student: Student): StudentVi
   );
   const record = names.recordOf(student);
   const aliases = record?.pseudonyms ?? [];
-  const [scope, holder] = [{ meeting: state.meeting }, ticketPseudonym(outline, state, student, aliases)];
+  const scope = { meeting: state.meeting };
+  const holder = ticketPseudonym(outline, state, student, aliases);
   const work = workIn(state.portfolio, scope).get(holder) ?? NO_WORK;
-  const [sitting, section] = [sittingOf(state), names.sectionOf(student)];
+  const sitting = sittingOf(state);
+  const section = names.sectionOf(student);
   const guestOf = isGuest(sitting, section) ? sitting.section : null;
   // Hide the quiz from a student outside this sitting, because their own section may get the same questions later.
   const isOutside = sitting.section !== null && classroom.decided.absent.has(student);

@@ -47,7 +47,8 @@ export class ConnectionHistory {
   missOf(student: Student, began: number, ended = 0): ActivityMiss | null {
     const { knownFrom, arrivedAt, visits } = this.#timelineOf(student);
     const now = this.#clock.now();
-    const [start, end] = [Math.max(now - began, arrivedAt), now - ended];
+    const start = Math.max(now - began, arrivedAt);
+    const end = now - ended;
     if (start < knownFrom || start > end) return null;
     const online = visits.reduce(
       (sum, { from, to }) => sum + Math.max(0, Math.min(to, end) - Math.max(from, start)),

@@ -391,7 +391,8 @@ export class Enrolment {
 
   async #merge(from: RecordId, into: RecordId): Promise<Refused | null> {
     const outcome = (register: Register): ReturnType<typeof mergeRecords> | 'unknown-student' => {
-      const [one, other] = [recordOf(register, from), recordOf(register, into)];
+      const one = recordOf(register, from);
+      const other = recordOf(register, into);
       return one === null || other === null ? 'unknown-student' : mergeRecords(register, one, other);
     };
     const tried = outcome(this.#names.register);

@@ -61,7 +61,8 @@ export class PuzzleProgress {
     const revision = (this.#revision += 1);
     const students = this.#follow(state) === null ? [] : [...state.students.keys()];
     const attempts = students.flatMap((student) => {
-      const [attempt, last] = [this.#attemptOf(state, student), this.#read.get(student)];
+      const attempt = this.#attemptOf(state, student);
+      const last = this.#read.get(student);
       const entry = last !== undefined && isSameJson(attempt, last.attempt) ? last : { attempt, revision };
       this.#read.set(student, entry);
       return entry.revision > known ? [attempt] : [];

@@ -32,7 +32,8 @@ export async function summariseClass(deps: ReadingDeps, code: string): Promise<S
   const { store } = deps;
   const { state } = (await readClass(deps, code)) ?? {};
   if (state?.rehearsal !== null) return null;
-  const [names, roster] = [await store.names(classStream(code)), await store.names(rosterStream(code))];
+  const names = await store.names(classStream(code));
+  const roster = await store.names(rosterStream(code));
   const register = registerFromRows(roster, pseudonymsIn(state), (who) => names.get(who) ?? null);
   const colleagues = state.team?.filter(({ revoked }) => !revoked).length ?? 0;
   const ties = (await accountTiesIn(store, code)).filter(({ link }) => teacherByToken(state, link) === OWNER);

@@ -62,7 +62,11 @@ export interface StoredLog extends Snapshot {
 }
 
 export const NO_LOG: StoredLog = {
-  ...{ state: NO_CLASS, length: 0, size: 0, last: '', commands: [] },
+  state: NO_CLASS,
+  length: 0,
+  size: 0,
+  last: '',
+  commands: [],
   covered: { length: 0, size: 0, bulk: 0 },
 };
 
@@ -100,7 +104,8 @@ export async function readClass(deps: ReadingDeps, code: string): Promise<Stored
 export async function replayClass(deps: ReadingDeps, code: string): Promise<StoredLog | null> {
   const chunks = await deps.store.read(classStream(code));
   if (chunks.length === 0) return null;
-  const [lines, commands] = [chunks.flatMap((one) => one.lines), chunks.flatMap((one) => one.commands)];
+  const lines = chunks.flatMap((one) => one.lines);
+  const commands = chunks.flatMap((one) => one.commands);
   return continued(deps, NO_LOG, { after: 0, lines, commands });
 }
 

@@ -48,7 +48,8 @@ export class Team {
   /** `student` is a pseudonym or a record's id. One with no roster entry or section is visible to the sections they attended. */
   sees({ sections }: Teacher, student: string): boolean {
     if (sections === null) return true;
-    const [section, record] = [this.#names.sectionOf(student), this.#names.recordOf(student)];
+    const section = this.#names.sectionOf(student);
+    const record = this.#names.recordOf(student);
     if (section !== null || record?.listed !== null) return sections.includes(section ?? '');
     return record.pseudonyms
       .flatMap((who) => sittingsAttended(this.#log.state, who))

@@ -33,7 +33,9 @@ export class RefusedPrograms {
   }
 
   follow(before: RoomState, after: RoomState): void {
-    if (protocolIdOf(before.settings) !== protocolIdOf(after.settings))
-      [this.#clients, this.#count] = [new WeakSet(), 0];
+    if (protocolIdOf(before.settings) !== protocolIdOf(after.settings)) {
+      this.#clients = new WeakSet();
+      this.#count = 0;
+    }
   }
 }

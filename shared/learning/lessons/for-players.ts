@@ -2,8 +2,20 @@
 import type { Lesson } from './lesson.ts';
 
 const SHOWN = [
-  ...(['id', 'title', 'idea', 'minutes', 'before', 'after', 'headline', 'protocol', 'armies', 'level'] as const),
-  ...(['questions', 'decisions', 'goals', 'cards'] as const),
+  'id',
+  'title',
+  'idea',
+  'minutes',
+  'before',
+  'after',
+  'headline',
+  'protocol',
+  'armies',
+  'level',
+  'questions',
+  'decisions',
+  'goals',
+  'cards',
 ] satisfies readonly (keyof Lesson)[];
 
 /** The fields that a protocol adds, and that are no secret. */

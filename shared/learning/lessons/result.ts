@@ -58,7 +58,8 @@ export function lessonResultOf(
 
 /** Ranks by most goals, fewest mistakes, then most right answers. */
 export function isBetter(one: LessonResult, other: LessonResult): boolean {
-  const [a, b] = [weightsOf(one), weightsOf(other)];
+  const a = weightsOf(one);
+  const b = weightsOf(other);
   const i = a.findIndex((weight, at) => weight !== b[at]);
   return i !== -1 && (a[i] ?? 0) > (b[i] ?? 0);
 }

@@ -277,7 +277,8 @@ function rematch(original: Challenge, attack: readonly Move[], challenge: Challe
     if (JSON.stringify(position.generals) !== JSON.stringify(before[index + 1]?.generals))
       turnsAt ??= positions.length - 1;
   }
-  const [isBroken, attackEnds] = [isWon(challenge, position), positions.length - 1];
+  const isBroken = isWon(challenge, position);
+  const attackEnds = positions.length - 1;
   if (!isBroken && challenge.repair === undefined) positions.push(...playOutUndisturbed(challenge, position));
   return { positions, isBroken, attackEnds, turnsAt: turnsAt ?? attackEnds };
 }

@@ -68,7 +68,8 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
   const decision = decided[OFFICER] ?? null;
   const votes = (kind: LetterKind) =>
     firstOfEach(trails.filter((one) => one.letter.kind === kind && arrivedBy(one, decision?.seq ?? Infinity)));
-  const [yeses, [veto]] = [votes('yes'), votes('no')];
+  const yeses = votes('yes');
+  const [veto] = votes('no');
   const news = decisiveNews(trails, verdict);
   const relayed = news.filter(({ letter }) => isAcceptor(letter.from));
   const hitches = hitchesIn(trails, verdict, veto === undefined ? yeses : null);
@@ -84,7 +85,8 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
       trails.filter(({ letter }) => letter.from === OFFICER && letter.kind === kind),
       'to',
     );
-  const [prepares, lastYes] = [fromOfficer('prepare'), said.at(-1)];
+  const prepares = fromOfficer('prepare');
+  const lastYes = said.at(-1);
   const sentAt = (seq: number) => trails.filter(({ sent }) => sent === seq);
   const decisive: readonly AccountPoint[] = [
     ...(blame.length > 0 ? blame : (faults.mistakes.slice(0, 1) as readonly Violation[])).map((fault) =>
@@ -114,7 +116,14 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
     ...firstOfEach(relayed).flatMap(deed('relayed')),
   ];
   return {
-    ...{ outcome, won: stars.agreed, stars, decided, inDoubt, broken, blame, hitches },
+    outcome,
+    won: stars.agreed,
+    stars,
+    decided,
+    inDoubt,
+    broken,
+    blame,
+    hitches,
     ...faults,
     points: index === null ? [] : turningPoints(decisive, others),
     veto: veto === undefined ? null : moveOf(veto),

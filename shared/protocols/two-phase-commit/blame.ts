@@ -53,10 +53,12 @@ export function replayWithRepairs(
 ): { readonly events: readonly ProtocolEvent[]; readonly referee: Referee } {
   // The referee reports a rule only once for each seat, so a mistake stands for its repetitions too.
   const named = new Set(mistakes.flatMap((one) => [one, ...one.sequels]).map(({ by, rule }) => `${by} ${rule}`));
-  const [played, referee] = [newReferee(setting), newReferee(setting)];
+  const played = newReferee(setting);
+  const referee = newReferee(setting);
 
   function stands(move: MoveEvent): boolean {
-    const [before, now] = [findingIn(played, move), findingIn(referee, move)];
+    const before = findingIn(played, move);
+    const now = findingIn(referee, move);
     if (now === null) return true;
     return now.rule === before?.rule && now.root === before.root && !named.has(`${seatOfAct(move)} ${now.rule}`);
   }

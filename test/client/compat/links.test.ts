@@ -24,7 +24,8 @@ const placeIn = ({ searchParams }: URL) => ['at', 'as', 'line', 'hide'].map((nam
 
 /** The browser has this address and only this storage, until the test ends. */
 function visit(address: string, storage: Links['storage'] = {}): void {
-  const [before, stored] = [location.href, { ...localStorage }];
+  const before = location.href;
+  const stored = { ...localStorage };
   const become = (href: string, items: object) => {
     history.replaceState(null, '', href);
     localStorage.clear();
@@ -94,12 +95,18 @@ describe.each(RELEASES)('a replay link from release $commit', ({ games, storage 
     const options = Object.fromEntries(urlOf(query).searchParams);
     visit(`/embed${query}${battle.fragment}`);
     // These are read as the page starts, so the test needs new instances, and runs the script that precedes the app.
-    const [freshLanguage, freshTerms] = [new language.constructor(), new terms.constructor()];
+    const freshLanguage = new language.constructor();
+    const freshTerms = new terms.constructor();
     await freshTerms.load();
     expect([freshLanguage.locale, freshTerms.textbook]).toEqual([options.language, options.terms === 'textbook']);
     const page = { dataset: {} };
     runInNewContext(readFileSync('client/public/early.js', 'utf8'), {
-      ...{ location, navigator, performance, URLSearchParams, window: {}, addEventListener: () => undefined },
+      location,
+      navigator,
+      performance,
+      URLSearchParams,
+      window: {},
+      addEventListener: () => undefined,
       document: { documentElement: page, currentScript: { src: 'early.js' }, querySelectorAll: () => [] },
       CSS: { supports: () => false },
     });

@@ -269,7 +269,11 @@ describe('waiting and being seated', () => {
     const letter = { id: 'L1', from: 'P1', to: 'A1', kind: 'prepare', n: 1 } as const;
     const { header } = gameView('g1', 'A1');
     await sit(inRoom({ seat: 'A1', game: { header: { ...header, level: 'guided' } } }), {
-      ...{ seq: 1, at: 0, type: 'delivered', letter, copy: 1 },
+      seq: 1,
+      at: 0,
+      type: 'delivered',
+      letter,
+      copy: 1,
     } as unknown as PlayerEvent);
     expect(['Promise', 'Hint', 'Show me'].map(canTap)).toEqual([true, true, false]);
   });

@@ -102,7 +102,13 @@ describe('the animated recap before the verdict', () => {
   const night = (sinceDawn: number | null, rest = {}): RoomView => ({
     ...room,
     campaign: {
-      ...{ round: 1, night: 1, length: 5, ready: [], reactions: {}, next: null, sinceDawn },
+      round: 1,
+      night: 1,
+      length: 5,
+      ready: [],
+      reactions: {},
+      next: null,
+      sinceDawn,
       nights: [],
       ...rest,
     },

@@ -30,8 +30,15 @@ export function friendsView(
     },
     mission: { number: 1, finished: false, nextIn: null },
     campaign: {
-      ...{ round: 1, night: 1, length: 5, nights: [], ready: [], reactions: {} },
-      ...{ next: null, sinceDawn: null, ...campaign },
+      round: 1,
+      night: 1,
+      length: 5,
+      nights: [],
+      ready: [],
+      reactions: {},
+      next: null,
+      sinceDawn: null,
+      ...campaign,
     },
     ...rest,
   };

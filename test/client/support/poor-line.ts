@@ -64,7 +64,8 @@ export class PoorLine {
 
   tick() {
     const now = performance.now();
-    const [isUp, isDown] = [now >= this.#stalledUntil.up, now >= this.#stalledUntil.down];
+    const isUp = now >= this.#stalledUntil.up;
+    const isDown = now >= this.#stalledUntil.down;
     if (isUp && isDown) this.#heardAt = now;
     else if (now - this.#heardAt > SILENCE_MS) this.#drop();
     if (now < this.#packetAt + this.lag) return;
@@ -82,13 +83,16 @@ export class PoorLine {
     const down = this.#down;
     this.#far = this.#server.connect();
     for (const name of FRAMES) this.#far.on(name, (...frame) => down.push(() => this.#listeners.get(name)?.(...frame)));
-    [this.connected, this.#pingAt] = [true, performance.now()];
+    this.connected = true;
+    this.#pingAt = performance.now();
     this.#listeners.get('connect')();
   }
 
   #drop() {
     if (!this.connected) return;
-    [this.connected, this.#up, this.#down] = [false, [], []];
+    this.connected = false;
+    this.#up = [];
+    this.#down = [];
     this.#far.close();
     this.#listeners.get('disconnect')('transport close');
   }

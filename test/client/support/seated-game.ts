@@ -48,7 +48,9 @@ export class SeatedGame {
       { id: `desk-${games}`, ...settings },
     );
     const protocol = protocolIn(PROTOCOLS, header);
-    [this.#protocol, this.#desk, this.#bot] = [protocol, desk, bot];
+    this.#protocol = protocol;
+    this.#desk = desk;
+    this.#bot = bot;
     this.record = { header, events: [] };
     this.state = newGame(protocol, header);
     this.#seenBy = newRedactor(protocol, this.state.referee);

@@ -62,7 +62,9 @@ export class Client {
   async enter(code: string, token = this.token): Promise<Answer<'enter'>> {
     const answer = await this.ask('enter', { code, token, session: null, have: 0 });
     if (!answer.ok) return answer;
-    [this.room, this.#session, this.#letters] = [answer.room, answer.room.game?.session ?? null, []];
+    this.room = answer.room;
+    this.#session = answer.room.game?.session ?? null;
+    this.#letters = [];
     this.#notebook = { promised: 0, accepted: null };
     this.#take(answer.log);
     return answer;

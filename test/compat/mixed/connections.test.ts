@@ -14,7 +14,8 @@ const timesPutOut = ({ received }) => received.filter(({ name }) => name === 'ou
 describe('a battle step that an older client starts uses only the fields that it knows', () => {
   /** Seven students fill two rooms. Then all but one of the second room's leave, and each room plays on. */
   async function leftAlone(version, seed) {
-    const [live, dice] = [await BattleClass.open(`${seed}`), new Dice(`${seed} ${version}`)];
+    const live = await BattleClass.open(`${seed}`);
+    const dice = new Dice(`${seed} ${version}`);
     const battles = { ...anyStep(dice, 'battles'), sets: true, story: undefined };
     await live.teach({ type: 'set-steps', steps: withIds([anyStep(dice, 'arrive'), battles, anyStep(dice, 'end')]) });
     await live.arrive(7, 'correct', { version, pace: [500, 1000] });
@@ -62,7 +63,8 @@ describe('a battle step that an older client starts uses only the fields that it
 
 describe('when today’s dashboard starts a meeting’s first step while a student is offline', () => {
   async function arrived(seed, version) {
-    const [live, dice] = [await BattleClass.open(`${seed}`), new Dice(`${seed} ${version}`)];
+    const live = await BattleClass.open(`${seed}`);
+    const dice = new Dice(`${seed} ${version}`);
     const first = dice.pick(['brief', 'warm-up', 'battles', 'play', 'vote']);
     await live.teach({ type: 'set-steps', steps: withIds(['arrive', first, 'end'].map((one) => anyStep(dice, one))) });
     await live.arrive(4, 'idle');

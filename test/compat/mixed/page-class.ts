@@ -37,7 +37,9 @@ const planOf = (dice: Dice, kinds: readonly string[]) =>
 const anyPlan = (dice: Dice) => planOf(dice, dice.shuffled([...Object.keys(STEP_FIELDS).slice(1, -1), 'battles']));
 
 const homework = (title: string, meeting: number | string) => ({
-  ...{ title, meeting, until: null },
+  title,
+  meeting,
+  until: null,
   task: { kind: 'questions', concepts: ['choosing'], count: 4, inARow: 4 },
 });
 
@@ -82,7 +84,8 @@ export async function taughtClass(dice: Dice, kinds: readonly string[]): Promise
   await live.teach({ type: 'next-meeting', from: 1 });
 
   for (const [i, { student: who }] of live.people.entries()) {
-    const [record, meeting] = [`r${who}`, 1];
+    const record = `r${who}`;
+    const meeting = 1;
     const { activities } = await live.desk.ask('evidence', { scope: { meeting }, who });
     for (const { id: activity } of activities.filter(({ id }) => id && (i < 3 || dice.below(2) === 0)))
       await live.desk.ask('records', { command: { type: 'excuse', record, meeting, activity, on: true } });

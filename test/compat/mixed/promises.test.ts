@@ -100,11 +100,13 @@ describe('an older client that reads a class’s data and writes it back loses n
   });
 
   test.each(seedsFrom(0, 50))('when it also makes a change of its own to the plan: seed %s', async (seed) => {
-    const [live, dice] = [await BattleClass.open(`${seed}`), new Dice(`${seed}`)];
+    const live = await BattleClass.open(`${seed}`);
+    const dice = new Dice(`${seed}`);
     await prepare(live, dice);
     for (const version of VERSIONS) {
       const { view, teach } = await programOf(live, version);
-      const [{ steps }, at] = [live.desk.view.agenda, 1 + dice.below(live.desk.view.agenda.steps.length - 1)];
+      const { steps } = live.desk.view.agenda;
+      const at = 1 + dice.below(live.desk.view.agenda.steps.length - 1);
       // Of two neighbours that look the same to the program, nobody could say which one it has removed.
       if ([at - 1, at + 1].some((i) => steps[i]?.minutes === steps[at].minutes)) continue;
       const change = dice.pick([
@@ -123,7 +125,8 @@ describe('an older client that reads a class’s data and writes it back loses n
   test.each(seedsFrom(0, 30))(
     'when it copies a meeting whose steps have the same ids as another meeting’s: seed %s',
     async (seed) => {
-      const [live, dice] = [await BattleClass.open(`${seed}`), new Dice(`${seed}`)];
+      const live = await BattleClass.open(`${seed}`);
+      const dice = new Dice(`${seed}`);
       const plans = ['battles', 'play'].map((kind, i) =>
         withIds(['arrive', kind, 'ticket', 'end'].map((one) => ({ ...anyStep(dice, one), minutes: 5 + i }))),
       );
@@ -196,7 +199,8 @@ describe('steps that an older client copied from a meeting can be edited while t
   );
 
   test.each(cases)('by version %s, which adds its own ids %s: seed %s', async (version, way, seed) => {
-    const [live, dice] = [await BattleClass.open(`${seed}`), new Dice(`${seed} ${version}`)];
+    const live = await BattleClass.open(`${seed}`);
+    const dice = new Dice(`${seed} ${version}`);
     await prepare(live, dice);
     const { ask, view, teach, go } = await programOf(live, version);
     const copied = dice.pick((await ask('material', { part: 0 })).material.meetings).steps;
@@ -274,7 +278,8 @@ describe('older clients read each mark as the same number or blank as today’s'
     const { marks } = await live.desk.ask('marks', { scope });
     for (const version of VERSIONS.filter((one) => one >= 2 && one < 9)) {
       const { ask } = await programOf(live, version);
-      const [read, { rows }] = [(await ask('marks', { scope })).marks, (await ask('gradebook')).gradebook];
+      const read = (await ask('marks', { scope })).marks;
+      const { rows } = (await ask('gradebook')).gradebook;
       for (const [who, { participation, allExcused }] of Object.entries(marks)) {
         const { marks: cells, adjusted } = rows.find(({ record }) => record === `r${who}`);
         const expected = allExcused ? undefined : participation;
@@ -290,7 +295,8 @@ describe('older clients read each mark as the same number or blank as today’s'
 describe('an older client’s accepted command has the effect that it had in its release', () => {
   /** Seven students, and an agenda whose second step is one of battles. */
   async function arrived(seed, version) {
-    const [live, dice] = [await BattleClass.open(`${seed}`), new Dice(`${seed} ${version}`)];
+    const live = await BattleClass.open(`${seed}`);
+    const dice = new Dice(`${seed} ${version}`);
     const steps = withIds(['arrive', 'battles', 'play', 'end'].map((kind) => anyStep(dice, kind)));
     await live.teach({ type: 'set-steps', steps });
     await live.arrive(7, 'idle');

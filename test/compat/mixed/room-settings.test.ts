@@ -64,7 +64,8 @@ test('these tests cover every setting, and use each recent one in a test room', 
 
 async function hostedBy(version, settings) {
   const server = new InProcessServer('settings');
-  const [page, program] = [new Client(server, WIRE_VERSION), new Client(server, version)];
+  const page = new Client(server, WIRE_VERSION);
+  const program = new Client(server, version);
   const { code, token } = await page.ask('open', { name: 'Host', settings });
   const { room } = await program.enter(code, token);
   return { program, read: room.settings, stored: async () => (await page.enter(code, token)).room.settings };
@@ -89,7 +90,8 @@ test.each(cases)(
 
     await program.ask('open', { name: 'Host', settings });
     if (added.protocol !== 'march') {
-      const [token, inClass] = [newToken(), { room: settings, leftovers: 'bots' }];
+      const token = newToken();
+      const inClass = { room: settings, leftovers: 'bots' };
       const { code } = await program.ask('openClass', { token, settings: inClass });
       await program.ask('enterClass', { code, token });
       await program.command('teach', { type: 'settle', settings: inClass });

@@ -8,7 +8,8 @@ import { campaignSettings } from '../../../shared/engine/room/campaign.ts';
 import { WIRE_VERSION } from '../../../shared/wire/wire.ts';
 import { Client, RELEASES } from './clients.ts';
 
-const [BATTLE, MARCH] = [battleSettings(paxos), campaignSettings(march, 3)];
+const BATTLE = battleSettings(paxos);
+const MARCH = campaignSettings(march, 3);
 const ADVISED = { code: 'old-version', params: { advice: expect.stringContaining('One battle') as unknown } };
 const PROGRAMS = RELEASES.flatMap(({ name, wire, bot, hasPlay }) => [
   { name: `the bot of ${name}`, version: bot, isPlay: false },

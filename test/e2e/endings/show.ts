@@ -32,7 +32,9 @@ function showDawn({ record, people, red = null, predictions = [], locale }) {
   language.choose(locale);
   document.documentElement.lang = language.tag;
   document.documentElement.dataset.theme = locale === 'en' ? 'light' : 'dark';
-  const [index, verdict, names] = [sessionIndexOf(record), judgeRecord(record), new Map(Object.entries(people))];
+  const index = sessionIndexOf(record);
+  const verdict = judgeRecord(record);
+  const names = new Map(Object.entries(people));
   const account = accountOf(verdict, index);
   const reader = { cast: namedCast(castOf(record.header), names), seat: 'A2', red, isBattle: true };
   const story = storyOf(account, reader);

@@ -114,7 +114,8 @@ const GAMES = {
   },
   'the valley'(_, armies, dice) {
     const game = paxos('P1', { armies });
-    const [red, seenBy] = [new RedArmyGame(), newRedactor(protocol, game.state.referee)];
+    const red = new RedArmyGame();
+    const seenBy = newRedactor(protocol, game.state.referee);
     const model = { red, rule() {}, now: () => game.now, ends: null, lesson: null };
     const view = roomView({ seat: null, role: 'red', game: { header: game.play.header }, rest: { armies } });
     render(RedTable, { model, view });
@@ -242,7 +243,8 @@ async function lateReports({ armies, reports, locale }) {
   const late = generals.slice(2, 2 + reports);
   game.by('P2', prepare(2, generals)).answer(...generals);
   for (const [i, general] of late.entries()) {
-    const [n, fresh] = [3 + i, generals.filter((one) => !late.slice(0, i).includes(one))];
+    const n = 3 + i;
+    const fresh = generals.filter((one) => !late.slice(0, i).includes(one));
     game.by(`P${n}`, prepare(n, fresh)).answer(...fresh);
     game.by(`P${n}`, accept(n, timeOf(n), [general])).answer(general);
   }

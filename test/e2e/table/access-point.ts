@@ -48,7 +48,10 @@ export class AccessPoint {
   }
 
   #link(near: Socket, port: number, transport: string): void {
-    if (this.#isCut) return void near.destroy();
+    if (this.#isCut) {
+      near.destroy();
+      return;
+    }
     const far = connect(port, '127.0.0.1');
     this.#near.add(near);
     this.#far.add(far);

@@ -150,7 +150,8 @@ export async function watchForShifts(page: Page): Promise<() => Promise<readonly
         .getAnimations({ subtree: true })
         .map(({ finished }) => finished),
     );
-    const [noted, places] = [new Set<string>(), new WeakMap<Element, number[]>()];
+    const noted = new Set<string>();
+    const places = new WeakMap<Element, number[]>();
     const measure = (): void => {
       for (const control of document.querySelectorAll('.seat button')) {
         const { x, y, width, height } = control.getBoundingClientRect();

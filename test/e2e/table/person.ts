@@ -140,7 +140,8 @@ export class Person {
   }
 
   async sit(seat: Seat): Promise<void> {
-    const [free, own] = [this.button(`Sit here: ${nameOf(seat)}`), this.button(`Leave seat: ${nameOf(seat)}`)];
+    const free = this.button(`Sit here: ${nameOf(seat)}`);
+    const own = this.button(`Leave seat: ${nameOf(seat)}`);
     // A newcomer may be given this very seat at any moment.
     await expect(async () => {
       await free.evaluateAll((buttons) => buttons[0]?.click());

@@ -92,7 +92,9 @@ export class RuleFollower {
     const { desk } = this.#person;
     const letter = await this.#person.letter.innerText();
     const [promisedLine = '', acceptedLine = ''] = await desk.locator('.entry').allInnerTexts();
-    const [n, promised, proposal] = [numberIn(letter), numberIn(promisedLine), pairIn(letter)];
+    const n = numberIn(letter);
+    const promised = numberIn(promisedLine);
+    const proposal = pairIn(letter);
     if (n < promised) await refuse(this.#person);
     else if (proposal === null) await promise(this.#person, n, pairIn(acceptedLine));
     else await accept(this.#person, ...proposal, { raises: n > promised });

@@ -3,7 +3,8 @@ import type { Page } from '@playwright/test';
 
 /** Runs in the worker. Stops its clock, and returns a way to advance it. Timers without a delay still ring by themselves. */
 function stopClock(): (milliseconds: number) => Promise<void> {
-  const [set, clear] = [setTimeout, clearTimeout];
+  const set = setTimeout;
+  const clear = clearTimeout;
   const timers = new Set<{ at: number; ring: () => void }>();
   let now = Math.ceil(performance.now());
   performance.now = () => now;

@@ -72,7 +72,8 @@ test('restores in quick succession each keep the database that they replace', ()
 });
 
 test('a read-only backup is restored as a database that the server can write to', () => {
-  const [data, backup] = [temporaryFolder(), path.join(temporaryFolder(), 'backup.db')];
+  const data = temporaryFolder();
+  const backup = path.join(temporaryFolder(), 'backup.db');
   copyFileSync(path.join(ROOT, 'test/compat/releases/50e81d61/backup.db'), backup);
   chmodSync(backup, 0o400);
   restoreBackup(data, backup);

@@ -23,8 +23,13 @@ test('a bug gives exit code 1, the rule, the messages and a record', async () =>
   const { code, stdout, summary } = await check('acceptor', '--', ...SAMPLE, 'invents-vote', '--help');
   expect(code).toBe(1);
   expect(summary).toEqual({
-    ...{ passed: false, games: expect.any(Number), rules: ['G6'], record: expect.any(String) },
-    ...{ seed: '1', role: 'acceptor', remarks: [] },
+    passed: false,
+    games: expect.any(Number),
+    rules: ['G6'],
+    record: expect.any(String),
+    seed: '1',
+    role: 'acceptor',
+    remarks: [],
     scores: { basic: 0, rivals: 0, network: 0, crashes: 0, progress: 0 },
   });
   expect(stdout).toMatch(/Rule G6 is broken[^]*← prepare\(\d\) from P\d\n {2}→ store \{"promised":\d/);
@@ -47,7 +52,8 @@ test('a program that keeps state across init messages is told that this is the c
 test("a crash gives exit code 2, the input line and the program's stderr", async () => {
   const { code, stderr, summary } = await check(
     'proposer',
-    ...['--', ...shell('read a; echo {}; read a; echo Oops >&2; exit 3')],
+    '--',
+    ...shell('read a; echo {}; read a; echo Oops >&2; exit 3'),
   );
   expect([code, summary.passed]).toEqual([2, false]);
   expect(stderr).toMatch(/exited with code 3[^]*Input line 2: \{"type":"timeout"\}[^]*Oops/);

@@ -11,7 +11,9 @@ import { folderWith, open, zipOf } from '../../support/programs/uploads.ts';
 
 /** Every server ignores signals and has a child. B does `act` in place of its first answer. */
 const unruly = (act) => [
-  ...['--', 'sh', '-c'],
+  '--',
+  'sh',
+  '-c',
   `trap '' INT TERM HUP; sleep 600 & echo $$ $! >> "$PIDS"
   while read line; do case "$line" in *'"id":"B"'*) ${act};; *) echo calm >&2; echo {};; esac; done`,
 ];

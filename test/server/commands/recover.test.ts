@@ -64,10 +64,12 @@ test('only the new link opens the class and its rooms, and marks, students and c
   const { code } = term;
   await term.teach({ type: 'name-class', name: 'CS 425' });
   const colleague = (await invite('Cy', 'co-instructor')).token;
-  const [old, added] = [owner.token, newToken()];
+  const old = owner.token;
+  const added = newToken();
   accepted(await owner.request('passphrase', { passphrase: PASSPHRASE }));
   accepted(await owner.request('recover', { code, passphrase: PASSPHRASE, token: added }));
-  const [marks, link] = [await term.table(), await term.linkOf('r1')];
+  const marks = await term.table();
+  const link = await term.linkOf('r1');
   expect(await run(env, code)).toMatch(/^1 A Three Armies server is using .*process \d+.*\nStop it/);
 
   let fresh = '';
@@ -106,7 +108,8 @@ test.runIf(isInstalled('PostgreSQL'))(
   async () => {
     const env = { DATABASE_URL: await newDatabase() };
     const server = await serve(env);
-    const [owner, inRoom] = [server.tab(), server.tab()];
+    const owner = server.tab();
+    const inRoom = server.tab();
     const code = await owner.openClass();
     accepted(await server.tab().request('attend', { code, name: 'Ada', token: newToken() }));
     accepted(await owner.teach({ type: 'seat', all: true }));

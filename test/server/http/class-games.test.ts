@@ -19,7 +19,8 @@ test('students get their own room’s finished games, and only their own seat du
   const open = (token: string, { session }) => openGame({ code, token, session }, sharing);
 
   await live.pass(60, () => live.rooms[0].state.series === 3);
-  const [all, own] = [await list(live.token), await list(ada.token)];
+  const all = await list(live.token);
+  const own = await list(ada.token);
   expect(all.map(({ session }) => session)).not.toContain(live.rooms[0].state.session);
   expect(own.map(({ meeting, roomNumber, battle }) => [meeting, roomNumber, battle])).toEqual([
     [1, 1, 1],
@@ -67,7 +68,8 @@ test('an assistant gets only their sections’ games, and a withdrawn key gets n
   const open = async ({ token }) => (await post(term, '/shares/game', { code: term.code, token, session })).body;
   const list = async ({ token }) => (await post(term, '/shares/games', { code: term.code, token })).body;
   await term.teach({ type: 'add-section', section: 'Wed' });
-  const [mon, wed] = [await invite('Mo', 'assistant', ['Mon']), await invite('We', 'assistant', ['Wed'])];
+  const mon = await invite('Mo', 'assistant', ['Mon']);
+  const wed = await invite('We', 'assistant', ['Wed']);
   expect([await open(mon), await open(wed)]).toMatchObject([{ ok: true }, { code: 'record-closed' }]);
   expect(await list(wed)).toMatchObject({ games: [] });
   await team({ type: 'revoke', colleague: mon.desk.you.id });

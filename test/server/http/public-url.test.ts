@@ -28,10 +28,23 @@ test.each([
 });
 
 test.each([
-  ...['paxos.example.org', 'localhost:3000', 'https:/example.org', 'https://', 'ftp://example.org', 'https:///x'],
-  ...['https://a.org https://b.org', 'https://a.org,https://b.org', '"https://example.org"', 'https://a"b.org'],
-  ...['https://example.org:99999', 'http://0.0.0.0:3000', 'https://example.org/?a', 'https://example.org/#'],
-  ...['https://example.org/a b', 'https://example.org/$&', 'https://example.org//x'],
+  'paxos.example.org',
+  'localhost:3000',
+  'https:/example.org',
+  'https://',
+  'ftp://example.org',
+  'https:///x',
+  'https://a.org https://b.org',
+  'https://a.org,https://b.org',
+  '"https://example.org"',
+  'https://a"b.org',
+  'https://example.org:99999',
+  'http://0.0.0.0:3000',
+  'https://example.org/?a',
+  'https://example.org/#',
+  'https://example.org/a b',
+  'https://example.org/$&',
+  'https://example.org//x',
 ])('%s is refused with an example or advice', (text) => {
   expect(() => config({ PUBLIC_URL: text })).toThrow(`PUBLIC_URL can't be "${text}". Give`);
 });

@@ -52,7 +52,8 @@ test.runIf(isInstalled('PostgreSQL'))(
     const address = await newDatabase();
     const store = await openPostgres(address, { warn: () => undefined }, TEST_LIMITS);
     if (typeof store === 'string') throw new Error(store);
-    const [one, other] = [serverAt(address), serverAt(address)];
+    const one = serverAt(address);
+    const other = serverAt(address);
     for (let i = 0; i < MOST; i += 1) expect(await one()).toBe(true);
     // It has not heard of them yet.
     expect(await other()).toBe(true);

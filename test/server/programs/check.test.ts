@@ -116,7 +116,8 @@ test('a value that the proposer has made up is not a valid answer', async () => 
 
 test('a seed repeats its games, and another seed plays others', async () => {
   const inputsWith = async (seed) => {
-    const [inputs, sample] = [[], sampleOf('')];
+    const inputs = [];
+    const sample = sampleOf('');
     const subject = { ...sample, ask: (input) => (inputs.push(input), sample.ask(input)) };
     await checkProgram({ role: roleNamed('acceptor'), seed, randomGames: 5, subject });
     return inputs;

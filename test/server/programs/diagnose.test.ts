@@ -56,7 +56,9 @@ test.each([
   [
     'a declared package',
     { 'acceptor.js': "require('left-out')", 'package.json': '{"dependencies":{"left-out":"1"}}' },
-    ...[null, 'ungraded', 'package left-out'],
+    null,
+    'ungraded',
+    'package left-out',
   ],
   ['a helper elsewhere', { 'acceptor.js': "require('./lib/util')", 'util.js': '' }, null, 'unclear', 'util.js'],
   [
@@ -75,7 +77,9 @@ test.each([
   [
     'a package with another name',
     { 'acceptor.py': 'import lo4', 'requirements.txt': 'left-out4==1.0' },
-    ...[null, 'ungraded', 'left-out4'],
+    null,
+    'ungraded',
+    'left-out4',
   ],
   ['another name', { 'main.sh': '' }, 'sh acceptor.sh', 'unclear', 'main.sh'],
   ['no program', { 'proposer.sh': '' }, 'sh acceptor.sh', 'missing', 'no acceptor.sh'],

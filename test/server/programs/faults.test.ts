@@ -159,7 +159,8 @@ describe('a program whose bug shows only at certain times', () => {
   /** `mood` sees each input with its count in this life, and returns 'asleep', 'wrong' or 'right'. */
   const moody = (bug, mood) =>
     subjectOf(() => {
-      const [right, wrong] = [paxos(), paxos(bug)];
+      const right = paxos();
+      const wrong = paxos(bug);
       let count;
       return (input) => {
         count = input.type === 'init' ? 0 : count + 1;

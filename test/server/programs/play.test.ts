@@ -50,7 +50,9 @@ async function hostOf(settings = settingsWith({}, { pace: NEVER }), seat = '') {
 }
 
 function launch(code, seat, { traits = [], origin = server.origin, command = [...PAXOS, ...traits] } = {}) {
-  const [inputs, said, stop] = [[], [], new AbortController()];
+  const inputs = [];
+  const said = [];
+  const stop = new AbortController();
   const program = new Program(command, {
     readOutput,
     cwd: ROOT,
@@ -240,7 +242,10 @@ describe('reconnecting', () => {
         one.on('error', () => undefined).on('close', () => other.destroy());
       near.pipe(far);
       far.on('data', (data) => {
-        if (!isArmed || !data.includes('"answered"')) return void near.write(data);
+        if (!isArmed || !data.includes('"answered"')) {
+          near.write(data);
+          return;
+        }
         isArmed = false;
         near.destroy();
       });

@@ -98,7 +98,10 @@ test.each([
 
 test('totals that the instructor typed survive any number of runs, until their rows are deleted', () => {
   const file = graded();
-  edit(file, (rows) => void ([rows[0].total, rows[2].total] = ['4', '']));
+  edit(file, (rows) => {
+    rows[0].total = '4';
+    rows[2].total = '';
+  });
   const typed = read(file);
   expect(grade(file).backups.map(read)).toEqual([typed]);
   for (const total of [4, 2]) expect(grade(file, { '007': total, team: 3 }).backups).toEqual([]);

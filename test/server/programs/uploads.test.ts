@@ -20,7 +20,8 @@ function patched(zip, offset, value) {
   copy.writeUInt32LE(value, copy.indexOf('PK\x01\x02') + offset);
   return copy;
 }
-const [FLAGS, SIZE] = [8, 24];
+const FLAGS = 8;
+const SIZE = 24;
 
 async function find(files, command = null) {
   const copy = await uploaded(files, command);

@@ -29,7 +29,8 @@ test('a sign-in uses PKCE, returns to its page, survives a restart, and its code
 
 test('a response with a wrong state or issuer, or with the code of another flow, is refused', async () => {
   const { ask, begin } = await campusClass();
-  const [mine, theirs] = [await begin(), await begin()];
+  const mine = await begin();
+  const theirs = await begin();
   const response = await logIn(mine.url, 'ada');
   const state = new URL(theirs.url).searchParams.get('state');
   for (const request of [
@@ -68,15 +69,18 @@ test('only a page of this site, under its base, can be returned to', async () =>
   const { ask } = await campusClass();
   const { origin, host } = new URL(HOME);
   for (const to of [
-    ...[
-      'https://other.example/paxos/',
-      '//other.example/paxos/',
-      '/paxos/desk',
-      'javascript:alert(1)',
-      `blob:${HOME}/`,
-    ],
-    ...[`${origin}/`, `${HOME}-other/`, `${HOME}/../other`, `${HOME}/%2e%2e/other`, `${origin}1/paxos/`],
-    ...[`${origin}@other.example/paxos/`, `https://${host}/paxos/`],
+    'https://other.example/paxos/',
+    '//other.example/paxos/',
+    '/paxos/desk',
+    'javascript:alert(1)',
+    `blob:${HOME}/`,
+    `${origin}/`,
+    `${HOME}-other/`,
+    `${HOME}/../other`,
+    `${HOME}/%2e%2e/other`,
+    `${origin}1/paxos/`,
+    `${origin}@other.example/paxos/`,
+    `https://${host}/paxos/`,
   ]) {
     const refusal = { ok: false, code: 'foreign-return', params: { address: `${HOME}/` } };
     expect(await ask('beginSignIn', { to }), to).toEqual(refusal);
@@ -86,7 +90,8 @@ test('only a page of this site, under its base, can be returned to', async () =>
 
 test('a sign-in’s flow token or proof token is refused if it is expired, altered or used in place of the other', async () => {
   const { term, ask, begin, proofOf } = await campusClass();
-  const [{ flow, url }, proof] = [await begin(), await proofOf('prof')];
+  const { flow, url } = await begin();
+  const proof = await proofOf('prof');
   for (const wrong of [flow, '', `${proof.slice(0, 30)}${proof[30] === 'A' ? 'B' : 'A'}${proof.slice(31)}`])
     expect(await ask('accountClasses', { proof: wrong })).toMatchObject({ code: 'sign-in-expired' });
   accepted(await ask('accountClasses', { proof }));

@@ -54,7 +54,8 @@ test('replacing the instructor link while the server is stopped detaches the own
   const { term, proofOf, classesOf } = await scene();
   const proof = await proofOf('prof');
   accepted(await term.instructor.request('tieAccount', { proof }));
-  const [stream, token] = [`class/${term.code}`, newToken()];
+  const stream = `class/${term.code}`;
+  const token = newToken();
   term.instructor.token = token;
   await term.restart(async () => {
     const after = (await term.store.lengths([stream])).get(stream);
@@ -85,7 +86,9 @@ test.each(['revoke', 'forget', 'relink'])(
   async (type) => {
     const { term, proofOf, device, classesOf, rowsAbout } = await scene();
     const team = async (command) => accepted(await term.instructor.request('team', { command }));
-    const [token, proof, position] = [newToken(), await proofOf('ada'), { name: 'Ada', sections: null }];
+    const token = newToken();
+    const proof = await proofOf('ada');
+    const position = { name: 'Ada', sections: null };
     await team({ type: 'invite', token, role: 'co-instructor', ...position });
     accepted(await (await device(token)).request('tieAccount', { proof }));
     expect(await term.instructor.request('tieAccount', {})).toEqual({ ok: true, labels: [] });
@@ -112,7 +115,8 @@ test('deleting a class deletes its ties to accounts', async () => {
 
 test('only a listed account starts a class or a rehearsal, with the password too if there is one', async () => {
   const { term, ask, proofOf, classesOf } = await scene({ OIDC_INSTRUCTORS: '@staff.example.edu' });
-  const [proof, ada] = [await proofOf('prof'), await proofOf('ada')];
+  const proof = await proofOf('prof');
+  const ada = await proofOf('ada');
   const open = (fields = {}) => ask('openClass', { token: newToken(), ...fields });
   for (const rehearsal of [false, true]) {
     expect(await open({ rehearsal })).toMatchObject({ code: 'sign-in-required' });

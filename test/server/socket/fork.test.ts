@@ -160,7 +160,10 @@ describe('a fork (a new room that continues a recorded game)', () => {
 
 describe('invalid fork requests', () => {
   const ask = (changes: object) => ({
-    ...{ name: 'Ada', seat: null, token: newToken(), text: exampleText('story-crossing') },
+    name: 'Ada',
+    seat: null,
+    token: newToken(),
+    text: exampleText('story-crossing'),
     ...changes,
   });
   const line = (text: string, number: number, change: (line: string) => string): string =>

@@ -15,7 +15,8 @@ async function connect(offer = {}) {
   const client = new WebSocket(`ws://127.0.0.1:${http.address().port}?compress=1`, {
     perMessageDeflate: { threshold: 0, ...offer },
   });
-  let [turn, next] = [0, null];
+  let turn = 0;
+  let next = null;
   (function count() {
     turn += 1;
     next = setImmediate(count);

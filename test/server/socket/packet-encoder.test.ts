@@ -22,10 +22,8 @@ test.each(PACKETS)('the packet %j is encoded exactly as the Socket.IO encoder do
 });
 
 test('pre-serialised JSON is encoded to the same packet as the value itself', () => {
-  const [event, answer] = [
-    { type: PacketType.EVENT, nsp: '/' },
-    { type: PacketType.ACK, nsp: '/', id: 1 },
-  ] as const;
+  const event = { type: PacketType.EVENT, nsp: '/' } as const;
+  const answer = { type: PacketType.ACK, nsp: '/', id: 1 } as const;
   const json = new RawJson(JSON.stringify(DATA));
   const encoder = new parser.Encoder();
   expect(encoder.encode({ ...event, data: ['log', json] })).toEqual(encoder.encode({ ...event, data: ['log', DATA] }));

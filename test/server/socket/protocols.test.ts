@@ -24,7 +24,8 @@ let store;
 let clock;
 let server;
 beforeEach(async () => {
-  [store, clock] = [memoryStore(Date.now), fakeClock()];
+  store = memoryStore(Date.now);
+  clock = fakeClock();
   server = await startServer({ store, clock });
 });
 afterEach(() => server.close());

@@ -123,7 +123,8 @@ describe('a file that is truncated or has a damaged header', () => {
   });
 
   test('an emptied file is rebuilt from the write-ahead log of a killed server', async () => {
-    const [running, killed] = [temporaryFolder(), temporaryFolder()];
+    const running = temporaryFolder();
+    const killed = temporaryFolder();
     const { store } = await filled(running);
     cpSync(running, killed, { recursive: true });
     await store.close();

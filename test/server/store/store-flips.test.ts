@@ -117,7 +117,8 @@ test('repair keeps a stream when the pointer to its index row is corrupted and l
   await first.close();
 
   // A leaf page has a header of eight bytes, and then two bytes that point to each row.
-  const [bytes, pointers] = [readFileSync(file), (page - 1) * size + 8];
+  const bytes = readFileSync(file);
+  const pointers = (page - 1) * size + 8;
   bytes.copy(bytes, pointers + 2 * 5, pointers, pointers + 2);
   writeFileSync(file, bytes);
   expect(repairFile(file)?.incomplete).toEqual([]);

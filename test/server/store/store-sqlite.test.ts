@@ -71,7 +71,8 @@ describe('the file', () => {
   });
 
   test('keeps one of two appends at the same position, and both handles read it', async () => {
-    const [one, two] = [sqliteStore(file), sqliteStore(file)];
+    const one = sqliteStore(file);
+    const two = sqliteStore(file);
     const results = await Promise.all([one.commit([append('a', 0, 1)]), two.commit([append('a', 0, 2)])]);
     expect(results).toEqual([['kept'], ['stale']]);
     expect(await two.commit([append('a', 1)])).toEqual(['kept']);

@@ -23,7 +23,8 @@ beforeAll(async () => {
   const { at, host } = table;
   await at('P1').do({ type: 'prepare', to: ['A1'], n: 1 });
   await at('P2').do({ type: 'prepare', to: ['A1', 'A2'], n: 2 });
-  const [mine, theirs] = [await at('A1').letter('prepare', 'P1'), await at('A2').letter('prepare', 'P2')];
+  const mine = await at('A1').letter('prepare', 'P1');
+  const theirs = await at('A2').letter('prepare', 'P2');
   await at('A2').do({ type: 'answer', re: theirs, entry: { promised: 2 }, reply: { kind: 'promise', accepted: null } });
   const promised = await at('P2').letter('promise', 'A2');
   await allHeard(host);

@@ -94,7 +94,8 @@ const logs = async ({ code, room }: School) => [await store.read(`class/${code}`
 
 describe('acting for others', () => {
   test('every instructor’s request is refused for students and strangers, whatever ids it names, and has no effect', async () => {
-    const [here, elsewhere] = [await school(), await school()];
+    const here = await school();
+    const elsewhere = await school();
     const waiting = new LiveStudent(server.origin, 'waiting');
     await waiting.attend(here.code, 'Late');
     const stranger = new LiveStudent(server.origin, 'stranger');
@@ -129,7 +130,8 @@ describe('acting for others', () => {
   });
 
   test('an instructor cannot act on the rooms or games of another class', async () => {
-    const [here, elsewhere] = [await school(), await school()];
+    const here = await school();
+    const elsewhere = await school();
     const before = await logs(elsewhere);
     const foreign = { room: elsewhere.room, session: elsewhere.session };
     const told = async (request: Asking) => {
@@ -334,7 +336,12 @@ test('a student is never sent the roster, other students’ answers or the instr
     'waiting',
     'partners',
     'marks',
-    ...['activity', 'step', 'warmUp', 'quiz', 'discussion', 'homework'],
+    'activity',
+    'step',
+    'warmUp',
+    'quiz',
+    'discussion',
+    'homework',
     'collecting',
     'corrections',
     'termStamp',

@@ -78,7 +78,9 @@ describe('guessing room codes, class codes and tokens', () => {
   test('a guesser with a new socket for each wrong code does not lock others at the same address out of a room or class', async () => {
     // The clock stands still: whoever waits for a turn waits for ever.
     server = await startServer({ clock: fakeClock(), limits: { missesPerAddress: 1 } });
-    const [teacher, host, token] = [stranger(), await stranger().open(), newToken()];
+    const teacher = stranger();
+    const host = await stranger().open();
+    const token = newToken();
     const { code } = await teacher.request('openClass', { token });
     await teacher.request('enterClass', { code, token });
     for (let i = 0; i < 2; i += 1) await stranger().request('look', wrongCode(i));
@@ -192,7 +194,8 @@ describe('a client with a room code but no token', () => {
 
   test('a token opens its own room and no other', async () => {
     server = await startServer();
-    const [one, other] = [await stranger().open(), await stranger().open()];
+    const one = await stranger().open();
+    const other = await stranger().open();
     const { token } = one;
     const answer = await other.request('enter', { code: other.code, token, session: null, have: 0 });
     expect(answer).toMatchObject({ ok: false, code: 'bad-token' });

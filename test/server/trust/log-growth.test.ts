@@ -66,9 +66,20 @@ function typesOf(schema: unknown): readonly string[] {
 /** These add nothing in the situations below, so their bound isn't shown. Every other command must add something. */
 const UNEXERCISED = [
   // Each has an effect only once or a few times for a question, a puzzle, a game or a class.
-  ...['choose', 'reply', 'hunch', 'linger', 'release', 'pick', 'try', 'end-rehearsal'],
+  'choose',
+  'reply',
+  'hunch',
+  'linger',
+  'release',
+  'pick',
+  'try',
+  'end-rehearsal',
   // They need a battle, a match, an absent host, a sheet that was handed in, and the film of a game.
-  ...['predict', 'end-match', 'take-over', 'drop-sheets', 'show-shot'],
+  'predict',
+  'end-match',
+  'take-over',
+  'drop-sheets',
+  'show-shot',
 ];
 
 async function expectBounded(all: Readonly<Record<string, Again>>, schema: unknown, allowed: number): Promise<void> {
@@ -108,7 +119,8 @@ describe('in a game', () => {
   test('no command makes the log grow without bound', async () => {
     table = await seatTable(server, settingsWith({ walk: [HOUR, HOUR], ownCampAtOnce: true }));
     const { host } = table;
-    const [officer, general] = [table.at('P1'), table.at('A1')];
+    const officer = table.at('P1');
+    const general = table.at('A1');
     await officer.do({ type: 'prepare', to: ['A1', 'A2'], n: 1 });
     const re = await general.letter('prepare', 'P1');
     await general.do({ type: 'answer', re, entry: { promised: 1 }, reply: { kind: 'promise', accepted: null } });
@@ -384,25 +396,54 @@ describe('in a class', () => {
     await instructor.rule({ type: 'assign', lesson: oneOfficer.id, own: false, title: null, until: null });
     const requests: Readonly<Record<RequestName, Again | null>> = {
       // Their commands have the other tests of this file.
-      ...{ act: null, arrange: null, teach: null, study: null },
+      act: null,
+      arrange: null,
+      teach: null,
+      study: null,
       // Each begins a log of its own. They are opened in turns.
-      ...{ open: null, openClass: null, attempt: null },
+      open: null,
+      openClass: null,
+      attempt: null,
       // It is opened in turns with attempts, and a worksheet has a fixed number of questions or puzzles.
-      ...{ beginWorksheet: null, worksheet: null },
+      beginWorksheet: null,
+      worksheet: null,
       // Its hashing is throttled in the same way, and it pays like `relink`.
       passphrase: null,
       // It adds what `relink` adds, and both pay together.
       recover: null,
       // Each needs an account at the provider, and logs a line only when that account is tied, waits or is answered.
-      ...{ tieAccount: null, accountLink: null, waitingAccounts: null },
+      tieAccount: null,
+      accountLink: null,
+      waitingAccounts: null,
       // One line for each game that somebody has paid for.
       deleteSession: null,
       // They add to no log.
-      ...{ look: null, enter: null, enterClass: null, record: null, ending: null, assignment: null, results: null },
-      ...{ session: null, breaches: null, deeds: null, lesson: null, nameStudent: null, sheets: null },
-      ...{ marks: null, evidence: null, attemptEvidence: null, gradebook: null, ownTerm: null },
-      ...{ markHistory: null, meeting: null, draft: null, material: null, deleteClass: null },
-      ...{ beginSignIn: null, finishSignIn: null, accountClasses: null },
+      look: null,
+      enter: null,
+      enterClass: null,
+      record: null,
+      ending: null,
+      assignment: null,
+      results: null,
+      session: null,
+      breaches: null,
+      deeds: null,
+      lesson: null,
+      nameStudent: null,
+      sheets: null,
+      marks: null,
+      evidence: null,
+      attemptEvidence: null,
+      gradebook: null,
+      ownTerm: null,
+      markHistory: null,
+      meeting: null,
+      draft: null,
+      material: null,
+      deleteClass: null,
+      beginSignIn: null,
+      finishSignIn: null,
+      accountClasses: null,
       team: (i) =>
         instructor.request('team', {
           command:
@@ -426,8 +467,15 @@ describe('in a class', () => {
           command: i % 2 === 0 ? adjust : { type: 'replace-link', record: 'rs2' },
         });
       },
-      ...{ puzzleProgress: null, puzzleAttempts: null },
-      ...{ stuck: null, nudge: null, hint: null, lead: null, follow: null, debrief: null, discussion: null },
+      puzzleProgress: null,
+      puzzleAttempts: null,
+      stuck: null,
+      nudge: null,
+      hint: null,
+      lead: null,
+      follow: null,
+      debrief: null,
+      discussion: null,
       shortlist: null,
       reason: null,
       showReason: null,

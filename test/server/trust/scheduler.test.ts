@@ -11,7 +11,8 @@ import { RawSocket } from '../../support/raw-socket.ts';
 /** An event loop in simulated time. Work keeps it busy, and no timer fires until the work is over. */
 function simulatedServer() {
   const timers = fakeClock();
-  let [busy, now] = [0, timers.now()];
+  let busy = 0;
+  let now = timers.now();
   const nextTurn = [];
   const clock = {
     now: () => now,
@@ -20,7 +21,10 @@ function simulatedServer() {
     after: (ms, ring) => timers.after(now - timers.now() + ms, ring),
   };
   const rateLimits = newRateLimits(LIMITS, clock);
-  const work = (ms) => ([busy, now] = [busy + ms, now + ms]);
+  const work = (ms) => {
+    busy = busy + ms;
+    now = now + ms;
+  };
   function run(ms) {
     for (const end = now + ms; now < end;) {
       if (nextTurn.length === 0) now += 1;
@@ -30,7 +34,8 @@ function simulatedServer() {
   }
   function connect(address = 'school', factor = 1) {
     const queue = new RequestQueue(address, { clock, limits: LIMITS, rateLimits });
-    const [waits, served] = [[], []];
+    const waits = [];
+    const served = [];
     function send(name, cost, done = () => undefined, sentAt = now) {
       const isTaken = queue.add(name, [{}], factor, () => {
         waits.push(now - sentAt);
@@ -89,9 +94,15 @@ test('400 students join at once from the address of a flood, and moves go on mea
 });
 
 test('work that a handler does after an await counts towards the scheduler’s time slice', async () => {
-  let [busy, served, longestTurn] = [0, 0, 0];
+  let busy = 0;
+  let served = 0;
+  let longestTurn = 0;
   const scheduler = new Scheduler({ now: () => busy, busy: () => busy, soon: setImmediate }, LIMITS.busyShare);
-  const attend = () => queueMicrotask(() => ([busy, served] = [busy + 2, served + 1]));
+  const attend = () =>
+    queueMicrotask(() => {
+      busy = busy + 2;
+      served = served + 1;
+    });
   for (let i = 0; i < 400; i += 1) setImmediate(() => scheduler.addOne('school', 'normal', attend));
   for (let before = 0; served < 400; before = busy) {
     await new Promise(setImmediate);
@@ -124,7 +135,8 @@ test('when moves saturate the server, 400 other requests still get a fifth of it
 
 test('bulk work from another address does not wait behind the whole flood', () => {
   const { run, connect } = floodedServer();
-  const [near, far] = [connect(), connect('elsewhere')];
+  const near = connect();
+  const far = connect('elsewhere');
   for (const { send } of [near, far]) send('roster', 5);
   run(100);
   expect([near.served, far.served]).toEqual([[], ['roster']]);

@@ -80,7 +80,8 @@ describe('a store that refuses to write', () => {
   });
 
   test('lets messengers and bots continue after recovery, even in rooms that had nothing to write', async () => {
-    const [withLetter, withBot] = [await seatTable(server, SETTINGS), await seatTable(server, SETTINGS)];
+    const withLetter = await seatTable(server, SETTINGS);
+    const withBot = await seatTable(server, SETTINGS);
     await withLetter.at('P1').do({ type: 'prepare', to: ['A2'], n: 1 });
     await withBot.host.arrange({ type: 'bot', seat: 'P2', on: true });
     const hosts = [table.host, withLetter.host, withBot.host];

@@ -16,7 +16,11 @@ const seated = (seat: string, player: string | null, bot = false) => ({
   bot,
 });
 const broken = (seq: number | undefined, rule: Violation['rule'], rest: Partial<Violation> = {}): Violation => ({
-  ...{ seq: seq ?? 0, by: 'P1', rule, severity: 'unsafe', root: true },
+  seq: seq ?? 0,
+  by: 'P1',
+  rule,
+  severity: 'unsafe',
+  root: true,
   ...rest,
 });
 const activity = (seats: readonly object[], violations: readonly Violation[] = [], stage = {}) =>

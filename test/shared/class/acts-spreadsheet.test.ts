@@ -27,7 +27,10 @@ describe('a game’s moves as spreadsheet rows', () => {
       { type: 'departed', letter: 'L0', copy: 1, due: 9, fate: 'arrive', until: null },
       { type: 'delivered', letter: 'L0', copy: 1 },
       {
-        ...{ type: 'answered', by: 'A2', re: 'L0', notebook: { promised: 1, accepted: null } },
+        type: 'answered',
+        by: 'A2',
+        re: 'L0',
+        notebook: { promised: 1, accepted: null },
         reply: { id: 'L9', from: 'A2', to: 'P1', kind: 'promise', n: 1, accepted: null, re: 'L0' },
       },
       { type: 'captured', letter: 'L9', copy: 1 },
@@ -70,8 +73,11 @@ describe('a game’s moves as spreadsheet rows', () => {
       { type: 'sent', letter: { ...accept, id: 'L4' } },
       { type: 'delivered', letter: 'L1', copy: 1 },
       {
-        ...{ type: 'answered', by: 'A2', re: 'L1' },
-        ...{ notebook: { promised: 1, accepted: { n: 1, value: '06:00' } }, reply: vote },
+        type: 'answered',
+        by: 'A2',
+        re: 'L1',
+        notebook: { promised: 1, accepted: { n: 1, value: '06:00' } },
+        reply: vote,
       },
     );
     expect(rowsOf(record).map(({ player, bot }) => [player, bot])).toEqual([

@@ -17,7 +17,12 @@ const ruled = (state: ClassState, command: ClassCommand): ClassDecision =>
 
 const ASSIGN = { type: 'assign', lesson: oneOfficer.id, own: false, title: null, until: null } as const;
 const assigned = (assignment: number, until: number | null = null): ClassEvent => ({
-  ...{ type: 'assigned', assignment, lesson: oneOfficer, own: false, title: null, until },
+  type: 'assigned',
+  assignment,
+  lesson: oneOfficer,
+  own: false,
+  title: null,
+  until,
 });
 const attempt = (room: string, person = 'p1', rest: Partial<AttemptStart> = {}) =>
   ({ type: 'attempt', assignment: 1, person, token: `token of ${room}`, room, role: 'P1', at: 50, ...rest }) as const;
@@ -147,7 +152,9 @@ describe('an attempt', () => {
 
   test('is deleted when its record is deleted by hand, but keeps its result when the record expires', () => {
     const over = given(assigned(1), attempted('R1'), { type: 'played', room: 'R1', session: 'g1' }, attempted('R2'), {
-      ...{ type: 'scored', room: 'R1', result: RESULT },
+      type: 'scored',
+      room: 'R1',
+      result: RESULT,
     });
     expect(
       evolveClass(PROTOCOLS, over, { type: 'erased', session: 'g1', due: true }).attempts.get('R1')?.result,

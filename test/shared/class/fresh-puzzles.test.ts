@@ -48,7 +48,8 @@ test.each([
 ])(
   'the automatic choice of a warm-up puzzle skips one that is %s, except for an older client',
   (_, command, expected) => {
-    const [today, older] = [classOf(planWith()), classOf(planWith(), 8)];
+    const today = classOf(planWith());
+    const older = classOf(planWith(), 8);
     for (const { teach } of [today, older]) teach(command);
     expect([today.go(), older.go()]).toEqual([expected, 'accept-everything']);
   },

@@ -11,7 +11,9 @@ import { studentMarksView } from '../../../shared/wire/marks-view.ts';
 const scope = { meeting: 1 };
 const many = (concept: Concept, count: number, right: boolean, helped = false): readonly Evidence[] =>
   Array.from({ length: count }, (_, i) => ({
-    ...{ concept, right, helped },
+    concept,
+    right,
+    helped,
     source: { kind: 'question', topic: concept, seed: `${right} ${i}`, option: 'a' },
   }));
 const marksFor = (...evidence: (readonly Evidence[])[]) =>
@@ -56,7 +58,9 @@ test('the weakest concept has repeated misses rather than a single slip, and a t
 test('an unanswered question hides its seed and answer key, and only the first answer to it is recorded', () => {
   const question = generateQuestion('choosing', 'secret');
   const observed = (option: string | null): EvidenceEvent => ({
-    ...{ type: 'observed', scope, who: 's1' },
+    type: 'observed',
+    scope,
+    who: 's1',
     evidence: [answerEvidence(question, 'choosing', 'secret', option)],
   });
   expect(viewAfter(observed(null)).evidence).toEqual([

@@ -11,7 +11,8 @@ import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
 import { seedsFrom } from '../../support/seeds.ts';
 
 const CONTEXT = { fresh: [], playing: new Set(), truths: {}, moments: {}, now: 1 };
-const [NIGHTS, GUIDED] = [{ kind: 'missions' }, { kind: 'play', lesson: null }];
+const NIGHTS = { kind: 'missions' };
+const GUIDED = { kind: 'play', lesson: null };
 
 class Meeting {
   state = { ...NO_CLASS, settings: CLASS_DEFAULTS };

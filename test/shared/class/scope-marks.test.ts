@@ -98,7 +98,8 @@ describe('a meeting', () => {
     expect(course.meeting).toMatchObject({ ticket: 'none', marks: { s1: { understanding: 0 } } });
     expect(course.meeting?.marks['s1']).not.toHaveProperty('incomplete');
     course.step('ticket');
-    const [own, other] = [course.answer('s1', 'rrrrrrrr'), course.answer('s2', 'rrwrrrrw')];
+    const own = course.answer('s1', 'rrrrrrrr');
+    const other = course.answer('s2', 'rrwrrrrw');
     expect(conceptsIn(own)).toEqual(conceptsIn(other));
     expect(own).not.toEqual(other);
     expect(course.meeting?.ticket).toBe('open');
@@ -203,10 +204,8 @@ describe('after an upgrade that changes the grading rule', () => {
 
   test('homework that was assigned before the upgrade keeps the old grading rule', () => {
     const task = { kind: 'questions', concepts: ['choosing'], count: 4 } as const;
-    const [before, after] = [
-      new Course([{ type: 'assigned', assignment: 1, task, title: null, until: null }]),
-      new Course([]),
-    ];
+    const before = new Course([{ type: 'assigned', assignment: 1, task, title: null, until: null }]);
+    const after = new Course([]);
     after.assign(task.concepts, task.count);
     const marks = [before, after].map((course) => {
       course.answer('p1', 'rr');

@@ -10,7 +10,11 @@ const other = events.find((event) => event.type === 'answered');
 
 const seated = (seat: string, player: string | null, bot = false) => ({ at: 0, type: 'seated', seat, player, bot });
 const broken = (seq: number | undefined, rule: Violation['rule'], root = true): Violation => ({
-  ...{ seq: seq ?? 0, by: 'P1', rule, severity: 'unsafe', root },
+  seq: seq ?? 0,
+  by: 'P1',
+  rule,
+  severity: 'unsafe',
+  root,
 });
 /** Seats are taken before the first event; where events are counted from there is the same. */
 const ruleBreaks = (seats: readonly object[], violations: readonly Violation[]) =>

@@ -53,7 +53,10 @@ describe('grading a student’s guess when a time is chosen', () => {
   test('for “who knows it?”, naming oneself is right, and correctly naming others is only lucky', () => {
     const known = (...seats: readonly Seat[]) => gradeGuess({ ...YES, known: seats }, CHOSEN, 'P1').known;
     expect([known('P1'), known('P1', 'A1'), known('A1'), known('P1', 'A2')]).toEqual([
-      ...['right', 'lucky', 'wrong', 'wrong'],
+      'right',
+      'lucky',
+      'wrong',
+      'wrong',
     ]);
   });
 

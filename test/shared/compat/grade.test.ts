@@ -54,15 +54,13 @@ describe('the legacy grade for a class', () => {
 
 describe('the legacy grade for an assignment', () => {
   const result = (rest: Partial<LessonResult> = {}): LessonResult => ({
-    ...{
-      ended: 0,
-      lasted: 60_000,
-      outcome: 'consensus',
-      goals: [true, true],
-      broken: [],
-      answers: ['right'],
-      acted: true,
-    },
+    ended: 0,
+    lasted: 60_000,
+    outcome: 'consensus',
+    goals: [true, true],
+    broken: [],
+    answers: ['right'],
+    acted: true,
     ...rest,
   });
   const grade = (best: LessonResult | null, attempts = 1) => assignmentGrade(attempts, best, 1, 0);

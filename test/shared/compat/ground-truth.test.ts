@@ -19,7 +19,11 @@ const accepts = (by: Acceptor, seq: number): readonly ProtocolEvent[] => {
     { seq, at: 0, type: 'sent', letter },
     { seq: seq + 1, at: 0, type: 'delivered', letter: letter.id },
     {
-      ...{ seq: seq + 2, at: 0, type: 'answered', by, re: letter.id },
+      seq: seq + 2,
+      at: 0,
+      type: 'answered',
+      by,
+      re: letter.id,
       notebook: { promised: 1, accepted: { n: 1, value: '06:00' } },
       reply: null,
     },
@@ -41,7 +45,8 @@ test('a player who gets an announcement of the chosen time counts as told, not a
   const told = (value: string) => {
     const letter = { id: 'news', from: 'P1', to: 'P2', kind: 'announce', value } as const;
     const { known, told } = truth(TWO, [
-      ...[...ACCEPTED, ...accepts('A2', 4)],
+      ...ACCEPTED,
+      ...accepts('A2', 4),
       { seq: 7, at: 0, type: 'sent', letter },
       { seq: 8, at: 0, type: 'delivered', letter: letter.id },
     ]);
@@ -76,7 +81,8 @@ test('a lesson’s only officer knows that no time is chosen until a majority ma
 
 test('the outcome counts as settled once only one time can still be chosen, even before it is chosen', () => {
   expect(truth(TWO, ACCEPTED)).toMatchObject({
-    ...{ chosen: [], open: false },
+    chosen: [],
+    open: false,
     deduced: { A1: { chosen: null, open: false, value: '06:00' }, A2: { chosen: false } },
   });
   expect(truth({ ...TWO, armies: 3 }, ACCEPTED)).toMatchObject({ open: true, deduced: {} });

@@ -3,7 +3,10 @@ import { diagnosisOf } from '../../../shared/compat/wire/misses.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 
 const answer = (concept: string | null, right: boolean, rest = {}) => ({
-  ...{ concept, right, helped: false, source: { kind: 'question', topic: concept, seed: 's', option: 'a' } },
+  concept,
+  right,
+  helped: false,
+  source: { kind: 'question', topic: concept, seed: 's', option: 'a' },
   ...rest,
 });
 const diagnose = (everyone: Record<string, object[]>) =>

@@ -48,7 +48,11 @@ async function table(seats, { settings = BATTLE, seed = 'seed', pace = [4000, 12
   const wait = (seconds, until) => pass(world, friends, seconds, until);
   const record = () => world.host.verdicts.record(room.state.session);
   return {
-    ...{ world, friends, wait, places, record },
+    world,
+    friends,
+    wait,
+    places,
+    record,
     state: () => room.state,
     start: async (more = {}) => {
       friends[0].arrange({ type: 'start', ...more });
@@ -158,7 +162,9 @@ describe('a battle', () => {
     async (seed) => {
       const chance = prngOf(seed);
       const armies = chance.pick([2, 3, 3, 5]);
-      const [capture, delay, copy] = [chance.pick([0, 0.15]), chance.pick([0, 0.4]), chance.pick([0, 0.4])];
+      const capture = chance.pick([0, 0.15]);
+      const delay = chance.pick([0, 0.4]);
+      const copy = chance.pick([0, 0.4]);
       const valley = {
         ...BATTLE.valley,
         capture,
@@ -414,7 +420,8 @@ describe.each(outline.story.scenes)('the story’s scene %s', (scene) => {
   );
 
   it('moves the player at officer 3 to one of the scene’s five roles, unless all are taken', async () => {
-    const [few, many] = [await table(['P3', 'P1'], { settings }), await table(7, { settings })];
+    const few = await table(['P3', 'P1'], { settings });
+    const many = await table(7, { settings });
     await Promise.all([few.start(), many.start()]);
     expect(few.places()).toEqual(['P2', 'P1']);
     expect(many.places()).toEqual(['P1', 'A2', 'A3', 'P2', 'A1', 'P3', null]);

@@ -26,7 +26,12 @@ async function company(count: number, { mission = 1, seed = 'seed' } = {}) {
       .split('\n')
       .map((line) => JSON.parse(line));
   return {
-    ...{ world, friends, host, wait, isOn, events },
+    world,
+    friends,
+    host,
+    wait,
+    isOn,
+    events,
     room: () => room,
     at: (seat: string) => friends.find(({ view }) => view?.you.seat === seat),
     start: async () => {
@@ -263,7 +268,8 @@ describe('during a night', () => {
 
   it('officers start in turn, and a retry or a resend has to wait', async () => {
     const { at, wait } = await idleCompany(1);
-    const [first, second] = [at('P1'), at('P2')];
+    const first = at('P1');
+    const second = at('P2');
     for (const command of [1, 1, 4].map((n) => ({ type: 'prepare', to, n }))) first.act(command);
     second.act({ type: 'prepare', to, n: 2 });
     await wait(26);

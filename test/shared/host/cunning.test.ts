@@ -197,7 +197,8 @@ describe('an officer who follows the game’s suggested moves', () => {
     officer.idle = true;
     while (announcement() === undefined) await table.wait(0.25);
     table.room.game.act({ type: 'capture', letter: announcement().id, copy: 1 }, { role: 'host' }, null);
-    [officer.idle, general.idle] = [false, true];
+    officer.idle = false;
+    general.idle = true;
     await table.wait(120);
     expect(table.room.state.phase).toBe('over');
   });
@@ -354,7 +355,8 @@ describe('the red army’s analysis of the game', () => {
       askAgain(officers[0]);
       await table.wait(0.25);
     }
-    const [looks, stale] = [watchPlans(), heldIn(table)];
+    const looks = watchPlans();
+    const stale = heldIn(table);
     await duel(table, officers, 30);
     expect([looks.length, table.room.game.state.memory.held.size, heldIn(table)]).toEqual([0, 0, stale]);
     expect(stale).not.toEqual([]);
@@ -435,7 +437,8 @@ describe('later battles', () => {
   async function lastPromises(opening, seat) {
     const battle = await withOpening(opening, { seed: opening, seats: [seat] });
     const lastSent = (kind) => battle.events.findLast(({ letter }) => letter?.from === seat && letter.kind === kind);
-    const [prepare, accept] = [lastSent('prepare'), lastSent('accept')];
+    const prepare = lastSent('prepare');
+    const accept = lastSent('accept');
     const events = battle.events.filter(
       ({ type, seq }) => type !== 'delivered' || (seq > prepare.seq && seq < accept.seq),
     );

@@ -33,9 +33,11 @@ async function stopped(table, start = { swap: true }) {
 
 describe('four-battle sets after the first, with shuffling on', () => {
   it('follow a first set that is the same as with shuffling off', async () => {
-    const [drawn, usual] = [await open('P1 A2 P3'), await open('P1 A2 P3', { settings: {} })];
+    const drawn = await open('P1 A2 P3');
+    const usual = await open('P1 A2 P3', { settings: {} });
     for (let battle = 0; battle < 4; battle += 1) {
-      const [one, other] = [await stopped(drawn), await stopped(usual)];
+      const one = await stopped(drawn);
+      const other = await stopped(usual);
       expect([one.ambush, one.wishes]).toEqual([other.ambush, other.wishes]);
     }
   });
@@ -198,7 +200,8 @@ describe('a general’s prediction of the battle’s outcome', () => {
     await table.start();
     await table.wait(1);
     const [officer, general, other] = table.friends;
-    const [views, seq] = [[officer.view, other.view], table.room.game.seq];
+    const views = [officer.view, other.view];
+    const seq = table.room.game.seq;
     general.arrange(PREDICTION);
     await table.world.settle();
     expect([officer.view === views[0], other.view === views[1], table.room.game.seq]).toEqual([true, true, seq]);

@@ -215,7 +215,8 @@ describe('retention as the instructor has chosen it', () => {
     ['a date beyond the operator’s limit', 200, [startOn(400)], '{"longestDays":200}'],
   ])('a class with %s is kept for %i days, as its dashboard says', async (_, days, events, given = '{}') => {
     await teach(...events);
-    const [limits, state] = [limitsFrom(given), await classNow()];
+    const limits = limitsFrom(given);
+    const state = await classNow();
     const { whole, scheduled = whole, endsBeforeStart = false } = retentionAt(state, 0, limits);
     expect([scheduled, endsBeforeStart]).toEqual([days, state.start > days * DAY]);
     expect(await deletedOn(days - 1, { limits })).toEqual([]);

@@ -62,7 +62,8 @@ describe('a set of four battles played without mistakes', () => {
     'aims the red army’s attack at a lone player who begins as %s in every battle, and the summary shows where',
     async (name, blows) => {
       for (const [i, battle] of (await (await open(name)).playSet()).entries()) {
-        const [{ game, account }, [{ seat }]] = [judged(battle), battle.people];
+        const { game, account } = judged(battle);
+        const [{ seat }] = battle.people;
         const { strike, table } = dawnSummaryOf(game, account);
         expect(strike.blow).toContain(blows[i]);
         expect([strike.officer, ...strike.generals]).toContain(seat);

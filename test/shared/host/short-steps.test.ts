@@ -104,7 +104,8 @@ test('finding a game’s players in a long room log does not block the event loo
 });
 
 test('opening many forks at once does not block the event loop', async () => {
-  const [store, clock] = [memoryStore(() => 0), systemClock];
+  const store = memoryStore(() => 0);
+  const clock = systemClock;
   const commit = new GroupCommit({ store, clock, metrics: NO_METRICS, onError: () => undefined });
   const forks = new Forks({
     protocols: PROTOCOLS,

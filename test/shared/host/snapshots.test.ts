@@ -30,8 +30,14 @@ import { isLong } from '../../support/seeds.ts';
 import { MIXED_HOST } from '../../../shared/compat/host.ts';
 
 const SHAPE: TermShape = {
-  ...{ code: 'C', hash: String, students: 5, weeks: 6, games: 2, questions: 4 },
-  ...{ lessons: { every: 3, attempts: 2 }, isUntidy: true },
+  code: 'C',
+  hash: String,
+  students: 5,
+  weeks: 6,
+  games: 2,
+  questions: 4,
+  lessons: { every: 3, attempts: 2 },
+  isUntidy: true,
 };
 
 const textOf = (value: unknown): string =>
@@ -121,7 +127,8 @@ test.each(isLong ? ['a', 'b', 'c', 'd'] : ['a'])(
       };
       return opened({ ...store, setNames });
     };
-    let [log, whole] = [await start(), NO_CLASS];
+    let log = await start();
+    let whole = NO_CLASS;
     for (const batch of syntheticTerm(seed, SHAPE)) {
       await append(log, batch);
       whole = batch.reduce(withEvent, whole);
@@ -168,7 +175,8 @@ describe('a snapshot', () => {
   });
 
   test.each([0, 200])('is ignored if a repair has cut the log short, and %i lines have followed', async (more) => {
-    const [store, repaired] = [memoryStore(() => 0), memoryStore(() => 0)];
+    const store = memoryStore(() => 0);
+    const repaired = memoryStore(() => 0);
     await taught(store);
     const kept = (await store.read(classStream('C'))).flatMap(({ lines }) => lines).slice(0, -100);
     const lines = [...kept, ...Array.from({ length: more }, () => '{"type":"visited"}')];
@@ -199,7 +207,11 @@ describe('a snapshot', () => {
     await deleteExpired({
       reader: MIXED_HOST.reader,
       protocols: PROTOCOLS,
-      ...{ store, clock: systemClock, limits: LIMITS, now: 1e12, inUse: () => new Set() },
+      store,
+      clock: systemClock,
+      limits: LIMITS,
+      now: 1e12,
+      inUse: () => new Set(),
       isOver: () => Promise.resolve(true),
       expire: () => Promise.resolve(false),
       legacyGrades: () => Promise.resolve({}),

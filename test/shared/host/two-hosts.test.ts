@@ -63,7 +63,13 @@ const ask = (room: Room, type: 'fill' | 'start', id: string = type): Promise<unk
 function watching(room: Room, member: string): readonly string[] {
   const told: string[] = [];
   const subscriber: RoomSubscriber = {
-    ...{ member, atServer: false, room: nothing, log: nothing, verdict: nothing, led: nothing, followers: nothing },
+    member,
+    atServer: false,
+    room: nothing,
+    log: nothing,
+    verdict: nothing,
+    led: nothing,
+    followers: nothing,
     out: (reason) => void told.push(reason),
   };
   room.presence.enter(subscriber);
@@ -78,7 +84,8 @@ async function find(host: Host, code: string): Promise<Room> {
 
 test('a write to a stale copy of a room is refused as "moved", and nothing of it is stored', async () => {
   const store = memoryStore(() => 0);
-  const [here, there] = [hostOn(store), hostOn(store)];
+  const here = hostOn(store);
+  const there = hostOn(store);
   const first = await here.rooms.open();
   await join(first, 'host');
   const second = await find(there, first.code);
@@ -93,7 +100,8 @@ test('a write to a stale copy of a room is refused as "moved", and nothing of it
 
 test('a seat change on a stale copy reaches both the room’s and the game’s log, or neither', async () => {
   const store = memoryStore(() => 0);
-  const [here, there] = [hostOn(store), hostOn(store)];
+  const here = hostOn(store);
+  const there = hostOn(store);
   const room = await here.rooms.open();
   await join(room, 'host');
   await join(room, 'Ann');
@@ -118,7 +126,8 @@ test('a seat change on a stale copy reaches both the room’s and the game’s l
 
 test('dropStale unloads a stale copy and tells its watchers, but keeps a current copy', async () => {
   const store = memoryStore(() => 0);
-  const [here, there] = [hostOn(store), hostOn(store)];
+  const here = hostOn(store);
+  const there = hostOn(store);
   const first = await here.rooms.open();
   await join(first, 'host');
   const told = watching(await find(there, first.code), 'm1');
@@ -134,7 +143,8 @@ test('dropStale unloads a stale copy and tells its watchers, but keeps a current
 
 test('a server with a stale copy of a class removes nobody from a room that another server has added to it', async () => {
   const store = memoryStore(() => 0);
-  const [here, there] = [hostOn(store), hostOn(store)];
+  const here = hostOn(store);
+  const there = hostOn(store);
   const opened = await here.classes.open('teacher', () => Promise.resolve(''));
   if ('ok' in opened) throw new Error(opened.code);
   const classroom = await there.classes.find(opened.code);
@@ -175,7 +185,8 @@ test('when two servers have the same room loaded, no letter is delivered or answ
 
 test('a room loaded on a second server runs neither its bots nor its clock until somebody enters', async () => {
   const store = memoryStore(() => 0);
-  const [here, there] = [hostOn(store), hostOn(store)];
+  const here = hostOn(store);
+  const there = hostOn(store);
   const room = await here.rooms.open(settingsWith({ walk: [500, 900] }));
   await join(room, 'host');
   await ask(room, 'fill');
@@ -190,7 +201,8 @@ test('a room loaded on a second server runs neither its bots nor its clock until
   // Only the other copy could write now.
   await here.stop();
   const copy = await find(there, room.code);
-  const [seq = 0, now] = [copy.game?.seq, copy.game?.now()];
+  const seq = copy.game?.seq ?? 0;
+  const now = copy.game?.now();
   await pass(20);
   expect([copy.game?.seq, copy.game?.now()]).toEqual([seq, now]);
   watching(copy, 'm1');
@@ -200,7 +212,8 @@ test('a room loaded on a second server runs neither its bots nor its clock until
 
 test('a host that shuts down stores its pending commands, and unloads its rooms', async () => {
   const store = memoryStore(() => 0);
-  const [here, there] = [hostOn(store), hostOn(store)];
+  const here = hostOn(store);
+  const there = hostOn(store);
   const room = await here.rooms.open();
   await join(room, 'host');
   const told = watching(room, 'm1');

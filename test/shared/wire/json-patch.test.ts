@@ -44,17 +44,22 @@ test.each([
 test('a patch to a long list holds only what was added, removed, moved or changed, and unchanged items are reused', () => {
   const before = Array.from({ length: 400 }, (_, i) => ({ student: `s${i}`, is: 'away' }));
   const after = [
-    ...[before[399], ...before.slice(0, 10), { student: 'new', is: 'here' }],
-    ...[...before.slice(11, 200), { student: 's200', is: 'here' }, ...before.slice(201, 399)],
+    before[399],
+    ...before.slice(0, 10),
+    { student: 'new', is: 'here' },
+    ...before.slice(11, 200),
+    { student: 's200', is: 'here' },
+    ...before.slice(201, 399),
   ];
   const patch = patchBetween(before, sent(after));
   expect(patch).toEqual([
-    ...['list', [399, 1], [0, 10], [{ student: 'new', is: 'here' }]],
-    ...[
-      [11, 189],
-      [200, 1, { is: 'here' }],
-      [201, 198],
-    ],
+    'list',
+    [399, 1],
+    [0, 10],
+    [{ student: 'new', is: 'here' }],
+    [11, 189],
+    [200, 1, { is: 'here' }],
+    [201, 198],
   ]);
   expect((applyJsonPatch(before, patch) as unknown[])[1]).toBe(before[0]);
 });

@@ -84,7 +84,8 @@ function proposer({ acceptors, stored, value: own, first, step }, has) {
     else n = first + Math.max(0, Math.floor((above - first) / step) + 1 + (has('leaps') ? 1000 : 0)) * step;
     if (!has('keeps-promises')) promises = [];
     if (!has('keeps-votes')) votes = [];
-    [proposed, isOpen] = [null, true];
+    proposed = null;
+    isOpen = true;
     const send = toAll({ type: 'prepare', n });
     return { store: store(), send: has('thrifty') && n === first ? send.slice(0, majority) : send };
   }

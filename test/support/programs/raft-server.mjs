@@ -11,12 +11,19 @@ export function raftServer(names) {
     out.send.push({ to, type, term, ...(is.numbersMessages && { serial: (serial += 1) }), ...fields });
 
   function init({ id: own, servers, stored }) {
-    [id, peers] = [own, servers.filter((one) => one !== own)];
+    id = own;
+    peers = servers.filter((one) => one !== own);
     quorum = is.halfIsEnough ? Math.ceil(servers.length / 2) : Math.floor(servers.length / 2) + 1;
     saved = JSON.stringify(stored);
     [term, votedFor, log, commit, applied] = JSON.parse(saved) ?? [0, null, [], 0, 0];
-    [role, votes, next, match, buffer, beats] = ['follower', [], {}, {}, [], 0];
-    [serial, unanswered] = [0, {}];
+    role = 'follower';
+    votes = [];
+    next = {};
+    match = {};
+    buffer = [];
+    beats = 0;
+    serial = 0;
+    unanswered = {};
     flushed = log.length;
   }
 
@@ -66,7 +73,8 @@ export function raftServer(names) {
   }
 
   function isUpToDate({ lastLogIndex, lastLogTerm }) {
-    const [byTerm, byLength] = [lastLogTerm - termAt(log.length), lastLogIndex - log.length];
+    const byTerm = lastLogTerm - termAt(log.length);
+    const byLength = lastLogIndex - log.length;
     if (is.votesForAnyLog) return true;
     if (is.comparesLengths) return byLength >= 0;
     if (is.comparesTerms) return byTerm >= 0;
@@ -106,7 +114,10 @@ export function raftServer(names) {
     init,
     timeout() {
       if ((role === 'leader' && !is.leaderTimesOut) || (role === 'candidate' && is.standsOnce)) return;
-      [term, role, votedFor, buffer] = [term + 1, 'candidate', is.noOwnVote ? null : id, []];
+      term = term + 1;
+      role = 'candidate';
+      votedFor = is.noOwnVote ? null : id;
+      buffer = [];
       votes = is.keepsVotes ? [...votes, id] : [id];
       if (!is.asksOnHeartbeats) askForVotes();
     },
@@ -135,7 +146,10 @@ export function raftServer(names) {
     requestVote(request) {
       const isFree = votedFor === null || votedFor === request.from || is.votesTwice;
       const voteGranted = Boolean((request.term === term || is.grantsStale) && isFree && isUpToDate(request));
-      if (voteGranted) [votedFor, out.resetTimer] = [request.from, !is.voteKeepsTimer];
+      if (voteGranted) {
+        votedFor = request.from;
+        out.resetTimer = !is.voteKeepsTimer;
+      }
       if (voteGranted || !is.silent)
         send(request.from, 'requestVoteReply', { voteGranted, ...(is.echoesTerm && { term: request.term }) });
     },
@@ -143,8 +157,12 @@ export function raftServer(names) {
       if (role !== 'candidate' || (reply.term !== term && !is.countsOldVotes)) return;
       if (reply.voteGranted || is.countsRefusals) votes.push(reply.from);
       if ((is.countsRepeatedVotes ? votes.length : new Set(votes).size) < quorum) return;
-      [role, buffer] = ['leader', []];
-      for (const peer of peers) [next[peer], match[peer]] = [log.length + 1, (is.keepsMatchIndex && match[peer]) || 0];
+      role = 'leader';
+      buffer = [];
+      for (const peer of peers) {
+        next[peer] = log.length + 1;
+        match[peer] = (is.keepsMatchIndex && match[peer]) || 0;
+      }
       if (is.noOps) log.push({ term, command: null });
       broadcast();
     },
@@ -153,7 +171,8 @@ export function raftServer(names) {
       if (request.term < term && !is.obeysStale)
         return is.silent || send(from, 'appendEntriesReply', { success: false });
       if (role === 'candidate' && is.candidateIgnoresLeader) return;
-      [role, out.resetTimer] = ['follower', !is.appendKeepsTimer];
+      role = 'follower';
+      out.resetTimer = !is.appendKeepsTimer;
       if (is.appendClearsVote) votedFor = null;
       const matches = is.checksOnlyLength ? prevLogIndex <= log.length : termAt(prevLogIndex) === prevLogTerm;
       if (is.refusesFirstEntry && prevLogIndex === 0) return refuseAppend(request);

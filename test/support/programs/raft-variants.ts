@@ -8,16 +8,40 @@ import { serverWith } from './raft-slips.ts';
 export const [raft] = raftLab.roles;
 
 export const FREEDOMS = [
-  ...['singleEntries', 'pairs', 'pipelines', 'hints', 'buffers', 'noOps', 'emptyHeartbeats', 'sendsOnHeartbeats'],
-  ...['appliesOnHeartbeats', 'silent', 'repeatsRequests', 'deletesWhileRefusing', 'storesCommit', 'resetsOnNewTerm'],
-  ...['commitsWhatAllHold', 'storesNextAnswer', 'storesOnHeartbeats'],
+  'singleEntries',
+  'pairs',
+  'pipelines',
+  'hints',
+  'buffers',
+  'noOps',
+  'emptyHeartbeats',
+  'sendsOnHeartbeats',
+  'appliesOnHeartbeats',
+  'silent',
+  'repeatsRequests',
+  'deletesWhileRefusing',
+  'storesCommit',
+  'resetsOnNewTerm',
+  'commitsWhatAllHold',
+  'storesNextAnswer',
+  'storesOnHeartbeats',
 ];
 
 /** Other ways in which correct servers differ. They are mixed with the freedoms. */
 export const HABITS = [
-  ...['silentOnMismatch', 'storesOnlyToAct', 'numbersMessages', 'resendsUnacknowledged'],
-  ...['echoesIndex', 'lateNoOps', 'lowersCommit', 'trustsLastReply', 'announcesCommits'],
-  ...['batchesOf10', 'backsUpFully', 'backsUpPastMatch', 'asksOnHeartbeats'],
+  'silentOnMismatch',
+  'storesOnlyToAct',
+  'numbersMessages',
+  'resendsUnacknowledged',
+  'echoesIndex',
+  'lateNoOps',
+  'lowersCommit',
+  'trustsLastReply',
+  'announcesCommits',
+  'batchesOf10',
+  'backsUpFully',
+  'backsUpPastMatch',
+  'asksOnHeartbeats',
 ];
 
 /** Each with the fault that explains it, and the first stage that it fails. */

@@ -107,7 +107,10 @@
     <button
       class="strip row-2 bare-button"
       aria-expanded={unfolded}
-      onclick={() => ([unfolded, showsNotes] = [!unfolded, false])}
+      onclick={() => {
+        unfolded = !unfolded;
+        showsNotes = false;
+      }}
     >
       <b class="one-line" data-cuts>{title}</b>{@render timer()}<span class="more small">{m.plan_title()}</span><Icon
         name={unfolded ? 'down' : 'up'}

@@ -39,7 +39,8 @@
 
   function choose(plan: readonly MeetingStep[], id: typeof protocol, ondone?: () => void): void {
     if (id === protocol && isCurrent(plan)) return ondone?.();
-    const [meeting, replaces] = [currentKey(view), digestOf(steps)];
+    const meeting = currentKey(view);
+    const replaces = digestOf(steps);
     async function replace(): Promise<void> {
       asked = null;
       const refusal = await model.teach({

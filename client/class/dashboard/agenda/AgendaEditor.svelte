@@ -100,7 +100,8 @@
   function add(kind: StepKind): void {
     const step = { ...stepViewsOf({ kind }).blank(), id: newId() };
     splice(place ?? steps.length, 0, step);
-    [open, place] = [stepKeyOf(step), null];
+    open = stepKeyOf(step);
+    place = null;
     void focus('.fields input');
   }
 
@@ -120,10 +121,14 @@
     if (draft.conflicts.length > 0) return focus('.conflict');
     if (!draft.isChanged && !isRemoved) return onclose();
     if (saving || !(await check())) return;
-    [saving, said] = [true, null];
+    saving = true;
+    said = null;
     const refusal = await draft.save(model, meeting);
     saving = false;
-    if (refusal !== null) [said, model.refusal] = [{ words: refusalWords(refusal), kind: 'fault' }, null];
+    if (refusal !== null) {
+      said = { words: refusalWords(refusal), kind: 'fault' };
+      model.refusal = null;
+    }
     // A save that waited for the connection mustn't close an editor that has been opened since.
     else if (stored.value === null && root?.isConnected === true) onclose();
   }
@@ -182,7 +187,8 @@
     {/each}
     <ol>
       {#each steps as step, i (stepKeyOf(step))}
-        {@const [key, name] = [stepKeyOf(step), m.plan_edit_named({ number: i + 1, name: titleOf(step) })]}
+        {@const key = stepKeyOf(step)}
+        {@const name = m.plan_edit_named({ number: i + 1, name: titleOf(step) })}
         <li class="line-0 ruled" aria-current={key === now ? 'step' : null}>
           <button
             class="button plain entry"
@@ -251,7 +257,14 @@
       </p>
       <b>{m.plan_edit_total({ minutes: minutesOf(steps) })}</b>
       {#if said?.undo !== undefined}
-        <button class="button" type="button" onclick={() => ([stored.value, said] = [said?.undo ?? null, null])}>
+        <button
+          class="button"
+          type="button"
+          onclick={() => {
+            stored.value = said?.undo ?? null;
+            said = null;
+          }}
+        >
           {m.plan_edit_undo()}
         </button>
       {:else if draft.isChanged}

@@ -33,7 +33,8 @@
   async function start(game: QuickGame): Promise<void> {
     if (starting !== null) return;
     starting = game;
-    const [before, steps] = [view.agenda.steps, agendaWithGame(game, { view, protocol }, newId)];
+    const before = view.agenda.steps;
+    const steps = agendaWithGame(game, { view, protocol }, newId);
     const refusal =
       steps === before
         ? null

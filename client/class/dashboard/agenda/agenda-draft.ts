@@ -35,7 +35,11 @@ export function agendaDraftOf(protocols: BaseProtocols, stored: StoredDraft<Agen
   ];
 
   return {
-    ...{ steps, conflicts, protocol, brought, lessons },
+    steps,
+    conflicts,
+    protocol,
+    brought,
+    lessons,
     isChanged: !isSame(steps, agenda.steps) || brought.length > 0 || protocol !== protocolIdOf(view.settings.room),
     /** While there are conflicts, an edit keeps the old base, so they remain until `resolve` is called. */
     edit(edited: Steps): void {

@@ -55,9 +55,11 @@ function endDebrief({ debrief }: ClassModel): StepAction | null {
 export function goToStepAction(meeting: MeetingContext, to: number): StepAction | null {
   const { model, view, protocol } = meeting;
   const { steps, at, gamesAt, finished } = view.agenda;
-  const [step, target] = [steps[at], steps[to]];
+  const step = steps[at];
+  const target = steps[to];
   if (step === undefined || target === undefined || to === at) return null;
-  const [views, here] = [stepViewsOf(step), { ...meeting, step }];
+  const views = stepViewsOf(step);
+  const here = { ...meeting, step };
   const command = {
     type: 'go',
     from: at,

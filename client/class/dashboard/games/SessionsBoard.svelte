@@ -75,7 +75,8 @@
     failure: typeof m.keep_left_out,
   ) {
     const missing: PlayedGame[] = [];
-    [isBusy, failed] = [true, null];
+    isBusy = true;
+    failed = null;
     for (const [done, game] of some.entries()) {
       said = () => m.keep_progress({ done, count: some.length });
       if (!(await step(game))) missing.push(game);

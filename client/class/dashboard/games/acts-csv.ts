@@ -19,8 +19,22 @@ export interface GameContext extends Named {
 type Exported = Pick<PlayedProtocol, 'outline' | 'teaching'>;
 
 const COLUMNS = [
-  ...['round', 'room', 'session', 'lesson', 'event', 'seconds', 'seat', 'player', 'student', 'name', 'bot', 'act'],
-  ...['letter', 'letter_id', 'answers', 'to'],
+  'round',
+  'room',
+  'session',
+  'lesson',
+  'event',
+  'seconds',
+  'seat',
+  'player',
+  'student',
+  'name',
+  'bot',
+  'act',
+  'letter',
+  'letter_id',
+  'answers',
+  'to',
 ];
 const RULE_COLUMNS = ['broken_roots', 'broken_consequences'];
 
@@ -60,7 +74,13 @@ function cellsOf({ teaching }: Exported, setting: GameContext, row: ActRow, stud
   // When a bot stands in, the seat still belongs to the player, but the act does not.
   const student = player === null || row.bot || !Object.hasOwn(players, player) ? null : (players[player] ?? null);
   return {
-    ...{ round, room, session, lesson: lesson ?? '', event: row.seq, seconds: row.at / 1000, seat: row.seat },
+    round,
+    room,
+    session,
+    lesson: lesson ?? '',
+    event: row.seq,
+    seconds: row.at / 1000,
+    seat: row.seat,
     player: player ?? '',
     student: student ?? '',
     name: (student === null ? null : students?.get(student)?.name) ?? '',

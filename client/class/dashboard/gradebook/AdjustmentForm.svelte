@@ -89,7 +89,8 @@
 
   /** A meeting and a homework are ordered by their dates, or by their numbers if one has no date. */
   function isBefore(one: GradebookColumn, other: GradebookColumn): boolean {
-    const [from, to] = [columnTraits(one).place, columnTraits(other).place];
+    const from = columnTraits(one).place;
+    const to = columnTraits(other).place;
     if (from === null || to === null) return false;
     if (one.kind === other.kind) return book.columns.indexOf(one) < book.columns.indexOf(other);
     return from.date !== null && to.date !== null ? from.date < to.date : from.rank < to.rank;
@@ -113,7 +114,8 @@
   /** Whether the form may close. With unsaved changes, the first call shows a warning and returns false. */
   export function mayClose(): boolean {
     if (!isEdited || isGone) return true;
-    [isEdited, error] = [false, m.book_unsaved];
+    isEdited = false;
+    error = m.book_unsaved;
     form?.querySelector<HTMLElement>('.primary')?.focus();
     return false;
   }
@@ -148,7 +150,8 @@
 
   async function save(own: CellEdit, others: readonly CellEdit[] = []): Promise<void> {
     if (isGone) return;
-    [error, theirs] = [null, null];
+    error = null;
+    theirs = null;
     const command = { type: 'edit', record: row.record, cells: [own, ...others] } as const;
     const reply = await withRetry(() => model.request('records', { command }));
     if (reply.ok || reply.code === 'changed-meanwhile') await refresh();
@@ -156,7 +159,10 @@
     if (reply.ok) return form?.closest('dialog')?.close();
     await tick();
     const fields = reply.code === 'changed-meanwhile' ? conflictsOf(stored, own) : [];
-    if (fields.length === 0) return void (error = () => refusalWords(reply));
+    if (fields.length === 0) {
+      error = () => refusalWords(reply);
+      return;
+    }
     theirs = { fields, adjustment: stored };
     see(fields);
   }
@@ -169,8 +175,11 @@
     if (until === 'invalid') return;
     const note = textOf('note').trim() || null;
     const shown = {
-      ...{ understanding: markOf('understanding'), participation: markOf('participation') },
-      ...{ excused: excused || null, note, until },
+      understanding: markOf('understanding'),
+      participation: markOf('participation'),
+      excused: excused || null,
+      note,
+      until,
     };
     const before = seen ?? stored;
     const fields = (Object.keys(typed) as Field[]).filter((field) => shown[field] !== (before[field] ?? null));

@@ -114,16 +114,22 @@
 
   /** Refreshes the gradebook after the meeting ends, because that may add its column or make the column count. */
   async function showEnded(): Promise<void> {
-    [isBusy, isSaved] = [true, false];
+    isBusy = true;
+    isSaved = false;
     await refresh();
-    [isBusy, hasEnded] = [false, true];
+    isBusy = false;
+    hasEnded = true;
   }
 
   async function download(): Promise<void> {
     if (!canSave) return;
-    [isBusy, isSaved, error] = [true, false, null];
+    isBusy = true;
+    isSaved = false;
+    error = null;
     const column = isSheet && !isDetailed ? undefined : single;
-    const [asked, mark, name] = [options, gradeBy, fileName(fileStem(column), namedMark)];
+    const asked = options;
+    const mark = gradeBy;
+    const name = fileName(fileStem(column), namedMark);
     const details =
       isSheet && column && column.kind !== 'upload'
         ? await fetchDetailColumns(protocols, model.request, view, column)
@@ -147,7 +153,10 @@
     legend={m.book_format()}
     options={FORMATS.map(([one, label]) => [one, label()])}
     value={format}
-    onchange={(one: GradeFileOptions['format']) => ([format, isSaved] = [one, false])}
+    onchange={(one: GradeFileOptions['format']) => {
+      format = one;
+      isSaved = false;
+    }}
   />
   {#if !isSheet && !hasRoster}
     <p role="alert">{m.book_needs_roster()}</p>
@@ -158,7 +167,10 @@
       legend={m.book_export_mark()}
       options={MARK_KINDS.map((mark) => [mark, markKindWords(mark)])}
       value={gradeBy}
-      onchange={(mark: MarkKind) => ([gradeBy, isSaved] = [mark, false])}
+      onchange={(mark: MarkKind) => {
+        gradeBy = mark;
+        isSaved = false;
+      }}
     />
     <SectionFilter {view} bind:section />
     <fieldset>

@@ -102,7 +102,8 @@
     const id = opened?.id;
     if (id === lastOpened) return;
     root?.querySelector<HTMLElement>(id === undefined ? `[data-column="${lastOpened ?? ''}"]` : 'h2')?.focus();
-    [lastOpened, isEditingUpload] = [id, false];
+    lastOpened = id;
+    isEditingUpload = false;
   });
 
   function termColumns(shown: Gradebook): readonly GridColumn[] {

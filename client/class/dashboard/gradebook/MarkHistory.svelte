@@ -14,10 +14,8 @@
     if (uploaded !== undefined)
       words.push(uploaded === null ? m.history_no_upload() : m.upload_computed({ mark: uploaded }));
     for (const field of MARK_KINDS) {
-      const [kind, mark] = [
-        columnTraits(column).hasOneMark ? m.history_one_mark() : markKindWords(field),
-        change[field],
-      ];
+      const kind = columnTraits(column).hasOneMark ? m.history_one_mark() : markKindWords(field);
+      const mark = change[field];
       if (mark !== undefined) words.push(mark === null ? m.history_no_mark({ kind }) : m.history_mark({ kind, mark }));
     }
     if (excused !== undefined) words.push(excused ? m.book_excused() : m.history_no_excuse());

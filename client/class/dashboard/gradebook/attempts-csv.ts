@@ -6,9 +6,31 @@ import { identifierCells, identifierColumns } from './students.ts';
 import { bestAttempts, type OwnedAttempt } from './best-attempts.ts';
 
 const COLUMNS = [
-  ...['assignment', 'title', 'lesson', 'person', 'name', 'attempt', 'best', 'seat', 'begun', 'ended', 'seconds'],
-  ...['state', 'outcome', 'agreement', 'goals', 'goals_reached', 'reached', 'missed'],
-  ...['broken_roots', 'broken_consequences', 'questions', 'answers_right', 'answers', 'room', 'session'],
+  'assignment',
+  'title',
+  'lesson',
+  'person',
+  'name',
+  'attempt',
+  'best',
+  'seat',
+  'begun',
+  'ended',
+  'seconds',
+  'state',
+  'outcome',
+  'agreement',
+  'goals',
+  'goals_reached',
+  'reached',
+  'missed',
+  'broken_roots',
+  'broken_consequences',
+  'questions',
+  'answers_right',
+  'answers',
+  'room',
+  'session',
 ] as const;
 type Column = (typeof COLUMNS)[number];
 type Cells = Readonly<Record<Column, string | number>>;
@@ -44,8 +66,15 @@ function cellsOf(
       .map(({ rule }) => rule)
       .join(' ');
   return {
-    ...{ assignment, title: title ?? '', lesson: lesson.id, person: attempt.person, name: attempt.name ?? '' },
-    ...{ attempt: attempt.number, best: best ? 'yes' : 'no', seat: attempt.role, room: attempt.room },
+    assignment,
+    title: title ?? '',
+    lesson: lesson.id,
+    person: attempt.person,
+    name: attempt.name ?? '',
+    attempt: attempt.number,
+    best: best ? 'yes' : 'no',
+    seat: attempt.role,
+    room: attempt.room,
     session: attempt.session ?? '',
     begun: new Date(attempt.begun).toISOString(),
     ended: result === null ? '' : new Date(result.ended).toISOString(),

@@ -28,7 +28,8 @@
   /** Plays the students of a rehearsal for as long as its dashboard is open. */
   let { model, view }: DashboardProps = $props();
 
-  const [played, protocols] = [dashboardProtocols(), classProtocols()];
+  const played = dashboardProtocols();
+  const protocols = classProtocols();
 
   /** The simulated students' delay range in ms. It is several times faster than people, so that an hour takes ten minutes. */
   const FAST = [1000, 3000] as const;
@@ -107,7 +108,8 @@
       const { games, elapsed } = view.agenda;
       const played = games === 'on' ? (elapsed ?? 0) + performance.now() - model.seenAt : 0;
       for (const [index, student] of students.entries()) {
-        const [socket, part] = [sockets[index], cast[index]];
+        const socket = sockets[index];
+        const part = cast[index];
         if (part && isOffline(part, played)) socket?.disconnect();
         else if (socket?.connected) void student.tick(Date.now());
         else if (socket?.active === false) socket.connect();

@@ -74,7 +74,8 @@
   // Only the server knows who has been moved by hand, and whose earlier work an entry would get.
   const fetched = new LiveQuery(
     async () => {
-      const [of, request] = [uploadText, { ...upload, only, preview: true }];
+      const of = uploadText;
+      const request = { ...upload, only, preview: true };
       const reply = isComplete ? await withRetry(() => model.request('roster', request)) : null;
       return { of, ok: true, reply } as const;
     },
@@ -119,9 +120,15 @@
   }
 
   function read(next: string, isNew: boolean): void {
-    [text, sent] = [next, false];
-    if (isNew)
-      [chosen, choices, byName, leavesOut, removesLeavers] = [new Map(), NO_GROUP_CHOICES, false, new Map(), false];
+    text = next;
+    sent = false;
+    if (isNew) {
+      chosen = new Map();
+      choices = NO_GROUP_CHOICES;
+      byName = false;
+      leavesOut = new Map();
+      removesLeavers = false;
+    }
   }
 
   const labelOf = (entry: RosterEntry): string => withIdentifier(entry.name, entry);
@@ -132,10 +139,15 @@
     if (shown?.digest === undefined || isSending) return;
     isSending = true;
     const refusal = await model.ask('roster', { ...upload, only, seen: shown.digest });
-    [isSending, fetched.answer] = [false, null];
-    if (refusal !== null) return void fetched.refresh();
+    isSending = false;
+    fetched.answer = null;
+    if (refusal !== null) {
+      fetched.refresh();
+      return;
+    }
     input?.clear();
-    [sent, replaces] = [true, false];
+    sent = true;
+    replaces = false;
   }
 </script>
 

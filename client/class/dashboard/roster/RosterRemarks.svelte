@@ -87,7 +87,8 @@
   }
 
   function changeWords(one: StudentChange): string {
-    const [label, none] = [withIdentifier(one.student.name, one.student), m.section_none()];
+    const label = withIdentifier(one.student.name, one.student);
+    const none = m.section_none();
     const details = (entry: RosterEntry): string =>
       [entry.name, ...identifiersOf(entry), entry.canvasId, entry.section].filter(Boolean).join(' · ');
     switch (one.kind) {

@@ -304,7 +304,8 @@ export function guessRoles(head: Cells | null, body: readonly Cells[], isSheet: 
   const meanings = meaningsOf(head ?? []);
   const columns = Array.from({ length: width }, (_, i): Column => {
     const heading = head?.[i] ?? '';
-    const [meaning, cells] = [meanings[i] ?? null, filledCellsIn(body, i)];
+    const meaning = meanings[i] ?? null;
+    const cells = filledCellsIn(body, i);
     const isMisread = meaning !== null && HEADINGS[Math.floor(meaning.rank)]?.[1] === SHORT_IDS && !mostly(cells, isId);
     const other = /uid/i.test(heading) ? ({ role: 'username', rank: 3 * HEADINGS.length } as const) : null;
     return { heading, meaning: isMisread ? other : meaning, cells, role: 'none' };
@@ -342,7 +343,8 @@ export function guessRoles(head: Cells | null, body: readonly Cells[], isSheet: 
   }
 
   // A "name" beside one part of a name is the other part, unless it contains that part.
-  const [first, last] = [withRole('first'), withRole('last')];
+  const first = withRole('first');
+  const last = withRole('last');
   const parts = [first, last].filter((part) => part !== undefined);
   if (parts.length === 1)
     give(

@@ -104,9 +104,11 @@ function rareScore(encoding: Encoding, script: RegExp): number {
 
 /** How much the characters outside ASCII look like parts of names, from -1 to 1. */
 function likeness(text: string, script: RegExp, frequent: string, rare: number): number {
-  let [sum, count] = [0, 0];
+  let sum = 0;
+  let count = 0;
   for (const { 0: letter, index } of text.matchAll(/[^\0-\x7F]/gu)) {
-    const [before, after] = [text[index - 1] ?? '', text[index + 1] ?? ''];
+    const before = text[index - 1] ?? '';
+    const after = text[index + 1] ?? '';
     if (/[\u00A0\u3000’“”–·・，、：（）]/.test(letter)) sum += 0.5;
     else if (!script.test(letter) || isMisplaced(before, letter, after, script)) sum -= 1;
     else sum += frequent.includes(letter) || frequent.includes(letter.toLowerCase()) ? 1 : rare;

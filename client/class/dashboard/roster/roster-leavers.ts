@@ -6,7 +6,8 @@ export function leaversOn(
   { students, leftOut }: { readonly students: readonly RosterEntry[]; readonly leftOut: readonly RosterEntry[] },
 ): readonly RosterEntry[] {
   if (leftOut.length === 0) return [];
-  const [staying, leaving] = [recognise(roster, students, 'add'), recognise(roster, leftOut, 'add')];
+  const staying = recognise(roster, students, 'add');
+  const leaving = recognise(roster, leftOut, 'add');
   return roster.filter((entry) => leaving.has(entry) && !staying.has(entry));
 }
 

@@ -65,7 +65,8 @@ function saysMore(words: string, status: RegExp): boolean {
 
 /** `isStatus`: the heading or the instructor says that this cell is about enrolment. */
 function standingOf(heading: string, cell: string, isStatus: boolean): Standing {
-  const [key, words] = [headingKey(heading), wordsOf(cell)];
+  const key = headingKey(heading);
+  const words = wordsOf(cell);
   if (LEFT_HEADING.test(key) && (words === '' || NO.test(words))) return 'enrolled';
   if (LEFT_HEADING.test(key) && (YES.test(words) || /[1-9]/.test(words))) return 'left';
   if (ENROLLED_CODE.test(words) || (ENROLLED_HEADING.test(key) && YES.test(words))) return 'enrolled';

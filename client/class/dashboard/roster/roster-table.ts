@@ -71,7 +71,8 @@ export function checkedSheet(name: string, whole: string): RosterSheet {
 /** Where these lines, counted from 1, are after an edit. One that was deleted or replaced with others is left out. */
 export function linesAfterEdit(lines: readonly number[], before: string, after: string): readonly number[] {
   if (lines.length === 0) return lines;
-  const [old, next] = [before.split('\n'), after.split('\n')];
+  const old = before.split('\n');
+  const next = after.split('\n');
   const shift = next.length - old.length;
   const first = old.findIndex((line, i) => line !== next[i]) + 1 || Infinity;
   const last = old.findLastIndex((line, i) => line !== next[i + shift]) + 1;
@@ -125,7 +126,8 @@ export class SheetWriter {
     if (sizeFault('roster', this.#characters) !== null) throw new SheetTooLargeError();
     const text = content.replaceAll(/\s+/g, ' ').trim().slice(0, LONGEST_CELL);
     if (text === '') return;
-    [this.#height, this.#width] = [Math.max(this.#height, row + 1), Math.max(this.#width, column + 1)];
+    this.#height = Math.max(this.#height, row + 1);
+    this.#width = Math.max(this.#width, column + 1);
     if (this.#cells + this.#height * this.#width > MAX_SHEET_CELLS) throw new SheetTooLargeError();
     const cells = this.#rows.get(row) ?? [];
     while (cells.length < column) cells.push('');
@@ -159,7 +161,10 @@ export class SheetWriter {
       return cells.length === 0 ? '' : quoted.join('\t') + '\t'.repeat(this.#width - cells.length);
     });
     this.#cells += this.#height * this.#width;
-    [this.#rows, this.#hidden, this.#height, this.#width] = [new Map<number, string[]>(), [], 0, 0];
+    this.#rows = new Map<number, string[]>();
+    this.#hidden = [];
+    this.#height = 0;
+    this.#width = 0;
     return lines.join('\n');
   }
 }

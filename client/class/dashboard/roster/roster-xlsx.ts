@@ -59,7 +59,8 @@ function sheetsOf(parts: Parts, book: string): readonly RosterSheet[] | null {
     },
   });
   if (!isWorkbook) return null;
-  const [strings, formats] = [sharedStrings(partOf('sharedStrings')), numberFormats(partOf('styles'))];
+  const strings = sharedStrings(partOf('sharedStrings'));
+  const formats = numberFormats(partOf('styles'));
   const writer = new SheetWriter();
   return [...names].map(([path, name]) => {
     if (!parts.has(path)) throw new Error(`The workbook lacks ${path}.`);
@@ -79,17 +80,25 @@ function readCells(
   writer: SheetWriter,
   shown: (stored: string, type: string, style: string) => string,
 ): void {
-  let [row, column] = [-1, -1];
-  let [stored, type, style] = ['', '', ''];
+  let row = -1;
+  let column = -1;
+  let stored = '';
+  let type = '';
+  let style = '';
   walk(sheet, {
     open: (tag, attribute) => {
-      if (tag === 'row') [row, column] = [Number(attribute('r') || row + 2) - 1, -1];
+      if (tag === 'row') {
+        row = Number(attribute('r') || row + 2) - 1;
+        column = -1;
+      }
       if (tag === 'row' && (/^(1|true)$/.test(attribute('hidden')) || attribute('ht') === '0')) writer.hide(row);
       if (tag !== 'c') return;
       const [, letters, digits] = /^\$?([A-Z]{1,3})\$?(\d+)$/i.exec(attribute('r')) ?? [];
       column = letters === undefined ? column + 1 : columnOf(letters);
       if (digits !== undefined) row = Number(digits) - 1;
-      [stored, type, style] = ['', attribute('t'), attribute('s')];
+      stored = '';
+      type = attribute('t');
+      style = attribute('s');
     },
     text: (text, tag) => {
       if (tag === (type === 'inlineStr' ? 't' : 'v')) stored += text;
@@ -153,8 +162,10 @@ function numberFormats(styles: Uint8Array | undefined): readonly string[] {
   return formats;
 }
 
-/** The day that a spreadsheet numbers 0, and the number of the last day that it can show. */
-const [DAY_ZERO, LAST_DAY] = [Date.UTC(1899, 11, 30), 2_958_465];
+/** The day that a spreadsheet numbers 0. */
+const DAY_ZERO = Date.UTC(1899, 11, 30);
+/** The number of the last day that a spreadsheet can show. */
+const LAST_DAY = 2_958_465;
 
 /** A spreadsheet keeps 15 digits of a number. A longer one has been rounded, and is written so that this shows. */
 function numberText(stored: string, format: string): string {

@@ -256,10 +256,12 @@ export function rosterLineOf({ line, cells }: SheetRow, { roles, cellFor }: Colu
     ? []
     : (/^(\D+\p{L}\p{L}|\p{Script=Han}{2}) ?[(（]?(\d{6,})[)）]?$/u.exec(cell('name')) ?? []);
   const id = number ?? identifier('id');
-  const [email, username] = [address ?? identifier('email'), identifier('username')];
+  const email = address ?? identifier('email');
+  const username = identifier('username');
   const parts = roles.includes('name') ? partsOf(before ?? label ?? cell('name')) : [cell('first'), cell('last')];
   const hasNames = roles.some((role) => role === 'name' || role === 'first' || role === 'last');
-  const [canvasId, section] = [identifier('canvasId'), cell('section')];
+  const canvasId = identifier('canvasId');
+  const section = cell('section');
   const name = hasNames ? joined(parts) : username || email || id || canvasId;
   return { line, cells, name, family: parts[1] ?? '', id, email, username, canvasId, section };
 }

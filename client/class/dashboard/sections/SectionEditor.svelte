@@ -52,7 +52,11 @@
 
   async function add(one: Section): Promise<void> {
     const from = section;
-    if ((await model.teach({ type: 'add-section', section: one })) === null) [added, opened, target] = ['', from, one];
+    if ((await model.teach({ type: 'add-section', section: one })) === null) {
+      added = '';
+      opened = from;
+      target = one;
+    }
   }
 
   async function rename(to: Section | null): Promise<void> {
@@ -62,8 +66,10 @@
   async function move(): Promise<void> {
     const count = moving.length;
     if (count === 0) said = m.section_needs_students;
-    else if ((await model.teach({ type: 'move-to-section', records: moving, section: destination })) === null)
-      [ticked, said] = [[], () => m.section_moved({ count })];
+    else if ((await model.teach({ type: 'move-to-section', records: moving, section: destination })) === null) {
+      ticked = [];
+      said = () => m.section_moved({ count });
+    }
   }
 </script>
 

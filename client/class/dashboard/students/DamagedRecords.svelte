@@ -19,7 +19,8 @@
   const shown = $derived(damaged.find(({ record }) => record === opened));
 
   function show(record: RecordId | null): void {
-    [opened, refusal] = [record, null];
+    opened = record;
+    refusal = null;
   }
 
   async function markRestored(record: RecordId): Promise<void> {

@@ -27,9 +27,15 @@
   async function withCards(use: (cards: readonly LinkCard[]) => unknown): Promise<void> {
     refusal = null;
     const listed = await withRetry(() => model.request('records', {}));
-    if (!listed.ok) return void (refusal = listed);
+    if (!listed.ok) {
+      refusal = listed;
+      return;
+    }
     const linked = await withRetry(() => model.request('links', {}));
-    if (!linked.ok) return void (refusal = linked);
+    if (!linked.ok) {
+      refusal = linked;
+      return;
+    }
     const secrets = new Map(linked.links.map(({ record, link }) => [record, link]));
     const cards = inSection(listed.records, section).flatMap((student) => {
       const secret = secrets.get(student.record);

@@ -69,7 +69,8 @@
     if (isBusy) return;
     isBusy = true;
     const refusal = await records.run(command);
-    [isBusy, model.refusal] = [false, refusal];
+    isBusy = false;
+    model.refusal = refusal;
     if (refusal !== null) return;
     merged = outcome;
     await tick();

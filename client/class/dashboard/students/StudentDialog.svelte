@@ -62,7 +62,9 @@
   /** Without `words`, success closes the dialog. */
   async function attempt(action: () => Promise<Failure | null>, words?: () => string): Promise<boolean> {
     if (isBusy) return false;
-    [isBusy, done, refusal] = [true, null, null];
+    isBusy = true;
+    done = null;
+    refusal = null;
     refusal = await action();
     isBusy = false;
     if (refusal === null && words === undefined) onclose();

@@ -16,7 +16,8 @@ function textsOf(record: RecordView): readonly string[] {
 }
 
 export function fitsSearch(record: RecordView, search: string): boolean {
-  const [text, wanted] = [textsOf(record).join(' '), plainKey(search)];
+  const text = textsOf(record).join(' ');
+  const wanted = plainKey(search);
   // A section is matched as a phrase, or else "Lab A" would find every lab.
   return plainKey(record.section ?? '').includes(wanted) || wanted.split(' ').every((word) => text.includes(word));
 }

@@ -9,7 +9,8 @@ import { searchWordsIn } from './search.ts';
 
 function isTypo(a: string, b: string): boolean {
   const at = [...a].findIndex((letter, i) => letter !== b[i]);
-  const [x, y] = [a.slice(at), b.slice(at)];
+  const x = a.slice(at);
+  const y = b.slice(at);
   const isSwap = x.slice(0, 2) === `${y[1]}${y[0]}` && x.slice(2) === y.slice(2);
   return x.slice(1) === y.slice(1) || x.slice(1) === y || x === y.slice(1) || isSwap;
 }

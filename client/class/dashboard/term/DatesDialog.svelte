@@ -59,7 +59,8 @@
     }
     const refusal = await model.teach({ type: 'set-dates', dates: changes() });
     if (refusal === null) return form.closest('dialog')?.close();
-    [error, model.refusal] = [() => refusalWords(refusal), null];
+    error = () => refusalWords(refusal);
+    model.refusal = null;
   }
 </script>
 

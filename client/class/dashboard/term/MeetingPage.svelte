@@ -72,7 +72,8 @@
   }
 
   async function teachFirst(): Promise<void> {
-    const [own, other] = [storedEdits(view.code, key), storedEdits(view.code, currentKey(view))];
+    const own = storedEdits(view.code, key);
+    const other = storedEdits(view.code, currentKey(view));
     const seen = { current: view.meeting, replaces: digestOf(view.agenda.steps) };
     if ((await model.teach({ type: 'swap-meeting', meeting: String(key), ...seen })) !== null) return;
     [own.value, other.value] = [other.value, own.value];

@@ -26,7 +26,8 @@
 <WithAnyProtocol of={{ protocol }}>
   {#each votes as vote (vote.number)}
     {@const { number, question } = vote}
-    {@const [summary, words] = [questionSummary(protocols, question), questionWords(protocols, question)]}
+    {@const summary = questionSummary(protocols, question)}
+    {@const words = questionWords(protocols, question)}
     <Fold beside={resultOf(vote)}>
       {#snippet heading()}
         {#if vote.title}<bdi>{vote.title}</bdi>{:else}<AnswerText of={question} text={summary || words} />{/if}

@@ -61,9 +61,14 @@
 
   function read(next: string, isNew: boolean): void {
     const isOther = next.split('\n', 1)[0] !== text.split('\n', 1)[0];
-    [text, picked, error] = [next, new Map<number, RecordId>(), null];
+    text = next;
+    picked = new Map<number, RecordId>();
+    error = null;
     // A different first line means that another sheet was pasted in, so the earlier choices are reset.
-    if (isNew || isOther) [chosen, answers] = [{}, {}];
+    if (isNew || isOther) {
+      chosen = {};
+      answers = {};
+    }
   }
 
   function useLastScale(): void {
@@ -79,7 +84,8 @@
 
   async function save(): Promise<void> {
     if (!canSave || plan.sheet === null) return;
-    [isBusy, error] = [true, null];
+    isBusy = true;
+    error = null;
     const command = {
       ...(column === '' ? ({ type: 'add', title } as const) : ({ type: 'update', column } as const)),
       ...plan.sheet,

@@ -47,7 +47,10 @@
     for (const command of commands) {
       const reply = await withRetry(() => model.request('uploads', { command }));
       refusal = reply.ok ? null : reply;
-      if (!reply.ok) return void refresh();
+      if (!reply.ok) {
+        refresh();
+        return;
+      }
     }
     onclose();
   }

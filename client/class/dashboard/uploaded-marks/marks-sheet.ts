@@ -76,7 +76,8 @@ export function parseMark(written: string, scale: number | null): MarkLine['mark
   if (/^ex(cused)?$/i.test(text)) return 'excused';
   if (DATE.test(text)) return 'date';
   const [number = '', own, ...rest] = text.replace(/%$/, '/100').split('/');
-  const [points, outOf] = [decimalIn(number), own === undefined ? scale : parseMaximum(own)];
+  const points = decimalIn(number);
+  const outOf = own === undefined ? scale : parseMaximum(own);
   if (!Number.isFinite(points) || rest.length > 0) return 'unreadable';
   if (outOf === null) return own === undefined ? 'no-scale' : 'unreadable';
   if (outOf >= 1000 && /[.,]\d{3}\b/.test(number)) return 'unreadable';

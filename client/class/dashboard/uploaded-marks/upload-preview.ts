@@ -68,7 +68,8 @@ export function previewUpload(
   const isNewScale = column !== undefined && outOf !== (column.outOf ?? 100);
   const entries = book.rows.map((student) => {
     const cell = column ? cellOf(book, student, book.columns.indexOf(column), book.gradeBy) : null;
-    const [before, stored] = [cell?.computed ?? null, student.points?.[column?.id ?? '']];
+    const before = cell?.computed ?? null;
+    const stored = student.points?.[column?.id ?? ''];
     const points = before === null || stored === null ? null : (stored ?? inferPoints(before, column?.outOf));
     return { student, cell, before, points, keepsMark: before !== null && earlier !== 'remove' };
   });
@@ -97,7 +98,8 @@ export function previewUpload(
 
   const changes = rows.map((row) => ({ ...row, ...outcomeOf(row), isGiven: row.mark !== undefined }));
   const above = (limit: number): number => changes.filter(({ score }) => score && score.percent > limit).length;
-  const [bonuses, tooHigh] = [above(100), above(HIGHEST_BONUS)];
+  const bonuses = above(100);
+  const tooHigh = above(HIGHEST_BONUS);
   // Removing an earlier mark can leave a gap that is then filled. It still counts here, so the question about earlier marks stays.
   const kept = changes.filter(
     ({ student, isGiven, before }) =>

@@ -11,7 +11,10 @@ export function attemptFrameOf(kit: PuzzleKit, id: string, { moves, at = moves.l
   const positions = model.positionsOf(puzzle, [...(model.prologue?.(puzzle) ?? []), ...played]);
   const position = positions.at(-1) ?? start;
   return {
-    ...{ puzzle, positions, position, at },
+    puzzle,
+    positions,
+    position,
+    at,
     scene: kit.sceneOf(puzzle, positions),
     isWon: model.isWon(puzzle, position),
     count: m.attempts_move({ at, all: moves.length }),

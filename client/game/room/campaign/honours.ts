@@ -93,7 +93,8 @@ export interface Honour extends Omit<Award, 'score'> {
 export function honoursOf(nights: readonly NightView[], records: readonly (NightConduct | null)[]): readonly Honour[] {
   const turns = nights.flatMap(({ players, stars }, i) =>
     players.map((player): Turn => {
-      const [record, { place }] = [records[i], player];
+      const record = records[i];
+      const { place } = player;
       return place === 'red'
         ? { ...player, stars, conduct: undefined, catches: record?.catches ?? 0 }
         : { ...player, stars, conduct: record?.seats.get(place), catches: 0 };

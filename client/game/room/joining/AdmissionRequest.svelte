@@ -75,7 +75,10 @@
       reply = await (Date.now() - askedAt < CLAIM_EXPIRY_MS ? ask(said, true) : afterSleep(said));
     }
     if (closed) return;
-    if (reply.ok) return void onback();
+    if (reply.ok) {
+      onback();
+      return;
+    }
     refusal = reply;
     questions.isWaiting = false;
   }

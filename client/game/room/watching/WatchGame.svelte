@@ -58,7 +58,8 @@
 
   const session = $derived(view.game?.session ?? null);
   const index = $derived.by(() => {
-    const [{ header }, { seen }] = [watch, watch.game];
+    const { header } = watch;
+    const { seen } = watch.game;
     return { header, seen, drawing: drawing.upTo(session ?? '', header, seen) };
   });
   const events = $derived(watch.game.seen.map(({ event }) => event));
@@ -85,8 +86,16 @@
       const { id, from, to } = walker.letter;
       const { copy, due, fate } = walker.messenger;
       return {
-        ...{ key, letter: id, copy, from, to, held: due === null, doomed: !over && fate === 'capture' },
-        ...{ progress: progressAt(walker, clock.now), state: stateWords(walker), face: words.face(walker.letter) },
+        key,
+        letter: id,
+        copy,
+        from,
+        to,
+        held: due === null,
+        doomed: !over && fate === 'capture',
+        progress: progressAt(walker, clock.now),
+        state: stateWords(walker),
+        face: words.face(walker.letter),
       };
     });
 </script>

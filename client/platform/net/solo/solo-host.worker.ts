@@ -25,9 +25,19 @@ const DAY_MS = 86_400_000;
 const MEGA = 1024 * 1024;
 
 const LIMITS = {
-  ...{ members: 1, students: 0, tailEvents: 128, idleMinutes: 15 },
-  ...{ roomLog: 16 * MEGA, classLog: 0, logAtOnce: 16 * MEGA, logPerSecond: MEGA },
-  ...{ unfinishedDays: 30, finishedDays: 30, longestDays: 30, classDays: 30, scheduledDays: 30 },
+  members: 1,
+  students: 0,
+  tailEvents: 128,
+  idleMinutes: 15,
+  roomLog: 16 * MEGA,
+  classLog: 0,
+  logAtOnce: 16 * MEGA,
+  logPerSecond: MEGA,
+  unfinishedDays: 30,
+  finishedDays: 30,
+  longestDays: 30,
+  classDays: 30,
+  scheduledDays: 30,
 };
 
 const nothing = (): void => undefined;

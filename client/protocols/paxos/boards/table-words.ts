@@ -150,7 +150,8 @@ export function roundVerdictWords(
 export function foldedRoundsWords(rows: Table, table: Table): string {
   const start = table.findIndex((row) => row === rows[0]);
   if (rows.some((row, i) => row !== table[start + i])) return m.rounds_more({ count: rows.length });
-  const [first = 0, last = first] = [rows[0]?.n, rows.at(-1)?.n];
+  const first = rows[0]?.n ?? 0;
+  const last = rows.at(-1)?.n ?? first;
   const numbers = first === last ? ballotLabel(first) : `${ballotLabel(first)}–${ballotLabel(last)}`;
   return m.rounds_folded({ numbers });
 }

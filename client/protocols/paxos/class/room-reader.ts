@@ -150,7 +150,8 @@ function isDuel({ bids }: Trace, armies: number): boolean {
 /** Null if the lesson tells the officers to outbid each other, or wants no time to be chosen. */
 function outbiddingIn({ armies, lesson }: RoomView, trace: Trace): ProposerDuel | null {
   const { bids, seats } = trace;
-  const [first, last] = [bids[0], bids.at(-1)];
+  const first = bids[0];
+  const last = bids.at(-1);
   const before = bids.findLast(({ seat }) => seat !== last?.seat);
   if (first === undefined || last === undefined || before === undefined || !isDuel(trace, armies)) return null;
   const isTold = seats.scripts.hasCues(last.seat);

@@ -43,7 +43,9 @@ export function seatTaskOf(
   if (act === null || (hasOrder && act.type === 'prepare')) return null;
   const todo = taskKindOf(act, view);
   return {
-    ...{ seat, todo, since: Math.max(from, cue?.since ?? readySince(seats, view, act)) },
+    seat,
+    todo,
+    since: Math.max(from, cue?.since ?? readySince(seats, view, act)),
     begins: cue === null && act.type === 'prepare',
     ...(cue === null && todo === 'again' && mayYetHear(seats, view, walkers) && { mayWait: true }),
   };

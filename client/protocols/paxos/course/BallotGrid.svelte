@@ -30,7 +30,9 @@
     generals.map((general) => ({ general: acceptorOf(general), ...cell(general) }));
 
   const past = ({ n, value, accepted }: BallotRow): TableRow => ({
-    ...{ n, value, officer: null },
+    n,
+    value,
+    officer: null,
     verdict: marked && n === chosenAt ? 'chosen' : undefined,
     cells: cellsOf((general) => ({
       state: accepted.includes(general) ? 'accepted' : 'unasked',
@@ -39,7 +41,9 @@
   });
 
   const coming = (): TableRow => ({
-    ...{ n: next, value: rival, officer: null },
+    n: next,
+    value: rival,
+    officer: null,
     ...(rival !== null && { verdict: 'clash', broke: 'O4' }),
     cells: cellsOf((general) =>
       reports.has(general)

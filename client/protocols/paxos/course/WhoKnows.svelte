@@ -71,9 +71,13 @@
   function answer(): void {
     wrong = objectionTo(delivered, picked) === null ? null : picked;
     const mistake = firstWrongPick(delivered, picked);
-    if (wrong === null) [answered, settled] = [question, picked];
-    else if (mistake !== undefined)
-      [picked, settled] = [picked.filter((one) => one !== mistake), [...settled, mistake]];
+    if (wrong === null) {
+      answered = question;
+      settled = picked;
+    } else if (mistake !== undefined) {
+      picked = picked.filter((one) => one !== mistake);
+      settled = [...settled, mistake];
+    }
   }
 </script>
 

@@ -55,7 +55,10 @@
   }
 
   function next(): void {
-    if (adopted) [rows, picked] = [withBallot(rows, asked), []];
+    if (adopted) {
+      rows = withBallot(rows, asked);
+      picked = [];
+    }
     adopted = false;
     index += 1;
     if (index === STEPS.length - 1) progress.finish('why-highest');
@@ -69,7 +72,10 @@
       .map((report, _, all) => {
         const text = pairLabel(report);
         if (report.n === highest) {
-          const onpick = () => ([adopted, rival] = [true, null]);
+          const onpick = () => {
+            adopted = true;
+            rival = null;
+          };
           return { text, right: true, reply: right({ ...chosen, n, highest }), onpick };
         }
         if (report.value === CHOSEN.value)

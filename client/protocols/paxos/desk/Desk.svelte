@@ -122,7 +122,8 @@
   const hasJustAsked = $derived(awaitsReplies(play.view, Math.max(clock.now, play.view.at)));
   const defersOrder = $derived.by(() => {
     if (!inBattle || !isGeneral || !isLive) return false;
-    const [officer, [told]] = [proposerOf(armyOf(seat)), announcementsTo(play.view)];
+    const officer = proposerOf(armyOf(seat));
+    const [told] = announcementsTo(play.view);
     const hasOfficer = cast.player(officer) !== null && absenceOf(officer) === null;
     if (!hasOfficer || told === undefined || play.view.ends !== null || play.view.order !== undefined) return false;
     return clock.now < told.firstAt + WAIT_FOR_ORDER_MS;
@@ -133,7 +134,13 @@
   );
   const agenda = $derived(
     deskPromptOf({
-      ...{ view: play.view, here, cast, isTimedOut, hasJustAsked, defersOrder, retry },
+      view: play.view,
+      here,
+      cast,
+      isTimedOut,
+      hasJustAsked,
+      defersOrder,
+      retry,
       isLesson: Boolean(desk.lesson),
       isMarked: Boolean(retry) || isMarkedOn(occasion, header),
       mayCallDawn: Boolean(desk.ondawn),

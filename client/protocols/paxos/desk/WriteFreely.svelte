@@ -73,7 +73,9 @@
   }
 
   function commandOf(): PlayerCommand {
-    const [{ type }, n, { value }] = [form, form.own.n ?? 0, form.own];
+    const { type } = form;
+    const n = form.own.n ?? 0;
+    const { value } = form.own;
     const to = recipients.filter((seat) => form.to.includes(seat));
     const entry = { promised: form.promised, accepted: pairIn(form.accepted) };
     switch (type) {

@@ -59,7 +59,8 @@ export function replyOffers(
   }
   const reports = reportOptionsOf(view);
   const promises = reports.map(({ source, report }) => {
-    const [words, enclosed] = [m.desk_write_promise({ n }), m.desk_enclose_label({ entry: reportWords(report) })];
+    const words = m.desk_write_promise({ n });
+    const enclosed = m.desk_enclose_label({ entry: reportWords(report) });
     const promise = offer(`promise ${source}`, words, { promised: n }, { kind: 'promise', accepted: report });
     // With several possible reports, the report goes in the title, because it is what tells the stamps apart.
     return reports.length === 1 ? promise : { ...promise, title: enclosed, detail: m.desk_write_and_promise() };

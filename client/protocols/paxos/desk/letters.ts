@@ -117,7 +117,8 @@ export const letterCardOf = (letter: Letter, who: string): PinnedCard => ({
 
 /** The silent generals, less any who refused the round's prepare, unless that leaves nobody. */
 export function awaitedGenerals(view: PlayerView): readonly Acceptor[] {
-  const [silent, refusers] = [silentGenerals(view), sendersOf(view, 'reject')];
+  const silent = silentGenerals(view);
+  const refusers = sendersOf(view, 'reject');
   const hopeful = silent.filter((general) => !refusers.includes(general));
   return hopeful.length > 0 ? hopeful : silent;
 }

@@ -110,7 +110,8 @@ function replyWords({ view, cast }: DeskPrompt): string {
   const { promised, accepted } = acceptor;
   if (reply === undefined || !('re' in reply)) return '';
   if (notebook.promised !== promised || !samePair(notebook.accepted, accepted)) return '';
-  const [{ n }, who] = [reply, cast.label(reply.to)];
+  const { n } = reply;
+  const who = cast.label(reply.to);
   if (reply.kind === 'reject') return n < promised ? m.desk_kept_word({ n, promised }) : '';
   if (n < promised) return '';
   if (reply.kind === 'accepted') {

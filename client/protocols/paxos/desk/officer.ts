@@ -195,7 +195,8 @@ function asking(hand: Hand): readonly Offer[] {
   const { agenda, shown, sender } = hand;
   const { prepared } = agenda.view.proposer;
   const { seat, header } = agenda.view;
-  const [numbers, isAgain] = [numbersOf(hand), prepared.size > 0 && isBattle(header)];
+  const numbers = numbersOf(hand);
+  const isAgain = prepared.size > 0 && isBattle(header);
   // The first retry skips other officers' numbers, so its stamp lists this officer's own.
   const own =
     isAgain && prepared.size === 1 ? m.desk_own_numbers({ own: firstOwnNumbers(seat, header).join(', ') }) : '';
@@ -213,7 +214,8 @@ function asking(hand: Hand): readonly Offer[] {
 }
 
 function resending({ agenda: { view, cast, isLed }, sender }: Hand): readonly Offer[] {
-  const [last, to] = [currentRequests(view).at(-1), silentGenerals(view)];
+  const last = currentRequests(view).at(-1);
+  const to = silentGenerals(view);
   if (last === undefined || to.length === 0 || isLed) return [];
   const { n } = last;
   const move: PlayerCommand =

@@ -86,7 +86,12 @@ export function deskPromptOf(state: DeskState): DeskPrompt {
   const isBetweenLetters = !isLesson && isAcceptor(seat) && knowledge.told.size === 0 && order === undefined;
   return {
     ...state,
-    ...{ idle, isLed, isDictated, asked, choosesStep, offersOrders },
+    idle,
+    isLed,
+    isDictated,
+    asked,
+    choosesStep,
+    offersOrders,
     isQuiet: asked?.type === 'claim' && (isDictated || cue?.task === 'claim' || cue?.task === 'order'),
     isUrgent: (view.ends !== null && order === undefined) || (scripted !== null && scripted.type !== 'answer'),
     detail: tableDetailOf(view, isMarked),

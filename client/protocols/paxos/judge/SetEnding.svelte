@@ -34,8 +34,10 @@
     const reply = await model.record(session);
     const read = reply.ok ? readRecord(reply.text) : null;
     if (read?.ok !== true) return null;
-    const [index, verdict] = [sessionIndexOf(read.record), judgeRecord(read.record)];
-    const [game, account] = [analyseGame(index, verdict), accountOf(verdict, index)];
+    const index = sessionIndexOf(read.record);
+    const verdict = judgeRecord(read.record);
+    const game = analyseGame(index, verdict);
+    const account = accountOf(verdict, index);
     const table = dawnSummaryOf(game, account).table.filter((row) => countCells(row, 'accepted') > 0);
     return { trick, game, account, table, generals: acceptorsOf(index.header.armies) };
   }

@@ -216,7 +216,8 @@ function savingWords(dawn: DawnSummary, { account: { chosen }, who }: Narration)
   if (carry === null)
     return overtaken && chosen[0] ? m.dawn_overtaken({ pair: pairSign(overtaken), ...chosen[0] }) : '';
   const { from, into, fate } = carry;
-  const [general, officer] = [who(carry.general.seat, carry.general.seq), who(carry.officer.seat, carry.officer.seq)];
+  const general = who(carry.general.seat, carry.general.seq);
+  const officer = who(carry.officer.seat, carry.officer.seq);
   if (fate === 'failed') return m.dawn_adopted({ reporter: general, who: officer, value: from.value });
   const carried = isSequel(dawn) ? m.dawn_carried_again : m.dawn_carried;
   return (fate === 'chosen' ? carried : m.dawn_carried_unchosen)({ general, officer, ...from, into });

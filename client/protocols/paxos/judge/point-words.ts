@@ -59,10 +59,8 @@ export function captionOf(point: StoryPoint, telling: Narration): Pick<StoryBeat
         seats: point.votes.map(({ seat }) => seat),
       };
     case 'chosen': {
-      const [params, seats] = [
-        { who: all(point.votes), pair: pairSign(point.pair) },
-        point.votes.map(({ seat }) => seat),
-      ];
+      const params = { who: all(point.votes), pair: pairSign(point.pair) };
+      const seats = point.votes.map(({ seat }) => seat);
       const isAgain = telling.account.chosen.some((one) => one.seq < seq);
       return point.before === null
         ? { words: (isAgain ? m.dawn_chosen_again : m.dawn_chosen)(params), seats, tone: 'chosen' }

@@ -67,7 +67,8 @@ export function predictionOf(
     const isAccepted = reply?.kind === 'accepted';
     if (isAccepted && !isTurningPoint && promised <= n && (hasPhaseOne(plan) || !holdsAnother)) return null;
     const about = { general, proposal: proposalLabel(plan, { n, value }) };
-    const [accepts, refuses] = [m.puzzle_predict_accept(), m.puzzle_predict_refuse()];
+    const accepts = m.puzzle_predict_accept();
+    const refuses = m.puzzle_predict_refuse();
     return {
       move: moveId(move),
       question: m.puzzle_predict_general(about),

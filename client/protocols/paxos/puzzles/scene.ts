@@ -103,10 +103,8 @@ function generalCamp(game: Game, general: number): BoardCamp {
 
 function officerCamp(game: Game, officer: number): BoardCamp {
   const who = seatLabel(proposerOf(officer));
-  const [wish, n] = [
-    m.puzzle_wants({ value: officerIn(game.position, officer).wish }),
-    nextOfficerNumber(game, game.position, officer),
-  ];
+  const wish = m.puzzle_wants({ value: officerIn(game.position, officer).wish });
+  const n = nextOfficerNumber(game, game.position, officer);
   const isTimeout = canTimeOut(game.position, officer);
   const starts = offered(
     game,

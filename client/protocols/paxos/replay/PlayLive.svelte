@@ -35,7 +35,8 @@
 
   async function go({ record: { header, events }, seq }: ShownGame): Promise<void> {
     if (opening) return;
-    [opening, refusal] = [true, null];
+    opening = true;
+    refusal = null;
     const end = endOfMove({ events: events as readonly GameEvent[], seqs: events.map((one) => one.seq) }, seq);
     const text = writeRecord({ header, events: events.slice(0, end) });
     const reply = await openFork({ name: recallName() || m.home_player(), seat, text });

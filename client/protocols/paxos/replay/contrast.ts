@@ -13,7 +13,8 @@ export function sideLineContrast(
   played: Verdict,
   { label }: NamedCast,
 ): readonly string[] | null {
-  const [[now], [before]] = [verdict.chosen, played.chosen];
+  const [now] = verdict.chosen;
+  const [before] = played.chosen;
   if (!now || !before || verdict.violations.some(({ severity }) => severity === 'unsafe')) return null;
   const game = analyseGame(index, verdict);
   const voters = votesFor(game, before).map(({ by }) => label(by));

@@ -79,7 +79,9 @@ const phaseTerm = (phase: 1 | 2, half: 'a' | 'b'): string =>
 /** `isChosenOpen` omits the condition that acceptances must share a number, for a student who has yet to discover it. */
 export function planLines(plan: Plan, isChosenOpen = false): readonly PaxosPlanLine[] {
   if (isFullDesign(plan)) return designLines(plan);
-  const [numbered, asks, promises] = [hasNumbers(plan), hasPhaseOne(plan), hasPromises(plan)];
+  const numbered = hasNumbers(plan);
+  const asks = hasPhaseOne(plan);
+  const promises = hasPromises(plan);
   const line = (id: LineId, role: PlanRole, text: string | false | undefined, term: string | false): PaxosPlanLine[] =>
     typeof text === 'string' ? [{ id, role, text, term: term === false ? '' : term }] : [];
   const propose = numbered ? m.pseudocode_propose : m.pseudocode_propose_plain;
@@ -147,7 +149,8 @@ const FILLINGS: Readonly<Partial<Record<LineId, Partial<Record<string, () => str
 
 /** Each line that a design decides is a sentence with a gap. */
 function designLines(plan: Plan): readonly PaxosPlanLine[] {
-  const [numbered, asks] = [hasNumbers(plan), hasPhaseOne(plan)];
+  const numbered = hasNumbers(plan);
+  const asks = hasPhaseOne(plan);
   const fixed = (id: LineId, text: string, term: string): PaxosPlanLine => ({ id, role: 'proposer', text, term });
   const filled = (
     id: LineId,

@@ -65,7 +65,9 @@
   }
 
   function keep(shown: PuzzleAttack<Types>): void {
-    [attempt, stage, isSearching] = [shown, 'attack', false];
+    attempt = shown;
+    stage = 'attack';
+    isSearching = false;
   }
 </script>
 

@@ -28,7 +28,8 @@
 
   const x = $derived.by(() => {
     const steps = Math.min(walk.current.steps, goal.steps);
-    const [from = 0, to = 0] = [way[Math.floor(steps)]?.x, way[Math.ceil(steps)]?.x];
+    const from = way[Math.floor(steps)]?.x ?? 0;
+    const to = way[Math.ceil(steps)]?.x ?? 0;
     return from + (to - from) * (steps % 1) - walk.current.behind;
   });
 </script>

@@ -23,8 +23,9 @@
 
   let width = $state(0);
   let height = $state(0);
-  /** The gate's size in ems. Until it has been measured, a phone's size is assumed. */
-  const [wide, high] = $derived([width / em || 17, height / em || 8]);
+  // The gate's size in ems. Until it has been measured, a phone's size is assumed.
+  const wide = $derived(width / em || 17);
+  const high = $derived(height / em || 8);
   /** Idle letters, which would change nothing, are hidden from someone who only watches. */
   const waiting = $derived(
     letters.filter(({ id, state }) => onpress !== undefined || state !== 'idle' || id === hinted),

@@ -15,15 +15,19 @@
   let { server, steps, room, parting }: Props = $props();
   const unit = logUnit();
 
-  /** The step widths, in ems, from which each of these labels fits. */
-  const [PLACE, TERM, COMMITTED, WENT] = [2.9, 3.6, 4.9, 6];
+  // The step widths, in ems, from which each of these labels fits.
+  const PLACE = 2.9;
+  const TERM = 3.6;
+  const COMMITTED = 4.9;
+  const WENT = 6;
 
   const { log, route, outage, isLogPartial = false } = $derived(server);
 </script>
 
 <ol class="equal-columns" class:banded={route} class:down={outage === 'down'} class:tight={room < TERM}>
   {#each steps as step, index (step)}
-    {@const [entry, reached] = [log[step - 1], route?.[step - 1]]}
+    {@const entry = log[step - 1]}
+    {@const reached = route?.[step - 1]}
     {@const isLast = step === route?.length}
     <li aria-hidden={!entry && !reached && !isLogPartial}>
       <span class="hidden">{m.raft_board_step({ unit, step })}</span>

@@ -4,12 +4,19 @@
   /** The hill under the logs, in the board's top left corner. Its slopes lie outside `width` and `height`. */
   let { width, height, em }: { width: number; height: number; em: number } = $props();
 
-  /** In the hachures' units: an em, a slope's depth, the distance between spurs, and a coordinate outside the board. */
-  const [EM, SLOPE, SPUR, OUTSIDE] = [70, 48, 110, -200];
+  /** An em in the hachures' units, which the next three also use. */
+  const EM = 70;
+  /** A slope's depth. */
+  const SLOPE = 48;
+  /** The distance between spurs. */
+  const SPUR = 110;
+  /** A coordinate outside the board. */
+  const OUTSIDE = -200;
 
   const scale = $derived(em / EM);
   const corners = $derived.by(() => {
-    const [right, bottom] = [width / scale + SLOPE, height / scale + SLOPE];
+    const right = width / scale + SLOPE;
+    const bottom = height / scale + SLOPE;
     const edge = (end: number) =>
       Array.from({ length: Math.ceil((end - OUTSIDE) / SPUR) }, (_, i) => ({
         along: end - (i + 0.6) * SPUR,

@@ -50,10 +50,14 @@ export function foldLetters(
 
 /** In a letter's own ems: its width, and its height with three lines and with four. */
 const LETTER = { width: 6.5, low: 3.5, tall: 4.7 };
-/** In the board's ems: a gate's margins, and a pile that lies under the letters. */
-const [MARGIN, STRIP] = [0.4, 2];
-/** Letters are enlarged by up to `LARGEST`, and a gate gets a third column only if they stay `READABLE`. */
-const [READABLE, LARGEST] = [1.1, 1.4];
+/** A gate's margins, in the board's ems. */
+const MARGIN = 0.4;
+/** A pile that lies under the letters, in the board's ems. */
+const STRIP = 2;
+/** A gate gets a third column only if its letters can stay at this scale. */
+const READABLE = 1.1;
+/** The most that letters are enlarged by. */
+const LARGEST = 1.4;
 
 const columnsIn = (width: number): number => Math.max(2, Math.floor(width / LETTER.width / READABLE));
 
@@ -94,8 +98,14 @@ interface Country {
   readonly ways: readonly Readonly<Record<'marched' | 'planned', readonly Point[]>>[];
 }
 
-/** In the map's units: the least room for a step and for a branch, and the margins for armies and for a name. */
-const [STRIDE, LANE, ARMY, NAME] = [78, 20, 16, 58];
+/** The least room for a step, in the map's units like the next three. */
+const STRIDE = 78;
+/** The least room for a branch. */
+const LANE = 20;
+/** The margin for armies. */
+const ARMY = 16;
+/** The margin for a name. */
+const NAME = 58;
 
 /** Lays out the map. Steps run from left to right, and the road forks wherever one step has several places. */
 export function layOutMap(servers: readonly ServerView[], width: number, height: number): Country {
@@ -130,7 +140,8 @@ export function layOutMap(servers: readonly ServerView[], width: number, height:
 const TURN = 0.6;
 
 export function roadHeightAt(way: readonly Point[], x: number): number {
-  const [from, to] = [way.findLast((one) => one.x <= x), way.find((one) => one.x > x)];
+  const from = way.findLast((one) => one.x <= x);
+  const to = way.find((one) => one.x > x);
   if (from === undefined || to === undefined) return (from ?? to)?.y ?? 0;
   const t = Math.min(1, (x - from.x) / (to.x - from.x) / TURN);
   return from.y + (to.y - from.y) * t * t * (3 - 2 * t);

@@ -11,8 +11,9 @@
   import Stage from './Stage.svelte';
   import { appendMoveId, LETTER_BUDGETS, logRepairAfter, LOG_STEPS } from './log-repair.ts';
 
-  /** As the leader, the student repairs C's log in plain sight, and then B's from its replies alone. */
-  const [B, C] = [1, 2] as const;
+  // As the leader, the student repairs C's log in plain sight, and then B's from its replies alone.
+  const B = 1;
+  const C = 2;
 
   let follower = $state<typeof B | typeof C>(C);
   let appends = $state.raw<readonly string[]>([]);
@@ -53,7 +54,8 @@
     const checked = step - 1;
     if (follower === B) return effect === 'refused' ? m.raft_repair_no({ checked }) : m.raft_repair_yes({ step });
     if (effect !== 'refused') return m.raft_repair_took({ effect });
-    const [held, stated] = [termAt(position.generals[C].log, checked), termAt(leader.log, checked)];
+    const held = termAt(position.generals[C].log, checked);
+    const stated = termAt(leader.log, checked);
     return m.raft_turn_mismatch({ from: NAMES[0], to: NAMES[C], checked, held, stated });
   });
 

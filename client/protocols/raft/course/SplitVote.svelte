@@ -61,7 +61,8 @@
   const events = $derived(electionMoves(wasted + 1, waits));
   const clock = $derived.by(() => {
     if (!hasRun) return 0;
-    const [first, last] = [events[0]?.at ?? 0, events.at(-1)?.at ?? 0];
+    const first = events[0]?.at ?? 0;
+    const last = events.at(-1)?.at ?? 0;
     return first * Math.min(1, film.current) + (last - first) * Math.max(0, film.current - 1);
   });
   const due = $derived(events.filter(({ at }) => at <= clock).length);
@@ -100,7 +101,8 @@
 
   function setTimers(next: Each<number>): void {
     if (hasRun && isSplitVote(waits)) wasted += 1;
-    [waits, hasRun] = [next, false];
+    waits = next;
+    hasRun = false;
   }
 
   function setTimer(id: Id, wait: number): void {

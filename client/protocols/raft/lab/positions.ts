@@ -46,7 +46,10 @@ export function labBoardAfter(trial: Trial, played: number): BoardView {
       return entryOf({ term: own, command: command === undefined ? '?' : command });
     });
     return {
-      ...{ name, role: known.role, term, log },
+      name,
+      role: known.role,
+      term,
+      log,
       isFaulty: name === mover && (isFailure || played - 1 === stateLossIndex(trial)),
       votedFor: vote === undefined ? null : servers.indexOf(vote),
       route: applied.map(({ command }, i) => entryOf({ term: shown[i] ?? term, command })),

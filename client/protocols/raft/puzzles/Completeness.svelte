@@ -54,12 +54,18 @@
   );
 
   function tap(id: number): void {
-    if (isElecting) [candidate, asked, appends] = [id, [...FIVE_GENERALS.keys()], 0];
-    else if (!asked.includes(id)) asked = [...asked, id];
+    if (isElecting) {
+      candidate = id;
+      asked = [...FIVE_GENERALS.keys()];
+      appends = 0;
+    } else if (!asked.includes(id)) asked = [...asked, id];
   }
 
   function goOn(): void {
-    if (hasAskedMajority && !isElecting) [isElecting, asked] = [true, []];
+    if (hasAskedMajority && !isElecting) {
+      isElecting = true;
+      asked = [];
+    }
   }
 
   const pointsOf = (ids: readonly number[]): string => ids.map((id) => SPOTS[id]?.join()).join(' ');

@@ -100,7 +100,8 @@ function whoCouldWin({ challenge: { plan }, before: { generals } }: PlayedTurn, 
 }
 
 function howManyVotes(turn: PlayedTurn, letter: Delivery): MovePrediction {
-  const [who, count] = [NAMES[letter.from], GENERALS.length - refusersOf(turn, letter).length];
+  const who = NAMES[letter.from];
+  const count = GENERALS.length - refusersOf(turn, letter).length;
   return {
     move: toBoth(letter),
     question: m.raft_predict_votes({ who }),
@@ -112,7 +113,8 @@ function howManyVotes(turn: PlayedTurn, letter: Delivery): MovePrediction {
 
 function whichLog(turn: PlayedTurn, letter: Delivery): MovePrediction {
   const { to, step } = letter;
-  const [{ log }, sent] = [turn.before.generals[to], letterSourceLog(turn.before, letter).slice(0, step)];
+  const { log } = turn.before.generals[to];
+  const sent = letterSourceLog(turn.before, letter).slice(0, step);
   return {
     ...amongLogs(turn.after.generals[to].log, [log, [...log.slice(0, step - 1), ...sent.slice(-1)], sent]),
     question: afterMove(turn, m.raft_predict_log({ who: NAMES[to] })),
@@ -121,7 +123,8 @@ function whichLog(turn: PlayedTurn, letter: Delivery): MovePrediction {
 }
 
 function whatIsLost(turn: PlayedTurn, { to, step }: Delivery): MovePrediction {
-  const [{ log }, erased] = [turn.before.generals[to], entriesErasedBy(turn, to)];
+  const { log } = turn.before.generals[to];
+  const erased = entriesErasedBy(turn, to);
   return {
     ...amongLogs(erased, [[], log.slice(step), log.slice(step - 1)]),
     question: afterMove(turn, m.raft_predict_loss({ who: NAMES[to] })),
@@ -133,7 +136,8 @@ const marches = ({ before, after }: PlayedTurn, id: Id): boolean =>
   after.generals[id].route.length > before.generals[id].route.length;
 
 function howFar(turn: PlayedTurn, id: Id): MovePrediction {
-  const [waits, goes] = [m.raft_predict_waits(), m.raft_predict_goes()];
+  const waits = m.raft_predict_waits();
+  const goes = m.raft_predict_goes();
   return {
     question: afterMove(turn, m.raft_predict_order({ who: NAMES[id] })),
     options: [m.raft_predict_nothing(), waits, goes],
@@ -143,7 +147,8 @@ function howFar(turn: PlayedTurn, id: Id): MovePrediction {
 }
 
 function whetherMarches(turn: PlayedTurn, id: Id): MovePrediction {
-  const [yes, no] = [m.raft_predict_yes(), m.raft_predict_no()];
+  const yes = m.raft_predict_yes();
+  const no = m.raft_predict_no();
   return {
     question: afterMove(turn, m.raft_predict_march({ who: NAMES[id] })),
     options: [yes, no],
@@ -153,7 +158,9 @@ function whetherMarches(turn: PlayedTurn, id: Id): MovePrediction {
 }
 
 function whatIsForgotten(turn: PlayedTurn, id: Id): MovePrediction {
-  const [nothing, vote, entries] = [m.raft_predict_nothing(), m.raft_predict_its_vote(), m.raft_predict_its_entries()];
+  const nothing = m.raft_predict_nothing();
+  const vote = m.raft_predict_its_vote();
+  const entries = m.raft_predict_its_entries();
   const keepsVote = turn.before.generals[id].votedFor === turn.after.generals[id].votedFor;
   const answer = !keepsVote ? vote : entriesErasedBy(turn, id).length > 0 ? entries : nothing;
   return {

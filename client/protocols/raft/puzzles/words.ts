@@ -65,7 +65,8 @@ export function entriesErasedBy({ before, after }: PlayedTurn, id: Id): Log {
 /** Explains why a general took a letter although the logs differ: the check compares terms at one step only. */
 function unnoticed({ before, after, move }: PlayedTurn): string {
   if ('at' in move || after.refusal !== null) return '';
-  const [sent, { log }] = [letterSourceLog(before, move).slice(0, move.step), after.generals[move.to]];
+  const sent = letterSourceLog(before, move).slice(0, move.step);
+  const { log } = after.generals[move.to];
   const entry = sent.findLast(({ step, place }) => step <= log.length && log[step - 1]?.place !== place);
   if (entry === undefined) return '';
   const facts = { ...letterTextParams(before, move), checked: entry.step };
@@ -76,7 +77,8 @@ function unnoticed({ before, after, move }: PlayedTurn): string {
 function commitWords({ challenge: { plan }, before, after }: PlayedTurn, id: Id): string {
   const leader = after.generals[id];
   const entries = leader.route.slice(before.generals[id].route.length);
-  const [counted, earlier] = [entries.slice(-1), entries.slice(0, -1)];
+  const counted = entries.slice(-1);
+  const earlier = entries.slice(0, -1);
   const facts = { who: NAMES[id], place: placesIn(counted), count: holdersOf(leader, leader.route.length) };
   const skipsOld = plan.commit === 'own-term' && earlier.some(({ term }) => term < leader.term);
   return sentences([
@@ -88,7 +90,9 @@ function commitWords({ challenge: { plan }, before, after }: PlayedTurn, id: Id)
 /** Describes what a general has lost or achieved in this turn. */
 function changesTo(turn: PlayedTurn, id: Id): readonly string[] {
   const { challenge, before, after, move } = turn;
-  const [was, now, who] = [before.generals[id], after.generals[id], NAMES[id]];
+  const was = before.generals[id];
+  const now = after.generals[id];
+  const who = NAMES[id];
   const erased = entriesErasedBy(turn, id);
   const committed = after.generals.flatMap(({ route }) => route.map(({ place }) => place));
   const isHarmless =
@@ -114,7 +118,8 @@ function changesTo(turn: PlayedTurn, id: Id): readonly string[] {
 
 /** Why a leader hasn't committed a step. */
 function waitWords({ challenge: { plan }, after }: PlayedTurn, id: Id, step: number): string {
-  const [leader, who] = [after.generals[id], NAMES[id]];
+  const leader = after.generals[id];
+  const who = NAMES[id];
   if (leader.route.length >= step) return '';
   const count = Number(plan.quorum) - holdersOf(leader, step);
   if (count > 0) return m.raft_turn_waits({ who, count });
@@ -137,7 +142,8 @@ function voteWords({ challenge: { plan }, before, after }: PlayedTurn, letter: D
   const { length, lastTerm } = findByTerm(before.generals[letter.from].requests, letter.term);
   const ownTerm = lastTermOf(log);
   const logs = { ...facts, length, lastTerm, ownTerm, ownLength: log.length, marched: route.length };
-  const [older, shorter] = [m.raft_turn_older(logs), m.raft_turn_shorter(logs)];
+  const older = m.raft_turn_older(logs);
+  const shorter = m.raft_turn_shorter(logs);
   const isOlder = length > 0 && lastTerm < ownTerm;
   if (after.refusal === 'behind') {
     if (plan.whom === 'marched') return m.raft_turn_short_of_route(logs);
@@ -200,7 +206,8 @@ function answerWords(turn: PlayedTurn, letter: Delivery): string {
 }
 
 function termWords({ before, after }: PlayedTurn, letter: Delivery): string {
-  const [was, now] = [before.generals[letter.to], after.generals[letter.to]];
+  const was = before.generals[letter.to];
+  const now = after.generals[letter.to];
   const facts = { ...letterTextParams(before, letter), own: was.term, role: was.role };
   // The board shows a follower's new term, which is news only if it refuses the letter.
   if (now.term > was.term) return was.role === 'follower' && after.refusal === null ? '' : m.raft_turn_adopts(facts);
@@ -210,7 +217,9 @@ function termWords({ before, after }: PlayedTurn, letter: Delivery): string {
 
 /** Explains why the reply to a letter didn't help the letter's sender. */
 function replyWords(turn: PlayedTurn, { kind, from, term, step }: Delivery): string {
-  const [was, now, who] = [turn.before.generals[from], turn.after.generals[from], NAMES[from]];
+  const was = turn.before.generals[from];
+  const now = turn.after.generals[from];
+  const who = NAMES[from];
   if (turn.after.refusal !== null || kind === 'march') return '';
   if (kind === 'append')
     return now.role === 'leader' && now.term === term
@@ -227,7 +236,8 @@ function replyWords(turn: PlayedTurn, { kind, from, term, step }: Delivery): str
 }
 
 function powerWords({ after }: PlayedTurn, { kind, at }: Exclude<Move, Delivery>): string {
-  const [{ term, log }, who] = [after.generals[at], NAMES[at]];
+  const { term, log } = after.generals[at];
+  const who = NAMES[at];
   if (kind === 'order') return m.raft_turn_order({ who, place: placesIn(log.slice(-1)), step: log.length });
   return kind === 'timeout' ? m.raft_turn_timeout({ who, term }) : m.raft_turn_raid({ who });
 }
@@ -294,7 +304,8 @@ export function highlight(challenge: Challenge, positions: readonly Position[]):
 /** What the last move did for one general, which answers a prediction about that general. */
 export function moveEffectWords(turn: PlayedTurn, id: Id): string {
   const { challenge, before, move, after } = turn;
-  const [changes, whole] = [sentences(changesTo(turn, id)), turnWords(challenge, [before, after])];
+  const changes = sentences(changesTo(turn, id));
+  const whole = turnWords(challenge, [before, after]);
   if ('at' in move) return changes || whole;
   if (id === move.to || after.refusal !== null)
     return sentences([answerWords(turn, move), changes, alsoRefusedWords(turn)]);

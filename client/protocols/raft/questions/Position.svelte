@@ -19,7 +19,8 @@
 
   function letterWords({ kind, from, to, term, step }: Delivery): string {
     const facts = { from: NAMES[from], to: NAMES[to], term };
-    const [{ log }, { votedFor, term: own }] = [generals[from], generals[to]];
+    const { log } = generals[from];
+    const { votedFor, term: own } = generals[to];
     if (kind === 'append') {
       const carries = m.raft_ask_carries({ step, entry: termAt(log, step), previous: termAt(log, step - 1) });
       return sentences([m.raft_ask_append_arrives(facts), carries]);

@@ -35,9 +35,20 @@ const dashboard: DashboardPart<TwoPhaseReading> = {
     undone: UNDONE,
     hasHints: true,
     questions: {
-      ...{ letter: m.tpc_ask_letter, decide: m.tpc_ask_votes, tell: m.tpc_ask_tell, ask: m.tpc_ask_doubt },
-      ...{ T1: m.tpc_ask_votes, T2: m.tpc_ask_doubt, T3: m.tpc_ask_doubt, T4: m.tpc_ask_undo, T5: m.tpc_ask_undo },
-      ...{ write: m.tpc_ask_raid, T6: m.tpc_ask_raid, T7: m.tpc_ask_raid, T8: m.tpc_ask_raid, T9: m.tpc_ask_raid },
+      letter: m.tpc_ask_letter,
+      decide: m.tpc_ask_votes,
+      tell: m.tpc_ask_tell,
+      ask: m.tpc_ask_doubt,
+      T1: m.tpc_ask_votes,
+      T2: m.tpc_ask_doubt,
+      T3: m.tpc_ask_doubt,
+      T4: m.tpc_ask_undo,
+      T5: m.tpc_ask_undo,
+      write: m.tpc_ask_raid,
+      T6: m.tpc_ask_raid,
+      T7: m.tpc_ask_raid,
+      T8: m.tpc_ask_raid,
+      T9: m.tpc_ask_raid,
     },
     tally: (rooms) =>
       m.tpc_wall_tally({

@@ -100,7 +100,8 @@ function causeWords(account: Account, voice: StoryPhrases<Letter>): readonly str
       return [decided[OFFICER] ? m.tpc_story_untold() : m.tpc_story_no_decision(), ...(hitch ? hitches : left)];
     }
     case 'broken': {
-      const [attack, home] = [generalsWho(account, 'commit'), generalsWho(account, 'abort')];
+      const attack = generalsWho(account, 'commit');
+      const home = generalsWho(account, 'abort');
       const split =
         attack.length > 0 && home.length > 0
           ? m.tpc_story_split({ attack: all(attack), home: all(home) })

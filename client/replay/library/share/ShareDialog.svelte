@@ -124,12 +124,16 @@
   async function show(link: Promise<Made>): Promise<void> {
     making = link;
     const result = await link.catch((): Made => ({ way: 'lasting', seat: null, fault: m.replay_failed() }));
-    if (making === link) [made, chosen] = [result, result];
+    if (making === link) {
+      made = result;
+      chosen = result;
+    }
   }
 
   function choose(way: Way, wanted: Seat | null): void {
     const seat = wanted ?? (offer?.everything === false ? (offer.seats[0] ?? null) : null);
-    [made, chosen] = [null, { way, seat }];
+    made = null;
+    chosen = { way, seat };
     void show(make(way, seat));
   }
 

@@ -123,7 +123,8 @@ class SubsetTokenizer extends Tokenizer {
     return this.nested(() => {
       // CommonMark needs a space beside emphasis that begins or ends with punctuation, and Chinese has none.
       const [{ length } = '', stars = ''] = STARRED.exec(outside) ?? [];
-      const [raw, text] = [source.slice(0, length), source.slice(stars.length, length - stars.length)];
+      const raw = source.slice(0, length);
+      const text = source.slice(stars.length, length - stars.length);
       if (raw !== '' && CJK.test(before + source.slice(0, length + 1)) && text.split('`').length % 2 === 1)
         return { type: stars === '*' ? 'em' : 'strong', raw, text, tokens: this.lexer.inlineTokens(text) };
       if (outside === source) return super.emStrong(source, searched, before);

@@ -102,7 +102,14 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
   const orders = index?.events.filter((event) => event.type === 'ordered') ?? [];
   const last = game?.trails.at(-1);
   return {
-    ...{ outcome, ending, won, stars, chosen, blame, isParted, isScene },
+    outcome,
+    ending,
+    won,
+    stars,
+    chosen,
+    blame,
+    isParted,
+    isScene,
     isStopped: index && isStopped(index, verdict),
     isOutOfTime: index !== null && isOutOfTime(index),
     fort: game?.fort ?? null,

@@ -39,7 +39,8 @@ export function repairBlamedMove({ index: { header, events } }: IndexedGame, bla
   const repaired = repairGame(header, played, findingsAsPlayed(header, played), new Set([blamed.seq])).events;
   const now = new Map(repaired.map((event) => [event.seq, event]));
   const [effect = null] = played.flatMap((was) => {
-    const [before, after] = [proposalIn(was), proposalIn(now.get(was.seq))];
+    const before = proposalIn(was);
+    const after = proposalIn(now.get(was.seq));
     const differs = before !== null && after !== null && before.value !== after.value && after.from !== blamed.by;
     return differs ? [{ officer: after.from, value: after.value, seq: was.seq }] : [];
   });

@@ -239,7 +239,8 @@ function unawareIn({ index, verdict }: IndexedGame, agreed: Pair & { readonly se
 
 function sourceOf(game: IndexedGame, { army, value }: ArmyAttack): ArmyOrderSource['source'] {
   if (value === null) return null;
-  const [order, mind] = [orderedAt(game, army), game.index.minds.get(proposerOf(army))];
+  const order = orderedAt(game, army);
+  const mind = game.index.minds.get(proposerOf(army));
   if (mind !== undefined && valueAt(mind, order).known.includes(value)) return 'proof';
   const news = newsOf(game, value, order).find(
     ({ letter }) => armyOf(letter.to) === army && armyOf(letter.from) !== army,

@@ -48,7 +48,10 @@ function findLetter({ events, referee }: Line, isWanted: (letter: Letter) => boo
 /** A general's reply to a prepare, or with a `value` to an accept. Only letters that don't exist yet are written. */
 export function replyTo(line: Line, from: Proposer, to: Acceptor, n: number, value?: string): Letter | null {
   const fresh: Request = {
-    ...{ id: nextId(line), from, to, n },
+    id: nextId(line),
+    from,
+    to,
+    n,
     ...(value === undefined ? { kind: 'prepare' } : { kind: 'accept', value }),
   };
   const find = (kind: Letter['kind'], sender: Seat, addressee: Seat): Letter | undefined =>

@@ -133,7 +133,8 @@ function learn(line: Line, { n, value }: Pair, except?: number): readonly Seat[]
 /** Two officers learn of different chosen times. The lower number goes first, because a new round finds only the higher. */
 function learnBoth(line: Line): readonly Seat[] {
   const chosen = line.referee.chosen.toSorted((a, b) => a.n - b.n);
-  const [lower, higher] = [chosen[0], chosen.findLast(({ value }) => value !== chosen[0]?.value)];
+  const lower = chosen[0];
+  const higher = chosen.findLast(({ value }) => value !== chosen[0]?.value);
   return lower === undefined || higher === undefined ? [] : [...learn(line, lower), ...learn(line, higher)];
 }
 

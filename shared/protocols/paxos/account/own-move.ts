@@ -71,8 +71,11 @@ export interface KeyMove extends Omit<Choice, 'wrong'> {
 /** The shortest wait that counts as a decision, because a shorter one leaves a person no time to be tempted. */
 const LEAST_WAIT_MS = 3000;
 
-/** Bounds on the work. Every earlier mistake multiplies what it costs the judge to place the blame. */
-const [MOST_EVENTS, MOST_MISTAKES, MOST_OF_A_KIND, MOST_SEARCHES] = [1500, 3, 3, 8];
+// Bounds on the work. Every earlier mistake multiplies what it costs the judge to place the blame.
+const MOST_EVENTS = 1500;
+const MOST_MISTAKES = 3;
+const MOST_OF_A_KIND = 3;
+const MOST_SEARCHES = 8;
 
 /**
  * Prefers the rule on which the player slipped, and then the one that has gone longest without being shown. `isOwn` says
@@ -98,7 +101,13 @@ export function keyMoveIn(
   const wanted = slipped.length > 0 ? slipped : ranked;
   const isFirst = !KINDS.some((kind) => shown.includes(kind));
   const told = ({ kind, n, value, instead, seq }: Placed, sideLine: LoneAttack | null): KeyMove => ({
-    ...{ kind, n, value, seq, sideLine, hasSlipped: hasSlipped(kind), isFirst },
+    kind,
+    n,
+    value,
+    seq,
+    sideLine,
+    hasSlipped: hasSlipped(kind),
+    isFirst,
     ...(instead !== undefined && { instead }),
   });
   for (const choice of wanted.slice(0, MOST_SEARCHES)) {
@@ -201,7 +210,9 @@ function proposalChoices(referee: Referee, { from, n, value }: AcceptLetter, wis
     .filter((instead) => instead !== value)
     .map((instead) => ({
       kind: reported.includes(instead) ? 'highest' : 'adopted',
-      ...{ n, value, instead },
+      n,
+      value,
+      instead,
       wrong: proposing(referee, from, { n, value: instead }),
     }));
 }
@@ -219,7 +230,8 @@ function waitsAfter(referee: Referee, letter: Letter, held: number, wish: string
       .map((to): ProtocolAct => ({ type: 'sent', letter: { id: `side-${to}`, kind: 'announce', from, to, value } }));
     return [{ kind: 'unproven', n, value, wrong }];
   }
-  const [n, reports] = [proposer.highest, promisesOf(referee, from)];
+  const n = proposer.highest;
+  const reports = promisesOf(referee, from);
   const instead = highestReported(reports)[0] ?? wish;
   if (instead === null || proposer.accepts.has(n) || reports.size !== referee.quorum - 1) return [];
   if (letter.n !== n && reports.has(armyOf(letter.from))) return [];

@@ -261,7 +261,8 @@ export function actsOf(start: Position, steps: readonly Phase[]): readonly Proto
     return letter;
   }
   function grant(request: Request, draft: ReplyDraft, accepted: Pair | null): Letter {
-    const [reply, notebook] = [toReply(draft, request, nextId()), { promised: request.n, accepted }];
+    const reply = toReply(draft, request, nextId());
+    const notebook = { promised: request.n, accepted };
     deliver(request);
     acts.push({ type: 'answered', by: request.to, re: request.id, notebook, reply });
     notebooks[request.to] = notebook;

@@ -104,7 +104,8 @@ export type CommanderMove = { readonly seq: number } & (
 
 export function commanderMovesIn({ index, trails }: IndexedGame): readonly CommanderMove[] {
   return index.events.flatMap((event): CommanderMove | [] => {
-    const [move, { seq }] = [redMoveIn(event), event];
+    const move = redMoveIn(event);
+    const { seq } = event;
     if (move === null) return [];
     if (move === 'raid') return event.type === 'crashed' ? { move, seq, seat: event.seat } : [];
     const letter = trails.find((one) => 'letter' in event && one.letter.id === event.letter)?.letter;

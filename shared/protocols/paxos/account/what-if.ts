@@ -43,7 +43,8 @@ export function playerDebriefOf(
   reader: DebriefReader,
 ): PlayerDebrief {
   const { seat, isOwn, experience } = reader;
-  const [record, { verdict }] = [game.index as SessionRecord, game];
+  const record = game.index as SessionRecord;
+  const { verdict } = game;
   const mistake = [...culprits, ...account.mistakes].find(({ by, seq }) => by === seat && isOwn(seq)) ?? null;
   if (culprits.length > 0 || seat === null)
     return { mistake, move: null, whatIf: corrected(record, account, culprits, mistake) };

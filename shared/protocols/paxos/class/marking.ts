@@ -67,7 +67,8 @@ function rulesKept({ acceptor, proposer, received }: PlayerView, move: PlayerCom
     (Object.keys(conditions) as RuleId[]).filter((rule) => conditions[rule]);
   switch (move.type) {
     case 'answer': {
-      const [request, { accepted }] = [received.get(move.re)?.letter, acceptor];
+      const request = received.get(move.re)?.letter;
+      const { accepted } = acceptor;
       if (move.reply?.kind === 'reject') return [request?.kind === 'accept' ? 'G3' : 'G1'];
       if (accepted === null || move.reply === null) return [];
       return request?.kind === 'accept' ? those({ L1: request.value !== accepted.value }) : ['G4', 'G5'];

@@ -25,8 +25,14 @@ const playing: StudentSimulator<PlayerView, PlayerCommand> = {
 
 const columns: MoveCsvColumns<GameEvent> = {
   names: [
-    ...['number', 'value', 'reported_number', 'reported_value', 'rejecter_promised'],
-    ...['notebook_promised', 'notebook_number', 'notebook_value'],
+    'number',
+    'value',
+    'reported_number',
+    'reported_value',
+    'rejecter_promised',
+    'notebook_promised',
+    'notebook_number',
+    'notebook_value',
   ],
   cellsOf(event) {
     const letter = letterSentBy(event);

@@ -143,7 +143,9 @@ function plotInSet(table: BattleSetup, sets: NonNullable<BattleSetup['sets']>, d
   return {
     opening: OPENING_OF[trick],
     ...divide(table, generals.slice(0, fewCount), dice),
-    ...{ officers, trick, hero },
+    officers,
+    trick,
+    hero,
     ...(set && { set }),
     ...(comeback && { comeback }),
     wishes: losing.toSpliced(officers.indexOf(hero), 0, winning),

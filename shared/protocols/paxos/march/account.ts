@@ -63,7 +63,8 @@ export function nightAccountOf(verdict: MarchVerdict, index: SessionIndex | null
   const table = { armies, march: { night, forts: verdict.forts.length } };
   const deeds: NightDeed[] = [];
   const forts = verdict.forts.map(({ status, order, verdict: own }, i): FortAccount => {
-    const [number, game] = [i + 1, games[i]];
+    const number = i + 1;
+    const game = games[i];
     const account = Paxos.accountOf(own, game?.index ?? null);
     const inNight = record ? eventsAtFort(record, number) : [];
     const done = game ? deedsAt(game, account, fortOwner(table, number)) : [];
@@ -89,7 +90,16 @@ export function nightAccountOf(verdict: MarchVerdict, index: SessionIndex | null
   // The vanguard's moves are attributed to no player.
   const vanguard = record ? seatsOf(table.armies).map((seat) => ({ seat, seq: 0, player: null })) : [];
   return {
-    ...{ outcome, night, goals, taken, armies, stopped, stars, forts, treason, isLong },
+    outcome,
+    night,
+    goals,
+    taken,
+    armies,
+    stopped,
+    stars,
+    forts,
+    treason,
+    isLong,
     deeds: deeds.filter(({ type, seq }) => type !== 'refused' || refusesLetter(events, seq)),
     isBotsOnly: isPlayedByBots(events, parties),
     ...(edition && { edition }),

@@ -62,7 +62,11 @@ export function judgeNight(record: NightRecord): MarchVerdict {
     outcome,
     quadrant: classifyGame(outcome === 'consensus' ? 'decided' : outcome, violations),
     violations: violations.sort((a, b) => a.seq - b.seq),
-    ...{ night: march.night, goals: march.goals, road, taken, forts },
+    night: march.night,
+    goals: march.goals,
+    road,
+    taken,
+    forts,
     ...(march.edition && { edition: march.edition }),
     banners: proposersOf(armies).map(
       (officer) => forts.slice(0, taken).filter(({ order }) => order?.by === officer).length,

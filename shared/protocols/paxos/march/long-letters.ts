@@ -57,7 +57,8 @@ export function summariseLongLetters(games: readonly IndexedGame[], armies: numb
     letters.flatMap((letter) => (letter.kind === 'prepare' && isLongLetterPage(letter) ? [letter.id] : [])),
   );
   if (pages.size === 0) {
-    const [forts, each] = [games.length, 2 * quorumOf(armies)];
+    const forts = games.length;
+    const each = 2 * quorumOf(armies);
     return { isUsed: false, leads: [], duels: [], postage: { forts, fortByFort: forts * each, long: armies * each } };
   }
   const carried = letters.filter((letter) => pages.has('re' in letter ? letter.re : letter.id));

@@ -78,7 +78,8 @@ export function fortStatusOf({
  */
 export const fortStatuses = ({ forts }: MarchReferee, isOver = false): readonly FortStatus[] =>
   forts.map(({ referee }) => {
-    const [{ chosen }, battle] = [referee, battleOutcomeOf(referee)];
+    const { chosen } = referee;
+    const battle = battleOutcomeOf(referee);
     const status = fortStatusOf({ chosen, battle });
     const isGathering = battle.armies.every(({ value }) => value === null || value === chosen[0]?.value);
     return status === 'routed' && isGathering && !isOver ? 'chosen' : status;

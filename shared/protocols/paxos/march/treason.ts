@@ -93,7 +93,8 @@ function tricksAt(game: IndexedGame, fort: number, seat: Proposer, until: number
   function wroteToFew({ trails }: Ballot, kind: 'prepare' | 'accept'): boolean {
     const requests = trails.filter(({ letter }) => letter.kind === kind);
     const firsts = requests.filter((one) => requests.find(({ letter }) => letter.to === one.letter.to) === one);
-    const [first, enough] = [firsts[0], firsts[quorum - 1]];
+    const first = firsts[0];
+    const enough = firsts[quorum - 1];
     if (first === undefined || timeOf(first.sent) >= until) return false;
     return enough === undefined ? !isLastMinute(game, first.sent) : stalled(first.sent, enough.sent);
   }

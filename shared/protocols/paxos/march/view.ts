@@ -156,7 +156,8 @@ function noteLetter(view: MarchView, letter: Letter | SignalLetter): void {
 
 /** If two officers claim a fort at nearly the same time, the lower army keeps it. Otherwise each would leave it to the other. */
 function noteSignal(view: MarchView, { fort, say, from }: SignalLetter): void {
-  const [{ at, seat }, page] = [view, atFort(view.pages, fort)];
+  const { at, seat } = view;
+  const page = atFort(view.pages, fort);
   const { signal } = page;
   const isCrossed = say === 'mine' && signal?.say === 'mine' && at - signal.at < SIGNAL_COOLDOWN_MS;
   if (!isCrossed || from < signal.by) page.signal = { say, by: from, at };

@@ -86,7 +86,8 @@ function send(state: GameState, command: SendCommand, from: Seat): readonly Act[
 
 /** One literal for each kind takes less memory than spreading. A game keeps all of its letters. */
 function letterFor(command: SendCommand, id: string, from: Seat, to: Seat): SentLetter {
-  const [officer, general] = [from as Proposer, to as Acceptor];
+  const officer = from as Proposer;
+  const general = to as Acceptor;
   switch (command.type) {
     case 'prepare':
       return { id, from: officer, to: general, kind: 'prepare', n: command.n };

@@ -20,7 +20,8 @@ export function* repeatUntilActedOn(trial: Trial, steps: Iterable<TrialStep>): I
   let isMute = false;
   for (const step of steps) {
     if (step.do === 'crash') granted.clear();
-    const [start, exchanges] = [trial.messages.length, trial.exchanges.length];
+    const start = trial.messages.length;
+    const exchanges = trial.exchanges.length;
     yield step;
     if (isMute || !stepReachesSeat(step, seat) || trial.exchanges.length === exchanges) continue;
     if (step.do === 'deliver' && (isProposer(seat) || granted.has(step.phase))) continue;
@@ -42,7 +43,8 @@ export function* punishNumberReuse(trial: Trial, steps: Iterable<TrialStep>): It
   }
   const { accepts } = officerIn(trial.referee, seat).proposer;
   for (const step of steps) {
-    const [start, used] = [trial.messages.length, accepts.size];
+    const start = trial.messages.length;
+    const used = accepts.size;
     yield step;
     const n = programMessagesSince(trial, start).at(-1)?.letter.n;
     if (n !== undefined && [...accepts.keys()].slice(0, used).includes(n)) yield* otherPromises(trial, seat, n);
@@ -58,7 +60,8 @@ export function* probeProposerMemory(trial: Trial): Iterable<TrialStep> {
   if (!isProposer(seat)) return;
   const highest = Math.max(0, ...officerIn(trial.referee, seat).proposer.accepts.keys());
   yield* otherPromises(trial, seat, highest);
-  for (let [reached, left] = [0, MOST_TIMEOUTS]; reached < highest && left > 0; left -= 1) {
+  let reached = 0;
+  for (let left = MOST_TIMEOUTS; reached < highest && left > 0; left -= 1) {
     const start = trial.messages.length;
     yield timeoutStep(seat);
     const n = programMessagesSince(trial, start)[0]?.letter.n ?? 0;

@@ -60,7 +60,8 @@ export function plainGames(role: PaxosLabRole): readonly Game[] {
 
 /** The games that are the same for every seed, with the simplest first. */
 export function sceneGames(role: PaxosLabRole): readonly Game[] {
-  const [three, five] = [setupOf(role, 3), setupOf(role, 5)];
+  const three = setupOf(role, 3);
+  const five = setupOf(role, 5);
   const reversed = TIMES.toReversed();
   const odd = [oddSetupOf(role, 3, 9), oddSetupOf(role, 5, 99, reversed), oddSetupOf(role, 3, 2 ** 24)];
   const each = (setup: Setup, play: (setup: Setup, scene: TrialSteps) => Game | readonly Game[]): readonly Game[] =>
@@ -196,7 +197,8 @@ function* storm(trial: Trial, dice: Dice): Iterable<TrialStep> {
    */
   function rivalRound(): TrialSteps {
     rounds += 1;
-    const [rival, side = []] = [dice.pick(rivals), sides[rounds % 2]];
+    const rival = dice.pick(rivals);
+    const side = sides[rounds % 2] ?? [];
     const unshared = side.slice(0, armies - side.length);
     return [...phase1(rival, side), ...requests(rival, 2, unshared.slice(dice.below(unshared.length)))];
   }

@@ -45,7 +45,8 @@ function harmLines(failed: Trial, longer: Trial | null): readonly string[] {
     const { reply } = event;
     if (reply?.kind === 'promise') say(event.by, (who, s) => `${who} promise${s} ${reply.n}.`);
     if (reply?.kind === 'accepted') say(event.by, (who, s) => `${who} accept${s} ${pair(reply)}.`);
-    const [chosen, last] = [referee.chosen.find(({ seq }) => seq === event.seq), lines.at(-1)];
+    const chosen = referee.chosen.find(({ seq }) => seq === event.seq);
+    const last = lines.at(-1);
     if (chosen === undefined || last === undefined) continue;
     lines[lines.length - 1] = { ...last, words: (who, s) => `${last.words(who, s)} ${json(chosen.value)} is chosen.` };
   }

@@ -76,9 +76,14 @@ function areaOf(trial: Trial): keyof typeof AREAS {
 
 function observer(): Observer<Input> {
   const seen = new Set<string>();
-  let [lives, armies, highest] = [0, 0, 0];
+  let lives = 0;
+  let armies = 0;
+  let highest = 0;
   const traitsOf = (input: Input): readonly string[] => {
-    if (input.type === 'init') [lives, armies] = [lives + 1, input.acceptors.length];
+    if (input.type === 'init') {
+      lives = lives + 1;
+      armies = input.acceptors.length;
+    }
     const { n = highest, from = '' } = 'n' in input ? input : {};
     const message = `${input.type} ${from} ${n}`;
     const traits = [

@@ -48,7 +48,8 @@ export async function playUntilHarm(
 
   let best: Trial | null = null;
   try {
-    for (let [tries, end] = [0, MOST_TRIES]; tries < end && !isLate(); tries += 1) {
+    let end = MOST_TRIES;
+    for (let tries = 0; tries < end && !isLate(); tries += 1) {
       const interrupts = tries >= PLAIN_TRIES && tries % 2 === 0;
       let found = await attempt((trial) => moves(trial, failed.steps, new Dice(`play on ${tries}`), interrupts));
       if (found === null) continue;

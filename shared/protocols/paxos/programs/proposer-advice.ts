@@ -73,7 +73,8 @@ function earlyDecision(trial: Trial, decided: Pair): Advice {
 
 /** Explains what the proposer miscounted as a majority of replies to the request that it first sent in exchange `start`. */
 function miscount({ exchanges, setup }: Trial, type: 'promise' | 'accepted', n: number, start: number): Advice {
-  const [{ armies }, quorum] = [setup, quorumOf(setup.armies)];
+  const { armies } = setup;
+  const quorum = quorumOf(setup.armies);
   const noun = type === 'promise' ? 'promise' : 'vote';
   const since = exchanges.slice(start + 1);
   const replies = inputsOfType(since, type).filter((one) => one.n === n);

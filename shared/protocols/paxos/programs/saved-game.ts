@@ -23,7 +23,8 @@ export function loadGame(role: PaxosLabRole, text: string): SavedGame<Trial> | n
 }
 
 function schemaOf(role: PaxosLabRole, armies: number) {
-  const [acceptor, proposer] = [v.picklist(acceptorsOf(armies)), v.picklist(proposersOf(armies))];
+  const acceptor = v.picklist(acceptorsOf(armies));
+  const proposer = v.picklist(proposersOf(armies));
   const seat = v.union([acceptor, proposer]);
   const integer = (least: number, most = 2 ** 31) =>
     v.pipe(v.number(), v.integer(), v.minValue(least), v.maxValue(most));

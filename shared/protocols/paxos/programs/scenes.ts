@@ -99,7 +99,8 @@ function acceptorRestarts(me: Acceptor, armies: number): readonly TrialSteps[] {
 function proposerMoves(me: Proposer, armies: number) {
   const all = acceptorsOf(armies);
   const quorum = quorumOf(armies);
-  const [majority, last] = [all.slice(0, quorum), all.slice(-quorum)];
+  const majority = all.slice(0, quorum);
+  const last = all.slice(-quorum);
   const rival = (seat: Proposer, voters: readonly Acceptor[]): TrialSteps => [
     ...phase1(seat, last),
     ...requests(seat, 2, voters),
@@ -118,7 +119,8 @@ export function hiddenVoteScene(me: Proposer, armies: number): TrialSteps {
 /** Every way to reach a number and propose under it. After a reject, a program may retry at once or wait for a timeout. */
 function waysToPropose(me: Proposer, armies: number): readonly TrialSteps[] {
   const { majority, rejected } = proposerMoves(me, armies);
-  const [retry, round] = [roundTrip(me, 1, majority), phase1(me, majority)];
+  const retry = roundTrip(me, 1, majority);
+  const round = phase1(me, majority);
   return [
     round,
     [timeoutStep(me), timeoutStep(me), ...round],
@@ -134,7 +136,9 @@ function waysToPropose(me: Proposer, armies: number): readonly TrialSteps[] {
 /** The program is the last proposer, so its next number outbids one round of every rival. */
 function proposerScenes(me: Proposer, armies: number): readonly TrialSteps[] {
   const { all, quorum, majority, last, rival } = proposerMoves(me, armies);
-  const [minority, rest, outsiders] = [all.slice(0, quorum - 1), all.slice(quorum - 1), all.slice(0, -quorum)];
+  const minority = all.slice(0, quorum - 1);
+  const rest = all.slice(quorum - 1);
+  const outsiders = all.slice(0, -quorum);
   const round = (acceptors: readonly Acceptor[]): TrialSteps => [...phase1(me, acceptors), ...phase2(me, acceptors)];
   const copies = all.map((): Acceptor => 'A1');
   const rotations = [0, 1, 2].map((i) => [...majority.slice(i), ...majority.slice(0, i)]);
@@ -170,7 +174,8 @@ function proposerScenes(me: Proposer, armies: number): readonly TrialSteps[] {
 
 function proposerRestarts(me: Proposer, armies: number): readonly TrialSteps[] {
   const { all, majority, rejected } = proposerMoves(me, armies);
-  const [retry, round] = [roundTrip(me, 1, majority), phase1(me, majority)];
+  const retry = roundTrip(me, 1, majority);
+  const round = phase1(me, majority);
   const interrupted = (phase: 1 | 2): TrialSteps => [...requests(me, phase, all), CRASH, ...replies(me, phase, all)];
   const probed = [
     round,

@@ -75,8 +75,12 @@ export class ProgramSeat {
     ) {
       this.#usedByOthers = Math.max(this.#usedByOthers, event.letter.n);
     }
-    if (event.type === 'crashed')
-      [this.#inbox, this.#needsInit, this.#answering, this.#decision] = [[], true, null, null];
+    if (event.type === 'crashed') {
+      this.#inbox = [];
+      this.#needsInit = true;
+      this.#answering = null;
+      this.#decision = null;
+    }
   }
 
   /** Null while there is nothing to do. `now` is game time. `company`: people play in other seats. */
@@ -127,7 +131,8 @@ export class ProgramSeat {
 
   #init(): ProgramTurn {
     const { seat, header } = this.view;
-    [this.#needsInit, this.#timedOutAt] = [false, null];
+    this.#needsInit = false;
+    this.#timedOutAt = null;
     const proposer = isAcceptor(seat) ? undefined : { value: header.wish ?? '06:00', ...ownNumbers(seat, header) };
     const input = initFor(seat, header.armies, this.#saved.stored, proposer);
     return { input, movesFor: (output) => (isAcceptor(seat) ? this.#write(output) : this.#propose(output)) };
@@ -183,7 +188,9 @@ export class ProgramSeat {
     }
     // The program's number was taken, so it is asked for its next one right away.
     if (send.length > 0 && moves.length === 0 && this.#skipped < this.#usedByOthers) {
-      [this.#skipped, this.#timedOutAt, this.#timedOutFor] = [this.#skipped + 1, null, null];
+      this.#skipped = this.#skipped + 1;
+      this.#timedOutAt = null;
+      this.#timedOutFor = null;
     }
     return moves;
   }
@@ -211,7 +218,8 @@ export class ProgramSeat {
     // The lesson holds back every new prepare, so more timeouts wouldn't help.
     const insists = cue?.task === 'accept' && cue.step === this.#timedOutFor?.step;
     if (insists && highestPromisedRound(this.view) !== null) return { isStranded: true };
-    [this.#timedOutAt, this.#timedOutFor] = [now, cue];
+    this.#timedOutAt = now;
+    this.#timedOutFor = cue;
     return { input: { type: 'timeout' }, movesFor: (output) => this.#propose(output) };
   }
 

@@ -28,7 +28,8 @@ export function diagnoseStall(trial: Trial): StallDiagnosis {
 }
 
 function acceptorStall({ exchanges }: Trial, calm: readonly Exchange[]): StallDiagnosis {
-  let [highest, promised] = [0, 0];
+  let highest = 0;
+  let promised = 0;
   for (const exchange of exchanges) {
     const { input, output } = exchange;
     if (input.type !== 'prepare' && input.type !== 'accept') continue;

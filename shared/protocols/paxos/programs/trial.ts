@@ -225,7 +225,10 @@ export class Trial {
   }
 
   async #timeout(seat: Proposer, outbid: boolean): Promise<void> {
-    if (seat === this.setup.seat) return void (await this.#tell({ type: 'timeout' }));
+    if (seat === this.setup.seat) {
+      await this.#tell({ type: 'timeout' });
+      return;
+    }
     const { first, step } = seriesOf(this.setup, seat);
     const above = outbid ? this.#highest : officerIn(this.referee, seat).proposer.highest;
     const n = first + Math.max(0, Math.floor((above - first) / step) + 1) * step;

@@ -72,7 +72,8 @@ export function puzzleRecordOf(setup: Setup, positions: readonly Position[], id:
     const { n, value, held: generals, stragglers } = officerIn(position, officer);
     for (const general of generals) {
       const road = roadOf(officer, general);
-      const [older, oldest] = [held.get(road), late.get(road)];
+      const older = held.get(road);
+      const oldest = late.get(road);
       if (oldest !== undefined) acts.push({ type: 'captured', letter: oldest.id });
       late.delete(road);
       if (older === undefined) continue;

@@ -60,7 +60,8 @@ export function readSandboxQuery(field: (name: string) => string | null): Shared
   const listIn = (name: string): readonly string[] => (field(name) ?? '').split('.').filter((one) => one !== '');
   const countIn = (name: 'generals' | 'officers', allowed: readonly number[]): number | undefined =>
     field(name) === null ? DEFAULT_SANDBOX[name] : allowed.find((count) => `${count}` === field(name));
-  const [generals, officers] = [countIn('generals', GENERAL_COUNTS), countIn('officers', OFFICER_COUNTS)];
+  const generals = countIn('generals', GENERAL_COUNTS);
+  const officers = countIn('officers', OFFICER_COUNTS);
   const { design, faults } = readDesign(NOTATION, field('design') ?? '');
   const off = Object.keys(WITHOUT).filter((rule) => listIn('off').includes(rule));
   const sandbox = {

@@ -49,7 +49,8 @@ function loneVote(scene: BoardScene, value: string): Pair {
 export function answerPrepareForm(dice: Dice, version: number): Draft {
   const scene = new BoardScene(dice, 'general', { version });
   if (dice.pick([true, false, false])) loneVote(scene, scene.times[0]);
-  const [low, high] = [scene.nextNumber(), scene.nextNumber()];
+  const low = scene.nextNumber();
+  const high = scene.nextNumber();
   const [promised, n] = dice.pick([
     [low, high],
     [high, low],
@@ -82,7 +83,9 @@ export function mustReject(dice: Dice): Draft {
   const scene = new BoardScene(dice, 'general');
   const [first, second] = scene.times;
   loneVote(scene, first);
-  const [low, promised, high] = [scene.nextNumber(), scene.nextNumber(), scene.nextNumber()];
+  const low = scene.nextNumber();
+  const promised = scene.nextNumber();
+  const high = scene.nextNumber();
   scene.exchange(promised, null, [scene.home]);
   const { acceptor } = generalIn(scene.referee, acceptorOf(scene.home));
   const request = (n: number, value: string | null) => ({ kind: 'request', n, value }) as const;

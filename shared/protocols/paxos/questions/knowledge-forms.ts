@@ -86,12 +86,14 @@ export function duelForm(dice: Dice): Draft {
     const next = scene.nextNumber(officerAt(turn + 1));
     scene.exchange(next, null, front);
     scene.exchange(n, timeAt(turn), front);
-    [n, turn] = [next, turn + 1];
+    n = next;
+    turn = turn + 1;
   };
   scene.exchange(n, null, front);
   outbid();
   outbid();
-  const [position, last] = [scene.position(), n];
+  const position = scene.position();
+  const last = n;
 
   // Two more turns restore the same situation with higher numbers, so they can be repeated for ever.
   outbid();

@@ -54,7 +54,8 @@ export function promisesNeededForm(dice: Dice, version: number): Draft {
   if (dice.pick([true, false])) scene.nextNumber(scene.home);
   const n = scene.nextNumber(scene.home);
   scene.exchange(n, null, scene.generals.slice(0, heard));
-  const [position, reason] = [scene.position(), promisesReason(scene, n)];
+  const position = scene.position();
+  const reason = promisesReason(scene, n);
   const key = repliesUntil(scene, n, null, heard, () => maySend(scene, n, scene.times[0]));
   const candidates = countCandidates(key, [
     [0, 'minority-is-enough'],
@@ -95,7 +96,8 @@ export function strayPromisesForm(dice: Dice, version: number): Draft {
   const fresh = scene.generals.slice(0, heard).map((army) => scene.answer(n, null, army));
   const copies = noise === 'stale' ? [] : fresh.slice(0, 1);
   for (const letter of dice.shuffled([...fresh, ...copies, ...stale])) scene.deliver(letter);
-  const [position, reason] = [scene.position(), promisesReason(scene, n)];
+  const position = scene.position();
+  const reason = promisesReason(scene, n);
   const key = repliesUntil(scene, n, null, heard, () => maySend(scene, n, scene.times[0]));
   const candidates = countCandidates(key, [
     [key - stale.length, 'old-promises-count'],
@@ -238,7 +240,8 @@ export function votesNeededForm(dice: Dice): Draft {
 /** A majority has promised a rival's number. The right letter breaks no rule, and a quorum would grant it. */
 export function retryForm(dice: Dice, version: number): Draft {
   const scene = new BoardScene(dice, 'officer', { version });
-  const [first, tooLow] = [scene.nextNumber(scene.home), scene.nextNumber(scene.home)];
+  const first = scene.nextNumber(scene.home);
+  const tooLow = scene.nextNumber(scene.home);
   const promised = scene.nextNumber();
   const n = scene.nextNumber(scene.home);
   scene.exchange(promised, null, scene.front);

@@ -52,7 +52,13 @@ function rulesOf(header: Header, at: number): GameHeader {
   const { format, id, armies, acceptRule, tent } = header;
   const wishes = proposersOf(armies).map((one, i) => [one, wantedTimeOf(header, one) ?? SETTINGS.wishes.default[i]]);
   return {
-    ...{ format, id, armies, acceptRule, tent, level: 'exam', seed: `by hand ${at}` },
+    format,
+    id,
+    armies,
+    acceptRule,
+    tent,
+    level: 'exam',
+    seed: `by hand ${at}`,
     valley: { ...CALM_VALLEY, ownCampAtOnce: false },
     wishes: Object.fromEntries(wishes) as GameHeader['wishes'],
   };

@@ -30,7 +30,8 @@ function withoutLanding({ state }: Board, past: readonly RecordEvent[], id: stri
   const landing = events.findLastIndex(
     (one) => (one.type === 'delivered' || one.type === 'captured') && one.letter === id,
   );
-  const [gone, affected] = [new Set<unknown>([id]), new Set<Seat | null>()];
+  const gone = new Set<unknown>([id]);
+  const affected = new Set<Seat | null>();
   function stays(event: GameEvent): boolean {
     if ('letter' in event && gone.has(event.letter)) {
       const letter = event.type === 'delivered' ? state.referee.messages.letters.get(event.letter) : undefined;

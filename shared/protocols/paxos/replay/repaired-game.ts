@@ -20,7 +20,8 @@ export function repairedGame({ header, events }: SessionRecord, seqs: ReadonlySe
   const repaired = new Map(
     repairGame(header, protocol, findingsAsPlayed(header, protocol), seqs).events.map((one) => [one.seq, one]),
   );
-  const [before, now] = [newReferee(header), newReferee(header)];
+  const before = newReferee(header);
+  const now = newReferee(header);
   const corrected: ProtocolEvent[] = [];
   for (const event of protocol) {
     const lostGrounds = event.type === 'ordered' && isGrounded(before, event) && !isGrounded(now, event);

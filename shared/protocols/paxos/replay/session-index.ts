@@ -59,7 +59,8 @@ export function sessionIndexOf(record: SessionRecord): SessionIndex {
   const gauge = newChoosableTracker();
   let guesses: readonly Violation[] = [];
   const index = indexRecord(protocol, record, notation, (judged, anyReferee) => {
-    const [{ event, chosen }, referee] = [judged as JudgedEvent, anyReferee as Referee];
+    const { event, chosen } = judged as JudgedEvent;
+    const referee = anyReferee as Referee;
     const { seq } = event;
     if (isProtocolEvent(event)) updateChoosable(gauge, referee, event);
     setValueFrom(timelines.gauge, seq, gauge.reading);
@@ -93,7 +94,8 @@ function noteSeat({ generals, officers, minds }: Timelines, seat: Seat, seq: num
     if (pages)
       setValueFrom(pages, seq, { n, value: valueSent(proposer, n), promises: proposer.promises.get(n)?.size ?? 0 });
   }
-  const [mind, { known, told }] = [minds.get(seat), knowledgeOf(referee, seat)];
+  const mind = minds.get(seat);
+  const { known, told } = knowledgeOf(referee, seat);
   if (mind === undefined) return;
   const before = valueAt(mind, seq);
   // Knowledge only grows, so comparing lengths is enough.

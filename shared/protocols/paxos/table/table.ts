@@ -101,8 +101,10 @@ export const hasLinkCell = ({ cells }: Row): boolean => cells.some((cell) => cel
 /** A row, or a run of rows that are folded into one line. */
 export type TableLine = { readonly row: Row } | { readonly folded: Table };
 
-/** The height of a folded line, and the extra height of a row's verdict, as fractions of a row. */
-const [FOLD, VERDICT] = [0.55, 0.4];
+/** The height of a folded line, as a fraction of a row. */
+const FOLD = 0.55;
+/** The extra height of a row's verdict, as a fraction of a row. */
+const VERDICT = 0.4;
 /** The least weight of a row that has a verdict or a mistake. */
 const MARKED = 2;
 
@@ -156,6 +158,8 @@ export function heightInRows(lines: readonly TableLine[]): number {
 }
 
 export const withUnknownCells = ({ n, value, officer, cells }: Row): Row => ({
-  ...{ n, value, officer },
+  n,
+  value,
+  officer,
   cells: cells.map(({ general }) => ({ general, state: 'unknown' })),
 });

@@ -41,7 +41,8 @@ export function* progressTestMoves(
   /** The terms in which appends have been sent, each with its leader and the tick at which it began. */
   const leaders = new Map<number, { readonly server: Server; readonly since: number }>();
   const fresh = new Map<number, string>();
-  let [unsent, tick] = [messages.length, 0];
+  let unsent = messages.length;
+  let tick = 0;
 
   function* make(move: ClusterMove): Generator<ClusterMove> {
     yield move;
@@ -58,7 +59,8 @@ export function* progressTestMoves(
       const batch = messages.slice(unsent).filter(({ to }) => up.includes(to));
       unsent = messages.length;
       for (const message of batch) {
-        const [link, text] = [message.from + message.to, JSON.stringify(message.rpc)];
+        const link = message.from + message.to;
+        const text = JSON.stringify(message.rpc);
         const carried = links.get(link) ?? new Set<string>();
         if (carried.has(text) || carried.size >= LINK_CAPACITY || cluster.isFlooded) continue;
         links.set(link, carried.add(text));

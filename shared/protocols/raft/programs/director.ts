@@ -125,7 +125,8 @@ export class Director {
     const { referee } = this.cluster;
     for (const follower of followers) {
       const acknowledged = (): number | undefined => referee.reignOf(leader)?.acknowledged.get(follower);
-      for (let [left, idle] = [ROUNDS, 0]; left > 0 && idle < 2; left -= 1) {
+      let idle = 0;
+      for (let left = ROUNDS; left > 0 && idle < 2; left -= 1) {
         const before = acknowledged();
         yield* this.round(leader, follower);
         idle = acknowledged() === before && before === referee.stateOf(leader).shown.length ? idle + 1 : 0;

@@ -86,7 +86,8 @@ export function randomGame(seed: string, index: number): Game {
   const dice = new Dice(seed);
   const size = dice.pick([3, ...SIZES]);
   const play: Script = (d) => (index % 2 === 0 ? events(d, dice, 10, dice.pick([0, 2, 6])) : episodes(d, dice));
-  const [style, ending] = [dice.pick(STYLES), endingOf(dice, size)];
+  const style = dice.pick(STYLES);
+  const ending = endingOf(dice, size);
   const tests = ending === reveal ? [] : [ending === revealStorage ? 'crashes' : 'progress'];
   const game = { ...gameOf(size, style, play, ending), tests };
   return withSetup(game, { servers: dice.shuffled(game.setup.servers) });
@@ -198,11 +199,9 @@ function endingOf(dice: Dice, size: number): Script {
 /** Random single events, at rates in percent. Each game draws its own rates, because different bugs need different ones. */
 function* events({ cluster }: Director, dice: Dice, commands: number, crashes: number): MoveScript {
   const { servers, messages, referee } = cluster;
-  const [timeouts, copies, window] = [
-    dice.pick([3, 8, 15]),
-    dice.pick([0, 8, 20]),
-    dice.pick([1, 3, 20]) * servers.length,
-  ];
+  const timeouts = dice.pick([3, 8, 15]);
+  const copies = dice.pick([0, 8, 20]);
+  const window = dice.pick([1, 3, 20]) * servers.length;
   for (let left = (commands === 0 ? 12 : 25) * servers.length; left > 0; left -= 1) {
     const underWay = messages.filter(isUnderWay).slice(-window);
     const leaders = servers.filter((server) => referee.reignOf(server) !== undefined);

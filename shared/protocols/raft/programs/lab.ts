@@ -76,11 +76,14 @@ function areaOf({ steps, fault }: Trial): string {
 }
 
 function observer(): Observer<Input> {
-  const [lives, terms, reached] = [new Map<number, number>(), new Map<number, number>(), new Map<number, number>()];
+  const lives = new Map<number, number>();
+  const terms = new Map<number, number>();
+  const reached = new Map<number, number>();
   return {
     traitsOf(input, node) {
       if (input.type === 'init') lives.set(node, (lives.get(node) ?? 0) + 1);
-      const [term, length] = [terms.get(node) ?? 0, reached.get(node) ?? 0];
+      const term = terms.get(node) ?? 0;
+      const length = reached.get(node) ?? 0;
       const traits = [lives.get(node) === 1 ? 'first life' : 'restarted', term > 1 ? 'a later term' : 'the first term'];
       if (!('from' in input)) return traits;
       terms.set(node, Math.max(term, input.term));
@@ -115,7 +118,8 @@ function storyLines(trial: Trial): readonly string[] {
 
 function explainFailure(trial: Trial): string {
   if (trial.fault === null) return '';
-  const [rule, { fault, notes }] = [ruleOfFault(trial.fault), explainFault(trial, trial.fault, say)];
+  const rule = ruleOfFault(trial.fault);
+  const { fault, notes } = explainFault(trial, trial.fault, say);
   return [
     `${rule === null ? 'No progress' : `Rule ${rule} is broken`}. ${fault}`,
     '',

@@ -69,8 +69,9 @@ export const OUTPUT_FIELDS: FieldPatterns = {
   resetTimer: /^(rese?t|timer)/i,
 };
 
-/** Limits on a program's answer, which no game comes near. */
-const [MOST_MESSAGES, HIGHEST_INDEX] = [1000, 10_000];
+// Limits on a program's answer, which no game comes near.
+const MOST_MESSAGES = 1000;
+const HIGHEST_INDEX = 10_000;
 
 /** Parses the answer to `input`, given the program's last `init`. A string result says what was expected. */
 export function readOutput(line: string, init: Init, input: Input): Output | string {

@@ -100,7 +100,11 @@ export class Referee {
 
   #receive({ server, input, output, asked }: Exchange): void {
     const state = this.stateOf(server);
-    if (input.type === 'init') [state.term, state.role, state.applied] = [state.sentTerm, 'follower', []];
+    if (input.type === 'init') {
+      state.term = state.sentTerm;
+      state.role = 'follower';
+      state.applied = [];
+    }
     if (input.type === 'command') this.given.add(input.command);
     if (input.type === 'timeout' && state.role !== 'leader') state.mayHaveMovedOn = true;
     if (!('from' in input)) return;
@@ -111,7 +115,10 @@ export class Referee {
     const waiter = input.type === 'requestVoteReply' ? 'candidate' : 'leader';
     const mustRead = asked === undefined || (asked === state.term && state.role === waiter && !state.mayHaveMovedOn);
     const isOverlooked = this.isAboutElections && input.type.startsWith('appendEntries') && output.send.length === 0;
-    if (term > state.term && mustRead && !isOverlooked) [state.term, state.role] = [term, 'follower'];
+    if (term > state.term && mustRead && !isOverlooked) {
+      state.term = term;
+      state.role = 'follower';
+    }
     if (term > state.term) state.mayHaveMovedOn = true;
 
     const candidacy = state.candidacies.get(term);
@@ -199,7 +206,8 @@ export class Referee {
       const index = prevLogIndex + i + 1;
       const id = entryId(index, termAt(reign, index));
       if (!this.commands.has(id)) this.commands.set(id, entry.command);
-      const [command, known] = [commandName(entry.command), this.commands.get(id) ?? null];
+      const command = commandName(entry.command);
+      const known = this.commands.get(id) ?? null;
       if (entry.term !== termAt(reign, index) || entry.command !== known) {
         return found('changed_entry', {
           index,
@@ -260,7 +268,8 @@ export class Referee {
     const index = this.#firstMissing(server, log);
     if (index > 0) return found('false_ack', { index, term: termAt(reign, index), end });
     if (matchIndex !== end) return found('match_index', { matchIndex, end });
-    [state.kept, state.shown] = [withPrefix(state.kept, log), withPrefix(state.shown, log)];
+    state.kept = withPrefix(state.kept, log);
+    state.shown = withPrefix(state.shown, log);
     reign.acknowledged.set(server, Math.max(end, reign.acknowledged.get(server) ?? 0));
     return null;
   }

@@ -42,7 +42,12 @@ const HEADER = v.pipe(
       v.variant('do', [
         v.object({ do: v.picklist(['timeout', 'heartbeat', 'command', 'crash']), server, id: count }),
         v.object({
-          ...{ do: v.literal('deliver'), server, id: count, from: server, cause: count, nth: count },
+          do: v.literal('deliver'),
+          server,
+          id: count,
+          from: server,
+          cause: count,
+          nth: count,
           type: v.picklist(['requestVote', 'requestVoteReply', 'appendEntries', 'appendEntriesReply']),
         }),
         v.object({ do: v.literal('calm'), goal: v.picklist(PROGRESS_GOALS), down: v.array(server), seed: v.string() }),

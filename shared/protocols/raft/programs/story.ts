@@ -75,7 +75,8 @@ export function narrateMoves(trial: Trial, say: LabTranslator): readonly Narrate
   const hasCrash = steps.some((step) => step.do === 'crash');
   const slip = stateLossIndex(trial);
   const beats = moveRanges(trial).map(([first, last]): NarratedMove => {
-    const [{ server, input }, end] = [exchanges[first] as Exchange, exchanges[last] as Exchange];
+    const { server, input } = exchanges[first] as Exchange;
+    const end = exchanges[last] as Exchange;
     const count = last - first + 1;
     const once = eventWords(trial, server, input, first, say);
     const run = (): string =>

@@ -74,7 +74,10 @@ export class Trial extends Cluster {
       if (!(error instanceof Breakdown)) throw error;
       trial.breakdown = error;
     }
-    if (setup.elections === true && trial.#isAboutEntries) [trial.fault, trial.breakdown] = [null, null];
+    if (setup.elections === true && trial.#isAboutEntries) {
+      trial.fault = null;
+      trial.breakdown = null;
+    }
     return trial;
   }
 
@@ -90,7 +93,8 @@ export class Trial extends Cluster {
   }
 
   async #calm(calm: ProgressTest): Promise<void> {
-    const [steps, exchanges] = [this.steps.length, this.exchanges.length];
+    const steps = this.steps.length;
+    const exchanges = this.exchanges.length;
     this.#keepsStoreUntil = exchanges + EXCHANGES_WITH_STORE;
     const moves = progressTestMoves(this, calm);
     let next = moves.next();
@@ -100,7 +104,8 @@ export class Trial extends Cluster {
     }
     this.#keepsStoreUntil = Infinity;
     if (next.value === null) return;
-    [this.fault, this.stalledAt] = [next.value, exchanges];
+    this.fault = next.value;
+    this.stalledAt = exchanges;
     this.steps.splice(steps, Infinity, calm);
   }
 

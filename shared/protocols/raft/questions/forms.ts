@@ -36,7 +36,8 @@ const byRecency: Order = (a, b) => byLastTerm(a, b) || byLength(a, b);
 const OVERLOOKED = { stale: 'old-term-counts', voted: 'votes-twice', behind: 'anyone-leads' } as const;
 
 function vote({ generals }: Position, letter: Delivery): Draft | null {
-  const [{ log }, voter] = [generals[letter.from], generals[letter.to]];
+  const { log } = generals[letter.from];
+  const voter = generals[letter.to];
   const holds = {
     stale: letter.term < voter.term,
     voted: letter.term === voter.term && voter.votedFor !== null,
@@ -88,10 +89,13 @@ function appendReason(log: Log, sent: Log, step: number): Reason {
 
 function append(position: Position, letter: Delivery): Draft | null {
   const { from, to, term, step } = letter;
-  const [{ log: sent }, { log, term: own }] = [position.generals[from], position.generals[to]];
+  const { log: sent } = position.generals[from];
+  const { log, term: own } = position.generals[to];
   if (term < own || log.length === 0) return null;
   const code = appendReason(log, sent, step);
-  const [head, entry, tail] = [log.slice(0, step - 1), sent.slice(step - 1, step), log.slice(step)];
+  const head = log.slice(0, step - 1);
+  const entry = sent.slice(step - 1, step);
+  const tail = log.slice(step);
   const logOf = (...parts: readonly Log[]): Choice => ({ kind: 'log', terms: parts.flat().map((one) => one.term) });
   const unchecked = code === 'gap' ? 'append-anywhere' : 'length-is-enough';
   return {

@@ -70,7 +70,8 @@ function rematch(original: Challenge, attack: readonly Move[], challenge: Challe
     if (position.camps.some(({ state }, camp) => state !== campIn(before, camp).state))
       turnsAt ??= positions.length - 1;
   }
-  const [isBroken, attackEnds] = [isSplit(position), positions.length - 1];
+  const isBroken = isSplit(position);
+  const attackEnds = positions.length - 1;
   const hasAsked = position.move?.kind === 'time-out' ? position.move.camp : null;
   for (const camp of isBroken ? [] : position.camps.keys()) {
     while (attempt(GAME.legalMoves(challenge, position).find(({ kind }) => kind === 'vote' || kind === 'deliver')));

@@ -163,7 +163,9 @@ function timeOut({ plan, ready }: Challenge, before: Position, camp: number): Po
 
 /** A question and its answer get through at once. A seat that is still free to abort does so first. */
 function ask(before: Position, asker: number, other: number): Position {
-  const [from, to, asked] = [seatOfCamp(asker), seatOfCamp(other), before.asked + 1];
+  const from = seatOfCamp(asker);
+  const to = seatOfCamp(other);
+  const asked = before.asked + 1;
   const re = `ask-${asked}`;
   const arrived = recorded(
     { ...before, asked },

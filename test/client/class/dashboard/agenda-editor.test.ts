@@ -21,7 +21,8 @@ test('a line of a plan shows its choices when pressed, and gets the focus back a
   const onpick = vi.fn<(line: string, choice: string) => void>();
   render(PlanEditor, { plan, choices: { wait, accept }, onpick });
   expect(screen.getAllByRole('button')).toHaveLength(2);
-  const [waits, accepts] = [button('Wait for one'), button('Accept all')];
+  const waits = button('Wait for one');
+  const accepts = button('Accept all');
   await tap(accepts);
   await tap(waits);
   const choices = within(screen.getByRole('group'));

@@ -12,7 +12,13 @@ import { deskView, fakeModel, OTHER, ROOM, student, STUDENTS } from '../../suppo
 afterEach(cleanup);
 
 const record = (id: string, name: string | null, rest: Partial<RecordView> = {}): RecordView => ({
-  ...{ record: id, name, id: null, email: null, username: null, aliases: [], merged: [] },
+  record: id,
+  name,
+  id: null,
+  email: null,
+  username: null,
+  aliases: [],
+  merged: [],
   ...rest,
 });
 
@@ -48,8 +54,14 @@ function movesOf(name: string, students = STUDENTS): readonly string[] {
 test('a student can be moved to any place but their current one, and to the red army only if nobody has it', () => {
   const all = movesOf('Eve');
   expect(all).toEqual([
-    ...['officer 1, with Ann', 'officer 2', 'officer 3'],
-    ...['general 1', 'general 2, with Cem', 'general 3', 'watch', 'red army'],
+    'officer 1, with Ann',
+    'officer 2',
+    'officer 3',
+    'general 1',
+    'general 2, with Cem',
+    'general 3',
+    'watch',
+    'red army',
   ]);
   expect([movesOf('Ann'), movesOf('Bob')]).toEqual([all.slice(1), all.slice(1)]);
   expect(movesOf('Dua')).toEqual(all.filter((label) => label !== 'watch'));

@@ -192,7 +192,8 @@ describe('after the role of a roster’s column is changed', () => {
 
 describe('as a spreadsheet', () => {
   test('sections follow all other columns, in a class that has any', async () => {
-    const [plain, divided] = [bookOf([row('A'), row('B')]), bookOf([row('A', { section: 'Lab A' }), row('B')])];
+    const plain = bookOf([row('A'), row('B')]);
+    const divided = bookOf([row('A', { section: 'Lab A' }), row('B')]);
     const [head = [], ...lines] = cells(fileOf('spreadsheet', divided).text);
     expect(head).toEqual([...(cells(fileOf('spreadsheet', plain).text)[0] ?? []), 'section']);
     expect(lines.map((line) => line.at(-1))).toEqual(['Lab A', '']);
@@ -204,9 +205,17 @@ describe('as a spreadsheet', () => {
     expect(records(fileOf('spreadsheet', TERM).text)).toMatchObject([
       { name: 'Zoe', meeting_1: '0', meeting_1_understanding: '', meeting_1_status: 'missing' },
       {
-        ...{ name: 'Ann', id: '0012', grade: '85', meeting_1: '90', meeting_1_participation: '100' },
-        ...{ meeting_1_status: 'overridden', meeting_1_computed: '33', meeting_1_note: "'=Regraded" },
-        ...{ meeting_2: '', meeting_2_status: 'excused', meeting_3_status: 'ungraded' },
+        name: 'Ann',
+        id: '0012',
+        grade: '85',
+        meeting_1: '90',
+        meeting_1_participation: '100',
+        meeting_1_status: 'overridden',
+        meeting_1_computed: '33',
+        meeting_1_note: "'=Regraded",
+        meeting_2: '',
+        meeting_2_status: 'excused',
+        meeting_3_status: 'ungraded',
       },
       { name: 'Bob', grade: '0', meeting_1: '0', meeting_1_status: 'incomplete', homework_1: '' },
       { name: 'Cy', homework_1_understanding: '', homework_1_status: 'pending' },
@@ -230,11 +239,28 @@ describe('as a spreadsheet', () => {
     };
     const [zoe, ann] = await detailed(TERM, answers, deskView({ played: [{ session: 'a', round: 1 }] }));
     expect(ann).toEqual({
-      ...{ name: 'Ann', id: '0012', email: '', grade: '90', state: 'active', seconds: '90' },
+      name: 'Ann',
+      id: '0012',
+      email: '',
+      grade: '90',
+      state: 'active',
+      seconds: '90',
       ...Object.fromEntries(CONCEPTS.map((concept) => [concept, ''])),
-      ...{ participation: '100', understanding: '90', weakest: 'choosing', choosing: '75' },
-      ...{ part_points: '67', rounds_acted: '1', rounds: '1', answers_points: '0', answers_right: '0', answers: '0' },
-      ...{ rules_points: '25', rules_broken: '1', status: 'overridden', computed: '33', note: "'=Regraded" },
+      participation: '100',
+      understanding: '90',
+      weakest: 'choosing',
+      choosing: '75',
+      part_points: '67',
+      rounds_acted: '1',
+      rounds: '1',
+      answers_points: '0',
+      answers_right: '0',
+      answers: '0',
+      rules_points: '25',
+      rules_broken: '1',
+      status: 'overridden',
+      computed: '33',
+      note: "'=Regraded",
     });
     expect(zoe).toMatchObject({ grade: '0', state: 'absent', status: 'missing' });
   });
@@ -266,8 +292,13 @@ describe.runIf(isInstalled('LibreOffice'))('opening the exports in LibreOffice',
     execFileSync(
       'soffice',
       [
-        ...['--headless', `-env:UserInstallation=file://${folder}/profile`, `--infilter=CSV:44,34,76,1,${columns}`],
-        ...['--convert-to', 'csv:Text - txt - csv (StarCalc):44,34,76,1', '--outdir', `${folder}/out`],
+        '--headless',
+        `-env:UserInstallation=file://${folder}/profile`,
+        `--infilter=CSV:44,34,76,1,${columns}`,
+        '--convert-to',
+        'csv:Text - txt - csv (StarCalc):44,34,76,1',
+        '--outdir',
+        `${folder}/out`,
         ...Object.keys(files).map((name) => path.join(folder, name)),
       ],
       { stdio: 'ignore' },

@@ -17,9 +17,17 @@ import { begin, end, press, saved } from '../../support/sessions-board.ts';
 afterEach(end);
 
 const proposal = (rule: 'O3' | null): Evidence => ({
-  ...{ concept: 'choosing', right: rule === null, helped: false },
+  concept: 'choosing',
+  right: rule === null,
+  helped: false,
   source: {
-    ...{ kind: 'move', session: 'c', seq: 9, seat: 'P1', decision: 'move 3', rule, stopped: rule !== null },
+    kind: 'move',
+    session: 'c',
+    seq: 9,
+    seat: 'P1',
+    decision: 'move 3',
+    rule,
+    stopped: rule !== null,
     command: { type: 'accept', to: ['A1'], n: 1, value: '06:00' },
   },
 });

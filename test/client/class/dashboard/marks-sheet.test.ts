@@ -156,17 +156,21 @@ test('with several possible columns of marks, none is guessed and the instructor
 });
 
 test.each([
-  ...[
-    'CS425 marks',
-    'Lab 3 marks',
-    '实验1分数',
-    '实验3 分布式共识 (991)',
-    'Lab 12/10',
-    'Lab 1 / 2',
-    'Fall/2026',
-    'Week 5 points',
-  ],
-  ...['Quiz 2 out of 5', 'Lab (max 3 attempts)', 'Lab (10%)', 'Percentile', '测验 (30分钟)', 'Mark', 'Lab (5 pts) /20'],
+  'CS425 marks',
+  'Lab 3 marks',
+  '实验1分数',
+  '实验3 分布式共识 (991)',
+  'Lab 12/10',
+  'Lab 1 / 2',
+  'Fall/2026',
+  'Week 5 points',
+  'Quiz 2 out of 5',
+  'Lab (max 3 attempts)',
+  'Lab (10%)',
+  'Percentile',
+  '测验 (30分钟)',
+  'Mark',
+  'Lab (5 pts) /20',
 ])('the heading "%s" gives no maximum, so the instructor must enter one', (heading) => {
   const text = `login,${heading}\nzoe,45\nmara,EX`;
   expect(outcome(text)).toBe('no-scale, mara excused');

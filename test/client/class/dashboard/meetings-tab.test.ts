@@ -237,7 +237,8 @@ test('the list adds and moves meetings', async () => {
 test('a draft agenda from an old release moves to the current meeting, and rehearsal edits to the rehearsed meeting', () => {
   localStorage.setItem('plan-draft/REAL', JSON.stringify({ base: STEPS, steps: [SLIDE] }));
   adoptEarlierDraft('REAL', 2);
-  [rehearsedSteps('TRIAL').value, rehearsedMeeting('TRIAL').value] = [STEPS, 'a'];
+  rehearsedSteps('TRIAL').value = STEPS;
+  rehearsedMeeting('TRIAL').value = 'a';
   copyRehearsalEdits('TRIAL', 'REAL', STEPS.slice(1), 'paxos');
   expect([2, 'a'].map((key) => storedEdits('REAL', key).value.steps)).toEqual([[SLIDE], STEPS.slice(1)]);
 });

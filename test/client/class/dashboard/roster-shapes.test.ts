@@ -208,8 +208,19 @@ describe('parsing lists with comments and logins', () => {
 
 describe('IDs that were treated as numbers', () => {
   test.each([
-    ...['40112873.0', '40112873.000', '40112873,00', '40112873.', '40,112,873', '40,112,873.00', '40.112.873,0'],
-    ...['40 112 873', '40’112’873', '4,01,12,873', '4.0112873E+07', '4.0112873E7', '4.011287300000000000e+07'],
+    '40112873.0',
+    '40112873.000',
+    '40112873,00',
+    '40112873.',
+    '40,112,873',
+    '40,112,873.00',
+    '40.112.873,0',
+    '40 112 873',
+    '40’112’873',
+    '4,01,12,873',
+    '4.0112873E+07',
+    '4.0112873E7',
+    '4.011287300000000000e+07',
   ])('%s is read as 40112873, under any heading or none', (written) => {
     for (const head of ['Name\tStudent ID\n', 'Name\tRef\n', 'Nimi\tTunnus\n', ''])
       expect(summary(parseRoster(`${head}Ida Moss\t${written}`))).toBe('Ida Moss 40112873');

@@ -48,10 +48,8 @@ describe('a finished game in the list', () => {
 
   test('says how often the referee stepped in, although no mistake got through', async () => {
     open(desk({ played: [game] }));
-    const [ann, bo] = [
-      { student: 's1', stopped: 3 },
-      { student: 's2', stopped: 2 },
-    ];
+    const ann = { student: 's1', stopped: 3 };
+    const bo = { student: 's2', stopped: 2 };
     await answerAll(undefined, { g1: [ann, ann, bo, { student: 's3' }] });
     screen.getByText('No mistakes got through');
     screen.getByText('The referee blocked or warned against 5 moves.');

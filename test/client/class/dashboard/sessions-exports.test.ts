@@ -19,7 +19,12 @@ const GAME = { round: 2, room: 'K7Q4MX', session: 'abc', at: null, lesson: null,
 const SETTING = { ...GAME, players: { m3: 's7' } };
 
 const WROTE: ActRow = {
-  ...{ seq: 7, at: 1500, seat: 'A2', player: 'm3', bot: false, broken: [] },
+  seq: 7,
+  at: 1500,
+  seat: 'A2',
+  player: 'm3',
+  bot: false,
+  broken: [],
   event: { type: 'wrote', notebook: { promised: 4, accepted: null } },
 };
 
@@ -58,21 +63,31 @@ describe('the CSV of moves', () => {
     };
     expect(cells(csvOfRows([promise]))).toEqual([
       {
-        ...{
-          round: '2',
-          lesson: '',
-          room: 'K7Q4MX',
-          session: 'abc',
-          event: '7',
-          seconds: '1.5',
-          seat: 'A2',
-          player: 'm3',
-          student: 's7',
-        },
-        ...{ bot: 'no', act: 'answered', letter: 'promise', letter_id: 'L2', answers: 'L1', to: 'P1', number: '4' },
-        ...{ value: '', reported_number: '1', reported_value: '06:00', rejecter_promised: '' },
-        ...{ notebook_promised: '4', notebook_number: '1', notebook_value: '06:00' },
-        ...{ broken_roots: 'G3 G5', broken_consequences: 'G4' },
+        round: '2',
+        lesson: '',
+        room: 'K7Q4MX',
+        session: 'abc',
+        event: '7',
+        seconds: '1.5',
+        seat: 'A2',
+        player: 'm3',
+        student: 's7',
+        bot: 'no',
+        act: 'answered',
+        letter: 'promise',
+        letter_id: 'L2',
+        answers: 'L1',
+        to: 'P1',
+        number: '4',
+        value: '',
+        reported_number: '1',
+        reported_value: '06:00',
+        rejecter_promised: '',
+        notebook_promised: '4',
+        notebook_number: '1',
+        notebook_value: '06:00',
+        broken_roots: 'G3 G5',
+        broken_consequences: 'G4',
       },
     ]);
   });

@@ -141,7 +141,8 @@ test('a student’s dialog warns which overrides a merge will drop, and can rest
   const records = [
     row('Leo Diaz', { adjustments: { homework_1: { understanding: 70 }, meeting_2: { excused: true } } }),
     row('Leo D', {
-      ...{ key: undefined, aliases: [{ who: 'p1', name: 'Leo D' }] },
+      key: undefined,
+      aliases: [{ who: 'p1', name: 'Leo D' }],
       adjustments: { homework_1: { understanding: 90, note: 'Late' }, meeting_2: { participation: 40 } },
     }),
   ];

@@ -21,7 +21,13 @@ afterEach(() => {
 });
 
 const record = (id: string, name: string, rest: Partial<RecordView> = {}): RecordView => ({
-  ...{ record: id, name, id: null, email: null, username: null, aliases: [], merged: [] },
+  record: id,
+  name,
+  id: null,
+  email: null,
+  username: null,
+  aliases: [],
+  merged: [],
   ...rest,
 });
 const ANN = record('r1', '=Ann Ray', { key: 'id:1', id: '1', email: 'ann@example.edu' });

@@ -101,7 +101,8 @@ test.each(['paxos', 'raft', 'two-phase-commit'])(
 
 test('the editor stores an exit ticket’s selected concepts, and omits the list when all are selected', async () => {
   const [missing, ...concepts] = conceptsOf(paxos.outline);
-  const [onchange, step] = [vi.fn(), { kind: 'ticket', minutes: 6, id: 't' }];
+  const onchange = vi.fn();
+  const step = { kind: 'ticket', minutes: 6, id: 't' };
   const edit = (one) => render(StepFields, { view: deskView(), protocol: paxos, step: one, checked: false, onchange });
   const box = () => screen.getAllByRole('checkbox').find(({ value }) => value === missing);
   edit(step);

@@ -15,7 +15,9 @@ afterEach(() => {
 });
 
 const PROPOSAL = {
-  ...({ seq: 1, at: 0, type: 'sent' } as const),
+  seq: 1,
+  at: 0,
+  type: 'sent',
   letter: { id: 'L1', from: 'P1', to: 'A1', kind: 'accept', n: 1, value: '06:00' },
 } as const;
 

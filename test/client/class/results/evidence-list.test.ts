@@ -13,7 +13,10 @@ import { studentMarksView } from '../../../../shared/wire/marks-view.ts';
 afterEach(cleanup);
 
 const item = (concept: string, source: object) => ({
-  ...{ concept, outcome: 'wrong', graded: false, misconception: null },
+  concept,
+  outcome: 'wrong',
+  graded: false,
+  misconception: null,
   source: { kind: 'move', session: 'g', seq: 9, decision: 'move 3', stopped: false, ...source },
 });
 const held = {
@@ -105,7 +108,9 @@ test('a move that an earlier release stored as stopped is described as “object
 
 test('a move of two-phase commit shows the letter that it answered, and the notebook', async () => {
   const source = {
-    ...{ seat: 'A1', rule: 'T6', letter: { id: 'L1', from: 'P1', to: 'A1', kind: 'prepare' } },
+    seat: 'A1',
+    rule: 'T6',
+    letter: { id: 'L1', from: 'P1', to: 'A1', kind: 'prepare' },
     command: { type: 'answer', re: 'L1', entry: {}, reply: { kind: 'yes' } },
     held: { armies: 2, notebook: { state: 'working' }, letters: [] },
   };

@@ -74,14 +74,19 @@ const accept = {
 } as const;
 
 const student = (rest: Partial<StudentOfClass> = {}): StudentOfClass => ({
-  ...{ student: 's1', name: 'Ada', place: { room: 'ROOM01', seat: 'A2', role: 'player' }, is: 'here' },
-  ...{ awayFor: 0, listed: true },
+  student: 's1',
+  name: 'Ada',
+  place: { room: 'ROOM01', seat: 'A2', role: 'player' },
+  is: 'here',
+  awayFor: 0,
+  listed: true,
   ...rest,
 });
 
 describe('the dashboard’s room cards', () => {
   test('show each room’s status, and update within a second of a new event', async () => {
-    const [one, two] = [await deskRoom('ROOM01', { people: { P1: {} } }), await deskRoom('ROOM02', { phase: 'lobby' })];
+    const one = await deskRoom('ROOM01', { people: { P1: {} } });
+    const two = await deskRoom('ROOM02', { phase: 'lobby' });
     await board([one, two]);
     expect(within(card(1)).getByText('Nothing chosen')).toBeTruthy();
     expect(within(card(2)).getByText('Not started')).toBeTruthy();
@@ -96,7 +101,11 @@ describe('the dashboard’s room cards', () => {
     const one = await deskRoom('ROOM01', { events: [accept] });
     await board([one]);
     const vote = (seq: number, by: 'A1' | 'A2', re: string): GameEvent => ({
-      ...{ seq, at: 0, type: 'answered', by, re },
+      seq,
+      at: 0,
+      type: 'answered',
+      by,
+      re,
       notebook: { promised: 1, accepted: { n: 1, value: '06:00' } },
       reply: { id: `${re}r`, from: by, to: 'P1', kind: 'accepted', n: 1, value: '06:00', re },
     });
@@ -118,8 +127,12 @@ describe('the dashboard’s room cards', () => {
     const departs = (seq: number, letter: string, due: number | null) =>
       ({ seq, at: 0, type: 'departed', letter, copy: 1, due, fate: 'arrive', until: null }) as const;
     const events = [
-      ...[prepare(1, 'A1'), departs(2, 'A1', 60_000), prepare(3, 'A3'), departs(4, 'A3', null)],
-      ...[prepare(5, 'A2'), { seq: 6, at: 0, type: 'delivered', letter: 'A2', copy: 1 }],
+      prepare(1, 'A1'),
+      departs(2, 'A1', 60_000),
+      prepare(3, 'A3'),
+      departs(4, 'A3', null),
+      prepare(5, 'A2'),
+      { seq: 6, at: 0, type: 'delivered', letter: 'A2', copy: 1 },
     ];
     const series = { number: 2, nextIn: null, ready: [] };
     await board([await deskRoom('ROOM01', { events, people: { A2: {} }, rest: { series } })], {
@@ -200,7 +213,8 @@ describe('the dashboard’s room cards', () => {
 
 describe('running rooms', () => {
   test('“Pause all” is sent only to rooms with a running game', async () => {
-    const [one, two] = [await deskRoom('ROOM01'), await deskRoom('ROOM02', { phase: 'lobby' })];
+    const one = await deskRoom('ROOM01');
+    const two = await deskRoom('ROOM02', { phase: 'lobby' });
     await board([one, two]);
     await fireEvent.click(button('Pause all'));
     expect(await done(one, 'act')).toEqual({ type: 'pause' });
@@ -216,7 +230,8 @@ describe('running rooms', () => {
   });
 
   test('the speed is set in every room, and a refusal names its room', async () => {
-    const [one, two] = [await deskRoom('ROOM01'), await deskRoom('ROOM02')];
+    const one = await deskRoom('ROOM01');
+    const two = await deskRoom('ROOM02');
     await board([one, two]);
     await openMenu();
     const offered = () => screen.getAllByRole('option').map((option) => option.textContent.trim());
@@ -249,10 +264,8 @@ describe('running rooms', () => {
   });
 
   test('“Last orders” starts each room’s final countdown with its own time limit, and skips rooms already counting', async () => {
-    const [quick, slow] = [
-      await deskRoom('ROOM01', { rest: { settings: { ...ROOM_DEFAULTS, dawn: 30_000 } } }),
-      await deskRoom('ROOM02', { events: [{ seq: 1, at: 0, type: 'dawn', ends: 60_000 }] }),
-    ];
+    const quick = await deskRoom('ROOM01', { rest: { settings: { ...ROOM_DEFAULTS, dawn: 30_000 } } });
+    const slow = await deskRoom('ROOM02', { events: [{ seq: 1, at: 0, type: 'dawn', ends: 60_000 }] });
     await board([quick, slow]);
     await openMenu();
     await fireEvent.click(button('Last orders'));
@@ -312,7 +325,8 @@ describe('a room’s detail view', () => {
   });
 
   test('has its own pause and speed', async () => {
-    const [one, two] = [await deskRoom('ROOM01'), await deskRoom('ROOM02')];
+    const one = await deskRoom('ROOM01');
+    const two = await deskRoom('ROOM02');
     await inFull([one, two], 'ROOM02');
     await setSpeed('0.5');
     expect(await done(two, 'arrange')).toEqual({ type: 'speed', speed: 0.5 });
@@ -324,8 +338,14 @@ describe('a room’s detail view', () => {
 
 describe('a room whose game is over', () => {
   const walking: GameEvent = {
-    ...{ seq: 2, at: 0, type: 'departed' },
-    ...{ letter: 'L1', copy: 1, due: 4000, fate: 'arrive', until: null },
+    seq: 2,
+    at: 0,
+    type: 'departed',
+    letter: 'L1',
+    copy: 1,
+    due: 4000,
+    fate: 'arrive',
+    until: null,
   };
   const over = { phase: 'over', running: false, events: [accept, walking, { seq: 3, at: 9, type: 'ended' }] } as const;
 

@@ -36,7 +36,8 @@ async function battlesOf(seed) {
 
 /** Each second of a battle: the dashboard's summary, the people's own views, and the letters that may yet be answered. */
 function* secondsOf({ header, events }) {
-  const [watched, trace] = [newWatchedGame(paxos, paxos.playerHeader(header, null)), newSummaryFold()];
+  const watched = newWatchedGame(paxos, paxos.playerHeader(header, null));
+  const trace = newSummaryFold();
   const logs = seatsOf(3).map((seat) => perspectiveOf({ protocol: paxos, header, events }, seat));
   const views = logs.map((log) => paxos.newView(log.header, log.seat));
   for (let now = 0; now < events.at(-1).at; now += 1000) {
@@ -74,7 +75,8 @@ test('a player whose move has been due for 40 seconds is listed as idle, and one
         const before = due;
         due = new Map();
         for (const view of people) {
-          const [move, task] = [moveOf(view, now, alive), summary.idle.find(({ seat }) => seat === view.seat)];
+          const move = moveOf(view, now, alive);
+          const task = summary.idle.find(({ seat }) => seat === view.seat);
           const key = `${view.seat} ${move?.type} ${view.sent.length}`;
           const where = `seed ${seed}, ${record.header.id} at ${now}, ${key}`;
           if (move === null) expect(task, where).toBeUndefined();

@@ -32,7 +32,8 @@ test.each(GAMES.flatMap((game) => ['P1', 'A2'].map((seat) => [...game, seat])))(
       .split('\n')
       .map((line) => JSON.parse(line));
 
-    const [watched, trace] = [newWatchedGame(protocol, header), newSummaryFold(settings)];
+    const watched = newWatchedGame(protocol, header);
+    const trace = newSummaryFold(settings);
     const all = outline.seats(header.armies);
     const students = all.map((seat) => ({ student: seat, is: 'here', place: { room: 'R', seat, role: 'player' } }));
     const listed = new Set();

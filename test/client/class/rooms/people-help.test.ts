@@ -27,7 +27,12 @@ afterEach(() => {
 });
 
 const student = (name: string, room: string, seat: Seat, rest: Partial<StudentOfClass> = {}): StudentOfClass => ({
-  ...{ student: name, name, place: { room, seat, role: 'player' }, is: 'here', awayFor: 0, listed: true },
+  student: name,
+  name,
+  place: { room, seat, role: 'player' },
+  is: 'here',
+  awayFor: 0,
+  listed: true,
   ...rest,
 });
 const button = (name: string | RegExp): HTMLElement => screen.getByRole('button', { name });
@@ -227,7 +232,11 @@ test('the help list shows eight students, and the rest on request', async () => 
 
 const weak = (weakness: number) => ({
   struggle: {
-    ...{ weakness, concept: 'choosing', rule: 'O3', misconception: null, skipped: ['warm-up'] },
+    weakness,
+    concept: 'choosing',
+    rule: 'O3',
+    misconception: null,
+    skipped: ['warm-up'],
     attempts: [
       { kind: 'move', missed: 3, made: 4 },
       { kind: 'vote', missed: 1, made: 1 },
@@ -336,7 +345,7 @@ test('“Next student” reaches everyone who needs help, and carries no typed h
 });
 
 test('an officer whom the lesson gives nothing to do is not listed as needing help', async () => {
-  const stage = { ...{}, P2: { then: 'rest' }, P3: { then: 'rest' } } as const;
+  const stage = { P2: { then: 'rest' }, P3: { then: 'rest' } } as const;
   const settings = { ...ROOM_DEFAULTS, stage };
   await board(
     [await deskRoom('ROOM01', { people: { P1: {}, P2: {}, P3: {} }, rest: { settings } })],

@@ -25,25 +25,39 @@ const LATE = ROOM_IDLE_MS + 5000;
 
 /** On each seat a student who is called like it. */
 const STUDENTS = seatsOf(3).map((seat): StudentOfClass => ({
-  ...{ student: seat, name: seat, place: { room: 'ROOM01', seat, role: 'player' }, is: 'here' },
-  ...{ awayFor: 0, listed: true },
+  student: seat,
+  name: seat,
+  place: { room: 'ROOM01', seat, role: 'player' },
+  is: 'here',
+  awayFor: 0,
+  listed: true,
 }));
 
 let seq = 0;
 const numbered = (at: number) => ({ seq: (seq += 1), at });
 const sent = (at: number, id: string, from: 'P1' | 'P2', to: 'A1' | 'A2', n: number): GameEvent => ({
-  ...{ ...numbered(at), type: 'sent' },
+  ...numbered(at),
+  type: 'sent',
   letter: { id, from, to, kind: 'prepare', n },
 });
 const arrives = (at: number, letter: string): GameEvent => ({ ...numbered(at), type: 'delivered', letter, copy: 1 });
 const promises = (at: number, by: 'A1' | 'A2', re: string, to: 'P1' | 'P2', n: number): GameEvent => ({
-  ...{ ...numbered(at), type: 'answered', by, re, notebook: { promised: n, accepted: null } },
+  ...numbered(at),
+  type: 'answered',
+  by,
+  re,
+  notebook: { promised: n, accepted: null },
   reply: { id: `${re}r`, from: by, to, kind: 'promise', n, accepted: null, re },
 });
 
 const walks = (letter: string): GameEvent => ({
-  ...{ ...numbered(0), type: 'departed', letter, copy: 1 },
-  ...{ due: 100 * ROOM_IDLE_MS, fate: 'arrive', until: null },
+  ...numbered(0),
+  type: 'departed',
+  letter,
+  copy: 1,
+  due: 100 * ROOM_IDLE_MS,
+  fate: 'arrive',
+  until: null,
 });
 
 interface Game {
@@ -67,7 +81,11 @@ function roomWith(
   const view = hostedRoom('ROOM01', { people, ...(phase === undefined ? {} : { phase }) });
   const summary = roomSummaryOf(view, watched, trace, now);
   return {
-    ...{ number: 4, code: 'ROOM01', summary, now, model: { view } },
+    number: 4,
+    code: 'ROOM01',
+    summary,
+    now,
+    model: { view },
     away: view.seats.filter(({ here }) => !here).map(({ seat }) => ({ student: seat, seconds: away })),
   };
 }
@@ -84,8 +102,14 @@ const troubles = (all: readonly PersonInRoom[]) =>
 
 /** Officer 1 has asked two generals, and both have promised. */
 const PROMISED = [
-  ...[sent(0, 'a', 'P1', 'A1', 1), sent(0, 'b', 'P1', 'A2', 1), arrives(1000, 'a'), arrives(1000, 'b')],
-  ...[promises(2000, 'A1', 'a', 'P1', 1), promises(2000, 'A2', 'b', 'P1', 1), arrives(3000, 'ar'), arrives(4000, 'br')],
+  sent(0, 'a', 'P1', 'A1', 1),
+  sent(0, 'b', 'P1', 'A2', 1),
+  arrives(1000, 'a'),
+  arrives(1000, 'b'),
+  promises(2000, 'A1', 'a', 'P1', 1),
+  promises(2000, 'A2', 'b', 'P1', 1),
+  arrives(3000, 'ar'),
+  arrives(4000, 'br'),
 ];
 const RESTING: LessonScript = { P2: { then: 'rest' }, P3: { then: 'rest' } };
 
@@ -135,7 +159,8 @@ describe('a student needs help', () => {
   });
 
   test('but not while they are offline and have asked to rejoin', () => {
-    const [game, events] = [{ stage: RESTING, away: 60, seats: { P1: { here: false } } }, PROMISED];
+    const game = { stage: RESTING, away: 60, seats: { P1: { here: false } } };
+    const events = PROMISED;
     const room = roomWith(events, game);
     const [student] = STUDENTS;
     const claims = [{ claim: 1, student: student?.student ?? '', since: 5 }];
@@ -170,7 +195,7 @@ describe('a student needs help', () => {
       sortedHelpQueue(all, before).map(({ student }) => student);
     expect(names([stuck('a', 70_000), stuck('b', 70_001)])).toEqual(['b', 'a']);
     expect(names([stuck('a', 71_000), stuck('b', 70_999), stuck('c', 90_000), stuck('d', 60_000)], ['b', 'a'])).toEqual(
-      [...['c', 'b', 'a', 'd']],
+      ['c', 'b', 'a', 'd'],
     );
   });
 
@@ -224,7 +249,8 @@ test('a student without a seat has no room or activity, and one replaced by a bo
 
 test('a broken rule is attributed to the seat that broke it', () => {
   const accept: GameEvent = {
-    ...{ ...numbered(0), type: 'sent' },
+    ...numbered(0),
+    type: 'sent',
     letter: { id: 'x', from: 'P1', to: 'A1', kind: 'accept', n: 1, value: '06:00' },
   };
   expect(people([accept]).map(({ broken }) => broken)).toEqual([['O1'], [], [], [], [], []]);
@@ -234,7 +260,8 @@ test('a student who has made a mistake needs help until they have made two right
   const letter = { id: 'x', from: 'P1', to: 'A1', kind: 'accept', n: 1, value: '06:00' };
   const events = [
     { ...numbered(0), type: 'sent', letter },
-    ...[sent(1000, 'a', 'P1', 'A1', 4), sent(1000, 'b', 'P1', 'A2', 4)],
+    sent(1000, 'a', 'P1', 'A1', 4),
+    sent(1000, 'b', 'P1', 'A2', 4),
     sent(2000, 'c', 'P1', 'A1', 7),
   ];
   const after = (count: number) => at('P1', people(events.slice(0, count), { now: 3000 }));

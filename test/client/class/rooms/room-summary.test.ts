@@ -51,7 +51,12 @@ const prepare = (at: number, n: number, from: 'P1' | 'P2' | 'P3' = 'P1'): GameEv
 });
 const departs = (at: number, n: number, due: number | null): GameEvent => ({
   ...numbered(at),
-  ...{ type: 'departed', letter: `L${n}`, copy: 1, due, fate: 'arrive', until: null },
+  type: 'departed',
+  letter: `L${n}`,
+  copy: 1,
+  due,
+  fate: 'arrive',
+  until: null,
 });
 const arrives = (at: number, n: number): GameEvent => ({
   ...numbered(at),
@@ -60,8 +65,12 @@ const arrives = (at: number, n: number): GameEvent => ({
   copy: 1,
 });
 const silent = (at: number, n: number): GameEvent => ({
-  ...{ ...numbered(at), type: 'answered', by: 'A2', re: `L${n}` },
-  ...{ notebook: { promised: 0, accepted: null }, reply: null },
+  ...numbered(at),
+  type: 'answered',
+  by: 'A2',
+  re: `L${n}`,
+  notebook: { promised: 0, accepted: null },
+  reply: null,
 });
 
 describe('a game’s outcome', () => {
@@ -81,7 +90,8 @@ describe('a game’s outcome', () => {
 
   test('a mistake is listed once for each seat that made it', () => {
     const accept = (n: number, from: 'P1' | 'P2'): GameEvent => ({
-      ...{ ...numbered(0), type: 'sent' },
+      ...numbered(0),
+      type: 'sent',
       letter: { id: `L${n}`, from, to: 'A1', kind: 'accept', n, value: '06:00' },
     });
     expect(summary([accept(1, 'P1'), accept(4, 'P1'), accept(2, 'P2')], 0).slips).toMatchObject([
@@ -129,7 +139,10 @@ describe('a room is stuck', () => {
       { ...numbered(0), type: 'sent', letter: { id: 'V', from: 'P1', to: 'A1', kind: 'accept', n: 1, value: '06:00' } },
       { ...numbered(0), type: 'delivered', letter: 'V', copy: 0 },
       {
-        ...{ ...numbered(0), type: 'answered', by: 'A1', re: 'V' },
+        ...numbered(0),
+        type: 'answered',
+        by: 'A1',
+        re: 'V',
         notebook: { promised: 1, accepted: { n: 1, value: '06:00' } },
         reply: { id: 'W', from: 'A1', to: 'P1', kind: 'accepted', n: 1, value: '06:00', re: 'V' },
       },

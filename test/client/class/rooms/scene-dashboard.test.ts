@@ -28,7 +28,8 @@ function* dawdling(id: string, people: readonly Seat[] = seatsOf(3)) {
   const { state, events } = play;
   const apply = (event: GameEvent): void => take(play, event);
   const room = hostedRoom('ROOM01', { people: Object.fromEntries(people.map((seat) => [seat, {}])) });
-  const [watched, trace] = [newWatchedGame(paxos, settings), newSummaryFold(settings)];
+  const watched = newWatchedGame(paxos, settings);
+  const trace = newSummaryFold(settings);
   playPrologue(state, apply);
   for (const seat of seatsOf(3)) {
     const bot = !people.includes(seat);

@@ -38,7 +38,8 @@ test('Next and Back step through a projected attempt, and leave it at either end
 
 test('a phone sends one progress report for a burst of puzzle moves, and resends it every 15 seconds', () => {
   vi.useFakeTimers();
-  const [moves, send] = [[], vi.fn()];
+  const moves = [];
+  const send = vi.fn();
   const stop = reportProgress(() => ({ moves }), send);
   for (const move of 'abcde') {
     moves.push(move);

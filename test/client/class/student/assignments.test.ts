@@ -14,10 +14,16 @@ const ASSIGNMENT: LessonAssignmentView = {
     goals: [{ kind: 'consensus' }, { kind: 'break', rule: 'G1' }, { kind: 'delay', for: 60_000 }],
     questions: 2,
   },
-  ...{ until: null, open: true, attempts: 3, scored: 2 },
+  until: null,
+  open: true,
+  attempts: 3,
+  scored: 2,
 };
 const RESULT: LessonResult = {
-  ...{ ended: 61_000, lasted: 42_500, outcome: 'broken', goals: [false, true, true] },
+  ended: 61_000,
+  lasted: 42_500,
+  outcome: 'broken',
+  goals: [false, true, true],
   broken: [
     { rule: 'G1', root: true },
     { rule: 'G4', root: false },
@@ -31,7 +37,15 @@ const attempt = (
   result: LessonResult | null,
   name: string | null = null,
 ): AttemptView => ({
-  ...{ person, name, number, role: 'P1', room: `ROOM${number}`, session: 's1', kept: true, begun: 1000, result },
+  person,
+  name,
+  number,
+  role: 'P1',
+  room: `ROOM${number}`,
+  session: 's1',
+  kept: true,
+  begun: 1000,
+  result,
 });
 const better = (change: Partial<LessonResult>): LessonResult => ({ ...RESULT, ...change });
 
@@ -42,13 +56,31 @@ describe('attempts as CSV', () => {
   test('a row has the student, attempt, times, goals reached and missed, rules broken and answers', () => {
     expect(cells(attemptsCsv(ASSIGNMENT, [attempt('p1', 1, RESULT, 'Li, "Ann"')], true))).toEqual([
       {
-        ...{ assignment: '2', title: `'@Week "3", part 1`, lesson: 'one-officer', person: 'p1', name: 'Li, "Ann"' },
-        ...{ attempt: '1', best: 'yes', seat: 'P1', begun: '1970-01-01T00:00:01.000Z' },
-        ...{ ended: '1970-01-01T00:01:01.000Z', seconds: '42.5', state: 'finished' },
-        ...{ outcome: 'broken', agreement: 'no', goals: '3', goals_reached: '2' },
-        ...{ reached: 'break=G1 delay=60000', missed: 'consensus' },
-        ...{ broken_roots: 'G1 G1', broken_consequences: 'G4' },
-        ...{ questions: '2', answers_right: '1', answers: 'right none', room: 'ROOM1', session: 's1' },
+        assignment: '2',
+        title: `'@Week "3", part 1`,
+        lesson: 'one-officer',
+        person: 'p1',
+        name: 'Li, "Ann"',
+        attempt: '1',
+        best: 'yes',
+        seat: 'P1',
+        begun: '1970-01-01T00:00:01.000Z',
+        ended: '1970-01-01T00:01:01.000Z',
+        seconds: '42.5',
+        state: 'finished',
+        outcome: 'broken',
+        agreement: 'no',
+        goals: '3',
+        goals_reached: '2',
+        reached: 'break=G1 delay=60000',
+        missed: 'consensus',
+        broken_roots: 'G1 G1',
+        broken_consequences: 'G4',
+        questions: '2',
+        answers_right: '1',
+        answers: 'right none',
+        room: 'ROOM1',
+        session: 's1',
       },
     ]);
   });

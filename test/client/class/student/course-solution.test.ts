@@ -10,7 +10,8 @@ import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 afterEach(cleanup);
 
 test('a puzzle that is solved in the course can be handed in, until the progress is cleared', async () => {
-  const [id, send] = ['no-report', vi.fn(() => Promise.resolve({ ok: false, code: 'assignment-closed' }))];
+  const id = 'no-report';
+  const send = vi.fn(() => Promise.resolve({ ok: false, code: 'assignment-closed' }));
   render(CourseSolution, { id, title: 'Puzzle', send });
   expect(screen.queryByRole('button')).toBeNull();
 

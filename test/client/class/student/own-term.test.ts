@@ -28,7 +28,13 @@ const gradebook: Gradebook = {
   ],
   rows: [
     {
-      ...{ record: 'r1', name: 'Ann', id: null, email: null, username: null, aliases: [], merged: [] },
+      record: 'r1',
+      name: 'Ann',
+      id: null,
+      email: null,
+      username: null,
+      aliases: [],
+      merged: [],
       marks: [{ ...computed, understanding: 80 }, null, null],
       adjusted: {
         meeting_1: { adjustment: { understanding: 80, note: 'Your phone died' }, computed },

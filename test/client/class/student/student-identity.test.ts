@@ -23,7 +23,8 @@ import { settled } from '../../support/fake-socket.ts';
 import { fakeLines, fakeWays } from '../../support/stand-ins.ts';
 
 const code = 'CLASS2';
-const [ANN, BO] = ['a'.repeat(32), 'b'.repeat(32)];
+const ANN = 'a'.repeat(32);
+const BO = 'b'.repeat(32);
 const DEADLINE = { until: null, open: true, now: 0 };
 const CARD = { assignment: 1, title: null, ...DEADLINE, task: { kind: 'puzzles', puzzles: [] } } as const;
 const PREVIEW = { ok: true, code, token: BO, name: 'Bo Lee', in: false } as const;

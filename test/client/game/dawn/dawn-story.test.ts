@@ -20,10 +20,8 @@ const NAMES = new Map(Object.entries({ P1: 'Ann', P2: 'Pia', A1: 'Al', A2: 'Bo',
 
 function tell(record, { names = NAMES, seat = null, red = null, isOpen = true, people = undefined } = {}) {
   const { header } = record;
-  const [part, protocol] = [
-    replayPartOf(protocolIn(OFFERED_PROTOCOLS, header).full.value),
-    protocolIn(BUILT_IN, header),
-  ];
+  const part = replayPartOf(protocolIn(OFFERED_PROTOCOLS, header).full.value);
+  const protocol = protocolIn(BUILT_IN, header);
   const verdict = protocol.judge(record);
   const reader = {
     cast: namedCast(castOf(header), names),

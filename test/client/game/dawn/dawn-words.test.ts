@@ -36,17 +36,18 @@ function tell(
     events: isStopped ? events : events.filter(({ type }) => type !== 'ended'),
   });
   const reader = { cast: namedCast(castOf(header), names), seat, people };
-  const [dawn, telling, story] = [
-    dawnSummaryOf(game, account),
-    words.dawnNarrationFor(account, reader),
-    { ...storyOf(account, reader), ownSlip },
-  ];
+  const dawn = dawnSummaryOf(game, account);
+  const telling = words.dawnNarrationFor(account, reader);
+  const story = { ...storyOf(account, reader), ownSlip };
   const isOwn = (seq) => isOwnMove(account, { seat, seq });
   const part = playerDebriefOf(game, account, dawn.culprits, { seat, isOwn, experience: { slips, shown } });
   const said = (text) => reader.cast.sentence(text).replaceAll('\u00a0', ' ');
   const { whatIf } = part;
   return {
-    ...{ story, part, table: dawn.table, headline: story.headline.words },
+    story,
+    part,
+    table: dawn.table,
+    headline: story.headline.words,
     beats: words.dawnCaptionsOf(dawn, telling).map((beat) => said(beat.words)),
     rest: said(words.dawnTakeawayWords(dawn, part, story, telling)),
     untold: said(words.untoldMistakeWords(part, words.dawnTakeawayWords(dawn, part, story, telling), telling)),

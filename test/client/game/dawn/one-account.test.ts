@@ -73,7 +73,8 @@ describe.each([
   const replay = replayPartOf(protocol);
   const games = Array.from({ length: GAMES }, (_, i) => {
     const record = sloppyGame(id, i + 1);
-    const [verdict, index] = [protocol.judge(record), replay.index(record)];
+    const verdict = protocol.judge(record);
+    const index = replay.index(record);
     const replayed = new ReplayedGame({ kind: 'record', protocol, record, index }, verdict);
     const seats = protocol.outline.seats(record.header.armies);
     const cast = namedCast(castOf(record.header), new Map(seats.map((seat) => [seat, `Person-${seat}`])));
@@ -103,7 +104,8 @@ describe.each([
     });
     for (const { seed, record, verdict, index, replayed, account, seats, cast } of shown) {
       const story = replay.story(account, { cast });
-      const [outcome, count] = [oracle.headline(verdict), account.mistakes.length];
+      const outcome = oracle.headline(verdict);
+      const count = account.mistakes.length;
       const props = { story, headline: story.headline, cause: story.cause, isScored: true, onjudge() {}, lead };
       const ending = await dawn({ ...props, setting: record.header, index });
       const headline = ending.querySelector('h2').textContent;
@@ -226,13 +228,16 @@ describe.each([
 });
 
 describe.each([false, true])('random games of the march, with player mistakes: %s', (slips) => {
-  const [replay, single] = [replayPartOf(march), replayPartOf(paxos)];
+  const replay = replayPartOf(march);
+  const single = replayPartOf(paxos);
 
   test.each(seedsFrom(1, 120))(
     'seed %i: every page shows the judge’s score, and explains the first fort that wasn’t taken',
     async (seed) => {
       const { record } = readRecord([march], randomNight(seed, slips).text);
-      const [verdict, index, cast] = [march.judge(record), replay.index(record), namedCast(castOf(record.header))];
+      const verdict = march.judge(record);
+      const index = replay.index(record);
+      const cast = namedCast(castOf(record.header));
       const { taken, forts } = verdict;
       const name = ({ seq, rule }) => `${seq} ${rule}`;
       const wrong = verdict.violations.filter(({ severity }) => /unsafe|belief/.test(severity));

@@ -32,11 +32,9 @@ beforeEach(() => language.choose('en'));
 function revealed(record, seat = null) {
   const { game, account } = judged(record);
   const reader = { cast: namedCast(castOf(record.header), new Map()), seat, red: 'Rosa' };
-  const [dawn, story, telling] = [
-    dawnSummaryOf(game, account),
-    storyOf(account, reader),
-    dawnNarrationFor(account, reader),
-  ];
+  const dawn = dawnSummaryOf(game, account);
+  const story = storyOf(account, reader);
+  const telling = dawnNarrationFor(account, reader);
   const { scenes } = revealTimelineOf(dawn, story.battle);
   const lines = scenes.map((one) =>
     revealSceneWords(one, dawn, story.battle, false, telling).replaceAll('\u00a0', ' '),

@@ -24,11 +24,19 @@ import { FakeLine, settled } from '../../support/fake-socket.ts';
 import { gameView, roomView } from '../../support/rooms.ts';
 
 const departed = (letter: string, from: Seat, to: Seat, at = 0, copy = 1): RedEvent => ({
-  ...{ at, type: 'departed', letter, copy, from, to },
+  at,
+  type: 'departed',
+  letter,
+  copy,
+  from,
+  to,
 });
 const diverted = (letter: string, held: boolean, at = 0): RedEvent => ({ at, type: 'diverted', letter, copy: 1, held });
 const gone = (type: 'delivered' | 'captured', letter: string, at = 0, copy = 1): RedEvent => ({
-  ...{ at, type, letter, copy },
+  at,
+  type,
+  letter,
+  copy,
 });
 
 function after(...events: readonly RedEvent[]): RedView {

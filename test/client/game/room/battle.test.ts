@@ -77,7 +77,8 @@ test.each([
 });
 
 const FRIENDS = friendsSettings(outline);
-const [MID_SET, SET_OVER] = [{ set: { battles: [], next: 'copy' } }, { set: { battles: [], next: null } }];
+const MID_SET = { set: { battles: [], next: 'copy' } };
+const SET_OVER = { set: { battles: [], next: null } };
 const turnOf = (next, red: string | null = null) => ({
   settings: FRIENDS,
   versus: { score: { blue: 3, red: 2 }, next, ...(red && { winner: 'red' }) },

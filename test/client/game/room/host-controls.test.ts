@@ -10,7 +10,9 @@ import { roomView } from '../../support/rooms.ts';
 afterEach(cleanup);
 
 function fakeModel() {
-  const [rule, arrange, answerKnock] = [vi.fn(), vi.fn(), vi.fn()];
+  const rule = vi.fn();
+  const arrange = vi.fn();
+  const answerKnock = vi.fn();
   return { rule, arrange, answerKnock, model: { ends: null, rule, arrange, answerKnock } as unknown as RoomModel };
 }
 

@@ -166,7 +166,9 @@ describe('the lobby', () => {
   const hosting = (settings = campaignSettings(paxos.outline)) =>
     friendsView({ P1: 'Ada', A1: 'Bo' }, 'Ada', {}, { settings, ...shownFor(settings) });
   const shownFor = ({ protocol = 'paxos', campaign, battle = false, story = null }) => ({
-    ...{ protocol, battle, story },
+    protocol,
+    battle,
+    story,
     ...(!campaign && { mission: null, campaign: null }),
   });
 

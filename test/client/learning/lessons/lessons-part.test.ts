@@ -165,7 +165,8 @@ describe('the rule card', () => {
 
   test('every rule that can be broken on purpose is on the card of a general or of an officer', () => {
     const { header } = paxos('A2').play;
-    const [general, officer] = [idsOf({ seat: 'A1', header }), idsOf({ seat: 'P1', header })];
+    const general = idsOf({ seat: 'A1', header });
+    const officer = idsOf({ seat: 'P1', header });
     const all = new Set([...general, ...officer]);
     expect(RULES.filter(({ id, severity }) => severity !== 'odd' && !all.has(id))).toEqual([]);
     expect(general.some((rule) => rule.startsWith('O') && rule !== 'O8')).toBe(false);

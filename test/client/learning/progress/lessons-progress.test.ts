@@ -245,7 +245,8 @@ describe('puzzles and course pages', () => {
   });
 
   test('keep every star that was earned, here or in an imported file', () => {
-    const [none, progress] = [{ solved: true, par: false, unaided: false }, new LearnerProgress()];
+    const none = { solved: true, par: false, unaided: false };
+    const progress = new LearnerProgress();
     const imported = (item: object) => progress.add(JSON.stringify({ ...NO_PROGRESS, items: { 'one-reply': item } }));
     const shown = () => earnedStarsOf(new LearnerProgress().finished('one-reply') ?? {});
     expect(shown()).toBeNull();

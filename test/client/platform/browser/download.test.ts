@@ -25,7 +25,8 @@ let answer, gets, received;
 const start = () => void download('/file').then(async (response) => (received = await response.text()));
 
 beforeEach(() => {
-  [gets, received] = [0, null];
+  gets = 0;
+  received = null;
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval'] });
   vi.stubGlobal('fetch', (_, { method, signal }) => {
     if (method !== 'HEAD') gets += 1;

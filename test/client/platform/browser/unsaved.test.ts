@@ -18,13 +18,17 @@ const stored = new Map<string, string>();
 const failed = new Set<string>();
 
 beforeEach(() => {
-  [isFull, files] = [true, []];
+  isFull = true;
+  files = [];
   stored.clear();
   const area = {
     getItem: (key: string) => stored.get(key) ?? null,
     removeItem: (key: string) => stored.delete(key),
     setItem: (key: string, value: string) => {
-      if (!isFull) return void stored.set(key, value);
+      if (!isFull) {
+        stored.set(key, value);
+        return;
+      }
       failed.add(key);
       throw new DOMException('full', 'QuotaExceededError');
     },

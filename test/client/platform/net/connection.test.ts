@@ -92,7 +92,8 @@ test('the browser’s online event triggers an immediate reconnect', () => {
 });
 
 test('every listener gets an event until it unsubscribes', async () => {
-  const [first, second] = [vi.fn(), vi.fn()];
+  const first = vi.fn();
+  const second = vi.fn();
   connection.listen({ nudged: first });
   const stop = connection.listen({ nudged: second });
   line.send('nudged');

@@ -20,7 +20,8 @@ let confirmed;
 
 beforeEach(() => {
   vi.useFakeTimers(FAKED);
-  [applied, confirmed] = [vi.spyOn(RunningGame.prototype, 'act'), 0];
+  applied = vi.spyOn(RunningGame.prototype, 'act');
+  confirmed = 0;
 });
 afterEach(async () => {
   await hall.close();
@@ -57,7 +58,9 @@ const timeless = (view) =>
 
 function shownBy(page) {
   const rooms = roomsOf(page).map(({ view, play: own, watch, verdict, trouble }) => ({
-    ...{ view: timeless(view), verdict, trouble },
+    view: timeless(view),
+    verdict,
+    trouble,
     // After a game, a page keeps the seat that it played, which a fresh one may no longer have.
     game: view?.phase === 'playing' && timeless({ own: own?.view, watched: watch?.game }),
   }));

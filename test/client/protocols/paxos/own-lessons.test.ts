@@ -42,7 +42,8 @@ describe('storing custom lessons', () => {
   test('another tab sees every edit and deletion, with the latest edit listed first', () => {
     const memory = newMemory();
     const own = shelf(memory);
-    const [first, second] = [own.add('{"id":"a"}'), own.add('{"id":"b"}')];
+    const first = own.add('{"id":"a"}');
+    const second = own.add('{"id":"b"}');
     own.change(first, '{"id":"a2"');
     const tab = new OwnLessons(memory);
     expect(tab.all.map(({ text }) => text)).toEqual(['{"id":"a2"', '{"id":"b"}']);
@@ -66,7 +67,8 @@ describe('storing custom lessons', () => {
       ...memory,
       remember: (key, value) => !full && memory.remember(key, value),
     });
-    const [first, second] = [own.add('{"id":"a"}'), own.add('{"id":"b"}')];
+    const first = own.add('{"id":"a"}');
+    const second = own.add('{"id":"b"}');
     full = true;
     own.change(first, '{"id":"a2"}');
     own.look();
@@ -205,10 +207,8 @@ describe('settings of a lesson', () => {
 
 describe('the editor', () => {
   // A short lesson and queries by label keep these tests quick: queries by role visit every field of the form.
-  const [prepare, accept] = [
-    { do: 'prepare', by: 'P1' },
-    { do: 'accept', by: 'P1' },
-  ];
+  const prepare = { do: 'prepare', by: 'P1' };
+  const accept = { do: 'accept', by: 'P1' };
   const SHORT = writeJson({
     ...oneOfficer,
     decisions: [],

@@ -46,10 +46,8 @@ async function play(moves: string) {
 }
 
 describe('the exercise on Figure 8 of the Raft paper', () => {
-  const [LOST, KEPT] = [
-    ['tC vCB4 aCB4-1', '8(d)'],
-    ['oA aAB3-2 tC vCB4', '8(e)'],
-  ];
+  const LOST = ['tC vCB4 aCB4-1', '8(d)'];
+  const KEPT = ['oA aAB3-2 tC vCB4', '8(e)'];
 
   test.each([
     [LOST, KEPT],

@@ -12,7 +12,8 @@ test('the explanation of Figure 8 names the general who could overwrite the entr
     .map((question) => {
       const [, rival] = /(.)’s log ends in a later term/.exec(presenter.explanationWords(question));
       const { generals } = positionAfter(question.position.moves);
-      const [[entry], { log }] = [generals[question.prompt.leader].log, generals[NAMES.indexOf(rival)]];
+      const [entry] = generals[question.prompt.leader].log;
+      const { log } = generals[NAMES.indexOf(rival)];
       expect(log).not.toContainEqual(entry);
       expect(lastTermOf(log)).toBeGreaterThan(entry.term);
       return rival;

@@ -30,7 +30,8 @@ test('every design but the accepted answers is defeated with a stated reason, an
   for (const seed of seedsFrom(1, 1000)) {
     const random = prngOf(seed);
     const design = { ...RAFT, ...designOf((all) => random.pickFrom([all[0], all[0], ...all])) };
-    const [text, attack] = [writeDesign(raftWorkshopKit, design), raftWorkshopKit.attackOn(design)];
+    const text = writeDesign(raftWorkshopKit, design);
+    const attack = raftWorkshopKit.attackOn(design);
     const outage = raftWorkshopKit.outageOf(attack, 1);
     expect(runSearch(searchForWin(raftWorkshopKit.model, outage)).kind, text).toBe(
       text.includes('=3') ? 'win' : 'none',

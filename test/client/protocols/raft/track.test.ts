@@ -81,7 +81,8 @@ describe('the prediction question after a puzzle’s repair', () => {
     'has exactly one right option, even after puzzle %s is won with needless extra moves',
     (id) => {
       for (let seed = 0; seed < (isLong ? 40 : 4); seed += 1) {
-        const [run, dice] = [new PuzzleRun(kit, id), new Dice(`${id} ${seed}`)];
+        const run = new PuzzleRun(kit, id);
+        const dice = new Dice(`${id} ${seed}`);
         const { attempt, puzzle } = run;
         const win = () => runSearch(searchForWin(model, puzzle, attempt.position)).moves;
         for (let detours = 0; detours < 8; detours += 1) {

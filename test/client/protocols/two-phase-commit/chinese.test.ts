@@ -22,8 +22,11 @@ test.each(Object.keys(REPLIES))(
     const position = { armies: 3, seat: 'A2', history, notebook: 'working', down: [] };
     const { story, open } = pictureOf({ prompt: { form: 'answer-ask' }, position });
     const texts = [
-      ...[words.letter(letter), words.kind(letter), words.face(letter).title],
-      ...[...story.map(({ title }) => title), open.kind],
+      words.letter(letter),
+      words.kind(letter),
+      words.face(letter).title,
+      ...story.map(({ title }) => title),
+      open.kind,
       optionFace(null, { kind: 'move', sends: kind, state: 'prepared' }).title,
       classWords.move({ seat: 'P1', command: { type: 'send', kind } }),
       classWords.move({ seat: 'A2', letter, command: { type: 'answer', entry: {}, reply: { kind } } }),

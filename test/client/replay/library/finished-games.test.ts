@@ -139,7 +139,8 @@ describe('a mistake is attributed to the player, or to the bot if one had taken 
 
   test('in a running game', () => {
     const seatsIn = ({ protocol, record }) => {
-      const [watched, trace] = [newWatchedGame(protocol, record.header), newSummaryFold()];
+      const watched = newWatchedGame(protocol, record.header);
+      const trace = newSummaryFold();
       for (const event of record.events) watchEvent(watched, event);
       updateSummary(protocol.dashboard.rooms, trace, watched);
       return trace.slips.map(({ seat }) => seat);
@@ -212,7 +213,8 @@ describe('a debrief begins right before', () => {
   });
 
   test('the decision, if the armies won without a mistake', () => {
-    const [paxos, commit] = [finished('battle-earned'), finished('two-phase-commit/all-ready')];
+    const paxos = finished('battle-earned');
+    const commit = finished('two-phase-commit/all-ready');
     expect([paxos, commit].map(from)).toEqual([paxos.verdict.chosen[0].seq - 1, commit.verdict.decided.P1.seq - 1]);
   });
 

@@ -47,7 +47,8 @@ function verdictOf({ protocol, record }) {
 }
 
 function tellingOf(session) {
-  const [game, cast] = [new ReplayedGame(session), namedCast(session.protocol.words.cast)];
+  const game = new ReplayedGame(session);
+  const cast = namedCast(session.protocol.words.cast);
   const views = ['all', 'A2', 'P1'].map((as) => ({
     secrets: [game.track(as).log?.header.ready, game.track(as).log?.header.wish],
     stops: game.stops(as).map((stop) => [stop.seq, stop.words(cast), stop.reason?.(cast)]),

@@ -27,7 +27,9 @@ function line(n: number, ...actions: string[]) {
     events = applyReaderAction({ ...EMPTY, events }, events.length, action);
   return JSON.parse(JSON.stringify({ from: 0, events }));
 }
-const [MINE, THEIRS, THIRD] = [line(1), line(4), line(7)];
+const MINE = line(1);
+const THEIRS = line(4);
+const THIRD = line(7);
 const delivered = (n: number) => line(n, 'deliver-all');
 
 const linesOf = (packs: string) => packs.split('~').flatMap((packed) => unpackFragment(packed).value ?? []);

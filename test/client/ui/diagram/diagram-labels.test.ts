@@ -27,7 +27,8 @@ describe.each([
   function drawn(record) {
     language.choose(tag);
     const index = paxos.replay.index(record);
-    const [{ drawing }, words] = [index, pictureWords(diagramPartOf(paxos))];
+    const { drawing } = index;
+    const words = pictureWords(diagramPartOf(paxos));
     const picture = pictureOf(drawing, { moment: drawing.at, viewport: wholeViewport(drawing.time), ...size }, words);
     const said = picture.labels.map(({ lines }) => bare(lines.join('')));
     const named = paxos.replay.account(paxos.judge(record), index).points.flatMap((point) => {

@@ -129,12 +129,11 @@ describe('letters and marks', () => {
       await tick();
     }
     expect(heard).toEqual([
-      ...['officer 1 to general 1: prepare #1', 'officer 1 to general 2: prepare #1'],
-      ...[
-        'officer 1 to general 3: prepare #1, captured',
-        'general 1 to officer 1: promise #1',
-        'general 1 promises #1',
-      ],
+      'officer 1 to general 1: prepare #1',
+      'officer 1 to general 2: prepare #1',
+      'officer 1 to general 3: prepare #1, captured',
+      'general 1 to officer 1: promise #1',
+      'general 1 promises #1',
     ]);
     await fireEvent.keyDown(document.activeElement ?? document.body, { key: 'Enter' });
     expect(onpick.mock.calls).toEqual([[7]]);

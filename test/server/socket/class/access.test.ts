@@ -11,7 +11,10 @@ const DENIALS = ['not-entered', 'not-instructor', 'not-permitted', 'other-sectio
 
 /** By what they need. A command is named `request type`. Student `n` is their target, and those that destroy come last. */
 function requests({ code = '', room = '', session = '', claim = 1, n = 1 }) {
-  const [student, record, column, on] = [`s${n}`, `r${n}`, 'meeting_1', false];
+  const student = `s${n}`;
+  const record = `r${n}`;
+  const column = 'meeting_1';
+  const on = false;
   const person = hashToken('somebody');
   const steps = [{ kind: 'arrive', minutes: 3 }];
   const stranger = { code: 'BBBBBB', token: newToken() };

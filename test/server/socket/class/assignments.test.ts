@@ -153,7 +153,13 @@ describe('a student with the assignment’s link', () => {
       await player.request('results', { assignment: 1 }),
     ];
     expect(refusals.map((one) => (one.ok ? 'ok' : one.code))).toEqual([
-      ...['class-seats', 'class-seats', 'not-host', 'not-host', 'not-host', 'not-your-act', 'record-closed'],
+      'class-seats',
+      'class-seats',
+      'not-host',
+      'not-host',
+      'not-host',
+      'not-your-act',
+      'record-closed',
       'not-entered',
     ]);
     // Alone they keep nobody waiting.
@@ -235,7 +241,12 @@ describe('an attempt’s result', () => {
     expect(instructor.desk.assignments).toMatchObject([{ attempts: 1, scored: 1, lesson: { questions: 1 } }]);
     const [attempt] = await results();
     expect(attempt).toMatchObject({
-      ...{ person: 'p1', name: 'Li', number: 1, role: 'P1', begun: 1_000_000, kept: true },
+      person: 'p1',
+      name: 'Li',
+      number: 1,
+      role: 'P1',
+      begun: 1_000_000,
+      kept: true,
       result: {
         ended: 1_005_000,
         outcome: 'consensus',
@@ -276,7 +287,8 @@ describe('an attempt’s result', () => {
   });
 
   test('a lesson’s question is marked by the first answer, and earns nothing if the game ends before it is answered', async () => {
-    const [wrong, early] = [await playing('Li'), await playing('Wang')];
+    const wrong = await playing('Li');
+    const early = await playing('Wang');
     for (const player of [wrong, early]) await follow(player, () => player.view.cue?.task === 'ask');
     const { key, options } = cuedQuestion(paxos, wrong.view) ?? expect.fail('no question');
     const choice = { type: 'choose', step: wrong.view.cue?.step ?? 0 } as const;
@@ -289,7 +301,8 @@ describe('an attempt’s result', () => {
   });
 
   test('a scene goes on past a skipped question, which is marked like one that was never answered', async () => {
-    const [skipping, early] = [await playing('Li'), await playing('Wang')];
+    const skipping = await playing('Li');
+    const early = await playing('Wang');
     for (const player of [skipping, early]) await follow(player, () => player.view.cue?.task === 'ask');
     await skipping.do({ type: 'choose', step: skipping.view.cue.step, option: null });
     await end(early);

@@ -52,12 +52,14 @@ test('the shortlist of moments to discuss starts with the two concepts that need
 });
 
 test('correctly showing and announcing that a time is chosen is recorded per concept, but changes no mark', async () => {
-  const [before, now] = [await started(['correct', 'correct'], {}), await started(['correct', 'correct'])];
+  const before = await started(['correct', 'correct'], {});
+  const now = await started(['correct', 'correct']);
   for (const live of [before, now]) {
     await live.play(2);
     await live.next();
   }
-  const [old, tracked] = [(await marksOf(before)).s1, (await marksOf(now)).s1];
+  const old = (await marksOf(before)).s1;
+  const tracked = (await marksOf(now)).s1;
   expect(Object.keys(old.byConcept)).not.toContain('chosen');
   expect(Object.keys(tracked.byConcept)).toEqual(expect.arrayContaining(['majorities', 'chosen', 'knowing']));
   expect({ ...tracked, byConcept: null }).toEqual({ ...old, byConcept: null });

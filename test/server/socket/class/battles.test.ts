@@ -154,7 +154,8 @@ describe('seating', () => {
     async (seed) => {
       const dice = new Dice(`${seed}`);
       const live = await started(1 + dice.below(9), seed % 2 ? { sets: true } : {}, `${seed}`);
-      const [since, seen] = [new Map(), new Map()];
+      const since = new Map();
+      const seen = new Map();
       const check = () => {
         const now = live.server.clock.now();
         for (const { state, playing } of live.rooms) {
@@ -421,14 +422,18 @@ test('a student’s frames have only their own seat’s letters, and none of the
 test.each(seedsFrom(1, 5))('an assistant sees nothing of another section’s battles: seed %s', async (seed) => {
   const live = await BattleClass.open(`${seed}`);
   const students = Array.from({ length: 20 }, (_, i) => ({
-    ...{ name: `Student s${i + 1}`, id: `id-${i + 1}`, email: null, username: null },
+    name: `Student s${i + 1}`,
+    id: `id-${i + 1}`,
+    email: null,
+    username: null,
     section: i < 18 ? 'Mon' : 'Tue',
   }));
   expect(await live.desk.ask('roster', { students, only: false, mode: 'replace' })).toMatchObject({ ok: true });
   await live.teach({ type: 'label-sitting', sitting: 1, section: 'Mon' });
   const assistants = {};
   for (const section of ['Mon', 'Tue']) {
-    const [token, line] = [newToken(), Object.assign(live.server.connect(), { received: [] })];
+    const token = newToken();
+    const line = Object.assign(live.server.connect(), { received: [] });
     const command = { type: 'invite', token, name: section, role: 'assistant', sections: [section] };
     await live.desk.ask('team', { command });
     expect(await line.ask('enterClass', { code: live.code, token })).toMatchObject({ ok: true });
@@ -454,7 +459,8 @@ test.each(seedsFrom(1, 5))('an assistant sees nothing of another section’s bat
 describe('marks', () => {
   async function played(step) {
     const live = await BattleClass.open('marks', step);
-    const [[idle], [keen]] = [await live.arrive(1, 'idle'), await live.arrive(2)];
+    const [idle] = await live.arrive(1, 'idle');
+    const [keen] = await live.arrive(2);
     await live.next();
     await live.play(2);
     return { live, idle, keen };

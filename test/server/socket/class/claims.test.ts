@@ -87,7 +87,9 @@ test('a student who has lost their token is let back in with the same identity, 
 
 test('a request to rejoin ends when it is denied or superseded, and approving it admits no later requester', async () => {
   await studentsAt(server, code, 1);
-  const [first, second, third] = [asker('Student 1'), asker('Student 1'), asker('Student 1')];
+  const first = asker('Student 1');
+  const second = asker('Student 1');
+  const third = asker('Student 1');
   expect(await first.claim()).toEqual({ ok: true, in: false });
   const seen = await claimOf('s1');
   expect(await second.claim()).toEqual({ ok: true, in: false });

@@ -252,7 +252,8 @@ test('if a room’s log is damaged, the class and its other rooms run, and the d
 
 test('a student who asks to come in again with the same token is the same student', async () => {
   const token = newToken();
-  const [one, again] = [new LiveStudent(server.origin, 'one'), new LiveStudent(server.origin, 'again')];
+  const one = new LiveStudent(server.origin, 'one');
+  const again = new LiveStudent(server.origin, 'again');
   expect(await one.attend(code, 'Ann', token)).toMatchObject({ ok: true });
   expect(await again.attend(code, 'Ann', token)).toMatchObject({ ok: true });
   expect(again.desk.student).toBe(one.desk.student);

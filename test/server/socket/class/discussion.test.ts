@@ -47,7 +47,8 @@ beforeEach(async () => {
   await instructor.rule({ type: 'plan', steps: kinds.map((kind) => ({ kind, minutes: null })) });
   await next();
   await Promise.all(students.map((student) => student.enterRoom()));
-  [officer, other] = [seatedAt('P1'), seatedAt('A2')];
+  officer = seatedAt('P1');
+  other = seatedAt('A2');
   await officer.until(() => officer.room?.phase === 'playing', 'the game');
   await officer.do({ type: 'prepare', to: ['A1', 'A2', 'A3'], n: 1 });
   await officer.do({ type: 'accept', to: ['A1', 'A2', 'A3'], n: 1, value: '06:00' });

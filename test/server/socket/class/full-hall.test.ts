@@ -50,7 +50,8 @@ test('a game that cannot be read does not keep the others from being marked, and
   const live = await classOf(18);
   await live.next();
   const { store } = live.server;
-  const [broken, read] = [sessionStream(live.rooms[1].state.session), store.read];
+  const broken = sessionStream(live.rooms[1].state.session);
+  const read = store.read;
   const failing = vi.spyOn(store, 'read');
   failing.mockImplementation((stream, after) =>
     stream === broken ? Promise.reject(new Error()) : read(stream, after),

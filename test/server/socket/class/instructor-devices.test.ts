@@ -63,7 +63,8 @@ test('every instructor device stays signed in after a passphrase change and a se
 });
 
 test('replacing the link signs every other device out of the class and its rooms', async () => {
-  const [phone, tablet] = [await withPassphrase(), await withPassphrase()];
+  const phone = await withPassphrase();
+  const tablet = await withPassphrase();
   await enterRoom(tablet);
   const token = newToken();
   await phone.request('relink', { token });

@@ -22,7 +22,13 @@ const tokenOf = (whose: string): string => whose.replace(' ', '-').padEnd(32, '_
 
 /** As an earlier release stored it: without snapshots, and without the fields of today's marking rule. */
 const LINES = syntheticTerm('full', {
-  ...{ code, students: 6, weeks: 8, games: 2, questions: 3, lessons: { every: 4, attempts: 2 }, isUntidy: false },
+  code,
+  students: 6,
+  weeks: 8,
+  games: 2,
+  questions: 3,
+  lessons: { every: 4, attempts: 2 },
+  isUntidy: false,
   hash: (whose) => hashToken(tokenOf(whose)),
 })
   .flat()
@@ -80,7 +86,8 @@ test('a class whose log an earlier release filled accepts commands and keeps its
   const replayed = await visit({ store: { ...plain, setNames } }, past);
 
   folder = mkdtempSync(path.join(tmpdir(), 'long-term-'));
-  const [file, backup] = [databaseFileIn(folder), path.join(folder, 'backup.db')];
+  const file = databaseFileIn(folder);
+  const backup = path.join(folder, 'backup.db');
   const limits = { classLog: LINES.join('').length };
   await visit({ store: await filled(sqliteStore(file)), limits }, async (instructor) => {
     expect(instructor.desk.warnings).toEqual([]);

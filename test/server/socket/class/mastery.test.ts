@@ -37,7 +37,8 @@ test('wrong answers cost nothing, and the instructor sees how many tries each co
   const term = await assigned();
   const ada = await worksheetOf(term, 'Ada');
   expect(await ada.answer(true, true, false, true)).toMatchObject({
-    ...{ answered: 4, size: 6 },
+    answered: 4,
+    size: 6,
     mastery: { runs: { promising: 0, choosing: 2 } },
   });
   expect(await term.table()).toEqual([['Ada', 'pending']]);
@@ -103,7 +104,8 @@ test('a question can’t be skipped in search of an easier one', async () => {
 
 test('someone who uses up a day’s questions under a name affects neither the next day nor a classmate', async () => {
   const term = await assigned(['promising']);
-  const [ada, bo] = [await worksheetOf(term, 'Ada'), await worksheetOf(term, 'Bo')];
+  const ada = await worksheetOf(term, 'Ada');
+  const bo = await worksheetOf(term, 'Bo');
   await ada.answer(...Array(100).fill(false));
   expect(await ada.send({ type: 'pose' })).toMatchObject({ code: 'daily-limit', params: { hours: 23 } });
   await bo.answer(true, true);

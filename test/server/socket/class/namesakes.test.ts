@@ -25,7 +25,10 @@ afterEach(async () => {
 });
 
 const entry = (name: string, id: string | null = null, email: string | null = null): RosterEntry => ({
-  ...{ name, id, email, username: null },
+  name,
+  id,
+  email,
+  username: null,
 });
 const ROSTER = [entry('王伟', '001', 'one@x.edu'), entry('王伟', '002', 'two@x.edu'), entry("Sean O'Dell", '003')];
 

@@ -23,7 +23,9 @@ const AUTHOR: OwnQuestion = { text: 'Who wrote it?', options: ['Lamport', 'Gray'
 const EDITED: OwnQuestion = { text: 'Something else?', options: ['Yes', 'No'], answer: 0 };
 /** A ticket of three minutes has this many generated questions. */
 const GENERATED = 5;
-const [VOTE, TICKET, END] = [1, 2, 3];
+const VOTE = 1;
+const TICKET = 2;
+const END = 3;
 
 const planWith = (question: OwnQuestion, questions: readonly OwnQuestion[]): readonly MeetingStep[] => [
   { id: 'a', kind: 'arrive', minutes: 1 },
@@ -44,7 +46,8 @@ async function start(): Promise<void> {
   // The ids of commands begin with the name, and must not be repeated after a restart.
   starts += 1;
   instructor = new LiveInstructor(server.origin, `instructor-${starts}`);
-  [ada, bo] = [new LiveStudent(server.origin, `ada-${starts}`), new LiveStudent(server.origin, `bo-${starts}`)];
+  ada = new LiveStudent(server.origin, `ada-${starts}`);
+  bo = new LiveStudent(server.origin, `bo-${starts}`);
 }
 
 async function stop(): Promise<void> {
@@ -53,7 +56,8 @@ async function stop(): Promise<void> {
 }
 
 async function restart(): Promise<void> {
-  const [{ code, token }, ...students] = [instructor, ada, bo];
+  const { code, token } = instructor;
+  const students = [ada, bo];
   await stop();
   await start();
   instructor.code = code;
@@ -218,7 +222,9 @@ describe('the exit ticket with the instructor’s own questions', () => {
     const { marks, evidence } = await evidenceOf('s1');
     expect(marks.understanding).toBe(100);
     expect(evidence.at(-1)).toMatchObject({
-      ...{ concept: null, graded: true, outcome: 'right' },
+      concept: null,
+      graded: true,
+      outcome: 'right',
       source: { answered: { question: { text: AUTHOR.text, key: 'a' }, option: 'a' } },
     });
   });

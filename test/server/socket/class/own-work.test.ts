@@ -18,10 +18,8 @@ const right = (count) => Array(count).fill(true);
 
 const IDLE = { warmUp: null, votes: false, ticket: [], late: [], homework: [] };
 const KEEN = { warmUp: 'solve', votes: true, ticket: right(5), late: [], homework: right(3) };
-const [HELD, PASSED] = [
-  { seconds: 60, ticks: [] },
-  { seconds: 5, ticks: [] },
-];
+const HELD = { seconds: 60, ticks: [] };
+const PASSED = { seconds: 5, ticks: [] };
 
 /** Ann and Bo come, and Cy is absent. Returns their grades, which must outlast the meeting and a restart. */
 async function week(paces, ann, bo, hasHomework = false) {
@@ -86,10 +84,8 @@ test('a skipped step costs nobody anything, even a student who had begun it', as
 });
 
 test('the instructor can make a short step count towards marks, and exclude a long one', async () => {
-  const [counted, ruledOut] = [
-    { ...PASSED, ticks: [true] },
-    { ...HELD, ticks: [true, false] },
-  ];
+  const counted = { ...PASSED, ticks: [true] };
+  const ruledOut = { ...HELD, ticks: [true, false] };
   expect(await meeting([counted, counted, counted], KEEN, { ...IDLE, votes: true })).toEqual([
     '100/100',
     '0/33',
@@ -101,7 +97,9 @@ test('the instructor can make a short step count towards marks, and exclude a lo
 test('the instructor can count or exclude a brief exit ticket in the wrap-up, and students see why it doesn’t count', async () => {
   const term = await TermClass.open();
   onTestFinished(() => term.close());
-  const [ann, bo] = [await term.attend('Ann'), await term.attend('Bo'), await term.attend('Cy')];
+  const ann = await term.attend('Ann');
+  const bo = await term.attend('Bo');
+  await term.attend('Cy');
   const uncounted = async () => (await term.enter(bo)).marks.uncounted;
   const grades = async () => (await term.table()).map(([, grade]) => grade);
   await term.teach({ type: 'go', from: 0, to: 1 });

@@ -45,7 +45,8 @@ async function watchedClass(seed: string) {
     return { line, views, frames, last };
   }
 
-  const [whole, thin] = [await dashboard(false), await dashboard(true)];
+  const whole = await dashboard(false);
+  const thin = await dashboard(true);
   async function pass(milliseconds: number): Promise<void> {
     await server.settle();
     server.clock.advance(milliseconds);
@@ -114,7 +115,8 @@ test.each(seedsFrom(1, 20))(
 test('offline students add nothing to a dashboard patch, and the passing of time alone sends no patch', async () => {
   const { server, code, whole, thin, pass } = await watchedClass('away');
   for (let i = 0; i < 20; i += 1) {
-    const [line, token] = [server.connect(), newToken()];
+    const line = server.connect();
+    const token = newToken();
     await line.ask('attend', { code, name: `Student ${i}`, token });
     await line.ask('enterClass', { code, token });
     await pass(330);

@@ -158,7 +158,8 @@ describe('in a database', () => {
     async () => {
       const address = await newDatabase();
       const start = async () => serve({ store: await openPostgres(address, console, { databaseMs: PATIENCE_MS }) });
-      const [one, other] = [await start(), await start()];
+      const one = await start();
+      const other = await start();
       await one.upload(png(1));
       expect(await other.has(1)).toEqual([true]);
       await one.remove();

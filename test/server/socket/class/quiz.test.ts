@@ -26,7 +26,8 @@ let bo: LiveStudent;
 async function start(): Promise<void> {
   server = await startServer({ store, wallTime: () => today });
   instructor = instructorAt(server);
-  [ada, bo] = [new LiveStudent(server.origin, 'ada'), new LiveStudent(server.origin, 'bo')];
+  ada = new LiveStudent(server.origin, 'ada');
+  bo = new LiveStudent(server.origin, 'bo');
 }
 
 async function stop(): Promise<void> {
@@ -175,7 +176,8 @@ describe('homework', () => {
   test('a generated set differs by student, continues in another browser, and stops at its deadline', async () => {
     await instructor.rule({ type: 'assign', task: questionSet(['choosing']), title: null, until: today + 1 });
     await ada.until(() => ada.desk.homework.length === 1, 'the homework');
-    const [own, other] = [await open('Ada'), await open('Bo')];
+    const own = await open('Ada');
+    const other = await open('Bo');
     const questions = async (work: typeof own) => {
       const seen = [];
       for (let i = 0; i < 4; i += 1) {

@@ -79,14 +79,17 @@ function watch({ socket }) {
 async function walk(seed: number, script?: readonly string[]): Promise<readonly string[]> {
   const { students, dice, moves, view, ask, pass, errors } = await openMeeting(seed);
   const watched = students.slice(0, 3).map(watch);
-  const [votes, done, history] = [new Map(), new Map(), [] as string[]];
+  const votes = new Map();
+  const done = new Map();
+  const history: string[] = [];
   const keeps = (counts, key, count) => {
     expect(count, `${key} after ${history.join()}`).toBeGreaterThanOrEqual(counts.get(key) ?? 0);
     counts.set(key, count);
   };
 
   for (let i = 0; i < (script?.length ?? MOVES); i += 1) {
-    const [before, name] = [await view(), script?.[i] ?? dice.pick(Object.keys(moves))];
+    const before = await view();
+    const name = script?.[i] ?? dice.pick(Object.keys(moves));
     await moves[name](before);
     await view();
     await pass(dice.pick([3, 3, 30]));

@@ -34,7 +34,8 @@ const enterRoom = ({ code, token }: { code: string; token: string }) =>
 
 describe('a merged student', () => {
   test('has one exit ticket under both names', async () => {
-    const [first, second] = [await term.attend('Robert Lee'), await term.attend('Bob')];
+    const first = await term.attend('Robert Lee');
+    const second = await term.attend('Bob');
     await mergeBob();
     await term.step('ticket');
     await term.ticket(second, NONE);

@@ -111,7 +111,8 @@ class Model {
       const rows = await this.#rowsOf(student);
       const [row] = rows;
       if (rows.length !== 1 || !row?.aliases.length) return;
-      const [column, understanding] = [`homework_${this.homework}`, this.dice.pick([12, 55.5, 99])];
+      const column = `homework_${this.homework}`;
+      const understanding = this.dice.pick([12, 55.5, 99]);
       await this.term.records({ type: 'adjust', record: row.record, columns: [column], adjustment: { understanding } });
       this.overrides.set(student, new Map(this.overrides.get(student)).set(column, understanding));
     },
@@ -154,7 +155,8 @@ class Model {
       const { term, dice } = this;
       const [row, ...others] = await this.#rowsOf(student);
       if (row === undefined || others.length > 0 || this.labs.size === 0) return;
-      const [{ record }, column] = [row, dice.pick([...this.labs.keys()])];
+      const { record } = row;
+      const column = dice.pick([...this.labs.keys()]);
       const assistant = Object.assign(new LiveInstructor(term.origin, 'assistant'), { code: term.code });
       accepted(await assistant.enterClass(this.assistant));
       // A student who is neither listed nor in a section belongs to the assistants of the sittings that they attended.
@@ -173,7 +175,8 @@ class Model {
         if (ok) this.overrides.set(student, new Map(this.overrides.get(student)).set(column, understanding));
         return code;
       };
-      const [first, second] = [dice.pick([upload, override]), dice.pick([upload, override])];
+      const first = dice.pick([upload, override]);
+      const second = dice.pick([upload, override]);
       const codes = await Promise.all([
         first(term.instructor, (this.edits += 1)),
         second(assistant, (this.edits += 1)),
@@ -371,7 +374,8 @@ test.each(SEEDS)('a random term keeps every mark with its student: seed %i', asy
     await model.actions.nextSitting();
     await term.assign();
     for (let i = 0; i < 100; i += 1) {
-      const [kind, student] = [dice.pick(kinds), dice.pick(model.students)];
+      const kind = dice.pick(kinds);
+      const student = dice.pick(model.students);
       story.push(`${kind} ${student.id}`);
       await model.actions[kind](student);
       expectExportsToAgree(await model.check());

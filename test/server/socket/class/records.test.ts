@@ -8,7 +8,8 @@ import { accepted, DAY, entry, TermClass } from '../../../support/term-class.ts'
 
 const ALL = [true, true, true, true, true];
 const NONE = ALL.map(() => false);
-const [ROBERT, ANN] = [entry('Robert Lee', '001', 'lee@x.edu'), entry('Ann Wu', '002')];
+const ROBERT = entry('Robert Lee', '001', 'lee@x.edu');
+const ANN = entry('Ann Wu', '002');
 
 let term: TermClass;
 beforeEach(async () => {
@@ -84,7 +85,8 @@ describe('merging student records', () => {
 
   test('moves meetings and homework in one action, and can be undone after a restart', async () => {
     const before = await term.table();
-    const [from, into] = [await term.recordOf('Robert Lee'), await term.recordOf('Bob')];
+    const from = await term.recordOf('Robert Lee');
+    const into = await term.recordOf('Bob');
     await term.records({ type: 'merge', from, into });
     await term.restart();
     expect(await term.table()).toEqual([

@@ -11,7 +11,8 @@ async function strandedClass(size, prepare = async (_) => {}) {
   await prepare(live);
   for (const person of live.people) live.disconnect(person);
   async function ask({ name }, version?) {
-    const [line, token] = [live.server.connect(version), newToken()];
+    const line = live.server.connect(version);
+    const token = newToken();
     const claim = (again) => line.ask('claim', { code: live.code, name, token, again });
     const first = await claim(false);
     await live.pass(1);
@@ -51,7 +52,8 @@ test('admitting all skips a request that is newer than the list, mismatched, or 
 
 test('two requests for one name are a conflict, however often they are repeated, until the instructor answers', async () => {
   const { live, ask, listed, doubts, admit } = await strandedClass(1);
-  const [first, second] = [await ask(live.people[0]), await ask(live.people[0])];
+  const first = await ask(live.people[0]);
+  const second = await ask(live.people[0]);
   expect(await first.retry()).toMatchObject({ code: 'claim-over' });
   for (let i = 0; i < 3; i += 1) await Promise.all([second.retry(), live.pass(100)]);
   expect([doubts(), await admit()]).toEqual([[['s1', 'contested']], 0]);

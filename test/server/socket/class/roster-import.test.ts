@@ -51,7 +51,8 @@ function studentsIn(rows, view, ticked) {
 /** What happens between two uploads: a student joins, and a colleague moves one or renames a section. */
 async function meanwhile({ pick }) {
   await term.phone.attend(term.code, pick(NAMES));
-  const [section, { record }] = [pick((await term.desk()).sections ?? []), pick(await term.records())];
+  const section = pick((await term.desk()).sections ?? []);
+  const { record } = pick(await term.records());
   if (section === undefined) return;
   const to = pick(['Evening', 'Lab 1', null]);
   await term.teach(
@@ -63,7 +64,8 @@ async function meanwhile({ pick }) {
 }
 
 async function observed() {
-  const [{ roster, sections = [] }, records] = [await term.desk(), await term.records()];
+  const { roster, sections = [] } = await term.desk();
+  const records = await term.records();
   return {
     students: new Map(
       roster.map((one, i) => [one.id, { details: fingerprint(one), section: records[i].section ?? null }]),
@@ -97,10 +99,14 @@ test.each(seedsFrom(1, 100))(
     const dice = diceOf(seed);
     for (let round = 0; round < 5; round += 1) {
       await meanwhile(dice);
-      const [rows, ticked, mode] = [randomRows(dice), dice.some(GROUPS), dice.pick(['add', 'replace'])];
-      const [view, before] = [await term.desk(), await observed()];
+      const rows = randomRows(dice);
+      const ticked = dice.some(GROUPS);
+      const mode = dice.pick(['add', 'replace']);
+      const view = await term.desk();
+      const before = await observed();
       const [students, reordered] = [rows, dice.shuffled(rows)].map((all) => studentsIn(all, view, ticked));
-      const [{ effect }, other] = [await preview({ students, mode }), await preview({ students: reordered, mode })];
+      const { effect } = await preview({ students, mode });
+      const other = await preview({ students: reordered, mode });
       expect(await observed()).toEqual(before);
       expect(unordered(reordered)).toEqual(unordered(students));
       expect(unordered(other.effect.students)).toEqual(unordered(effect.students));

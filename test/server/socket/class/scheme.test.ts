@@ -4,7 +4,8 @@ import { cellOf } from '../../../../shared/class/marks/gradebook.ts';
 import { BattleClass } from '../../../support/battle-class.ts';
 import { accepted, DAY, entry, TermClass } from '../../../support/term-class.ts';
 
-const [TODAY, EARLIER] = [{ scheme: 2 }, {}];
+const TODAY = { scheme: 2 };
+const EARLIER = {};
 const answers = (right, wrong = 0) => [...Array(right).fill(true), ...Array(wrong).fill(false)];
 const question = { text: 'Is it chosen?', options: ['Yes', 'No'], answer: 0 };
 const step = (kind) => ({ kind, minutes: 6, ...(kind === 'vote' && { question }) });

@@ -49,7 +49,8 @@ test('two students can swap seats between games, and leaving the class removes a
   const [one, other] = await studentsAt(server, code, 2);
   await instructor.rule({ type: 'seat', all: false });
   await Promise.all([one?.enterRoom(), other?.enterRoom()]);
-  const [a, b] = [one?.desk.place?.seat, other?.desk.place?.seat];
+  const a = one?.desk.place?.seat;
+  const b = other?.desk.place?.seat;
   await instructor.rule({ type: 'swap', students: ['s1', 's2'] });
   const seatOf = (student: LiveStudent | undefined) => student?.room?.you.seat;
   await one?.until(() => seatOf(one) !== seatOf(other) && [a, b].includes(seatOf(one) ?? undefined), 'the change');

@@ -13,7 +13,8 @@ beforeEach(async () => {
   await term.upload([entry('Leo Diaz', '001')]);
   await term.assign();
   await term.homework(1, { name: 'Leo D' }, [true]);
-  [diaz, leo] = [await term.recordOf('Leo Diaz'), await term.recordOf('Leo D')];
+  diaz = await term.recordOf('Leo Diaz');
+  leo = await term.recordOf('Leo D');
 });
 afterEach(() => term.close());
 

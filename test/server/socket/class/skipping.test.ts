@@ -71,13 +71,15 @@ async function expectSameMarks(term, scope, [ada, bo]) {
 
 describe.each(Object.entries(SCHEMES))('under %s, a skipped question is marked like an unanswered one', (_, scheme) => {
   test.each(seedsFrom(0, 40))('in the exit ticket: seed %s', async (seed) => {
-    const [term, dice] = [await openClass(), new Dice(`${seed}`)];
+    const term = await openClass();
+    const dice = new Dice(`${seed}`);
     const ticket = { kind: 'ticket', minutes: 3, questions: [own('One?')] };
     await term.teach({
       type: 'set-steps',
       steps: [{ kind: 'arrive', minutes: 1 }, ticket, { kind: 'end', minutes: 1 }],
     });
-    const [ada, bo] = [await term.attend('Ada'), await term.attend('Bo')];
+    const ada = await term.attend('Ada');
+    const bo = await term.attend('Bo');
     await term.teach({ type: 'go', from: 0, to: 1, ...scheme });
     const choices = choicesFor(dice, 6);
     await work(inTicket(term, ada), choices);
@@ -103,7 +105,8 @@ describe.each(Object.entries(SCHEMES))('under %s, a skipped question is marked l
   test.each(seedsFrom(0, 20).flatMap((seed) => Object.keys(TASKS).map((name) => [name, seed])))(
     'in homework of %s: seed %s',
     async (name, seed) => {
-      const [term, dice] = [await openClass(), new Dice(`${seed} ${name}`)];
+      const term = await openClass();
+      const dice = new Dice(`${seed} ${name}`);
       await term.teach({ type: 'assign', task: TASKS[name], title: null, until: term.now + DAY, ...scheme });
       const choices = choicesFor(dice, 4);
       await work(await inHomework(term, 'Ada'), choices);

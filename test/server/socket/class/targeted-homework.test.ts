@@ -25,7 +25,8 @@ async function assignTo(names: readonly string[], until: number | null = null): 
 const homeworkOf = async (token: string) => (await term.enter(token)).homework;
 
 test('only the chosen students see targeted homework and can begin it, also after a restart', async () => {
-  const [ann, bo] = [await term.attend('Ann'), await term.attend('Bo')];
+  const ann = await term.attend('Ann');
+  const bo = await term.attend('Bo');
   await assignTo(['Ann']);
   const records = [await term.recordOf('Ann')];
   await term.teach({ type: 'assign', lesson: oneOfficer.id, own: false, title: null, until: null, records });
@@ -106,9 +107,11 @@ test('students who were not given the homework are neither missing nor zero, in 
 });
 
 test('targeted homework follows a merge of records, and stays with whoever has begun it when the merge is undone', async () => {
-  const [robert] = [await term.attend('Robert'), await term.attend('Bob')];
+  const robert = await term.attend('Robert');
+  await term.attend('Bob');
   await assignTo(['Bob']);
-  const [from, into] = [await term.recordOf('Bob'), await term.recordOf('Robert')];
+  const from = await term.recordOf('Bob');
+  const into = await term.recordOf('Robert');
   await term.records({ type: 'merge', from, into });
   expect(await homeworkOf(robert)).toHaveLength(1);
   await term.records({ type: 'unmerge', record: from });
@@ -133,7 +136,8 @@ test('targeted homework follows a roster entry whose corrected name matches a st
 });
 
 test('deleting the last chosen student does not hand the homework to the whole class or to a namesake', async () => {
-  const [, bo] = [await term.attend('Ann'), await term.attend('Bo')];
+  await term.attend('Ann');
+  const bo = await term.attend('Bo');
   const record = await term.recordOf('Ann');
   await assignTo(['Ann']);
   await term.records({ type: 'delete', record });
@@ -147,7 +151,8 @@ test('deleting the last chosen student does not hand the homework to the whole c
 });
 
 test('the wrap-up lists the students who missed a concept, and its key points slide ends the exit ticket’s extra time', async () => {
-  const [ann, bo] = [await term.attend('Ann'), await term.attend('Bo')];
+  const ann = await term.attend('Ann');
+  const bo = await term.attend('Bo');
   await term.step('ticket');
   await term.ticket(ann, [false]);
   await term.ticket(bo, [true, true, true, true, true]);

@@ -12,7 +12,8 @@ const enter = (one, code) => one.request('enter', { code, token: one.token, sess
 
 test('revoking a link closes its class and rooms at once and for good, and disturbs nobody else', async () => {
   const { term, owner, room, invite, team, connect } = await teamClass();
-  const [tam, uma] = [await invite('Tam', 'assistant'), await invite('Uma', 'assistant')];
+  const tam = await invite('Tam', 'assistant');
+  const uma = await invite('Uma', 'assistant');
   await team({ type: 'revoke', colleague: 't1' });
   expect(await enter(tam, room)).toMatchObject({ code: 'bad-token' });
   expect(dismissals(tam)).toEqual(['outOfClass removed', 'out removed']);
@@ -78,7 +79,8 @@ test('an assistant cannot host an attempt at homework', async () => {
 
 test('over HTTP, a colleague can share only the games that they may see', async () => {
   const { term, room, session, invite, team } = await teamClass();
-  const [own, other] = [await invite('Tam', 'assistant', ['Mon']), await invite('Uma', 'assistant', ['Wed'])];
+  const own = await invite('Tam', 'assistant', ['Mon']);
+  const other = await invite('Uma', 'assistant', ['Wed']);
   const share = async ({ token }, code) => {
     const body = JSON.stringify({ code, token, session, seat: null, days: 7 });
     const headers = { 'content-type': 'application/json' };

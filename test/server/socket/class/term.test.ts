@@ -212,7 +212,8 @@ test('the term overview shows two sections’ status, attendance and homework pr
   expect(await standings()).toEqual(['due,due', 'later,later']);
 
   await term.hold(1, 'Mon');
-  const [ann, bo] = [await term.attend('Ann'), await term.attend('Bo')];
+  const ann = await term.attend('Ann');
+  const bo = await term.attend('Bo');
   await term.step('ticket');
   expect(await standings()).toEqual(['live,due', 'due,later']);
   await term.ticket(ann, [true, true, true, true, true]);
@@ -280,7 +281,8 @@ async function twoSections() {
     { ...entry('Ann'), section: 'Mon' },
     { ...entry('Di'), section: 'Thu' },
   ]);
-  const [ann, di] = [await term.attend('Ann'), await term.attend('Di')];
+  const ann = await term.attend('Ann');
+  const di = await term.attend('Di');
   await term.hold(1, 'Mon');
   await term.enter(ann);
   await term.step('end');

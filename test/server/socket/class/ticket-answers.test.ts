@@ -64,7 +64,8 @@ test('the notes on a vote can include the meeting’s earlier votes', async () =
 
 test('an assistant gets only the answers and votes of their own sections', async () => {
   const { term, owner, tokens, invite } = await teamClass();
-  const [monday, tuesday] = [await invite('Mo', 'assistant', ['Mon']), await invite('Tu', 'assistant', ['Tue'])];
+  const monday = await invite('Mo', 'assistant', ['Mon']);
+  const tuesday = await invite('Tu', 'assistant', ['Tue']);
   const { rows } = await monday.request('ticketAnswers', {});
   expect(Object.keys((await owner.request('ticketAnswers', {})).rows)).toEqual(['s1', 's2']);
   expect(Object.keys(rows)).toEqual(['s1']);

@@ -30,7 +30,8 @@ afterEach(async () => {
 
 async function play(begun, isRight = true) {
   if (!begun.ok) expect.fail(begun.code);
-  [player.code, player.token] = [begun.code, begun.token];
+  player.code = begun.code;
+  player.token = begun.token;
   await player.enter();
   await player.until(() => player.room?.phase === 'playing', 'the game');
   await player.enter(true);

@@ -13,7 +13,8 @@ async function voting(step, seconds) {
   onTestFinished(() => term.close());
   const steps = [{ kind: 'arrive' }, step, { kind: 'end' }].map((one) => Object.assign({ minutes: 3 }, one));
   await term.teach({ type: 'set-steps', steps });
-  const [ada] = [await term.attend('Ada'), await term.attend('Ben')];
+  const ada = await term.attend('Ada');
+  await term.attend('Ben');
   await term.teach(go(0, 1));
   if (step === DISCUSS) await term.teach({ type: 'open-moment' });
   const option = (await term.desk()).discussion.question.options[0].id;

@@ -259,7 +259,8 @@ describe('a client of wire version 7', () => {
     await term.records({ type: 'adjust', record: 'r3', columns: [column], adjustment: { note: 'Extra work' } });
     const before = await term.book();
     const answersOf = async (version) => {
-      const [instructor, student] = [await program(version), await program(version, token)];
+      const instructor = await program(version);
+      const student = await program(version, token);
       return Promise.all([
         ...['gradebook', 'records'].map((name) => instructor.request(name, {})),
         instructor.request('markHistory', { record: 'r1', column }),

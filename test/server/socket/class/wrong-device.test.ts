@@ -30,7 +30,8 @@ const restart = (assignment: number) => term.records({ type: 'restart', record, 
 describe('splitting off a device that joined under another student’s name', () => {
   test.each(['s1', 'p1'])('by the id %s closes the worksheets and attempts that the device had open', async (who) => {
     const as = await term.attend('Ann Wu');
-    const [token, other] = [await term.homework(1, { as }, [false]), await term.homework(1, { name: 'Bo Li' }, [true])];
+    const token = await term.homework(1, { as }, [false]);
+    const other = await term.homework(1, { name: 'Bo Li' }, [true]);
     const room = await attempt({ as });
     accepted(await enterRoom(room));
     await term.records({ type: 'split', who });

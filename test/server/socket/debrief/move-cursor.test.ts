@@ -27,7 +27,8 @@ function leader() {
 
 test('the later of two changes of a debrief’s replay position wins, whichever game loads first', async () => {
   const { presenter, move, found } = leader();
-  const [first, second] = [move(at('one')), move(at('two'))];
+  const first = move(at('one'));
+  const second = move(at('two'));
   found('two');
   await second;
   found('one');

@@ -3,10 +3,8 @@ import { arrowOf, pointAt, reachOf } from '../../../../shared/engine/diagram/geo
 import type { Flight } from '../../../../shared/engine/diagram/space-time.ts';
 
 const HEAD = { length: 10, half: 4.2, gap: 2, eyeGap: 15 };
-const [ABOVE, BELOW] = [
-  { x: 100, y: 78 },
-  { x: 100, y: 162 },
-];
+const ABOVE = { x: 100, y: 78 };
+const BELOW = { x: 100, y: 162 };
 
 describe('an arrowhead', () => {
   test('ends 2 px before the lane', () => {
@@ -39,8 +37,15 @@ describe('a vertical diagram', () => {
 describe('the length of a letter’s arrow', () => {
   const letter = { id: 'L1', from: 'P1', to: 'A1', kind: 'prepare', n: 1 } as const;
   const flight: Flight = {
-    ...{ nth: 0, letter, sent: 1, start: 0, ended: 2, end: 1000 },
-    ...{ fate: 'captured', walker: null, eye: false },
+    nth: 0,
+    letter,
+    sent: 1,
+    start: 0,
+    ended: 2,
+    end: 1000,
+    fate: 'captured',
+    walker: null,
+    eye: false,
   };
 
   test('is 80 % of the way for a captured letter', () => {

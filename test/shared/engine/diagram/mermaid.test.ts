@@ -43,7 +43,9 @@ describe('the crossing scene as a sequence diagram', () => {
   test('each letter is an arrow, a captured one ends in a cross', () => {
     expect(lines.filter((line) => line.includes('->>'))).toHaveLength(24);
     expect(lines.filter((line) => line.includes('-x'))).toEqual([
-      ...['P1-xA3: prepare 1 (captured)', 'P2-xA1: prepare 2 (captured)', 'P1-xA3: prepare 3 (captured)'],
+      'P1-xA3: prepare 1 (captured)',
+      'P2-xA1: prepare 2 (captured)',
+      'P1-xA3: prepare 3 (captured)',
     ]);
   });
 

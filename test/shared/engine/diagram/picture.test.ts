@@ -108,7 +108,9 @@ describe('a label', () => {
   test('takes the first place that is free', () => {
     const boxes = [{ x: 0, y: 40, width: 60, height: 20 }];
     const [label] = placeLabels([{ key: 'a', lines: ['ok 1'], places: [place(10), place(80)] }], {
-      ...{ within, boxes, lines: [] },
+      within,
+      boxes,
+      lines: [],
     });
     expect(label?.at.x).toBe(80);
   });
@@ -116,7 +118,9 @@ describe('a label', () => {
   test('is shortened where only its short form fits', () => {
     const linesAt = (x: number) =>
       placeLabels([{ key: 'a', lines: ['promise #1'], short: 'promise', places: [place(x)] }], {
-        ...{ within, boxes: [], lines: [] },
+        within,
+        boxes: [],
+        lines: [],
       }).map(({ lines }) => lines);
     expect([10, 130, 190].map(linesAt)).toEqual([[['promise #1']], [['promise']], []]);
   });

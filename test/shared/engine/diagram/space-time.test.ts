@@ -94,7 +94,14 @@ describe('letters', () => {
   test('a copy that sets out later starts when it does', () => {
     const letter = { id: 'L1', from: 'P1', to: 'A2', kind: 'prepare', n: 1 };
     const leaves = (seq: number, at: number, copy: number, due: number) => ({
-      ...{ seq, at, type: 'departed', letter: 'L1', copy, due, fate: 'arrive', until: null },
+      seq,
+      at,
+      type: 'departed',
+      letter: 'L1',
+      copy,
+      due,
+      fate: 'arrive',
+      until: null,
     });
     const game = witnessed(SETTINGS, [
       { seq: 1, at: 0, type: 'sent', letter },
@@ -122,7 +129,12 @@ describe('event symbols on the diagram', () => {
   test('stand on their seat’s lane at their event’s time, in a game with two competing officers', () => {
     const state = drawn(CROSSING);
     expect(marksOf(state, 'promise')).toEqual([
-      ...['A1 1 at 6', 'A2 1 at 7', 'A2 2 at 14', 'A3 2 at 15', 'A1 3 at 43', 'A2 3 at 44'],
+      'A1 1 at 6',
+      'A2 1 at 7',
+      'A2 2 at 14',
+      'A3 2 at 15',
+      'A1 3 at 43',
+      'A2 3 at 44',
     ]);
     expect(marksOf(state, 'vote')).toEqual(['A1 1 at 23', 'A2 2 at 31', 'A3 2 at 32', 'A1 3 at 52', 'A2 3 at 53']);
     expect(marksOf(state, 'refusal')).toEqual(['A2 1 at 24']);
@@ -158,7 +170,10 @@ describe('event symbols on the diagram', () => {
 
   test('an announcement to all is one mark', () => {
     const letters = ['A1', 'A2', 'P2'].map((to, i) => ({
-      ...{ seq: i + 1, at: 0, type: 'sent', letter: { id: `L${i}`, from: 'P1', to, kind: 'announce', value: '06:00' } },
+      seq: i + 1,
+      at: 0,
+      type: 'sent',
+      letter: { id: `L${i}`, from: 'P1', to, kind: 'announce', value: '06:00' },
     }));
     expect(marksOf(drawn(witnessed(SETTINGS, letters)), 'announcement')).toEqual(['P1 at 0']);
   });
@@ -193,7 +208,7 @@ describe('time', () => {
   test('game time maps to diagram time without ever going backwards', () => {
     const moments = [0, 1000, 5000, 9000, 30_000, 61_000, 61_500, 62_000, 63_000, 99_000];
     expect(moments.map((moment) => drawnTimeOf(folded, moment))).toEqual([
-      ...[0, 1000, 5000, 9000, 9000, 9000, 9500, 10_000, 11_000, 18_000],
+      0, 1000, 5000, 9000, 9000, 9000, 9500, 10_000, 11_000, 18_000,
     ]);
   });
 
@@ -260,7 +275,8 @@ describe('building the diagram', () => {
     for (let seed = 1; seed <= 20; seed += 1) {
       const { header, events } = randomGame(seed);
       const state = drawn(witnessed(header, events));
-      const [from, to] = [state.time * 0.4, state.time * 0.6];
+      const from = state.time * 0.4;
+      const to = state.time * 0.6;
       const all = flightsOf(state).filter(({ start, end }) => start <= to && (end ?? Infinity) >= from);
       expect(spansIn(state.flights, from, to)).toEqual(all);
       expect(marksBetween(state, from, to)).toEqual(state.marks.filter(({ time }) => time >= from && time <= to));

@@ -14,8 +14,15 @@ import { notation } from '../../../../shared/protocols/two-phase-commit/notation
 import { exampleText } from '../../../support/example-text.ts';
 
 const NAMES = [
-  ...['all-ready', 'ask-a-neighbour', 'blocked', 'blocked-after-commit', 'burnt-votes', 'lucky-guess', 'one-veto'],
-  ...['needless-doubt', ...[1, 2, 3, 4, 5, 6, 7, 8].map((rule) => `break-t${rule}`)],
+  'all-ready',
+  'ask-a-neighbour',
+  'blocked',
+  'blocked-after-commit',
+  'burnt-votes',
+  'lucky-guess',
+  'one-veto',
+  'needless-doubt',
+  ...[1, 2, 3, 4, 5, 6, 7, 8].map((rule) => `break-t${rule}`),
 ];
 
 const WORDS = {

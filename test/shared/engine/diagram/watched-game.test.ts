@@ -13,8 +13,14 @@ const sent: GameEvent = {
   letter: { id: 'L1', from: 'P1', to: 'A2', kind: 'prepare', n: 1 },
 };
 const departed: GameEvent = {
-  ...{ seq: 2, at: 0, type: 'departed', letter: 'L1' },
-  ...{ copy: 1, due: 4000, fate: 'arrive', until: null },
+  seq: 2,
+  at: 0,
+  type: 'departed',
+  letter: 'L1',
+  copy: 1,
+  due: 4000,
+  fate: 'arrive',
+  until: null,
 } as const;
 
 function after(...events: readonly GameEvent[]): WatchedGame {
@@ -53,11 +59,17 @@ describe('a messenger on the map', () => {
 
 test('the vote that makes a time chosen is marked, and so is a move that breaks a rule', () => {
   const accept = (seq: number, id: string, to: 'A1' | 'A2'): GameEvent => ({
-    ...{ seq, at: 0, type: 'sent' },
+    seq,
+    at: 0,
+    type: 'sent',
     letter: { id, from: 'P1', to, kind: 'accept', n: 1, value: '06:00' },
   });
   const vote = (seq: number, re: string, by: 'A1' | 'A2'): GameEvent => ({
-    ...{ seq, at: 0, type: 'answered', by, re },
+    seq,
+    at: 0,
+    type: 'answered',
+    by,
+    re,
     notebook: { promised: 1, accepted: { n: 1, value: '06:00' } },
     reply: { id: `${re}r`, from: by, to: 'P1', kind: 'accepted', n: 1, value: '06:00', re },
   });

@@ -233,7 +233,8 @@ describe('an invalid record is refused with its line', () => {
     (a, b) => {
       fc.pre(a !== b);
       const swapped = [...lines];
-      [swapped[a], swapped[b]] = [lines[b] ?? '', lines[a] ?? ''];
+      swapped[a] = lines[b] ?? '';
+      swapped[b] = lines[a] ?? '';
       expect(flawIn(swapped.join('\n'))?.line).toBe(Math.min(a, b) + 1);
     },
   );

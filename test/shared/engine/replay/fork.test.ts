@@ -94,7 +94,7 @@ describe('a forked game', () => {
     act(parent, { type: 'dawn', within: 9000 }, { role: 'host' }, 2000);
     act(parent, { type: 'end' }, { role: 'host' }, 3000);
     const { events } = forked({ header: parent.header, events: parent.events }, parent.events.length);
-    expect(events.map(({ type }) => type)).toEqual([...['sent', 'sent', 'delivered', 'departed'], 'paused']);
+    expect(events.map(({ type }) => type)).toEqual(['sent', 'sent', 'delivered', 'departed', 'paused']);
     expect(events.map(({ seq }) => seq)).toEqual(events.map((_, i) => i + 1));
   });
 

@@ -20,7 +20,8 @@ function send(command, by = 'm1') {
 }
 
 beforeEach(() => {
-  [room, games] = [NO_ROOM, 0];
+  room = NO_ROOM;
+  games = 0;
   add({ type: 'opened', code: 'ROOM', settings: campaignSettings(outline) });
   join('m1');
   send({ type: 'sit', seat: 'P1' });

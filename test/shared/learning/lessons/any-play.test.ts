@@ -74,7 +74,8 @@ interface Played extends PlayedLesson {
 }
 
 function playAs(lesson: Lesson, seats: readonly Seat[], seed: number, style: Style): Played {
-  const [choice, timing] = [prngOf(seed), prngOf(seed + 1_000_000)];
+  const choice = prngOf(seed);
+  const timing = prngOf(seed + 1_000_000);
   const player = PLAYERS[protocolIdOf(lesson)] as typeof PLAYERS.paxos;
   const repeats: string[] = [];
   let longestWait = 0;

@@ -8,8 +8,13 @@ import type { Pair, Reply } from '../../../../shared/protocols/paxos/letters.ts'
 import type { Seat } from '../../../../shared/engine/game/seats.ts';
 
 const HEADER: PlayerView['header'] = {
-  ...{ format: 'three-armies.record/1', id: 'g', armies: 3, acceptRule: 'textbook', tent: 'separate' },
-  ...{ level: 'guided', wish: null },
+  format: 'three-armies.record/1',
+  id: 'g',
+  armies: 3,
+  acceptRule: 'textbook',
+  tent: 'separate',
+  level: 'guided',
+  wish: null,
 } as const;
 
 const from = (army: number, reply: Reply): PlayerEvent => ({

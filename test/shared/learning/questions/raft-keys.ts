@@ -16,7 +16,8 @@ function electable(world) {
 }
 
 function isRight(world, { letter, leader }, option) {
-  const [from, to] = [NAMES[letter?.from], NAMES[letter?.to]];
+  const from = NAMES[letter?.from];
+  const to = NAMES[letter?.to];
   const receiver = (changes) => after({ ...RAFT, ...changes }, world, moveId(letter))[to];
   const grants = (changes) => receiver(changes).vote === from && receiver(changes).term === letter.term;
   switch (option.kind) {

@@ -55,7 +55,8 @@ function send(world, letter) {
 }
 
 function receive(design, world, name, letter) {
-  const [me, sender] = [world[name], world[letter.from]];
+  const me = world[name];
+  const sender = world[letter.from];
   if (letter.term < me.term && (letter.kind === 'v' || design.stale === 'refuse')) return;
   const raised = letter.term > me.term;
   if (raised) Object.assign(me, { term: letter.term, vote: null, role: 'follower' });

@@ -34,14 +34,16 @@ test.each([
 test('an independent reference model of Raft agrees with the game on every move of random games', () => {
   const property = fc.property(designs, fc.array(fc.nat(), { minLength: 50, maxLength: 50 }), (design, dice) => {
     const challenge = attackChallenge(design);
-    let [position, world] = [game.opening(challenge), plain.opening()];
+    let position = game.opening(challenge);
+    let world = plain.opening();
     for (const die of dice) {
       const legal = game.legalMoves(challenge, position);
       expect(legal.map(moveId).sort()).toEqual(plain.movesIn(world, ATTACK_LIMITS).sort());
       const calm = legal.filter(({ kind }) => kind !== 'raid' && kind !== 'timeout');
       const moves = die % 5 > 0 && calm.length > 0 ? calm : legal;
       const move = moves[Math.floor(die / 5) % moves.length];
-      [position, world] = [game.play(challenge, position, move), plain.after(design, world, moveId(move))];
+      position = game.play(challenge, position, move);
+      world = plain.after(design, world, moveId(move));
       const state = ({ term, role, log }) => [term, role, log.map((entry) => `${entry.term}:${entry.place}`)];
       expect(
         position.generals.map((one) => [state(one), NAMES[one.votedFor] ?? null, one.route.map(({ place }) => place)]),

@@ -36,7 +36,8 @@ export function naiveVerdict({ header, events }) {
   function ids(move, hasPromised, decision) {
     const seat = moverOf(move);
     const kind = letterIn(move)?.kind;
-    const [was, now] = [notebook(seat, move.seq), notebook(seat, move.seq + 1)];
+    const was = notebook(seat, move.seq);
+    const now = notebook(seat, move.seq + 1);
     const made = decides(move);
     const unproven = (withBurnt) => {
       const got = letters(seat, move.seq, withBurnt);
@@ -64,7 +65,8 @@ export function naiveVerdict({ header, events }) {
 
   const violations = [];
   for (const move of events.filter(moverOf)) {
-    const [by, seq] = [moverOf(move), move.seq];
+    const by = moverOf(move);
+    const seq = move.seq;
     const page = notebook(by, seq);
     const broken = ids(move, promised(by, seq), decisions(by, seq)[0]?.value);
     const believed = ids(move, { working: false, prepared: true }[page] ?? promised(by, seq), SHOWN[page]);

@@ -73,7 +73,8 @@ export function newSlipWorld(numbers: number, slips: readonly SlipId[]): SlipWor
 
   function placeWith(officers: OfficersNode, [a, b, c]: readonly GeneralNode[], left: number): Place {
     const ids = [a?.id ?? 0, b?.id ?? 0, c?.id ?? 0] as const;
-    const [low, high] = [Math.min(...ids), Math.max(...ids)];
+    const low = Math.min(...ids);
+    const high = Math.max(...ids);
     return { outer: officers.id * bitsOfLeft + left, inner: pack(low, ids[0] + ids[1] + ids[2] - low - high, high) };
   }
 

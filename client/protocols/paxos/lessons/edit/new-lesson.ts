@@ -68,7 +68,8 @@ export function nameOf({ text }: Pick<OwnLesson, 'text'>): string {
     const words = valueAtPath(value, path);
     return typeof words === 'string' && words.trim() !== '' ? words : undefined;
   };
-  const [en, zh] = [given('title.en'), given('title.zh')];
+  const en = given('title.en');
+  const zh = given('title.zh');
   const title = localized({ ...(en !== undefined && { en }), ...(zh !== undefined && { zh }) });
   return title === '' ? (given('id') ?? m.own_lesson_unnamed()) : title;
 }

@@ -31,7 +31,8 @@ export function nearMissStory({ account, nearMiss }: FortAccount, fort: string, 
   function stepWords(step: Phase): readonly string[] {
     const { proposal } = step;
     const { n, value, officer, voters, stragglers } = proposal;
-    const [generals, count] = [all(step.generals), step.generals.length];
+    const generals = all(step.generals);
+    const count = step.generals.length;
     if (step.type === 'promised') {
       const { reported, outdated } = step;
       const say = [m.march_near_free, m.march_near_bound][reported.length] ?? m.march_near_tied;

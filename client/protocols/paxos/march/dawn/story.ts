@@ -59,7 +59,8 @@ export function nightStoryOf(account: NightAccount, reader: Reader): NightStory 
     : m.march_dawn_through();
   const early = cutShort && (cutShort.isConflict ? m.march_dawn_cut_conflict() : m.march_dawn_cut_reached());
   function tell(number: number): readonly string[] {
-    const [{ story, ruling, tile }, own] = [atFort(forts, number), atFort(account.forts, number)];
+    const { story, ruling, tile } = atFort(forts, number);
+    const own = atFort(account.forts, number);
     if (own.status !== 'split')
       return [m.dawn_sentence(story.headline), ...story.cause, ruling ?? []].flat().map(cast.sentence);
     const times = [...new Set(own.account.chosen.map(({ value }) => value))];
@@ -97,7 +98,15 @@ export function nightStoryOf(account: NightAccount, reader: Reader): NightStory 
   const unclean =
     slip === undefined ? m.march_star_idle() : more.length > 0 ? counted : sentences([counted, slip.words]);
   return {
-    ...{ taken, goals, armies, forts, halt, why, footnotes, charges, bots },
+    taken,
+    goals,
+    armies,
+    forts,
+    halt,
+    why,
+    footnotes,
+    charges,
+    bots,
     gist: [bots ?? [], gist].flat(),
     headline: { words, won: account.won && account.outcome !== 'broken' && !account.treason?.won },
     won: account.won,
@@ -121,7 +130,10 @@ export function nightStoryOf(account: NightAccount, reader: Reader): NightStory 
     })),
     catches: forts.flatMap(({ story }) => story.catches),
     upset: account.outcome === 'broken' ? 'broken' : null,
-    ...{ beats: [], charge: null, battle: null, insight: null },
+    beats: [],
+    charge: null,
+    battle: null,
+    insight: null,
   };
 }
 

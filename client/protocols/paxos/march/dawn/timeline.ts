@@ -1,7 +1,12 @@
 /** The timeline of a night's film. It depends only on the verdict, so every phone shows the same moment. */
 
-/** Durations in milliseconds. A long march shortens `STEP`, so that it takes no longer than `MARCH`. */
-const [FOG, STEP, MARCH, HALT, SUSPENSE, REVEAL] = [1500, 1300, 9600, 4500, 2000, 5000];
+// Durations in milliseconds. A long march shortens `STEP`, so that it takes no longer than `MARCH`.
+const FOG = 1500;
+const STEP = 1300;
+const MARCH = 9600;
+const HALT = 4500;
+const SUSPENSE = 2000;
+const REVEAL = 5000;
 
 interface Frame {
   readonly scene: 'fog' | 'march' | 'halt' | 'suspense' | 'reveal' | 'over';

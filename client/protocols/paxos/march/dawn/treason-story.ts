@@ -76,7 +76,8 @@ function trickLines(tricks: readonly Trick[], { who, forts }: NightVoice): Treas
   } as const;
   const victimOf = ({ victim }: Trick): string => (victim ? who(victim) : '');
   return TREASON_KINDS.flatMap((type) => {
-    const [[icon, say], some] = [lines[type], tricks.filter((trick) => trick.type === type)];
+    const [icon, say] = lines[type];
+    const some = tricks.filter((trick) => trick.type === type);
     return [...new Set(some.map(victimOf))].map((whom) => ({
       icon,
       words: say({ whom, forts: forts(some.flatMap((trick) => (victimOf(trick) === whom ? [trick.fort] : []))) }),

@@ -54,8 +54,10 @@
   /** A seat on the march: the usual board and desk at one fort, under the road as this player knows it. */
   const desk: DeskProps<MarchView, MarchMove> = $props();
 
-  /** How long the desk's line shows a piece of news, and the night's briefing. */
-  const [NEWS_MS, BRIEFING_MS] = [4000, 8000];
+  /** How long the desk's line shows a piece of news. */
+  const NEWS_MS = 4000;
+  /** How long it shows the night's briefing. */
+  const BRIEFING_MS = 8000;
 
   const cast = useCast();
   const laptop = new MediaQuery('min-width: 62rem');

@@ -11,8 +11,11 @@ import type { MarchOfficer } from './officer.svelte.ts';
 import { rivalAt } from './reading.ts';
 
 const STEPS = {
-  ...{ ask: m.march_guide_ask, wait: m.march_guide_wait, silent: m.march_guide_silent },
-  ...{ propose: m.march_guide_propose, attack: m.march_guide_attack },
+  ask: m.march_guide_ask,
+  wait: m.march_guide_wait,
+  silent: m.march_guide_silent,
+  propose: m.march_guide_propose,
+  attack: m.march_guide_attack,
 };
 
 /** What a general reads until the first letter comes, where the night's briefing speaks only to officers. */
@@ -33,13 +36,15 @@ export function coachOfficer(
   cast: Cast,
 ): string | null {
   const { header, seat, pages, raidedAt } = view;
-  const [{ night }, count] = [header.march, quorumOf(header.armies)];
+  const { night } = header.march;
+  const count = quorumOf(header.armies);
   if (stage === 'refused') {
     const rival = rivalAt(page);
     return rival === null ? m.march_guide_refused_old() : m.march_guide_refused({ who: cast.label(rival) });
   }
   if (night === 'first') return isNew ? STEPS[stage]({ count }) : null;
-  const [isAsking, isOwn] = [turn.step === 'ask', fortOwner(header, page.fort) === seat];
+  const isAsking = turn.step === 'ask';
+  const isOwn = fortOwner(header, page.fort) === seat;
   if (raidedAt !== null && stage === 'ask' && page.ballot !== null) return m.march_guide_burnt();
   if (stage === 'silent' && raidedAt !== null && (page.ballot?.at ?? 0) <= raidedAt) return m.march_guide_burnt_votes();
   if (isAsking && !isOwn && page.ballot === null) return m.march_guide_take_over();

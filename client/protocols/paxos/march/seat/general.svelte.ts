@@ -71,7 +71,9 @@ export class MarchGeneral {
     this.#at = at;
     // Open the most urgent letter, unless the next is for the same fort or a stray tap could land on it.
     $effect.pre(() => {
-      const [{ pending, down }, { now }, { pending: isSending }] = [at.play.view, at, at.submission];
+      const { pending, down } = at.play.view;
+      const { now } = at;
+      const { pending: isSending } = at.submission;
       untrack(() => {
         if (isSending) return;
         const [next, other] = inTurn(at.play.view);
@@ -86,15 +88,20 @@ export class MarchGeneral {
   }
 
   take(letter: PendingRequest): void {
-    [this.#at.fort, this.pages, this.isBrowsing] = [letter.fort, pagesInEnvelope(this.#at.play.view, letter), false];
+    this.#at.fort = letter.fort;
+    this.pages = pagesInEnvelope(this.#at.play.view, letter);
+    this.isBrowsing = false;
   }
 
   /** Turning to the same fort again opens its next letter. */
   turnTo(fort: number): void {
     const letters = this.#at.play.view.pending.filter((one) => one.fort === fort).sort(byUrgency);
     const next = letters[letters.findIndex((one) => this.pages.includes(one)) + 1] ?? letters[0] ?? null;
-    if (next === null) [this.#at.fort, this.pages, this.isBrowsing] = [fort, [], true];
-    else this.take(next);
+    if (next === null) {
+      this.#at.fort = fort;
+      this.pages = [];
+      this.isBrowsing = true;
+    } else this.take(next);
   }
 
   /** The cards for a sender's waiting letters. A newcomer (`isNew`) sees the vanguard's letters, but can't open them. */
@@ -163,7 +170,9 @@ export class MarchGeneral {
 
   answered(re: string): void {
     if (re === this.open?.letter.id) this.pages = [];
-    [this.isBrowsing, this.isSaddled, this.#pausedUntil] = [false, false, 0];
+    this.isBrowsing = false;
+    this.isSaddled = false;
+    this.#pausedUntil = 0;
   }
 
   repeat(sent: Reply): void {

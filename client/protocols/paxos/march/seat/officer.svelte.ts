@@ -136,7 +136,8 @@ export class MarchOfficer {
         : errand
           ? m.march_no_reply({ seconds: Math.max(0, Math.floor((now - errand.at) / 1000)) })
           : '';
-    const [{ n, value }, to] = [ballot, [general]];
+    const { n, value } = ballot;
+    const to = [general];
     const send = (): void =>
       this.#send(
         value === null
@@ -158,7 +159,8 @@ export class MarchOfficer {
     const pages = this.#at.play.view.pages.filter(
       (page) => page === this.#page || (page.order === null && covers?.(page)),
     );
-    const [to, { flooded }] = [this.#to, this];
+    const to = this.#to;
+    const { flooded } = this;
     const isWasted = to.some((one) => one === flooded) && to.length <= quorumOf(this.#at.play.header.armies);
     const move = prepareFor(pages, n, to);
     if (isWasted && !this.#isReminded) this.#remind(m.march_ask_flooded, move);
@@ -166,7 +168,9 @@ export class MarchOfficer {
   }
 
   #send(move: Extract<MarchMove, { to: unknown }>): void {
-    const [{ submission }, { home }, { to }] = [this.#at, this, move];
+    const { submission } = this.#at;
+    const { home } = this;
+    const { to } = move;
     if (to.length === 0) submission.remind(m.march_pick_generals);
     else if (to.length > home)
       submission.remind(() => (home === 0 ? m.march_none_home() : m.refusal_too_few_messengers({ home })));

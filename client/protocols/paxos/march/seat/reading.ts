@@ -150,7 +150,10 @@ export function tilesOf(view: MarchView, now: number, { label }: Cast, standIn: 
     const speech = said && now - signal.at < SPEECH_MS ? said : undefined;
     const whose = holder !== null && holder !== view.seat && m.march_owner({ who: label(holder) });
     return {
-      ...{ name, speech, note: face.note, icon: face.icon },
+      name,
+      speech,
+      note: face.note,
+      icon: face.icon,
       label: [face.label ?? face.note, whose, speech].filter(Boolean).join(', '),
       look: face.ready ? 'ready' : 'standing',
       army: holder === null ? 0 : armyOf(holder),
@@ -259,7 +262,8 @@ function rivalNumbers({ view }: FortView): readonly number[] {
 
 /** The officer who is known to have outbid this player's last round. */
 export function rivalAt(page: FortView): Seat | null {
-  const [n, { header }] = [Math.max(0, ...rivalNumbers(page)), page.view];
+  const n = Math.max(0, ...rivalNumbers(page));
+  const { header } = page.view;
   return proposersOf(header.armies).find((one) => n > (page.ballot?.n ?? n) && isOwnNumber(one, header, n)) ?? null;
 }
 

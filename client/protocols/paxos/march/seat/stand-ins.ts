@@ -28,7 +28,8 @@ export function standInNamer(
   }
 
   return (by, at) => {
-    const [key, seat] = [`${by} ${at}`, cast.seat(by)];
+    const key = `${by} ${at}`;
+    const seat = cast.seat(by);
     const author = authors.get(key) ?? authorOf(by, at);
     authors.set(key, author);
     return { player: null, bot: m.dawn_bot({ seat }), unknown: seat }[author];

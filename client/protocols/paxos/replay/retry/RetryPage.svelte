@@ -36,7 +36,8 @@
   /** False if there is no such game. */
   async function open(game: string | undefined, as: string): Promise<boolean> {
     const listed = await (game === undefined ? ownRetryTasks(protocols) : tasksIn(protocols, game, as));
-    [all, rule] = [listed ?? [], 'any'];
+    all = listed ?? [];
+    rule = 'any';
     for (const one of all.filter(isSolved)) solved.add(one);
     return listed !== null;
   }

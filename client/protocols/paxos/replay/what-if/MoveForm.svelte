@@ -31,7 +31,9 @@
     ...(isProposer(seat)
       ? { prepare: m.if_kind_prepare, accept: m.if_kind_accept, claim: m.if_kind_claim }
       : { write: m.if_kind_write }),
-    ...{ announce: m.if_kind_announce, order: m.if_kind_order, hold: m.if_kind_hold },
+    announce: m.if_kind_announce,
+    order: m.if_kind_order,
+    hold: m.if_kind_hold,
   };
 
   const cast = useCast();
@@ -81,7 +83,8 @@
 
   const move = $derived.by((): PlayerCommand | string => {
     if (request) return answer(request);
-    const [n, least] = [Number(/^#?(\d{1,15})$/.exec(plainText(number).trim())?.[1] ?? -1), kind === 'write' ? 0 : 1];
+    const n = Number(/^#?(\d{1,15})$/.exec(plainText(number).trim())?.[1] ?? -1);
+    const least = kind === 'write' ? 0 : 1;
     const to = addressees.filter((one) => !omitted[one]);
     if (hasNumber && n < least) return m.if_bad_number({ least });
     if (addressees.length > 0) return to.length > 0 ? ({ type: kind, to, n, value } as PlayerCommand) : m.free_nobody();

@@ -63,7 +63,8 @@ export function letterRows(board: Board): readonly WhatIfRow[] {
   const { letters } = referee.messages;
   const walking = [...messengers.values()].map(({ letter }) => letter);
   const underWay = [...new Set(walking)].flatMap((id): WhatIfRow[] => {
-    const [letter, copies] = [letters.get(id), walking.filter((one) => one === id).length];
+    const letter = letters.get(id);
+    const copies = walking.filter((one) => one === id).length;
     return letter ? [{ key: id, seat: letter.from, letter, copies, choices: fatesOf(id) }] : [];
   });
   const answers = new Map<string, number>();

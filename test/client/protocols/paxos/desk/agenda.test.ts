@@ -38,8 +38,13 @@ const TIMED_OUT = { isTimedOut: true };
 
 const castNamed = (nameOf) => namedCast(castOf({}), new Map(seatsOf(5).map((seat) => [seat, nameOf(seat)])));
 const STATE = {
-  ...{ here: NO_LESSON, cast: castNamed((seat) => seat), isLesson: false, isMarked: false },
-  ...{ mayCallDawn: false, isTimedOut: false, defersOrder: false },
+  here: NO_LESSON,
+  cast: castNamed((seat) => seat),
+  isLesson: false,
+  isMarked: false,
+  mayCallDawn: false,
+  isTimedOut: false,
+  defersOrder: false,
 };
 
 /** `line` is the desk's own, and `aside` takes its place. `taps` has the moves of each stamp that sends any. */
@@ -47,10 +52,8 @@ function deskAt(view, { isSilenceNew = false, ...state } = {}) {
   const agenda = deskPromptOf({ ...STATE, view, ...state });
   const letter = agenda.isUrgent ? null : (unansweredRequests(view)[0] ?? null);
   const asides = new LocalDeskActions(() => agenda);
-  const [line, aside] = [
-    statusLineOf(agenda, { letter, progress: null, praise: '', isSilenceNew }),
-    asides.line(false),
-  ];
+  const line = statusLineOf(agenda, { letter, progress: null, praise: '', isSilenceNew });
+  const aside = asides.line(false);
   const taps = [];
   const sender = { paused: false, submit: (...moves) => taps.push(moves) };
   const orders = agenda.offersOrders ? orderOffers(agenda, null, sender) : asides.answers;
@@ -245,10 +248,16 @@ describe('an officer’s prompts and move buttons', () => {
     const stamps = (game, ...types) =>
       desk(game, { retry: { moves: types.map((type) => ({ type, value: '06:00' })) } }).stamps;
     expect(stamps(afterChoice(battle('P2', UNCOACHED)), 'prepare', 'accept')).toEqual([
-      ...['Propose 06:00', 'Propose 07:00', 'Ask again with #5', 'Not yet'],
+      'Propose 06:00',
+      'Propose 07:00',
+      'Ask again with #5',
+      'Not yet',
     ]);
     expect(stamps(tell(battle('P2', UNCOACHED), 'P2'), 'order')).toEqual([
-      ...['Attack at 06:00', 'Attack at 07:00', 'Stay in camp', 'Not yet'],
+      'Attack at 06:00',
+      'Attack at 07:00',
+      'Stay in camp',
+      'Not yet',
     ]);
   });
 });

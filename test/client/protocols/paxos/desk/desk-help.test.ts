@@ -46,7 +46,8 @@ describe('a warning', () => {
   });
 
   test('appears in the instructor’s view of the student’s screen for as long as it is shown', async () => {
-    const [game, shown] = [asked('coached'), []];
+    const game = asked('coached');
+    const shown = [];
     game.play.shows = ({ warning }) => shown.push(warning);
     await game.sit();
     await tap('Refuse', m.letter_fix());
@@ -98,7 +99,8 @@ describe('a warning', () => {
   });
 
   test('with no move after it reports the student as stuck after a delay, and “Do it anyway” clears the report', async () => {
-    const [told, timers] = [[], new Set<() => void>()];
+    const told = [];
+    const timers = new Set<() => void>();
     const game = await asked('coached').sit();
     game.play.objected = newStuckReporter(
       'g',

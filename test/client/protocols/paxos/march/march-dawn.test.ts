@@ -12,10 +12,8 @@ const cast = namedCast(
   castOf({}),
   new Map(Object.entries({ P1: 'Ann', P2: 'Bob', P3: 'Cem', A1: 'Dee', A2: 'Eve', A3: 'Fay' })),
 );
-const [LEFT, RIGHT] = [
-  ['A1', 'A2'],
-  ['A2', 'A3'],
-];
+const LEFT = ['A1', 'A2'];
+const RIGHT = ['A2', 'A3'];
 const FIRST_EDITION = { rules: { edition: undefined } };
 
 const nightAt = (fort, ...options) => Object.assign(new ScriptedNight(...options), { fort });

@@ -79,7 +79,8 @@ describe('the wrong move that “What if?” offers to a player who made none', 
   test.each([3, 5, 7, 9])('can be to hide a report or to ignore one, among %i armies', (armies) => {
     const generals = seatsOf(armies).filter((seat) => seat[0] === 'A');
     const middle = (armies - 1) / 2;
-    const [left, right] = [generals.slice(0, middle + 1).join(' '), generals.slice(middle).join(' ')];
+    const left = generals.slice(0, middle + 1).join(' ');
+    const right = generals.slice(middle).join(' ');
     const moves = asked('P1', 1, left) + proposed('P1', 1, left) + asked('P2', 2, right) + proposed('P2', 2, right);
     const sideLine = { army: 2, value: '07:00' };
     expect(moveOf(scene(moves, armies), generals[middle])).toMatchObject({
@@ -131,7 +132,8 @@ describe('the wrong move that “What if?” offers to a player who made none', 
 });
 
 test('in random games with mistakes, losses and raids, the judge confirms every what-if in which an army attacks alone', () => {
-  let [claims, risks] = [0, 0];
+  let claims = 0;
+  let risks = 0;
   for (const seed of seedsFrom(1, 600)) {
     const record = sloppyGame('paxos', seed);
     const verdict = judgeRecord(record);

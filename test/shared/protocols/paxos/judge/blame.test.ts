@@ -97,7 +97,8 @@ function manyBroken() {
   };
   for (let n = 1; n <= 40; n += 1) {
     for (const to of ['A1', 'A2'] as const) {
-      const [id, value] = [`L${n}${to}`, `${n}:00`];
+      const id = `L${n}${to}`;
+      const value = `${n}:00`;
       add({ type: 'sent', letter: { id, from: 'P1', to, kind: 'accept', n, value } });
       add({ type: 'delivered', letter: id });
       const reply = { id: `R${n}${to}`, from: to, to: 'P1', kind: 'accepted', n, value, re: id };

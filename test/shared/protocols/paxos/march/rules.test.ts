@@ -320,7 +320,8 @@ describe('the turncoat (an officer who secretly works against the team)', () => 
   });
 
   test('leaves no trace in anybody else’s log, even after an accusation', () => {
-    const [one, other] = [betrayed('P2'), betrayed('P3')];
+    const one = betrayed('P2');
+    const other = betrayed('P3');
     for (const night of [one, other]) vote(night, 'P2', ...ALL);
     for (const seat of ['P1', ...ALL]) expect(one.logs[seat]).toEqual(other.logs[seat]);
     expect(messengersHome(other.views.P2, other.game.now())).toBe(3);
@@ -350,7 +351,8 @@ describe('the turncoat under the old rules (wire version 7)', () => {
   });
 
   test('the team accuses once: the guilty return to work, and the innocent lose messengers', () => {
-    const [right, wrong] = [betrayed('P2'), betrayed('P3')];
+    const right = betrayed('P2');
+    const wrong = betrayed('P3');
     for (const night of [right, wrong]) {
       expect(night.act('A1', { type: 'accuse', seat: 'P2' })).not.toBeNull();
       night.wait(ACCUSE_FROM_MS);
@@ -362,7 +364,8 @@ describe('the turncoat under the old rules (wire version 7)', () => {
   });
 
   test('nobody else’s log depends on who has turned, or on letters between others', () => {
-    const [one, other] = [betrayed('P2'), betrayed('P3')];
+    const one = betrayed('P2');
+    const other = betrayed('P3');
     other.act('P2', ask(1, ['A2', 'A3'], 5));
     other.act('P3', { type: 'ambush', fort: 2 });
     for (const night of [one, other]) {

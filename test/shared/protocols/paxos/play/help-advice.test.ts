@@ -35,8 +35,13 @@ describe('advice', () => {
             const where = `${game.header.id} ${event.seq}`;
             expectNone(hintsOn(view, { type: 'answer', re: letter.id, entry, reply }), where);
             const answered: ProtocolEvent = {
-              ...{ seq: event.seq + 1, at: event.at, type: 'answered', by: view.seat, re: letter.id },
-              ...{ notebook: applyNotebookChange(view.notebook, entry), reply: reply && toReply(reply, letter, 'new') },
+              seq: event.seq + 1,
+              at: event.at,
+              type: 'answered',
+              by: view.seat,
+              re: letter.id,
+              notebook: applyNotebookChange(view.notebook, entry),
+              reply: reply && toReply(reply, letter, 'new'),
             };
             expectNone(findingsOnAct(watched.referee, answered), where);
             given += 1;

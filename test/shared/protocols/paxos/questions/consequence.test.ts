@@ -64,8 +64,14 @@ describe('an unsafe answer', () => {
   test('is offered by every form that asks for a move', () => {
     expect(new Set(unsafe.map(({ question }) => question.prompt.form))).toEqual(
       new Set([
-        ...['answer-prepare', 'answer-accept', 'notebook-after-accept', 'notebook-before-promise', 'report'],
-        ...['promises-needed', 'allowed-times', 'retry'],
+        'answer-prepare',
+        'answer-accept',
+        'notebook-after-accept',
+        'notebook-before-promise',
+        'report',
+        'promises-needed',
+        'allowed-times',
+        'retry',
       ]),
     );
   });

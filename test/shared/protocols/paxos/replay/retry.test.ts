@@ -201,7 +201,8 @@ function sealedWith({ events, seqs }: Perspective): ReadonlyMap<number, number> 
   events.forEach((event, i) => {
     const before = events[i - 1];
     if (event.type !== 'sent' || before?.type !== 'sent' || event.at !== before.at) return;
-    const [one, other] = [before.letter, event.letter];
+    const one = before.letter;
+    const other = event.letter;
     const content = (letter: typeof one): string => JSON.stringify({ ...letter, id: '', to: '' });
     if (one.to === other.to || content(one) !== content(other)) return;
     const start = seqs[i - 1] ?? 0;

@@ -19,7 +19,8 @@ test('the table of a question’s position blames nobody, and marks a round as c
 
 test('an officer’s table has exactly the acceptances and the promises that its letters tell of', () => {
   for (const question of QUESTIONS.filter(({ position }) => position.seat.startsWith('P'))) {
-    const [cells, { position }] = [cellsOf(question), question];
+    const cells = cellsOf(question);
+    const { position } = question;
     const accepted = cells.filter(({ state }) => state === 'accepted').map(({ n, general }) => `${n} ${general}`);
     const votes = votesSeen(position).flatMap(({ pair, generals }) => generals.map((army) => `${pair.n} A${army}`));
     expect(accepted.toSorted()).toEqual(votes.toSorted());

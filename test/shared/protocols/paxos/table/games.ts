@@ -67,7 +67,8 @@ export const wildGames = () => [
 ];
 
 export function judged(record) {
-  const [verdict, index] = [judgeRecord(record), sessionIndexOf(record)];
+  const verdict = judgeRecord(record);
+  const index = sessionIndexOf(record);
   return {
     id: record.header.id,
     record,

@@ -54,7 +54,8 @@ const viewIn = (record, seat) => viewFrom(perspectiveOf({ ...record, protocol },
 
 /** Counts the claims of each kind, and keeps those that are false. `expect` would take far longer than the claims do. */
 function newClaims() {
-  const [counts, untrue] = [{}, []];
+  const counts = {};
+  const untrue = [];
   function check(kind: string, holds: boolean, where: string): void {
     counts[kind] = (counts[kind] ?? 0) + 1;
     if (!holds) untrue.push(`${where}: ${kind}`);
@@ -205,7 +206,8 @@ describe('a whole game’s table of rounds', () => {
   test('has the referee’s votes, choices and proofs, halfway and at the end', () => {
     for (const { id, record, game } of GAMES) {
       for (const until of [record.events.length >> 1, Infinity]) {
-        const [referee, table] = [refereeAt(record, until), wholeGameTable(game, [], until)];
+        const referee = refereeAt(record, until);
+        const table = wholeGameTable(game, [], until);
         const keysOf = (pairs) => pairs.map(rowKey).sort();
         const chosen = table.filter(({ verdict }) => verdict !== undefined);
         expect(keysOf(chosen), id).toEqual(keysOf(referee.chosen));
