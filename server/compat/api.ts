@@ -77,11 +77,15 @@ export const COMPAT_SERVER_PARTS = {
   createApi(protocols: BaseProtocols): Api {
     const handlers = { ...HANDLERS, ...OLD_CLIENT_HANDLERS, ...OLD_MARKS_HANDLERS, sheets };
     const schemas = allSchemas(protocols);
-    const settings = anySettingsSchema(protocols.filter(isPlayable));
+    const playable = protocols.filter(isPlayable);
+    const outlines = playable.map(({ outline }) => outline);
+    const settings = anySettingsSchema(playable);
     const translate: Required<Api>['translate'] = (name, request, { version, class: place }) => {
       const hasSteps = name === 'teach' || name === 'openClass';
       const whole = hasSteps ? unpackRequest(protocols, request, version, place?.classroom.decided) : request;
-      return hasSteps || name === 'open' || name === 'arrange' ? withFittingSettings(settings, whole, version) : whole;
+      return hasSteps || name === 'open' || name === 'arrange'
+        ? withFittingSettings(outlines, settings, whole, version)
+        : whole;
     };
     const beforeBonus = { ...schemas, uploads: oldUploadsSchema(schemas.uploads) };
     const schemasFor = (version: number): RequestSchemas => (version < BONUS_SINCE ? beforeBonus : schemas);

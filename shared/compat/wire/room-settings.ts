@@ -3,20 +3,19 @@
  * kept if they still fit, and dropped if the program has chosen a game that can't have them.
  */
 import * as v from 'valibot';
+import type { Outline } from '../../engine/game/outline.ts';
 import type { SettingsSchema } from '../../engine/room/settings-schema.ts';
 import { settingTableOf } from '../../engine/room/settings.ts';
-import { PROTOCOLS } from '../../protocols/registry.ts';
 import { changedAt, type Raw } from './raw-request.ts';
 import { BATTLES_SINCE } from './versions.ts';
 
-/** The settings that a page's room may have, which came with battles or later. */
-const SETTINGS = PROTOCOLS.flatMap(({ outline }) => Object.entries(settingTableOf(outline))).filter(
-  ([, { since }]) => since >= BATTLES_SINCE,
-);
-
-/** The settings that a version doesn't know, in groups, of which each builds on those after it. A scene builds on a battle. */
-function unknownTo(version: number): readonly (readonly string[])[] {
-  const unknown = SETTINGS.filter(([, { since }]) => since > version);
+/**
+ * The settings of a page's room that a version doesn't know, which came with battles or later. They are in groups, of which each
+ * builds on those after it. A scene builds on a battle.
+ */
+function unknownTo(outlines: readonly Outline[], version: number): readonly (readonly string[])[] {
+  const rows = outlines.flatMap((outline) => Object.entries(settingTableOf(outline)));
+  const unknown = rows.filter(([, { since }]) => since >= BATTLES_SINCE && since > version);
   const ranked = unknown.map(([name, { since }]) => ({ name, rank: name === 'story' ? since + 0.5 : since }));
   const ranks = [...new Set(ranked.map(({ rank }) => rank))].sort((a, b) => b - a);
   return ranks.map((rank) => ranked.flatMap((one) => (one.rank === rank ? [one.name] : [])));
@@ -31,8 +30,13 @@ const PATHS = [
   'command.material.meetings.steps.settings',
 ].map((path) => path.split('.'));
 
-export function withFittingSettings(schema: SettingsSchema, request: unknown, version: number): unknown {
-  const unknown = unknownTo(version);
+export function withFittingSettings(
+  outlines: readonly Outline[],
+  schema: SettingsSchema,
+  request: unknown,
+  version: number,
+): unknown {
+  const unknown = unknownTo(outlines, version);
   if (unknown.length === 0) return request;
   const fitted = (sent: Raw): Raw =>
     unknown.reduce(
