@@ -72,7 +72,7 @@ function take(log: Log): void {
   }
   // Something was missed: enter again with what is there.
   if (log.from !== have) {
-    enter();
+    void enter();
     return;
   }
   have += log.events.length;

@@ -35,7 +35,7 @@
     if (reply.ok) await onopened?.();
     opening = false;
     if (reply.ok) {
-      goToDashboard(reply.code);
+      void goToDashboard(reply.code);
       return;
     }
     refusal = reply;

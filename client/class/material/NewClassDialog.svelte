@@ -108,7 +108,7 @@
       (share) => (progress = share),
     );
     if (reply.ok) {
-      goToDashboard(reply.code);
+      void goToDashboard(reply.code);
       return;
     }
     progress = null;

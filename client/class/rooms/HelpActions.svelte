@@ -108,7 +108,13 @@
       class="framed"
       rows="3"
       maxlength={HINT_NOTE_LENGTH}
-      bind:value={() => note, (words: string) => ([typed, done] = [words, null])}></textarea>
+      bind:value={
+        () => note,
+        (words: string) => {
+          typed = words;
+          done = null;
+        }
+      }></textarea>
   </label>
 {:else if question !== ''}
   <p><b>{m.people_ask()}</b>{sentenceGap()}{question}</p>

@@ -80,13 +80,13 @@
     const wanted = findJoinCode(code);
     const secret = /\/class\//i.test(decodeLink(code)) ? secretIn(code) : null;
     if (wanted !== null && secret !== null) {
-      goToClass(wanted, secret);
+      void goToClass(wanted, secret);
       return;
     }
     const assignment = /\/assignment\/(\d+)/i.exec(plainText(decodeLink(code)))?.[1];
     if (wanted !== null && assignment !== undefined) {
       if (name.trim() !== '') rememberName(name.trim());
-      goToAssignment(wanted, assignment);
+      void goToAssignment(wanted, assignment);
       return;
     }
     refusal = null;
@@ -96,7 +96,7 @@
       const reply = await backoff.ask(() => enter(findJoinCode(code) ?? wanted, answer));
       if (reply === null) return;
       if (reply.ok) {
-        reply.go();
+        void reply.go();
         return;
       }
       if (!questions.take(reply)) refusal = reply;

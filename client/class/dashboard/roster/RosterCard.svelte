@@ -142,7 +142,7 @@
     isSending = false;
     fetched.answer = null;
     if (refusal !== null) {
-      fetched.refresh();
+      void fetched.refresh();
       return;
     }
     input?.clear();

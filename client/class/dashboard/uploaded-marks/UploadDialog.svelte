@@ -142,7 +142,12 @@
         <select
           class="select wide-select"
           bind:value={
-            () => sheet.markColumn, (i: number) => ([chosen.markColumn, chosen.outOf, answers] = [i, undefined, {}])
+            () => sheet.markColumn,
+            (i: number) => {
+              chosen.markColumn = i;
+              chosen.outOf = undefined;
+              answers = {};
+            }
           }
         >
           <option value={-1} disabled>{m.desk_choose()}</option>
@@ -156,7 +161,10 @@
         note="{uid}-status"
         bind:value={
           () => chosen.outOf ?? String(sheet.stated ?? ''),
-          (one: string) => ([chosen.outOf, answers] = [one, { gaps: answers.gaps ?? {} }])
+          (one: string) => {
+            chosen.outOf = one;
+            answers = { gaps: answers.gaps ?? {} };
+          }
         }
         error={isMistyped ? m.upload_out_of_invalid() : null}
       />

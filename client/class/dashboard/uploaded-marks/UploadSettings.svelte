@@ -48,7 +48,7 @@
       const reply = await withRetry(() => model.request('uploads', { command }));
       refusal = reply.ok ? null : reply;
       if (!reply.ok) {
-        refresh();
+        void refresh();
         return;
       }
     }
@@ -85,7 +85,13 @@
     <TextField
       label={m.upload_out_of()}
       inputmode="decimal"
-      bind:value={() => scale ?? String(stored), (text: string) => ([scale, bonus] = [text, undefined])}
+      bind:value={
+        () => scale ?? String(stored),
+        (text: string) => {
+          scale = text;
+          bonus = undefined;
+        }
+      }
       error={outOf === null ? m.upload_out_of_invalid() : null}
     />
     {#if plan !== null}

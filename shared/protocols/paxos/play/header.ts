@@ -80,7 +80,7 @@ export function playerHeader(header: GameHeader, seat: Seat | null): PlayerHeade
       ({ level: 'exam', uncoached: true, ...(Array.isArray(learnt) && { learnt: learnt as string[] }) } as const)),
   });
   // The fields keep the order in which every release has written them.
-  return { format, id, armies, acceptRule, tent, ...seen };
+  return Object.assign({ format, id, armies, acceptRule, tent }, seen);
 }
 
 function isOnlyOfficer({ armies, scene, stage }: GameHeader, seat: Seat | null): boolean {

@@ -119,8 +119,7 @@ export const LESSON_FIELDS = {
   ...PLAYER_FIELDS,
   seats: listOf(playable, 1, 10),
   // Listed first to keep the key order of stored lessons, in which `valley` precedes the other settings.
-  valley,
-  ...GAME_SETTINGS,
+  ...Object.assign({ valley }, GAME_SETTINGS),
   wishes: v.array(time),
   night: v.nullable(durationSchema),
   expect: v.strictObject({
