@@ -5,6 +5,7 @@ import globals from 'globals';
 import ts from 'typescript-eslint';
 import svelteConfig from './client/svelte.config.js';
 import { FENCES, RULES } from './lint-rules.js';
+import plain from './plain-statements.js';
 
 const COMPONENTS = ['**/*.svelte', '**/*.svelte.ts'];
 
@@ -24,7 +25,7 @@ export default defineConfig(
   ...svelte.configs.recommended,
   {
     files: COMPONENTS,
-    plugins: { '@typescript-eslint': ts.plugin },
+    plugins: { '@typescript-eslint': ts.plugin, plain },
     languageOptions: {
       globals: globals.browser,
       parserOptions: {

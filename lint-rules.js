@@ -12,6 +12,7 @@ export const RULES = {
   eqeqeq: 'error',
   'no-console': 'off',
   'prefer-const': 'error',
+  'plain/statements': 'error',
   '@typescript-eslint/switch-exhaustiveness-check': ['error', { considerDefaultExhaustiveForUnions: true }],
   '@typescript-eslint/no-floating-promises': 'error',
   '@typescript-eslint/no-explicit-any': 'error',

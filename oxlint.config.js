@@ -32,6 +32,7 @@ const UNWATCHED = {
 
 export default defineConfig({
   plugins: ['eslint', 'typescript'],
+  jsPlugins: ['./plain-statements.js'],
   categories: { correctness: 'off' },
   options: { typeAware: true, reportUnusedDisableDirectives: 'error' },
   // What is in public/ and site/ goes to the browser as it is, and the starters to students: plain scripts that no build and no type check sees.

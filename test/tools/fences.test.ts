@@ -30,6 +30,7 @@ const CONFIGS = [
   'tsconfig.json',
   'tsconfig.base.json',
   'lint-rules.js',
+  'plain-statements.js',
   'eslint.config.js',
   'oxlint.config.js',
   'shared/tsconfig.json',
@@ -94,6 +95,14 @@ test('eslint rejects Node imports, and links without the base path, in Svelte co
   const { text } = output('eslint/bin/eslint.js', 'client/UsesNode.svelte', 'client/BareLinks.svelte');
   expect(text).toContain('also runs in a browser');
   expect([...text.matchAll(/(\d+):\d+.*under a path/g)].map(([, line]) => Number(line))).toEqual([1, 2, 3, 4]);
+});
+
+test('both linters reject packed statements, and allow a swap', () => {
+  const kinds = ['Declare each variable', 'Assign each variable', 'contents of this literal', 'and then return'];
+  const { text } = output('eslint/bin/eslint.js', 'client/Packed.svelte');
+  for (const complaint of [about('server/packed.ts'), text]) {
+    expect(kinds.map((kind) => complaint.split(kind).length - 1)).toEqual([1, 1, 2, 1]);
+  }
 });
 
 describe('oxlint applies type-aware rules', () => {
