@@ -11,14 +11,17 @@ import { BATTLES_SINCE } from './versions.ts';
 
 /**
  * The settings of a page's room that a version doesn't know, which came with battles or later. They are in groups, of which each
- * builds on those after it. A scene builds on a battle.
+ * builds on those after it.
  */
 function unknownTo(outlines: readonly Outline[], version: number): readonly (readonly string[])[] {
   const rows = outlines.flatMap((outline) => Object.entries(settingTableOf(outline)));
   const unknown = rows.filter(([, { since }]) => since >= BATTLES_SINCE && since > version);
-  const ranked = unknown.map(([name, { since }]) => ({ name, rank: name === 'story' ? since + 0.5 : since }));
-  const ranks = [...new Set(ranked.map(({ rank }) => rank))].sort((a, b) => b - a);
-  return ranks.map((rank) => ranked.flatMap((one) => (one.rank === rank ? [one.name] : [])));
+  const newestFirst = [...new Set(unknown.map(([, { since }]) => since))].sort((a, b) => b - a);
+  return newestFirst.flatMap((brought) => {
+    const names = unknown.flatMap(([name, { since }]) => (since === brought ? [name] : []));
+    // A scene builds on a battle, although they came with the same version.
+    return names.includes('story') ? [['story'], names.filter((name) => name !== 'story')] : [names];
+  });
 }
 
 /** Where a request has a room's settings. */

@@ -52,6 +52,9 @@ export type RuleIdWith<Row extends Partial<Record<keyof Rule, string>>> = Extrac
 
 export const RULE_IDS: readonly RuleId[] = RULES.map(({ id }) => id);
 
+/** Breaking one of these gives an officer a false report. */
+export const MISREPORTS: readonly RuleId[] = ['G4', 'G5', 'G6'];
+
 const SEVERITIES = new Map<RuleId, Severity>(RULES.map(({ id, severity }) => [id, severity]));
 
 export function severityOf(id: RuleId): Severity {

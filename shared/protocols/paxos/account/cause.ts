@@ -14,7 +14,7 @@ import { findingsAsPlayed, repairGame } from '../judge/repair.ts';
 import type { Verdict } from '../judge/verdict.ts';
 import { samePair, type Letter, type Pair } from '../letters.ts';
 import { isProtocolEvent } from '../play/record.ts';
-import type { RuleId } from '../rules.ts';
+import { MISREPORTS } from '../rules.ts';
 import { ballotFor, firstProof, votesFor, type Ballot, type IndexedGame } from './ballots.ts';
 
 /** The right move in place of the blamed one. */
@@ -101,8 +101,6 @@ export function taintedProposals({
   }
   return tainted;
 }
-
-const MISREPORTS: readonly RuleId[] = ['G4', 'G5', 'G6'];
 
 export type StallReason =
   | FailedLetter<Letter>

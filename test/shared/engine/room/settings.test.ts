@@ -9,6 +9,7 @@ import { ROOM_DEFAULTS } from '../../../../shared/protocols/paxos/room/settings.
 import { CUNNING_SETTINGS, gameHeader, settingTableOf } from '../../../../shared/engine/room/settings.ts';
 import { WIRE_VERSION } from '../../../../shared/wire/wire.ts';
 import { paxos } from '../../../../shared/protocols/paxos/index.ts';
+import { fieldsOf } from '../../../support/union-members.ts';
 
 const textOf = (file: string): string => readFileSync(path.join(import.meta.dirname, '../../../..', file), 'utf8');
 const names = [...Object.keys(settingTableOf(paxos.outline)), 'stage'];
@@ -78,8 +79,20 @@ test('a player is given every field of PlayerHeader, the optional ones included'
     battle: true,
     story: 'crossing',
     campaign: { ends: 1000 },
+    redLimits: { moves: 3 },
   };
-  expect(playerHeader({ ...header, campaign: { ends: 1000 }, raid: 'A1' }, 'P1')).toEqual(all);
+  const whole = { ...header, campaign: { ends: 1000 }, redLimits: { moves: 3 }, raid: 'A1' };
+  expect(playerHeader(whole, 'P1')).toEqual(all);
+
+  const ambush = { opening: 'another', trick: 'copy' };
+  const inSet = playerHeader({ ...whole, ambush, uncoached: ['P1'], learnt: { P1: ['O3'] } }, 'P1');
+  // A game of Paxos leaves its protocol out.
+  const declared = fieldsOf('shared/protocols/paxos/play/header.ts', 'PlayerHeader').filter(
+    (one) => one !== 'protocol',
+  );
+  const advice =
+    'Copy a new field in `playerHeader` or `playerHeaderWith`, and give the header in this test a value for it.';
+  expect(Object.keys(inSet).sort(), advice).toEqual(declared);
 });
 
 /** How many settings each version of the wire knows. Never change a released version's count. */

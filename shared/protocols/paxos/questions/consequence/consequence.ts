@@ -4,7 +4,7 @@ import type { Verdict } from '../../judge/verdict.ts';
 import type { Pair } from '../../letters.ts';
 import type { SessionRecord } from '../../play/record.ts';
 import { sessionIndexOf } from '../../replay/session-index.ts';
-import type { RuleId } from '../../rules.ts';
+import { MISREPORTS, type RuleId } from '../../rules.ts';
 import type { Cell, Row, Table } from '../../table/table.ts';
 import { wholeGameTable } from '../../table/whole.ts';
 import { counterexampleTo } from './counterexample.ts';
@@ -72,7 +72,7 @@ function outcomeOf({ verdict, seq }: Harm, move: Move): Outcome | null {
   function cause(): Cause {
     if (move.type === 'propose') return breaks(false, 'O5') ? 'two-proposals' : 'proposal';
     if (breaks(false, 'G3')) return move.reply.kind === 'reject' ? 'written-vote' : 'broken-promise';
-    if (breaks(false, 'G4', 'G5', 'G6')) return 'false-report';
+    if (breaks(false, ...MISREPORTS)) return 'false-report';
     return breaks(true, 'G3') ? 'lost-promise' : 'false-notebook';
   }
   if (second !== undefined) return { kind: 'two-times', cause: cause(), first, second };
