@@ -18,6 +18,7 @@ import { namedCast } from '../../../../client/ui/words/named-cast.ts';
 import { RECORD_FORMAT } from '../../../../shared/engine/game/header.ts';
 import { writeRecord } from '../../../../shared/engine/game/record.ts';
 import { recordOfLine } from '../../../../shared/engine/replay/side-line.ts';
+import { paxos } from '../../../../shared/protocols/paxos/index.ts';
 import { repairAddress } from '../../../../shared/wire/altered-links.ts';
 import { LADDER } from '../../../support/built-in-lessons.ts';
 import { playedNight } from '../../../support/played-night.ts';
@@ -25,6 +26,7 @@ import { prngOf } from '../../../support/prng.ts';
 import { playLesson } from '../../../support/lesson-play.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 import { sloppyGame } from '../../../support/sloppy-game.ts';
+import { fieldsOf } from '../../../support/union-members.ts';
 import { exampleSession } from '../../support/replays.ts';
 
 const PROTOCOLS = OFFERED_PROTOCOLS.filter(isPlayableProtocol);
@@ -279,4 +281,12 @@ describe('a link is refused', () => {
     const packed = Buffer.concat([sha256(deflated).subarray(0, 4), deflated]).toString('base64url');
     expect(await reasonOf(`#1${packed}`)).toBe('too-large');
   });
+});
+
+test('a permanent link keeps every setting that the rules of Paxos depend on', () => {
+  const rules = { armies: 5, acceptRule: 'seed', tent: 'shared', letters: 'announcements' };
+  const declared = fieldsOf('shared/protocols/paxos/settings.ts', 'RuleSettings');
+  expect(Object.keys(rules).sort(), 'Give the new setting a value in this test.').toEqual(declared);
+  const played = { header: { format: RECORD_FORMAT, id: 'game', ...rules }, events: [] };
+  expect(anonymise(paxos, { played, lines: [] }).played.header).toMatchObject(rules);
 });
