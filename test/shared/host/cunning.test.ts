@@ -330,10 +330,12 @@ describe('the red army’s analysis of the game', () => {
     return looks;
   }
 
-  it('runs once for each state', async () => {
+  it('runs no more than twice for each state on average: for its own move, and to cue a bot', async () => {
     const looks = watchPlans();
     await playBattle({ seed: 'once', seats: ['P1', 'A2'] });
-    expect(new Set(looks.map(({ survey }) => survey)).size).toBe(new Set(looks.map(({ seq }) => seq)).size);
+    const surveys = new Set(looks.map(({ survey }) => survey));
+    const states = new Set(looks.map(({ seq }) => seq));
+    expect(surveys.size / states.size).toBeLessThanOrEqual(2);
   });
 
   it('does not run again while a person thinks, although the bots and the host keep polling', async () => {
