@@ -36,6 +36,8 @@ const GAP_MS = 80;
  * many milliseconds on average, so a class of 40 has its count within two seconds, and one of 400 within twenty.
  */
 const COUNT_MS = 50;
+/** After a pause, this many such views go out without waiting, so a small class follows every arrival. */
+const COUNTS_AT_ONCE = 40;
 /** Reports are frequent, and each one rebuilds the dashboard's list of students, so they wait this long for each open page. */
 const REPORT_MS = 2;
 
@@ -139,10 +141,16 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
   noteReport(student: Student, report: Report): void {
     if (Object.keys(report).length > 0) this.#reports.set(student, report);
     else if (!this.#reports.delete(student)) return;
-    this.#stopGathering ??= this.clock.after(REPORT_MS * this.tabs, () => {
-      this.#stopGathering = null;
-      super.changed();
-    });
+    const wait = REPORT_MS * this.tabs;
+    // In a small class, the gap between updates gathers them already.
+    if (wait <= GAP_MS) this.#showReports();
+    else this.#stopGathering ??= this.clock.after(wait, () => this.#showReports());
+  }
+
+  #showReports(): void {
+    this.#stopGathering?.();
+    this.#stopGathering = null;
+    super.changed();
   }
 
   override changed(): void {
@@ -195,7 +203,8 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
         this.#holdCounts();
         return true;
       }
-      this.#countsDueAt = Math.max(this.#countsDueAt, this.clock.now()) + COUNT_MS;
+      const earliest = this.clock.now() - COUNTS_AT_ONCE * COUNT_MS;
+      this.#countsDueAt = Math.max(this.#countsDueAt, earliest) + COUNT_MS;
     }
     if (!isSameJson(view, sent.view)) subscriber.show(view);
     sent.view = view;

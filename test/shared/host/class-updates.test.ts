@@ -53,8 +53,8 @@ describe('the count of students who wait', () => {
 
   test('follows each arrival in a small class', () => {
     const { views, join } = openClass();
-    join(5, 1000);
-    expect(views.get('s0').map(({ waiting }) => waiting)).toEqual([1, 2, 3, 4, 5]);
+    join(8, 100);
+    expect(views.get('s0').map(({ waiting }) => waiting)).toEqual([1, 2, 3, 4, 5, 6, 7, 8]);
   });
 
   test('holds up no other change', () => {
