@@ -64,7 +64,7 @@ test('no text overflows in the library of games or in a replay', async ({ page }
   await fits(page, 'replay');
   const tab = (place: number) => `.tabs button:nth-child(${place})`;
   // Every tab, ending with the questions, and then an answer and the moves that can follow it.
-  for (const control of [...[2, 3, 5, 6, 4].map(tab), '.question', tab(4)]) {
+  for (const control of [...[3, 4, 2].map(tab), '.question', tab(2)]) {
     await page.locator(control).first().click();
     await expect(page.locator('.waiting-note')).toHaveCount(0);
     await fits(page, `replay, ${control}`);

@@ -201,9 +201,13 @@
     text-align: center;
   }
   .number > :first-child {
-    position: sticky;
-    top: 0;
     display: block;
+  }
+  @media screen {
+    .number > :first-child {
+      position: sticky;
+      top: 0;
+    }
   }
   .now {
     background: var(--officer);
