@@ -171,8 +171,8 @@ export function raftServer(names) {
       if (request.term < term && !is.obeysStale)
         return is.silent || send(from, 'appendEntriesReply', { success: false });
       if (role === 'candidate' && is.candidateIgnoresLeader) return;
-      role = 'follower';
       out.resetTimer = !is.appendKeepsTimer;
+      role = 'follower';
       if (is.appendClearsVote) votedFor = null;
       const matches = is.checksOnlyLength ? prevLogIndex <= log.length : termAt(prevLogIndex) === prevLogTerm;
       if (is.refusesFirstEntry && prevLogIndex === 0) return refuseAppend(request);

@@ -11,11 +11,17 @@ const skipsStore = (condition: string) =>
 
 const SLIPS: Record<string, string[]> = {
   // Terms and votes
-  steppingDownClearsVote: before('[role, out.resetTimer] =', "if (role === 'candidate') votedFor = null;"),
+  steppingDownClearsVote: before(
+    'out.resetTimer = !is.appendKeepsTimer;',
+    "if (role === 'candidate') votedFor = null;",
+  ),
   refusalClearsVote: before('if (voteGranted ||', 'else if (request.term === term) votedFor = null;'),
   checksLogBeforeTerm: before('input.term > term', "(input.type !== 'requestVote' || isUpToDate(input)) &&"),
   longerLogWins: ['(byTerm || byLength) >= 0', 'byTerm > 0 || byLength >= 0'],
-  comparesWithCommitted: ['termAt(log.length), lastLogIndex - log.length', 'termAt(commit), lastLogIndex - commit'],
+  comparesWithCommitted: [
+    'termAt(log.length);\n    const byLength = lastLogIndex - log.length',
+    'termAt(commit); const byLength = lastLogIndex - commit',
+  ],
 
   // Followers
   acceptsOlderPrevious: [
@@ -54,7 +60,7 @@ const SLIPS: Record<string, string[]> = {
   matchesWhatWasSent: [': reply.matchIndex', ': next[from] - 1'],
   hintSetsMatch: before('if (is.floods)', 'if (reply.hint) match[from] = reply.hint.index - 1;'),
   stopsAtOldEntry: before('const holders =', 'if (termAt(commit + 1) !== term) break;'),
-  keepsNextIndex: ['= [log.length + 1,', '= [next[peer] ?? log.length + 1,'],
+  keepsNextIndex: ['next[peer] = log.length + 1', 'next[peer] ??= log.length + 1'],
   backsUpToCommit: ['else next[from] = Math.max(', 'else next[from] = Math.max(commit + 1, '],
   backsUpBelowOne: ['else next[from] = Math.max(floor, ', 'else next[from] = ('],
   repairsOnlyOnNews: before('match[from] = Math.max(', 'if (reply.matchIndex <= match[from]) return;'),
@@ -77,7 +83,7 @@ const SLIPS: Record<string, string[]> = {
     'if (out.store && input.term === term && input.leaderCommit > commit) out.store[3] = input.leaderCommit;',
   ),
   restartCommitsOldTerms: before(
-    '[serial, unanswered] =',
+    'unanswered = {};',
     'commit = Math.max(commit, log.filter((entry) => entry.term < termAt(log.length)).length);',
   ),
 };
