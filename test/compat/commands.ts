@@ -16,7 +16,7 @@ export async function commandsIn(root: string): Promise<Record<string, CliComman
   );
   // `serve` is made from a function that starts the server.
   const commands = exported.map(([name, one]) => (name === 'serveCommand' ? ['serve', one()] : [name, one]));
-  // `backupCommand` is the command `backup`. Earlier releases exported it under that name.
+  // `backupCommand` is the command `backup`.
   return Object.fromEntries(
     commands.flatMap(([name, { options }]) => (options ? [[name.replace(/Command$/, ''), options]] : [])),
   );

@@ -37,9 +37,10 @@ import { answerIn, exportsOf } from './exports.ts';
 import { unexplained } from './known-differences.ts';
 import { CAMPUS_VARIABLES } from './provider.ts';
 import { differences, drive, replay } from './replay.ts';
-import { TODAYS_PAGE } from './todays-page.ts';
+import * as todaysPage from './todays-page.ts';
 import { kindOf, readReleases, type Action } from './transcript.ts';
 import { numberOf } from './release-numbers.ts';
+import { WITHDRAWN_BENCHMARKS, WITHDRAWN_REQUESTS } from './withdrawn.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
 
@@ -79,8 +80,7 @@ describe.each(RELEASES.map((one) => [numberOf(one.name), one] as const))('releas
 
     vi.stubGlobal('navigator', { language: 'en' });
     onTestFinished(() => void vi.unstubAllGlobals());
-    if (release.sheets !== null)
-      expect(sheetsCsv(PROTOCOLS, answerIn(replayed.steps, 'sheets').sheets)).toBe(release.sheets);
+    if (release.sheets) expect(sheetsCsv(PROTOCOLS, answerIn(replayed.steps, 'sheets').sheets)).toBe(release.sheets);
 
     // The first attempt reached every goal. The second has no moves, whichever goals the release gave it.
     const done = answerIn(replayed.steps, 'results').attempts.filter(
@@ -97,7 +97,7 @@ describe.each(RELEASES.map((one) => [numberOf(one.name), one] as const))('releas
   test('its transcript covers every request and command that it offered', () => {
     const accepted = release.firstVisit.filter(({ answer }) => (answer as { ok?: boolean } | undefined)?.ok);
     // From version 8, only a night with an older client in it has ambushes. The transcript of 0.5.0 has one.
-    const covered = [...accepted.map(kindOf), ...(wireVersion >= 8 ? ['act ambush'] : [])];
+    const covered = [...accepted.map(kindOf), ...WITHDRAWN_REQUESTS, ...(wireVersion >= 8 ? ['act ambush'] : [])];
     expect(release.requests.filter((kind) => !covered.includes(kind))).toEqual([]);
   });
 
@@ -122,7 +122,7 @@ describe.each(RELEASES.map((one) => [numberOf(one.name), one] as const))('releas
       await server.close();
     });
     const ask = async (action: Action) => (await driver.perform(action)).answer;
-    const exported = await exportsOf(TODAYS_PAGE, release.returnVisit, ask);
+    const exported = await exportsOf(todaysPage, release.returnVisit, ask);
     const found = differences(tablesOf(release.exports), tablesOf(exported), 'exports');
     expect(unexplained(name, 'exports', found)).toEqual([]);
     const homework = Papa.parse<{ name: string; grade: string }>(exported['assignmentGrades'] ?? '', { header: true });
@@ -302,7 +302,8 @@ describe.each(RELEASES.map((one) => [numberOf(one.name), one] as const))('releas
   test('its npm scripts, benchmarks and built-in lessons still exist', () => {
     const { scripts } = JSON.parse(readFileSync(path.join(ROOT, 'package.json'), 'utf8')) as { scripts: object };
     expect(release.scripts.filter((script) => !(script in scripts))).toEqual([]);
-    expect(release.benchmarks.filter((bench) => !existsSync(path.join(ROOT, 'bench', `${bench}.ts`)))).toEqual([]);
+    const benchmarks = release.benchmarks.filter((bench) => !WITHDRAWN_BENCHMARKS.includes(bench));
+    expect(benchmarks.filter((bench) => !existsSync(path.join(ROOT, 'bench', `${bench}.ts`)))).toEqual([]);
     expect(release.lessons.filter((id) => findBuiltInLesson(PROTOCOLS, id) === null)).toEqual([]);
   });
 

@@ -38,8 +38,8 @@ export class Driver {
   readonly #wireVersion: number;
   readonly #sockets = new Map<string, Socket>();
   readonly #views: ByClient<Record<string, unknown>> = {};
-  /** The class view to which each client's next patch applies. */
-  readonly #patchable = new Map<string, View>();
+  /** The code of the class that each client entered last. */
+  readonly #classes = new Map<string, string>();
   #frames: ByClient<unknown[][]> = {};
   #provider: Provider | undefined;
   #pending = 0;
@@ -117,7 +117,10 @@ export class Driver {
     return new Promise((resolve, reject) => {
       // A patch may arrive right behind the answer, before a promise would have settled.
       socket.timeout(PATIENCE_MS).emit(request, payload, (error: Error | null, answer?: { class?: View }) => {
-        if (request === 'enterClass' && answer?.class) this.#patchable.set(who, answer.class);
+        if (request === 'enterClass' && answer?.class) {
+          this.#classes.set(who, answer.class.code);
+          this.#show(who, answer.class);
+        }
         if (error) reject(new Error(`No answer to ${who}: ${request} ${JSON.stringify(payload)}`, { cause: error }));
         else resolve(answer);
       });
@@ -174,18 +177,20 @@ export class Driver {
     return socket;
   }
 
+  #show(who: string, view: View): void {
+    (this.#views[who] ??= {})[view.code] = view;
+  }
+
   /** How the server batches views, patches and log events is not part of the protocol, so they are merged here. */
   #receive(who: string, name: string, args: unknown[]): void {
     if (name === 'room' || name === 'class') {
-      const view = args[0] as View;
-      (this.#views[who] ??= {})[view.code] = view;
+      this.#show(who, args[0] as View);
       return;
     }
     if (name === 'patch') {
       const { room, patch } = args[0] as { room?: string; patch: unknown };
-      const view = patched(room === undefined ? this.#patchable.get(who) : this.#views[who]?.[room], patch) as View;
-      if (room === undefined) this.#patchable.set(who, view);
-      (this.#views[who] ??= {})[view.code] = view;
+      const code = room ?? this.#classes.get(who) ?? '';
+      this.#show(who, patched(this.#views[who]?.[code], patch) as View);
       return;
     }
     const frames = ((this.#frames[who] ??= {})[name] ??= []);
@@ -196,7 +201,7 @@ export class Driver {
   }
 }
 
-/** Applies a patch as docs/reference/protocol-classes.md describes it for wire version 4, without any of today's code. */
+/** Applies a patch as docs/reference/protocol-classes.md describes it, without any of today's code. */
 function patched(old: unknown, patch: unknown): unknown {
   if (typeof patch !== 'object' || patch === null) return patch;
   if (!Array.isArray(patch)) {

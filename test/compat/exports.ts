@@ -1,16 +1,8 @@
 /** Builds the dashboard's CSV files from a release's stored classes, as the instructor's buttons do. */
-import type { fetchDetailColumns } from '../../client/class/dashboard/gradebook/column-details.ts';
-import type { gradeFile } from '../../client/class/dashboard/gradebook/grade-files.ts';
-import type { indexByAlias } from '../../client/class/dashboard/gradebook/students.ts';
-import type { attemptsCsv } from '../../client/class/dashboard/gradebook/attempts-csv.ts';
-import type { withStudents } from '../../client/class/dashboard/gradebook/best-attempts.ts';
-import type { actRowsCsv } from '../../client/class/dashboard/games/acts-csv.ts';
-import type { actRows } from '../../shared/class/marks/acts-spreadsheet.ts';
-import type { countedColumns } from '../../shared/class/marks/gradebook.ts';
-import type { ReadResult } from '../../shared/engine/game/record.ts';
 import type { DashboardView } from '../../shared/wire/class-view.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
 import type { Answer } from '../../shared/wire/wire.ts';
+import type * as todaysPage from './todays-page.ts';
 import type { Action, Step } from './transcript.ts';
 
 declare global {
@@ -18,22 +10,8 @@ declare global {
   var navigator: { readonly language: string };
 }
 
-/** The function with its protocols bound, as the earlier releases had it. */
-export type Bound<F> = F extends (protocols: never, ...rest: infer Rest) => infer Result
-  ? (...rest: Rest) => Result
-  : never;
-
-export interface ExportCode {
-  readonly readRecord: (text: string) => ReadResult;
-  readonly actRows: typeof actRows;
-  readonly csvOf: Bound<typeof actRowsCsv>;
-  readonly attemptsCsv: typeof attemptsCsv;
-  readonly withStudents: typeof withStudents;
-  readonly byAlias: typeof indexByAlias;
-  readonly countedColumns: typeof countedColumns;
-  readonly fetchDetails: Bound<typeof fetchDetailColumns>;
-  readonly gradeFile: typeof gradeFile;
-}
+/** The dashboard's exporters, either today's or a release's own. */
+export type ExportCode = typeof todaysPage;
 
 /** Sends a request to a server that has the release's stored data, and returns the answer. */
 type Ask = (action: Action) => Promise<unknown>;
@@ -60,12 +38,12 @@ async function dashboardOf(code: ExportCode, steps: readonly Step[], ask: Ask, w
   const { gradebook } = await request('gradebook', {});
   const { text, verdict, players } = answerIn(own, 'session');
   const game = desk.played.find(({ session }) => session === verdict?.session);
-  const read = code.readRecord(text);
+  const read = code.readRecord(code.PROTOCOLS, text);
   if (!game || !verdict || !read.ok) throw new Error('The class has lost its game.');
   const moves = code.actRows(read.record, verdict.verdict.violations);
   const detailed = async (id: string): Promise<string> => {
     const column = gradebook.columns.find((one) => one.id === id);
-    const details = column && (await code.fetchDetails(request, desk, column));
+    const details = column && (await code.fetchDetailColumns(code.ALL_PROTOCOLS, request, desk, column));
     if (!details?.ok) throw new Error(`The class has lost ${id}.`);
     return code.gradeFile(gradebook, { format: 'spreadsheet', code: desk.code, columns: [id], details }).text;
   };
@@ -77,11 +55,11 @@ export async function exportsOf(code: ExportCode, steps: readonly Step[], ask: A
   const first = await dashboardOf(code, steps, ask, 'teacher');
   const [assignment] = first?.desk.assignments ?? [];
   if (!first || !assignment || 'task' in assignment) throw new Error('The class has lost its assignment.');
-  const students = code.byAlias((await first.request('records', {})).records);
+  const students = code.indexByAlias((await first.request('records', {})).records);
   const { attempts } = await first.request('results', { assignment: assignment.assignment });
   const meeting = { code: first.desk.code, columns: ['meeting_1'], title: 'Paxos' };
   const files = {
-    acts: code.csvOf([[first.game, first.moves]], students),
+    acts: code.actRowsCsv(code.PROTOCOLS, [[first.game, first.moves]], students),
     attempts: code.attemptsCsv(assignment, code.withStudents(attempts, students), true),
     classGrades: await first.detailed('meeting_1'),
     assignmentGrades: await first.detailed('homework_1'),
@@ -103,7 +81,7 @@ export async function exportsOf(code: ExportCode, steps: readonly Step[], ask: A
     ...(await battleExports(code, await dashboardOf(code, steps, ask, 'captain'))),
     ...(await setExports(await dashboardOf(code, steps, ask, 'marshal'))),
     ...(await masteryExports(await dashboardOf(code, steps, ask, 'mentor'))),
-    commitActs: code.csvOf([[{ ...term.game, protocol: 'two-phase-commit' }, term.moves]], null),
+    commitActs: code.actRowsCsv(code.PROTOCOLS, [[{ ...term.game, protocol: 'two-phase-commit' }, term.moves]], null),
     worksheetGrades: await term.detailed('homework_1'),
     gradebook: code.gradeFile({ ...book, gradeBy: 'participation' }, sheet).text,
     termMoodle: code.gradeFile(book, { ...counted, format: 'moodle' }).text,
@@ -128,7 +106,7 @@ async function battleExports(code: ExportCode, course: Awaited<ReturnType<typeof
   if (course === null) return {};
   const { gradebook, detailed, game, moves } = course;
   return {
-    battleActs: code.csvOf([[game, moves]], code.byAlias(gradebook.rows)),
+    battleActs: code.actRowsCsv(code.PROTOCOLS, [[game, moves]], code.indexByAlias(gradebook.rows)),
     battleGrades: await detailed('meeting_1'),
   };
 }
@@ -152,7 +130,11 @@ async function sectionExports(code: ExportCode, course: Awaited<ReturnType<typeo
   const whole = { code: desk.code, columns: gradebook.columns.map(({ id }) => id) };
   const part = { ...whole, section: 'B', withAverage: true, namesMark: true };
   const files: Record<string, string> = {
-    marchActs: code.csvOf([[{ ...game, protocol: 'march' }, moves]], code.byAlias(gradebook.rows)),
+    marchActs: code.actRowsCsv(
+      code.PROTOCOLS,
+      [[{ ...game, protocol: 'march' }, moves]],
+      code.indexByAlias(gradebook.rows),
+    ),
   };
   for (const format of ['spreadsheet', 'moodle', 'canvas'] as const) {
     files[`sections_${format}`] = code.gradeFile(gradebook, { ...whole, format }).text;

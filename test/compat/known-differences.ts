@@ -1,5 +1,6 @@
 /** Where today's code is meant to differ from a release. Any other difference fails the tests. */
 import type { Difference } from './replay.ts';
+import { isWithdrawnField } from './withdrawn.ts';
 
 type Check = 'wire' | 'stored' | 'exports' | 'progress';
 
@@ -145,7 +146,7 @@ export function unexplained(release: string, check: Check, found: readonly Diffe
   const known = (KNOWN[release] ?? []).filter(({ checks }) => checks.includes(check));
   const stale = known.filter((entry) => !found.some((one) => entry.at.test(one.at)));
   return [
-    ...found.filter((one) => !known.some((entry) => entry.at.test(one.at))).map(describe),
+    ...found.filter((one) => !isWithdrawnField(one) && !known.some((entry) => entry.at.test(one.at))).map(describe),
     ...stale.map(({ reason }) => `No longer true, so remove it from known-differences.ts: ${reason}`),
   ];
 }

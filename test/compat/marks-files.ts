@@ -1,4 +1,4 @@
-/** Exports all the marks of the class in `scenario-marks.ts`, as the dashboard has done since release 0.4.0. */
+/** Exports all the marks of the class in `scenario-marks.ts`, as the dashboard's buttons do. */
 import type { DashboardView } from '../../shared/wire/class-view.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
 import type { Answer } from '../../shared/wire/wire.ts';
@@ -43,11 +43,11 @@ export async function marksFiles(page: ExportCode, { request, desk }: Dashboard)
   for (const column of gradebook.columns) {
     // An uploaded column has no breakdown.
     if ('uploaded' in column) continue;
-    const details = await page.fetchDetails(request, desk, column);
+    const details = await page.fetchDetailColumns(page.ALL_PROTOCOLS, request, desk, column);
     if (!details.ok) throw new Error(`${column.id}: ${details.code}`);
     files[column.id] = page.gradeFile(gradebook, { format: 'spreadsheet', code, columns: [column.id], details }).text;
   }
-  const students = page.byAlias(gradebook.rows);
+  const students = page.indexByAlias(gradebook.rows);
   for (const homework of desk.assignments) {
     if ('task' in homework) continue;
     const { attempts } = await request('results', { assignment: homework.assignment });

@@ -11,7 +11,7 @@ import { temporaryFolder } from '../support/temporary-folder.ts';
 import { Driver } from './driver.ts';
 import { dashboardAt, DAYS, marksFiles, type Files, type StoredMarks } from './marks-files.ts';
 import { ROSTER } from './scenario-marks.ts';
-import { TODAYS_PAGE } from './todays-page.ts';
+import * as todaysPage from './todays-page.ts';
 import { MARKS_FOLDER, readReleases } from './transcript.ts';
 import { numberOf } from './release-numbers.ts';
 import { shownSteps } from '../../shared/class/state/shown-agenda.ts';
@@ -39,7 +39,7 @@ async function expectEveryPlan({ desk, request }, log): Promise<void> {
 }
 
 const exportedToday = (name: string, start: number, restarts = 0): Promise<Files> =>
-  readToday(name, start, restarts, (dashboard) => marksFiles(TODAYS_PAGE, dashboard));
+  readToday(name, start, restarts, (dashboard) => marksFiles(todaysPage, dashboard));
 
 async function readToday(name: string, start: number, restarts: number, read) {
   const folder = temporaryFolder();

@@ -12,7 +12,7 @@ export function linksOf(code: ReleaseCode, returned: readonly Step[]): Links {
   const example = (name: string) => readFileSync(path.join(source, 'examples', `${name}.jsonl`), 'utf8');
 
   function read(text: string) {
-    const result = code.readRecord(text);
+    const result = code.readRecord(code.PROTOCOLS, text);
     if (!result.ok) throw new Error(result.flaw.code);
     return result.record;
   }
@@ -22,7 +22,12 @@ export function linksOf(code: ReleaseCode, returned: readonly Step[]): Links {
     const protocol = protocolIn(code.PROTOCOLS, given.header);
     const { played, lines } = code.anonymise(protocol, { played: given, lines: givenLines });
     const linkAt = ({ line = 0, ...place }) =>
-      code.linkTo(protocol, { played: given, lines: givenLines, line: givenLines[line - 1] ?? null, ...place }) ?? '';
+      code.lastingLinkTo(protocol, {
+        played: given,
+        lines: givenLines,
+        line: givenLines[line - 1] ?? null,
+        ...place,
+      }) ?? '';
     const views = places.map(({ options = {}, ...place }) => {
       const query = new URLSearchParams([
         ...new URL(linkAt(place), 'http://localhost').searchParams,
@@ -41,7 +46,7 @@ export function linksOf(code: ReleaseCode, returned: readonly Step[]): Links {
   function sideLine(played, seq: number, actions: readonly object[]) {
     let events = played.events.slice(0, seq);
     for (const action of actions) {
-      events = code.playOn({ ...played, events }, events.length, action);
+      events = code.applyReaderAction({ ...played, events }, events.length, action);
       if (!Array.isArray(events)) throw new Error(JSON.stringify(events));
     }
     return code.sideLineOf(played, events);
@@ -64,6 +69,8 @@ export function linksOf(code: ReleaseCode, returned: readonly Step[]): Links {
 
   const empty = { header: { format: battle.header.format, id: 'board', armies: 5 }, events: [] };
   const prepare = { type: 'move', seat: 'P4', move: { type: 'prepare', n: 4, to: ['A1', 'A5'] } };
+  const versus = read(answerIn(stepsOf('Anke'), 'record').text);
+  const drawn = read(answerIn(stepsOf('Noor'), 'record').text);
   const games = [
     shared('a lost battle against the cunning red army', battle, lines, [
       { seq: slip.seq, as: slip.by },
@@ -83,21 +90,15 @@ export function linksOf(code: ReleaseCode, returned: readonly Step[]): Links {
       [],
       [{ seq: 3, options: { fort: 1 } }],
     ),
+    shared('a game against a friend', versus, [], [{ seq: 6 }, { seq: 6, as: 'P1' }]),
+    shared('a battle of a drawn set', drawn, [], [{ seq: 9, as: 'A1', hidesFuture: true }]),
   ];
-  if (code.WIRE_VERSION >= 11) {
-    const versus = read(answerIn(stepsOf('Anke'), 'record').text);
-    const drawn = read(answerIn(stepsOf('Noor'), 'record').text);
-    games.push(
-      shared('a game against a friend', versus, [], [{ seq: 6 }, { seq: 6, as: 'P1' }]),
-      shared('a battle of a drawn set', drawn, [], [{ seq: 9, as: 'A1', hidesFuture: true }]),
-    );
-  }
 
   const [{ played, fragment }] = games;
   code.saveLines(`${played.header.id} ${played.header.armies}`, fragment.split('~')[1]);
   const { label, proof } = answerIn(stepsOf('browser'), 'finishSignIn');
   const { classes } = answerIn(stepsOf('founder'), 'accountClasses');
   code.rememberAccount({ label, proof, classes, started: [] });
-  code.noteStarted({ code: '234567', token: 'a-class-that-was-started-here---', tied: true });
+  code.noteClassStarted({ code: '234567', token: 'a-class-that-was-started-here---', tied: true });
   return { games, storage: Object.fromEntries(['side-lines', 'account'].map((key) => [key, storage.get(key)])) };
 }

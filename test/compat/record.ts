@@ -1,8 +1,7 @@
 /**
  * npx tsx test/compat/record.ts COMMIT
  *
- * Exports a released commit, runs the scenario on that commit's own server, and writes releases/COMMIT/. For a
- * release that is already recorded, it only writes supplement.json.
+ * Exports the newest release's commit, runs the scenario on that commit's own server, and writes releases/COMMIT/.
  */
 import { execFileSync } from 'node:child_process';
 import * as fs from 'node:fs';
@@ -12,19 +11,19 @@ import { PATIENCE_MS } from '../support/patience.ts';
 import { newCluster } from '../support/postgres.ts';
 import { commandsIn, gradedIn } from './commands.ts';
 import { FIRST_VISIT, RETURN_VISIT } from './driver.ts';
-import { answerIn, exportsOf } from './exports.ts';
+import { exportsOf } from './exports.ts';
 import { CAMPUS_VARIABLES, HOME } from './provider.ts';
 import { linksOf } from './record-links.ts';
 import { OWN_STEPS } from './scenario-course.ts';
 import { CAMPAIGN_BRIEFING } from './scenario-mastery.ts';
+import { REASON_STEPS } from './scenario-reasons.ts';
 import { PICTURE, RICH_STEPS } from './scenario-sections.ts';
 import { BATTLE_STEPS } from './scenario-series.ts';
 import { SET_STEP } from './scenario-sets.ts';
 import { SCENE_LESSON } from './scenario-term.ts';
 import { firstVisit, returnVisit } from './scenario.ts';
-import { parseLines, RELEASES_FOLDER, type Manifest, type Step, type Supplement } from './transcript.ts';
+import { RELEASES_FOLDER, type Manifest, type Step, type Supplement } from './transcript.ts';
 import {
-  existing,
   loadRelease,
   output,
   record,
@@ -38,7 +37,6 @@ import {
 
 /** Scripts that only npm itself runs. */
 const NPM_HOOKS = ['prepack', 'prepare'];
-const PAGE_LISTS = ['shared/wire/page-addresses.ts', 'server/app.ts'];
 
 /** A valid value for each environment variable. They are only parsed; nothing connects to these addresses. */
 const SAMPLE_VARIABLES: Readonly<Record<string, string>> = {
@@ -61,6 +59,10 @@ const SAMPLE_VARIABLES: Readonly<Record<string, string>> = {
 
 const [, , commit] = process.argv;
 if (commit === undefined) throw new Error('Usage: npx tsx test/compat/record.ts COMMIT');
+
+const readSource = (file: string) => fs.readFileSync(path.join(source, file), 'utf8');
+const write = (file: string, text: string) => fs.writeFileSync(path.join(output, file), text);
+
 /** Sends every call to both stores, so that one pair of transcripts describes both databases. */
 function mirrored(first: Store, second: Store): Store {
   const call = (store: Store, name: string, args: unknown[]) =>
@@ -75,15 +77,14 @@ function mirrored(first: Store, second: Store): Store {
 async function recordFirstVisit(code: ReleaseCode, sqlite: Store) {
   const play = async (store: Store) =>
     (await record(code, { file: 'first-visit.jsonl', start: FIRST_VISIT, store }, firstVisit)).result;
-  if (!code.openDatabase) return play(sqlite);
   const cluster = await newCluster(path.join(scratch, 'postgres'));
   try {
-    const postgres = await code.openDatabase(cluster.address, console, { databaseMs: PATIENCE_MS });
+    const postgres = await code.openPostgres(cluster.address, console, { databaseMs: PATIENCE_MS });
     if (typeof postgres === 'string') throw new Error(postgres);
     const stored = await play(mirrored(sqlite, postgres));
     const dump = execFileSync('pg_dump', ['--inserts', '--no-owner', cluster.address], { encoding: 'utf8' });
     // Comments name the machine's PostgreSQL build, and only psql understands backslash commands.
-    fs.writeFileSync(path.join(output, 'postgres.sql'), dump.replaceAll(/^(--.*|\\.*|SET .*_timeout .*|)\n/gm, ''));
+    write('postgres.sql', dump.replaceAll(/^(--.*|\\.*|SET .*_timeout .*|)\n/gm, ''));
     return stored;
   } finally {
     cluster.stop();
@@ -104,21 +105,18 @@ function manifestOf(code: ReleaseCode, exports: Manifest['exports']): Manifest {
   code.progress.showed(['G1', 'O4']);
   code.progress.practised('prepare', true);
   const stars = { solved: true, par: false, unaided: true };
-  for (const { kind, id } of code.ITEMS ?? []) {
-    if (kind !== 'lesson') code.progress.finish?.(id, kind === 'puzzle' ? { fewest: 7, stars } : { best: 3, goals: 4 });
+  for (const { kind, id } of code.COURSE_ITEMS) {
+    if (kind !== 'lesson') code.progress.finish(id, kind === 'puzzle' ? { fewest: 7, stars } : { best: 3, goals: 4 });
   }
-  code.progress.answered?.('choosing', false);
-  code.progress.answered?.('choosing', true);
-  if (code.ITEMS?.some(({ id }) => id === 'raft-workshop')) {
-    code.progress.finish?.('raft-workshop', { stars });
-    code.progress.answered?.('committing', false);
-  }
+  code.progress.answered('choosing', false);
+  code.progress.answered('choosing', true);
+  code.progress.finish('raft-workshop', { stars });
+  code.progress.answered('committing', false);
 
-  const [pageList = ''] = existing(PAGE_LISTS);
   return {
     wireVersion: code.WIRE_VERSION,
     requests: requestsOf(code),
-    pages: fs.readFileSync(pageList, 'utf8').match(/(?<=^ {2}')\/.*(?=',$)/gm) ?? [],
+    pages: readSource('shared/wire/page-addresses.ts').match(/(?<=^ {2}')\/.*(?=',$)/gm) ?? [],
     variables,
     limits: code.configFrom({}, source).limits,
     exports,
@@ -126,25 +124,19 @@ function manifestOf(code: ReleaseCode, exports: Manifest['exports']): Manifest {
   };
 }
 
-async function supplementOf(code: ReleaseCode, returned: readonly Step[]): Promise<Supplement> {
-  const read = (file: string) => fs.readFileSync(path.join(source, file), 'utf8');
-  const { scripts } = JSON.parse(read('package.json')) as { scripts: object };
-  const explore = (args: string) =>
-    execFileSync(process.execPath, ['--import=tsx', 'tools/explore.ts', ...args.split(' ')], {
-      cwd: source,
-      encoding: 'utf8',
-    });
-  const slips = read('tools/explore.ts').includes('--slip') ? ['--numbers 2 --slip O1'] : [];
-  const hasStages = code.WIRE_VERSION >= 9;
+async function supplementOf(code: ReleaseCode): Promise<Supplement> {
+  const { scripts } = JSON.parse(readSource('package.json')) as { scripts: object };
+  const slip = '--numbers 2 --slip O1';
+  const explore = ['--import=tsx', 'tools/explore.ts', ...slip.split(' ')];
   return {
     scripts: Object.keys(scripts).filter((name) => !NPM_HOOKS.includes(name)),
     benchmarks: fs.readdirSync(path.join(source, 'bench')).flatMap((file) => /^.*(?=\.ts$)/.exec(file) ?? []),
-    lessons: (code.builtInLessons?.() ?? code.LESSONS ?? code.LADDER).map(({ id }) => id),
-    ...(code.ITEMS && { course: code.ITEMS.map(({ id }) => id), commands: await commandsIn(source) }),
-    ...(hasStages && { stages: Object.fromEntries(code.ROLES.map(({ name, areas }) => [name, Object.keys(areas)])) }),
-    ...(existing(['tools/grade.ts']).length > 0 && { graded: gradedIn(source, scratch) }),
-    explored: Object.fromEntries(slips.map((args) => [args, explore(args)])),
-    sheets: code.sheetsCsv?.(answerIn(returned, 'sheets').sheets) ?? null,
+    lessons: code.builtInLessons(code.PROTOCOLS).map(({ id }) => id),
+    course: code.COURSE_ITEMS.map(({ id }) => id),
+    commands: await commandsIn(source),
+    stages: Object.fromEntries(code.LAB_ROLES.map(({ name, areas }) => [name, Object.keys(areas)])),
+    graded: gradedIn(source, scratch),
+    explored: { [slip]: execFileSync(process.execPath, explore, { cwd: source, encoding: 'utf8' }) },
   };
 }
 
@@ -156,7 +148,7 @@ function materialIn(returned: readonly Step[]): object {
   return { ...first, meetings: [...first.meetings, ...dated], homework: [...first.homework, ...mastered] };
 }
 
-async function recordVisits(code: ReleaseCode, folder: string): Promise<void> {
+async function recordRelease(code: ReleaseCode): Promise<void> {
   const storeIn = (folder: string) => code.sqliteStore(path.join(folder, 'three-armies.db'), () => Date.now());
   const data = path.join(output, 'sqlite');
   const copy = path.join(scratch, 'copy');
@@ -164,7 +156,7 @@ async function recordVisits(code: ReleaseCode, folder: string): Promise<void> {
 
   // Everything else works on a copy, so the data folder stays as the server left it.
   fs.cpSync(data, copy, { recursive: true });
-  const failure = await code.backUp?.(copy, path.join(output, 'backup.db'));
+  const failure = await code.backUp(copy, path.join(output, 'backup.db'));
   if (failure) throw new Error(failure);
   const visit = { file: 'return-visit.jsonl', start: RETURN_VISIT, store: storeIn(copy) };
   const { steps } = await record(code, visit, (recording) => returnVisit(recording, stored));
@@ -173,33 +165,25 @@ async function recordVisits(code: ReleaseCode, folder: string): Promise<void> {
   fs.cpSync(data, unvisited, { recursive: true });
   const exporting = { file: null, start: RETURN_VISIT, store: storeIn(unvisited) };
   const { result: files } = await record(code, exporting, ({ perform }) => exportsOf(code, steps, perform));
-  fs.writeFileSync(path.join(output, 'manifest.json'), `${JSON.stringify(manifestOf(code, files), null, 2)}\n`);
-  fs.writeFileSync(path.join(output, 'progress-file.json'), code.progress.text());
-  const added = Object.entries({ 7: RICH_STEPS, 9: BATTLE_STEPS, 10: [SET_STEP], 11: [CAMPAIGN_BRIEFING] }).flatMap(
-    ([since, more]) => (code.WIRE_VERSION >= Number(since) ? more : []),
-  );
-  const planned = OWN_STEPS.toSpliced(-1, 0, ...added);
-  const plan = code.writePlan?.(
-    { protocol: 'paxos', steps: planned, lessons: [SCENE_LESSON] },
-    { [PICTURE.id]: PICTURE.data },
-  );
-  if (plan !== undefined) fs.writeFileSync(path.join(output, 'plan-file.json'), plan);
-  const classFile = code.writeClassFile?.({
-    material: code.inLocalTime(materialIn(steps)),
-    pictures: { [PICTURE.id]: PICTURE.data },
-  });
-  if (classFile !== undefined) fs.writeFileSync(path.join(output, 'class-file.json'), classFile);
-  if (code.linkTo) fs.writeFileSync(path.join(output, 'links.json'), `${JSON.stringify(linksOf(code, steps))}\n`);
-  fs.cpSync(output, folder, { recursive: true });
+  write('manifest.json', `${JSON.stringify(manifestOf(code, files), null, 2)}\n`);
+  write('supplement.json', `${JSON.stringify(await supplementOf(code), null, 2)}\n`);
+  write('progress-file.json', code.progress.text());
+
+  const pictures = { [PICTURE.id]: PICTURE.data };
+  const added = [...RICH_STEPS, ...BATTLE_STEPS, SET_STEP, CAMPAIGN_BRIEFING, ...REASON_STEPS];
+  const agenda = { protocol: 'paxos', steps: OWN_STEPS.toSpliced(-1, 0, ...added), lessons: [SCENE_LESSON] };
+  write('plan-file.json', code.writeAgendaFile(agenda, pictures));
+  write('class-file.json', code.writeClassFile({ material: code.inLocalTime(materialIn(steps)), pictures }));
+  write('links.json', `${JSON.stringify(linksOf(code, steps))}\n`);
+  // Under this name, no linter or formatter touches it.
+  write('bot.ts.txt', readSource('examples/bot.ts'));
 }
 
 try {
-  const code = await loadRelease(commit);
   const folder = path.join(RELEASES_FOLDER, commit);
-  if (!fs.existsSync(folder)) await recordVisits(code, folder);
-  const returned = parseLines(fs.readFileSync(path.join(folder, 'return-visit.jsonl'), 'utf8')) as Step[];
-  const supplement = await supplementOf(code, returned);
-  fs.writeFileSync(path.join(folder, 'supplement.json'), `${JSON.stringify(supplement, null, 2)}\n`);
+  if (fs.existsSync(folder)) throw new Error(`${commit} has been recorded already.`);
+  await recordRelease(await loadRelease(commit));
+  fs.cpSync(output, folder, { recursive: true });
   console.log(`Recorded ${path.relative(root, folder)}`);
 } finally {
   fs.rmSync(scratch, { recursive: true, force: true });

@@ -42,15 +42,9 @@ export interface SeenEvent {
   readonly notebook: { readonly promised: number; readonly accepted: Proposal | null };
 }
 
-/** As a `refusal`, this accepts whatever the release answers. */
-export const ANY_ANSWER = '*';
-
 export interface Recording {
-  readonly wireVersion: number;
   /** Throws unless the request succeeds, or is refused with exactly the code `refusal`. */
   readonly perform: (action: Action, refusal?: string) => Promise<Reply>;
-  /** Whether the release has this request or command, as in `teach plan`. */
-  readonly offers: (kind: string) => boolean;
   /** The id of the latest letter that appeared in this client's log. */
   readonly lastLetter: (who: string) => string;
   /** The events of this type in the client's log of their latest game. */

@@ -7,113 +7,20 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 import { Worker } from 'node:worker_threads';
-import type { noteClassStarted, rememberAccount } from '../../client/platform/net/campus-account.ts';
-import type { saveLines } from '../../client/replay/library/saved-lines.ts';
-import type { anonymise } from '../../client/replay/library/share/anonymise.ts';
-import type { lastingLinkTo } from '../../client/replay/library/share/lasting-link.ts';
-import type { sheetsCsv } from '../../client/compat/dashboard/sheets-csv.ts';
-import type { configFrom } from '../../server/config.ts';
-import type { backUp } from '../../server/store/backup.ts';
-import type { openPostgres } from '../../server/store/open-postgres.ts';
-import type { sqliteStore } from '../../server/store/sqlite-store.ts';
-import type { recordOfLine, sideLineOf } from '../../shared/engine/replay/side-line.ts';
-import type { Role } from '../../shared/learning/lab/role.ts';
-import type { applyReaderAction } from '../../shared/protocols/paxos/replay/play-on.ts';
 import type { Store } from '../../shared/host/base/store.ts';
-import type { startServer } from '../support/live-server.ts';
+import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
 import { Driver, SEED } from './driver.ts';
-import type { ExportCode, Bound } from './exports.ts';
 import { CAMPUS_VARIABLES } from './provider.ts';
-import { ANY_ANSWER, type Recording, type Reply, type SeenEvent } from './recording.ts';
+import type { Recording, Reply, SeenEvent } from './recording.ts';
+import type * as releaseCode from './release-code.ts';
 import { SCENE_LESSON } from './scenario-term.ts';
 import { CUSTOM_LESSON } from './scenario.ts';
 import { kindOf, REMOVED, type Step } from './transcript.ts';
-import type { Protocols } from '../../shared/full-protocol.ts';
-import { protocolIn, type Named } from '../../shared/engine/game/protocol-id.ts';
-import type { Lesson } from '../../shared/learning/lessons/lesson.ts';
-import type { RoomSettings } from '../../shared/engine/room/settings.ts';
 
-/** The modules that the recorder takes from a release, under every path that they have had. */
-const MODULES = [
-  'test/support/live-server.ts',
-  'server/config.ts',
-  'shared/wire/wire.ts',
-  'shared/wire/schemas.ts',
-  'server/store/sqlite.ts',
-  'server/store/sqlite-store.ts',
-  'server/store/backup.ts',
-  'server/store/open-postgres.ts',
-  'client/lessons/progress.svelte.ts',
-  'shared/game/record.ts',
-  'shared/class/acts.ts',
-  'shared/class/acts-spreadsheet.ts',
-  'client/desk/sessions/csv.ts',
-  'client/dashboard/sessions/acts-csv.ts',
-  'client/desk/lessons/attempts-csv.ts',
-  'client/dashboard/lessons/attempts-csv.ts',
-  ...['grade-files', 'column-details', 'students'].map((file) => `client/dashboard/gradebook/${file}.ts`),
-  'client/dashboard/results/grade-rows.ts',
-  'client/dashboard/gradebook/best-attempts.ts',
-  'shared/class/gradebook.ts',
-  'client/dashboard/results/grade-files.ts',
-  'client/dashboard/term/gradebook-files.ts',
-  'client/desk/lessons/sheets-csv.ts',
-  'client/dashboard/lessons/sheets-csv.ts',
-  'shared/lessons/ladder.ts',
-  'client/compat/dashboard/sheets-csv.ts',
-  'server/compat/api.ts',
-  'shared/protocols.ts',
-  'shared/judge/judge.ts',
-  'shared/lessons/built-in.ts',
-  'shared/lessons/settings-of.ts',
-  'shared/registry.ts',
-  'shared/puzzles/puzzles.ts',
-  'shared/course/course.ts',
-  'shared/class/plan-file.ts',
-  'shared/class/marks/acts-spreadsheet.ts',
-  'shared/class/marks/gradebook.ts',
-  'shared/engine/game/record.ts',
-  'shared/engine/judge/judge.ts',
-  'shared/protocols/registry.ts',
-  ...['lessons/built-in', 'lessons/settings-of', 'puzzles/puzzles', 'course/course'].map(
-    (file) => `shared/learning/${file}.ts`,
-  ),
-  'shared/class/material/class-file.ts',
-  'client/class/meetings/dates.ts',
-  'client/learning/progress/progress.svelte.ts',
-  'client/class/dashboard/games/acts-csv.ts',
-  ...['attempts-csv', 'best-attempts', 'grade-files', 'column-details', 'students'].map(
-    (file) => `client/class/dashboard/gradebook/${file}.ts`,
-  ),
-  ...['share/lasting-link', 'share/anonymise', 'saved-lines'].map((file) => `client/replay/library/${file}.ts`),
-  'shared/engine/replay/side-line.ts',
-  'shared/protocols/paxos/replay/play-on.ts',
-  'client/platform/net/campus-account.ts',
-  'shared/protocols/labs.ts',
-  'shared/class/agenda-file.ts',
-  'shared/simulation/student.ts',
-  'shared/class/plan.ts',
-  'shared/class/model/plan.ts',
-  'shared/class/model/agenda.ts',
-  'shared/class/assignments.ts',
-  'shared/class/state/assignments.ts',
-];
+export type ReleaseCode = typeof releaseCode;
 
-/** The recorders call each export by the name that it first had. These have been renamed since. */
-const RENAMED = {
-  csvOf: 'actRowsCsv',
-  writePlan: 'writeAgendaFile',
-  ROLES: 'LAB_ROLES',
-  ITEMS: 'COURSE_ITEMS',
-  linkTo: 'lastingLinkTo',
-  playOn: 'applyReaderAction',
-  noteStarted: 'noteClassStarted',
-  openDatabase: 'openPostgres',
-  lessonWith: 'findBuiltInLesson',
-  settingsOf: 'lessonRoomSettings',
-  fetchDetails: 'fetchDetailColumns',
-  byAlias: 'indexByAlias',
-};
+/** These list what the recorders import. They are copied into the release, where their paths lead to its own modules. */
+const IMPORT_LISTS = ['release-code.ts', 'todays-page.ts'];
 
 /** Room and class codes, sessions, tokens, links, the secrets of a sign-in, and letter ids. */
 const RANDOM_ID =
@@ -127,73 +34,13 @@ interface Schema {
   readonly wrapped?: Schema;
 }
 
-type Method = (...args: unknown[]) => void;
-
-export interface ReleaseCode extends ExportCode {
-  readonly WIRE_VERSION: number;
-  readonly REQUESTS: Readonly<Record<string, Schema>>;
-  readonly startServer: typeof startServer;
-  readonly configFrom: typeof configFrom;
-  readonly sqliteStore: typeof sqliteStore;
-  readonly sheetsCsv?: Bound<typeof sheetsCsv>;
-  readonly loadAllProtocols?: () => Promise<void>;
-  readonly OUTLINES?: readonly { readonly id: string }[];
-  readonly partOf: (named: { protocol: string }, part: 'hosting') => { readonly move: Schema };
-  readonly builtInLessons?: () => readonly Lesson[];
-  readonly lessonWith: (id: string) => Lesson;
-  readonly settingsOf: (lesson: Lesson, own: boolean) => RoomSettings;
-  readonly shortestSolution: (puzzle: string) => readonly string[];
-  readonly ITEMS?: readonly { readonly kind: string; readonly id: string }[];
-  readonly LADDER: readonly { readonly id: string }[];
-  readonly LESSONS?: readonly { readonly id: string }[];
-  readonly writePlan?: (plan: object, pictures: object) => string;
-  readonly writeClassFile?: (file: object) => string;
-  readonly inLocalTime: (material: object) => object;
-  readonly PROTOCOLS: Protocols;
-  readonly ROLES: readonly Role[];
-  readonly linkTo?: typeof lastingLinkTo;
-  readonly anonymise: typeof anonymise;
-  readonly playOn: typeof applyReaderAction;
-  readonly sideLineOf: typeof sideLineOf;
-  readonly recordOfLine: typeof recordOfLine;
-  readonly saveLines: typeof saveLines;
-  readonly rememberAccount: typeof rememberAccount;
-  readonly noteStarted: typeof noteClassStarted;
-  readonly backUp?: typeof backUp;
-  readonly openDatabase?: typeof openPostgres;
-  readonly progress: Record<'note' | 'showed' | 'practised', Method> &
-    Partial<Record<'finish' | 'answered', Method>> & { readonly text: () => string };
-}
-
 export const root = path.join(import.meta.dirname, '../..');
 export const scratch = fs.mkdtempSync(path.join(tmpdir(), 'three-armies-release-'));
 export const output = path.join(scratch, 'output');
 export const source = path.join(scratch, 'source');
-export const existing = (files: readonly string[]) =>
-  files.map((file) => path.join(source, file)).filter(fs.existsSync);
 export const storage = new Map<string, string>();
 const seenIds = new Set<string>();
 const postMessage = Reflect.get(Worker.prototype, 'postMessage');
-
-/** Since protocols are passed in, these take one more argument than in the earlier releases. */
-function withProtocolsBound(code: Record<string, unknown>): object {
-  const protocols = code['PROTOCOLS'] as Protocols | undefined;
-  if (protocols === undefined) return {};
-  // These include the protocols that no room plays.
-  const taught = code['ALL_PROTOCOLS'] ?? protocols;
-  const call = (name: string, ...args: unknown[]) => (code[name] as (...all: unknown[]) => unknown)(...args);
-  return {
-    REQUESTS: call('allSchemas' in code ? 'allSchemas' : 'requestSchemas', taught),
-    OUTLINES: protocols.map(({ outline }) => outline),
-    partOf: (named: Named) => protocolIn(protocols, named).hosting,
-    builtInLessons: () => call('builtInLessons', protocols),
-    lessonWith: (id: string) => call('lessonWith', protocols, id),
-    settingsOf: (lesson: Named, own: boolean) => call('settingsOf', protocolIn(protocols, lesson), lesson, own),
-    shortestSolution: (id: string) => call('shortestSolution', taught, id),
-    fetchDetails: call.bind(null, 'fetchDetails', taught),
-    ...Object.fromEntries(['readRecord', 'csvOf', 'sheetsCsv'].map((name) => [name, call.bind(null, name, protocols)])),
-  };
-}
 
 export async function loadRelease(name: string): Promise<ReleaseCode> {
   for (const folder of [source, output]) fs.mkdirSync(folder);
@@ -210,28 +57,21 @@ export async function loadRelease(name: string): Promise<ReleaseCode> {
     $state: Object.assign((value: unknown) => value, { raw: (value: unknown) => value }),
   };
   for (const [key, value] of Object.entries(browser)) Object.defineProperty(globalThis, key, { value });
-  const modules = existing(MODULES).map((file) => import(pathToFileURL(file).href) as Promise<object>);
-  const code = Object.assign({}, ...(await Promise.all(modules))) as Record<string, unknown>;
-  for (const [first, latest] of Object.entries(RENAMED)) if (latest in code) code[first] = code[latest];
-  const release = { actRows: code['actsOf'], ...code, ...withProtocolsBound(code) } as ReleaseCode;
-  await release.loadAllProtocols?.();
-  return release;
+  const folder = path.join(source, 'test/compat');
+  for (const file of IMPORT_LISTS) fs.cpSync(path.join(import.meta.dirname, file), path.join(folder, file));
+  return (await import(pathToFileURL(path.join(folder, 'release-code.ts')).href)) as ReleaseCode;
 }
 
-export function requestsOf({ REQUESTS, OUTLINES = [], partOf }: ReleaseCode): string[] {
+/** Each request of the release, or each of its commands, as in `teach lock`. */
+export function requestsOf({ requestSchemas, ALL_PROTOCOLS, PROTOCOLS }: ReleaseCode): string[] {
   const kindsIn = (name: string, schema: Schema) =>
     (schema.getter?.() ?? schema.wrapped ?? schema).options
       .flatMap(({ entries: { type } }) => type.options ?? [type.literal])
       .map((type) => `${name} ${type}`);
-  const requests = Object.entries(REQUESTS).flatMap(
-    ([
-      name,
-      {
-        entries: { command },
-      },
-    ]) => (command ? kindsIn(name, command) : [name]),
+  const requests = Object.entries(requestSchemas(ALL_PROTOCOLS)).flatMap(([name, { entries }]) =>
+    entries.command ? kindsIn(name, entries.command) : [name],
   );
-  const moves = OUTLINES.flatMap(({ id }) => kindsIn('act', partOf({ protocol: id }, 'hosting').move));
+  const moves = PROTOCOLS.flatMap(({ hosting }) => kindsIn('act', hosting.move));
   return [...new Set([...requests, ...moves])];
 }
 
@@ -290,25 +130,26 @@ export async function record<Result>(
   const { clock, wallTime } = driver;
   // The PostgreSQL store takes no clock as an argument.
   Date.now = wallTime;
-  // Nor can the judge be replaced in every release, so each message to its thread is tracked until the reply.
+  // The judge runs in a thread, so each message to it is tracked until the reply.
   Worker.prototype.postMessage = function (message) {
     void driver.track(once(this, 'message'));
     postMessage.call(this, message);
   };
-  const firstReleaseOptions = { calendar: wallTime, newSeed: () => SEED };
   const options = { clock, wallTime, ids: { seed: () => SEED }, store: driver.tracked(store) };
-  const signIn = (await driver.offerSignIn()) ? code.configFrom(CAMPUS_VARIABLES, source).signIn : undefined;
-  const server = await code.startServer({ ...options, signIn, ...firstReleaseOptions });
+  await driver.offerSignIn();
+  const { signIn } = code.configFrom(CAMPUS_VARIABLES, source);
+  const server = await code.startServer({ ...options, signIn });
   driver.origin = server.origin;
   const steps: Step[] = [];
   try {
     const result = await play(
       {
-        wireVersion: code.WIRE_VERSION,
-        lessonSettings: (id) => code.settingsOf(code.lessonWith(id), false),
-        solution: code.shortestSolution,
+        lessonSettings: (id) => {
+          const lesson = code.findBuiltInLesson(code.PROTOCOLS, id);
+          return code.lessonRoomSettings(protocolIn(code.PROTOCOLS, lesson), lesson, false);
+        },
+        solution: (puzzle) => code.shortestSolution(code.ALL_PROTOCOLS, puzzle),
         rightOption: (question) => protocolIn(code.PROTOCOLS, {}).questions.solve(question),
-        offers: (kind) => requestsOf(code).includes(kind),
         lastLetter: (who) => {
           const logs = steps.map((step) => [step.who === who && step.answer, step.frames?.[who]]);
           return [...JSON.stringify(logs).matchAll(/"letter":(?:\{"id":)?"([\w.]+)"/g)].at(-1)?.[1] ?? '';
@@ -318,7 +159,7 @@ export async function record<Result>(
           const step = await driver.perform(action);
           steps.push(step);
           const answer = (step.answer ?? {}) as Reply & { readonly ok?: boolean };
-          if (refusal === ANY_ANSWER || (answer.ok === false ? answer.code : undefined) === refusal) return answer;
+          if ((answer.ok === false ? answer.code : undefined) === refusal) return answer;
           throw new Error(
             `Unexpected answer to "${kindOf(action)}" in step ${steps.length}: ${JSON.stringify(answer)}`,
           );

@@ -1,4 +1,4 @@
-/** The part of the scenario for rooms of wire version 8: battles and the story. */
+/** The part of the scenario for a room's battles and its story. */
 import { ACCEPTED, clientsOf, SETTINGS, type Client, type Recording } from './recording.ts';
 import { gather, hangUp, openRoom, type Company } from './scenario-rooms.ts';
 

@@ -1,6 +1,6 @@
-/** The part of the scenario for wire version 4: campaigns, an instructor's own material, student records and links. */
+/** The part of the scenario for campaigns, an instructor's own material, student records and personal links. */
 import { clientsOf, PROMISE, SETTINGS, tokenOf, type Recording } from './recording.ts';
-import { SCENE_LESSON } from './scenario-term.ts';
+import { COMMIT_SETTINGS, SCENE_LESSON } from './scenario-term.ts';
 
 const MAJORITY = {
   text: 'How many of **five** acceptors are a majority?',
@@ -27,11 +27,11 @@ export const OWN_STEPS = [
 const PASSPHRASE = 'a course with its own material';
 const DEADLINE = Date.UTC(2026, 0, 5, 20);
 
-/** People hold every seat, so nothing depends on the bots. The server stops during the second night. */
+/** A campaign of two-phase commit. People hold every seat, and the server stops during the second night. */
 async function campaign(recording: Recording) {
   const players = Object.values(clientsOf(recording, 'kai', 'lou', 'mo', 'ned'));
   const { kai, lou, mo, ned } = clientsOf(recording, 'kai', 'lou', 'mo', 'ned');
-  const settings = { ...SETTINGS, mission: 1, campaign: true };
+  const settings = { ...COMMIT_SETTINGS, armies: 3, ready: [true, true, true], mission: 1, campaign: true };
   const { code, token } = await kai.send('open', { name: 'Kai', settings });
   await kai.enter(code, token);
   await kai.arrange('sit', { seat: 'P1' });
@@ -43,7 +43,6 @@ async function campaign(recording: Recording) {
   await kai.arrange('start');
   const session = (await kai.enter(code, token)).room.game?.session;
   await lou.enter(code);
-  await lou.arrange('hunch', { yes: false });
   await kai.act('end');
   await lou.arrange('react', { with: 'cheer' });
   for (const player of players) await player.arrange('ready', { on: true });
@@ -196,8 +195,8 @@ async function rehearsal(recording: Recording): Promise<void> {
   await students[3]?.[1].study('leave', { keep: true });
   await coach.send('gradebook', {});
   await tablet.send('recover', { code, passphrase: PASSPHRASE, token: tablet.token });
-  // Since version 5, the passphrase adds a token and leaves the others alone.
-  await coach.send('enterClass', { code, token: coach.token }, recording.wireVersion < 5 ? 'bad-token' : undefined);
+  // The passphrase adds a token and leaves the others alone.
+  await coach.send('enterClass', { code, token: coach.token });
   await tablet.send('enterClass', { code, token: tablet.token });
   await tablet.teach('end-rehearsal');
 }

@@ -1,4 +1,4 @@
-/** The part of the scenario for rooms of wire version 9: the cunning red army, and commands that arrive late. */
+/** The part of the scenario for the cunning red army, and for commands that arrive late. */
 import { clientsOf, SETTINGS, type Client, type Recording, type SeenEvent } from './recording.ts';
 import { gather, hangUp, openRoom } from './scenario-rooms.ts';
 

@@ -1,4 +1,4 @@
-/** The part of the scenario for rooms of wire version 11: drawn sets, guesses, standing orders and a friend as the red army. */
+/** The part of the scenario for rooms of friends: drawn sets, guesses, standing orders and matches. */
 import { clientsOf, SETTINGS, type Client, type Recording } from './recording.ts';
 import { hasEnded, playUntil, threeRounds } from './scenario-cunning.ts';
 import { gather, hangUp, openRoom, type Company } from './scenario-rooms.ts';
@@ -65,7 +65,10 @@ function sidesOf({ '': commander, ...defenders }: Record<string, Client>) {
   return { commander, defenders };
 }
 
-/** The armies beat the first commander. The game against the second is paused, with a letter held and a camp raided. */
+/**
+ * The host ends a first match early. In the next, the armies beat the first commander, and the second turn is paused with a letter
+ * held and a camp raided.
+ */
 async function againstAFriend(recording: Recording): Promise<Company> {
   const seated = await openRoom(recording, AMONG_FRIENDS, DEFENDERS, SEATS);
   const { [COMMANDER]: friend } = clientsOf(recording, COMMANDER);
@@ -73,7 +76,11 @@ async function againstAFriend(recording: Recording): Promise<Company> {
   await friend.enter(seated.code);
   const company = { code: seated.code, tokens: { ...seated.tokens, [COMMANDER]: friend.token } };
 
-  const { host, seats } = await startBattle(recording, company, { red: 'm7' });
+  const { host } = await startBattle(recording, company, { red: 'm2' });
+  await host.act('end');
+  await host.arrange('end-match');
+
+  const { seats } = await startBattle(recording, company, { red: 'm7' });
   const first = sidesOf(seats);
   await harass(first.commander, first.defenders.P1);
   await first.defenders.P2.act('prepare', { to: GENERALS, n: 2 });

@@ -1,13 +1,12 @@
 /**
  * A class in which every kind of student meets every kind of homework, under every kind of deadline. `record-marks.ts`
- * runs it on each release, as far as that release allows.
+ * runs it.
  */
 import { clientsOf, PROMISE, SETTINGS, tokenOf, type Recording } from './recording.ts';
 import { beginSheet, MASTERY_TASK } from './scenario-mastery.ts';
 import { scaledMarks } from './scenario-material.ts';
 import { RAFT_TASK, RICH_QUESTION } from './scenario-sections.ts';
 import { finishScene, SCENE_LESSON } from './scenario-term.ts';
-import { CUSTOM_LESSON } from './scenario.ts';
 
 /** It isn't alphabetical. Ned never comes. */
 export const ROSTER = ['Zoe', 'Mia', 'Abe', 'Ned', 'Kim', 'Eve'].map((name, i) => ({
@@ -42,11 +41,7 @@ async function game(recording: Recording, code: string, seats: Record<string, st
   await officer?.act('prepare', { to: ['A1'], n: 1 });
   await teacher.wait();
   await general?.answer({ ...PROMISE, entry: {} });
-  await teacher.teach('freeze', { rooms: [room] });
-  await officer?.study('guess', { guess: { chosen: false, value: null, open: true, known: [] } });
   await teacher.act('end');
-  await teacher.teach('show');
-  await teacher.teach('thaw');
 }
 
 /**
@@ -174,24 +169,23 @@ async function meetings(recording: Recording, code: string): Promise<void> {
   const leave = (student: typeof Zoe) => student.send('hang up');
   for (const student of [Zoe, Mia]) await enter(student);
   await game(recording, code, { s1: 'P1', s2: 'A1', s3: 'A2' }, ['Zoe', 'Mia']);
-  if (!recording.offers('teach next-meeting')) return;
 
   for (const student of [Zoe, Mia]) await leave(student);
   await teacher.teach('next-meeting', { from: 1 });
   await Rex.send('attend', { code, name: 'Rex', token: Rex.token });
   await enter(Rex);
   await game(recording, code, { s5: 'P1' }, ['Rex']);
-  const canPrepare = recording.offers('teach add-meeting');
-  if (canPrepare) await preparedMeeting(recording, code);
-  if (recording.offers('records excuse')) await battlesMeeting(recording, code, 4);
-  if (recording.wireVersion >= 10) await secondSchemeMeeting(recording, code, 5);
+  await preparedMeeting(recording, code);
+  await battlesMeeting(recording, code, 4);
+  await secondSchemeMeeting(recording, code, 5);
   const { meeting } = (await teacher.send('enterClass', { code, token: teacher.token })).class;
   await teacher.teach('next-meeting', { from: meeting });
   await teacher.teach('remove', { student: 's5' });
 
-  await teacher.teach('plan', { steps: ['arrive', 'ticket', 'end'].map((kind) => ({ kind, minutes: null })) });
+  await teacher.teach('set-steps', { steps: ['arrive', 'ticket', 'end'].map((kind) => ({ kind, minutes: null })) });
   for (const student of [Zoe, Mia, Yan]) await enter(student);
-  await teacher.teach('step', { from: 0, to: 1 });
+  await teacher.teach('go', { from: 0, to: 1 });
+  await teacher.teach('count-activity', { activity: 'ticket', on: true });
   for (const student of [Zoe, Zoe, Zoe, Zoe, Zoe, Mia, Mia]) {
     await student.study('pose');
     const current = (await enter(student)).quiz?.current;
@@ -217,11 +211,9 @@ async function playLesson(recording: Recording, code: string, assignment: number
   const { [who]: player } = clientsOf(recording, who);
   await player.enter((await player.send('attempt', { code, assignment, name, role: 'A1', token: player.token })).code);
   await player.wait(2000);
-  const hasScene = recording.offers('act choose');
-  if (effort === 'finishes' && !hasScene) await player.arrange('reply', { question: 0, answer: false });
   if (effort === 'finishes' || effort === 'begins') await player.answer(PROMISE);
   await player.wait(1000);
-  if (effort === 'finishes' && hasScene) await finishScene(player);
+  if (effort === 'finishes') await finishScene(player);
   else if (effort !== 'opens') await player.act('dawn', { within: 500 });
   await player.wait();
   await player.send('hang up');
@@ -249,18 +241,13 @@ async function doWorksheet(recording: Recording, code: string, assignment: numbe
 /** Returns the number of assignments. Nobody touches the last one. */
 async function homework(recording: Recording, code: string): Promise<number> {
   const { teacher } = clientsOf(recording, 'teacher');
-  const lesson = recording.offers('act choose') ? SCENE_LESSON : CUSTOM_LESSON;
-  await teacher.teach('keep-lesson', { lesson });
+  await teacher.teach('keep-lesson', { lesson: SCENE_LESSON });
   const tasks = [
     { kind: 'questions', concepts: ['choosing'], count: 2 },
     { kind: 'puzzles', puzzles: PUZZLES },
   ];
-  const own = { lesson: lesson.id, own: true };
-  const kinds = [
-    own,
-    ...(recording.offers('beginWorksheet') ? tasks.map((task) => ({ task })) : []),
-    ...(recording.wireVersion >= 10 ? [{ task: { ...tasks[0], count: 3 }, scheme: 2 }] : []),
-  ];
+  const own = { lesson: SCENE_LESSON.id, own: true };
+  const kinds = [own, ...tasks.map((task) => ({ task })), { task: { ...tasks[0], count: 3 }, scheme: 2 }];
   let assignment = 0;
   for (const kind of kinds) {
     for (const terms of TERMS) {
@@ -298,7 +285,7 @@ async function uploads(recording: Recording): Promise<void> {
     { type: 'add', title: 'Essay', marks },
     { type: 'set', column: 'upload_1', changes: { weight: 2.5, missingIsZero: true } },
     { type: 'update', column: 'upload_2', marks: [{ record: 'r6', mark: null }] },
-    ...(recording.wireVersion >= 8 ? scaledMarks('upload_3') : []),
+    ...scaledMarks('upload_3'),
   ])
     await teacher.send('uploads', { command });
   const cells = [{ column: 'upload_1', seen: {}, changes: { understanding: 92.5, note: 'Marked again.' } }];
@@ -362,31 +349,35 @@ async function masteryAndSkips(recording: Recording, code: string): Promise<void
   }
 }
 
+/** Practice on two concepts. Zoe is given both and finishes, Mia is given one and stops halfway, and Kim never begins hers. */
+async function practiceByConcept(recording: Recording, code: string): Promise<void> {
+  const { teacher } = clientsOf(recording, 'teacher');
+  const assignment = (await teacher.send('enterClass', { code, token: teacher.token })).class.assignments.length + 1;
+  const task = { kind: 'questions', concepts: ['promising', 'choosing'], count: 4 };
+  const practice = [
+    { concept: 'promising', records: ['r1', 'r5'] },
+    { concept: 'choosing', records: ['r1', 'r2'] },
+  ];
+  await teacher.teach('assign', { task, practice, title: null, until: DEADLINE, scheme: 2 });
+  for (const [name, answers] of Object.entries({ Zoe: 'rrwr', Mia: 'r' })) {
+    const sheet = await beginSheet(recording, code, assignment, name);
+    await sheet.answer(answers);
+  }
+}
+
 /** Returns the class's code. */
 export async function markedClass(recording: Recording): Promise<string> {
   const { teacher } = clientsOf(recording, 'teacher');
   const { token } = teacher;
   const { code } = await teacher.send('openClass', { token, settings: { room: SETTINGS, leftovers: 'bots' } });
   await teacher.send('enterClass', { code, token });
-  const roster = recording.offers('deeds') ? { students: ROSTER } : { names: ROSTER.map(({ name }) => name) };
-  await teacher.send('roster', { ...roster, only: false });
+  await teacher.send('roster', { students: ROSTER, only: false });
   await meetings(recording, code);
   const assignments = await homework(recording, code);
-  if (recording.offers('links')) await adjustments(recording, code, assignments);
-  if (recording.offers('uploads add')) await uploads(recording);
-  if (recording.offers('teach add-section')) await sections(recording, code);
-  if (recording.offers('worksheet skip')) await masteryAndSkips(recording, code);
+  await adjustments(recording, code, assignments);
+  await uploads(recording);
+  await sections(recording, code);
+  await masteryAndSkips(recording, code);
+  await practiceByConcept(recording, code);
   return code;
-}
-
-/** The next release opens the class without starting a meeting. Ned gives up on an old lesson, and on a new one. */
-export async function afterUpgrade(recording: Recording, code: string): Promise<void> {
-  const { teacher } = clientsOf(recording, 'teacher');
-  const { assignments } = (await teacher.send('enterClass', { code, token: teacher.token })).class;
-  const command = { type: 'assign', lesson: SCENE_LESSON.id, own: true, title: null, until: null };
-  // The ids that `teach` would give are those of the earlier recording.
-  await teacher.send('teach', { id: 'after-the-upgrade', command });
-  for (const assignment of [1, assignments.length + 1])
-    await playLesson(recording, code, assignment, 'Ned', 'gives up');
-  await teacher.send('gradebook', {});
 }

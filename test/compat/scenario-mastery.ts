@@ -1,4 +1,4 @@
-/** The part of the scenario for classes of wire version 11: tracked rules, skipped questions and homework until it is mastered. */
+/** The part of the scenario for tracked rules, skipped questions and homework until it is mastered. */
 import { clientsOf, tokenOf, type Client, type Recording } from './recording.ts';
 import { hasEnded, playUntil } from './scenario-cunning.ts';
 import { gather, hangUp } from './scenario-rooms.ts';

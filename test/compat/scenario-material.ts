@@ -1,4 +1,4 @@
-/** The part of the scenario for classes of wire versions 8 and 9: prepared meetings, drafts, dates, scaled marks and copied material. */
+/** The part of the scenario for prepared meetings, drafts, dates, scaled marks and copied material. */
 import { clientsOf, type Recording } from './recording.ts';
 import { hangUp } from './scenario-rooms.ts';
 import { PICTURE, RAFT_TASK, RICH_STEPS } from './scenario-sections.ts';
@@ -164,10 +164,8 @@ export async function materialFirstVisit(recording: Recording): Promise<string> 
   await holdMeetings(recording, code);
   await drafts(recording);
   for (const command of scaledMarks('upload_1')) await planner.send('uploads', { command });
-  if (recording.offers('teach set-dates')) {
-    await dates(recording);
-    await corrections(recording);
-  }
+  await dates(recording);
+  await corrections(recording);
   await nextTerm(recording, await readClass(recording));
   await hangUp({ planner });
   return code;

@@ -1,4 +1,4 @@
-/** The part of the scenario for rooms of wire versions 5 to 8: how a single game ends, a new host, and the march. */
+/** The part of the scenario for how a room's single game ends, a new host, and the march. */
 import {
   ACCEPTED,
   clientsOf,
@@ -179,31 +179,14 @@ async function longLetter({ P1, A1, A2 }: Seated): Promise<void> {
 
 const turncoatAmong = (seats: Seated): string => SEATS.find((seat) => seats[seat].seen('turned').length > 0) ?? '';
 
-/** In the second edition, the turncoat can't break a rule or lay an ambush, and an accusation needs a majority. */
+/** The turncoat can't break a rule, and an accusation needs a majority. */
 async function turncoatsVote(seats: Seated): Promise<void> {
   await longLetter(seats);
   const turncoat = turncoatAmong(seats);
   const n = ABOVE_VANGUARD + SEATS.indexOf(turncoat) + 1;
   await seats[turncoat].act('prepare', { fort: 2, to: ['A1'], n }, 'blocked');
-  await seats[turncoat].act('ambush', { fort: 1 }, 'not-your-act');
   await seats.A1.wait(70_000);
   for (const general of SEATS.slice(3)) await seats[general].act('accuse', { seat: turncoat });
-}
-
-/** In the first edition, the turncoat catches a promise, which the general also forgot to write down, and is found out. */
-async function turncoatsAmbush(seats: Seated): Promise<void> {
-  await seats.A1.wait(75_000);
-  const officers = SEATS.slice(0, 3);
-  const turncoat = turncoatAmong(seats);
-  const loyal = officers.find((seat) => seat !== turncoat) ?? '';
-  await seats[loyal].act('ambush', { fort: 1 }, 'not-your-act');
-  await seats[turncoat].act('ambush', { fort: 1 });
-  await seats[loyal].act('prepare', { fort: 1, to: ['A1'], n: 10 + officers.indexOf(loyal) });
-  const re = seats[loyal].lastLetter();
-  await seats.A1.wait(WALK_MS);
-  await seats.A1.answer({ ...PROMISE, re, fort: 1, entry: {} });
-  await seats.A1.act('accuse', { seat: turncoat });
-  await seats[turncoat].act('ambush', { fort: 2 }, 'not-your-act');
 }
 
 /** A whole march, in which the host cuts the middle three nights short. A fort is then shared and forked. */
@@ -219,7 +202,7 @@ async function march(recording: Recording) {
     await Ari.arrange('start');
   }
   const last = await gather(recording, company);
-  await (recording.offers('act long-prepare') ? turncoatsVote : turncoatsAmbush)(last.seats);
+  await turncoatsVote(last.seats);
   await Ari.act('end');
 
   const session = `${first.session}.1`;

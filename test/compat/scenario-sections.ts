@@ -1,4 +1,4 @@
-/** The part of the scenario for classes of wire versions 5 to 7: sections, a team, pictures, uploads, Raft and the march. */
+/** The part of the scenario for a class's sections, team, pictures and uploads, and its meetings on Raft and the march. */
 import { clientsOf, SETTINGS, tokenOf, type Recording } from './recording.ts';
 import { besiege, gather, hangUp, takeFort } from './scenario-rooms.ts';
 

@@ -1,4 +1,4 @@
-/** The part of the scenario for classes of wire version 9: battles, hints, excuses and the exit ticket's answers. */
+/** The part of the scenario for a class's battles, hints, excuses and the exit ticket's answers. */
 import { clientsOf, tokenOf, type Recording } from './recording.ts';
 import { playUntil } from './scenario-cunning.ts';
 import { gather, hangUp } from './scenario-rooms.ts';

@@ -1,4 +1,4 @@
-/** The part of the scenario for wire version 10: sets of battles in a room and in a class, the second marking scheme and calendar days. */
+/** The part of the scenario for sets of battles in a room and in a class, the second marking scheme and calendar days. */
 import { clientsOf, SETTINGS, tokenOf, type Client, type Recording } from './recording.ts';
 import { hasEnded, playUntil, threeRounds } from './scenario-cunning.ts';
 import { gather, hangUp, openRoom, type Company } from './scenario-rooms.ts';

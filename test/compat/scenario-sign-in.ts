@@ -1,4 +1,4 @@
-/** The part of the scenario for campus sign-in, which came with wire version 9. */
+/** The part of the scenario for campus sign-in. */
 import { HOME } from './provider.ts';
 import { clientsOf, tokenOf, type Client, type Recording } from './recording.ts';
 import { hangUp } from './scenario-rooms.ts';
@@ -39,10 +39,9 @@ async function team(recording: Recording): Promise<{ code: string; proof: string
   const { founder, browser } = clientsOf(recording, 'founder', 'browser');
   const { token } = founder;
   const proof = await signIn(founder, 'owner');
-  const opening = { token, proof, plan: [{ kind: 'arrive', minutes: null }] };
-  const mustTie = recording.wireVersion >= 10;
-  if (mustTie) await founder.send('openClass', { ...opening, proof: 'x'.repeat(proof.length), mustTie }, 'cannot-tie');
-  const { code } = await founder.send('openClass', { ...opening, ...(mustTie && { mustTie }) });
+  const opening = { token, proof, mustTie: true, plan: [{ kind: 'arrive', minutes: null }] };
+  await founder.send('openClass', { ...opening, proof: 'x'.repeat(proof.length) }, 'cannot-tie');
+  const { code } = await founder.send('openClass', opening);
   await founder.send('enterClass', { code, token });
   await founder.teach('name-class', { name: 'CS 438' });
   for (const name of ['helper', 'leaver']) {

@@ -1,7 +1,7 @@
-/** The part of the scenario for wire versions 2 and 3: scenes, missions, two-phase commit, meetings and homework. */
+/** The part of the scenario for scenes, two-phase commit, meetings and homework. */
 import { ACCEPTED, clientsOf, PROMISE, SETTINGS, VALLEY, type Recording } from './recording.ts';
 
-const COMMIT_SETTINGS = {
+export const COMMIT_SETTINGS = {
   protocol: 'two-phase-commit',
   armies: 2,
   ready: [true, true],
@@ -72,9 +72,9 @@ async function commitRoom(recording: Recording) {
   return { code, token };
 }
 
-/** A built-in lesson that stops after its first letter has been answered, and a mission that waits for the next one. */
-async function lessonAndMission(recording: Recording) {
-  const { sam, tao } = clientsOf(recording, 'sam', 'tao');
+/** A built-in lesson that stops after its first letter has been answered. */
+async function lessonRoom(recording: Recording) {
+  const { sam } = clientsOf(recording, 'sam');
   const lesson = await sam.send('open', { name: 'Sam', settings: recording.lessonSettings('one-general') });
   await sam.enter(lesson.code, lesson.token);
   await sam.arrange('sit', { seat: 'A2' });
@@ -84,17 +84,7 @@ async function lessonAndMission(recording: Recording) {
   await sam.wait(3000);
   await sam.answer(PROMISE);
   await sam.act('pause');
-
-  const mission = await tao.send('open', { name: 'Tao', settings: { ...SETTINGS, mission: 1, night: 300_000 } });
-  await tao.enter(mission.code, mission.token);
-  await tao.arrange('sit', { seat: 'P1' });
-  await tao.arrange('fill');
-  await tao.arrange('start');
-  await tao.enter(mission.code, mission.token);
-  await tao.act('dawn', { within: 500 });
-  await tao.wait();
-  await tao.arrange('linger');
-  return { lesson, mission };
+  return lesson;
 }
 
 /** Two meetings: one on Paxos with every kind of step, and one on two-phase commit. */
@@ -106,7 +96,7 @@ async function meetings(recording: Recording) {
   const settings = { room: SETTINGS, leftovers: 'bots' };
   const { code } = await professor.send('openClass', { token, plan, settings });
   const desk = async () => (await professor.send('enterClass', { code, token })).class;
-  const stepTo = (to: number) => professor.teach('step', { from: to - 1, to });
+  const stepTo = (to: number) => professor.teach('go', { from: to - 1, to });
   /** Seats the first student as officer 1 and the second as general 1, starts the game, and returns its session. */
   const play = async (step: number) => {
     await professor.teach('seat', { all: true });
@@ -151,6 +141,7 @@ async function meetings(recording: Recording) {
 
   await stepTo(4);
   await professor.wait(1500);
+  await professor.teach('discuss', { after: 0 });
   const options = (await desk()).discussion?.question.options ?? [];
   for (const [i, student] of [uma, vic].entries())
     await student.study('vote', { discussion: 1, option: options[i]?.id });
@@ -170,7 +161,7 @@ async function meetings(recording: Recording) {
   await professor.teach('next-meeting', { from: 1 });
 
   const steps = ['arrive', 'play', 'end'].map((kind) => ({ kind, minutes: null }));
-  await professor.teach('plan', { steps, protocol: 'two-phase-commit' });
+  await professor.teach('set-steps', { steps, protocol: 'two-phase-commit' });
   await professor.teach('settle', { settings: { ...settings, room: COMMIT_SETTINGS } });
   for (const student of [uma, vic]) await enterClass(student);
   const session = await play(1);
@@ -245,16 +236,16 @@ async function readMarks(recording: Recording): Promise<void> {
 
 export async function termFirstVisit(recording: Recording) {
   const commit = await commitRoom(recording);
-  const rooms = await lessonAndMission(recording);
+  const lesson = await lessonRoom(recording);
   const course = await meetings(recording);
   const attempts = await homework(recording, course.code);
   await readMarks(recording);
-  return { commit, ...rooms, course, ...attempts };
+  return { commit, lesson, course, ...attempts };
 }
 
 /** Reads the marks, and then plays on in everything that was left unfinished. */
 export async function termReturnVisit(recording: Recording, stored: Awaited<ReturnType<typeof termFirstVisit>>) {
-  const { commit, lesson, mission, course, halfway, builtIn } = stored;
+  const { commit, lesson, course, halfway, builtIn } = stored;
   const { code, session } = course;
   const { professor, uma, sheet, half, begun } = clientsOf(recording, 'professor', 'uma', 'sheet', 'half', 'begun');
   await professor.send('enterClass', { code, token: professor.token });
@@ -268,7 +259,7 @@ export async function termReturnVisit(recording: Recording, stored: Awaited<Retu
   await begun.enter(builtIn);
   await begun.answer(PROMISE);
 
-  const { nia, oz, pia, sam, tao } = clientsOf(recording, 'nia', 'oz', 'pia', 'sam', 'tao');
+  const { nia, oz, pia, sam } = clientsOf(recording, 'nia', 'oz', 'pia', 'sam');
   await nia.enter(commit.code, commit.token);
   for (const general of [oz, pia]) await general.enter(commit.code);
   await nia.act('resume');
@@ -284,5 +275,4 @@ export async function termReturnVisit(recording: Recording, stored: Awaited<Retu
   await sam.wait(3000);
   await sam.act('end');
   await sam.send('record', {});
-  await tao.enter(mission.code, mission.token);
 }

@@ -6,6 +6,7 @@ import { cunningFirstVisit, cunningReturnVisit } from './scenario-cunning.ts';
 import { friendsFirstVisit, friendsReturnVisit } from './scenario-friends.ts';
 import { masteryFirstVisit, masteryReturnVisit, unfinishedTicket } from './scenario-mastery.ts';
 import { materialFirstVisit, materialReturnVisit } from './scenario-material.ts';
+import { reasonsFirstVisit, reasonsReturnVisit } from './scenario-reasons.ts';
 import { roomsFirstVisit, roomsReturnVisit, unfinishedMarch } from './scenario-rooms.ts';
 import { sectionsFirstVisit, sectionsReturnVisit, unfinishedMeeting } from './scenario-sections.ts';
 import { seriesFirstVisit, seriesReturnVisit, unfinishedSeries } from './scenario-series.ts';
@@ -13,6 +14,7 @@ import { setsFirstVisit, setsReturnVisit, unfinishedSet } from './scenario-sets.
 import { signInFirstVisit, signInReturnVisit } from './scenario-sign-in.ts';
 import { termFirstVisit, termReturnVisit } from './scenario-term.ts';
 
+/** A lesson file of version 1, which has a script where later ones have a scene. */
 export const CUSTOM_LESSON = {
   ...SETTINGS,
   format: 'three-armies.lesson/1',
@@ -133,8 +135,8 @@ async function unfinishedRoom(recording: Recording) {
   return { code, token };
 }
 
-/** A class that plays one round, answers a question about it, and is led through the debrief. */
-async function classRound(recording: Recording) {
+/** A class whose instructor seats the students and starts their game by hand, and then leads them through its debrief. */
+async function classGame(recording: Recording) {
   const { teacher, ada, ben, eve } = clientsOf(recording, 'teacher', 'ada', 'ben', 'eve');
   const settings = { room: SETTINGS, leftovers: 'bots' };
   const { code } = await teacher.send('openClass', { token: tokenOf('first-link'), passphrase: PASSPHRASE });
@@ -167,21 +169,14 @@ async function classRound(recording: Recording) {
   await ada.act('prepare', { to: ['A1'], n: 1 });
   await ada.wait();
   await ben.answer({ ...PROMISE, entry: {} });
-  if (recording.offers('marks')) {
-    await ada.act('prepare', { to: ['A1'], n: 3 });
-    await ada.wait();
-    await ben.answer({ ...PROMISE, entry: { promised: 3 } });
-  }
-  if (recording.offers('stuck')) await ben.send('stuck', { on: { session, rule: 'G1', since: 0 } });
-  await teacher.teach('freeze', { rooms: [room] });
-  await ben.study('guess', { guess: { chosen: false, value: null, open: true, known: [] } });
-  await ada.study('guess', { guess: { chosen: true, value: '06:00', open: false, known: ['P1'] } });
+  await ada.act('prepare', { to: ['A1'], n: 3 });
+  await ada.wait();
+  await ben.answer({ ...PROMISE, entry: { promised: 3 } });
+  await ben.send('stuck', { on: { session, rule: 'G1', since: 0 } });
   await teacher.act('end');
-  await teacher.teach('show');
-  await teacher.teach('thaw');
   await teacher.send('session', { session });
   await teacher.send('breaches', { sessions: [session] });
-  if (recording.offers('deeds')) await teacher.send('deeds', { sessions: [session] });
+  await teacher.send('deeds', { sessions: [session] });
   await teacher.send('lead', { cursor: { session, seq: 2, at: 0, eyes: 'all' } });
   await ada.send('debrief', {});
   await teacher.send('lead', { cursor: null });
@@ -226,7 +221,6 @@ async function administration(recording: Recording) {
   await gus.send('attend', { code, name: 'Gus', token: gus.token });
   await gus.send('enterClass', { code, token: gus.token });
   await tutor.teach('seat', { all: true });
-  await tutor.teach('next-round', { rotate: true });
   await tutor.teach('close', { room: (await enterClass()).class.rooms[0] });
   await tutor.teach('keep-lesson', { lesson: CUSTOM_LESSON });
   await tutor.teach('drop-lesson', { lesson: CUSTOM_LESSON.id });
@@ -234,20 +228,14 @@ async function administration(recording: Recording) {
   await tutor.teach('drop-assignment', { assignment: 1 });
   await tutor.teach('lock', { on: true });
   await phone.send('attend', { code, name: 'Hal', token: phone.token }, 'class-locked');
-  if (recording.offers('teach plan')) {
-    await tutor.teach('plan', { steps: ['arrive', 'end'].map((kind) => ({ kind, minutes: 5 })) });
-    await tutor.teach('step', { from: 0, to: 1 });
-    await tutor.teach('hold-wall', { scene: 'code' });
-  }
-  let student = gus;
-  if (recording.offers('claim')) {
-    await phone.send('claim', { code, name: 'Gus', token: phone.token, again: false });
-    await tutor.send('answerClaim', { claim: (await enterClass()).class.claims[0]?.claim, admit: true });
-    await phone.send('claim', { code, name: 'Gus', token: phone.token, again: true });
-    await phone.send('enterClass', { code, token: phone.token });
-    student = phone;
-  }
-  await student.study('leave');
+  await tutor.teach('set-steps', { steps: ['arrive', 'end'].map((kind) => ({ kind, minutes: 5 })) });
+  await tutor.teach('go', { from: 0, to: 1 });
+  await tutor.teach('hold-wall', { scene: 'code' });
+  await phone.send('claim', { code, name: 'Gus', token: phone.token, again: false });
+  await tutor.send('answerClaim', { claim: (await enterClass()).class.claims[0]?.claim, admit: true });
+  await phone.send('claim', { code, name: 'Gus', token: phone.token, again: true });
+  await phone.send('enterClass', { code, token: phone.token });
+  await phone.study('leave');
 
   const room = await ivy.send('open', { name: 'Ivy', settings: { ...SETTINGS, tent: 'shared' } });
   await gus.send('join', { code: room.code, name: 'Gus', token: gus.token });
@@ -257,77 +245,61 @@ async function administration(recording: Recording) {
   await ivy.arrange('remove', { member: 'm2' });
   await ivy.send('look', { code: 42 }, 'bad-request');
   await recording.perform({ who: 'ivy', request: 'look', payload: { code }, noCallback: true });
-  const probes = recording.offers('claim') ? ['healthz', 'readyz', 'livez'] : ['healthz'];
-  for (const route of [...probes, 'metrics']) await web.send(`GET /${route}`);
+  for (const route of ['healthz', 'readyz', 'livez', 'metrics']) await web.send(`GET /${route}`);
 }
 
-/** Shows the answers to a question while the game is still running. */
-async function earlyAnswers(recording: Recording) {
+/** A class that is opened without a `plan` starts a game at its second step. */
+async function defaultAgenda(recording: Recording): Promise<void> {
   const { lecturer, max } = clientsOf(recording, 'lecturer', 'max');
   const { token } = lecturer;
   const { code } = await lecturer.send('openClass', { token, settings: { room: SETTINGS, leftovers: 'bots' } });
-  await max.send('attend', { code, name: 'Max', token: max.token });
   await lecturer.send('enterClass', { code, token });
-  await lecturer.teach('seat', { all: false });
-  const { rooms } = (await lecturer.send('enterClass', { code, token })).class;
-  await lecturer.enter(rooms[0] ?? '');
-  await lecturer.arrange('fill');
-  await lecturer.arrange('start');
-  await lecturer.teach('freeze', { rooms });
-  await lecturer.teach('show');
+  await lecturer.send('roster', { names: ['Max'], only: false });
+  await max.send('attend', { code, name: 'Max', token: max.token });
+  await max.send('enterClass', { code, token: max.token });
+  await lecturer.teach('go', { from: 0, to: 1 });
+  const [room = ''] = (await lecturer.send('enterClass', { code, token })).class.rooms;
+  await max.enter(room);
+  await lecturer.teach('go', { from: 1, to: 5 });
+  await lecturer.wait(1500);
+  await lecturer.teach('next-meeting', { from: 1 });
 }
 
-/** Requests that differ between releases. They come late, so that a refusal in a replay affects no other step. */
-async function releaseSpecifics(recording: Recording) {
-  const { teacher, ada, jo, late } = clientsOf(recording, 'teacher', 'ada', 'jo', 'late');
-  const isFirstRelease = !recording.offers('deeds');
-  if (isFirstRelease) {
-    const { code, token } = await jo.send('open', { name: 'Jo', settings: SETTINGS });
-    await jo.enter(code, token);
-    await jo.arrange('sit', { seat: 'P1' });
-    await jo.arrange('fill');
-    await jo.arrange('start');
-    await jo.act('prepare', { to: ['A1'], n: 1_000_000 });
-    await late.send('join', { code, name: 'Kim', token: late.token });
-  }
-  if (recording.offers('sheets')) {
-    await teacher.teach('collect', { on: true });
-    await teacher.teach('drop-sheets');
-    const sheet = { lessons: { crossing: { times: 2, best: 1, goals: 2 } }, mistakes: { G1: 1 } };
-    await ada.study('hand-in', { sheet, named: true });
-    await teacher.send('sheets', {});
-  }
-  const names = ['Ada', '王本', 'Zoe'];
-  const students = names.map((name, i) => ({ name, id: `100${i}`, email: `s${i}@example.org` }));
-  await teacher.send('roster', { ...(isFirstRelease ? { names } : { students }), only: true });
+/** The first class gets its roster last, after its students have worked. Zoe never comes. */
+async function lateRoster(recording: Recording): Promise<void> {
+  const { teacher } = clientsOf(recording, 'teacher');
+  const students = ['Ada', '王本', 'Zoe'].map((name, i) => ({ name, id: `100${i}`, email: `s${i}@example.org` }));
+  await teacher.send('roster', { students, only: true });
 }
 
 export async function firstVisit(recording: Recording) {
   // These take minutes of the server's time, so they come before any game is left running.
-  const rooms = recording.offers('act attack') ? await roomsFirstVisit(recording) : null;
-  const taught = recording.offers('teach hold-meeting') ? await sectionsFirstVisit(recording) : null;
-  const prepared = recording.offers('teach add-meeting') ? await materialFirstVisit(recording) : null;
-  const battles = recording.wireVersion >= 8 ? await battlesFirstVisit(recording) : null;
-  const campus = recording.offers('beginSignIn') ? await signInFirstVisit(recording) : null;
-  const cunning = recording.wireVersion >= 9 ? await cunningFirstVisit(recording) : null;
-  const coached = recording.wireVersion >= 9 ? await seriesFirstVisit(recording) : null;
-  const scored = recording.wireVersion >= 10 ? await setsFirstVisit(recording) : null;
-  const friends = recording.wireVersion >= 11 ? await friendsFirstVisit(recording) : null;
-  const practised = recording.wireVersion >= 11 ? await masteryFirstVisit(recording) : null;
+  const rooms = await roomsFirstVisit(recording);
+  const taught = await sectionsFirstVisit(recording);
+  const prepared = await materialFirstVisit(recording);
+  const battles = await battlesFirstVisit(recording);
+  const campus = await signInFirstVisit(recording);
+  const cunning = await cunningFirstVisit(recording);
+  const coached = await seriesFirstVisit(recording);
+  const scored = await setsFirstVisit(recording);
+  const friends = await friendsFirstVisit(recording);
+  const practised = await masteryFirstVisit(recording);
+  const reasons = await reasonsFirstVisit(recording);
+
   const finished = await finishedRoom(recording);
   const unfinished = await unfinishedRoom(recording);
-  const course = await classRound(recording);
+  const course = await classGame(recording);
   const attempt = await assignment(recording, course.code);
   await administration(recording);
-  await releaseSpecifics(recording);
-  await earlyAnswers(recording);
-  const term = recording.wireVersion >= 3 ? await termFirstVisit(recording) : null;
-  const own = recording.wireVersion >= 4 ? await courseFirstVisit(recording) : null;
-  if (rooms !== null) await unfinishedMarch(recording, rooms);
-  const sections = taught && (await unfinishedMeeting(recording, taught));
-  const series = coached && (await unfinishedSeries(recording, coached));
-  const sets = scored && (await unfinishedSet(recording, scored));
-  const mastery = practised && (await unfinishedTicket(recording, practised));
+  await lateRoster(recording);
+  await defaultAgenda(recording);
+  const term = await termFirstVisit(recording);
+  const own = await courseFirstVisit(recording);
+  await unfinishedMarch(recording, rooms);
+  const sections = await unfinishedMeeting(recording, taught);
+  const series = await unfinishedSeries(recording, coached);
+  const sets = await unfinishedSet(recording, scored);
+  const mastery = await unfinishedTicket(recording, practised);
   return {
     finished,
     unfinished,
@@ -345,29 +317,13 @@ export async function firstVisit(recording: Recording) {
     sets,
     friends,
     mastery,
+    reasons,
   };
 }
 
 /** Everyone comes back with their old token and looks at what is stored. Then the unfinished game is played on. */
 export async function returnVisit(recording: Recording, stored: Awaited<ReturnType<typeof firstVisit>>) {
-  const {
-    finished,
-    unfinished,
-    course,
-    attempt,
-    term,
-    own,
-    rooms,
-    sections,
-    prepared,
-    battles,
-    campus,
-    cunning,
-    series,
-    sets,
-    friends,
-    mastery,
-  } = stored;
+  const { finished, unfinished, course, attempt } = stored;
   const { host, li, red, web, dee, eli } = clientsOf(recording, 'host', 'li', 'red', 'web', 'dee', 'eli');
   await host.enter(finished.code, finished.token);
   await li.enter(finished.code);
@@ -382,11 +338,11 @@ export async function returnVisit(recording: Recording, stored: Awaited<ReturnTy
   await teacher.send('enterClass', { code, token: teacher.token });
   await teacher.send('session', { session });
   await teacher.send('breaches', { sessions: [session] });
-  if (recording.offers('deeds')) await teacher.send('deeds', { sessions: [session] });
-  if (recording.offers('marks')) await teacher.send('marks', { scope: { meeting: 1 } });
+  await teacher.send('deeds', { sessions: [session] });
+  await teacher.send('marks', { scope: { meeting: 1 } });
   await teacher.send('lesson', { lesson: CUSTOM_LESSON.id });
   await teacher.send('results', { assignment: 1 });
-  if (recording.offers('sheets')) await teacher.send('sheets', {});
+  await teacher.send('sheets', {});
   await ada.send('enterClass', { code, token: ada.token });
   await ada.enter(room);
   await teacher.send('lead', { cursor: { session, seq: 2, at: 0, eyes: 'all' } });
@@ -403,16 +359,17 @@ export async function returnVisit(recording: Recording, stored: Awaited<ReturnTy
   await dee.act('end');
   await dee.send('record', {});
 
-  if (term !== null) await termReturnVisit(recording, term);
-  if (own !== null) await courseReturnVisit(recording, own);
-  if (rooms !== null) await roomsReturnVisit(recording, rooms);
-  if (sections !== null) await sectionsReturnVisit(recording, sections);
-  if (battles !== null) await battlesReturnVisit(recording, battles);
-  if (prepared !== null) await materialReturnVisit(recording, prepared);
-  if (series !== null) await seriesReturnVisit(recording, series);
-  if (sets !== null) await setsReturnVisit(recording, sets);
-  if (friends !== null) await friendsReturnVisit(recording, friends);
-  if (mastery !== null) await masteryReturnVisit(recording, mastery);
-  if (cunning !== null) await cunningReturnVisit(recording, cunning);
-  if (campus !== null) await signInReturnVisit(recording, campus);
+  await termReturnVisit(recording, stored.term);
+  await courseReturnVisit(recording, stored.own);
+  await roomsReturnVisit(recording, stored.rooms);
+  await sectionsReturnVisit(recording, stored.sections);
+  await battlesReturnVisit(recording, stored.battles);
+  await materialReturnVisit(recording, stored.prepared);
+  await seriesReturnVisit(recording, stored.series);
+  await setsReturnVisit(recording, stored.sets);
+  await friendsReturnVisit(recording, stored.friends);
+  await masteryReturnVisit(recording, stored.mastery);
+  await reasonsReturnVisit(recording, stored.reasons);
+  await cunningReturnVisit(recording, stored.cunning);
+  await signInReturnVisit(recording, stored.campus);
 }

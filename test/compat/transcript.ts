@@ -69,8 +69,8 @@ export interface Supplement {
   readonly graded?: readonly object[];
   /** What `npm run explore` printed for these arguments. */
   readonly explored: Readonly<Record<string, string>>;
-  /** The CSV file of the stored progress sheets, if the release had them. */
-  readonly sheets: string | null;
+  /** The CSV file of the stored progress sheets, if the release stored any. */
+  readonly sheets?: string | null;
 }
 
 export interface LinkedGame {

@@ -1,0 +1,24 @@
+/** Everything that the recorders take from a release. `loadRelease` copies this file into the release and imports it there. */
+export { inLocalTime } from '../../client/class/meetings/dates.ts';
+export { progress } from '../../client/learning/progress/progress.svelte.ts';
+export { noteClassStarted, rememberAccount } from '../../client/platform/net/campus-account.ts';
+export { saveLines } from '../../client/replay/library/saved-lines.ts';
+export { anonymise } from '../../client/replay/library/share/anonymise.ts';
+export { lastingLinkTo } from '../../client/replay/library/share/lasting-link.ts';
+export { configFrom } from '../../server/config.ts';
+export { backUp } from '../../server/store/backup.ts';
+export { openPostgres } from '../../server/store/open-postgres.ts';
+export { sqliteStore } from '../../server/store/sqlite-store.ts';
+export { writeAgendaFile } from '../../shared/class/agenda-file.ts';
+export { writeClassFile } from '../../shared/class/material/class-file.ts';
+export { recordOfLine, sideLineOf } from '../../shared/engine/replay/side-line.ts';
+export { COURSE_ITEMS } from '../../shared/learning/course/course.ts';
+export { builtInLessons, findBuiltInLesson } from '../../shared/learning/lessons/built-in.ts';
+export { lessonRoomSettings } from '../../shared/learning/lessons/settings-of.ts';
+export { shortestSolution } from '../../shared/learning/puzzles/puzzles.ts';
+export { LAB_ROLES } from '../../shared/protocols/labs.ts';
+export { applyReaderAction } from '../../shared/protocols/paxos/replay/play-on.ts';
+export { requestSchemas } from '../../shared/wire/schemas.ts';
+export { WIRE_VERSION } from '../../shared/wire/wire.ts';
+export { startServer } from '../support/live-server.ts';
+export * from './todays-page.ts';

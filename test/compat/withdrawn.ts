@@ -1,0 +1,23 @@
+/** What 0.10.0 still sent and accepted for the sake of older programs. Its manual for current ones has none of it, so it may be missing. */
+import type { Difference } from './replay.ts';
+
+export const WITHDRAWN_REQUESTS = ['arrange linger'];
+export const WITHDRAWN_BENCHMARKS = ['campaign'];
+
+/** A class's view, in an answer or in a frame. */
+const CLASS = String.raw`: (answer\.class|views\.[^.]+\.\w+)\.`;
+
+const FIELDS = [
+  `${CLASS}(plan|round|step|ask|collecting|handedIn)$`,
+  String.raw`${CLASS}sheets\.collecting$`,
+  String.raw`${CLASS}asks\.\d+\.(ask|rooms|closed|shown|truths|asked\.\d+\.(room|seat)|guesses\.\d+\.guess)$`,
+  String.raw`\.campaign\.(hunches|firstEdition|(nights|replaced)\.\d+\.players\.\d+\.hunches)$`,
+  String.raw` debrief: answer\.asks$`,
+].map((pattern) => new RegExp(pattern));
+
+export function isWithdrawnField({ at, expected, actual }: Difference): boolean {
+  if (actual !== undefined) return false;
+  // The card of a version-1 lesson keeps its questions.
+  if (at.endsWith('.assignment.lesson.questions')) return Array.isArray(expected) && expected.length === 0;
+  return FIELDS.some((field) => field.test(at));
+}
