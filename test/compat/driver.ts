@@ -8,7 +8,7 @@ import { io, type Socket } from 'socket.io-client';
 import { fakeClock } from '../../bench/support/fake-clock.ts';
 import { eventually } from '../support/eventually.ts';
 import { PATIENCE_MS } from '../support/patience.ts';
-import { SIGN_IN_SINCE, startProvider, type Login, type Provider } from './provider.ts';
+import { startProvider, type Login, type Provider } from './provider.ts';
 import type { Action, ByClient, Step } from './transcript.ts';
 
 /** The server's wall clock always starts on one of these dates, so stored games and links never expire. */
@@ -52,10 +52,9 @@ export class Driver {
 
   readonly wallTime = (): number => this.#start + this.clock.now();
 
-  /** Starts a provider of campus sign-in, and returns whether it did. Releases before 0.7.0 had none. */
-  async offerSignIn(): Promise<boolean> {
-    if (this.#wireVersion >= SIGN_IN_SINCE) this.#provider = await startProvider();
-    return this.#provider !== undefined;
+  /** Starts the provider of campus sign-in that `CAMPUS_VARIABLES` names. */
+  async offerSignIn(): Promise<void> {
+    this.#provider = await startProvider();
   }
 
   /** Holds back the next action until this work is done. */
@@ -104,12 +103,12 @@ export class Driver {
     }
   }
 
-  async #send({ who, request, payload, noCallback, agent, replaces }: Action): Promise<unknown> {
+  async #send({ who, request, payload, noCallback, replaces }: Action): Promise<unknown> {
     if (request === 'hang up') return this.#hangUp(who);
     if (request === 'log in') return this.#provider?.logIn(payload as Login);
     const [method = '', route] = request.split(' ');
     if (route !== undefined) return this.#fetch(method, route, payload);
-    const socket = this.#sockets.get(who) ?? (await this.#connect(who, agent, replaces));
+    const socket = this.#sockets.get(who) ?? (await this.#connect(who, replaces));
     if (noCallback) {
       await flush(socket.emit(request, payload));
       return;
@@ -156,12 +155,11 @@ export class Driver {
     return { status, metrics: Object.fromEntries(metrics) as object };
   }
 
-  async #connect(who: string, agent: string | undefined, replaces = ''): Promise<Socket> {
+  async #connect(who: string, replaces = ''): Promise<Socket> {
     const replaced = this.#sockets.get(replaces);
     const socket = io(this.origin, {
       auth: { version: this.#wireVersion, ...(replaced && { replaces: replaced.id }) },
       transports: ['websocket'],
-      extraHeaders: agent === undefined ? {} : { 'User-Agent': agent },
       forceNew: true,
       reconnection: false,
       timeout: PATIENCE_MS,

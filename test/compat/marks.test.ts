@@ -1,19 +1,17 @@
 /** An upgrade changes no mark, status or average. See README.md in this folder. */
-import { cpSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import Papa from 'papaparse';
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { databaseFileIn, openDataFolder } from '../../server/store/open-data-folder.ts';
+import { describe, expect, test } from 'vitest';
 import { WIRE_VERSION } from '../../shared/wire/wire.ts';
 import { startServer } from '../support/live-server.ts';
 import { expectSumsToGiveMarks } from '../support/shown-sums.ts';
-import { temporaryFolder } from '../support/temporary-folder.ts';
 import { Driver } from './driver.ts';
 import { dashboardAt, DAYS, marksFiles, type Files, type StoredMarks } from './marks-files.ts';
 import { ROSTER } from './scenario-marks.ts';
+import { folderWith, openFolder, useEnglishBrowser } from './stored-data.ts';
 import * as todaysPage from './todays-page.ts';
 import { MARKS_FOLDER, readReleases } from './transcript.ts';
-import { numberOf } from './release-numbers.ts';
 import { shownSteps } from '../../shared/class/state/shown-agenda.ts';
 import { FALLBACK_STEPS } from '../../shared/class/model/agenda.ts';
 import { classStream } from '../../shared/host/base/stream-names.ts';
@@ -42,13 +40,10 @@ const exportedToday = (name: string, start: number, restarts = 0): Promise<Files
   readToday(name, start, restarts, (dashboard) => marksFiles(todaysPage, dashboard));
 
 async function readToday(name: string, start: number, restarts: number, read) {
-  const folder = temporaryFolder();
-  cpSync(path.join(MARKS_FOLDER, `${name}.db`), databaseFileIn(folder));
-  vi.stubGlobal('navigator', { language: 'en' });
-  onTestFinished(() => void vi.unstubAllGlobals());
+  const folder = folderWith(path.join(MARKS_FOLDER, `${name}.db`));
+  useEnglishBrowser();
   for (let left = restarts; ; left -= 1) {
-    const store = await openDataFolder(folder, console);
-    if (typeof store === 'string') throw new Error(store);
+    const store = await openFolder(folder);
     const driver = new Driver(start, WIRE_VERSION);
     const server = await startServer({ store: driver.tracked(store), clock: driver.clock, wallTime: driver.wallTime });
     driver.origin = server.origin;
@@ -95,7 +90,7 @@ function changes(before: Files, after: Files): string[] {
 }
 
 describe.each(Object.entries(DAYS))('marks exported %s', (day, start) => {
-  const releases = readReleases().map(({ name }) => [numberOf(name), name]);
+  const releases = readReleases().map(({ number, commit }) => [number, commit]);
   test.each(releases)(
     'a class stored by release %s keeps its meetings, and exports the same marks',
     async (_, name) => {

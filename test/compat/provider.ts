@@ -8,9 +8,6 @@ import { createServer, type IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 
-/** The first wire version that has campus sign-in. */
-export const SIGN_IN_SINCE = 9;
-
 /** Recorded accounts depend on this, so never change it. `fetch` refuses port 9, so no request can really go there. */
 const ISSUER = 'http://127.0.0.1:9';
 /** No browser visits it. */

@@ -3,12 +3,12 @@ import { onTestFinished } from 'vitest';
 import { configFrom } from '../../server/config.ts';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import type { Store } from '../../shared/host/base/store.ts';
-import type { StudentView } from '../../shared/wire/class-view.ts';
+import { WIRE_VERSION } from '../../shared/wire/wire.ts';
 import { startServer } from '../support/live-server.ts';
 import { PATIENCE_MS } from '../support/patience.ts';
 import { Driver, SEED } from './driver.ts';
 import { CAMPUS_VARIABLES } from './provider.ts';
-import { kindOf, parseLines, REMOVED, type Action, type Step } from './transcript.ts';
+import { kindOf, parseLines, REMOVED, type Step } from './transcript.ts';
 import { PROTOCOLS } from '../../shared/protocols/registry.ts';
 
 export interface Difference {
@@ -59,18 +59,6 @@ export function differences(expected: unknown, actual: unknown, at: string, ids 
   return [{ at, expected, actual }];
 }
 
-/** A ticket may ask other questions today. An answer then picks the option in the same place as the recorded one did. */
-function withTodaysOption<T extends Action>(action: T, recorded: Step['views'], actual: Step['views'] = {}): T {
-  if (kindOf(action) !== 'study pick') return action;
-  const optionsIn = (views: Step['views']) =>
-    Object.values(views[action.who] ?? {})
-      .flatMap((view) => (view as Partial<StudentView>).quiz?.current?.question.options ?? [])
-      .map(({ id }) => id);
-  const { command, ...rest } = action.payload as { command: { option: string } };
-  const option = optionsIn(actual)[optionsIn(recorded).indexOf(command.option)] ?? command.option;
-  return { ...action, payload: { ...rest, command: { ...command, option } } };
-}
-
 export interface Replayed {
   readonly steps: readonly Step[];
   readonly differences: readonly Difference[];
@@ -79,18 +67,20 @@ export interface Replayed {
 interface Visit {
   readonly store: (wallTime: () => number) => Store;
   readonly start: number;
-  readonly wireVersion: number;
+  /** The version that the clients announce. It defaults to today's. */
+  readonly wireVersion?: number;
 }
 
 /** Starts today's server as the recorder starts a release's. Closes it and its store when the test ends. */
-export async function drive({ store, start, wireVersion }: Visit): Promise<Driver> {
+export async function drive({ store, start, wireVersion = WIRE_VERSION }: Visit): Promise<Driver> {
   const driver = new Driver(start, wireVersion);
+  await driver.offerSignIn();
   const server = await startServer({
     store: driver.tracked(store(driver.wallTime)),
     clock: driver.clock,
     wallTime: driver.wallTime,
     ids: { seed: () => SEED },
-    signIn: (await driver.offerSignIn()) ? configFrom(CAMPUS_VARIABLES, '.').signIn : undefined,
+    signIn: configFrom(CAMPUS_VARIABLES, '.').signIn,
     limits: { signInMs: PATIENCE_MS },
     judge: (text) => Promise.resolve(judgeGame(PROTOCOLS, text)),
   });
@@ -111,7 +101,7 @@ export async function replay(transcript: readonly Step[], visit: Visit): Promise
   for (const [i, recorded] of transcript.entries()) {
     const { answer, frames = {}, views: changes = {}, ids: newIds, ...action } = recorded;
     const todays = JSON.parse(ids.translate(JSON.stringify(action))) as typeof action;
-    const step = await driver.perform(withTodaysOption(todays, views, steps.at(-1)?.views));
+    const step = await driver.perform(todays);
     steps.push(step);
     ids.announce(newIds);
     // Each view that changed is compared in full.

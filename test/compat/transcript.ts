@@ -1,6 +1,7 @@
 /** The files that `record.ts` writes for each release. */
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
+import { numberOf } from './release-numbers.ts';
 
 export const RELEASES_FOLDER = path.join(import.meta.dirname, 'releases');
 export const CASES_FOLDER = path.join(import.meta.dirname, 'cases');
@@ -15,8 +16,6 @@ export interface Action {
   readonly payload?: unknown;
   /** Sends the socket request without an acknowledgement callback. */
   readonly noCallback?: true;
-  /** The `User-Agent` of the socket, if this action opens it. */
-  readonly agent?: string;
   /** The client whose socket this one replaces, if this action opens it. */
   readonly replaces?: string;
 }
@@ -52,7 +51,7 @@ export interface Manifest {
   readonly progress: string;
 }
 
-/** What a release offered besides. It is derived from the release's code and transcripts, so it is reproducible. */
+/** What a release offered besides. The oldest releases lack the optional parts. */
 export interface Supplement {
   /** The npm scripts that people run. */
   readonly scripts: readonly string[];
@@ -90,12 +89,12 @@ export interface Links {
 }
 
 export interface Release extends Manifest, Supplement {
-  readonly name: string;
+  /** As in `0.4.0`. */
+  readonly number: string;
+  readonly commit: string;
   readonly folder: string;
-  /** Starts on an empty server and produces the stored data. */
-  readonly firstVisit: readonly Step[];
-  /** Starts on the stored data, after a restart. */
-  readonly returnVisit: readonly Step[];
+  /** The SQLite file that the release's server left behind. */
+  readonly database: string;
 }
 
 /** The name of a request, followed by the type of its command if it has one. */
@@ -109,17 +108,26 @@ export function parseLines(text: string): unknown[] {
   return lines.map((line) => JSON.parse(line) as unknown);
 }
 
+/** A first visit starts on an empty server. A return visit starts on the data that it left, after a restart. */
+export function readVisit({ folder }: Release, visit: 'first-visit' | 'return-visit'): readonly Step[] {
+  return parseLines(readFileSync(path.join(folder, `${visit}.jsonl`), 'utf8')) as Step[];
+}
+
+function readRelease(commit: string): Release {
+  const folder = path.join(RELEASES_FOLDER, commit);
+  const read = (file: string): unknown => JSON.parse(readFileSync(path.join(folder, file), 'utf8'));
+  return {
+    ...(read('manifest.json') as Manifest),
+    ...(read('supplement.json') as Supplement),
+    number: numberOf(commit),
+    commit,
+    folder,
+    database: path.join(folder, 'sqlite/three-armies.db'),
+  };
+}
+
+/** The oldest comes first. */
 export function readReleases(): readonly Release[] {
-  return readdirSync(RELEASES_FOLDER).map((name) => {
-    const folder = path.join(RELEASES_FOLDER, name);
-    const read = (file: string) => readFileSync(path.join(folder, file), 'utf8');
-    return {
-      ...(JSON.parse(read('manifest.json')) as Manifest),
-      ...(JSON.parse(read('supplement.json')) as Supplement),
-      name,
-      folder,
-      firstVisit: parseLines(read('first-visit.jsonl')) as Step[],
-      returnVisit: parseLines(read('return-visit.jsonl')) as Step[],
-    };
-  });
+  const releases = readdirSync(RELEASES_FOLDER).map(readRelease);
+  return releases.sort((a, b) => a.number.localeCompare(b.number, 'en', { numeric: true }));
 }
