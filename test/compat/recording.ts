@@ -1,8 +1,10 @@
-/** What the parts of the scenario share: the recorder's interface, scripted clients and room settings. */
+/** What the scenario's parts and the tests share: the recorder's interface, scripted clients and room settings. */
+import { randomUUID } from 'node:crypto';
 import type { WorksheetView } from '../../shared/class/questions/worksheets.ts';
 import type { DashboardView, StudentView } from '../../shared/wire/class-view.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
-import type { Action } from './transcript.ts';
+import type { Driver } from './driver.ts';
+import { kindOf, type Action, type Step } from './transcript.ts';
 
 /** The fields of answers that later requests need. */
 export interface Reply {
@@ -42,13 +44,17 @@ export interface SeenEvent {
   readonly notebook: { readonly promised: number; readonly accepted: Proposal | null };
 }
 
-export interface Recording {
+/** The exchange between scripted clients and a server. */
+export interface Conversation {
   /** Throws unless the request succeeds, or is refused with exactly the code `refusal`. */
   readonly perform: (action: Action, refusal?: string) => Promise<Reply>;
   /** The id of the latest letter that appeared in this client's log. */
   readonly lastLetter: (who: string) => string;
   /** The events of this type in the client's log of their latest game. */
   readonly seen: (who: string, type: string) => readonly SeenEvent[];
+}
+
+export interface Recording extends Conversation {
   /** The release's room settings for a built-in lesson. They include its scene, so a transcript outlives a rewrite. */
   readonly lessonSettings: (id: string) => object;
   /** The move ids of the release's shortest solution to a puzzle. */
@@ -84,14 +90,38 @@ export const ACCEPTED = { entry: { promised: 1, accepted: { n: 1, value: '06:00'
 
 export const tokenOf = (who: string): string => who.padEnd(32, '-');
 
-let commands = 0;
+function latestLog(steps: readonly Step[], who: string): readonly SeenEvent[] {
+  const frames = steps.flatMap((step) => {
+    const answered = step.who === who ? (step.answer as { log?: object } | undefined)?.log : null;
+    return [answered ?? [], ...(step.frames?.[who]?.['log'] ?? [])].flat();
+  }) as { session: string; events: SeenEvent[] }[];
+  return frames.filter(({ session }) => session === frames.at(-1)?.session).flatMap(({ events }) => events);
+}
 
-function clientOf({ perform, lastLetter, seen }: Recording, who: string) {
+/** Each step is added to `steps`. */
+export function conversationWith(driver: Driver, steps: Step[] = []): Conversation {
+  return {
+    lastLetter: (who) => {
+      const logs = steps.map((step) => [step.who === who && step.answer, step.frames?.[who]]);
+      return [...JSON.stringify(logs).matchAll(/"letter":(?:\{"id":)?"([\w.]+)"/g)].at(-1)?.[1] ?? '';
+    },
+    seen: (who, type) => latestLog(steps, who).filter((event) => event.type === type),
+    perform: async (action, refusal) => {
+      const step = await driver.perform(action);
+      steps.push(step);
+      const answer = (step.answer ?? {}) as Reply & { readonly ok?: boolean };
+      if ((answer.ok === false ? answer.code : undefined) === refusal) return answer;
+      throw new Error(`Unexpected answer to "${kindOf(action)}" in step ${steps.length}: ${JSON.stringify(answer)}`);
+    },
+  };
+}
+
+function clientOf({ perform, lastLetter, seen }: Conversation, who: string) {
   const send = (request: string, payload?: unknown, refusal?: string) => perform({ who, request, payload }, refusal);
   const commandOf =
     (request: string) =>
     (type: string, fields: object = {}, refusal?: string) =>
-      send(request, { id: `command-${(commands += 1)}`, command: { type, ...fields } }, refusal);
+      send(request, { id: randomUUID(), command: { type, ...fields } }, refusal);
   const act = commandOf('act');
   const token = tokenOf(who);
   return {
@@ -117,7 +147,7 @@ function clientOf({ perform, lastLetter, seen }: Recording, who: string) {
 
 export type Client = ReturnType<typeof clientOf>;
 
-export function clientsOf<Name extends string>(recording: Recording, ...names: Name[]) {
-  const clients = names.map((name) => [name, clientOf(recording, name)]);
+export function clientsOf<Name extends string>(conversation: Conversation, ...names: Name[]) {
+  const clients = names.map((name) => [name, clientOf(conversation, name)]);
   return Object.fromEntries(clients) as Record<Name, Client>;
 }

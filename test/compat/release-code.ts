@@ -11,6 +11,7 @@ export { openPostgres } from '../../server/store/open-postgres.ts';
 export { sqliteStore } from '../../server/store/sqlite-store.ts';
 export { writeAgendaFile } from '../../shared/class/agenda-file.ts';
 export { writeClassFile } from '../../shared/class/material/class-file.ts';
+export { judgeText } from '../../shared/engine/judge/judge.ts';
 export { recordOfLine, sideLineOf } from '../../shared/engine/replay/side-line.ts';
 export { COURSE_ITEMS } from '../../shared/learning/course/course.ts';
 export { builtInLessons, findBuiltInLesson } from '../../shared/learning/lessons/built-in.ts';

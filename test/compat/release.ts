@@ -11,11 +11,11 @@ import type { Store } from '../../shared/host/base/store.ts';
 import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
 import { Driver, SEED } from './driver.ts';
 import { CAMPUS_VARIABLES } from './provider.ts';
-import type { Recording, Reply, SeenEvent } from './recording.ts';
+import { conversationWith, type Recording } from './recording.ts';
 import type * as releaseCode from './release-code.ts';
 import { SCENE_LESSON } from './scenario-term.ts';
 import { CUSTOM_LESSON } from './scenario.ts';
-import { kindOf, REMOVED, type Step } from './transcript.ts';
+import { REMOVED, type Step } from './transcript.ts';
 
 export type ReleaseCode = typeof releaseCode;
 
@@ -112,14 +112,6 @@ function transcriptOf(steps: readonly Step[]): string {
   return lines.map((line) => `${JSON.stringify(line, compact)}\n`).join('');
 }
 
-function latestLog(steps: readonly Step[], who: string): readonly SeenEvent[] {
-  const frames = steps.flatMap((step) => {
-    const answered = step.who === who ? (step.answer as { log?: object } | undefined)?.log : null;
-    return [answered ?? [], ...(step.frames?.[who]?.['log'] ?? [])].flat();
-  }) as { session: string; events: SeenEvent[] }[];
-  return frames.filter(({ session }) => session === frames.at(-1)?.session).flatMap(({ events }) => events);
-}
-
 /** Starts the release's server on the store, plays one part of the scenario, and writes its transcript. */
 export async function record<Result>(
   code: ReleaseCode,
@@ -150,20 +142,7 @@ export async function record<Result>(
         },
         solution: (puzzle) => code.shortestSolution(code.ALL_PROTOCOLS, puzzle),
         rightOption: (question) => protocolIn(code.PROTOCOLS, {}).questions.solve(question),
-        lastLetter: (who) => {
-          const logs = steps.map((step) => [step.who === who && step.answer, step.frames?.[who]]);
-          return [...JSON.stringify(logs).matchAll(/"letter":(?:\{"id":)?"([\w.]+)"/g)].at(-1)?.[1] ?? '';
-        },
-        seen: (who, type) => latestLog(steps, who).filter((event) => event.type === type),
-        perform: async (action, refusal) => {
-          const step = await driver.perform(action);
-          steps.push(step);
-          const answer = (step.answer ?? {}) as Reply & { readonly ok?: boolean };
-          if ((answer.ok === false ? answer.code : undefined) === refusal) return answer;
-          throw new Error(
-            `Unexpected answer to "${kindOf(action)}" in step ${steps.length}: ${JSON.stringify(answer)}`,
-          );
-        },
+        ...conversationWith(driver, steps),
       },
       driver,
     );

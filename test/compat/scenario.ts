@@ -1,4 +1,4 @@
-/** What the recorder does on a release's server. The tests replay the transcripts and never run this file. */
+/** What the recorder does on a release's server. The tests replay its transcripts instead of running it. */
 import { ACCEPTED, clientsOf, PROMISE, SETTINGS, tokenOf, type Recording } from './recording.ts';
 import { battlesFirstVisit, battlesReturnVisit } from './scenario-battles.ts';
 import { courseFirstVisit, courseReturnVisit } from './scenario-course.ts';
