@@ -21,7 +21,10 @@ export interface Difference {
 }
 
 /** These depend on the moment at which a view is sent, or only signal a change, so any number will do. */
-const SENT_AT = /\.(now|elapsed|awayFor|sinceDawn|termStamp|claims\.\d+\.since|records\.changes)$/;
+const SENT_AT = /\.(now|elapsed|awayFor|sinceDawn|countsIn|termStamp|claims\.\d+\.since|records\.changes)$/;
+/** The manual allows a change in this count alone to be pushed late. In an answer, it must be right. */
+const SENT_LATE = /: views\.\w+\.\w+\.waiting$/;
+const dependsOnTiming = (at: string): boolean => SENT_AT.test(at) || SENT_LATE.test(at);
 
 const isObject = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null;
 
@@ -55,7 +58,7 @@ export function differences(expected: unknown, actual: unknown, at: string, ids 
     const fields = [...Object.keys(expected), ...(Array.isArray(expected) ? ['length'] : [])];
     const todays = (key: string) => actual[key in actual ? key : ids.translate(key)];
     return fields.flatMap((key) => differences(expected[key], todays(key), `${at}.${key}`, ids));
-  } else if (expected === actual || (SENT_AT.test(at) && typeof expected === typeof actual)) return [];
+  } else if (expected === actual || (dependsOnTiming(at) && typeof expected === typeof actual)) return [];
   return [{ at, expected, actual }];
 }
 

@@ -19,5 +19,7 @@ export function isWithdrawnField({ at, expected, actual }: Difference): boolean 
   if (actual !== undefined) return false;
   // The card of a version-1 lesson keeps its questions.
   if (at.endsWith('.assignment.lesson.questions')) return Array.isArray(expected) && expected.length === 0;
+  // In `material`, a ticket with `concepts` had an id that encoded them for older programs.
+  if (/\.steps\.\d+\.id$/.test(at)) return String(expected).startsWith('v9-');
   return FIELDS.some((field) => field.test(at));
 }
