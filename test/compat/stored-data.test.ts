@@ -3,6 +3,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import Papa from 'papaparse';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { shiftDatesTo } from '../../client/class/meetings/dates.ts';
 import { sheetsCsv } from '../../client/compat/dashboard/sheets-csv.ts';
 import { mergeProgress, NO_PROGRESS, parseProgress } from '../../client/learning/progress/stored-progress.ts';
 import { restoreBackup } from '../../server/store/backup.ts';
@@ -210,6 +211,17 @@ describe.each(RELEASES.map((one) => [one.number, one] as const))('release %s', (
       const { name, start, meetings, homework, weights, lessons, pictures } = JSON.parse(bytes.toString());
       const material = { name, start, meetings, homework, weights, lessons };
       expect(differences({ ok: true, material, pictures }, readClassFile(ALL_PROTOCOLS, bytes), 'class')).toEqual([]);
+    });
+
+    test('a new class accepts the meetings and homework of its class file', async () => {
+      const { material } = readClassFile(ALL_PROTOCOLS, readFileSync(fixture('class-file.json')));
+      const server = await startServer();
+      onTestFinished(server.close);
+      const instructor = instructorAt(server);
+      await instructor.openClass();
+      await instructor.rule({ type: 'add-material', material: shiftDatesTo(material, null), first: true });
+      expect(instructor.desk.meetings).toHaveLength(material.meetings.length);
+      expect(instructor.desk.drafts).toHaveLength(material.homework.length);
     });
   }
 
