@@ -4,11 +4,11 @@
  */
 export const LAYERS = {
   '.': 'docs messages < shared < examples < client server < tools < bench < test',
-  shared: 'files < engine < learning < class < wire < host simulation protocols < compat',
+  shared: 'files < engine < learning < class < wire < host simulation protocols',
   'shared/engine': 'game < judge diagram < replay room',
   'shared/learning': 'lab puzzles questions < course < lessons',
   'shared/protocols': '*',
-  client: 'platform < ui < replay < game < learning < class < protocols < compat < pages',
+  client: 'platform < ui < replay < game < learning < class < protocols < pages',
   'client/platform': 'browser < i18n net',
   'client/ui': 'styles words < parts < board diagram',
   'client/replay': 'judge < library < viewer < debrief',
@@ -45,26 +45,3 @@ export const ENTRY_POINTS = [
 
 /** These may import the registry of labs, `shared/protocols/labs.ts`, but no protocol. */
 export const LAB_USERS = ['server/commands/', 'server/programs/', 'server/system/package-tar.ts'];
-
-/** `compat` depends on today's code. Only these depend on `compat`, whatever their layer. */
-export const COMPAT_USERS = [
-  // They plug it in.
-  'server/main.ts',
-  'shared/protocols/registry.ts',
-  'client/platform/net/solo/solo-host.worker.ts',
-  ...['index.ts', 'march/index.ts', 'march/live.ts'].map((file) => `client/protocols/paxos/${file}`),
-  'server/commands/recover.ts',
-  // They show a version-1 lesson, or a night of the march's first edition.
-  ...[
-    'desk/Desk.svelte',
-    'desk/prompt.ts',
-    'judge/LessonDebrief.svelte',
-    'class/seat-views.ts',
-    'march/seat/Seat.svelte',
-  ]
-    .concat(['lessons/edit/LessonEditor.svelte', 'lessons/edit/lesson-intake.svelte.ts'])
-    .map((file) => `client/protocols/paxos/${file}`),
-  // They export the single grade and the progress sheets.
-  'client/class/dashboard/gradebook/column-details.ts',
-  'client/pages/InDashboard.svelte',
-];

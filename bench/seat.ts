@@ -28,6 +28,7 @@ import { rounded, spreadOf } from './support/speed.ts';
 import { temporaryFolders } from './support/temporary-folders.ts';
 import { forcedLayouts, tapCosts, threadTime, traceMainThreads } from './support/main-thread.ts';
 import { report, type Targets } from './support/targets.ts';
+import { WIRE_VERSION } from '../shared/wire/wire.ts';
 
 const TARGETS: Targets = {
   tapMs: {
@@ -43,8 +44,6 @@ const { values: options } = parseArgs({
   options: {
     seconds: { type: 'string', default: '60' },
     server: { type: 'string', default: BUILT_SERVER },
-    // Has no effect. Scripts that were written for earlier releases may pass it.
-    uncounted: { type: 'boolean' },
   },
 });
 
@@ -68,8 +67,6 @@ const BATTLE: Game = {
   pastime: (turn) => `.rounds [aria-pressed], .controls li:nth-child(${1 + (turn % 3)}) button`,
 };
 
-/** The wire version of 0.6.0, which later releases speak too. */
-const VERSION = 8;
 const PAUSE_MS = 300;
 /** By then, a seat has drawn its hills, loaded the verdict's code and put the briefing away. */
 const SETTLE_MS = 9000;
@@ -92,7 +89,7 @@ const newPhone = (): Promise<Page> =>
   browser.newPage({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true, locale: 'en-US' });
 
 async function sit({ settings }: Game, seat: Seat): Promise<Page> {
-  const client = await SocketIoClient.open(server.port, { version: VERSION }, () => undefined);
+  const client = await SocketIoClient.open(server.port, { version: WIRE_VERSION }, () => undefined);
   async function ask(name: string, payload: object): Promise<{ code: string; token: string }> {
     const text = await client.ask(name, payload);
     if (!text.includes('"ok":true')) throw new Error(`${name} was refused: ${text}`);

@@ -23,6 +23,7 @@ interface Log {
   events: { type: string; letter: Letter; re: string; notebook: Notebook; cue: { step: number; task: string } }[];
 }
 interface Room {
+  protocol: string;
   phase: string;
   you: { seat: string | null };
   game: { session: string } | null;
@@ -30,7 +31,7 @@ interface Room {
 type Answer = { ok: boolean; code: string; params: object; token: string; log: Log | null; room: Room };
 
 const [, , server = 'http://localhost:3000', code = '', seat = 'A1'] = process.argv;
-const socket = io(server, { auth: { version: 2 } });
+const socket = io(server, { auth: { version: 12 }, query: { home: code } });
 let ids = 0;
 let token = '';
 /** What this socket reads: the game's id, how many events of its log it holds, and the notebook that they tell of. */
@@ -43,13 +44,6 @@ let busy = false;
 
 async function ask(name: string, request: object): Promise<Answer> {
   const answer = (await socket.emitWithAck(name, request)) as Answer;
-  // The server keeps a client of this version out of the march and of other protocols.
-  if (answer.code === 'old-version') {
-    console.error(
-      'This bot plays one instance of Paxos. Ask the host to choose "One battle", with "Paxos" under Settings.',
-    );
-    process.exit(1);
-  }
   if (!answer.ok) throw new Error(`${name}: ${answer.code} ${JSON.stringify(answer.params)}`);
   if (answer.log) take(answer.log);
   return answer;
@@ -60,7 +54,22 @@ const command = (request: string, what: object) =>
 
 async function enter(): Promise<void> {
   const { room } = await ask('enter', { code, token, session, have });
-  if (room.you.seat !== seat) await command('arrange', { type: 'sit', seat });
+  if (room.protocol !== 'paxos') await leave();
+  // A program keeps its seat from one battle to the next.
+  if (room.you.seat !== seat) await command('arrange', { type: 'sit', seat, program: true });
+}
+
+/** Frees the seat and the name for the next start. */
+async function leave(): Promise<never> {
+  await command('arrange', { type: 'leave' }).catch(() => undefined);
+  return giveUp();
+}
+
+function giveUp(): never {
+  console.error(
+    'This bot plays one instance of Paxos. Ask the host to choose "One battle", with "Paxos" under Settings.',
+  );
+  process.exit(1);
 }
 
 function take(log: Log): void {
@@ -109,16 +118,21 @@ async function answer({ id: re, kind, n, value }: Letter): Promise<void> {
 }
 
 socket.on('log', take);
-socket.on('room', ({ phase, you, game }: Room) => {
+socket.on('room', ({ protocol, phase, you, game }: Room) => {
   console.log(`phase: ${phase}, seat: ${you.seat ?? 'none'}`);
-  if (you.seat === seat && game !== null && game.session !== session) void enter();
+  if (protocol !== 'paxos') void leave();
+  else if (you.seat === seat && game !== null && game.session !== session) void enter();
 });
 socket.on('verdict', ({ verdict }: { verdict: { outcome: string; quadrant: string } }) => {
   console.log(`outcome: ${verdict.outcome}, quadrant: ${verdict.quadrant}`);
 });
 socket.on('connect', () => {
   void (async () => {
-    if (token === '') ({ token } = await ask('join', { code, name: `bot ${seat}` }));
+    if (token === '') {
+      const { room } = await ask('look', { code });
+      if (room.protocol !== 'paxos') giveUp();
+      ({ token } = await ask('join', { code, name: `bot ${seat}` }));
+    }
     await enter();
   })();
 });

@@ -6,7 +6,7 @@ import { getHeapStatistics } from 'node:v8';
 import type { Logger } from 'pino';
 import type { Clock } from '../shared/host/base/clock.ts';
 import type { Ids, Log } from '../shared/host/base/deps.ts';
-import { createHost, type HostParts } from '../shared/host/host.ts';
+import { createHost } from '../shared/host/host.ts';
 import { DamagedStream, type Store } from '../shared/host/base/store.ts';
 import { WIRE_VERSION } from '../shared/wire/wire.ts';
 import type { Config } from './config.ts';
@@ -33,8 +33,6 @@ import { DesignChecks, type JudgeDesign } from './judge/design-checks.ts';
 
 export interface ApplicationOptions {
   readonly protocols: BaseProtocols;
-  /** Support for earlier releases. Without it, the server knows only this release's clients and data. */
-  readonly compat?: { readonly host: HostParts; readonly createApi: typeof createApi } | undefined;
   /** The folder of the built client. */
   readonly page: string;
   readonly config: Omit<Config, 'port' | 'data' | 'database' | 'logLevel'>;
@@ -81,7 +79,7 @@ const IDLE_CONNECTION_MS = 330_000;
 
 export function createApplication(options: ApplicationOptions): Application {
   const { page, config, log, clock = systemClock, wallTime = systemWallTime, chance = Math.random } = options;
-  const { protocols, compat, shared = false, wireVersion = WIRE_VERSION } = options;
+  const { protocols, shared = false, wireVersion = WIRE_VERSION } = options;
   const { host: address, base, publicUrl, limits, classPassword } = config;
   const origins = publicUrl === null ? config.origins : [...config.origins, new URL(publicUrl).origin];
   const memory = limits.heapShare * getHeapStatistics().heap_size_limit;
@@ -103,7 +101,7 @@ export function createApplication(options: ApplicationOptions): Application {
     lan: publicUrl === null ? lanOf(address, clock) : () => [],
     diskShare: () => disk.share,
   };
-  const host = createHost(hostDeps, compat?.host);
+  const host = createHost(hostDeps);
   const { rooms, classes, forks, verdicts } = host;
   const rateLimits = newRateLimits(limits, clock, options.sharedCounter);
   const clientOf = clientAddressResolver(config.trustsProxy, log);
@@ -160,7 +158,7 @@ export function createApplication(options: ApplicationOptions): Application {
   const sockets = createSockets(http, {
     protocols,
     elsewhere,
-    ...(compat?.createApi ?? createApi)(protocols),
+    ...createApi(protocols),
     designs: new DesignChecks(options.judgeDesign),
     rooms,
     classes,

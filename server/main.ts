@@ -17,7 +17,6 @@ import { openDataFolder } from './store/open-data-folder.ts';
 import type { Store } from '../shared/host/base/store.ts';
 import { ALL_PROTOCOLS } from '../shared/protocols/registry.ts';
 import { signInReport } from './sign-in/settings.ts';
-import { COMPAT_SERVER_PARTS } from './compat/api.ts';
 
 const ROOT = packageRoot();
 
@@ -45,7 +44,6 @@ const { port, host } = config;
 const log = newLog(config.logLevel);
 const { http, close } = createApplication({
   protocols: ALL_PROTOCOLS,
-  compat: COMPAT_SERVER_PARTS,
   page: path.join(ROOT, 'dist', 'client'),
   config,
   clock: awakeClock(coarseClock(systemClock), wallTime),

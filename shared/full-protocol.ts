@@ -13,7 +13,7 @@ import { lessonId } from './learning/lessons/schema.ts';
 import type { Model } from './learning/puzzles/part.ts';
 import type { Workshop } from './learning/puzzles/workshop.ts';
 import type { QuestionGenerator } from './learning/questions/part.ts';
-import type { DealtNight, ForkSupport, Hosting, HostingDefinition } from './engine/room/hosting.ts';
+import type { DealtNight, ForkSupport, Hosting, HostingDefinition, NightSetup } from './engine/room/hosting.ts';
 import { isValidBattle } from './engine/room/battle.ts';
 import { settingSchemas, withFirstNight } from './engine/room/settings-schema.ts';
 import type { RoomSettings } from './engine/room/settings.ts';
@@ -57,7 +57,7 @@ export function defineFullProtocol(protocol: Protocol, typed: Parts): FullProtoc
   return {
     ...protocol,
     ...parts,
-    hosting: { dealNight: () => CALM_NIGHT, ...parts.hosting },
+    hosting: { dealNight: dealCalmNight, ...parts.hosting },
     settingsSchema: parts.settingsSchema ?? defaultSettingsSchema(protocol, parts.lessons),
   };
 }
@@ -74,7 +74,9 @@ export function defineBaseProtocol(
   return { outline, settingsSchema, ...(parts as Partial<BaseProtocol>) };
 }
 
-const CALM_NIGHT: DealtNight = { valley: CALM_VALLEY, pace: [3000, 7000], night: 240_000 };
+function dealCalmNight({ red }: NightSetup): DealtNight {
+  return { valley: CALM_VALLEY, pace: [3000, 7000], night: 240_000, ...(red && { catches: 6 }) };
+}
 
 /** Allows a free game, a battle, one of the protocol's built-in lessons, or its campaign. */
 function defaultSettingsSchema(

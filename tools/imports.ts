@@ -1,7 +1,7 @@
 /** Checks every import against layers.js, and looks for circles. Types, `import()` and components count as imports. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { posix as path } from 'node:path';
-import { COMPAT_USERS, ENTRY_POINTS, LAB_USERS, LAYERS } from '../layers.js';
+import { ENTRY_POINTS, LAB_USERS, LAYERS } from '../layers.js';
 import { ROOT } from './command.ts';
 
 export type Import = readonly [from: string, to: string];
@@ -22,13 +22,6 @@ export function importsIn(...trees: readonly string[]): readonly Import[] {
     )
     .filter((file) => /\.(ts|svelte)$/.test(file) && !file.includes('/generated/'))
     .flatMap((file) => importsOf(file, readFileSync(`${ROOT}/${file}`, 'utf8')));
-}
-
-const isCompat = (file: string): boolean => /^(shared|client|server)\/compat\//.test(file);
-
-function intoCompat([from, to]: Import): string | undefined {
-  const isToday = /^(client|server|shared)\//.test(from) && !isCompat(from);
-  return isToday && isCompat(to) ? "Today's code doesn't import compat. An entry point plugs it in." : undefined;
 }
 
 /** A file that lies directly in a layered folder, such as `client/protocol.ts`, joins its layers and belongs to none. */
@@ -52,8 +45,7 @@ function intoProtocol([from, to]: Import): string | undefined {
     !/^(client|server|shared)\//.test(from) ||
     own === 'registry.ts' ||
     own === 'labs.ts' ||
-    (other === 'labs.ts' && LAB_USERS.some((one) => from.startsWith(one))) ||
-    (isCompat(from) && other !== 'registry.ts');
+    (other === 'labs.ts' && LAB_USERS.some((one) => from.startsWith(one)));
   if (other === undefined || own === other || isFree || ENTRY_POINTS.some((one) => from.startsWith(one)))
     return undefined;
   return 'Only an entry point reaches a protocol. Elsewhere, take it as an argument.';
@@ -72,17 +64,14 @@ function circlesIn(imports: readonly Import[], nodeOf: (file: string) => string)
 
 /** The interface to protocols and their bundles gather from many folders. */
 const GATHERS = /^client\/(protocol|protocols\/(registry|[^/]+(\/march)?\/(index|live|viewer)))\.ts$/;
-const hasOwnFolder = (file: string): boolean =>
-  /^(client|server)\//.test(file) && !GATHERS.test(file) && !isCompat(file);
+const hasOwnFolder = (file: string): boolean => /^(client|server)\//.test(file) && !GATHERS.test(file);
 
 export function faultsIn(imports: readonly Import[]): readonly string[] {
   const say = ([from, to]: Import, why: string | undefined): string[] =>
     why === undefined ? [] : [`${from} imports ${to}. ${why}`];
   const betweenFolders = imports.filter((files) => files.every(hasOwnFolder));
   return [
-    ...imports
-      .filter(([from, to]) => !(isCompat(to) && COMPAT_USERS.includes(from)))
-      .flatMap((one) => say(one, intoProtocol(one) ?? intoCompat(one) ?? againstLayers(one))),
+    ...imports.flatMap((one) => say(one, intoProtocol(one) ?? againstLayers(one))),
     ...circlesIn(imports, (file) => file).flatMap((one) => say(one, 'That is part of a circle of files.')),
     ...circlesIn(betweenFolders, (file) => path.dirname(file)).flatMap((one) =>
       say(one, 'That is part of a circle of folders.'),

@@ -1,4 +1,4 @@
-/** A simulated friend in a battle, or in Paxos's old campaign. It knows only the frames that its page would get. */
+/** A simulated friend in a battle or a campaign. It knows only the frames that its page would get. */
 import type { PlayerEvent, RedEvent } from '../../shared/engine/game/redact.ts';
 import { acceptorsOf, isAcceptor, isProposer, quorumOf, seatsOf, type Seat } from '../../shared/engine/game/seats.ts';
 import type { RawJson } from '../../shared/host/base/json-text.ts';
@@ -6,19 +6,18 @@ import type { RoomSubscriber } from '../../shared/host/room/room-presence.ts';
 import type { Room } from '../../shared/host/room/room.ts';
 import { firstKnownAt } from '../../shared/protocols/paxos/knowledge.ts';
 import { isRequest } from '../../shared/protocols/paxos/letters.ts';
-import { earliestMoveTime } from '../../shared/compat/campaign/back-off.ts';
 import { generalBot } from '../../shared/protocols/paxos/play/bots/general-bot.ts';
-import { nextNumber } from '../../shared/protocols/paxos/play/bots/officer-bot.ts';
+import { nextNumber, officerBot } from '../../shared/protocols/paxos/play/bots/officer-bot.ts';
 import type { PlayerCommand } from '../../shared/protocols/paxos/play/commands.ts';
-import { dueInCampaign } from '../../shared/compat/campaign/due-move.ts';
 import { isRefused } from '../../shared/protocols/paxos/play/patience.ts';
-import { protocol, type NightPlayerView } from '../../shared/compat/campaign/protocol.ts';
+import type { PlayerView } from '../../shared/protocols/paxos/play/view.ts';
+import { protocol } from '../../shared/protocols/paxos/protocol.ts';
 import type { RoomCommand } from '../../shared/engine/room/commands.ts';
 import type { Member } from '../../shared/engine/room/events.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { WireCommand } from '../../shared/wire/schemas.ts';
-import { WIRE_VERSION, type LogFrame } from '../../shared/wire/wire.ts';
+import type { LogFrame } from '../../shared/wire/wire.ts';
 import type { SimulatedHost } from './simulated-host.ts';
 
 export interface Habits {
@@ -34,21 +33,20 @@ export interface Habits {
   /** What it does as the red army in a battle, about each event that it sees. */
   readonly command?: (event: RedEvent, friend: Friend) => void;
   /** How it picks a move, if not impatiently. */
-  readonly choose?: (view: NightPlayerView, now: number) => PlayerCommand | null;
+  readonly choose?: (view: PlayerView, now: number) => PlayerCommand | null;
 }
 
 /** How long a commander takes to see a messenger and tap it, in milliseconds. */
 export const REACTION_MS = 1500;
 
 /** The move that is due or, failing that, any retry that the desk offers. */
-function impatientMove(view: NightPlayerView, now: number): PlayerCommand | null {
-  if (isAcceptor(view.seat) && view.header.campaign === undefined) return generalBot(view);
-  const due = dueInCampaign(view, now);
-  if (due !== null || view.down || isAcceptor(view.seat)) return due;
-  return retriesOf(view).find((retry) => earliestMoveTime(view, retry) <= now) ?? null;
+function impatientMove(view: PlayerView, now: number): PlayerCommand | null {
+  if (isAcceptor(view.seat)) return generalBot(view);
+  if (view.down) return null;
+  return officerBot(view, { wish: view.header.wish ?? '06:00', patience: Infinity }, now) ?? retriesOf(view)[0] ?? null;
 }
 
-function retriesOf(view: NightPlayerView): readonly PlayerCommand[] {
+function retriesOf(view: PlayerView): readonly PlayerCommand[] {
   const { header, seat, knowledge, sent, received } = view;
   const known = firstKnownAt(knowledge.known);
   const others = seatsOf(header.armies).filter((other) => other !== seat);
@@ -102,7 +100,7 @@ export class Lookout {
 export class Friend {
   readonly member: Member;
   view: RoomView | null = null;
-  play: NightPlayerView | null = null;
+  play: PlayerView | null = null;
   /** Tonight: the moves made, and the longest time with none to make, in milliseconds. */
   moves = 0;
   longestWait = 0;
@@ -132,10 +130,9 @@ export class Friend {
     this.enter(room);
   }
 
-  enter(room: Room, version = WIRE_VERSION): void {
+  enter(room: Room): void {
     this.#room = room;
     this.#session = null;
-    Object.assign(this.#subscriber, { version });
     room.presence.enter(this.#subscriber);
   }
 
@@ -200,7 +197,7 @@ export class Friend {
     this.#waitsSince = 0;
     this.#movesAt = null;
     this.busy = 0;
-    this.play = you.seat === null ? null : (protocol.newView(game.header, you.seat) as NightPlayerView);
+    this.play = you.seat === null ? null : (protocol.newView(game.header, you.seat) as PlayerView);
     this.#lookout = new Lookout(view.armies);
     this.#room.presence.follow(this.#subscriber, null, 0, (frame) => {
       if (frame !== null && 'text' in frame) this.#take(frame);

@@ -139,8 +139,7 @@ const teaching: Trade = async (client, socket) => {
   await ask('marks', { scope: { meeting: 1 } });
   await ask('evidence', { scope: { meeting: 1 }, who: 's1' });
   for (const name of ['gradebook', 'records', 'discussion', 'shortlist', 'ticketAnswers'] as const) await ask(name, {});
-  // Only `compat` knows this request, which is sent like `gradebook`.
-  await ask('sheets' as 'gradebook', {});
+  await ask('sheets', {});
   for (const name of ['breaches', 'deeds'] as const) await ask(name, { sessions: [session] });
   await ask('draft', { draft: 1 });
   await ask('material', { part: 0 });

@@ -27,8 +27,6 @@ import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
 import { WIRE_VERSION, type Answer, type ResponseCallback, type ServerToClient } from '../../shared/wire/wire.ts';
 import { fakeClock } from './fake-clock.ts';
 import { PROTOCOLS } from '../../shared/protocols/registry.ts';
-import { COMPAT_SERVER_PARTS } from '../../server/compat/api.ts';
-import type { ApplicationOptions } from '../../server/application.ts';
 import { createApi } from '../../server/socket/handlers/all.ts';
 import type { Protocols } from '../../shared/full-protocol.ts';
 
@@ -51,10 +49,10 @@ export class Line {
   readonly #server = new EventEmitter();
   #connected = true;
 
-  constructor(deps: CallerDeps, refusals: Map<string, number>, version: number, query: object) {
+  constructor(deps: CallerDeps, refusals: Map<string, number>, query: object) {
     this.#refusals = refusals;
     const socket = {
-      handshake: { address: ADDRESS, headers: {}, query, auth: { version } },
+      handshake: { address: ADDRESS, headers: {}, query, auth: { version: WIRE_VERSION } },
       conn: { transport: {}, writeBuffer: [], close: this.close },
       onAny: (listener: () => void) => this.#server.on('request', listener),
       on: (event: string, listener: () => void) => this.#server.on(event, listener),
@@ -104,7 +102,7 @@ function count(counts: Map<string, number>, key: string): void {
 }
 
 /** What the server is made of. By default, the same as in `server/main.ts`. */
-interface Build extends Pick<ApplicationOptions, 'compat'> {
+interface Build {
   readonly protocols: Protocols;
   /** The server watches for standstills. That takes a timer for each second, which would slow a term down. */
   readonly maySleep?: boolean;
@@ -123,7 +121,7 @@ export class InProcessServer {
   #timeAsleep = 0;
   #running: { readonly host: Host; readonly deps: CallerDeps };
 
-  constructor(seed: string, store?: Store, build: Build = { protocols: PROTOCOLS, compat: COMPAT_SERVER_PARTS }) {
+  constructor(seed: string, store?: Store, build: Build = { protocols: PROTOCOLS }) {
     this.#build = build;
     this.store = store ?? memoryStore(this.wallTime);
     this.#dice = new Dice(`${seed} server`);
@@ -134,8 +132,8 @@ export class InProcessServer {
     return this.#running.host;
   }
 
-  connect(version = WIRE_VERSION, query = {}): Line {
-    const line = new Line(this.#running.deps, this.refusals, version, query);
+  connect(query = {}): Line {
+    const line = new Line(this.#running.deps, this.refusals, query);
     this.#lines.push(line);
     return line;
   }
@@ -173,29 +171,26 @@ export class InProcessServer {
 
   #start(): { readonly host: Host; readonly deps: CallerDeps } {
     const { store, wallTime } = this;
-    const { protocols, compat, maySleep = false } = this.#build;
+    const { protocols, maySleep = false } = this.#build;
     const clock = maySleep ? awakeClock(this.clock, wallTime) : this.clock;
     const log = pino({ level: 'error', serializers: { error: pino.stdSerializers.err } }, process.stderr);
     const both = { protocols, clock, limits: LIMITS, log, metrics: newMetrics() };
-    const host = createHost(
-      {
-        ...both,
-        store,
-        wallTime,
-        ids: { ...randomIds, seed: () => `game ${this.#dice.below(1e9)}` },
-        chance: () => this.#dice.below(1000) / 1000,
-        judge: (text) => Promise.resolve(judgeGame(protocols, text)),
-        lan: () => [],
-      },
-      compat?.host,
-    );
+    const host = createHost({
+      ...both,
+      store,
+      wallTime,
+      ids: { ...randomIds, seed: () => `game ${this.#dice.below(1e9)}` },
+      chance: () => this.#dice.below(1000) / 1000,
+      judge: (text) => Promise.resolve(judgeGame(protocols, text)),
+      lan: () => [],
+    });
     const deps: CallerDeps = {
       designs: new DesignChecks(judgeDesignsInThread()),
       ...both,
       rooms: host.rooms,
       classes: host.classes,
       verdicts: host.verdicts,
-      ...(compat?.createApi ?? createApi)(protocols),
+      ...createApi(protocols),
       classPassword: null,
       signIn: refused('no-sign-in'),
       limitsClasses: false,

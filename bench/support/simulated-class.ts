@@ -6,7 +6,7 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { pino } from 'pino';
 import { io, type Socket } from 'socket.io-client';
 import { isPlayed, isTeachable, type ClassProtocols } from '../../shared/class/protocol.ts';
-import { paxos } from '../../shared/compat/paxos/index.ts';
+import { paxos } from '../../shared/protocols/paxos/index.ts';
 import { createApplication } from '../../server/application.ts';
 import { configFrom } from '../../server/config.ts';
 import { judgeDesignsInThread } from '../../server/judge/judge-in-thread.ts';
@@ -26,7 +26,6 @@ import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
 import { WIRE_VERSION, type Answer } from '../../shared/wire/wire.ts';
 import { fakeClock } from './fake-clock.ts';
 import { ALL_PROTOCOLS, PROTOCOLS } from '../../shared/protocols/registry.ts';
-import { COMPAT_SERVER_PARTS } from '../../server/compat/api.ts';
 import type { Standings } from '../../shared/class/marks/standing.ts';
 
 /** The time that a student takes for a move or an answer, in milliseconds. */
@@ -106,7 +105,6 @@ async function startServer(seed: string) {
   async function listen(port: number) {
     const write = (line: string) => errors.push(line) && process.stderr.write(line);
     const application = createApplication({
-      compat: COMPAT_SERVER_PARTS,
       protocols: ALL_PROTOCOLS,
       page: '/nowhere',
       config: configFrom({ HOST: '127.0.0.1', LIMITS: PATIENT }, '/'),

@@ -8,7 +8,6 @@ import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import { createHost, type Host } from '../../shared/host/host.ts';
 import { fakeClock } from './fake-clock.ts';
 import { PROTOCOLS } from '../../shared/protocols/registry.ts';
-import { MIXED_HOST } from '../../shared/compat/host.ts';
 
 const LIMITS = {
   members: 80,
@@ -60,21 +59,18 @@ export class SimulatedHost {
   #newHost(): Host {
     const { id, clock, dice } = this;
     const note = (details: unknown): void => void this.errors.push(details);
-    return createHost(
-      {
-        protocols: PROTOCOLS,
-        store: this.#store,
-        clock,
-        wallTime: clock.now,
-        ids: { code: id, session: id, seed: () => `${this.#seed} ${id()}`, tokenHash: (token) => token, sha256 },
-        chance: () => dice.below(1000) / 1000,
-        judge: (text) => Promise.resolve(judgeGame(PROTOCOLS, text)),
-        limits: LIMITS,
-        log: { error: note, warn: note },
-        metrics: NO_METRICS,
-        lan: () => [],
-      },
-      MIXED_HOST,
-    );
+    return createHost({
+      protocols: PROTOCOLS,
+      store: this.#store,
+      clock,
+      wallTime: clock.now,
+      ids: { code: id, session: id, seed: () => `${this.#seed} ${id()}`, tokenHash: (token) => token, sha256 },
+      chance: () => dice.below(1000) / 1000,
+      judge: (text) => Promise.resolve(judgeGame(PROTOCOLS, text)),
+      limits: LIMITS,
+      log: { error: note, warn: note },
+      metrics: NO_METRICS,
+      lan: () => [],
+    });
   }
 }

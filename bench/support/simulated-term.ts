@@ -8,7 +8,7 @@ import { Dice } from '../../shared/engine/game/dice.ts';
 import type { PlayerEvent } from '../../shared/engine/game/redact.ts';
 import { classStream } from '../../shared/host/base/stream-names.ts';
 import { cuedQuestion } from '../../shared/learning/lessons/scene-questions.ts';
-import { paxos } from '../../shared/compat/paxos/index.ts';
+import { paxos } from '../../shared/protocols/paxos/index.ts';
 import { promptedMove } from '../../shared/protocols/paxos/play/scene/moves.ts';
 import type { PlayerView } from '../../shared/protocols/paxos/play/view.ts';
 import { CONCEPTS } from '../../shared/protocols/paxos/questions/concepts.ts';

@@ -19,7 +19,7 @@
   import StudentMarks from '../class/dashboard/gradebook/StudentMarks.svelte';
   import StudentsTab from '../class/dashboard/students/StudentsTab.svelte';
   import Gradebook from '../class/dashboard/gradebook/Gradebook.svelte';
-  import StoredSheets from '../compat/dashboard/StoredSheets.svelte';
+  import StoredSheets from '../class/dashboard/gradebook/StoredSheets.svelte';
   import { m } from '../platform/i18n/generated/messages.js';
   import Later from '../ui/parts/Later.svelte';
   import { Connection } from '../platform/net/connection.svelte.ts';

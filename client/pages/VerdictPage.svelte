@@ -136,7 +136,11 @@
   <FirstNight {model} {view} />
   {#if view.attempt !== null && view.class !== null && !view.you.host}
     <AttemptOver {model} code={view.class} assignment={view.attempt} />
-  {:else if view.mission?.finished === true}<NextMission {model} {view} mission={view.mission} />
+  {:else if view.mission?.finished === true && view.campaign !== null}<NextMission
+      {model}
+      {view}
+      campaign={view.campaign}
+    />
   {:else if (endedSet ?? match) !== null && !showsTotal}
     <button class="button primary main-button" onclick={showTotal}>
       {match === null ? m.set_final() : match.isOver ? m.match_see_result() : m.match_see_ladder()}

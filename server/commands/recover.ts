@@ -1,5 +1,4 @@
 import { existsSync } from 'node:fs';
-import { MIXED_HOST } from '../../shared/compat/host.ts';
 import { DamagedStream, type Store } from '../../shared/host/base/store.ts';
 import {
   listClasses,
@@ -42,7 +41,7 @@ Options:
     const config = readConfig();
     const site = siteAt(url, config);
     const { store, place } = await openExisting(data, config, invocation);
-    const deps = { store, reader: MIXED_HOST.reader, protocols: ALL_PROTOCOLS, clock: systemClock };
+    const deps = { store, protocols: ALL_PROTOCOLS, clock: systemClock };
     try {
       if (code === null) return console.log(table(await listClasses(deps), place));
       const { details } = await findClass(deps, code, place, invocation);

@@ -102,15 +102,7 @@ export const LIMITS = {
 
 export type Limits = Readonly<typeof LIMITS>;
 
-/** Keys that an earlier release accepted, each with the key that now serves its purpose. */
-const RETIRED: Readonly<Record<string, keyof Limits>> = {
-  attemptsPerName: 'roomsPerConnection',
-  passphrasesInAll: 'passphraseMs',
-  passphrasesOfItsOwn: 'passphrasesPerAddress',
-  sheetsPerStudent: 'logPerSecond',
-};
-
-/** Throws an error with a message for the operator if the text is invalid. Retired keys only cause a warning. */
+/** Throws an error with a message for the operator if the text is invalid. */
 export function limitsFrom(text: string | undefined): Limits {
   if (text === undefined || text === '') return LIMITS;
   let given: unknown;
@@ -124,12 +116,6 @@ export function limitsFrom(text: string | undefined): Limits {
   }
   const limits = { ...LIMITS };
   for (const [name, value] of Object.entries(given)) {
-    if (Object.hasOwn(RETIRED, name)) {
-      console.warn(
-        `Warning: "${name}" in LIMITS is no longer used and has no effect. The closest setting is "${RETIRED[name]}".`,
-      );
-      continue;
-    }
     if (!Object.hasOwn(LIMITS, name)) {
       throw new Error(`LIMITS has an unknown key "${name}". Valid keys: ${Object.keys(LIMITS).join(', ')}.`);
     }

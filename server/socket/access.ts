@@ -172,6 +172,7 @@ const REQUESTS: Table<Requests> = {
   markHistory: ({ record }) => ({ ...READ, students: [record] }),
   session: ({ session }) => ({ ...READ, game: session }),
   gradebook: READ,
+  sheets: MANAGE_ACCESS,
   marks: READ,
   standings: READ,
   results: READ,

@@ -6,7 +6,6 @@ import type { Classroom } from '../../shared/host/class/classroom.ts';
 import { RawJson } from '../../shared/host/base/json-text.ts';
 import { sendResult, type HandlerReply, type Result } from '../../shared/host/requests/result.ts';
 import { EnteredRooms, type SubscribingClient } from '../../shared/host/requests/entered-rooms.ts';
-import type { Room } from '../../shared/host/room/room.ts';
 import type { Member } from '../../shared/engine/room/events.ts';
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
 import { FIRST_FAULT, type RequestName, type Requests, type RequestSchemas } from '../../shared/wire/schemas.ts';
@@ -20,8 +19,6 @@ import { takeTokens, type TokenBucket } from '../../shared/host/base/token-bucke
 import type { DeputyHost } from '../../shared/host/room/room-view.ts';
 import type { Authorship, TeacherId } from '../../shared/class/model/team.ts';
 import type { DesignChecks } from '../judge/design-checks.ts';
-import type { Named } from '../../shared/engine/game/protocol-id.ts';
-import { isPlayCommandLeaving, isClientTooOld } from './known-protocols.ts';
 import type { checkAccess } from './access.ts';
 
 /** Rate limit costs. A request costs more if it may read a whole game, or all names of a class. */
@@ -63,10 +60,6 @@ export type Handlers = {
 /** The requests that a server knows. Each is validated, then checked for access, and then handled. */
 export interface Api {
   readonly schemas: RequestSchemas;
-  /** Takes the place of `schemas` where a client's wire version makes a difference. */
-  readonly schemasFor?: (version: number) => RequestSchemas;
-  /** Rewrites a request before it is validated. Like the schemas, it must cope with any JSON value. */
-  readonly translate?: (name: RequestName, request: unknown, caller: Caller) => unknown;
   readonly checkAccess: typeof checkAccess;
   readonly handlers: Handlers;
 }
@@ -119,16 +112,10 @@ export class Caller implements SubscribingClient {
     return this.#socket.connected;
   }
 
-  get version(): number {
-    return Number(this.#socket.handshake.auth['version']);
-  }
-
-  isTooOldFor(named: Named): boolean {
-    return isClientTooOld(this.#socket, named);
-  }
-
-  givesUpIn(room: Room): boolean {
-    return isPlayCommandLeaving(this.#socket, room.state.settings);
+  /** Whether this is a program such as `play`. Like a page it names its `home`, but it is no browser. */
+  get isProgram(): boolean {
+    const { headers, query } = this.#socket.handshake;
+    return 'home' in query && headers['user-agent']?.startsWith('Mozilla/') !== true;
   }
 
   get isIdle(): boolean {
@@ -237,9 +224,8 @@ export class Caller implements SubscribingClient {
     name: Name,
     args: readonly unknown[],
   ): { readonly ok: true; readonly payload: Requests[Name] } | Refused {
-    const schemas = this.deps.schemasFor?.(this.version) ?? this.deps.schemas;
-    const schema: v.GenericSchema<unknown, Requests[Name]> = schemas[name];
-    const parsed = v.safeParse(schema, this.deps.translate?.(name, args[0], this) ?? args[0], FIRST_FAULT);
+    const schema: v.GenericSchema<unknown, Requests[Name]> = this.deps.schemas[name];
+    const parsed = v.safeParse(schema, args[0], FIRST_FAULT);
     if (parsed.success && args.length === 2) return { ok: true, payload: parsed.output };
     const at = parsed.issues ? (v.getDotPath(parsed.issues[0]) ?? '') : '';
     return refused('bad-request', { request: name, at: at.slice(0, 60) });

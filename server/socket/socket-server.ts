@@ -1,5 +1,5 @@
 import type { IncomingMessage, Server as HttpServer } from 'node:http';
-import { Server, type Socket } from 'socket.io';
+import { Server } from 'socket.io';
 import { every, type Clock } from '../../shared/host/base/clock.ts';
 import { OLDEST_WIRE_VERSION, PING_MS, type ClientToServer, type ServerToClient } from '../../shared/wire/wire.ts';
 import { isSameOrigin } from '../limits/same-origin.ts';
@@ -8,6 +8,7 @@ import { BatchingServer } from './batching-websocket.ts';
 import { parser } from './packet-encoder.ts';
 import { ConnectionsByAddress, type EngineIoConnection } from './connections-per-address.ts';
 import { Caller, type CallerDeps } from './caller.ts';
+import { SAMPLE_BOT_VERSION, serveSampleBot } from './sample-bot.ts';
 
 export interface SocketsOptions extends CallerDeps {
   /** Further origins that pages may come from, where a proxy changes the host: "https://play.example.org". */
@@ -58,7 +59,7 @@ export function createSockets(httpServer: HttpServer, options: SocketsOptions): 
   sockets.use((socket, next) => {
     const version: unknown = socket.handshake.auth['version'];
     const isSupported = typeof version === 'number' && version >= OLDEST_WIRE_VERSION && version <= options.wireVersion;
-    next(isSupported && !isStalePage(version, socket.handshake) ? undefined : new Error('old-version'));
+    next(isSupported || version === SAMPLE_BOT_VERSION ? undefined : new Error('old-version'));
   });
   // Each connection brings an allowance of its own, so reconnecting again and again is a flood too.
   sockets.use((socket, next) => {
@@ -81,22 +82,11 @@ export function createSockets(httpServer: HttpServer, options: SocketsOptions): 
     // A client that reconnects names its dead connection, often before the server notices. Only that client knows the id.
     const replaced: unknown = socket.handshake.auth['replaces'];
     if (typeof replaced === 'string') sockets.sockets.sockets.get(replaced)?.disconnect(true);
-    const caller = new Caller(socket, options);
+    const isSampleBot = socket.handshake.auth['version'] === SAMPLE_BOT_VERSION;
+    const caller = isSampleBot ? serveSampleBot(socket, options) : new Caller(socket, options);
     connections.attach(caller.throttle.address, socket.conn, caller);
   });
   return sockets;
-}
-
-/**
- * True for the web client of a version-1 release. It can't show today's views, its lazy chunks are gone, and it never
- * reloads by itself, but `old-version` makes it ask for a reload. Every program must be served, and a program may
- * send any user agent, so this also needs the header with which a browser marks a request from our own origin. Over
- * plain HTTP there is none, and the page is known by its socket's address together with the reader's language.
- */
-function isStalePage(version: number, { headers, query }: Socket['handshake']): boolean {
-  const { origin, 'user-agent': agent = '', 'accept-language': language = '' } = headers;
-  if (version !== 1 || origin !== undefined || !agent.startsWith('Mozilla/')) return false;
-  return headers['sec-fetch-site'] === 'same-origin' || ('home' in query && 'version' in query && /^\w/.test(language));
 }
 
 function startHeartbeat(connection: EngineConnection, clock: Clock): void {

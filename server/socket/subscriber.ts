@@ -9,8 +9,7 @@ import { isAtServer } from '../system/network-addresses.ts';
 import type { RawJson } from '../../shared/host/base/json-text.ts';
 import type { RoomSubscriber } from '../../shared/host/room/room-presence.ts';
 import type { ClassSubscriber } from '../../shared/host/class/class-presence.ts';
-import { isPlayCommandLeaving, isClientTooOld } from './known-protocols.ts';
-import { withoutGame, type DeputyHost } from '../../shared/host/room/room-view.ts';
+import type { DeputyHost } from '../../shared/host/room/room-view.ts';
 
 export type Socket = BareSocket<ClientToServer, ServerToClient>;
 
@@ -63,21 +62,11 @@ export class RoomSocket implements RoomSubscriber {
     this.#owner = owner;
   }
 
-  get version(): number {
-    return Number(this.#socket.handshake.auth['version']);
-  }
-
-  room(whole: RoomView): void {
-    const view = isClientTooOld(this.#socket, whole.game?.header ?? {}) ? withoutGame(whole) : whole;
-    const leavesByItself =
-      whole.class === null && whole.phase !== 'playing' && isPlayCommandLeaving(this.#socket, view);
-    // Any other client is told why when it enters again.
-    if (isClientTooOld(this.#socket, view) && !leavesByItself) forceReconnect(this.#socket);
-    else if (this.#canSend()) {
-      const frame = this.#owner.lastViews?.roomFrame(view) ?? null;
-      if (frame === null) this.#socket.emit('room', view);
-      else this.#socket.emit('patch', frame);
-    }
+  room(view: RoomView): void {
+    if (!this.#canSend()) return;
+    const frame = this.#owner.lastViews?.roomFrame(view) ?? null;
+    if (frame === null) this.#socket.emit('room', view);
+    else this.#socket.emit('patch', frame);
   }
 
   log(frame: RawJson): void {
@@ -121,7 +110,6 @@ export function classSubscriber(
     who,
     teacher,
     atServer: isAtServer(socket.handshake),
-    version: Number(socket.handshake.auth['version']),
     show: (view) => {
       if (!canSend()) return;
       if (owner.lastViews === null || view.role === 'student') socket.emit('class', view);

@@ -11,8 +11,6 @@ import type {
 } from './model/class.ts';
 import { refuse, type ClassDecision, type DecisionContext } from './model/decision.ts';
 import type { Student } from './model/people.ts';
-import { withCampaignBriefing, withNextPuzzles } from './model/agenda.ts';
-import type { Policy } from './model/policy.ts';
 import { answerKeysPart } from './parts/answer-keys.ts';
 import { attemptsPart } from './parts/attempts.ts';
 import { gamesPart } from './parts/games.ts';
@@ -20,18 +18,17 @@ import { homeworkPart } from './parts/homework.ts';
 import { marksPart } from './parts/marks.ts';
 import { materialPart } from './parts/material.ts';
 import { meetingListPart } from './parts/meeting-list.ts';
-import { agendaPart, repeatedAgenda } from './parts/agenda.ts';
+import { agendaPart } from './parts/agenda.ts';
+import { pollsPart } from './parts/polls.ts';
 import { roomsPart } from './parts/rooms.ts';
 import { rosterPart } from './parts/roster.ts';
 import { sectionsPart } from './parts/sections.ts';
+import { sheetsPart } from './parts/sheets.ts';
 import { teamPart } from './parts/team.ts';
 import { termPart } from './parts/term.ts';
 import { meetingProtocol, type ClassProtocols } from './protocol.ts';
-import { rotatePlaces } from './state/seating.ts';
 import { isStudent } from './state/students.ts';
 import { STEP_PARTS } from './steps/table.ts';
-import { traitsOf } from './steps/traits.ts';
-import { NEWEST_GENERATOR } from '../learning/questions/question.ts';
 
 /** Each handler is only ever given its own type of event or command. */
 interface AnyPart {
@@ -58,6 +55,8 @@ const PARTS = Object.values({
   marks: marksPart,
   answerKeys: answerKeysPart,
   material: materialPart,
+  polls: pollsPart,
+  sheets: sheetsPart,
   ...STEP_PARTS,
 } satisfies { [Name in keyof DeclaredParts]: ClassPart<DeclaredParts[Name]> }) as readonly AnyPart[];
 
@@ -80,22 +79,6 @@ const internalCommandsOf = handlers((part) => part.internalCommands);
 
 export const NO_CLASS = Object.assign({}, ...PARTS.map((part) => part.state)) as ClassState;
 
-export const CURRENT_POLICY: Policy = {
-  countedBy: 'instructor',
-  countsEarlier: true,
-  marches: true,
-  shown: (step) => step,
-  rotation: rotatePlaces,
-  keepsPairs: false,
-  takesPreparedMeeting: true,
-  skipsSetPuzzles: true,
-  generator: NEWEST_GENERATOR,
-  nextPlan(outline, last) {
-    const next = withNextPuzzles(outline, repeatedAgenda(last));
-    return last.some((step) => traitsOf(step).games === 'nights') ? next : withCampaignBriefing(next);
-  },
-};
-
 /** Every part sees the state from before the event, so their order doesn't matter. Returns `state` itself if nothing changes. */
 export function evolveClass(protocols: Outlined, state: ClassState, event: ClassEvent): ClassState {
   return foldsOf(event.type).reduce((now, fold) => {
@@ -112,12 +95,7 @@ export function trimClassState(state: ClassState): ClassState {
   return PARTS.reduce((now, { trim }) => ({ ...now, ...trim?.(state) }), state);
 }
 
-export function newCommandContext(
-  protocols: ClassProtocols,
-  state: ClassState,
-  context: DecisionContext,
-  policy: Policy,
-): Deciding {
+export function newCommandContext(protocols: ClassProtocols, state: ClassState, context: DecisionContext): Deciding {
   const after: Deciding['after'] = (now, events) => applyClassEvents(protocols, now, events);
   const inTurn: Deciding['inTurn'] = (now, ...decisions) =>
     decisions.flatMap((decide) => {
@@ -126,7 +104,7 @@ export function newCommandContext(
       return events;
     });
   const decide: Deciding['decide'] = (now, command) => decideClass(protocols, now, command, context);
-  return { ...context, protocols, protocol: meetingProtocol(protocols, state), policy, after, inTurn, decide };
+  return { ...context, protocols, protocol: meetingProtocol(protocols, state), after, inTurn, decide };
 }
 
 export function decideClass(
@@ -134,10 +112,9 @@ export function decideClass(
   state: ClassState,
   command: ClassCommand,
   context: DecisionContext,
-  policy = CURRENT_POLICY,
 ): ClassDecision {
   const [decide] = commandsOf(command.type);
-  return decide(state, command, newCommandContext(protocols, state, context, policy));
+  return decide(state, command, newCommandContext(protocols, state, context));
 }
 
 export function decideStudent(

@@ -3,7 +3,7 @@ import type { ClassCommand, ClassState, CommandOf } from './model/class.ts';
 import type { ClassDecision, DecisionContext } from './model/decision.ts';
 import type { ClassProtocols } from './protocol.ts';
 import { hasSittingBegun } from './state/games.ts';
-import { decideClass, newCommandContext, CURRENT_POLICY } from './class.ts';
+import { decideClass, newCommandContext } from './class.ts';
 import { rulesOf } from './steps/table.ts';
 import type { SubjectSource } from './steps/step-rules.ts';
 import { schemeAfter } from './parts/marks.ts';
@@ -27,13 +27,9 @@ export interface PreparedCommand {
   readonly decide: (state: ClassState, context: DecisionContext) => ClassDecision;
 }
 
-export function prepareCommand(
-  protocols: ClassProtocols,
-  command: ClassCommand,
-  policy = CURRENT_POLICY,
-): PreparedCommand {
+export function prepareCommand(protocols: ClassProtocols, command: ClassCommand): PreparedCommand {
   const { type } = command;
-  const decide: PreparedCommand['decide'] = (state, context) => decideClass(protocols, state, command, context, policy);
+  const decide: PreparedCommand['decide'] = (state, context) => decideClass(protocols, state, command, context);
   return {
     type,
     recalls: type === 'correct-key' ? command : null,
@@ -53,7 +49,7 @@ export function prepareCommand(
       return effect === 'start' || effect === 'end';
     },
     newRooms(state, context) {
-      const all = newCommandContext(protocols, state, context, policy);
+      const all = newCommandContext(protocols, state, context);
       if (type === 'go') return roomsForStep(state, stepChangeFor(state, command, all), all);
       return type === 'seat' ? roomsToSeat(all.protocol.outline, state, command.all) : 0;
     },

@@ -6,12 +6,12 @@ import type { EnrolledStudent, SeatPlace, Student } from './model/people.ts';
 import {
   botSeatsIn,
   GROUP_SIZE,
-  studentsOnSeat,
   isOnlooker,
   isSizedToGroup,
   leftOver,
   newRoomsNeeded,
   placesIn,
+  rotatePlaces,
   seatGroup,
   seatsIn,
   spreadOverRooms,
@@ -21,7 +21,6 @@ import {
   type SeatingRules,
 } from './state/seating.ts';
 import { gameKindIn } from './steps/traits.ts';
-import type { Policy } from './model/policy.ts';
 
 /** A bot's seat for a student who arrives during a game. Null if there is none, because only the instructor opens another room. */
 export function botSeatFor(outline: Outline, state: ClassState, student: Student): SeatPlace | null {
@@ -217,38 +216,22 @@ function promoted({ students }: ClassState, student: Student, to: SeatPlace | nu
   return second ? [{ type: 'placed', student: second[0], place: from }] : [];
 }
 
-/** A round is the log's name for the games of one step. This begins the next, if the current one has been played. */
-export function nextRoundIfPlayed(
-  outline: Outline,
-  state: ClassState,
-  policy: Policy | null = null,
-): readonly ClassEvent[] {
+/**
+ * A round is the log's name for the games of one step. This begins the next, if the current one has been played. Unless it
+ * `rotates`, everybody keeps their seat.
+ */
+export function nextRoundIfPlayed(outline: Outline, state: ClassState, rotates = false): readonly ClassEvent[] {
   const isPlayed = state.played.some(({ round, assignment }) => round === state.round && assignment === undefined);
-  return isPlayed ? nextRound(outline, state, policy) : [];
-}
-
-/** Without a `policy` to rotate them by, everybody keeps their seat. */
-export function nextRound(outline: Outline, state: ClassState, policy: Policy | null): readonly ClassEvent[] {
+  if (!isPlayed) return [];
   const { room: settings } = state.settings;
-  const { rotation = null, keepsPairs = false } = policy ?? {};
-  // Whether the instructor made this student an onlooker. The two of a pair either take turns on their seat, or move on together.
-  const wasMeant = (student: Student, place: SeatPlace): boolean =>
-    isOnlooker(place) &&
-    [student, ...studentsOnSeat(placesIn(state, place.room), place.seat, place.role)].some(
-      (one) => state.students.get(one)?.byHand && isOnlooker(state.students.get(one)?.place ?? null),
-    );
   const moves = state.rooms.flatMap((room) => {
     const places = placesIn(state, room);
-    if (isSizedToGroup(outline, settings)) return [...seatGroup(outline, room, places, rotation !== null)];
-    return rotation ? [...rotation(outline, settings.armies, places)].filter(([, place]) => place.seat !== null) : [];
+    if (isSizedToGroup(outline, settings)) return [...seatGroup(outline, room, places, rotates)];
+    if (!rotates) return [];
+    return [...rotatePlaces(outline, settings.armies, places)].filter(([, place]) => place.seat !== null);
   });
   return [
     { type: 'round', round: state.round + 1 },
-    ...moves.map(([student, place]): ClassEvent => ({
-      type: 'placed',
-      student,
-      place,
-      ...(keepsPairs && wasMeant(student, place) && { byHand: true }),
-    })),
+    ...moves.map(([student, place]): ClassEvent => ({ type: 'placed', student, place })),
   ];
 }

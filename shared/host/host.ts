@@ -6,15 +6,14 @@ import { isTeachable } from '../class/protocol.ts';
 import { isPlayable, type BaseProtocols } from '../full-protocol.ts';
 import type { Registry } from './base/registry.ts';
 import { Classes } from './class/classes.ts';
-import { Classroom } from './class/classroom.ts';
+import type { Classroom } from './class/classroom.ts';
 import type { HostDeps } from './base/deps.ts';
 import { deleteExpired } from './retention.ts';
 import { createRoomHost, type RoomHost } from './room-host.ts';
 import { Room } from './room/room.ts';
 import type { Rooms } from './room/rooms.ts';
 import { classStream } from './base/stream-names.ts';
-import { evolveClass } from '../class/class.ts';
-import type { ClassReader } from './class/deps.ts';
+import { legacyGradesOf } from './class/single-grades.ts';
 
 export interface Host extends RoomHost {
   readonly classes: Classes;
@@ -34,32 +33,13 @@ export interface Host extends RoomHost {
   readonly stop: () => Promise<void>;
 }
 
-/** The factories for a host's rooms and classes. An entry point passes those from `compat` to serve earlier releases too. */
-export interface HostParts {
-  readonly Room: typeof Room;
-  readonly Classroom: typeof Classroom;
-  readonly reader: ClassReader;
-}
-
-const PARTS: HostParts = {
-  Room,
-  Classroom,
-  reader: {
-    evolve: evolveClass,
-    register: (_state, stored) => stored,
-    legacyGrades: () => Promise.resolve({}),
-    homeworkGrade: () => null,
-  },
-};
-
-export function createHost(
-  { protocols, ...rest }: Omit<HostDeps, 'protocols'> & { readonly protocols: BaseProtocols },
-  parts = PARTS,
-): Host {
-  const { reader } = parts;
+export function createHost({
+  protocols,
+  ...rest
+}: Omit<HostDeps, 'protocols'> & { readonly protocols: BaseProtocols }): Host {
   const deps = { ...rest, protocols: protocols.filter(isPlayable) };
   const { store, clock, wallTime, limits, log } = deps;
-  const { rooms, forks, verdicts, roomDeps } = createRoomHost(deps, parts.Room, {
+  const { rooms, forks, verdicts, roomDeps } = createRoomHost(deps, {
     hasCode: async (code) => (await classes.find(code)) !== null,
     tellClass: (room) => {
       classes.follow(room).catch((error: unknown) => {
@@ -68,10 +48,7 @@ export function createHost(
     },
   });
   const { commit } = roomDeps;
-  const classes: Classes = new Classes(
-    { ...roomDeps, rooms, reader, protocols: protocols.filter(isTeachable) },
-    parts.Classroom,
-  );
+  const classes: Classes = new Classes({ ...roomDeps, rooms, protocols: protocols.filter(isTeachable) });
   clock.onWaking?.((standstill) => {
     for (const one of [...rooms, ...classes]) one.afterStandstill(standstill);
   });
@@ -97,7 +74,6 @@ export function createHost(
     },
     deleteOld: () =>
       deleteExpired({
-        reader,
         protocols,
         store,
         clock,
@@ -106,7 +82,7 @@ export function createHost(
         isOver: (session) => verdicts.isOver(session),
         inUse: () => new Set([...rooms.streams(), ...classes.streams()]),
         expire: (code, sessions) => classes.expire(code, sessions),
-        legacyGrades: (state) => reader.legacyGrades(roomDeps, state),
+        legacyGrades: (state) => legacyGradesOf(roomDeps, state),
       }),
     handOver: (pause) => handOver(rooms, classes, pause),
     stop: async () => {

@@ -3,7 +3,7 @@ import type { HostDeps } from './base/deps.ts';
 import { GroupCommit } from './base/group-commit.ts';
 import type { RoomDeps } from './room/deps.ts';
 import { Forks } from './room/fork.ts';
-import { Room } from './room/room.ts';
+import type { Room } from './room/room.ts';
 import { Rooms } from './room/rooms.ts';
 import { VerdictCache } from './room/verdict-cache.ts';
 
@@ -26,7 +26,6 @@ const STREAMS_NAMED = 10;
 
 export function createRoomHost(
   deps: HostDeps,
-  Kind = Room,
   { hasCode, tellClass } = NO_CLASSES,
 ): RoomHost & { readonly roomDeps: RoomDeps } {
   const { store, clock, metrics, log, ids } = deps;
@@ -47,6 +46,6 @@ export function createRoomHost(
     }
   };
   const roomDeps = { ...deps, commit, verdicts, freeCode };
-  const rooms = new Rooms({ ...roomDeps, tellClass }, Kind);
+  const rooms = new Rooms({ ...roomDeps, tellClass });
   return { rooms, forks: new Forks(roomDeps), verdicts, roomDeps };
 }

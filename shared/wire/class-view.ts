@@ -23,6 +23,10 @@ import type { Colleague, Teacher } from '../class/model/team.ts';
 import type { Section, SectionDeadline, Sitting } from '../class/model/sections.ts';
 import type { MeetingKey, MeetingSummary } from '../class/model/meetings.ts';
 import type { ClassGameEntry } from '../class/state/games.ts';
+import type { MissedConcepts } from '../class/marks/missed-concepts.ts';
+import type { PollView } from '../class/model/polls.ts';
+import type { SheetsSummary } from '../class/parts/sheets.ts';
+import type { Concept } from '../learning/questions/concepts.ts';
 
 /** The information available to anyone who has the class's code. */
 export interface ClassCard {
@@ -47,7 +51,7 @@ export interface StuckReport {
   readonly rule: RuleId;
   /** The game time since which the player has been stuck. */
   readonly since: number;
-  /** An older page reports its `ScreenReport`'s warning here. */
+  /** A client that sends no `ScreenReport` reports the warning here. */
   readonly warning?: Warning;
 }
 
@@ -201,7 +205,7 @@ export interface AttemptView {
   readonly begun: number;
   /** Null while it is not over. */
   readonly result: LessonResult | null;
-  /** The lesson that was played, if a version-1 client got an earlier one than the assignment's. */
+  /** The lesson that was played, if the attempt is stored with an earlier one than the assignment's. */
   readonly lesson?: LessonAssignmentView['lesson'];
 }
 
@@ -291,7 +295,13 @@ export interface DashboardView {
   readonly warmUp: WarmUpView;
   readonly ticket: TicketView;
   /** During a step of battles, and in the discussion that follows it. */
-  readonly battles?: BattlesResult;
+  readonly battles?: BattlesResult & { readonly missed: MissedConcepts };
+  /** Before a meeting begins: the concepts that at least a quarter of the class missed in the last one. */
+  readonly revisit: readonly Concept[];
+  /** The polls that an earlier release stored for this meeting. Exports grade them. */
+  readonly asks: readonly PollView[];
+  /** The progress sheets that an earlier release stored. The `sheets` request returns them. */
+  readonly sheets: SheetsSummary;
   /** Whether the current warm-up, vote or exit ticket counts. */
   readonly counting?: CountingStatus;
   /** The same for every activity of this sitting so far. */

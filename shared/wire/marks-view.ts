@@ -11,6 +11,7 @@ import { studentMarksIn, understandingSums } from '../class/marks/scope-marks.ts
 import { ownQuestionsIn } from '../class/state/answer-keys.ts';
 import { isAboutOwnGame, type Concept, type Misconception, type Topic } from '../learning/questions/concepts.ts';
 import { generateQuestion, type QuestionSources } from '../learning/questions/question.ts';
+import type { ConceptDifficulty } from '../class/marks/missed-concepts.ts';
 
 export interface MarksView {
   /** By student or person. Those who were offered nothing are missing. */
@@ -24,6 +25,8 @@ export interface MarksView {
   /** Those grades by student, if this is a meeting. They outlive its games. */
   readonly grades?: Readonly<Record<string, Grade>>;
   readonly sessions: readonly string[];
+  /** The concepts that the most students missed, worst first. */
+  readonly diagnosis: readonly ConceptDifficulty[];
 }
 
 export interface EvidenceView {
@@ -48,10 +51,10 @@ export interface EvidenceView {
 export interface StudentMarksView {
   readonly marks: Marks;
   readonly evidence: readonly EvidenceView[];
-  /** What the participation mark counts. Older clients aren't sent it. */
-  readonly activities?: readonly ActivityView[];
-  /** How the understanding mark is worked out. Older clients aren't sent it. */
-  readonly sums?: readonly MarkSum[];
+  /** What the participation mark counts. */
+  readonly activities: readonly ActivityView[];
+  /** How the understanding mark is worked out. */
+  readonly sums: readonly MarkSum[];
   /** How the single grade of an earlier release is worked out, if the student has one here. */
   readonly earlierSum?: MarkSum;
 }
@@ -65,7 +68,7 @@ export function studentMarksView(
   const work = workIn(state.portfolio, scope).get(who) ?? NO_WORK;
   const marks = studentMarksIn(protocols, state, scope, who);
   const isTicketOnly = 'meeting' in scope && marks.graded !== undefined;
-  const evidence = work.evidence.map((one) => ({
+  const evidence = withHeld(work.evidence).map((one) => ({
     concept: one.concept,
     outcome: attemptOutcomeOf(one),
     graded: isTicketOnly ? one.ticket === true : one.ungraded !== true,
@@ -74,6 +77,17 @@ export function studentMarksView(
   }));
   const activities = activitiesOf(protocols, state, scope, who);
   return { marks, evidence, activities, sums: understandingSums(protocols, state, scope, who) };
+}
+
+/** Release 0.9.0 stored no `held` in a move's evidence on the rules that it kept. Other evidence of that move may have it. */
+function withHeld(evidence: readonly Evidence[]): readonly Evidence[] {
+  const moves = evidence.flatMap(({ source }) => (source.kind === 'move' && source.held ? source : []));
+  return evidence.map((one) => {
+    const { source } = one;
+    if (source.kind !== 'move' || source.held || !source.kept) return one;
+    const { held } = moves.find(({ session, seq }) => session === source.session && seq === source.seq) ?? {};
+    return held === undefined ? one : { ...one, source: { ...source, held } };
+  });
 }
 
 function sourceView(

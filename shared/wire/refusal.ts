@@ -7,10 +7,8 @@ import { isNamesake, sameName } from '../engine/room/names.ts';
 export type WireRefusal =
   /** The request does not match the schema of this wire version. `at` names the field. */
   | 'bad-request'
-  /** The room plays a protocol that the client's wire version doesn't have. */
+  /** The sample bot of wire version 2 can't play the room's protocol, or send this request. */
   | 'old-version'
-  /** The student's client doesn't know the game that is running in that room. */
-  | 'older-client'
   | 'unknown-request'
   /** The request has no acknowledgement callback. */
   | 'no-answer'
@@ -135,8 +133,6 @@ export type WireRefusal =
   | 'link-expired'
   /** The game of this link or share request is no longer stored. */
   | 'session-gone'
-  /** Only the poll of older clients gives these: no game runs, no poll is on, or the student's room wasn't asked. */
-  | ('nothing-runs' | 'not-frozen' | 'not-asked')
   | ClassRefusal
   | RoomRefusal
   | RefusalCode;

@@ -155,8 +155,6 @@ export interface CampaignView {
   readonly nights: readonly NightView[];
   /** This campaign's games that no longer count, because their night was played again. */
   readonly replaced?: readonly NightView[];
-  /** An older client is in the room, so the next night of the march would have the first edition's rules. */
-  readonly firstEdition?: true;
   /** The host may choose to play the last night again, or has done so. */
   readonly again?: 'offered' | 'chosen';
   readonly ready: readonly Member[];

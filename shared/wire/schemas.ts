@@ -87,7 +87,7 @@ const roomCommand = (settings: SettingsSchema): v.GenericSchema<unknown, RoomCom
       program: v.exactOptional(v.literal(true)),
     }),
     v.strictObject({
-      type: v.picklist(['command', 'stand', 'leave', 'fill', 'release', 'linger', 'take-over', 'end-match']),
+      type: v.picklist(['command', 'stand', 'leave', 'fill', 'release', 'take-over', 'end-match']),
     }),
     v.strictObject({
       type: v.literal('start'),
@@ -339,6 +339,8 @@ export function requestSchemas(protocols: BaseProtocols) {
     /** The same for a finished attempt at an assigned lesson. `code` is the class's, and `token` the attempt's. */
     attemptEvidence: v.strictObject({ code, token }),
     gradebook: v.strictObject({}),
+    /** The progress sheets that an earlier release stored. */
+    sheets: v.strictObject({}),
     /** Adds, changes or removes a column of uploaded marks. */
     uploads: v.strictObject({ command: uploadCommand }),
     /** The sender's own row of the gradebook. */

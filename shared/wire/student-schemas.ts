@@ -55,7 +55,7 @@ const rosterCorrection: v.GenericSchema<unknown, RosterCorrection> = v.strictObj
   username: v.nullable(rawName),
 });
 
-/** Has either `students` or `names`, the form that wire version 1 introduced. */
+/** Has either `students` or `names`. */
 export const rosterSchema = v.pipe(
   v.strictObject({
     students: v.exactOptional(v.pipe(v.array(rosterEntry), v.maxLength(MOST_NAMES))),

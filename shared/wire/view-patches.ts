@@ -33,9 +33,7 @@ export class LastViews {
     const was = before.agenda.elapsed;
     const is = view.agenda.elapsed;
     const elapsed = was !== null && is !== null && is >= was ? is : was;
-    // Older clients read the same time in `plan`.
-    const old = 'plan' in before && { plan: { ...(before.plan as object), elapsed } };
-    const timed = { ...before, ...old, agenda: { ...before.agenda, elapsed } };
+    const timed = { ...before, agenda: { ...before.agenda, elapsed } };
     if (isSameJson(timed, view)) return null;
     this.#keepDesk(view);
     return { number: (this.#number += 1), ...(seconds > 0 && { seconds }), patch: patchBetween(before, view) };

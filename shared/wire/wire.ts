@@ -33,29 +33,16 @@ import type { RosterEffect } from '../class/students/roster-effect.ts';
 import type { ColumnId } from '../class/model/marks.ts';
 import type { MeetingView } from './meeting-view.ts';
 import type { Standings } from '../class/marks/standing.ts';
+import type { SheetView } from '../class/parts/sheets.ts';
 
 /**
- * Sent in the handshake as `auth.version`. Increment it whenever a request is extended, because an older server would
- * refuse that request. Pages back to the oldest version are served. All others are refused with `old-version`.
+ * Sent in the handshake as `auth.version`. A server refuses a version outside its range with `old-version`. Keep every change
+ * to this version additive.
  */
 export const WIRE_VERSION = 12;
-export const OLDEST_WIRE_VERSION = 1;
+export const OLDEST_WIRE_VERSION = 12;
 /** The default limit on the size of one message. */
 export const MESSAGE_BYTES = 192 * 1024;
-/** The first version whose clients know that a room names its protocol. */
-export const PROTOCOLS_SINCE = 3;
-/** The first version whose clients can say which of the roster's namesakes they are. */
-export const IDENTIFIERS_SINCE = 3;
-/** The first version in which the passphrase adds an instructor's token instead of replacing the others. */
-export const ADDED_LINKS_SINCE = 5;
-/** The first version whose clients are sent the adjustments of records, and the activities behind a mark. */
-export const MARK_DETAILS_SINCE = 5;
-/** The first version whose gradebook has uploaded columns. */
-export const UPLOADS_SINCE = 7;
-/** A battle's messengers walk slowly if the red army's commander has this version. */
-export const SLOW_WALK_SINCE = 10;
-export const MARCH_SINCE = 7;
-export const RAFT_SINCE = 7;
 
 /** The pause between a client's answer to one ping and the server's next. */
 export const PING_MS = 2500;
@@ -196,6 +183,7 @@ interface Data {
   /** Null if an earlier attempt earned the marks. */
   readonly attemptEvidence: { readonly work: StudentMarksView | null };
   readonly gradebook: { readonly gradebook: Gradebook };
+  readonly sheets: { readonly sheets: readonly SheetView[] };
   readonly ownTerm: { readonly gradebook: Gradebook };
   readonly lesson: { readonly lesson: Lesson };
   readonly draft: { readonly homework: HomeworkDraft };

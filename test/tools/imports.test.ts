@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { faultsIn, importsIn, importsOf } from '../../tools/imports.ts';
-import { COMPAT_USERS } from '../../layers.js';
 
 const faultOf = (from, to) => faultsIn([[`${from}/a.ts`, `${to}/b.ts`]]).join();
 
@@ -42,20 +41,6 @@ test.each([
 ])('%s may import neither Paxos nor the registry', (from) => {
   expect(faultOf(from, 'shared/protocols/paxos')).toContain('Only an entry point');
   expect(faultsIn([[`${from}/a.ts`, 'shared/protocols/registry.ts']])).toHaveLength(1);
-});
-
-test.each(['shared', 'shared/host/class', 'shared/protocols/paxos', 'server/socket', 'client/pages'])(
-  '%s may not import the compat folder, though compat may import it',
-  (folder) => {
-    const compat = `${folder.split('/')[0]}/compat`;
-    expect(faultOf(folder, compat)).toContain("doesn't import compat");
-    if (folder !== 'client/pages') expect(faultOf(compat, folder)).toBe('');
-  },
-);
-
-test('every file on the allow-list for importing compat still imports it', () => {
-  const imports = importsIn('shared', 'client', 'server').filter(([, to]) => to.includes('/compat/'));
-  expect(COMPAT_USERS.filter((file) => !imports.some(([from]) => from === file))).toEqual([]);
 });
 
 test('a folder that is missing from layers.js is reported', () => {

@@ -16,7 +16,7 @@
 
   const protocols = dashboardProtocols();
   const progress = $derived(missionProgress(view, (code) => model.rooms.get(code)?.view ?? null));
-  /** Show the march's task if any room is playing the march. A room with an older client plays something else. */
+  /** Show the march's task if any room is playing the march. */
   const marcher = $derived(progress.find((room) => room.protocol !== protocol.outline.id));
   const played = $derived(marcher === undefined ? protocol : protocolIn(protocols, marcher));
   const { armies, lesson } = $derived(view.settings.room);
@@ -40,7 +40,7 @@
   const marching = $derived(
     view.rooms
       .flatMap((code) => model.rooms.get(code)?.view ?? [])
-      .filter((room) => room.protocol === marcher?.protocol && !room.campaign?.firstEdition),
+      .filter((room) => room.protocol === marcher?.protocol),
   );
   /** The night that the median room is playing, or is about to play. */
   const night = $derived.by(() => {

@@ -33,7 +33,6 @@
   const left = $derived(step.minutes === null ? null : began + step.minutes * 60_000 - clock.now);
   const progress = $derived(missionProgress(view, (code) => model.rooms.get(code)?.view ?? null));
   const advice = $derived(missionAdvice(protocol.outline, progress, left, step.firstNight));
-  const older = $derived(view.marching ? progress.filter((one) => one.protocol === protocol.outline.id) : []);
 </script>
 
 <RoomsBoard {model} {view} {onroom} {progress}>
@@ -43,11 +42,6 @@
       {:else if advice.behind.length === progress.length}{own?.wait()}
       {:else if advice.behind.length > 5}{m.now_missions_many({ count: advice.behind.length })}
       {:else}{m.now_missions_behind({ count: advice.behind.length, rooms: listed(advice.behind.map(String)) })}{/if}
-    </p>
-  {/if}
-  {#if older.length > 0}
-    <p class="muted">
-      {m.now_missions_older({ count: older.length, rooms: listed(older.map(({ room }) => String(room))) })}
     </p>
   {/if}
 </RoomsBoard>

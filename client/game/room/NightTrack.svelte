@@ -33,7 +33,7 @@
         {#if night?.stars}<NightStars stars={night.stars} />
         {:else}<span class="number">{number}</span>{/if}
       </span>
-      <span class="name small">{nightName(cast, number, night ? isOldMarchNight(night) : campaign.firstEdition)}</span>
+      <span class="name small">{nightName(cast, number, isOldMarchNight(night))}</span>
       {#if night?.progress}
         <b role="img" aria-label={m.fort_progress(night.progress)}>{night.progress.taken}/{night.progress.of}</b>
       {/if}

@@ -12,10 +12,7 @@
   let error = $state<string | null>(null);
 
   async function open(): Promise<void> {
-    const go = replayOpener(model, goToTour);
-    // The next mission shouldn't start while its host is watching the last one.
-    if (view.you.host && view.class === null && view.mission !== null) await model.arrange({ type: 'linger' });
-    error = await openReplay(model, view, go);
+    error = await openReplay(model, view, replayOpener(model, goToTour));
   }
 </script>
 

@@ -13,8 +13,6 @@
  */
 /* global FILES, PAGES, ROUTES, VERSION, WRITTEN */
 const SCOPE = new URL('./', self.location.href);
-/** Release 0.2.0 names its caches like this, and deletes all such caches on the origin, whichever site owns them. */
-const LEGACY = 'three-armies-';
 const PREFIX = `three-armies ${SCOPE.pathname} `;
 const NAME = PREFIX + VERSION;
 
@@ -60,12 +58,9 @@ async function download(path) {
 self.addEventListener('activate', (event) => event.waitUntil(activate()));
 
 async function activate() {
-  const wereBlank = await hasMixedCache();
   await self.clients.claim();
   const tabs = await openTabs();
-  if (wereBlank || tabs.length === 0) await deleteOldVersions();
-  // Not awaited, because a navigation waits for the activation to end.
-  if (wereBlank) for (const tab of tabs) tab.navigate(tab.url).catch(() => undefined);
+  if (tabs.length === 0) await deleteOldVersions();
 }
 
 async function openTabs() {
@@ -73,35 +68,12 @@ async function openTabs() {
   return tabs.filter(({ url }) => isRoute(pathOf(url)));
 }
 
-/** True if the legacy worker cached a page without its scripts. Such a page is blank, and can't reload itself. */
-async function hasMixedCache() {
-  for (const cacheName of (await caches.keys()).filter((name) => name.startsWith(LEGACY))) {
-    for (const page of ['index.html', 'page.html']) {
-      const html = (await (await caches.match(SCOPE + page, { cacheName }))?.text()) ?? '';
-      for (const [asset] of html.matchAll(/assets\/[^"]+/g)) {
-        if ((await caches.match(SCOPE + asset, { cacheName })) === undefined) return true;
-      }
-    }
-  }
-  return false;
-}
-
 async function deleteOldVersions() {
   for (const name of await caches.keys()) {
     // A newer worker may be filling its cache.
     if (self.registration.installing !== null || self.registration.waiting !== null) return;
     if (name.startsWith(PREFIX) && name !== NAME) await caches.delete(name);
-    if (name.startsWith(LEGACY)) await leaveLegacyCache(name);
   }
-}
-
-/** Two copies of the same legacy version share one cache, so this deletes only our own entries. */
-async function leaveLegacyCache(name) {
-  const cache = await caches.open(name);
-  const entries = await cache.keys();
-  const own = entries.filter(({ url }) => /^(assets\/)?[^/]+$/.test(pathOf(url) ?? ''));
-  if (own.length > 0 && own.length === entries.length) await caches.delete(name);
-  else await Promise.all(own.map((request) => cache.delete(request)));
 }
 
 // Each page reports its version, and is told if it is out of date. See no-server.js.

@@ -6,18 +6,16 @@
   interface Props {
     cast: Cast;
     mission: number;
-    /** The night has the first edition's rules, which the pictures don't show. */
-    firstEdition?: boolean | undefined;
     /** Replaces the briefing. */
     words?: string | undefined;
   }
-  let { cast, mission, firstEdition = false, words }: Props = $props();
+  let { cast, mission, words }: Props = $props();
 
-  const load = $derived(firstEdition ? undefined : cast.nightPicture);
+  const load = $derived(cast.nightPicture);
 </script>
 
 <div class="night-card stack-1 one-column">
-  <h2>{nightTitle(cast, mission, firstEdition)}</h2>
+  <h2>{nightTitle(cast, mission)}</h2>
   {#if load}
     <div class="frame">
       <!-- If the picture fails to load, the briefing says the same. -->
@@ -26,7 +24,7 @@
       {/await}
     </div>
   {/if}
-  <p>{words ?? nightBriefing(cast, mission, firstEdition)}</p>
+  <p>{words ?? nightBriefing(cast, mission)}</p>
 </div>
 
 <style>

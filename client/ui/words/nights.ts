@@ -4,17 +4,14 @@ import { nightOf } from '../../../shared/engine/room/campaign.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import type { Cast } from './protocol-words.ts';
 
-function wordsOf(cast: Cast, mission: number, firstEdition: boolean) {
-  const { id } = nightOf(cast.outline, mission);
-  return (firstEdition ? cast.firstEditionNights?.[id] : undefined) ?? cast.nights[id];
-}
-
 export const isOldMarchNight = (night?: { readonly progress?: MarchProgress }): boolean =>
   night?.progress !== undefined && night.progress.edition === undefined;
 
 /** "The raid". `mission` counts a room's nights from 1, across its campaigns. */
 export function nightName(cast: Cast, mission: number, firstEdition = false): string {
-  return wordsOf(cast, mission, firstEdition)?.[0]() ?? '';
+  const { id } = nightOf(cast.outline, mission);
+  const name = (firstEdition ? cast.firstEditionNames?.[id] : undefined) ?? cast.nights[id]?.[0];
+  return name?.() ?? '';
 }
 
 /** "Night 4: The raid". */
@@ -25,6 +22,6 @@ export function nightTitle(cast: Cast, mission: number, firstEdition = false): s
   });
 }
 
-export function nightBriefing(cast: Cast, mission: number, firstEdition = false): string {
-  return wordsOf(cast, mission, firstEdition)?.[1]() ?? '';
+export function nightBriefing(cast: Cast, mission: number): string {
+  return cast.nights[nightOf(cast.outline, mission).id]?.[1]() ?? '';
 }

@@ -53,8 +53,8 @@ export interface Cast {
   readonly campaignHint: () => string;
   /** The nights of its campaign, by id. A briefing says what is at stake, and never who will be hit. Watchers read it too. */
   readonly nights: Readonly<Record<string, readonly [name: () => string, briefing: () => string]>>;
-  /** The nights that differ under the first edition of the rules, which stored games and older clients keep. */
-  readonly firstEditionNights?: Cast['nights'];
+  /** The names that differed in the first edition of the rules, which stored nights keep. */
+  readonly firstEditionNames?: Readonly<Record<string, () => string>>;
   /** Loads the drawing of each night's idea. */
   readonly nightPicture?: () => Promise<{ readonly default: Component<{ night: string }> }>;
   readonly starRules: () => string;

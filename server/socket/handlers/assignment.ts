@@ -66,7 +66,6 @@ export const ASSIGNMENT_HANDLERS = {
         role,
         lesson: worksheet?.lesson,
         tokenHash,
-        version: caller.version,
       });
       if ('ok' in begun) return begun;
       const label = numberedNameOnly(classroom.names.of(begun.person), 'name' in who ? who.name : '');

@@ -4,7 +4,6 @@ import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import { respondTo } from '../../../shared/host/requests/result.ts';
 import { hashToken } from '../../system/random-ids.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
-import { ADDED_LINKS_SINCE, IDENTIFIERS_SINCE } from '../../../shared/wire/wire.ts';
 import { LastViews } from '../../../shared/wire/view-patches.ts';
 import { hashPassphrase, matchesPassphrase } from '../../system/passphrase-hash.ts';
 import type { Handlers } from '../caller.ts';
@@ -47,13 +46,12 @@ export const CLASS_HANDLERS = {
     const wait = await arrivals.waitFor(code, throttle.address);
     if (classroom.whoHas(hash) === INSTRUCTOR) return refused('not-student');
     const isNew = !classroom.expects(hash);
-    const admitted = enrolment.admit(introduction, caller.version < IDENTIFIERS_SINCE);
+    const admitted = enrolment.admit(introduction);
     if (isNew && 'ok' in admitted) return admitted;
     if (isNew && wait > 0) return refused('too-many', { seconds: wait });
     const newcomer = 'ok' in admitted ? { name, record: null } : admitted;
-    const student = await enrolment.arrive(newcomer, hash, { version: caller.version });
+    const student = await enrolment.arrive(newcomer, hash);
     if (typeof student !== 'string') return student;
-    classroom.presence.noteVersion(student, caller.version);
     // Only admitted students count, so refused requests cannot lock others out.
     if (isNew) await arrivals.count(code, throttle.address);
     classroom.claims.withdraw(hash);
@@ -95,15 +93,12 @@ export const CLASS_HANDLERS = {
     });
   }),
 
-  recover: withClassCode(async (classroom, { code, passphrase, token }, { throttle, version }) => {
+  recover: withClassCode(async (classroom, { code, passphrase, token }, { throttle }) => {
     const isRight = () => matchesPassphrase(passphrase, classroom.state.passphrase);
     const refusal = await throttle.unlock(code, isRight, refused('wrong-passphrase'));
     if (refusal !== null) return refusal;
     return respondTo((answer) => {
-      classroom.runInternal(
-        { type: version < ADDED_LINKS_SINCE ? 'relink' : 'add-link', link: hashToken(token) },
-        answer,
-      );
+      classroom.runInternal({ type: 'add-link', link: hashToken(token) }, answer);
     });
   }),
 

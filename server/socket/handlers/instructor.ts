@@ -27,12 +27,12 @@ import { attendanceAt } from '../../../shared/class/marks/attendance.ts';
 const PART_SIZE = 250_000;
 
 export const INSTRUCTOR_HANDLERS = {
-  teach: asInstructor((classroom, { id, command, step }, { author, version }) => {
+  teach: asInstructor((classroom, { id, command, step }, { author }) => {
     const groups = command.type === 'assign' ? [command, ...(('practice' in command && command.practice) || [])] : [];
     const chosen = groups.flatMap(({ records = [] }) => records);
     if (chosen.some((id) => classroom.names.recordOf(id) === null)) return refused('unknown-student');
     const signed = command.type === 'correct-key' ? { ...command, author } : command;
-    return respondTo((answer) => classroom.teach(id, signed, answer, step, version));
+    return respondTo((answer) => classroom.teach(id, signed, answer, step));
   }),
 
   relink: asInstructor((classroom, { token }) =>

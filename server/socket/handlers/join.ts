@@ -11,6 +11,7 @@ import type { RoomCard } from '../../../shared/wire/room-view.ts';
 import type { SocketDeps } from '../deps.ts';
 import type { Handlers } from '../caller.ts';
 import { numberedNameOnly } from './preconditions.ts';
+import { noteGivingUp } from '../../../shared/host/requests/room-requests.ts';
 
 export const JOIN_HANDLERS = {
   open: async ({ deps, throttle }, { name, settings }) => {
@@ -20,20 +21,22 @@ export const JOIN_HANDLERS = {
     return throttle.open('room', async () => (await deps.rooms.open(settings)).members.join(tidy, newToken()));
   },
 
-  look: async ({ deps, throttle }, { code }) => {
+  look: async (caller, { code }) => {
+    const { deps, throttle } = caller;
     const card = await throttle.lookUp(
       code,
       async () => (await classCard(code, deps)) ?? roomCard(code, deps),
       refused('unknown-room', { code }),
     );
-    return 'ok' in card ? card : { ok: true, ...card };
+    if ('ok' in card) return card;
+    const room = deps.rooms.running(code);
+    if (room !== null) noteGivingUp(caller, room);
+    return { ok: true, ...card };
   },
 
-  join: async (caller, { code, name, token, namesake = false }) => {
-    const { deps, throttle } = caller;
+  join: async ({ deps, throttle }, { code, name, token, namesake = false }) => {
     const room = await throttle.lookUp(code, () => findRoom(code, deps), refused('unknown-room', { code }));
     if ('ok' in room) return room;
-    if (caller.isTooOldFor(room.state.settings)) return refused('old-version');
     if (room.state.class !== null) return refused('class-seats');
     const tidy = tidyName(name);
     if (tidy === null) return refused('bad-name');

@@ -19,12 +19,13 @@ import { ownQuestionsIn } from '../../../shared/class/state/answer-keys.ts';
 import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import { studentMarksView } from '../../../shared/wire/marks-view.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
-import { UPLOADS_SINCE } from '../../../shared/wire/wire.ts';
 import { hashToken } from '../../system/random-ids.ts';
 import type { Handlers } from '../caller.ts';
 import { asInstructor, withClassCode } from './preconditions.ts';
 import { storedScopes } from '../../../shared/class/state/sittings.ts';
 import { countedScopes } from '../../../shared/class/marks/sitting-marks.ts';
+import { diagnosisOf } from '../../../shared/class/marks/missed-concepts.ts';
+import { sheetViews } from '../../../shared/class/parts/sheets.ts';
 
 export const MARKS_HANDLERS = {
   marks: asInstructor(async (classroom, { scope }, { sees }) => {
@@ -51,8 +52,14 @@ export const MARKS_HANDLERS = {
     const questions = stored.map((one) => ownQuestionsIn(state, one)).find(({ length }) => length > 0) ?? [];
     const evidence = counted.flatMap(([, who]) => workOf(who).evidence);
     const own = questions.length > 0 && { own: ownResults(questions, evidence) };
-    return { ok: true, marks, counted: Object.fromEntries(counted), ...own, legacy, ...grades, sessions };
+    const diagnosis = diagnosisOf(
+      protocols,
+      counted.map(([record, who]) => [record, workOf(who)]),
+    );
+    return { ok: true, marks, counted: Object.fromEntries(counted), ...own, legacy, ...grades, sessions, diagnosis };
   }),
+
+  sheets: asInstructor(({ state, names }) => ({ ok: true, sheets: sheetViews(state, (who) => names.of(who)) })),
 
   standings: asInstructor(async (classroom, { scope, section }, { sees }) => {
     const week = weekOf(classroom.state, scope);
@@ -65,21 +72,21 @@ export const MARKS_HANDLERS = {
     return { ok: true, standings: Object.fromEntries(all.filter(([record]) => sees(record))) };
   }),
 
-  gradebook: asInstructor(async (classroom, _, { sees, version }) => {
-    const book = await gradebookIn(classroom, version);
+  gradebook: asInstructor(async (classroom, _, { sees }) => {
+    const book = await gradebookIn(classroom);
     return { ok: true, gradebook: { ...book, rows: book.rows.filter(({ record }) => sees(record)) } };
   }),
 
   uploads: asInstructor(({ uploads }, { command }, { author }) => uploads.run(command, author)),
 
-  ownTerm: async ({ class: place, version }) => {
+  ownTerm: async ({ class: place }) => {
     if (place === null) return refused('not-entered');
     const { classroom, subscriber } = place;
     const { who } = subscriber;
     const record = classroom.names.recordOf(who);
     if (record === null) return refused('not-student');
     if (!classroom.enrolment.isTrusted(who)) return refused('link-required');
-    const book = await gradebookIn(classroom, version, record.id);
+    const book = await gradebookIn(classroom, record.id);
     // This person may have given nothing but a name, so the roster's details aren't sent to them.
     const identity = { name: classroom.names.of(who), id: null, email: null, username: null, aliases: [], merged: [] };
     const rows = book.rows.map(({ marks, adjusted = {}, pending = [], unassigned, ungraded, damaged }) => ({
@@ -130,13 +137,11 @@ export const MARKS_HANDLERS = {
   }),
 } satisfies Partial<Handlers>;
 
-async function gradebookIn(classroom: Classroom, version: number, only?: RecordId): Promise<Gradebook> {
+async function gradebookIn(classroom: Classroom, only?: RecordId): Promise<Gradebook> {
   const { marker, attempts, term, names } = classroom;
   await marker.catchUp();
   for (const i of classroom.state.assignments.keys()) await attempts.completeOldResults(i + 1);
   const earlier = await term.earlierGrades();
   const { state } = classroom;
-  // An older page takes every column for a meeting or a homework.
-  const known = version < UPLOADS_SINCE ? { ...state, marking: { ...state.marking, uploads: [] } } : state;
-  return gradebookOf(classroom.protocols, known, earlier, names, classroom.now(), only);
+  return gradebookOf(classroom.protocols, state, earlier, names, classroom.now(), only);
 }

@@ -4,7 +4,6 @@ import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { isNamesake, sameName, tidyName } from '../../../shared/engine/room/names.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
-import { IDENTIFIERS_SINCE } from '../../../shared/wire/wire.ts';
 import type { Caller } from '../caller.ts';
 
 type Serve<Subject, Payload, Given> = (subject: Subject, payload: Payload, caller: Caller) => Given;
@@ -35,12 +34,11 @@ export function withClassCode<Payload extends { readonly code: string }, Given>(
 export async function introduce<Said extends SelfIdentification>(
   { code, names }: Classroom,
   said: Said,
-  { throttle, version }: Caller,
+  { throttle }: Caller,
 ): Promise<Said | Refused> {
   const name = tidyName(said.name);
   if (name === null) return refused('bad-name');
-  // An older client can't ask which of several same-named students this is, so the instructor matches them later.
-  const introduction = { ...(version < IDENTIFIERS_SINCE && { identifier: null }), ...said, name };
+  const introduction = { ...said, name };
   if (typeof said.identifier !== 'string') return introduction;
   const isRight = () => Promise.resolve(names.identify(introduction).is !== 'mistaken');
   return (await throttle.unlock(`${code} roster`, isRight, refused('wrong-identifier'))) ?? introduction;

@@ -7,7 +7,6 @@ import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { respondTo } from '../../../shared/host/requests/result.ts';
 import { sameName, tidyName } from '../../../shared/engine/room/names.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
-import { MARK_DETAILS_SINCE } from '../../../shared/wire/wire.ts';
 import { hashToken, newToken } from '../../system/random-ids.ts';
 import type { Handlers } from '../caller.ts';
 import { asInstructor, withClassCode } from './preconditions.ts';
@@ -33,7 +32,7 @@ export const RECORDS = {
     );
   }),
 
-  records: asInstructor(async (classroom, { command }, { version, author, sees }) => {
+  records: asInstructor(async (classroom, { command }, { author, sees }) => {
     const { enrolment, names } = classroom;
     const refusal = command === undefined ? null : await enrolment.run(command, newToken, author);
     if (refusal !== null) return refusal;
@@ -42,7 +41,7 @@ export const RECORDS = {
       const { adjustments = {}, uploaded = {} } = names.recordOf(view.record) ?? {};
       return {
         ...view,
-        ...(version >= MARK_DETAILS_SINCE && Object.keys(adjustments).length > 0 && { adjustments }),
+        ...(Object.keys(adjustments).length > 0 && { adjustments }),
         ...(Object.keys(uploaded).length > 0 && { uploaded }),
       };
     });

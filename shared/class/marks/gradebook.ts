@@ -46,7 +46,7 @@ export interface HomeworkColumn extends Column {
 
 export interface UploadedColumn extends Column, UploadSettings {
   readonly kind: 'upload';
-  /** Clients before wire version 8 recognise an uploaded column by this field. */
+  /** The column's marks were uploaded. */
   readonly uploaded: true;
 }
 

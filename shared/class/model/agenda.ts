@@ -130,13 +130,11 @@ export interface Agenda extends GeneratorField {
   readonly held: string | null;
   /** The last sitting has ended, and nobody has started this one. */
   readonly recess?: boolean;
-  /** The missions of this step are the nights of a campaign. */
-  readonly campaign?: true;
-  /** The secret seed from which each night's road is derived. Without it, Paxos plays the older campaign instead of the march. */
+  /** The secret seed from which each night's road is derived. A stored step without it plays no march. */
   readonly roads?: string;
   /** Each room shows the picture of its first night of the march before it starts. */
   readonly preview?: true;
-  /** The running or paused step as its starter's client saw it, if that differs from the agenda's version. */
+  /** Only in logs of earlier releases: the running or paused step as it was started, if that differs from the agenda's. */
   readonly startedAs?: StoredStep;
   /** The current step has games, but none is started, because the class has only returned to the step. */
   readonly idle?: true;
@@ -324,7 +322,7 @@ export function withIds(steps: readonly StoredStep[]): readonly StoredStep[] {
 /** The index of the step whose games, if it has any, are running or paused. -1 if there is none. */
 export function gamesAt(plan: Agenda): number {
   if (plan.paused !== undefined) return plan.steps.findIndex((_, index) => stepId(plan, index) === plan.paused);
-  // A first step waits until its games are started. In an older client's agenda, which has no ids, seating starts them.
+  // A first step waits until its games are started. In an agenda without ids, seating starts them.
   return plan.idle || (plan.since === null && plan.steps[plan.at]?.id !== undefined) ? -1 : plan.at;
 }
 

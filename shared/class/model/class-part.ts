@@ -4,14 +4,12 @@ import type { ClassProtocol, ClassProtocols } from '../protocol.ts';
 import type { ClassCommand, ClassEvent, ClassState, DeclaredByParts } from './class.ts';
 import { done, type ClassDecision, type DecisionContext } from './decision.ts';
 import type { Student } from './people.ts';
-import type { Policy } from './policy.ts';
 
 /** The context for deciding an instructor's command. Its functions cover all parts, so that parts needn't import each other. */
 export interface Deciding extends DecisionContext {
   readonly protocols: ClassProtocols;
   /** The current meeting's protocol. */
   readonly protocol: ClassProtocol;
-  readonly policy: Policy;
   readonly after: (state: ClassState, events: readonly ClassEvent[]) => ClassState;
   /** Runs several decisions in order, each on the state that the previous one left, and returns all their events. */
   readonly inTurn: (state: ClassState, ...decisions: ((state: ClassState) => readonly ClassEvent[])[]) => ClassEvent[];

@@ -49,7 +49,7 @@ export type WholeTable = readonly unknown[];
 
 /** What a discussion can show of the game that its question comes from. */
 export interface GameFootage {
-  /** Missing without a game, and for a question that an older client opened. */
+  /** Missing without a game, and in some logs of earlier releases. */
   readonly film?: GameFilm;
   /** It is stored with the question, because students can't fetch another room's game. */
   readonly table?: WholeTable;
@@ -65,7 +65,7 @@ export interface Discussion extends Subject, GameFootage {
   readonly stage: DiscussionStage;
   readonly first: Votes;
   readonly second: Votes;
-  /** The index of the film's frame on the projector. The film isn't a `stage`, because older pages know only four stages. */
+  /** The index of the film's frame on the projector. */
   readonly shot?: number | null;
   /** The instructor went back to the shortlist, or chose another question from it. */
   readonly aside?: boolean;

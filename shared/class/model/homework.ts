@@ -94,7 +94,7 @@ export type Homework =
       readonly lesson: Lesson;
       /** The lesson is the class's own, not a built-in one. */
       readonly own: boolean;
-      /** The version-1 lesson of the same id, once a client that can't play scenes has attempted it. */
+      /** The version-1 lesson of the same id, which marks the stored attempts that played it. */
       readonly script?: Lesson;
     }
   | {
@@ -123,7 +123,7 @@ export interface AssignmentTerms extends SchemeField, GeneratorField {
   readonly records?: readonly RecordId[];
   /** For each concept of its questions, those of its `records` who get that concept. Missing if they all get every one. */
   readonly practice?: Practice;
-  /** It counts even if nobody does it. Missing if an earlier release or an older client assigned it. */
+  /** It counts even if nobody does it. Missing if an earlier release assigned it. */
   readonly required?: true;
   /** The people whose work on it was deleted. A pseudonym determines its questions, so none of these may do it again. */
   readonly restarted?: readonly Person[];

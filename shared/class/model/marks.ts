@@ -172,7 +172,7 @@ export interface Term {
   readonly ticketConcepts?: Readonly<Record<number, readonly Concept[]>>;
   /**
    * By meeting, the activities that count or that the instructor has ruled out. A meeting is missing if an earlier release or
-   * an older client began it. An activity then counts as soon as one student takes part.
+   * an earlier release began it. An activity then counts as soon as one student takes part.
    */
   readonly counted?: Readonly<Record<number, Readonly<Partial<Record<Activity, boolean>>>>>;
   /** By the meeting's number in the gradebook, because all its sittings are marked alike. */

@@ -16,7 +16,10 @@ import {
   newAgenda,
   AGENDA_LIMITS,
   agendaStepAt,
+  SLIDES,
   stepId,
+  withCampaignBriefing,
+  withNextPuzzles,
   type GamesStatus,
   type PinnedScreen,
   type Agenda,
@@ -36,7 +39,7 @@ import { adoptTickets, beginCounting, setScheme } from './marks.ts';
 import { isStale, reviseMeeting } from './meeting-list.ts';
 import { withProtocol } from './rooms.ts';
 import { newSeed } from '../../engine/room/campaign.ts';
-import { generatorField } from '../../learning/questions/question.ts';
+import { generatorField, NEWEST_GENERATOR } from '../../learning/questions/question.ts';
 
 interface Planning {
   state: {
@@ -80,13 +83,15 @@ interface Planning {
         readonly slide?: number;
       })
     /** The class goes to this step. `at`: when, in milliseconds since 1970. */
-    | (Pick<Agenda, 'campaign' | 'roads' | 'preview' | 'startedAs' | 'idle' | 'paused' | 'generator'> & {
+    | (Pick<Agenda, 'roads' | 'preview' | 'startedAs' | 'idle' | 'paused' | 'generator'> & {
         readonly type: 'stepped';
         readonly step: number;
         readonly at: number;
         readonly slide?: number;
         /** The class is back at the start, and nobody has done anything, so the meeting counts as not begun. */
         readonly afresh?: true;
+        /** Always logged, because release 0.10.0 plays its ladder of missions at a step without it. */
+        readonly campaign?: true;
         readonly tracksRules?: true;
       })
     | { readonly type: 'slide-shown'; readonly slide: number; readonly beat?: number }
@@ -165,7 +170,9 @@ function afterEdit(startedAs: StoredStep, old?: StoredStep, edited?: StoredStep)
 
 function stepped({ plan, round, students }: ClassState, event: EventOf<'stepped'>): Agenda {
   if (event.afresh) return newAgenda(plan.steps, round, plan.previous);
-  const { step: at, slide = 0, at: since, campaign, roads, preview, idle, paused } = event;
+  // Older logs don't name the slide. Going back to their briefing returned to its last one.
+  const isBackAtBriefing = event.step < plan.at && plan.steps[event.step]?.kind === 'brief';
+  const { step: at, slide = isBackAtBriefing ? SLIDES.length - 1 : 0, at: since, roads, preview, idle, paused } = event;
   // A step doesn't count as finished if the instructor passes through it with no students present.
   const left = at > plan.at && students.size > 0 ? [stepId(plan)] : [];
   const keepsGames = paused !== undefined || plan.paused === stepId(plan, at);
@@ -177,7 +184,6 @@ function stepped({ plan, round, students }: ClassState, event: EventOf<'stepped'
     slide,
     since,
     finished: [...new Set([...plan.finished, ...left])],
-    ...(campaign && { campaign }),
     ...(roads !== undefined && { roads }),
     ...(preview && { preview }),
     ...(startedAs && { startedAs }),
@@ -188,7 +194,7 @@ function stepped({ plan, round, students }: ClassState, event: EventOf<'stepped'
 }
 
 /** A change of step, before the waiting students are seated. */
-export interface StepChange extends SchemeField {
+interface StepChange extends SchemeField {
   readonly prepare: (state: ClassState) => readonly ClassEvent[];
   readonly seats: (state: ClassState) => boolean;
   /** New games begin in every room, so anybody may change seats. */
@@ -225,12 +231,12 @@ export function effectOnGames(plan: Agenda, { from, to }: CommandOf<'go'>, isPla
 
 /** The change of step that a `go` command makes. Null if it does nothing. */
 export function stepChangeFor(state: ClassState, go: CommandOf<'go'>, context: Deciding): StepChange | null {
-  const { protocol, policy, playing, inTurn } = context;
+  const { protocol, playing, inTurn } = context;
   const { plan, rooms } = state;
   const effect = effectOnGames(plan, go, playing.size > 0);
   const planned = plan.steps[go.to];
   if (effect === null || planned === undefined) return null;
-  const step = effect === 'start' ? policy.shown(planned) : (agendaStepAt(plan, go.to) ?? planned);
+  const step = effect === 'start' ? planned : (agendaStepAt(plan, go.to) ?? planned);
   const { outline } = protocol;
   const { games } = rulesOf(step);
   const isAtStart = go.to === 0 && effect !== 'start' && effect !== 'resume';
@@ -251,16 +257,15 @@ export function stepChangeFor(state: ClassState, go: CommandOf<'go'>, context: D
     stepped: {
       step: go.to,
       slide: go.to < plan.at ? Math.max(0, slidesOf(step) - 1) : 0,
-      // Without this flag, a step plays the legacy ladder of missions, which older dashboards still start.
       campaign: true,
-      ...generatorField(policy.generator),
-      ...(effect === 'start' && step !== planned && { startedAs: step }),
+      ...generatorField(NEWEST_GENERATOR),
       ...(effect === 'start' && go.tracksRules && { tracksRules: true }),
       ...(pauses && { paused: stepId(plan, gamesAt(plan)) }),
       ...(games && (effect === 'pause' || effect === 'end') && { idle: true }),
       ...(isAtStart && !pauses && isUntouched(outline, state) && { afresh: true }),
       // Every room marches on the same roads.
-      ...(policy.marches && { roads: roadsOf(state), ...(go.preview && { preview: true }) }),
+      roads: roadsOf(state),
+      ...(go.preview && { preview: true }),
     },
   };
 }
@@ -285,14 +290,14 @@ export function roomsForStep(state: ClassState, change: StepChange | null, { pro
 }
 
 /** Leaves the current step, seats the students and enters the new one. Each stage sees the state that the last one left. */
-export function takeStep(state: ClassState, change: StepChange, context: Deciding): readonly ClassEvent[] {
-  const { protocol, policy, inTurn } = context;
+function takeStep(state: ClassState, change: StepChange, context: Deciding): readonly ClassEvent[] {
+  const { protocol, inTurn } = context;
   return inTurn(
     state,
     // A meeting's first step settles the rules by which it is marked.
     adoptTickets,
     (next) => setScheme(next, change),
-    (next) => (policy.countedBy === 'instructor' ? beginCounting(next) : []),
+    beginCounting,
     // Starting afresh discards the questions, on which nobody has voted, so there is no vote to close.
     (next) => (change.stepped.afresh && isVotingStep(next) ? [] : leaveStep(protocol.outline, next, context.now)),
     (next) => rulesOf(next.plan.steps[change.stepped.step]).approach?.(next, change.stepped.step, context) ?? [],
@@ -319,7 +324,7 @@ export function leaveStep(outline: Outline, state: ClassState, now: number): rea
 
 function enterStep(state: ClassState, context: Deciding): readonly ClassEvent[] {
   const step = state.plan.steps[state.plan.at];
-  return (step && rulesOf(step).enter?.(state, context.policy.shown(step), context)) ?? [];
+  return (step && rulesOf(step).enter?.(state, step, context)) ?? [];
 }
 
 /** Replaces the agenda's steps. The class stays at its current step, which the edit may move, but remove only if it is the first. */
@@ -341,8 +346,14 @@ export function setSteps(state: ClassState, steps: readonly MeetingStep[], conte
   );
 }
 
-/** The agenda suggested for the next meeting. The time of the steps that aren't repeated goes to the first battles or missions. */
-export function repeatedAgenda(last: readonly StoredStep[]): readonly StoredStep[] {
+/** The agenda of a new meeting that wasn't prepared, given the last one's. */
+export function suggestedAgenda(outline: Outline, last: readonly StoredStep[]): readonly StoredStep[] {
+  const next = withNextPuzzles(outline, repeatedAgenda(last));
+  return last.some((step) => traitsOf(step).games === 'nights') ? next : withCampaignBriefing(next);
+}
+
+/** The time of the steps that aren't repeated goes to the first battles or missions. */
+function repeatedAgenda(last: readonly StoredStep[]): readonly StoredStep[] {
   const rest = last.flatMap((step) => {
     const rules = rulesOf(step);
     return rules.repeat === undefined ? step : (rules.repeat(step) ?? []);

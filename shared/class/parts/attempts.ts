@@ -27,6 +27,7 @@ import {
   worksheetsAt,
   worksheetByToken,
 } from '../state/assignments.ts';
+import { evolveEarlierWork } from '../marks/earlier-work.ts';
 
 type AttemptsRecord =
   /** The tokens of these people's worksheets and attempts stop working. Null stands for everyone's worksheets. */
@@ -54,7 +55,6 @@ interface Attempts {
         readonly type: 'attempt';
         readonly token: string;
         readonly room: string;
-        readonly script?: Lesson | undefined;
       })
     | { readonly type: 'score'; readonly room: string; readonly result: LessonResult }
     /** Begins a person's worksheet, or opens it in another browser. */
@@ -75,6 +75,7 @@ interface Attempts {
         readonly room: string;
         readonly role: LessonRole;
         readonly at: number;
+        /** Only in logs of earlier releases: it played a version-1 lesson in place of the built-in one. */
         readonly scripted?: true;
         /** Only the assignment's first scripted attempt carries the lesson. */
         readonly script?: Lesson;
@@ -109,9 +110,7 @@ export const attemptsPart: ClassPart<Attempts> = {
       if (attemptByToken(state, command.token) !== null) return done();
       const reason = attemptRefusal(state, command);
       if (reason !== null) return refuse(reason);
-      const { assignment, person, token, room, role, at, script, lesson } = command;
-      const isKept = 'script' in (state.assignments[assignment - 1] ?? {});
-      const scripted = script && ({ scripted: true, ...(!isKept && { script }) } as const);
+      const { assignment, person, token, room, role, at, lesson } = command;
       return done({
         type: 'attempted',
         assignment,
@@ -120,7 +119,6 @@ export const attemptsPart: ClassPart<Attempts> = {
         room,
         role,
         at,
-        ...scripted,
         ...(lesson && { lesson }),
       });
     },
@@ -147,7 +145,8 @@ export const attemptsPart: ClassPart<Attempts> = {
     },
   },
   events: {
-    attempted(state, { assignment, person, token, room, role, at, scripted, lesson }) {
+    attempted(state, event) {
+      const { assignment, person, token, room, role, at, scripted, lesson } = event;
       const byPerson = state.attemptRooms.get(assignment);
       const rooms = byPerson?.get(person) ?? [];
       const number = Math.max(0, ...rooms.map((one) => state.attempts.get(one)?.number ?? 0)) + 1;
@@ -167,6 +166,7 @@ export const attemptsPart: ClassPart<Attempts> = {
         attempts: withEntry(state.attempts, room, scripted ? { ...attempt, scripted } : attempt),
         attemptRooms: withEntry(state.attemptRooms, assignment, withEntry(byPerson, person, [...rooms, room])),
         unscored: withEntry(state.unscored, room, assignment),
+        earlierWork: evolveEarlierWork(state, event),
         people: Math.max(state.people, Number(person.slice(1))),
       };
     },
@@ -174,10 +174,12 @@ export const attemptsPart: ClassPart<Attempts> = {
       attempts: withAttempt(state, room, { result }),
       unscored: withoutEntry(state.unscored, room),
     }),
-    'worksheet-begun'(state, { assignment, person, at, token, concepts }) {
+    'worksheet-begun'(state, event) {
+      const { assignment, person, at, token, concepts } = event;
       const blank = { assignment, person, at, ...(concepts && { concepts }), tokens: [], solved: [] };
       const sheet = state.worksheets.get(assignment)?.get(person) ?? blank;
-      return withSheet(state, { ...sheet, tokens: [...sheet.tokens, token].slice(-MOST_TOKENS) });
+      const tokens = [...sheet.tokens, token].slice(-MOST_TOKENS);
+      return { ...withSheet(state, { ...sheet, tokens }), earlierWork: evolveEarlierWork(state, event) };
     },
     solved(state, { assignment, person, puzzle }) {
       const sheet = state.worksheets.get(assignment)?.get(person);

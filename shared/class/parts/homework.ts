@@ -33,7 +33,7 @@ import { findMeeting, isFirstMeetingOn, meetingsIn, meetingSummaries, positionIn
 import { rulesOf } from '../steps/table.ts';
 import { decideCountColumn } from './marks.ts';
 import { protocolOfTopic } from '../../learning/questions/concepts.ts';
-import { generatorField } from '../../learning/questions/question.ts';
+import { generatorField, NEWEST_GENERATOR } from '../../learning/questions/question.ts';
 
 interface Assignments {
   state: {
@@ -57,8 +57,6 @@ interface Assignments {
         /** The lesson's id. It is played without help. `own`: it is one of the class's lessons. */
         readonly lesson: string;
         readonly own: boolean;
-        /** A lesson to play in place of the built-in one. The server adds it for a version-1 client. */
-        readonly script?: Lesson | undefined;
       })
     | (Assigning & { readonly task: TaskInput })
     /** Sets whether attempts may start, and the deadline in milliseconds since 1970. */
@@ -142,7 +140,7 @@ export const homeworkPart: ClassPart<Assignments> = {
     },
     'drop-draft': (state, command) =>
       draftIn(state, command.draft) ? done({ ...command, type: 'draft-dropped' }) : refuse('changed-meanwhile'),
-    assign(state, command, { protocols, policy: { countedBy, generator } }) {
+    assign(state, command, { protocols }) {
       const { title, until, practice, leftOut = false, draft, scheme } = command;
       const records = practice ? [...new Set(practice.flatMap((one) => one.records))] : command.records;
       const overtaken = ifOvertaken(state, command);
@@ -153,7 +151,7 @@ export const homeworkPart: ClassPart<Assignments> = {
       if (typeof homework === 'string') return refuse(homework);
       if (practice && !isPracticeOf(homework, practice)) return refuse('not-offered');
       const assignment = state.assignments.length + 1;
-      const [concept] = 'task' in homework && generator > 1 ? contentsOf(homework.task).concepts : [];
+      const [concept] = 'task' in homework ? contentsOf(homework.task).concepts : [];
       const protocol = concept === undefined ? null : protocolOfTopic(protocols, concept).outline.id;
       return done(
         ...(draft === undefined ? [] : [{ type: 'draft-dropped', draft } as const]),
@@ -166,9 +164,9 @@ export const homeworkPart: ClassPart<Assignments> = {
           ...(records && { records }),
           ...(practice && { practice }),
           ...(meeting !== null && { meeting }),
-          ...(countedBy === 'instructor' && { required: true }),
+          required: true,
           ...(scheme && { scheme }),
-          ...(protocol !== null && generatorField(generator)),
+          ...(protocol !== null && generatorField(NEWEST_GENERATOR)),
           ...(protocol !== null && isFirstMeetingOn(state, protocol, meeting) && { introductory: true }),
         },
         ...decideCountColumn(state, { type: 'count-column', column: homeworkColumnId(assignment), on: !leftOut }),
@@ -335,13 +333,9 @@ function taskToAssign(outline: Outline, task: TaskInput): Homework {
   return { task: withoutQuestions(task), questions, uniform: true };
 }
 
-export function homeworkOf(
-  protocols: ClassProtocols,
-  state: ClassState,
-  draft: HomeworkDraft & { readonly script?: Lesson | undefined },
-): Homework | null {
+export function homeworkOf(protocols: ClassProtocols, state: ClassState, draft: HomeworkDraft): Homework | null {
   if ('task' in draft) return taskToAssign(meetingProtocol(protocols, state).outline, draft.task);
-  const { lesson: id, own, copy, script } = draft;
-  const lesson = own ? (state.lessons.get(id) ?? copy) : (script ?? findBuiltInLesson(protocols, id));
+  const { lesson: id, own, copy } = draft;
+  const lesson = own ? (state.lessons.get(id) ?? copy) : findBuiltInLesson(protocols, id);
   return lesson ? { lesson, own } : null;
 }

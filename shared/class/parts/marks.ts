@@ -104,11 +104,11 @@ export const marksPart: ClassPart<Marks> = {
   commands: {
     'grade-by': ({ marking }, { mark }) => (marking.gradeBy === mark ? done() : done({ type: 'graded-by', mark })),
     'count-column': (state, command) => done(...decideCountColumn(state, command)),
-    'count-activity'(state, { activity: named, on }, { protocol: { outline }, now, policy: { countsEarlier } }) {
+    'count-activity'(state, { activity: named, on }, { protocol: { outline }, now }) {
       const { meeting, term, plan, closed = [] } = state;
       const current = countingAt(state, now);
       const isOpen = current?.activity === named && !current.isPast;
-      const earlier = countsEarlier && !isOpen ? [...closed].find(([one]) => one === named && !isGame(one)) : undefined;
+      const earlier = isOpen ? undefined : [...closed].find(([one]) => one === named && !isGame(one));
       const activity = earlier?.[0] ?? current?.activity;
       if (activity !== named) return refuse('changed-meanwhile');
       if (term.counted?.[meeting]?.[activity] === on) return done();
@@ -291,7 +291,7 @@ export function adoptTickets(state: ClassState, from = state.meeting): readonly 
   return from === meeting && hasBegun ? [] : [{ type: 'tickets-graded', from }];
 }
 
-/** Lets the instructor decide which activities count. In a sitting begun by an older dashboard, any with a participant counts. */
+/** Lets the instructor decide which activities count. In a stored sitting without this event, any with a participant counts. */
 export function beginCounting(state: ClassState): readonly ClassEvent[] {
   return hasSittingBegun(state) || !isGradedByTicket(state, state.meeting) ? [] : [{ type: 'counting-begun' }];
 }

@@ -47,13 +47,12 @@ interface Roster {
   /** Without `keep`, the student also asks to be deleted. */
   studentCommands: { readonly type: 'leave'; readonly keep?: true };
   internalCommands:
-    /** `student` has left earlier and comes back. A personal link is an invitation, even to a locked class. `version`: their client's. */
+    /** `student` has left earlier and comes back. A personal link is an invitation, even to a locked class. */
     | {
         readonly type: 'arrive';
         readonly token: string;
         readonly student: Student | null;
         readonly isInvited: boolean;
-        readonly version?: number;
       }
     | { readonly type: 'return'; readonly student: Student }
     | { readonly type: 'rekey'; readonly student: Student; readonly token: string }

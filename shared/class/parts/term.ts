@@ -16,9 +16,10 @@ import { lastMeeting, sittingOf, sittingsIn } from '../state/sittings.ts';
 import { swapHomework } from './homework.ts';
 import { adoptTickets } from './marks.ts';
 import { isStale } from './meeting-list.ts';
-import { leaveStep, setSteps } from './agenda.ts';
+import { leaveStep, setSteps, suggestedAgenda } from './agenda.ts';
 import { withProtocol } from './rooms.ts';
 import { confirmWholeClass, isUnknownSection } from './sections.ts';
+import { withoutRounds } from '../state/agenda-upgrade.ts';
 
 interface Sittings {
   state: {
@@ -77,7 +78,8 @@ export const termPart: ClassPart<Sittings> = {
   commands: {
     'next-meeting'(state, { from, recess }, context) {
       if (from !== sittingOf(state).meeting) return done();
-      return done(...endSitting(state, { meeting: from + 1, section: null }, context), ...beginRecess(recess));
+      const last = state.sittings === undefined ? withoutRounds(state.plan.steps) : state.plan.steps;
+      return done(...endSitting(state, { meeting: from + 1, section: null }, last, context), ...beginRecess(recess));
     },
     'hold-meeting'(state, command, context) {
       const { from, meeting, section = null } = command;
@@ -91,7 +93,7 @@ export const termPart: ClassPart<Sittings> = {
       if (meeting > lastMeeting(state) + 1) return refuse('not-offered');
       if (command.section === undefined || meeting !== current.meeting || hasSittingBegun(state))
         return done(
-          ...endSitting(state, { meeting, section }, context),
+          ...endSitting(state, { meeting, section }, state.plan.steps, context),
           ...(command.section === undefined ? [] : confirmWholeClass(section, context)),
           ...beginRecess(command.recess),
         );
@@ -154,16 +156,24 @@ export const termPart: ClassPart<Sittings> = {
 
 const beginRecess = (on = false): readonly ClassEvent[] => (on ? [{ type: 'recess-set', on }] : []);
 
-/** A meeting that has a number gets its agenda and its protocol back. A new one is the first that was prepared, if any was. */
-function endSitting(state: ClassState, next: Sitting, context: Deciding): readonly ClassEvent[] {
-  const { protocols, protocol, policy, now, after } = context;
+/**
+ * A meeting that has a number gets its agenda and its protocol back. A new one is the first that was prepared, or else follows
+ * on from the `last` agenda.
+ */
+function endSitting(
+  state: ClassState,
+  next: Sitting,
+  last: readonly StoredStep[],
+  context: Deciding,
+): readonly ClassEvent[] {
+  const { protocols, protocol, now, after } = context;
   const closing = leaveStep(protocol.outline, state, now);
   const marks = currentMarks(protocols, after(state, closing));
   const unmarked = hasSittingBegun(state) ? [...state.students.keys()].filter((student) => !(student in marks)) : [];
   const earlier = findMeeting(meetingsIn(state), next.meeting);
-  const prepared = earlier || !policy.takesPreparedMeeting ? undefined : state.upcoming?.[0];
+  const prepared = earlier ? undefined : state.upcoming?.[0];
   const planned = earlier ?? prepared;
-  const steps = planned?.steps ?? policy.nextPlan(protocol.outline, state.plan.steps);
+  const steps = planned?.steps ?? suggestedAgenda(protocol.outline, last);
   const isPlain = state.sittings === undefined && next.section === null && next.meeting === state.meeting + 1;
   const { outline } = planned === undefined ? protocol : protocolIn(protocols, planned);
   const settled = { type: 'settled', settings: { ...state.settings, room: defaultSettings(outline) } } as const;

@@ -54,7 +54,7 @@ const MISS = { misunderstood: 0.6, understood: 0.08 };
 const RIGHT_MOVES = 1;
 
 /**
- * Adapts to one student, for predictions and in the sets of earlier releases.
+ * Adapts to one student, in the sets of earlier releases.
  * Concepts without evidence come first, and then the one whose diagnosis is least certain. The `last` concept is not
  * repeated if there is another, because its explanation is still fresh. The seed breaks ties.
  */

@@ -1,5 +1,5 @@
 /**
- * Series of questions in a class: the exit ticket, homework, and predictions during older clients' missions. Pages contain
+ * Series of questions in a class: the exit ticket and homework. Pages contain
  * the generator, so a generated question's seed is as secret as its key. Answers are stored only once, as evidence.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
@@ -50,11 +50,9 @@ import { currentTraits } from '../steps/traits.ts';
 
 /** How many seeds are tried to find a question about a new situation, and how many to find any question that isn't a repeat. */
 const TRIES = { situation: 12, question: 100 };
-/** The limit per student and meeting. It bounds the log, and is enough for half an hour of waiting. */
-const MOST_PREDICTIONS = 120;
 
 export interface Quiz extends GeneratorField {
-  readonly purpose: 'ticket' | 'prediction' | 'homework';
+  readonly purpose: 'ticket' | 'homework';
   readonly scope: Scope;
   /** A student in a meeting, or a person in an assignment. */
   readonly who: string;
@@ -125,14 +123,6 @@ export function quizAtStep(
   aliases: readonly string[] = [],
 ): Quiz | null {
   const traits = currentTraits(state.plan);
-  if (traits.games === 'nights' && !state.plan.campaign)
-    return {
-      ...ticketOf(outline, state, student),
-      purpose: 'prediction',
-      size: MOST_PREDICTIONS,
-      own: [],
-      blueprint: null,
-    };
   const ticket = ticketOf(outline, state, ticketPseudonym(outline, state, student, aliases));
   if (traits.ticket === 'open') return ticket;
   const isExtraTime =
@@ -183,7 +173,7 @@ export function decideQuiz(
   if (asked === undefined) return { ok: false, code: 'not-offered' };
   if (quizAnswerTo(state, quiz, asked) !== undefined) return done();
   if (command.type === 'skip') {
-    if (quiz.purpose === 'prediction' || quiz.mastery) return { ok: false, code: 'not-offered' };
+    if (quiz.mastery) return { ok: false, code: 'not-offered' };
     return asked.skipped
       ? done()
       : done({ type: 'skipped', quiz: quizId(quiz), index }, ...posing(protocols, state, quiz));
@@ -374,7 +364,7 @@ export function answersTo(state: ClassState, quiz: Quiz): readonly Evidence[] {
   return ANSWERS([posed, evidence], () => {
     const seeds = new Set(generatedIn(posed).map(({ seed }) => seed));
     const isPosed = ({ source }: Evidence): boolean =>
-      source.kind === 'own' ? quiz.purpose !== 'prediction' : source.kind === 'question' && seeds.has(source.seed);
+      source.kind === 'own' || (source.kind === 'question' && seeds.has(source.seed));
     return evidence.filter((one) => isPosed(one) && !isUnanswered(one));
   });
 }

@@ -16,7 +16,7 @@ import { splitInstanceId } from '../../engine/judge/instances.ts';
 import { currentTraits } from '../steps/traits.ts';
 import type { ClassQuestion } from '../model/questions.ts';
 
-/** A step with a concept has a shortlist too, because an older client sees it as a plain discussion. */
+/** A step with a concept has a shortlist too. */
 export function isDiscussStep({ plan }: ClassState): boolean {
   const { votes } = currentTraits(plan);
   return votes === 'shortlist' || votes === 'concept';

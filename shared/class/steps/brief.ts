@@ -9,7 +9,7 @@ export const briefStepRules: StepRules<BriefStep> = {
       campaign: v.exactOptional(v.literal(true)),
       slideNotes: v.exactOptional(v.strictObject(v.entriesFromList(SLIDES, v.exactOptional(stepNotesSchema)))),
     }),
-  // A campaign's briefing has fewer slides, but an older dashboard treats it as the usual briefing.
+  // A campaign's briefing has fewer slides, but `slide` accepts as many as in the usual briefing.
   slides: () => SLIDES.length,
   shown: ({ campaign }, { slide, beat }) => ({ briefing: { slide, beat, ...(campaign && { campaign }) } }),
   activity: null,

@@ -52,6 +52,7 @@ export interface NextMissionEvent {
   readonly room: string;
   readonly number: number;
   readonly after: string | null;
+  /** Missing if an earlier release played its ladder of missions. */
   readonly campaign?: true;
   /** These become the room's settings, if its campaign has them. `road` is there whenever the agenda has `roads`. */
   readonly road?: string;
@@ -93,12 +94,12 @@ export const missionsStepRules: StepRules<MissionsStep> = {
 };
 
 function prepare(state: ClassState, _step: unknown, context: Deciding): readonly ClassEvent[] {
-  const { protocols, protocol, policy, inTurn } = context;
+  const { protocols, protocol, inTurn } = context;
   return inTurn(
     state,
     (now) => withoutLesson(protocol.outline, now),
     (now) => nextRoundIfPlayed(protocol.outline, now),
-    (now) => (policy.marches ? fitArmies(protocol.outline, protocols, now) : []),
+    (now) => fitArmies(protocol.outline, protocols, now),
   );
 }
 
@@ -160,17 +161,17 @@ export function decideNextMission(
   const last = state.missions.get(room);
   if (!startsNights(state) || !state.rooms.includes(room) || last?.after === after) return [];
   const outline = outlineInPlay(protocols, state);
-  const { campaign, roads, steps, at } = state.plan;
+  const { roads, steps, at } = state.plan;
   const { clock, firstNight } = steps[at] as MissionsStep;
   const first = outline.campaignOf === undefined ? undefined : firstNight;
   const opening = first === undefined ? undefined : `${stepId(state.plan)} ${first}`;
-  // A room that changes between the ladder, the old campaign and the march starts from the first mission.
-  const isSame = last?.campaign === campaign && (last?.road === undefined) === (roads === undefined);
-  const following = last !== undefined && isSame ? last.number + 1 : 1;
+  // A room whose stored missions were of another kind, such as nights without a road, starts from the first.
+  const goesOn = last?.campaign === true && (last.road === undefined) === (roads === undefined);
+  const following = goesOn ? last.number + 1 : 1;
   const number = last?.opening === opening ? following : (first ?? following);
   const next = new Map(nextPlaces(outline, state, room, present, after !== null));
   if (next.size === 0) return [];
-  const isRedNight = campaign === true && nightOf(outline, number).id === outline.redNight;
+  const isRedNight = nightOf(outline, number).id === outline.redNight;
   const drafted = isRedNight ? commanderAmong(next, present) : undefined;
   if (drafted !== undefined) next.set(drafted, { room, seat: null, role: 'red' });
   return [
@@ -182,7 +183,7 @@ export function decideNextMission(
       room,
       number,
       after,
-      ...(campaign && { campaign }),
+      campaign: true,
       // Each night has its own seed, because dawn reveals it. With a shared seed, the first night would give the others away.
       ...(roads !== undefined && { road: newSeed(new Dice(`${roads}${opening ?? ''} ${number}`)) }),
       ...(clock !== undefined && { clock }),
@@ -240,14 +241,10 @@ function nextPlaces(
   return seatGroup(outline, room, company, rotate);
 }
 
-/** The onlookers in other rooms who could play here. Rooms with other missions are skipped, as they may have older clients. */
+/** The onlookers in other rooms who could play here. */
 function leftOverElsewhere(state: ClassState, room: string, present: readonly Student[]): readonly Student[] {
-  const kindIn = (code: string): string => {
-    const { campaign, road } = state.missions.get(code) ?? { campaign: state.plan.campaign, road: state.plan.roads };
-    return `${campaign} ${road === undefined}`;
-  };
   return leftOver(state)
-    .filter((one) => one.room !== room && kindIn(one.room) === kindIn(room) && present.includes(one.student))
+    .filter((one) => one.room !== room && present.includes(one.student))
     .map(({ student }) => student);
 }
 

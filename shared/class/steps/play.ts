@@ -23,11 +23,11 @@ export const play: StepRules<PlayStep> = {
     }),
   plays: (step) => step,
   games: {
-    prepare: (state, step, { protocol, policy, inTurn }) =>
+    prepare: (state, step, { protocol, inTurn }) =>
       inTurn(
         state,
         (now) => reseatCommanders(protocol.outline, now),
-        (now) => nextRoundIfPlayed(protocol.outline, now, policy),
+        (now) => nextRoundIfPlayed(protocol.outline, now, true),
         (now) => applyStepSettings(protocol, now, step),
       ),
     seats: () => true,

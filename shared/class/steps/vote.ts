@@ -219,7 +219,7 @@ function openQuestion(
   if (!isDiscussStep(state)) return refuse('no-discussion');
   if (subjectSource(state, command) === null) return done();
   const step = state.plan.steps[state.plan.at];
-  const concept = command.type === 'open-moment' ? namedConcept(step && context.policy.shown(step)) : undefined;
+  const concept = command.type === 'open-moment' ? namedConcept(step) : undefined;
   if (concept !== undefined) return done(...openConcept(state, concept, context));
   const opened = openDiscussion(context);
   const asked = 'ask' in command ? [{ type: 'shot-shown', shot: null } as const] : [];

@@ -96,8 +96,7 @@ function withWarmUp(state: ClassState, warmUp: WarmUp): Partial<ClassState> {
 
 export const warmUpStepRules: StepRules<WarmUpStep> = {
   schema: (protocols) => stepSchema('warm-up', { puzzle: v.exactOptional(v.picklist(allClassPuzzles(protocols))) }),
-  approach: (state, at, { protocol, policy }) =>
-    policy.skipsSetPuzzles ? nameFreshPuzzle(protocol.outline, state, at) : [],
+  approach: (state, at, { protocol }) => nameFreshPuzzle(protocol.outline, state, at),
   activity: {
     kind: 'warm-up',
     open: openWarmUp,

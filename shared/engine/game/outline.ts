@@ -39,8 +39,7 @@ export interface Outline {
   /** The ids of its puzzles, in the order of the course. No two protocols share one. */
   readonly puzzles?: readonly string[];
   /**
-   * The puzzles that a class can set. Don't change a released list: a stored class takes its warm-ups from it in turn, and
-   * an older page can't show a puzzle that it doesn't know.
+   * The puzzles that a class can set. Don't change a released list: a stored class takes its warm-ups from it in turn.
    */
   readonly classPuzzles?: readonly string[];
   /** The course's ids for the protocol's workshop tasks and exam. Homework can include them. */

@@ -11,7 +11,7 @@ const UNNAMED = 'paxos';
 
 export const protocolIdOf = ({ protocol = UNNAMED }: Named): string => protocol;
 
-/** The `protocol` field, to spread into an object. It is omitted for Paxos, so that older readers can still read the data. */
+/** The `protocol` field, to spread into an object. It is omitted for Paxos, which is the default. */
 export const protocolField = (named: Named): Named =>
   protocolIdOf(named) === UNNAMED ? {} : { protocol: protocolIdOf(named) };
 

@@ -10,8 +10,6 @@ export type SettingTable = Readonly<Record<string, SettingRow>>;
 
 export interface SettingRow {
   readonly is: SettingShape;
-  /** The wire version that brought it. */
-  readonly since: number;
   /** A new room's value. Only a setting with a default is required. */
   readonly default?: unknown;
   /** The value to assume when the setting is left out. It is never stored. */

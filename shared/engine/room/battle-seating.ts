@@ -3,7 +3,7 @@ import type { Outline } from '../game/outline.ts';
 import { acceptorOf, armyOf, isProposer, proposerOf, type Seat } from '../game/seats.ts';
 import { NO_SET_STANDINGS } from './battle-set.ts';
 import { neededSeat } from './campaign-seating.ts';
-import { settingsInEffect } from './client-versions.ts';
+import { settingsInEffect } from './programs.ts';
 import type { Member, RoomEvent } from './events.ts';
 import type { PlayHistory } from './hosting.ts';
 import { nextInRing, rotationRing } from './rotation.ts';

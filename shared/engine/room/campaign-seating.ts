@@ -45,7 +45,7 @@ interface Lineup {
 /** The night that `start` would begin. After a night, everyone moves on by one seat, unless it is played again. */
 export function nextLineup(outline: Outline, room: RoomState): Lineup {
   const { settings, chairs, red, intermission } = room;
-  const movesOn = intermission !== null && !room.again;
+  const movesOn = intermission && !room.again;
   const mission = (settings.mission ?? 1) + (movesOn ? 1 : 0);
   const seated = [...chairs].flatMap(([seat, { member }]) => (member === null ? [] : [[member, seat] as const]));
   const people = [...seated.map(([member]) => member), ...(red === null ? [] : [red])];

@@ -28,8 +28,6 @@ export type RoomCommand =
    * red army, or with null the server does, and everyone else changes roles.
    */
   | { readonly type: 'start'; readonly swap?: true; readonly notice?: true; readonly red?: Member | null }
-  /** Host only: stops the countdown, so that a mission's result stays on screen until `start`. */
-  | { readonly type: 'linger' }
   /** Host only: ends the match between two turns, without those who have yet to command. */
   | { readonly type: 'end-match' }
   /** Opens the record of the last game to everyone in the room. */

@@ -1,6 +1,6 @@
 import { isAcceptor, type Seat } from '../game/seats.ts';
 import { seatForBattle, seatsForNewcomer } from './battle-seating.ts';
-import { settingsInEffect } from './client-versions.ts';
+import { settingsInEffect } from './programs.ts';
 import { addArmy, neededSeat, seatForNight } from './campaign-seating.ts';
 import type { RoomCommand, InternalRoomCommand, RoomRefusal } from './commands.ts';
 import type { PlayerHelp, Member, Prediction, RoomEvent } from './events.ts';
@@ -67,7 +67,6 @@ export function decideRoom(
     case 'settle':
     case 'speed':
     case 'start':
-    case 'linger':
     case 'end-match':
     case 'release':
       return by === room.host ? decideForHost(outline, room, command, session) : refuse('not-host');
@@ -79,12 +78,12 @@ function isSeating({ settings }: RoomState, command: RoomCommand): boolean {
   if (command.type === 'settle') {
     return command.settings.armies !== settings.armies || command.settings.protocol !== settings.protocol;
   }
-  return ['sit', 'command', 'stand', 'leave', 'remove', 'linger', 'take-over'].includes(command.type);
+  return ['sit', 'command', 'stand', 'leave', 'remove', 'take-over'].includes(command.type);
 }
 
 type HostsCommand = Extract<
   RoomCommand,
-  { type: 'fill' | 'remove' | 'settle' | 'speed' | 'start' | 'linger' | 'end-match' | 'release' }
+  { type: 'fill' | 'remove' | 'settle' | 'speed' | 'start' | 'end-match' | 'release' }
 >;
 
 function decideForHost(outline: Outline, room: RoomState, command: HostsCommand, session: string): RoomDecision {
@@ -107,10 +106,6 @@ function decideForHost(outline: Outline, room: RoomState, command: HostsCommand,
     case 'release':
       if (room.phase !== 'over') return refuse('no-record');
       return done(...(room.released ? [] : [{ type: 'released' } as const]));
-    case 'linger':
-      return done(
-        ...(room.intermission === 'counting' && !room.settings.campaign ? [{ type: 'lingered' } as const] : []),
-      );
     case 'end-match':
       if (room.phase === 'playing') return refuse('game-on');
       if (room.match === undefined) return refuse('no-record');
@@ -144,7 +139,7 @@ function startWithRed(outline: Outline, room: RoomState, red: Member | null, ses
 /** Changes the settings. A campaign with its own settings continues if the new ones still name the night just played. */
 function settle(outline: Outline, room: RoomState, settings: RoomSettings): RoomDecision {
   const continues =
-    room.intermission !== null &&
+    room.intermission &&
     Object.values(settingTableOf(outline)).some((row) => row.inCampaign) &&
     (['protocol', 'campaign', 'mission'] as const).every((name) => settings[name] === room.settings[name]);
   return done({ type: 'settled', settings, ...(continues && { continues }) });
@@ -166,9 +161,8 @@ function afterDawn(
   member: Member,
 ): RoomDecision {
   if (room.phase === 'playing') return refuse('game-on');
-  const goesOn = (room.settings.campaign ?? room.series) !== undefined && room.intermission !== null;
   const isReadyForBattle = command.type === 'ready' && room.settings.battle && awaitsHost(room);
-  if (!goesOn && !isReadyForBattle) return refuse('no-record');
+  if (!room.intermission && !isReadyForBattle) return refuse('no-record');
   if (command.type === 'react') {
     return room.reactions.get(member) === command.with ? done() : done({ type: 'reacted', member, with: command.with });
   }

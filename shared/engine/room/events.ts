@@ -34,7 +34,7 @@ export interface HelpReceived {
 export const REACTIONS = ['cheer', 'laugh', 'gasp', 'sorry'] as const;
 export type Reaction = (typeof REACTIONS)[number];
 
-/** A waiting player's guess about the running game. Only older clients make one. */
+/** A waiting player's guess about the running game. Only earlier releases logged them, and they count as taking part. */
 export interface SpectatorGuess {
   readonly member: Member;
   readonly yes: boolean;
@@ -73,14 +73,8 @@ export type RoomEvent =
     }
   /** `token` is the SHA-256 of the token that the member's browser holds. The first member to join is the host. */
   | { readonly type: 'joined'; readonly member: Member; readonly token: string }
-  /** The wire version of each member who has an older client. Earlier logs have the lists of `RoomState` instead. */
-  | { readonly type: 'older-clients'; readonly versions: Readonly<Record<Member, number>> }
-  | {
-      readonly type: 'older-clients';
-      readonly members: readonly Member[];
-      readonly setsOnly?: readonly Member[];
-      readonly noMatches?: readonly Member[];
-    }
+  /** Only earlier releases logged these, and they change nothing. */
+  | { readonly type: 'older-clients' | 'lingered' }
   | { readonly type: 'took-over'; readonly member: Member }
   /** The member's token is replaced. The old token stops working. */
   | { readonly type: 'rekeyed'; readonly member: Member; readonly token: string }
@@ -123,8 +117,6 @@ export type RoomEvent =
   | { readonly type: 'reacted'; readonly member: Member; readonly with: Reaction }
   /** The room's class closes the records of the nights while a question is open, and then opens them again. */
   | { readonly type: 'withheld'; readonly on: boolean }
-  /** The next mission waits for the host. */
-  | { readonly type: 'lingered' }
   /** The record of the last game is deleted. The room returns to the lobby. */
   | { readonly type: 'cleared' }
   /** The record of the last game is open to everyone in the room. */

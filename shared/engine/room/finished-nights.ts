@@ -8,7 +8,7 @@ import type { FinishedNight, RoomState, SeatOrRed } from './state.ts';
 export function nightsSoFar(outline: Outline, { settings, nights, intermission }: RoomState): readonly FinishedNight[] {
   const { mission = 1 } = settings;
   const first = mission - nightOf(outline, mission).number + 1;
-  let expected = intermission === null ? mission - 1 : mission;
+  let expected = intermission ? mission : mission - 1;
   const found: FinishedNight[] = [];
   for (const night of nights.toReversed()) {
     // The host may have set up another campaign since this was played.
@@ -21,7 +21,7 @@ export function nightsSoFar(outline: Outline, { settings, nights, intermission }
 
 /** Friends may repeat a night if agreement was broken. A class's rooms may not, because they are ranked on the same nights. */
 export function mayRepeat(room: RoomState): boolean {
-  return room.class === null && room.intermission !== null && room.nights.at(-1)?.score?.progress?.split === true;
+  return room.class === null && room.intermission && room.nights.at(-1)?.score?.progress?.split === true;
 }
 
 /** Whether a member may have the record of a night or a battle. Knowing the room's code and joining later is not enough. */

@@ -20,12 +20,8 @@ export interface HostingDefinition<T extends Types = ErasedTypes> {
   readonly forGame: (state: Narrowed<T>['state']) => HostedGame<T>;
   /** Generates the settings and plot for a night of a campaign. */
   readonly dealNight?: (table: NightSetup, dice: Dice) => DealtNight;
-  /** Whether older clients make `dealNight` keep the first edition of the rules. */
-  readonly needsFirstEdition?: (table: Pick<NightSetup, 'versions' | 'previous'>) => boolean;
   /** Generates the plot of a battle. The result overrides the room's settings in the game's header. */
   readonly dealBattle?: (table: BattleSetup, dice: Dice) => Partial<RoomSettings>;
-  /** The settings of a mission, counted from 1, in the fixed sequence that older clients play. */
-  readonly missionSettings?: (number: number, armies: number) => RoomSettings;
 }
 
 export type Hosting = HostingDefinition & Required<Pick<HostingDefinition, 'dealNight'>>;
@@ -35,8 +31,6 @@ export interface NightSetup {
   readonly armies: number;
   readonly people: readonly Seat[];
   readonly settings: RoomSettings;
-  /** The wire versions of the host and the players. Undefined for one who hasn't connected since the room was loaded. */
-  readonly versions: readonly (number | undefined)[];
   /** The header of the room's last game. */
   readonly previous: BaseHeader | null;
   /** A person commands the red army. */
@@ -59,7 +53,7 @@ export interface PlayHistory {
 }
 
 export interface BattleSetup extends Pick<NightSetup, 'people' | 'settings' | 'previous' | 'red'>, PlayHistory {
-  /** A player's client is from a release in which the red army only delays and copies. */
+  /** A program has a seat, so the red army only delays and copies. */
   readonly isLossless: boolean;
 }
 
@@ -76,6 +70,8 @@ export interface DealtNight extends Pick<RoomSettings, 'valley' | 'pace'>, Omit<
 export interface HostedGame<T extends Types = ErasedTypes> {
   /** `view` is the bot's own, and is kept up to date for it. */
   readonly newBot: (view: Narrowed<T>['view'], table: BotTable<Narrowed<T>['view']>) => BotPolicy<Narrowed<T>['move']>;
+  /** The game began under rules that are no longer played, so its room ends it. Its record is still judged. */
+  readonly isRetired?: boolean;
   /** Whether this seat is holding up a mission at this game time. */
   readonly isMoveDue?: (seat: Seat, now: number) => boolean;
   /** The seat that the mission raids at this moment, if any. It names each raid only once. */

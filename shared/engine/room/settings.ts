@@ -6,52 +6,51 @@ import { protocolField } from '../game/protocol-id.ts';
 import { eachSetting, type SettingRow, type SettingsOf, type SettingTable } from '../game/setting-table.ts';
 
 interface EngineSettingRow extends SettingRow {
-  /** The setting changes a game in a way that an older client doesn't expect, so it has no effect while one takes part. */
-  readonly needsClient?: true;
+  /** The setting changes a game in a way that a program doesn't expect, so it has no effect while one has a seat. */
+  readonly peopleOnly?: true;
 }
 
 /** The settings that every protocol has. Its outline adds its own, which only its code reads. Times are game time. */
 export const COMMON_SETTINGS = {
-  level: { is: HELP_LEVELS, since: 1, default: 'coached', label: 'lobby_level' },
+  level: { is: HELP_LEVELS, default: 'coached', label: 'lobby_level' },
   /** How long a bot thinks before each act, shortest and longest. */
-  pace: { is: 'span', since: 1, default: [3000, 7000] },
+  pace: { is: 'span', default: [3000, 7000] },
   /** From the call for the last orders to the end. */
-  dawn: { is: 'milliseconds', since: 1, default: 60_000, label: 'lobby_dawn', offers: [30_000, 60_000, 180_000] },
+  dawn: { is: 'milliseconds', default: 60_000, label: 'lobby_dawn', offers: [30_000, 60_000, 180_000] },
   /** When dawn is called automatically. Omitted: dawn is only called by hand. */
-  night: { is: 'milliseconds', since: 1 },
-  /** The number of the mission, from 1. The room then goes on to the next one by itself. */
-  mission: { is: 'count', since: 1, plot: true },
+  night: { is: 'milliseconds' },
+  /** The night of a campaign, from 1. Without `campaign`, the room plays one game that ends by itself. */
+  mission: { is: 'count', plot: true },
   /** The missions are the nights of a campaign. Each night then generates its own level, network settings, pace and clock. */
-  campaign: { is: [true], since: 4, plot: true },
-  valley: { is: 'valley', since: 1, default: CALM_VALLEY },
-  lesson: { is: 'lesson', since: 1, plot: true },
-  scene: { is: 'scene', since: 2, plot: true },
+  campaign: { is: [true], plot: true },
+  valley: { is: 'valley', default: CALM_VALLEY },
+  lesson: { is: 'lesson', plot: true },
+  scene: { is: 'scene', plot: true },
   /** Bots take the empty seats, and the game ends by itself. See battle.ts. */
-  battle: { is: [true], since: 8, plot: true },
+  battle: { is: [true], plot: true },
 } as const satisfies Readonly<Record<string, EngineSettingRow>>;
 
 /** The settings of a protocol that `hasCunning`. They have no effect outside a battle. */
 export const CUNNING_SETTINGS = {
   /** The server plays the red army, and the room's battles grow harder. */
-  cunning: { is: [true], since: 9, plot: true },
+  cunning: { is: [true], plot: true },
   /** Its battles come in sets of four. See battle-set.ts. */
-  sets: { is: [true], since: 10, plot: true },
+  sets: { is: [true], plot: true },
   /** After the first set, the order of the tricks, the attack times and the ending are random. */
-  drawn: { is: [true], since: 11, needsClient: true, plot: true },
+  drawn: { is: [true], peopleOnly: true, plot: true },
   /** A person who commands the red army has a limited number of moves, and wins at a deadline. See versus.ts. */
-  versus: { is: [true], since: 11, needsClient: true, plot: true },
+  versus: { is: [true], peopleOnly: true, plot: true },
   /** Each general may secretly predict whether a time will be the chosen one. */
-  predictions: { is: [true], since: 11, needsClient: true, plot: true },
+  predictions: { is: [true], peopleOnly: true, plot: true },
   /** Once a player has obeyed an announcement, their army obeys later ones automatically. */
-  standingOrders: { is: [true], since: 11, needsClient: true, plot: true },
+  standingOrders: { is: [true], peopleOnly: true, plot: true },
   /** The host has chosen the level, so the coach stays however many battles people have played. */
-  keepLevel: { is: [true], since: 9, plot: true },
+  keepLevel: { is: [true], plot: true },
 } as const satisfies Readonly<Record<string, EngineSettingRow>>;
 
-/** The wire version that clients must have for a setting to take effect, for each setting that `needsClient`. */
-export const NEEDED_VERSIONS: Readonly<Record<string, number>> = eachSetting(
+export const PEOPLE_ONLY_SETTINGS = eachSetting(
   { ...COMMON_SETTINGS, ...CUNNING_SETTINGS },
-  (row: EngineSettingRow) => (row.needsClient ? row.since : undefined),
+  (row: EngineSettingRow) => row.peopleOnly,
 );
 
 type Common = typeof COMMON_SETTINGS;
@@ -70,10 +69,10 @@ export function settingTableOf(outline: Outline): SettingTable {
   const { least, most } = outline.armies;
   const offers = (most > 5 ? [2, 3, 5] : [2, 3, 4, 5]).filter((n) => n >= least && n <= most);
   return {
-    armies: { is: 'armies', since: 1, default: defaultArmies(outline), label: 'lobby_armies', offers },
+    armies: { is: 'armies', default: defaultArmies(outline), label: 'lobby_armies', offers },
     ...outline.settings,
     ...COMMON_SETTINGS,
-    ...(outline.story && { story: { is: outline.story.scenes, since: 8, plot: true } }),
+    ...(outline.story && { story: { is: outline.story.scenes, plot: true } }),
     ...(outline.hasCunning && CUNNING_SETTINGS),
   };
 }

@@ -77,8 +77,8 @@ export interface RoomState {
   readonly speed: number;
   /** The class has paused the game for a question. `still`: it was paused before. Null while nothing is asked. */
   readonly frozen: { readonly still: boolean } | null;
-  /** Set between a mission or a battle of a series and the next, which starts after a countdown or when the host says so. */
-  readonly intermission: 'counting' | 'held' | null;
+  /** True between a campaign's night or a battle of a series and the next, which starts after a countdown. */
+  readonly intermission: boolean;
   /** In a class's series of battles, the number of the current, last or upcoming battle. */
   readonly series?: number | undefined;
   /** In this series, a bot that covers for a player follows them to their next seat. */
@@ -106,12 +106,6 @@ export interface RoomState {
   readonly battles?: readonly Pick<FinishedNight, 'session' | 'witnesses'>[];
   /** Absent until a battle of a set has ended. */
   readonly sets?: Sets;
-  /** The wire version of each member who has an older client. Read it with `olderClientsIn`. */
-  readonly versions?: Readonly<Record<Member, number>>;
-  /** Earlier logs instead list the members whose clients lack sets, know nothing newer than sets, or lack only matches. */
-  readonly older?: readonly Member[];
-  readonly setsOnly?: readonly Member[];
-  readonly noMatches?: readonly Member[];
   /** The room's best campaign run, which outlasts `nights`. Absent until the room has finished a campaign. */
   readonly best?: BestRun | undefined;
   /** What `best` was before the last night, in case that night is replaced. */
@@ -156,7 +150,7 @@ export const NO_ROOM: RoomState = {
   red: null,
   speed: 1,
   frozen: null,
-  intermission: null,
+  intermission: false,
   guarded: false,
   released: false,
   replies: [],
@@ -218,7 +212,7 @@ export function isOpenToJoin({ phase, guarded }: RoomState): boolean {
 
 /** A game among friends is over, and no other follows until their host starts one. */
 export function awaitsHost({ class: ofClass, phase, intermission }: RoomState): boolean {
-  return ofClass === null && phase === 'over' && intermission === null;
+  return ofClass === null && phase === 'over' && !intermission;
 }
 
 /** Applies an event. It takes all the protocols, because a room can change its protocol between games. */
@@ -294,7 +288,7 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
         ...(room.series !== undefined && { series: undefined }),
         ...(room.keepsBots && { keepsBots: undefined }),
         ...(room.learnt && { learnt: undefined }),
-        ...(!event.continues && { intermission: null, ready, again: undefined }),
+        ...(!event.continues && { intermission: false, ready, again: undefined }),
         chairs,
         partners: new Map([...room.partners].filter(([, seat]) => chairs.has(seat))),
       };
@@ -308,13 +302,8 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
         ...(event.newSet && room.sets && { sets: { ...room.sets, battles: [] } }),
       };
     case 'older-clients':
-      if ('versions' in event) return { ...room, versions: event.versions };
-      return {
-        ...room,
-        older: event.members,
-        ...(event.setsOnly && { setsOnly: event.setsOnly }),
-        ...(event.noMatches && { noMatches: event.noMatches }),
-      };
+    case 'lingered':
+      return room;
     case 'resized': {
       const settings = { ...room.settings, armies: event.armies };
       return { ...room, settings, chairs: chairsFor(protocols, settings, room.chairs) };
@@ -334,7 +323,7 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
         ...(event.again ? withLastNightReplaced(room) : room),
         phase: 'playing',
         session: event.session,
-        intermission: null,
+        intermission: false,
         released: false,
         aids: [],
         held: new Map(held),
@@ -360,7 +349,7 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
     case 'guessed':
       return { ...room, hunches: [...room.hunches, { member: event.member, yes: event.yes, right: event.right }] };
     case 'over': {
-      const intermission = (room.settings.mission ?? room.series) === undefined ? null : 'counting';
+      const intermission = (room.settings.campaign ?? room.series) !== undefined;
       const isCampaign = protocolIn(protocols, room.settings).outline.campaignOf !== undefined;
       const played = isCampaign
         ? { ...room, seatsHeld: withPresentSeats(room, room.seatsHeld) }
@@ -392,8 +381,6 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
       return { ...room, reactions: new Map(room.reactions).set(event.member, event.with) };
     case 'withheld':
       return { ...room, withheld: event.on };
-    case 'lingered':
-      return { ...room, intermission: 'held' };
     case 'cleared':
       return { ...room, phase: 'lobby', session: null, released: false, held: new Map() };
     case 'released':

@@ -1,13 +1,13 @@
 /**
  * With the setting `versus`, the players take turns to command the red army in a short game (ADR 60). The commander has a
  * few moves, and wins unless the armies have attacked together at a chosen time by the deadline. Such a game is a turn of a
- * match, unless the commander plays alone or somebody has an older client.
+ * match, unless the commander plays alone.
  */
 import type { GameHeader, RedLimits } from '../game/header.ts';
 import type { Outline } from '../game/outline.ts';
 import { acceptorsOf, armyOf, isAcceptor, isProposer, proposersOf, type Seat } from '../game/seats.ts';
 import { otherRole } from './battle-seating.ts';
-import { clientsBefore, MATCHES_SINCE, settingsInEffect } from './client-versions.ts';
+import { settingsInEffect } from './programs.ts';
 import type { Member, RoomEvent } from './events.ts';
 import { runningMatch, stillToCommand } from './match.ts';
 import { rotationRing } from './rotation.ts';
@@ -63,9 +63,7 @@ export function versusRules(
 /** Whether the room's games against a friend are the turns of a match. */
 export function playsMatches(room: RoomState): boolean {
   const { battle, story, versus } = settingsInEffect(room);
-  const players = playersIn(room);
-  const hasOlder = clientsBefore(room, MATCHES_SINCE).some((one) => one === room.host || players.includes(one));
-  return room.class === null && battle === true && story === undefined && versus === true && !hasOlder;
+  return room.class === null && battle === true && story === undefined && versus === true;
 }
 
 /** Whether a game under this commander would be a turn of a match. */

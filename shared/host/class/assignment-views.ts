@@ -130,8 +130,7 @@ export function deadlineView(
 export function lessonCard(lesson: Lesson) {
   // The plot stays secret, but the lesson's picture needs to know who is in it.
   const cast = lesson.scene !== undefined && 'officers' in lesson.scene && { officers: lesson.scene.officers };
-  // Version-1 clients expect `questions` in every lesson.
-  return { lesson: { questions: [], ...forPlayers(examOf(lesson)), ...cast }, seats: lesson.seats };
+  return { lesson: { ...forPlayers(examOf(lesson)), ...cast }, seats: lesson.seats };
 }
 
 function leftOutIn({ marking }: ClassState, number: number): Pick<AssignmentCard, 'leftOut'> {

@@ -61,16 +61,13 @@ export interface AttemptRequest {
   /** The id of a lesson on the caller's worksheet. */
   readonly lesson?: string | undefined;
   readonly tokenHash: string;
-  readonly version: number;
 }
 
 /** The lesson that an attempt plays. */
-export interface AttemptGame {
+interface AttemptGame {
   readonly lesson: Lesson;
   /** The client doesn't have the lesson, so its texts go into the room's settings. */
   readonly isSent: boolean;
-  /** Stands in for the assigned lesson, and is logged with the attempt. */
-  readonly script?: Lesson | undefined;
 }
 
 export class Attempts {
@@ -107,10 +104,10 @@ export class Attempts {
       if (attemptRefusal(this.#log.decided, wish) === 'attempts-used') this.#makeRoom(number);
       // Checks in advance, so that a refused request creates no room.
       const reason = attemptRefusal(this.#log.decided, wish);
-      const game = this.gameFor(request, assignmentIn(this.#log.state, number));
+      const game = this.#gameFor(request, assignmentIn(this.#log.state, number));
       if (reason !== null || game === null) return refused(reason ?? 'unknown-assignment');
       const { link, code } = this.#log.state;
-      const { lesson, isSent, script } = game;
+      const { lesson, isSent } = game;
       const settings = lessonRoomSettings(playedIn(this.#deps.protocols, lesson), examOf(lesson), isSent);
       const room = await rooms.open(settings, { code, link, attempt: number });
       // Somebody else may have taken the last free attempt meanwhile.
@@ -125,7 +122,6 @@ export class Attempts {
         person,
         token,
         room: room.code,
-        script,
       });
       if (refusal !== null) return refusal;
     }
@@ -143,7 +139,7 @@ export class Attempts {
     assignment,
     caller,
     tokenHash: token,
-  }: Omit<AttemptRequest, 'role' | 'version'>): Promise<Worksheet | Refused> {
+  }: Omit<AttemptRequest, 'role'>): Promise<Worksheet | Refused> {
     if (worksheetByToken(this.#log.state, assignment, token) === null) {
       const found = this.#whoIs(caller, assignment);
       if ('ok' in found) return found;
@@ -191,10 +187,13 @@ export class Attempts {
   }
 
   /** The assigned lesson, or the one on a worksheet that the request names. */
-  protected gameFor(request: AttemptRequest, assignment: Assignment | null): AttemptGame | null {
+  #gameFor(request: AttemptRequest, assignment: Assignment | null): AttemptGame | null {
     const set = assignment !== null && 'lesson' in assignment ? assignment : null;
     const lesson = set?.lesson ?? this.#builtIn(request);
-    return lesson && { lesson, isSent: set?.own === true };
+    if (lesson === null) return null;
+    const homework = playedIn(this.#deps.protocols, lesson).lessonFiles?.asHomework(lesson, request.role) ?? lesson;
+    // Pages don't have the built-in lessons of version 1, which stored homework may play.
+    return { lesson: homework, isSent: set?.own === true || lesson.scene === undefined };
   }
 
   #builtIn({ lesson }: Pick<AttemptRequest, 'lesson'>): Lesson | null {

@@ -50,7 +50,7 @@ interface ArchivedLog {
 
 export class ClassArchive {
   readonly #log: ArchivedLog;
-  readonly #deps: Pick<ClassDeps, 'protocols' | 'reader' | 'store' | 'clock' | 'limits' | 'log'>;
+  readonly #deps: Pick<ClassDeps, 'protocols' | 'store' | 'clock' | 'limits' | 'log'>;
   #end: Omit<Snapshot, 'state' | 'commands'>;
   #commands: string[];
   #covered: StoredLog['covered'];

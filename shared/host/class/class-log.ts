@@ -21,6 +21,7 @@ import type { StoredLog } from './snapshots.ts';
 import type { ClassDecision } from '../../class/model/decision.ts';
 import { timeSince } from '../../class/state/sittings.ts';
 import { currentTraits } from '../../class/steps/traits.ts';
+import { evolveClass } from '../../class/class.ts';
 
 interface Listeners {
   readonly history: () => ConnectionHistory;
@@ -114,7 +115,7 @@ export class ClassLog implements StreamOwner {
     this.#history = listeners.history;
     this.#decide = listeners.decide;
     this.#deps = deps;
-    const evolve = (now: ClassState, event: ClassEvent): ClassState => deps.reader.evolve(deps.protocols, now, event);
+    const evolve = (now: ClassState, event: ClassEvent): ClassState => evolveClass(deps.protocols, now, event);
     this.#stream = new EventStream({ name: classStream(code), state, length, evolve, show: (now) => now });
     this.archive = new ClassArchive(this, deps, stored);
     this.#budget = new LogBudget(deps, { most, size: this.archive.size, people, places, kept: KEPT_FOR_TEACHING });

@@ -28,6 +28,7 @@ import type { ClassDeps } from './deps.ts';
 import { COLLEAGUE_ID } from '../../class/model/team.ts';
 import type { Section } from '../../class/model/sections.ts';
 import { sectionOf, sectionsIn } from '../../class/students/sections.ts';
+import { withFirstSections } from '../../class/students/first-sections.ts';
 
 export interface StoredNames {
   /** By pseudonym. */
@@ -90,7 +91,7 @@ export class ClassNames {
     this.#presence = presence;
     this.#deps = deps;
     this.#rows = roster;
-    this.#register = deps.reader.register(state, registerFromRows(roster, pseudonymsIn(state), this.of));
+    this.#register = withFirstSections(state, registerFromRows(roster, pseudonymsIn(state), this.of));
     this.#changes = deps.wallTime();
     // The server may have stopped between logging a deletion and erasing the names.
     const overdue = [...state.deleted].filter((who) => names.has(who) || this.recordOf(who) !== null);
@@ -127,7 +128,7 @@ export class ClassNames {
     return sectionOf(this.#log.state, this.#register, handle);
   }
 
-  /** Includes a roster key, because without one, older clients match names to the roster themselves. */
+  /** Includes a roster key, so that no client has to match names to the roster. */
   participant(who: string): { readonly name: string | null; readonly record: RecordId; readonly key?: StudentKey } {
     const record = this.recordOf(who);
     const key = record?.listed?.key ?? UNLISTED;

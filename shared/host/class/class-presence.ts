@@ -2,7 +2,6 @@
 import type { Student } from '../../class/model/people.ts';
 import type { ClassView, StudentOfClass, PresenceInClass } from '../../wire/class-view.ts';
 import { isSameJson } from '../../wire/json-patch.ts';
-import { WIRE_VERSION } from '../../wire/wire.ts';
 import type { Clock } from '../base/clock.ts';
 import { Presence, type Subscriber } from '../base/presence.ts';
 import type { TeacherId } from '../../class/model/team.ts';
@@ -19,7 +18,6 @@ export interface ClassViewer {
   /** Which member of the team it is, if `who` is `INSTRUCTOR`. */
   readonly teacher?: TeacherId | undefined;
   readonly atServer: boolean;
-  readonly version: number;
 }
 
 export interface ClassSubscriber extends Subscriber, ClassViewer {
@@ -36,8 +34,6 @@ const GAP_MS = 80;
  * many milliseconds on average, so a class of 40 has its count within two seconds, and one of 400 within twenty.
  */
 const COUNT_MS = 50;
-/** After a pause, this many such views go out without waiting, so a small class follows every arrival. */
-const COUNTS_AT_ONCE = 40;
 /** Reports are frequent, and each one rebuilds the dashboard's list of students, so they wait this long for each open page. */
 const REPORT_MS = 2;
 
@@ -53,8 +49,6 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
   /** How many subscribers each person has, if any. */
   readonly #tabs = new Map<ClassViewerId, number>();
   readonly #leftAt = new Map<Student, number>();
-  /** The wire version of each person's oldest open client, or else of their last one. */
-  readonly #versions = new Map<ClassViewerId, number>();
   /** This is in no log. A student who reconnects reports it again. */
   readonly #reports = new Map<Student, Report>();
   /** For each absent person, a timer that fires once they count as gone. Null covers all who never connected. */
@@ -83,7 +77,6 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
   override enter(subscriber: ClassSubscriber): void {
     this.#leftAt.delete(subscriber.who);
     this.#stopGoneTimer(subscriber.who);
-    this.noteVersion(subscriber.who, subscriber.version);
     if (!this.#isHere(subscriber.who)) this.history.connected(subscriber.who);
     if (!this.sent.has(subscriber)) this.#tabs.set(subscriber.who, (this.#tabs.get(subscriber.who) ?? 0) + 1);
     super.enter(subscriber);
@@ -113,20 +106,6 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
     return is === 'here' || (is === 'away' && this.#leftAt.has(student));
   }
 
-  noteVersion(who: ClassViewerId, version: number): void {
-    const open = this.#isHere(who) ? this.#versions.get(who) : undefined;
-    this.#versions.set(who, Math.min(version, open ?? version));
-  }
-
-  readonly versionOf = (student: Student): number | undefined => this.#versions.get(student);
-
-  readonly teachersVersion = (): number =>
-    (this.#isHere(INSTRUCTOR) ? this.#versions.get(INSTRUCTOR) : undefined) ?? WIRE_VERSION;
-
-  connectedBefore(version: number): readonly Student[] {
-    return [...this.#tabs.keys()].filter((who) => who !== INSTRUCTOR && (this.versionOf(who) ?? version) < version);
-  }
-
   /** Dismisses this student's subscribers, because another browser was admitted as that student. */
   dismissStudent(student: Student): void {
     if (!this.#isHere(student)) return;
@@ -141,16 +120,10 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
   noteReport(student: Student, report: Report): void {
     if (Object.keys(report).length > 0) this.#reports.set(student, report);
     else if (!this.#reports.delete(student)) return;
-    const wait = REPORT_MS * this.tabs;
-    // In a small class, the gap between updates gathers them already.
-    if (wait <= GAP_MS) this.#showReports();
-    else this.#stopGathering ??= this.clock.after(wait, () => this.#showReports());
-  }
-
-  #showReports(): void {
-    this.#stopGathering?.();
-    this.#stopGathering = null;
-    super.changed();
+    this.#stopGathering ??= this.clock.after(REPORT_MS * this.tabs, () => {
+      this.#stopGathering = null;
+      super.changed();
+    });
   }
 
   override changed(): void {
@@ -176,9 +149,7 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
   protected override removed({ who }: ClassSubscriber): void {
     const tabs = (this.#tabs.get(who) ?? 0) - 1;
     if (tabs > 0) {
-      const open = [...this.sent.keys()].filter((other) => other.who === who);
       this.#tabs.set(who, tabs);
-      this.#versions.set(who, Math.min(...open.map(({ version }) => version)));
     } else {
       this.#tabs.delete(who);
       this.history.disconnected(who);
@@ -203,8 +174,7 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
         this.#holdCounts();
         return true;
       }
-      const earliest = this.clock.now() - COUNTS_AT_ONCE * COUNT_MS;
-      this.#countsDueAt = Math.max(this.#countsDueAt, earliest) + COUNT_MS;
+      this.#countsDueAt = Math.max(this.#countsDueAt, this.clock.now()) + COUNT_MS;
     }
     if (!isSameJson(view, sent.view)) subscriber.show(view);
     sent.view = view;

@@ -15,7 +15,7 @@ import type { ClassDeps } from './deps.ts';
 import type { Attempt } from '../../class/model/homework.ts';
 import { isSameJson } from '../../wire/json-patch.ts';
 import type { Refused } from '../../wire/refusal.ts';
-import { isSizedToGroup, placesIn, placesOf, settingsIn } from '../../class/state/seating.ts';
+import { isSizedToGroup, placesOf, settingsIn } from '../../class/state/seating.ts';
 import { outlineInPlay } from '../../class/state/games.ts';
 import type { RoomSettings } from '../../engine/room/settings.ts';
 import { protocolIn } from '../../engine/game/protocol-id.ts';
@@ -147,43 +147,30 @@ export class ClassRooms {
     room.classControl.reconcileMembers(wanted.map((one) => ({ ...one, name: this.#names.of(one.student) })));
     this.#noteMembers(room, wanted);
     // Pause as soon as a pause is decided, but resume only once the resumption is durable.
-    if ([state, decided].some((one) => this.isPaused(one, code))) room.classControl.freeze();
+    if ([state, decided].some((one) => areGamesPaused(one.plan))) room.classControl.freeze();
     else room.classControl.thaw();
-    room.classControl.withhold(this.hidesReplays(state) || this.hidesReplays(decided));
-    await this.followStep(room, state);
+    room.classControl.withhold(isAnswerSecret(state) || isAnswerSecret(decided));
+    await this.#followStep(room, state);
   }
 
   /** Most changes are answers and votes, which concern no room. */
   #concerns(room: string, before: ClassState, after: ClassState): boolean {
-    const inputs = this.inputsOf(before, room);
+    const inputs = this.#inputsOf(before, room);
     return (
-      this.inputsOf(after, room).some((input, i) => input !== inputs[i]) ||
+      this.#inputsOf(after, room).some((input, i) => input !== inputs[i]) ||
       !isSameJson(placesOf(before).byRoom.get(room), placesOf(after).byRoom.get(room)) ||
       after.played.slice(before.played.length).some((game) => game.room === room)
     );
   }
 
   /** Everything that `settle` reads from the class's state, apart from a room's students. */
-  protected inputsOf(state: ClassState, room: string): readonly unknown[] {
+  #inputsOf(state: ClassState, room: string): readonly unknown[] {
     const { link, settings, plan, round, rooms, missions, battles } = state;
     return [link, settings, plan, round, rooms, isAnswerSecret(state), missions.get(room), battles?.get(room)];
   }
 
-  protected isPaused({ plan }: ClassState, _room: string): boolean {
-    return areGamesPaused(plan);
-  }
-
-  /** Whether a replay could give away the answer to an open question. */
-  hidesReplays(state: ClassState): boolean {
-    return isAnswerSecret(state);
-  }
-
-  protected callsLastOrders({ plan }: ClassState): boolean {
-    return currentTraits(plan).callsLastOrders;
-  }
-
   /** Starts and ends the room's games as the current step requires. */
-  protected async followStep(room: Room, state: ClassState): Promise<void> {
+  async #followStep(room: Room, state: ClassState): Promise<void> {
     const { decided } = this.#log;
     const { classControl } = room;
     const isOver = classControl.isInSeries
@@ -219,12 +206,11 @@ export class ClassRooms {
     const after = classControl.session;
     const set = state.missions.get(code);
     if (set?.after === after) {
-      const versions = [...placesIn(state, code).keys()].flatMap((student) => this.#presence.versionOf(student) ?? []);
-      // A room with an older client doesn't play the march, even if the other rooms do.
+      // A step that an earlier release began may have no road.
       const played = set.road === undefined ? outline : outlineInPlay(this.#deps.protocols, state);
       if (state.plan.preview && played.campaignOf !== undefined && classControl.announceNight(played, set))
         room.missions.preview();
-      else await classControl.beginMission(played, set, Math.min(this.#presence.teachersVersion(), ...versions));
+      else await classControl.beginMission(played, set);
       return;
     }
     const present = [...decided.students.keys()].filter((student) => this.#presence.whereabouts(student).is === 'here');
@@ -239,6 +225,7 @@ export class ClassRooms {
     const last = played.findLast((one) => one.room === room.code);
     if (since === null || plan.round !== round || plan.idle || areGamesPaused(plan)) return;
     if (gameKindIn(plan) === 'single' && last?.round !== round) await room.classControl.begin(`round-${round}`);
-    if (this.callsLastOrders(state) && (last?.at ?? since) < since) room.classControl.callDawn(CLASS_LAST_ORDERS_MS);
+    if (currentTraits(plan).callsLastOrders && (last?.at ?? since) < since)
+      room.classControl.callDawn(CLASS_LAST_ORDERS_MS);
   }
 }

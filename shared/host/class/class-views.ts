@@ -31,6 +31,9 @@ import { protocolField } from '../../engine/game/protocol-id.ts';
 import { hasEarlierTicket, isGuest, isInRecess, sittingOf, timeSince } from '../../class/state/sittings.ts';
 import { meetingSummaries } from '../../class/state/meeting-list.ts';
 import { currentTraits } from '../../class/steps/traits.ts';
+import { missedInBattles, revisitedConcepts } from '../../class/marks/missed-concepts.ts';
+import { pollView } from '../../class/model/polls.ts';
+import { sheetsSummary } from '../../class/parts/sheets.ts';
 
 interface ViewedClass extends Pick<DashboardView, 'code' | 'keeping' | 'lan' | 'stalled' | 'warnings'> {
   readonly protocols: ClassProtocols;
@@ -96,6 +99,9 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
       meetingSummaries(state),
     ),
     planEdits: state.planEdits ?? 0,
+    revisit: revisitedConcepts(protocols, state),
+    asks: state.asks?.map(pollView) ?? [],
+    sheets: sheetsSummary(state),
     meeting: sittingOf(state).meeting,
     ...((names.sections.length > 1 || state.sittings || state.team?.some(({ sections }) => sections !== null)) && {
       sittings: sittingViews(state, names),
@@ -139,7 +145,7 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
     ...(state.drafts && { drafts: draftViews(protocols, state) }),
     warmUp: warmUpView(outline, state, (student) => names.of(student)),
     ticket: ticketView(outline, state),
-    ...(battles && { battles }),
+    ...(battles && { battles: { ...battles, missed: missedInBattles(protocols, state) } }),
     ...(counting && { counting }),
     ...(countables.length > 0 && { countables }),
     marking: {

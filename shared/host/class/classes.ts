@@ -12,7 +12,7 @@ import { Registry } from '../base/registry.ts';
 import type { Room } from '../room/room.ts';
 import { readNames } from './class-names.ts';
 import { readReasons } from './class-reasons.ts';
-import type { Classroom, LoadedClass } from './classroom.ts';
+import { Classroom, type LoadedClass } from './classroom.ts';
 import type { ClassDeps } from './deps.ts';
 import { NO_LOG, readClass } from './snapshots.ts';
 import { hasSeats, selectableProtocols } from '../../engine/game/outline.ts';
@@ -28,14 +28,12 @@ type Opening = Omit<Extract<InternalClassCommand, { type: 'open' }>, 'type' | 'c
 
 export class Classes extends Registry<Classroom> {
   readonly #deps: ClassDeps;
-  readonly #Kind: typeof Classroom;
   /** Keyed by the hash of the token that creates the class. */
   readonly #opened: IdempotentRequests<{ readonly code: string }>;
 
-  constructor(deps: ClassDeps, Kind: typeof Classroom) {
+  constructor(deps: ClassDeps) {
     super((code) => this.#load(code));
     this.#deps = deps;
-    this.#Kind = Kind;
     this.#opened = new IdempotentRequests(deps.clock);
     deps.commit.onStall(() => {
       for (const { presence } of this) presence.changed();
@@ -151,7 +149,7 @@ export class Classes extends Registry<Classroom> {
   }
 
   #build(code: string, past: LoadedClass): Classroom {
-    return new this.#Kind(code, this.#deps, past, (classroom) => {
+    return new Classroom(code, this.#deps, past, (classroom) => {
       this.#deps.metrics.outdated.inc();
       this.drop(classroom, 'moved');
     });

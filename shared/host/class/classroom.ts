@@ -3,7 +3,7 @@
  * reconciled. They are reconciled again whenever the class or a room is loaded. So no change is lost between the two
  * logs.
  */
-import type { ShownAgenda } from '../../class/model/agenda.ts';
+import { stepId, type ShownAgenda } from '../../class/model/agenda.ts';
 import type { ClassProtocols } from '../../class/protocol.ts';
 import { sessionStream } from '../base/stream-names.ts';
 import type { CheckedCommand, Worksheet } from '../../class/model/homework.ts';
@@ -38,7 +38,7 @@ import { GameMarker } from './game-marker.ts';
 import { activityByGame } from './student-activity.ts';
 import { TermTracker } from './term-keeper.ts';
 import { dashboardView, studentView } from './class-views.ts';
-import { ClassLog, payerOf, type HostClassDecision } from './class-log.ts';
+import { ClassLog, payerOf } from './class-log.ts';
 import type { ClassArchive } from './class-archive.ts';
 import type { StoredLog } from './snapshots.ts';
 import { TeachingCommands } from './teaching.ts';
@@ -52,9 +52,10 @@ import { GradebookUploads } from './uploads.ts';
 import { meetingsIn } from '../../class/state/meeting-list.ts';
 import type { MeetingWithSteps } from '../../wire/meeting-view.ts';
 import { decideClassInternal, decideStudent } from '../../class/class.ts';
-import { prepareCommand, type PreparedCommand } from '../../class/instruction.ts';
+import { prepareCommand } from '../../class/instruction.ts';
 import { shownAgenda, shownSteps } from '../../class/state/shown-agenda.ts';
-import { WIRE_VERSION } from '../../wire/wire.ts';
+import { upgradeAgenda } from '../../class/state/agenda-upgrade.ts';
+import { isAnswerSecret } from '../../class/state/discussion.ts';
 
 export type LoadedClass = StoredLog & StoredNames & { readonly reasons: readonly StoredReason[] };
 
@@ -75,45 +76,39 @@ export class Classroom implements RegistryItem {
   readonly pictures: ClassPictures;
   readonly term: TermTracker;
   readonly claims: RejoinRequests;
-  protected readonly deps: ClassDeps;
-  protected readonly log: ClassLog;
-  protected readonly rooms: ClassRooms;
+  readonly #deps: ClassDeps;
+  readonly #log: ClassLog;
+  readonly #rooms: ClassRooms;
   readonly #teaching: TeachingCommands;
-  readonly held = (): readonly StreamLength[] => [this.log.held];
-  readonly outdated = (): void => this.log.outdated();
-  readonly size = (): number => this.log.writer.size;
-  readonly settled = (): Promise<void> => this.log.writer.settled();
+  readonly held = (): readonly StreamLength[] => [this.#log.held];
+  readonly outdated = (): void => this.#log.outdated();
+  readonly size = (): number => this.#log.writer.size;
+  readonly settled = (): Promise<void> => this.#log.writer.settled();
   /** Loads the rooms to find the unreadable ones, and wakes the others. */
   readonly readRooms = async (): Promise<void> => {
-    for (const room of await this.rooms.all()) room.wake();
+    for (const room of await this.#rooms.all()) room.wake();
   };
 
-  /** `drop` evicts a class from memory after another writer has appended to its log. `kinds` lets a subclass replace components. */
-  constructor(
-    code: string,
-    deps: ClassDeps,
-    past: LoadedClass,
-    drop: (classroom: Classroom) => void,
-    kinds = { ClassRooms, Attempts },
-  ) {
+  /** `drop` evicts a class from memory after another writer has appended to its log. */
+  constructor(code: string, deps: ClassDeps, past: LoadedClass, drop: (classroom: Classroom) => void) {
     const log = new ClassLog(code, deps, past, {
       changed: (before) => this.#changedFrom(before),
       outdated: () => drop(this),
       history: () => this.presence.history,
-      decide: (command) => this.decideInternal(command),
+      decide: (command) => decideClassInternal(this.protocols, this.decided, command, deps.limits.students),
     });
     const presence = new ClassPresence(deps.clock, (viewer) => this.viewFor(viewer));
     this.code = code;
     this.protocols = deps.protocols;
     this.presence = presence;
-    this.deps = deps;
-    this.log = log;
+    this.#deps = deps;
+    this.#log = log;
     this.names = new ClassNames(log, presence, deps, past);
     this.reasons = new ClassReasons(log, presence, deps, past.reasons);
-    this.rooms = new kinds.ClassRooms(log, this.names, presence, deps);
-    this.attempts = new kinds.Attempts(log, this.names, this.rooms, deps);
+    this.#rooms = new ClassRooms(log, this.names, presence, deps);
+    this.attempts = new Attempts(log, this.names, this.#rooms, deps);
     this.puzzle = new PuzzleProgress(deps);
-    this.enrolment = new Enrolment(log, this.names, this.rooms, deps);
+    this.enrolment = new Enrolment(log, this.names, this.#rooms, deps);
     this.uploads = new GradebookUploads(log, this.names);
     this.team = new Team(log, this.names, presence, deps);
     this.teamAccounts = new TeamAccounts(log, deps.store);
@@ -121,51 +116,51 @@ export class Classroom implements RegistryItem {
     this.pictures = new ClassPictures(log, deps);
     this.marker = new GameMarker(log, presence.history, deps);
     this.term = new TermTracker(log, presence, this.marker, this.names, deps);
-    const { rooms, names, term, marker } = this;
-    this.#teaching = new TeachingCommands({ log, rooms, presence, names, term, marker }, deps);
+    const { names, term, marker } = this;
+    this.#teaching = new TeachingCommands({ log, rooms: this.#rooms, presence, names, term, marker }, deps);
     this.claims = new RejoinRequests({ log, names, presence, enrolment: this.enrolment }, deps.clock);
   }
 
   get state(): ClassState {
-    return this.log.state;
+    return this.#log.state;
   }
 
   get decided(): ClassState {
-    return this.log.decided;
+    return this.#log.decided;
   }
 
   get archive(): ClassArchive {
-    return this.log.archive;
+    return this.#log.archive;
   }
 
   /** The class was evicted from memory. */
   get gone(): boolean {
-    return this.log.writer.closed;
+    return this.#log.writer.closed;
   }
 
   get unreadable(): ReadonlySet<string> {
-    return this.rooms.unreadable;
+    return this.#rooms.unreadable;
   }
 
   get keeping(): RetentionDays {
-    return retentionAt(this.state, this.deps.wallTime(), this.deps.limits);
+    return retentionAt(this.state, this.#deps.wallTime(), this.#deps.limits);
   }
 
   get warnings(): readonly LimitWarning[] {
-    return limitWarnings(this.deps, this.state, this.archive.size);
+    return limitWarnings(this.#deps, this.state, this.archive.size);
   }
 
   /** Milliseconds since 1970. */
   now(): number {
-    return this.deps.wallTime();
+    return this.#deps.wallTime();
   }
 
   get lan(): readonly string[] {
-    return this.deps.lan();
+    return this.#deps.lan();
   }
 
   get stalled(): boolean {
-    return this.log.writer.stalled;
+    return this.#log.writer.stalled;
   }
 
   get plan(): ShownAgenda {
@@ -191,8 +186,9 @@ export class Classroom implements RegistryItem {
     return teacherByToken(this.state, tokenHash) ? INSTRUCTOR : studentByToken(this.state, tokenHash);
   }
 
+  /** Whether a replay could give away the answer to an open question. */
   get hidesReplays(): boolean {
-    return this.rooms.hidesReplays(this.state) || this.rooms.hidesReplays(this.decided);
+    return isAnswerSecret(this.state) || isAnswerSecret(this.decided);
   }
 
   /** Whether the token with this hash belongs to a current or pending student. */
@@ -201,11 +197,11 @@ export class Classroom implements RegistryItem {
   }
 
   async noteEntry(student: Student): Promise<void> {
-    await this.rooms.welcome(student);
+    await this.#rooms.welcome(student);
   }
 
   runInternal(command: InternalClassCommand, answer: OnCommit): void {
-    this.log.runInternal(command, answer);
+    this.#log.runInternal(command, answer);
   }
 
   afterStandstill(standstill: HostDowntime): void {
@@ -213,10 +209,13 @@ export class Classroom implements RegistryItem {
     this.claims.afterStandstill(standstill);
   }
 
-  /** Runs an instructor's command. With `step`, it is refused at any other step. `version` is the sender's wire version. */
-  teach(id: string, command: ClassCommand, answer: OnCommit, step?: string, version = WIRE_VERSION): Promise<void> {
+  /** Runs an instructor's command. With `step`, it is refused at any other step. */
+  teach(id: string, command: ClassCommand, answer: OnCommit, step?: string): Promise<void> {
     if (!this.gone) this.pictures.adopt(command);
-    return this.#teaching.run({ id, instruction: this.instructionFor(command, version), step }, answer);
+    const isInTime = step === undefined || step === stepId(shownAgenda(this.decided.plan));
+    const upgrade = isInTime ? upgradeAgenda(this.decided, command) : [];
+    if (upgrade.length > 0) this.#log.append(null, () => upgrade);
+    return this.#teaching.run({ id, instruction: prepareCommand(this.protocols, command), step }, answer);
   }
 
   shortlist(): ReturnType<TeachingCommands['shortlist']> {
@@ -225,9 +224,10 @@ export class Classroom implements RegistryItem {
 
   study(student: Student, id: string, command: StudentCommand, answer: OnCommit): void {
     const own = `${student}:${id}`;
-    const decide = () => this.decideStudent(student, command);
-    this.log.run(own, payerOf(command, { who: student }), decide, (refusal) => {
-      if (refusal !== null && CLOSED_CODES.has(refusal.code)) this.log.noteLate(student, command);
+    const aliases = this.names.recordOf(student)?.pseudonyms;
+    const decide = () => decideStudent(this.protocols, this.decided, command, student, this.now(), aliases);
+    this.#log.run(own, payerOf(command, { who: student }), decide, (refusal) => {
+      if (refusal !== null && CLOSED_CODES.has(refusal.code)) this.#log.noteLate(student, command);
       answer(refusal);
     });
   }
@@ -241,7 +241,7 @@ export class Classroom implements RegistryItem {
       extension,
       section: this.names.sectionOf(sheet.person),
     };
-    this.log.run(
+    this.#log.run(
       null,
       { who: sheet.person },
       () => decideWorksheet(this.protocols, this.decided, sheet, command, context),
@@ -256,7 +256,7 @@ export class Classroom implements RegistryItem {
       answer(refused('unknown-session'));
       return;
     }
-    const room = await this.rooms.find(played.room);
+    const room = await this.#rooms.find(played.room);
     if (room?.playing === true && room.state.session === session) {
       answer(refused('game-on'));
       return;
@@ -271,17 +271,17 @@ export class Classroom implements RegistryItem {
     for (const presenter of [this.presence.presenter, room?.presence.presenter]) {
       if (presenter?.cursor?.session === session) presenter.stop();
     }
-    await this.deps.store.remove(sessionStream(session));
-    this.deps.verdicts.forget(session);
+    await this.#deps.store.remove(sessionStream(session));
+    this.#deps.verdicts.forget(session);
     this.runInternal({ type: 'erase', session, due: false }, answer);
   }
 
   activity(sessions: readonly string[]): ReturnType<typeof activityByGame> {
-    return activityByGame(this.deps, this.state, sessions);
+    return activityByGame(this.#deps, this.state, sessions);
   }
 
   review(game: ClassGameEntry, sees: (student: string) => boolean): ReturnType<typeof reviewGame> {
-    return reviewGame(this.deps, this.state, (student) => this.names.of(student), game, sees);
+    return reviewGame(this.#deps, this.state, (student) => this.names.of(student), game, sees);
   }
 
   /** Called when a room of this class was loaded, or a game began or ended in it. */
@@ -290,9 +290,9 @@ export class Classroom implements RegistryItem {
     // Uses the lesson in the game's header, because the class may have set another lesson since.
     const id = room.game?.header.lesson;
     const lesson = id === undefined ? {} : { lesson: id };
-    const at = this.deps.wallTime();
+    const at = this.#deps.wallTime();
     if (session !== null) this.runInternal({ type: 'play', room: room.code, session, at, ...lesson }, () => undefined);
-    await this.rooms.settle(room.code);
+    await this.#rooms.settle(room.code);
     await this.attempts.score(room);
     await this.marker.catchUp(
       (game) => game.room === room.code && !(room.playing && game.session === room.state.session),
@@ -305,26 +305,12 @@ export class Classroom implements RegistryItem {
 
   /** Closes the class for eviction. The next request loads the class again. */
   close(reason: 'moved' | null): void {
-    this.log.writer.close();
+    this.#log.writer.close();
     this.presence.close();
     this.claims.close();
     if (reason === null) return;
     this.presence.dismiss(reason, () => true);
     this.team.renewPasses();
-  }
-
-  // The server's subclass in `compat` wraps the next three methods, as it does `teach` and `viewFor`.
-  protected instructionFor(command: ClassCommand, _version: number): PreparedCommand {
-    return prepareCommand(this.protocols, command);
-  }
-
-  protected decideStudent(student: Student, command: StudentCommand): HostClassDecision {
-    const aliases = this.names.recordOf(student)?.pseudonyms;
-    return decideStudent(this.protocols, this.decided, command, student, this.now(), aliases);
-  }
-
-  protected decideInternal(command: InternalClassCommand): HostClassDecision {
-    return decideClassInternal(this.protocols, this.decided, command, this.deps.limits.students);
   }
 
   /** Runs after a durable change. Deletes what the log no longer refers to, and reconciles the rooms. */
@@ -341,20 +327,20 @@ export class Classroom implements RegistryItem {
     }
     if (!isSamePeople || state.meeting !== before.meeting) this.reasons.eraseExpired();
     this.#forgetGone(before).catch((error: unknown) => {
-      this.deps.log.error({ error, class: this.code }, 'failed to delete a name');
+      this.#deps.log.error({ error, class: this.code }, 'failed to delete a name');
     });
     if (state.attempts !== before.attempts) this.attempts.revoke(before);
     this.team.follow(before);
     if (before.link !== '' && (state.link !== before.link || state.team !== before.team)) {
       this.teamAccounts.prune().catch((error: unknown) => {
-        this.deps.log.error({ error, class: this.code }, 'failed to delete an untied account');
+        this.#deps.log.error({ error, class: this.code }, 'failed to delete an untied account');
       });
     }
     if (state.link !== before.link) this.attempts.rekey(state.link);
-    this.rooms
+    this.#rooms
       .settleAll(before)
       .catch((error: unknown) => {
-        this.deps.log.error({ error, class: this.code }, 'failed to sync rooms with their class');
+        this.#deps.log.error({ error, class: this.code }, 'failed to sync rooms with their class');
       })
       // Views are sent after the rooms are reconciled, so a student can enter the room shown.
       .finally(() => {

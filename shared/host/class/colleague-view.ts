@@ -19,7 +19,8 @@ export function colleagueView(
   { state, names, team }: ViewedClass,
 ): DashboardView {
   const { id, role, sections } = teacher;
-  const view = { ...whole, you: { id, role, sections } };
+  // A poll lists the answers of every section.
+  const view = { ...whole, you: { id, role, sections }, ...(sections && { asks: [] }) };
   if (hasRole(teacher, 'co-instructor')) return view;
   const sees = (student: string): boolean => team.sees(teacher, student);
   const isOwn = ({ student }: { readonly student: string }): boolean => sees(student);

@@ -70,8 +70,8 @@ export class Enrolment {
     this.#deps = deps;
   }
 
-  /** Identifies a newcomer, or refuses them. `cannotBeAsked`: their client can't ask which of several namesakes they are. */
-  admit(introduction: SelfIdentification, cannotBeAsked: boolean): Newcomer | Refused {
+  /** Identifies a newcomer, or refuses them. */
+  admit(introduction: SelfIdentification): Newcomer | Refused {
     const { listedOnly, locked } = this.#log.decided;
     const { name, namesake = false } = introduction;
     const identity = this.#names.identify(introduction);
@@ -82,7 +82,7 @@ export class Enrolment {
     const free = fits.filter(
       (one) => this.studentsAmong([one], name).length === 0 && !(namesake && one.listed === null),
     );
-    const isBarred = listedOnly && !(cannotBeAsked && isListed) && free.every(({ listed }) => listed === null);
+    const isBarred = listedOnly && free.every(({ listed }) => listed === null);
     // Checked first, so that a student who lost their token can claim their membership even in a locked class.
     if (known.length > 0 && (isProven || !namesake)) {
       const labels = known.flatMap((student) => this.#names.of(student) ?? []);
@@ -107,21 +107,18 @@ export class Enrolment {
       .sort((a, b) => Number(sameName(label(b), name)) - Number(sameName(label(a), name)));
   }
 
-  /** Adds a student, or brings back one who has left. A retry after a lost response returns the same student. */
-  async arrive(
-    newcomer: Newcomer,
-    token: string,
-    how: { readonly isInvited?: true; readonly version?: number },
-  ): Promise<Student | Refused> {
+  /**
+   * Adds a student, or brings back one who has left. A retry after a lost response returns the same student. One who `isInvited`
+   * gets into a locked class too.
+   */
+  async arrive(newcomer: Newcomer, token: string, isInvited = false): Promise<Student | Refused> {
     const { decided } = this.#log;
     const known = studentByToken(decided, token);
     const own = [this.#names.partOf(newcomer), newcomer.record].flatMap((one) => one?.pseudonyms ?? []);
     const back = own.find((who) => decided.left.has(who)) ?? null;
     const student = known ?? back ?? `s${decided.arrived + 1}`;
     const arriving =
-      known === null
-        ? this.#log.record({ type: 'arrive', token, student: back, isInvited: false, ...how })
-        : this.#durable();
+      known === null ? this.#log.record({ type: 'arrive', token, student: back, isInvited }) : this.#durable();
     const isNew = this.#log.decided !== decided && back === null;
     if (isNew || (known !== null && this.#names.of(known) === null)) this.#names.reserve(student, newcomer);
     const refusal = await arriving;
@@ -144,7 +141,7 @@ export class Enrolment {
     const name = nameIn(record, this.#names.of) ?? record.id;
     if (student === undefined && decided.listedOnly && record.listed === null)
       return refused('not-on-roster', { name });
-    const arrived = await this.arrive({ name, record }, token, { isInvited: true });
+    const arrived = await this.arrive({ name, record }, token, true);
     return typeof arrived === 'string' ? this.#adoptRosterName(arrived) : arrived;
   }
 

@@ -148,7 +148,7 @@ export class GameMarker {
     const hadTask = (sight: SeatOrRed): boolean =>
       sight === 'red' ? !isNight || activity.red.acted : activity.seats.some(({ seat }) => seat === sight);
     const sights = new Map([...sightsIn(room)].filter(([, sight]) => hadTask(sight)));
-    // While the class plays the march, a room with an older client may play missions instead of nights.
+    // In a stored class that played the march, a room may have played missions instead of nights.
     const replacesNight = 'mission' in record.header && this.#log.decided.plan.roads !== undefined;
     const isCutShort = (isNight || replacesNight) && activity.lasted < SHORTEST_ACTIVITY_MS;
     const counted = activityByStudent(activity, students, sights).filter(({ acted }) => acted || !isCutShort);

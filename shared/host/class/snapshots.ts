@@ -6,7 +6,7 @@ import { peopleIn } from '../../class/state/assignments.ts';
 import type { Person } from '../../class/model/people.ts';
 import { scopeKey, type Scope } from '../../class/model/evidence.ts';
 import type { ArchiveShelf } from '../../class/shelves.ts';
-import { NO_CLASS } from '../../class/class.ts';
+import { evolveClass, NO_CLASS } from '../../class/class.ts';
 import type { ClassEvent, ClassState } from '../../class/model/class.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
 import type { AssignmentView } from '../../wire/class-view.ts';
@@ -16,7 +16,6 @@ import { classStream, shelfStream, snapshotStream } from '../base/stream-names.t
 import { inSteps } from '../base/time-slicing.ts';
 import { assignmentViews } from './assignment-views.ts';
 import { packToLines, unpackFromLines } from './packed-text.ts';
-import type { ClassReader } from './deps.ts';
 
 /** Raise this whenever the same log would give another state, other shelves or another digest. A golden test says when. */
 export const SNAPSHOT_VERSION = 7;
@@ -33,7 +32,6 @@ interface Head {
 }
 
 export interface ReadingDeps {
-  readonly reader: Pick<ClassReader, 'evolve'>;
   readonly protocols: Outlined;
   readonly store: Store;
   readonly clock: Pick<Clock, 'soon'>;
@@ -71,13 +69,13 @@ export const NO_LOG: StoredLog = {
 };
 
 export async function foldClassLog(
-  { reader, protocols, clock }: Omit<ReadingDeps, 'store'>,
+  { protocols, clock }: Omit<ReadingDeps, 'store'>,
   lines: readonly string[],
   state = NO_CLASS,
 ): Promise<ClassState> {
   let now = state;
   await inSteps(lines, clock, (line) => {
-    now = reader.evolve(protocols, now, JSON.parse(line) as ClassEvent);
+    now = evolveClass(protocols, now, JSON.parse(line) as ClassEvent);
   });
   return now;
 }

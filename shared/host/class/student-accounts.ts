@@ -99,7 +99,7 @@ export class StudentAccounts {
     );
     const record = recordWithLink(this.#names.register, link);
     if (refusal !== null || record === null) return refusal ?? refused('changed-meanwhile');
-    const student = await this.#enrolment.arrive({ name, record }, this.#deps.ids.tokenHash(link), { isInvited: true });
+    const student = await this.#enrolment.arrive({ name, record }, this.#deps.ids.tokenHash(link), true);
     if (typeof student === 'string') return null;
     // Joining failed, so put the account back in the queue. Otherwise it would be stored where no instructor can see it.
     await this.#enrolment.edit((register) => withWaiting(withRecords(register, [], [record.id]), account));

@@ -14,6 +14,7 @@ import type { GameMarker } from './game-marker.ts';
 import type { ClassDeps } from './deps.ts';
 import { DAY_MS } from './retention-policy.ts';
 import { isGuest, sittingOf } from '../../class/state/sittings.ts';
+import { homeworkGrade, legacyGradesOf } from './single-grades.ts';
 
 /** A class that has been at one step for longer than this is assumed to have gone home. */
 const LONGEST_STEP_MS = 3 * 60 * 60_000;
@@ -104,12 +105,11 @@ export class TermTracker {
 
   async legacyGrades(): Promise<LegacyGrades> {
     const { state } = this.#log;
-    return state.term.legacyGrades ?? this.#deps.reader.legacyGrades(this.#deps, state);
+    return state.term.legacyGrades ?? legacyGradesOf(this.#deps, state);
   }
 
   async earlierGrades(): Promise<EarlierGrades> {
-    const homework: EarlierGrades['homework'] = (assignment, who) =>
-      this.#deps.reader.homeworkGrade(this.#log.state, assignment, who);
+    const homework: EarlierGrades['homework'] = (assignment, who) => homeworkGrade(this.#log.state, assignment, who);
     return { firstMeeting: await this.legacyGrades(), homework };
   }
 

@@ -1,11 +1,11 @@
-import type { Named } from '../../engine/game/protocol-id.ts';
+import { protocolField } from '../../engine/game/protocol-id.ts';
 import { isAtClosingQuestions } from '../../learning/lessons/scene-questions.ts';
 import { mayOpenGame } from '../../engine/room/finished-nights.ts';
 import { seatOf } from '../../engine/room/state.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { RequestName, Requests } from '../../wire/schemas.ts';
 import { RawJson, jsonObject } from '../base/json-text.ts';
-import { mayGetRecord, withoutGame, type RoomAccess } from '../room/room-view.ts';
+import { mayGetRecord, type RoomAccess } from '../room/room-view.ts';
 import type { VerdictCache } from '../room/verdict-cache.ts';
 import type { Room } from '../room/room.ts';
 import type { Rooms } from '../room/rooms.ts';
@@ -17,8 +17,7 @@ import { splitInstanceId } from '../../engine/judge/instances.ts';
 export interface RoomCaller {
   readonly connected: boolean;
   readonly places: EnteredRooms;
-  /** Whether the caller's wire version predates the protocol of these settings or this game. */
-  readonly isTooOldFor?: (named: Named) => boolean;
+  readonly isProgram?: boolean;
   readonly deps: {
     readonly rooms: Rooms;
     /** Missing in a browser, which hosts no classes. */
@@ -52,13 +51,9 @@ export const ROOM_HANDLERS = {
     // A caller that disconnected meanwhile must not count as present forever. The token may also have changed.
     if (!caller.connected || room.gone || room.memberWith(key) !== member || deputy?.isValid() === false)
       return refused('moved');
-    if (caller.isTooOldFor?.(room.state.settings) === true) return refused('old-version');
+    room.turnedAway.delete(caller);
     const subscriber = places.enter(room, member, beside, deputy);
     return (respond) => {
-      if (caller.isTooOldFor?.(room.game?.header ?? {}) === true) {
-        respond({ ok: true, room: withoutGame(room.viewFor(subscriber)), log: null, verdict: null });
-        return;
-      }
       room.presence.follow(subscriber, game, have, (log) => {
         // The room may have been evicted while the log was read.
         if (places.in(code)?.subscriber !== subscriber) {
@@ -76,11 +71,12 @@ export const ROOM_HANDLERS = {
     };
   },
 
-  arrange: inRoom(({ room, subscriber }, { id, command, seen }) =>
-    respondTo((answer) => {
+  arrange: inRoom(({ room, subscriber }, { id, command, seen }, caller) => {
+    if (command.type === 'leave' && !room.playing) noteGivingUp(caller, room);
+    return respondTo((answer) => {
       room.arrange(subscriber.member, id, command, answer, seen);
-    }),
-  ),
+    });
+  }),
 
   act: inRoom(({ room, subscriber }, { id, command, seen }) => (respond) => {
     const answer = (refusal: Refused | null): void => {
@@ -110,6 +106,11 @@ export const ROOM_HANDLERS = {
     return { ok: true, ...ending, text: mayGetRecord(state, member) ? ending.text : null };
   }),
 } satisfies RoomRequests;
+
+/** A program such as `play` knows only Paxos. At any other game it tells its user, and goes without telling the server why. */
+export function noteGivingUp(caller: RoomCaller, { state, turnedAway }: Room): void {
+  if (caller.isProgram && state.class === null && 'protocol' in protocolField(state.settings)) turnedAway.add(caller);
+}
 
 /** Wraps a handler that requires the caller to have entered the named room, or any room if none is named. */
 export function inRoom<Payload extends { readonly room?: string }, Given>(

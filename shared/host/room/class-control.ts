@@ -14,7 +14,6 @@ import type { HostDeps } from '../base/deps.ts';
 import type { OnCommit } from '../base/stream-writer.ts';
 import type { UncommittedRoom } from './uncommitted-room.ts';
 import type { Outline } from '../../engine/game/outline.ts';
-import { protocolIn } from '../../engine/game/protocol-id.ts';
 
 interface ControlCallbacks {
   readonly isStalled: () => boolean;
@@ -80,18 +79,8 @@ export class ClassControl {
     return (await Promise.all(asked)).find((refusal) => refusal !== null) ?? null;
   }
 
-  /** `oldest` is the oldest client's wire version, which the class knows before anyone has entered the room. */
-  async beginMission(outline: Outline, set: NextMissionEvent, oldest: number): Promise<void> {
-    const {
-      state: { host },
-      versions,
-    } = this.#pending;
-    if (host !== null) versions.set(host, oldest);
-    const { number, campaign } = set;
-    const { hosting } = protocolIn(this.#deps.protocols, { protocol: outline.id });
-    const { armies } = this.#pending.state.settings;
-    const ladder = campaign ? undefined : hosting.missionSettings?.(number, armies);
-    this.settle(ladder ?? campaignSettings(outline, armies, number, set));
+  async beginMission(outline: Outline, set: NextMissionEvent): Promise<void> {
+    this.settle(campaignSettings(outline, this.#pending.state.settings.armies, set.number, set));
     await this.begin(this.#deps.ids.session());
   }
 
@@ -133,7 +122,7 @@ export class ClassControl {
   /** Sets the room up for this night without starting it. Returns false if its players already see that it is next. */
   announceNight(outline: Outline, set: NextMissionEvent): boolean {
     const { settings, intermission } = this.#pending.state;
-    const shown = (settings.mission ?? 0) + (intermission === null ? 0 : 1);
+    const shown = (settings.mission ?? 0) + (intermission ? 1 : 0);
     if (settings.protocol === outline.id && shown === set.number) return false;
     this.settle(campaignSettings(outline, settings.armies, set.number, set));
     return true;

@@ -23,13 +23,11 @@ const COVER_IN_BATTLE = { idle: Infinity, absent: 30_000 };
 /** A turn of a match has a clock, and is checked more often. */
 const COVER_IN_TURN = { idle: 20_000, absent: 8000 };
 const CHECK_MS = { usual: 5000, inTurn: 1000 };
-/** How long a room without a campaign sees its result before the next mission, in milliseconds. */
-export const RESULT_MS = 15_000;
 /** The longest that a host can pause a campaign among friends, in milliseconds. */
 const PAUSE_MS = 120_000;
 
 type Start = Extract<RoomCommand, { type: 'start' }>;
-type Presence = Pick<RoomPresence, 'changed' | 'tabsOf' | 'presenter'>;
+type Presence = Pick<RoomPresence, 'changed' | 'tabsOf'>;
 
 interface MissionCallbacks {
   readonly isStalled: () => boolean;
@@ -80,7 +78,7 @@ export class MissionTimers {
   /** Whether the room's class may start the next mission now. */
   get isReady(): boolean {
     const { playing, state } = this.#pending;
-    return !playing && ((state.intermission === null && !this.#isPreviewing) || this.nextIn === 0);
+    return !playing && ((!state.intermission && !this.#isPreviewing) || this.nextIn === 0);
   }
 
   /** Counts down to the night for which the room's class has just set it up. */
@@ -135,11 +133,10 @@ export class MissionTimers {
     const { state } = this.#pending;
     if (this.#noticed !== null) return this.#hasReaders() ? NEXT_GAME_NOTICE_MS : 0;
     if (this.#isPreviewing) return PREVIEW_MS / state.speed;
-    if (state.intermission !== 'counting') return null;
+    if (!state.intermission) return null;
     // Bots don't play on by themselves once every player has gone.
     const hasPlayer = [...state.chairs.values()].some(({ member, bot }) => member !== null && !bot);
     if (state.series !== undefined) return this.#areAllReady() ? 0 : READY_WAIT_MS;
-    if (!state.settings.campaign) return hasPlayer ? RESULT_MS : null;
     const programs = new Set([...state.chairs.values()].flatMap(({ member, program }) => (program ? [member] : [])));
     const players = [...state.members.keys()].filter((one) => seatOrRedOf(state, one) !== null && !programs.has(one));
     const ready = players.filter((one) => state.ready.includes(one)).length;
@@ -187,14 +184,6 @@ export class MissionTimers {
   /** Resets the move timers after a server standstill, because every player has to reconnect first. */
   restartWaits(): void {
     this.#dueSince.clear();
-  }
-
-  /** A host who ends a mission by hand also decides when the next one starts. */
-  noteEnd(): void {
-    const { state } = this.#pending;
-    if (state.settings.mission === undefined || state.settings.campaign || state.class !== null) return;
-    this.#pending.close();
-    this.#pending.add([{ type: 'lingered' }], null);
   }
 
   stop(): void {
@@ -265,9 +254,8 @@ export class MissionTimers {
       this.#room.arrange(state.host, `after-${state.session}`, this.#noticed, (refusal) => {
         if (refusal !== null) this.withdrawNotice();
       });
-    } else if (state.host !== null && state.intermission === 'counting') {
-      const type = state.settings.campaign || this.#presence.presenter.cursor === null ? 'start' : 'linger';
-      this.#room.arrange(state.host, `after-${state.session}`, { type }, () => undefined);
+    } else if (state.host !== null && state.intermission) {
+      this.#room.arrange(state.host, `after-${state.session}`, { type: 'start' }, () => undefined);
     }
   };
 

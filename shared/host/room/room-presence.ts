@@ -16,8 +16,6 @@ import type { DurableRoom } from './uncommitted-room.ts';
 import type { ViewerStream } from './viewer-stream.ts';
 
 export interface RoomSubscriber extends Subscriber, RoomViewer {
-  /** The client's wire version. If omitted, it is the current one. */
-  readonly version?: number;
   room(view: RoomView): void;
   /** A `LogFrame`. */
   log(frame: RawJson): void;
@@ -88,10 +86,6 @@ export class RoomPresence extends Presence<RoomSubscriber, Sent> {
   /** Whether this host has been disconnected for so long that another member may take over. */
   hasGone(host: Member | null): boolean {
     return this.#absence?.host === host && this.#absence.isLong;
-  }
-
-  versionsOf(member: Member): readonly number[] {
-    return [...this.sent.keys()].flatMap((one) => (one.member === member ? (one.version ?? []) : []));
   }
 
   tabsOf(member: Member): number {

@@ -2,7 +2,7 @@
 import { protocolIdOf, protocolIn } from '../../engine/game/protocol-id.ts';
 import type { LessonForPlayers } from '../../learning/lessons/for-players.ts';
 import { isAcceptor, type Seat } from '../../engine/game/seats.ts';
-import { needsLossless, settingsInEffect } from '../../engine/room/client-versions.ts';
+import { needsLossless, settingsInEffect } from '../../engine/room/programs.ts';
 import { nextTrick, NO_SET_STANDINGS, setSoFar, type Trick } from '../../engine/room/battle-set.ts';
 import { nextLineup } from '../../engine/room/campaign-seating.ts';
 import { nightOf } from '../../engine/room/campaign.ts';
@@ -31,7 +31,6 @@ type ViewDeps = Pick<HostDeps, 'protocols' | 'lan'>;
 interface ViewedRoom extends DurableRoom {
   readonly names: ReadonlyMap<Member, string>;
   readonly stalled: boolean;
-  readonly isFirstEdition: boolean;
   readonly turnedAway: { readonly any: boolean };
   /** The admission requests that this viewer may answer. */
   readonly claims: RoomView['claims'];
@@ -131,9 +130,9 @@ export function roomViewFor(deps: ViewDeps, room: ViewedRoom, { member, atServer
     game: played,
     lesson: lessonOf(room),
     mission:
-      mission === undefined
+      mission === undefined || !state.settings.campaign
         ? null
-        : { number: mission, finished: state.intermission !== null, nextIn: missions.nextIn },
+        : { number: mission, finished: state.intermission, nextIn: missions.nextIn },
     campaign: campaignOf(deps, { ...room, names }, member),
     battle,
     series:
@@ -239,11 +238,7 @@ function lessonOf({ state: { settings, phase }, game }: ViewedRoom): LessonView 
   return { id: lesson.id, own, played: game?.header.lesson ?? null, saboteurs: phase === 'over' ? told : [] };
 }
 
-function campaignOf(
-  deps: ViewDeps,
-  { state, names, missions, isFirstEdition }: ViewedRoom,
-  viewer: Member,
-): CampaignView | null {
+function campaignOf(deps: ViewDeps, { state, names, missions }: ViewedRoom, viewer: Member): CampaignView | null {
   const { settings, phase, ready, reactions } = state;
   if (!settings.campaign) return null;
   const { outline } = protocolIn(deps.protocols, settings);
@@ -275,7 +270,6 @@ function campaignOf(
     reactions: Object.fromEntries(reactions),
     next,
     ...(lineup && { lineup: Object.fromEntries(lineup) }),
-    ...(isFirstEdition && { firstEdition: true }),
     ...(isNewRole(outline, state, viewer, seatOf(state, viewer)) && { newToRole: true }),
     ...(isNewRole(outline, state, viewer, next) && { newToNextRole: true }),
     sinceDawn: isPlaying ? null : missions.sinceDawn,

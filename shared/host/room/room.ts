@@ -5,9 +5,7 @@ import type { RoomSettings } from '../../engine/room/settings.ts';
 import { memberWith, seatOf, type RoomState } from '../../engine/room/state.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { RoomView } from '../../wire/room-view.ts';
-import { olderClientsIn } from '../../engine/room/client-versions.ts';
 import type { LastSeen, WireCommand } from '../../wire/schemas.ts';
-import { WIRE_VERSION } from '../../wire/wire.ts';
 import type { HostDowntime } from '../base/clock.ts';
 import type { StreamLength } from '../base/event-stream.ts';
 import { LogBudget } from '../base/log-budget.ts';
@@ -26,7 +24,7 @@ import { RoomPresence } from './room-presence.ts';
 import { roomViewFor, type RoomViewer } from './room-view.ts';
 import type { Hosting } from '../../engine/room/hosting.ts';
 import type { RoomCommand } from '../../engine/room/commands.ts';
-import { decideRoom, type RoomDecision } from '../../engine/room/decide.ts';
+import { decideRoom } from '../../engine/room/decide.ts';
 
 /** The class that a room belongs to, and the hash of its instructor's token. */
 export interface OwningClass {
@@ -88,13 +86,7 @@ export class Room implements RegistryItem {
     this.presence = new RoomPresence(code, deps, {
       durable: () => pending.durable,
       viewFor: (viewer) => this.viewFor(viewer),
-      entered: ({ member, version = WIRE_VERSION }) => {
-        pending.versions.set(member, version);
-        // Until the next game, a member stays listed with the oldest client that they have used.
-        const noted = olderClientsIn(pending.state)[member] ?? WIRE_VERSION;
-        if (version < noted) pending.noteOlder((one) => (one === member ? version : undefined));
-        this.wake();
-      },
+      entered: () => this.wake(),
       arrived: (member) => this.missions.noteActivity(member, 'entry'),
       left: () => this.missions.update(),
     });
@@ -157,12 +149,14 @@ export class Room implements RegistryItem {
       if (stale !== null) return stale;
       const session = this.#deps.ids.session();
       const before = this.#pending.state;
-      const decision = this.decide(this.#pending, member, command, session);
+      const { protocol, game } = this.#pending;
+      const isHostGone = this.presence.hasGone(before.host);
+      const decision = decideRoom(protocol.outline, before, command, member, session, game?.seq, isHostGone);
       if (!decision.ok) return refused(decision.code);
       if (command.type === 'start' && this.missions.giveNotice(command)) return false;
       if (command.type === 'settle') this.missions.withdrawNotice();
       this.#pending.add(decision.events, own);
-      if (command.type === 'start') this.#begin(session);
+      if (command.type === 'start') this.#pending.begin(session);
       else this.#pending.seatInGame(before);
       this.#pending.game?.setSpeed(this.#pending.state.speed);
       return decision.events.length > 0;
@@ -170,29 +164,6 @@ export class Room implements RegistryItem {
     // Even if the log is full, a member can leave and the host can release the last record.
     const isFree = command.type === 'leave' || command.type === 'release';
     this.#writer.run(own, isFree ? null : { who: member }, decide, answer);
-  }
-
-  /** Starts a game. Client upgrades are recorded only here, so that reconnecting again and again can't grow the log. */
-  #begin(session: string): void {
-    this.#pending.noteOlder((member) => {
-      const last = this.#pending.versions.get(member);
-      return last === undefined ? undefined : Math.min(last, ...this.presence.versionsOf(member));
-    });
-    this.#pending.begin(session);
-  }
-
-  /** `session` is the id for a game that the command begins. */
-  protected decide(pending: UncommittedRoom, member: Member, command: RoomCommand, session: string): RoomDecision {
-    const { protocol, state, game } = pending;
-    return decideRoom(protocol.outline, state, command, member, session, game?.seq, this.presence.hasGone(state.host));
-  }
-
-  /** A prediction triggers no view update. Even an unchanged view would tell the officers that a general has just accepted. */
-  protected changesViews(before: RoomState, after: RoomState): boolean {
-    const fields = Object.keys(after) as (keyof RoomState)[];
-    return before.predictions === after.predictions
-      ? before !== after
-      : fields.some((field) => field !== 'predictions' && before[field] !== after[field]);
   }
 
   /** Handles a person's game command. The actor follows from the member's role, never from the command. */
@@ -211,7 +182,6 @@ export class Room implements RegistryItem {
       if (stale !== null) return stale;
       const refusal = game.act(command, actor, own);
       if (refusal !== null) return redactRefusal(refusal);
-      if (command.type === 'end') this.missions.noteEnd();
       this.#deps.metrics.commands.add(command.type);
       return true;
     };
@@ -221,7 +191,7 @@ export class Room implements RegistryItem {
 
   /**
    * Refuses a delayed command, which can be in transit for minutes, if its game has been replaced or its seat has changed
-   * in a way that the sender hadn't seen. Older clients don't say what they have seen.
+   * in a way that the sender hadn't seen. A client needn't say what it has seen.
    */
   #refuseIfStale(member: Member, seen: LastSeen | undefined): Refused | null {
     if (seen === undefined) return null;
@@ -301,7 +271,7 @@ export class Room implements RegistryItem {
       this.presence.sendEvents();
       this.turnedAway.follow(before.state, state);
       if (state.members !== before.state.members) this.members.prune();
-      if (this.changesViews(before.state, state) || begun || wasRunning !== game?.running) this.presence.changed();
+      if (changesViews(before.state, state) || begun || wasRunning !== game?.running) this.presence.changed();
       else this.presence.partsChanged();
       this.#closeIfOver();
       this.#scheduleArrival();
@@ -320,8 +290,7 @@ export class Room implements RegistryItem {
     const { names } = this.members;
     const { stalled } = this.#writer;
     const claims = this.members.requestsFor(viewer.member);
-    const isFirstEdition = this.#pending.protocol.hosting.needsFirstEdition?.(this.#pending.clients) === true;
-    const viewed = { state, game, names, presence, missions, claims, stalled, turnedAway, isFirstEdition };
+    const viewed = { state, game, names, presence, missions, claims, stalled, turnedAway };
     return roomViewFor(this.#deps, viewed, viewer);
   }
 
@@ -342,8 +311,8 @@ export class Room implements RegistryItem {
   }
 
   #closeIfOver(): void {
-    // A full log accepts no more commands, so the game ends.
-    if (this.#writer.full) this.classControl.end();
+    // A full log accepts no more commands, and retired rules no more moves, so the game ends.
+    if (this.#writer.full || this.#pending.game?.hosted.isRetired) this.classControl.end();
     const { game, playing } = this.#pending;
     if (game?.over !== true) return;
     if (playing) this.#pending.close();
@@ -362,6 +331,14 @@ export class Room implements RegistryItem {
     const score = { stars: game.protocol.stars(frame.verdict), length: game.now(), ...(progress && { progress }) };
     this.#pending.runInternal({ type: 'score', session: game.session, score });
   }
+}
+
+/** A prediction triggers no view update. Even an unchanged view would tell the officers that a general has just accepted. */
+function changesViews(before: RoomState, after: RoomState): boolean {
+  const fields = Object.keys(after) as (keyof RoomState)[];
+  return before.predictions === after.predictions
+    ? before !== after
+    : fields.some((field) => field !== 'predictions' && before[field] !== after[field]);
 }
 
 /**

@@ -7,22 +7,20 @@ import { inSteps } from '../base/time-slicing.ts';
 import { Registry } from '../base/registry.ts';
 import { RunningGame } from './game.ts';
 import { EMPTY_LOADED_ROOM } from './uncommitted-room.ts';
-import type { Room, OwningClass, RegistryDeps } from './room.ts';
+import { Room, type OwningClass, type RegistryDeps } from './room.ts';
 
 export class Rooms extends Registry<Room> {
   readonly #deps: RegistryDeps;
-  readonly #Kind: typeof Room;
   /** Games that cannot be resumed. Each is logged once. */
   readonly #unresumable = new Set<string>();
 
-  constructor(deps: Omit<RegistryDeps, 'drop'>, Kind: typeof Room) {
+  constructor(deps: Omit<RegistryDeps, 'drop'>) {
     super(
       (code) => this.#load(code),
       (count) => {
         deps.metrics.rooms.set(count);
       },
     );
-    this.#Kind = Kind;
     this.#deps = {
       ...deps,
       drop: (room) => {
@@ -40,7 +38,7 @@ export class Rooms extends Registry<Room> {
     const [first] = this.#deps.protocols;
     if (first === undefined) throw new RangeError('a host needs a protocol');
     const code = await this.#deps.freeCode();
-    const room = this.add(new this.#Kind(code, this.#deps, EMPTY_LOADED_ROOM));
+    const room = this.add(new Room(code, this.#deps, EMPTY_LOADED_ROOM));
     room.open(settings ?? defaultSettings(first.outline), ofClass);
     return room;
   }
@@ -99,7 +97,7 @@ export class Rooms extends Registry<Room> {
       });
     }
     const names = await store.names(roomStream(code));
-    const room = new this.#Kind(code, this.#deps, { state, length: lines.length, size, commands, names, game });
+    const room = new Room(code, this.#deps, { state, length: lines.length, size, commands, names, game });
     if (state.class !== null) tellClass(room);
     return room;
   }

@@ -1,11 +1,8 @@
 /** Tracks, in memory only, the programs that can't play the room's protocol, so that the host can be told. */
 import { protocolIdOf } from '../../engine/game/protocol-id.ts';
-import type { Member } from '../../engine/room/events.ts';
 import type { RoomState } from '../../engine/room/state.ts';
 
 export class RefusedPrograms {
-  /** Programs that lost their seats, and haven't entered since. */
-  readonly unseated = new Set<Member>();
   readonly #changed: () => void;
   /** A weak set, so that closed connections can be garbage-collected. */
   #clients = new WeakSet<object>();

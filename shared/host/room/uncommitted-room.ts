@@ -8,24 +8,17 @@ import { Dice } from '../../engine/game/dice.ts';
 import type { GameHeader } from '../../engine/game/header.ts';
 import type { Seat } from '../../engine/game/seats.ts';
 import { playHistoryOf } from '../../engine/room/battle-seating.ts';
-import {
-  needsLossless,
-  settingsInEffect,
-  dependsOnClients,
-  olderClientsIn,
-} from '../../engine/room/client-versions.ts';
+import { needsLossless, settingsInEffect } from '../../engine/room/programs.ts';
 import { slowedForRed } from '../../engine/room/battle.ts';
 import { nightOf } from '../../engine/room/campaign.ts';
 import { redCommanderIn } from '../../engine/room/finished-nights.ts';
 import type { InternalRoomCommand } from '../../engine/room/commands.ts';
 import { decideRoomInternal } from '../../engine/room/decide.ts';
 import type { Member, RoomEvent } from '../../engine/room/events.ts';
-import type { NightSetup } from '../../engine/room/hosting.ts';
 import type { TurnResult } from '../../engine/room/match.ts';
 import { gameHeader } from '../../engine/room/settings.ts';
 import { evolveRoom, NO_ROOM, sightsIn, type RoomState } from '../../engine/room/state.ts';
 import { versusRules } from '../../engine/room/versus.ts';
-import { SLOW_WALK_SINCE, WIRE_VERSION } from '../../wire/wire.ts';
 import type { HostDeps } from '../base/deps.ts';
 import type { Append } from '../base/store.ts';
 import { EventStream, type StreamLength } from '../base/event-stream.ts';
@@ -67,8 +60,6 @@ interface UncommittedCallbacks {
 
 export class UncommittedRoom {
   readonly bots: Bots;
-  /** The wire version with which each member last entered. */
-  readonly versions = new Map<Member, number>();
   /** Schedules a commit. */
   readonly changed: () => void;
   readonly #code: string;
@@ -104,14 +95,6 @@ export class UncommittedRoom {
     return this.#game;
   }
 
-  /** The clients' versions and the last game's header, which decide the edition of the next night's rules. */
-  get clients(): Pick<NightSetup, 'versions' | 'previous'> {
-    const { host, chairs } = this.state;
-    const members = [host, ...[...chairs.values()].map(({ member, bot }) => (bot ? null : member))];
-    const versions = members.flatMap((member) => (member === null ? [] : [this.versions.get(member)]));
-    return { versions, previous: this.#game?.header ?? null };
-  }
-
   get durable(): DurableRoom {
     return this.#stream.durable;
   }
@@ -145,25 +128,6 @@ export class UncommittedRoom {
     this.#game = RunningGame.begin({ ...options, red: ofClass !== null || red !== null }, chairs);
     this.bots.stopAll();
     this.fillBots();
-  }
-
-  /**
-   * Logs which members have older clients, so that a restart doesn't forget one that is slow to reconnect. `versionOf`
-   * gives undefined for a member about whom nothing new is known.
-   */
-  noteOlder(versionOf: (member: Member) => number | undefined): void {
-    if (!dependsOnClients(this.state.settings)) return;
-    const noted = olderClientsIn(this.state);
-    const older = [...this.state.members.keys()].flatMap((member) => {
-      const version = versionOf(member) ?? noted[member] ?? WIRE_VERSION;
-      return version < WIRE_VERSION ? [[member, version] as const] : [];
-    });
-    const isSame =
-      older.length === Object.keys(noted).length && older.every(([member, version]) => noted[member] === version);
-    if (isSame) return;
-    this.add([{ type: 'older-clients', versions: Object.fromEntries(older) }], null);
-    this.#game?.hosted.setLossless?.(needsLossless(this.state));
-    this.changed();
   }
 
   /** Closes the room's finished game. A battle of a set is scored in the same event. */
@@ -264,19 +228,19 @@ const peopleIn = (chairs: RoomState['chairs']): readonly Seat[] =>
   [...chairs].flatMap(([seat, { member, bot }]) => (member === null || bot ? [] : [seat]));
 
 function singleHeader(room: UncommittedRoom, session: string, seed: string): GameHeader {
-  const { protocol, state, clients, versions } = room;
+  const { protocol, state, game } = room;
   const { outline, hosting } = protocol;
   const { chairs, red } = state;
   const chosen = settingsInEffect(state);
   const isVersus = chosen.battle && chosen.versus && red !== null && state.class === null;
-  const isSlowed = chosen.battle && red !== null && (versions.get(red) ?? 0) >= SLOW_WALK_SINCE;
+  const isSlowed = chosen.battle && red !== null;
   const slowed = isSlowed ? { ...chosen, valley: slowedForRed(chosen.valley) } : chosen;
   const settings = isVersus ? { ...chosen, ...versusRules(state, peopleIn(chairs)) } : slowed;
   const table = {
     settings,
     people: peopleIn(chairs),
     red: red !== null,
-    previous: clients.previous,
+    previous: game?.header ?? null,
     isLossless: needsLossless(state),
   };
   const plot = settings.battle && hosting.dealBattle?.({ ...table, ...playHistoryOf(state) }, new Dice(`${seed} plot`));
@@ -297,7 +261,8 @@ function nightHeader(room: UncommittedRoom, session: string, seed: string): Game
     .flatMap((night) =>
       night.score === null ? [] : [{ length: night.score.length, red: redCommanderIn(night) !== null }],
     );
-  const table = { id, armies: settings.armies, people, red: red !== null, earlier, settings, ...room.clients };
+  const previous = room.game?.header ?? null;
+  const table = { id, armies: settings.armies, people, red: red !== null, earlier, settings, previous };
   const { catches, rules, ...dealt } = hosting.dealNight(table, new Dice(`${seed} plot`));
   // Only the room's very first night is guided. Those who play again know the rules.
   const level = (settings.mission ?? 1) === 1 ? 'guided' : 'exam';

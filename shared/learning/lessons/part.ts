@@ -58,4 +58,6 @@ export interface WithLessons {
 export interface LessonFiles {
   /** Null if the value has a fault. The editor lists them all. */
   readonly lessonIn: (value: unknown) => Lesson | null;
+  /** The lesson without whatever would give away this role's moves. */
+  readonly asHomework: (lesson: Lesson, role: Seat | 'red') => Lesson;
 }

@@ -3,6 +3,7 @@ import { teaching } from './class/teaching.ts';
 import { hosted } from './hosted.ts';
 import { lessonIn } from './lessons/files/check.ts';
 import { lessons } from './lessons/lessons.ts';
+import { withoutScript } from './lessons/scripts/format.ts';
 import { puzzles } from './puzzles/model.ts';
 import { workshop } from './puzzles/workshop.ts';
 import { questions } from './questions/generate.ts';
@@ -10,7 +11,7 @@ import { questions } from './questions/generate.ts';
 export const paxos = defineFullProtocol(hosted, {
   ...hosted,
   lessons,
-  lessonFiles: { lessonIn },
+  lessonFiles: { lessonIn, asHomework: withoutScript },
   teaching,
   questions,
   puzzles,

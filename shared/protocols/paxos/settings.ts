@@ -5,15 +5,14 @@ export const TIME_PATTERN = /^([01]\d|2[0-3]):[0-5]\d$/;
 
 export const SETTINGS = {
   /** `textbook`: accept n ≥ promised. `seed`: then a general may also refuse n > promised, as the story's generals do. */
-  acceptRule: { is: ['textbook', 'seed'], since: 1, default: 'textbook', label: 'lobby_accept', advanced: true },
+  acceptRule: { is: ['textbook', 'seed'], default: 'textbook', label: 'lobby_accept', advanced: true },
   /** `shared`: an officer also knows its own general's votes. */
-  tent: { is: ['separate', 'shared'], since: 1, default: 'separate', label: 'lobby_tent', advanced: true },
+  tent: { is: ['separate', 'shared'], default: 'separate', label: 'lobby_tent', advanced: true },
   /** With `announcements` as the only letters, nothing is ever proven and anybody may name a time. Default: all. */
-  letters: { is: ['announcements'], since: 1 },
+  letters: { is: ['announcements'] },
   /** The time that each officer wishes for, army 1 first. */
   wishes: {
     is: { each: TIME_PATTERN, least: 1, most: MAX_ARMIES },
-    since: 1,
     default: ['06:00', '07:00', '08:00', '09:00', '10:00', '11:00', '12:00', '13:00', '14:00'],
   },
 } as const satisfies SettingTable;

@@ -8,7 +8,7 @@ import type { PlayerCommand } from './events.ts';
 import { nextMove, botPatience } from './help.ts';
 import { lessons } from './lessons/lessons.ts';
 import { NOTEBOOK_STATES, REPLY_KINDS, SENT_KINDS } from './letters.ts';
-import { dealNight, missionHooks, missionSettings } from './missions.ts';
+import { dealNight, missionHooks } from './missions.ts';
 import type { GameState } from './moves.ts';
 import { outline } from './outline.ts';
 import { protocol } from './protocol.ts';
@@ -39,7 +39,6 @@ const PATIENCE_WITH_PEOPLE = 45_000;
 const hosting: HostingDefinition<{ move: PlayerCommand; view: PlayerView; state: GameState }> = {
   move,
   dealNight,
-  missionSettings,
   forGame: (state) => ({
     ...missionHooks(state),
     newBot(view, { settings, people, soloView }) {

@@ -42,7 +42,7 @@ const LADDER: readonly Rung[] = [
 
 const rungOf = (number: number): Rung => LADDER[number - 1] ?? STORM;
 
-export function missionSettings(number: number, armies: number): RoomSettings & Settings {
+function missionSettings(number: number, armies: number): RoomSettings & Settings {
   const { level, allReady, faults } = rungOf(number);
   return {
     ...defaultSettings(outline),

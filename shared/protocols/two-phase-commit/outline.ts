@@ -37,7 +37,6 @@ export const outline = {
     /** Whether each army is ready, army 1 first. For an army that is left out, this is dealt from the seed. */
     ready: {
       is: { each: [true, false], most: 5 },
-      since: 3,
       fallback: [],
       label: 'tpc_ready',
       offers: { dealt: [], all: [true, true, true, true, true], not_second: [true, false, true, true, true] },

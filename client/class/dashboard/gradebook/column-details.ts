@@ -8,13 +8,13 @@ import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
 import { conceptsOf, type Concept } from '../../../../shared/learning/questions/concepts.ts';
 import type { DashboardView } from '../../../../shared/wire/class-view.ts';
 import type { MarksView } from '../../../../shared/wire/marks-view.ts';
-import { fetchGradeColumns } from '../../../compat/dashboard/grade-columns.ts';
+import { fetchGradeColumns } from './grade-columns.ts';
 import type { Connection } from '../../../platform/net/connection.svelte.ts';
 import { withRetry, type Failure } from '../../../platform/net/retry-when-busy.ts';
 import type { DetailColumns } from './grade-files.ts';
 
 type Request = Connection['request'];
-type Desk = Pick<DashboardView, 'meeting' | 'students' | 'played' | 'assignments' | 'roster'>;
+type Desk = Pick<DashboardView, 'meeting' | 'students' | 'played' | 'assignments' | 'roster' | 'asks'>;
 
 export function countedMarksOf({ marks, counted }: MarksView, { record }: GradebookRow): Marks | undefined {
   return marks[counted[record] ?? ''];

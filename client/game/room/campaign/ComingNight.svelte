@@ -54,7 +54,6 @@
   <NightCard
     {cast}
     mission={number}
-    firstEdition={campaign.firstEdition}
     words={place === 'red' ? m.red_night_briefing({ goal: cast.redGoal() }) : undefined}
   />
 </div>

@@ -1,46 +1,27 @@
 <script lang="ts">
-  import type { MissionView } from '../../../../shared/wire/room-view.ts';
+  import type { CampaignView } from '../../../../shared/wire/room-view.ts';
   import BestMarch from '../BestMarch.svelte';
   import NightTrack from '../NightTrack.svelte';
   import ComingNight from './ComingNight.svelte';
   import Company from './Company.svelte';
   import { STARS_A_NIGHT, totalStars } from './score.ts';
   import Finale from './Finale.svelte';
-  import PinnedBar from '../PinnedBar.svelte';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { provideCast } from '../../../ui/parts/cast.ts';
   import { PolledValue } from '../../../ui/parts/ticking.svelte.ts';
   import type { RoomProps } from '../../model/room-model.svelte.ts';
 
-  /** What follows a night's result. A room that an older client opened plays missions without a campaign. */
-  let { model, view, mission }: RoomProps & { mission: MissionView } = $props();
+  /** What follows a night's result. */
+  let { model, view, campaign }: RoomProps & { campaign: CampaignView } = $props();
 
   // Name the seats after their current players. The result above provides a cast with last night's players.
   provideCast(() => view);
 
   const clock = new PolledValue(() => performance.now());
   const seconds = $derived(model.nextAt === null ? null : Math.max(0, Math.round((model.nextAt - clock.now) / 1000)));
-  const { campaign } = $derived(view);
-  const kept = $derived(view.seats.find(({ member, bot }) => bot && member === view.you.member));
 </script>
 
-{#if campaign === null}
-  <div class="card stack-2 pad-4">
-    <h2 class="heading-5">{m.mission_title({ number: mission.number + 1 })}</h2>
-    {#if seconds !== null}<p role="timer">{m.mission_next_in({ seconds })}</p>{/if}
-    {#if view.you.host && view.class === null}
-      <PinnedBar>
-        <button class="button primary main-button" onclick={() => void model.arrange({ type: 'start' })}>
-          {m.mission_start()}
-        </button>
-      </PinnedBar>
-    {:else if seconds === null && kept !== undefined}
-      <button class="button primary" onclick={() => void model.arrange({ type: 'bot', seat: kept.seat, on: false })}>
-        {m.room_take_back()}
-      </button>
-    {/if}
-  </div>
-{:else if campaign.night === campaign.length}
+{#if campaign.night === campaign.length}
   <Finale {model} {view} {campaign} {seconds} />
 {:else}
   <section class="card stack-2 pad-4" aria-label={m.campaign_between()}>

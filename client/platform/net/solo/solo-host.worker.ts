@@ -3,7 +3,7 @@ import '../../browser/older-browsers.ts';
 import { sha256 } from '../../../../shared/engine/game/chance.ts';
 import { NO_METRICS, type HostDeps } from '../../../../shared/host/base/deps.ts';
 import { judgeText } from '../../../../shared/engine/judge/judge.ts';
-import { hosted as paxos } from '../../../../shared/compat/paxos/hosted.ts';
+import { hosted as paxos } from '../../../../shared/protocols/paxos/hosted.ts';
 import { hosted as twoPhaseCommit } from '../../../../shared/protocols/two-phase-commit/hosted.ts';
 import { newToken } from '../new-token.ts';
 import { fallbackStore } from './fallback-store.ts';
@@ -13,8 +13,7 @@ import type { WorkerConnect, WorkerUnsaved } from '../solo-worker-messages.ts';
 import { SoloCaller, type SoloDeps } from './solo-request-handlers.ts';
 import { createRoomHost, type RoomHost } from '../../../../shared/host/room-host.ts';
 import type { Store } from '../../../../shared/host/base/store.ts';
-import { hosted as march } from '../../../../shared/compat/march/hosted.ts';
-import { MixedRoom } from '../../../../shared/compat/room.ts';
+import { hosted as march } from '../../../../shared/protocols/paxos/march/hosted.ts';
 
 const PROTOCOLS = [paxos, twoPhaseCommit, march];
 
@@ -74,7 +73,7 @@ async function start(): Promise<SoloDeps> {
     metrics: NO_METRICS,
     lan: () => [],
   };
-  const host = createRoomHost(deps, MixedRoom);
+  const host = createRoomHost(deps);
   setInterval(() => host.rooms.sweep(LIMITS.idleMinutes), SWEEP_MS);
   setTimeout(() => void deleteOld(store, host).catch(nothing), DELETE_OLD_MS);
   return { host, tokenHash };

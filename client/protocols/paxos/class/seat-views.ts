@@ -11,7 +11,7 @@ import { EMPTY_NOTEBOOK, type Notebook } from '../../../../shared/protocols/paxo
 import { seatsOf, type Seat } from '../../../../shared/engine/game/seats.ts';
 import type { RuleSettings } from '../../../../shared/protocols/paxos/settings.ts';
 import type { RoomSettings } from '../../../../shared/protocols/paxos/room/settings.ts';
-import { WatchedScripts } from '../../../compat/lessons/watched-scripts.ts';
+import { WatchedScripts } from '../lessons/scripts/watched-scripts.ts';
 
 /** What a lesson asks of its seats: a scene, or the scripts of a version-1 lesson. */
 type Plot = Pick<RoomSettings, 'scene' | 'stage'>;

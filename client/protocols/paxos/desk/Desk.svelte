@@ -12,7 +12,7 @@
   import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
   import type { RuleId } from '../../../../shared/protocols/paxos/rules.ts';
   import type { Cell, Row } from '../../../../shared/protocols/paxos/table/table.ts';
-  import LessonQuestion from '../../../compat/lessons/LessonQuestion.svelte';
+  import LessonQuestion from '../lessons/scripts/LessonQuestion.svelte';
   import type { DeskProps } from '../../../game/seat/desk-props.ts';
   import { MoveDrafts } from '../../../game/seat/drafts.svelte.ts';
   import { Inbox } from '../../../game/seat/inbox.svelte.ts';

@@ -8,7 +8,7 @@ import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/comm
 import type { PlayerHeader } from '../../../../shared/protocols/paxos/play/header.ts';
 import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
 import type { Detail } from '../../../../shared/protocols/paxos/table/seen.ts';
-import { scriptedCommand, isBoundToScript, scriptedStep } from '../../../compat/lessons/script.ts';
+import { scriptedCommand, isBoundToScript, scriptedStep } from '../lessons/scripts/script.ts';
 import type { MoveRetry } from '../../../game/seat/desk-props.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Occasion } from '../../../ui/board/player-game.ts';

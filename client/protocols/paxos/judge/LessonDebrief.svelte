@@ -14,8 +14,8 @@
   import type { LessonEndingProps } from '../../../game/room/protocol-parts.ts';
   import type { Headline } from '../../../ui/words/protocol-words.ts';
   import SeatName from '../../../ui/parts/SeatName.svelte';
-  import AnswerLines from '../../../compat/lessons/AnswerLines.svelte';
-  import { scriptAnswers } from '../../../compat/lessons/answers.ts';
+  import AnswerLines from '../lessons/scripts/AnswerLines.svelte';
+  import { scriptAnswers } from '../lessons/scripts/answers.ts';
   import { goalsHeadline } from '../../../ui/words/lesson-result.ts';
   import LessonScore from '../lessons/LessonScore.svelte';
   import { paxosIndexOf } from '../replayed-session.ts';

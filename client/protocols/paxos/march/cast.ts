@@ -19,11 +19,6 @@ export const castOfMarch = defineCast({
     raids: [m.march_night_raids, m.march_night_raids_words],
     turncoat: [m.march_night_turncoat, m.march_night_turncoat_words],
   },
-  firstEditionNights: {
-    first: [m.march_night_first, m.march_night_old_first_words],
-    storm: [m.march_night_storm, m.march_night_old_storm_words],
-    raids: [m.march_night_old_raids, m.march_night_old_raids_words],
-    turncoat: [m.march_night_turncoat, m.march_night_old_turncoat_words],
-  },
+  firstEditionNames: { raids: m.march_night_old_raids },
   nightPicture: () => import('./NightPicture.svelte'),
 });

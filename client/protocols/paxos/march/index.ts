@@ -1,4 +1,4 @@
-import { march } from '../../../../shared/compat/march/index.ts';
+import { march } from '../../../../shared/protocols/paxos/march/index.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { definePage } from '../../../protocol.ts';
 import { lecture } from '../class/lecture.ts';

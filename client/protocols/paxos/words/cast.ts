@@ -22,12 +22,13 @@ export const cast = defineCast({
     return Array.isArray(officers) ? proposersOf(setting.armies).filter((seat) => !officers.includes(seat)) : [];
   },
   job: (seat) => (isAcceptor(seat) ? m.lobby_job_general() : m.lobby_job_officer()),
+  // The nights all play alike. Stored ones had a plot to go with each name.
   nights: {
     rivals: [m.night_rivals, m.night_rivals_words],
-    'lost-proposal': [m.night_lost, m.night_lost_words],
-    stragglers: [m.night_stragglers, m.night_stragglers_words],
-    raid: [m.night_raid, m.night_raid_words],
-    'red-army': [m.night_red, m.night_red_words],
+    'lost-proposal': [m.night_lost, m.night_rivals_words],
+    stragglers: [m.night_stragglers, m.night_rivals_words],
+    raid: [m.night_raid, m.night_rivals_words],
+    'red-army': [m.night_red, m.night_rivals_words],
   },
   redTip: (armies) => m.red_night_tip({ count: armies - quorumOf(armies) + 1 }),
 });

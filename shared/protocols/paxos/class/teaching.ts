@@ -10,6 +10,7 @@ import { TIMES } from '../questions/question.ts';
 import { paxosDiscussion } from './discussing.ts';
 import { paxosMarking } from './marking.ts';
 import { letterSentBy, type GameEvent } from '../play/events.ts';
+import { gradeReplies } from '../lessons/scripts/grade-replies.ts';
 
 const playing: StudentSimulator<PlayerView, PlayerCommand> = {
   nextMove(view, now) {
@@ -53,7 +54,12 @@ const columns: MoveCsvColumns<GameEvent> = {
   },
 };
 
-export const teaching = { columns, marking: paxosMarking, discussing: paxosDiscussion, playing };
+export const teaching = {
+  columns,
+  marking: { ...paxosMarking, repliesIn: gradeReplies },
+  discussing: paxosDiscussion,
+  playing,
+};
 
 function variantsOf(view: PlayerView, move: PlayerCommand): readonly PlayerCommand[] {
   if (move.type === 'accept') return TIMES.slice(2, 5).map((value) => ({ ...move, value }));

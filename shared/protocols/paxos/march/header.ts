@@ -31,7 +31,7 @@ export interface MarchRules {
   /** How many forts in a row earn the first star, and how many the second. */
   readonly goals: readonly [number, number];
   readonly clock: ClockSetting;
-  /** Selects the rules. A night without it has those of the first edition, which are in shared/compat/march. */
+  /** Missing in a night of the first edition, which can be judged and replayed, but not played. */
   readonly edition?: 2;
 }
 

@@ -37,8 +37,9 @@ export const hosting: HostingDefinition<Types> = {
   ]),
   dealNight,
   forGame(state) {
-    const { night, clock } = state.header.march;
+    const { night, clock, edition } = state.header.march;
     return {
+      isRetired: edition === undefined,
       newBot: (view, { people }) => ({
         hasTimeouts: true,
         next: (now) => nextMarchMove(view, now, { ...DEFAULT_STRATEGY, people: people() }),

@@ -27,7 +27,7 @@ export interface LongLetterSummary {
 
 const isLong = ({ trails }: Ballot): boolean => trails.some(({ letter }) => isLongLetterPage(letter));
 
-/** Counts the promises to a long letter. It checks the prepare, because an older client answers a long letter page by page. */
+/** Counts the promises to a long letter. It checks the prepare, because a program may answer a long letter page by page. */
 const longPromises = ({ trails, promises }: Ballot): number =>
   promises.filter(({ letter: { re } }) => trails.some(({ letter }) => letter.id === re && isLongLetterPage(letter)))
     .length;

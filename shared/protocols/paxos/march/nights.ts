@@ -4,55 +4,28 @@ import { CALM_VALLEY, type NetworkSettings } from '../../../engine/game/network.
 import { acceptorsOf, proposersOf, type Seat } from '../../../engine/game/seats.ts';
 import { newSeed, MIN_PLAYERS_FOR_RED } from '../../../engine/room/campaign.ts';
 import type { DealtNight, NightSetup } from '../../../engine/room/hosting.ts';
-import {
-  fortNumbers,
-  ANNOUNCE_GRACE_MS,
-  PATIENCE_FACTOR,
-  MOST_FORTS,
-  RAID_MS,
-  type MarchRules,
-  type NightPlot,
-} from './header.ts';
+import { fortNumbers, ANNOUNCE_GRACE_MS, PATIENCE_FACTOR, MOST_FORTS, RAID_MS, type NightPlot } from './header.ts';
 import { outline, type NightId, type Settings } from './outline.ts';
 
 export const TIMES = ['04:00', '05:00', '06:00', '07:00', '08:00', '09:00', '10:00'];
-
-/** The parameters in which the editions differ. */
-export interface EditionParameters extends Pick<MarchRules, 'edition'> {
-  readonly nights: Readonly<Record<Exclude<NightId, 'first'>, Pick<MarchRules, 'goals'> & { readonly length: number }>>;
-  readonly storm: Partial<NetworkSettings>;
-  readonly floods: { readonly rounds: number; readonly length: number };
-  readonly raids: (armies: number, dice: Dice, leeway: number) => NightPlot['raids'];
-  readonly turnsAt: (secret: Dice) => number;
-}
 
 /** The turncoat learns their role before anybody has had time to move. */
 export const TURNCOAT_TOLD_AT_MS = 500;
 /** The first night is longer, because new players have to read as they go. */
 const FIRST_NIGHT_MS = 300_000;
 
-const RECIPE: EditionParameters = {
-  edition: 2,
-  nights: {
-    road: { goals: [4, 8], length: 180_000 },
-    storm: { goals: [5, 9], length: 180_000 },
-    raids: { goals: [6, 10], length: 130_000 },
-    turncoat: { goals: [4, 8], length: 150_000 },
-  },
-  storm: { capture: 0.02, copy: 0.1, hiding: [6000, 14_000] },
-  floods: { rounds: 8, length: 20_000 },
-  // Each officer is raided once, while they are likely to hold the promises of a long letter.
-  raids: (armies, dice, leeway) =>
-    dice.shuffled(proposersOf(armies)).map((seat, i) => {
-      const at =
-        (35_000 + Math.round((i * 18_000) / armies) + dice.below(4000)) * Math.min(leeway, PATIENCE_FACTOR.relaxed);
-      return { seat, at, until: at + RAID_MS };
-    }),
-  turnsAt: () => TURNCOAT_TOLD_AT_MS,
-};
+const NIGHTS = {
+  road: { goals: [4, 8], length: 180_000 },
+  storm: { goals: [5, 9], length: 180_000 },
+  raids: { goals: [6, 10], length: 130_000 },
+  turncoat: { goals: [4, 8], length: 150_000 },
+} as const;
+
+const STORM: Partial<NetworkSettings> = { capture: 0.02, copy: 0.1, hiding: [6000, 14_000] };
+const FLOODS = { rounds: 8, length: 20_000 };
 
 /** Generates one night. `secret` draws what players must not be able to work out from the road's seed, such as the turncoat. */
-export function dealNight(table: NightSetup, secret: Dice, recipe = RECIPE): DealtNight & NightPlot {
+export function dealNight(table: NightSetup, secret: Dice): DealtNight & NightPlot {
   const { armies, previous } = table;
   const night = table.id as NightId;
   const settings = table.settings as Settings;
@@ -61,8 +34,8 @@ export function dealNight(table: NightSetup, secret: Dice, recipe = RECIPE): Dea
   const { length, ...size } =
     night === 'first'
       ? ({ forts: armies + 1, goals: [armies, armies + 1], length: FIRST_NIGHT_MS } as const)
-      : { forts: MOST_FORTS, ...recipe.nights[night] };
-  const march = { night, clock, ...size, ...(recipe.edition && { edition: recipe.edition }) };
+      : { forts: MOST_FORTS, ...NIGHTS[night] };
+  const march = { night, clock, ...size, edition: 2 } as const;
   // A game with bots starts before its player has had a chance to choose the pace.
   const isTimed = clock !== 'none' && (night !== 'first' || table.people.length > 1);
   const dice = new Dice(`${road} ${night}`);
@@ -73,17 +46,27 @@ export function dealNight(table: NightSetup, secret: Dice, recipe = RECIPE): Dea
       const times = dice.shuffled(TIMES);
       return Object.fromEntries(proposersOf(armies).map((officer, i) => [officer, times[i] as string]));
     }),
-    raids: night === 'raids' ? recipe.raids(armies, dice, PATIENCE_FACTOR[clock]) : [],
-    floods: night === 'storm' ? floodsOn(armies, dice, recipe.floods) : [],
-    turncoat: night === 'turncoat' ? { seat: secret.pick(suspects(table)), at: recipe.turnsAt(secret) } : null,
-    valley: { ...CALM_VALLEY, ownCampAtOnce: false, walk: [1000, 2000], ...(night === 'storm' && recipe.storm) },
+    raids: night === 'raids' ? raidsOn(armies, dice, PATIENCE_FACTOR[clock]) : [],
+    floods: night === 'storm' ? floodsOn(armies, dice) : [],
+    turncoat: night === 'turncoat' ? { seat: secret.pick(suspects(table)), at: TURNCOAT_TOLD_AT_MS } : null,
+    valley: { ...CALM_VALLEY, ownCampAtOnce: false, walk: [1000, 2000], ...(night === 'storm' && STORM) },
     pace: [3000, 6000],
     dawn: ANNOUNCE_GRACE_MS,
     ...(isTimed && { night: length * PATIENCE_FACTOR[clock] }),
   };
 }
 
-function floodsOn(armies: number, dice: Dice, { rounds, length }: EditionParameters['floods']): NightPlot['floods'] {
+/** Each officer is raided once, while they are likely to hold the promises of a long letter. */
+function raidsOn(armies: number, dice: Dice, leeway: number): NightPlot['raids'] {
+  return dice.shuffled(proposersOf(armies)).map((seat, i) => {
+    const at =
+      (35_000 + Math.round((i * 18_000) / armies) + dice.below(4000)) * Math.min(leeway, PATIENCE_FACTOR.relaxed);
+    return { seat, at, until: at + RAID_MS };
+  });
+}
+
+function floodsOn(armies: number, dice: Dice): NightPlot['floods'] {
+  const { rounds, length } = FLOODS;
   const generals = dice.shuffled(acceptorsOf(armies));
   const seats = Array.from({ length: rounds }, () => generals).flat();
   return seats.map((seat, i) => ({ seat, at: 10_000 + i * length, until: 10_000 + (i + 1) * length }));

@@ -13,9 +13,9 @@ export const outline = {
   nights: ['first', 'road', 'storm', 'raids', 'turncoat'],
   noRedSeat: true,
   settings: {
-    clock: { is: CAMPAIGN_PACES, since: 7, fallback: 'brisk', label: 'lobby_clock', inCampaign: true },
+    clock: { is: CAMPAIGN_PACES, fallback: 'brisk', label: 'lobby_clock', inCampaign: true },
     /** A seed that friends can share. If omitted, each march gets a new one. */
-    road: { is: /^[A-Z0-9]{1,12}$/, since: 7, label: 'lobby_road', inCampaign: true },
+    road: { is: /^[A-Z0-9]{1,12}$/, label: 'lobby_road', inCampaign: true },
   },
 } as const satisfies Outline;
 

@@ -48,5 +48,5 @@ export const definition = {
   viewEvent,
 } satisfies ProtocolDefinition<Narrowed<Types>>;
 
-/** Judges and replays nights of both editions. Playing the first edition needs shared/compat/march. */
+/** Plays the second edition, and judges and replays both. */
 export const protocol = defineProtocol<Types>(definition);

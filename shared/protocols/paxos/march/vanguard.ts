@@ -32,7 +32,7 @@ interface Ground {
   readonly other: string;
 }
 
-export type VanguardScript = (ground: Ground) => readonly Sending[];
+type VanguardScript = (ground: Ground) => readonly Sending[];
 
 const nothing: VanguardScript = () => [];
 
@@ -59,7 +59,7 @@ const outbid: VanguardScript = (ground) => [
 ];
 
 /** Every general must refuse the officer's first number. One has a vote to report. */
-export const outbidEverywhere: VanguardScript = ({ generals, high, one }) => [
+const outbidEverywhere: VanguardScript = ({ generals, high, one }) => [
   { n: high, to: generals },
   { n: high, value: one, to: generals.slice(0, 1) },
 ];
@@ -68,7 +68,7 @@ export const outbidEverywhere: VanguardScript = ({ generals, high, one }) => [
  * One vote short. A general who takes the late proposal before the new prepare gets the time chosen,
  * and the reports then prove it, which saves the officer a round.
  */
-export const almostChosen: VanguardScript = ({ generals, quorum, low, one }) => [
+const almostChosen: VanguardScript = ({ generals, quorum, low, one }) => [
   { n: low, to: generals.slice(0, quorum) },
   { n: low, value: one, to: generals.slice(0, quorum - 1), late: generals.slice(quorum - 1) },
 ];
@@ -90,10 +90,10 @@ function leftoversOn({ armies, march }: MarchHeader, dice: Dice): readonly Vangu
   return [...proposersOf(armies).map(() => (march.night === 'first' ? reported : conflict)), ...dice.shuffled(others)];
 }
 
-export function vanguardEvents(header: MarchHeader, deal = leftoversOn): readonly MarchAct[] {
+export function vanguardEvents(header: MarchHeader): readonly MarchAct[] {
   const { armies, road, march, wishes } = header;
   const dice = new Dice(`${road} ${march.night} vanguard`);
-  return deal(header, dice).flatMap((leftover, i) => {
+  return leftoversOn(header, dice).flatMap((leftover, i) => {
     const fort = i + 1;
     const wished = Object.values(atFort(wishes, fort));
     const [one, other] = dice.shuffled(TIMES.filter((time) => !wished.includes(time))) as [string, string];

@@ -43,7 +43,8 @@ export function standingOrder({ header, referee, at }: GameState): TimedEvents<U
 /** Whether these arrivals complete the announcement of a chosen time. Copies that are still under way don't count. */
 export function completesAnnouncement(state: GameState, arrivals: readonly Engine.UnstampedEvent[]): boolean {
   const { header, referee, messengers } = state;
-  if (header.mission === undefined || referee.chosen.length === 0) return false;
+  // In a campaign, calling last orders early would tell everyone that a time is chosen.
+  if (header.mission === undefined || header.campaign !== undefined || referee.chosen.length === 0) return false;
   const arrived = new Set(arrivals.flatMap((event) => (event.type === 'delivered' ? [event.letter] : [])));
   const announcements = [...messengers.values()].filter(
     ({ letter, copy }) => copy === 1 && letterOf(referee.messages, letter)?.kind === 'announce',
@@ -51,10 +52,11 @@ export function completesAnnouncement(state: GameState, arrivals: readonly Engin
   return announcements.length > 0 && announcements.every(({ letter }) => arrived.has(letter));
 }
 
-/** Whether these acts leave every army with the order to attack at the same time. */
+/** Whether these acts leave every army with the order to attack at the same time. In a campaign, any order will do. */
 export function completesOrders({ header, referee }: GameState, [act]: readonly UnstampedEvent[]): boolean {
   if (header.mission === undefined || act?.type !== 'ordered') return false;
   const others = armiesOf(header.armies).filter((army) => army !== act.army);
+  if (header.campaign !== undefined) return others.every((army) => referee.orders.has(army));
   return act.value !== null && others.every((army) => referee.orders.get(army)?.value === act.value);
 }
 

@@ -1,19 +1,17 @@
 import * as v from 'valibot';
 import { isTooBig } from '../lessons/files/check.ts';
 import { sceneFaults } from '../lessons/files/scene-faults.ts';
-import { ROOM_LESSON_SCHEMAS, ruleSchema, SCENE_SCHEMA } from '../lessons/files/schema.ts';
+import { ROOM_LESSON_SCHEMAS, SCENE_SCHEMA } from '../lessons/files/schema.ts';
 import { outline } from '../outline.ts';
 import { valley } from '../play/command-schemas.ts';
 import type { RoomSettings } from './settings.ts';
 import { isValidBattle } from '../../../engine/room/battle.ts';
 import { settingSchemas, withFirstNight } from '../../../engine/room/settings-schema.ts';
-import { seat } from '../../../engine/game/schemas.ts';
-import { armyOf, isAcceptor, type Seat } from '../../../engine/game/seats.ts';
-import type { SeatInstructions, InstructionsBySeat } from '../play/stage.ts';
-import { RULES, type RuleId } from '../rules.ts';
-
-/** A seat's secret order. */
-const ORDERS = v.record(v.pipe(v.string(), seat), v.strictObject({ breaks: v.exactOptional(ruleSchema) }));
+import { armyOf, type Seat } from '../../../engine/game/seats.ts';
+import type { SeatInstructions } from '../play/stage.ts';
+import { isRuleForSeat, isValidScript } from '../lessons/scripts/faults.ts';
+import { LESSON_SCRIPT_SCHEMA, ROOM_LESSON_V1_SCHEMA } from '../lessons/scripts/schema.ts';
+import type { LessonScript } from '../lessons/scripts/script.ts';
 
 /** A campaign or a battle generates its own plot, so it can't be combined with a lesson, scene, stage or `letters`. */
 const isOneGame = ({ campaign, battle, lesson, scene, stage, letters }: RoomSettings): boolean =>
@@ -29,29 +27,18 @@ export function hasValidLessonParts({ armies, letters, lesson, scene, stage = {}
   return faults.length === 0 && Object.entries<SeatInstructions>(stage).every(fits);
 }
 
-export function isRuleForSeat(one: Seat, broken: RuleId): boolean {
-  const by = RULES.find(({ id }) => id === broken)?.by;
-  return by === 'anyone' || (by === 'general') === isAcceptor(one);
-}
+const plot = { lesson: v.union([...ROOM_LESSON_SCHEMAS, ROOM_LESSON_V1_SCHEMA]), scene: SCENE_SCHEMA };
 
-/** `stage` validates what is asked of single seats. `lessons` are other forms that the room's lesson may have. */
-export function settingsSchemaWith(stage: v.GenericSchema, lessons: readonly v.GenericSchema[]) {
-  const plot = { lesson: v.union([...ROOM_LESSON_SCHEMAS, ...lessons]), scene: SCENE_SCHEMA };
-  const shape = v.pipe(
-    v.strictObject({
-      ...settingSchemas<RoomSettings>(outline, valley, plot),
-      stage: v.exactOptional(stage as v.GenericSchema<unknown, InstructionsBySeat>),
-      protocol: v.exactOptional(v.literal(outline.id)),
-    }),
-    // A client may name Paxos, but logs never do.
-    v.transform(({ protocol: _, ...settings }): RoomSettings => withFirstNight(settings)),
-  );
-  return v.pipe(
-    shape,
-    v.check(isOneGame),
-    v.check((settings) => isValidBattle(outline, settings)),
-    v.check(hasValidLessonParts),
-  );
-}
-
-export const settingsSchema = settingsSchemaWith(ORDERS, []);
+export const settingsSchema = v.pipe(
+  v.strictObject({
+    ...settingSchemas<RoomSettings>(outline, valley, plot),
+    stage: v.exactOptional(LESSON_SCRIPT_SCHEMA),
+    protocol: v.exactOptional(v.literal(outline.id)),
+  }),
+  // A client may name Paxos, but logs never do.
+  v.transform(({ protocol: _, ...settings }): RoomSettings => withFirstNight(settings)),
+  v.check(isOneGame),
+  v.check((settings) => isValidBattle(outline, settings)),
+  v.check(hasValidLessonParts),
+  v.check(({ stage = {}, armies }) => isValidScript(stage as LessonScript, armies)),
+);

@@ -14,10 +14,10 @@
   import { nameOf } from './new-lesson.ts';
   import { exportLesson, type OwnLesson, type OwnLessons } from '../../../../learning/lessons/own-lessons.svelte.ts';
   import PlayFields from './PlayFields.svelte';
-  import QuestionFields from '../../../../compat/lessons/QuestionFields.svelte';
+  import QuestionFields from './QuestionFields.svelte';
   import SceneFields from './SceneFields.svelte';
   import StoryFields from './StoryFields.svelte';
-  import { SCRIPT_FORMAT } from '../../../../../shared/compat/lessons/format.ts';
+  import { SCRIPT_FORMAT } from '../../../../../shared/protocols/paxos/lessons/scripts/format.ts';
 
   /** Edits a custom lesson, with a form for common fields and JSON text for all. Every change is saved at once. */
   let { own, kept }: { own: OwnLessons; kept: OwnLesson } = $props();

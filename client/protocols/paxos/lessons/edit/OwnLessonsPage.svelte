@@ -12,10 +12,11 @@
   import { goToOwnLesson } from '../../../../platform/browser/navigation.ts';
   import { localized } from '../../../../ui/words/lesson-texts.ts';
   import BroughtList from './BroughtList.svelte';
-  import { LessonImporter, parseLesson } from './lesson-intake.svelte.ts';
+  import { LessonImporter } from './lesson-intake.svelte.ts';
   import { nameOf, newLessonText } from './new-lesson.ts';
   import { exportLesson, ownLessons, type OwnLesson } from '../../../../learning/lessons/own-lessons.svelte.ts';
   import SelectField from '../../../../learning/lessons/form/SelectField.svelte';
+  import { parseLesson } from '../../../../../shared/protocols/paxos/lessons/files/check.ts';
 
   const own = ownLessons;
   own.look();

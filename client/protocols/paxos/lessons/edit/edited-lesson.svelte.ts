@@ -12,7 +12,7 @@ import { time, valley } from '../../../../../shared/protocols/paxos/play/command
 import { ROOM_DEFAULTS, type RoomSettings } from '../../../../../shared/protocols/paxos/room/settings.ts';
 import type { SceneLesson } from '../../../../../shared/protocols/paxos/lessons/lesson.ts';
 import { lessonFaultWords } from '../../../../ui/words/by-id.ts';
-import { parseLesson } from './lesson-intake.svelte.ts';
+import { parseLesson } from '../../../../../shared/protocols/paxos/lessons/files/check.ts';
 
 export class EditedLesson implements EditableSettings {
   readonly #text: () => string;

@@ -1,13 +1,10 @@
 /** Imports lesson files. A file with faults is not imported. If the id already exists, the user decides what to do. */
 import type { FileFault } from '../../../../../shared/files/text-file.ts';
-import { parseLesson } from '../../../../../shared/compat/lessons/files.ts';
+import { parseLesson } from '../../../../../shared/protocols/paxos/lessons/files/check.ts';
 import type { LessonFault } from '../../../../../shared/learning/lessons/fault.ts';
 import { readText } from '../../../../platform/browser/read-file.ts';
 import { withFreeId } from './new-lesson.ts';
 import type { OwnLessons } from '../../../../learning/lessons/own-lessons.svelte.ts';
-
-/** The page reads lesson files of every released version. */
-export { parseLesson };
 
 export interface LessonFile {
   readonly name: string;

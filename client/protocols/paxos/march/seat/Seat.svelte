@@ -1,7 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
-  import { isFirstEdition } from '../../../../../shared/compat/march/protocol.ts';
   import { acceptorsOf, isAcceptor, proposersOf, type Seat } from '../../../../../shared/engine/game/seats.ts';
   import { mayAccuse } from '../../../../../shared/protocols/paxos/march/decide.ts';
   import { isVanguards, fortStepsOf, type MarchMove } from '../../../../../shared/protocols/paxos/march/events.ts';
@@ -15,7 +14,6 @@
   import { hintsOn } from '../../../../../shared/protocols/paxos/play/help.ts';
   import { heldUntilChange } from '../../../../game/seat/places.svelte.ts';
   import Stamp from '../../../../ui/board/Stamp.svelte';
-  import Ambush from '../../../../compat/march/Ambush.svelte';
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import { useCast } from '../../../../ui/parts/cast.ts';
   import Dialog from '../../../../ui/parts/Dialog.svelte';
@@ -65,7 +63,6 @@
   const { play } = untrack(() => desk);
   const { march, armies, mission = 1, level } = play.header;
   const isFirstNight = march.night === 'first';
-  const isOlder = isFirstEdition(play.header);
   const far = (isAcceptor(play.seat) ? proposersOf : acceptorsOf)(armies);
   /** Events from before the page opened are neither animated nor announced. */
   const openedAt = play.view.at;
@@ -101,7 +98,6 @@
   const name = $derived(fortName(march, at.fort));
   const letter = $derived(general?.open?.letter ?? null);
   const isLong = $derived((general?.pages.length ?? 0) > 1);
-  const isAmbusher = $derived(isOlder && play.view.isTurncoat);
   const mayVote = $derived(mayAccuse(play.view, at.now));
   const tiles = $derived(withStars(tilesOf(play.view, at.now, cast, standIn), march.goals, fortsPassed(play.view)));
   const hasMoved = $derived(play.view.lastSentAt > 0 || submission.made > 0);
@@ -153,9 +149,7 @@
       });
     }
     if (page.order !== null) return m.march_prompt_fallen({ fort: name });
-    return isAmbusher
-      ? m.march_turned()
-      : m.march_at({ fort: name, what: promptAt(play.view, page, officer.stage, officer.turn.step) });
+    return m.march_at({ fort: name, what: promptAt(play.view, page, officer.stage, officer.turn.step) });
   });
 
   /** The player is on the guided night, or at their first fort in this role. */
@@ -175,13 +169,13 @@
   const wasWatched = isNewToRole || march.night === 'road';
   /** The horse protects a reply, and none can be lost before the night of the storm. */
   const hasHorse = !isFirstNight && march.night !== 'road';
-  const hasSecret = officer !== null && march.night === 'turncoat' && !isOlder;
+  const hasSecret = officer !== null && march.night === 'turncoat';
   let isSealed = $state(hasSecret && play.view.lastSentAt === 0);
   /** The desk closes first, so that a late tap can't become a vote. */
   const isInCouncil = $derived(at.now >= (play.view.councilAt ?? Infinity) + ANNOUNCE_GRACE_MS);
-  const briefing = $derived(isOlder && !isFirstNight ? m.march_first_edition() : nightBriefing(cast, mission));
+  const briefing = $derived(nightBriefing(cast, mission));
   const guide = $derived.by(() => {
-    const opening = general === null || isOlder ? undefined : GENERAL_OPENING_TIPS[march.night];
+    const opening = general === null ? undefined : GENERAL_OPENING_TIPS[march.night];
     if (!hasMoved && letter === null && opening) return opening();
     if (!hasMoved && letter === null && (isFirstNight || at.now < BRIEFING_MS))
       return isFirstNight ? m.march_guide_first() : briefing;
@@ -241,15 +235,11 @@
 
 {#snippet rules()}<p class="bold">{briefing}</p>
   {#if hasSecret}<SealedOrder {at} />{/if}
-  {#if isOlder}<p>{m.march_first_edition_rules()}</p>{/if}
   <HowToPlay {armies} />{/snippet}
 {#snippet signals()}<Signals {at} />{/snippet}
 {#snippet accusation()}<Accusation
     {at}
-    rule={sentences([
-      isOlder ? m.march_accuse_alone() : m.march_accuse_vote(),
-      m.march_accuse_words({ count: ARREST_PENALTY }),
-    ])}
+    rule={sentences([m.march_accuse_vote(), m.march_accuse_words({ count: ARREST_PENALTY })])}
   />{/snippet}
 {#snippet newsList()}
   <ul class="stack-1 small breaks">
@@ -303,7 +293,7 @@
     {submission}
     {far}
     pins={(from: Seat) =>
-      officer && isAcceptor(from) ? officer.pinsOf(from, cast.label(from), isClosed || desk.paused || isAmbusher) : []}
+      officer && isAcceptor(from) ? officer.pinsOf(from, cast.label(from), isClosed || desk.paused) : []}
     partial={officer === null}
     waiting={general ? (from: Seat) => general.waiting(from, cast, isNew) : undefined}
     walkers={[...walkersOf(play.view, at.now, openedAt), ...arrivingMessengers(play.view, far, openedAt)]}
@@ -384,7 +374,6 @@
           {/if}
         </Row>
       </GeneralDesk>
-    {:else if isAmbusher}<Ambush {at} />
     {:else if page.order !== null}<p class="idle taken muted">{cast.sentence(atFort(tiles, at.fort).label)}</p>
     {:else if officer !== null}
       <OfficerDesk {page} {officer} due={isClosed ? null : officer.due} />

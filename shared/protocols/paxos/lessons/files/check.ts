@@ -8,6 +8,9 @@ import { SCENE_LESSON_SCHEMA } from './schema.ts';
 import { sceneLessonFaults, semanticFaults, type ValidPaths } from './sense.ts';
 import { shapeFault, unknownFields } from '../../../../learning/lessons/shape-faults.ts';
 import { LESSON_FORMAT } from '../../../../learning/lessons/lesson.ts';
+import { scriptLessonFaults } from '../scripts/faults.ts';
+import { SCRIPT_FORMAT } from '../scripts/format.ts';
+import { isVersion1, LESSON_V1_SCHEMA } from '../scripts/schema.ts';
 
 export type CheckedLesson =
   | { readonly ok: true; readonly lesson: Lesson }
@@ -18,28 +21,26 @@ export const LARGEST_LESSON = 12 * 1024;
 /** A text longer than this, not counting whitespace, isn't parsed. The factor allows for JSON's six-byte escapes. */
 const LONGEST_TEXT = 6 * LARGEST_LESSON;
 
-export interface LessonFormat {
+interface LessonFormat {
   readonly schema: v.GenericSchema<unknown, Lesson>;
   readonly plotFaults: (lesson: Lesson, shape: ValidPaths) => readonly LessonFault[];
 }
 
-/** An earlier version that is still read. `is` tells whether a file has it. */
-export type OlderFormat = LessonFormat & { readonly name: string; readonly is: (file: unknown) => boolean };
-
 const SCENES: LessonFormat = { schema: SCENE_LESSON_SCHEMA, plotFaults: sceneLessonFaults };
-const formatOf = (file: unknown, older?: OlderFormat): LessonFormat => (older?.is(file) === true ? older : SCENES);
+const SCRIPTS: LessonFormat = { schema: LESSON_V1_SCHEMA, plotFaults: scriptLessonFaults };
+const formatOf = (file: unknown): LessonFormat => (isVersion1(file) ? SCRIPTS : SCENES);
 
-export function parseLesson(text: string, older?: OlderFormat): CheckedLesson {
+export function parseLesson(text: string): CheckedLesson {
   const dense = text.replaceAll(/[ \t\n\r]+/g, '');
   if (dense.length > LONGEST_TEXT) return { ok: false, faults: [tooBig(utf8ToBytes(dense).length)] };
   const wrong = faultInJson(text);
   if (wrong !== null) return { ok: false, faults: [{ path: '', code: 'not-json', params: { ...wrong } }] };
-  return checkLesson(JSON.parse(text), older);
+  return checkLesson(JSON.parse(text));
 }
 
-export function checkLesson(value: unknown, older?: OlderFormat): CheckedLesson {
-  const { schema, plotFaults } = formatOf(value, older);
-  const formats = { want: LESSON_FORMAT, older: older?.name ?? LESSON_FORMAT };
+export function checkLesson(value: unknown): CheckedLesson {
+  const { schema, plotFaults } = formatOf(value);
+  const formats = { want: LESSON_FORMAT, older: SCRIPT_FORMAT };
   const { output, issues, success } = v.safeParse(schema, value);
   const shape = [
     ...(issues ?? []).flatMap((issue) => shapeFault(issue, formats) ?? []),
@@ -50,9 +51,9 @@ export function checkLesson(value: unknown, older?: OlderFormat): CheckedLesson 
   return isTooBig(output) ? { ok: false, faults: [tooBig(bytesOf(output))] } : { ok: true, lesson: output };
 }
 
-export function lessonIn(value: unknown, older?: OlderFormat): Lesson | null {
+export function lessonIn(value: unknown): Lesson | null {
   // Listing every fault of a malformed value would cost more than finding the first.
-  const checked = v.is(formatOf(value, older).schema, value) ? checkLesson(value, older) : null;
+  const checked = v.is(formatOf(value).schema, value) ? checkLesson(value) : null;
   return checked?.ok === true ? checked.lesson : null;
 }
 
