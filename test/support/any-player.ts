@@ -1,11 +1,16 @@
 /** A seeded student who makes any rule-abiding move at any speed, and in the end does what the table asks. */
 import { correctAnswerTo, unansweredRequests } from '../../shared/protocols/paxos/play/bots/general-bot.ts';
 import { claimOf, nextNumber } from '../../shared/protocols/paxos/play/bots/officer-bot.ts';
-import { commandFor } from '../../shared/compat/lessons/script-bot.ts';
+import { commandFor } from '../../shared/protocols/paxos/lessons/scripts/script-bot.ts';
 import type { PlayerCommand } from '../../shared/protocols/paxos/play/commands.ts';
 import { adviceForOfficer, hintsOn } from '../../shared/protocols/paxos/play/help.ts';
 import { promptedMove } from '../../shared/protocols/paxos/play/scene/moves.ts';
-import { answerCue, dueCue, isScriptOver, type Part } from '../../shared/compat/lessons/script-progress.ts';
+import {
+  answerCue,
+  dueCue,
+  isScriptOver,
+  type Part,
+} from '../../shared/protocols/paxos/lessons/scripts/script-progress.ts';
 import type { PlayerView } from '../../shared/protocols/paxos/play/view.ts';
 import { isRequest } from '../../shared/protocols/paxos/letters.ts';
 import { ownNumbers } from '../../shared/protocols/paxos/own-numbers.ts';

@@ -1,7 +1,6 @@
 /** A class at a step of battles, on the real handlers and in simulated time. Its students come, go and play as a test says. */
 import { InProcessServer, type Line, type Message } from '../../bench/support/in-process-server.ts';
 import { SimulatedDashboard } from '../../bench/support/simulated-dashboard.ts';
-import { COMPAT_SERVER_PARTS } from '../../server/compat/api.ts';
 import { newToken } from '../../server/system/random-ids.ts';
 import { isTeachable } from '../../shared/class/protocol.ts';
 import { PROTOCOLS } from '../../shared/protocols/registry.ts';
@@ -28,7 +27,6 @@ export class BattleClass {
     one.seed = seed;
     one.server = new InProcessServer(seed, undefined, {
       protocols: PROTOCOLS,
-      compat: COMPAT_SERVER_PARTS,
       maySleep: true,
     });
     const plan = [untimed('arrive'), { ...untimed('battles'), ...step }, ...['discuss', 'ticket', 'end'].map(untimed)];

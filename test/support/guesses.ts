@@ -1,5 +1,5 @@
 import { gradeGuess } from '../../shared/compat/poll/grade-guess.ts';
-import type { GroundTruth, PollGuess, SeatDeduction } from '../../shared/compat/poll/model.ts';
+import type { GroundTruth, PollGuess, SeatDeduction } from '../../shared/class/model/polls.ts';
 import type { Seat } from '../../shared/engine/game/seats.ts';
 import type { PollView } from '../../shared/compat/wire/views.ts';
 

@@ -19,7 +19,6 @@ import type { Protocols } from '../../shared/full-protocol.ts';
 export interface HostModule {
   readonly PROTOCOLS: Protocols;
   readonly createHost: typeof createHost;
-  readonly MIXED_HOST?: HostParts;
   readonly memoryStore: typeof memoryStore;
   readonly judgeGame: (protocols: Protocols, text: string) => JudgedGame;
   readonly sha256: (text: string) => string;
@@ -40,22 +39,19 @@ const DAYS = { unfinishedDays: 7, finishedDays: 30, longestDays: 365, classDays:
 const nothing = (): undefined => undefined;
 
 export function testHost(module: HostModule, clock: FakeClock, seed: string): Host {
-  return module.createHost(
-    {
-      protocols: module.PROTOCOLS,
-      store: module.memoryStore(() => 0),
-      clock,
-      wallTime: () => 0,
-      ids: { ...IDS, seed: () => seed, sha256: module.sha256 },
-      chance: () => 0.5,
-      judge: (text) => Promise.resolve(module.judgeGame(module.PROTOCOLS, text)),
-      limits: { ...LIMITS, ...LOGS, ...DAYS },
-      log: { error: nothing, warn: nothing },
-      metrics: NO_METRICS,
-      lan: () => [],
-    },
-    module.MIXED_HOST,
-  );
+  return module.createHost({
+    protocols: module.PROTOCOLS,
+    store: module.memoryStore(() => 0),
+    clock,
+    wallTime: () => 0,
+    ids: { ...IDS, seed: () => seed, sha256: module.sha256 },
+    chance: () => 0.5,
+    judge: (text) => Promise.resolve(module.judgeGame(module.PROTOCOLS, text)),
+    limits: { ...LIMITS, ...LOGS, ...DAYS },
+    log: { error: nothing, warn: nothing },
+    metrics: NO_METRICS,
+    lan: () => [],
+  });
 }
 
 /** Bots take the seats that aren't in `people`. */

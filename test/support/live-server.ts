@@ -11,7 +11,6 @@ import type { Store } from '../../shared/host/base/store.ts';
 import { WIRE_VERSION } from '../../shared/wire/wire.ts';
 import { TEST_LIMITS } from './patience.ts';
 import { ALL_PROTOCOLS } from '../../shared/protocols/registry.ts';
-import { COMPAT_SERVER_PARTS } from '../../server/compat/api.ts';
 
 export interface LiveServer {
   readonly origin: string;
@@ -70,7 +69,6 @@ export async function startServer(options: LiveOptions = {}): Promise<LiveServer
     host = '127.0.0.1',
   } = options;
   const application = createApplication({
-    compat: COMPAT_SERVER_PARTS,
     protocols: options.protocols ?? ALL_PROTOCOLS,
     page,
     config: {

@@ -5,7 +5,7 @@ import { Dice } from '../../shared/engine/game/dice.ts';
 import { seatsOf } from '../../shared/engine/game/seats.ts';
 import { RunningGame } from '../../shared/host/room/game.ts';
 import { nextMarchMove } from '../../shared/protocols/paxos/march/bots.ts';
-import { hosted } from '../../shared/compat/march/hosted.ts';
+import { hosted } from '../../shared/protocols/paxos/march/hosted.ts';
 import { campaignSettings } from '../../shared/engine/room/campaign.ts';
 import { gameHeader } from '../../shared/engine/room/settings.ts';
 import { WIRE_VERSION } from '../../shared/wire/wire.ts';

@@ -1,6 +1,6 @@
 /** A random night of the march, whose players choose freely, or also slip. */
 import { outline } from '../../shared/protocols/paxos/march/outline.ts';
-import { nextTurncoatMove } from '../../shared/compat/march/hosted.ts';
+import { nextTurncoatMove } from '../../shared/protocols/paxos/march/hosted.ts';
 import { Dice } from '../../shared/engine/game/dice.ts';
 import { acceptorsOf, isAcceptor, proposersOf } from '../../shared/engine/game/seats.ts';
 import { nextMarchMove, DEFAULT_STRATEGY } from '../../shared/protocols/paxos/march/bots.ts';

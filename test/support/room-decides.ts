@@ -4,7 +4,7 @@ import { withLadder } from '../../shared/compat/rounds/next-mission.ts';
 import type { RoomCommand, RoomRefusal } from '../../shared/engine/room/commands.ts';
 import type { RoomEvent } from '../../shared/engine/room/events.ts';
 import type { RoomState } from '../../shared/engine/room/state.ts';
-import { paxos } from '../../shared/compat/paxos/index.ts';
+import { paxos } from '../../shared/protocols/paxos/index.ts';
 import { decideRoom } from '../../shared/engine/room/decide.ts';
 
 const decide = (room, command, by) =>

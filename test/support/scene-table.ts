@@ -6,7 +6,7 @@ import type { GameEvent } from '../../shared/protocols/paxos/play/events.ts';
 import type { GameHeader } from '../../shared/protocols/paxos/play/header.ts';
 import { promptedMove } from '../../shared/protocols/paxos/play/scene/moves.ts';
 import type { Scene } from '../../shared/protocols/paxos/play/scene/scene.ts';
-import type { LessonScript } from '../../shared/compat/lessons/script.ts';
+import type { LessonScript } from '../../shared/protocols/paxos/lessons/scripts/script.ts';
 import { hasEnded } from '../../shared/engine/game/state.ts';
 import type { PlayerView } from '../../shared/protocols/paxos/play/view.ts';
 import type { Lesson } from '../../shared/learning/lessons/lesson.ts';

@@ -1,6 +1,6 @@
 /** Plays the games of lessons: like `playWithBots`, with a cue for whoever has a part. */
 import { honestBot } from '../../shared/protocols/paxos/play/bots/honest-bot.ts';
-import { scriptBotMove } from '../../shared/compat/lessons/script-bot.ts';
+import { scriptBotMove } from '../../shared/protocols/paxos/lessons/scripts/script-bot.ts';
 import type { ChooseCommand } from '../../shared/engine/game/commands.ts';
 import type { PlayerCommand } from '../../shared/protocols/paxos/play/commands.ts';
 import type { GameEvent } from '../../shared/protocols/paxos/play/events.ts';
@@ -13,8 +13,8 @@ import {
   isScriptOver,
   newProgressBySeat,
   type ProgressBySeat,
-} from '../../shared/compat/lessons/script-progress.ts';
-import type { LessonScript } from '../../shared/compat/lessons/script.ts';
+} from '../../shared/protocols/paxos/lessons/scripts/script-progress.ts';
+import type { LessonScript } from '../../shared/protocols/paxos/lessons/scripts/script.ts';
 import { hasEnded } from '../../shared/engine/game/state.ts';
 import { armyOf, isAcceptor, seatsOf, type Proposer, type Seat } from '../../shared/engine/game/seats.ts';
 import { letterOf } from '../../shared/engine/game/message-log.ts';

@@ -4,7 +4,6 @@ import { NO_CLASS } from '../../shared/class/class.ts';
 import { readClass, writeSnapshot } from '../../shared/host/class/snapshots.ts';
 import type { Append, Store } from '../../shared/host/base/store.ts';
 import { PROTOCOLS } from '../../shared/protocols/registry.ts';
-import { MIXED_HOST } from '../../shared/compat/host.ts';
 
 /** An append after so many lines, of lines that each say where they belong. */
 export function append(stream: string, after: number, count = 1, commands: readonly string[] = []): Append {
@@ -36,10 +35,7 @@ export function storeContract(open: () => Store | Promise<Store>): void {
       const last = lineAt('class/C', length - 1);
       await writeSnapshot(PROTOCOLS, store, 'C', { state: state(code), length, size: 0, last, commands: [] });
     }
-    const stored = await readClass(
-      { reader: MIXED_HOST.reader, protocols: PROTOCOLS, store, clock: { soon: queueMicrotask } },
-      'C',
-    );
+    const stored = await readClass({ protocols: PROTOCOLS, store, clock: { soon: queueMicrotask } }, 'C');
     expect([stored?.state.code, stored?.length]).toEqual(['C', 3]);
     expect(stored?.state.absent.get('s1') === state('C').absent.get('s1')).toBe(true);
   });

@@ -22,7 +22,6 @@ import { testHost } from '../../support/host-table.ts';
 import { builtIn } from './lessons.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
-import { MIXED_HOST } from '../../../shared/compat/host.ts';
 
 export interface SoloLesson {
   readonly model: () => RoomModel;
@@ -45,11 +44,7 @@ export async function soloLesson(
   const isOwn = typeof lesson !== 'string';
   const played = isOwn ? lesson : builtIn(lesson);
   const clock = fakeClock();
-  const host = testHost(
-    { PROTOCOLS, MIXED_HOST, createHost, memoryStore, judgeGame, sha256 },
-    clock,
-    `seed of ${played.id}`,
-  );
+  const host = testHost({ PROTOCOLS, createHost, memoryStore, judgeGame, sha256 }, clock, `seed of ${played.id}`);
   const deps: SoloDeps = { host, tokenHash: (token) => `hash of ${token}` };
   const settings = { ...lessonRoomSettings(protocolIn(PROTOCOLS, played), played, isOwn), ...further };
   const opened = await new Connection(socketTo(deps)).request('open', { name: 'Ann', settings });

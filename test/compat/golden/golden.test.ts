@@ -7,7 +7,7 @@ import path from 'node:path';
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { NO_CLASS } from '../../../shared/class/class.ts';
-import type { StoredEvent } from '../../../shared/compat/class/log.ts';
+import type { StoredEvent } from '../../../shared/class/class.ts';
 import type { GameEvent } from '../../../shared/protocols/paxos/play/events.ts';
 import type { GameHeader } from '../../../shared/protocols/paxos/play/header.ts';
 import { readRecord } from '../../../shared/protocols/paxos/play/record.ts';
@@ -17,11 +17,11 @@ import { lessonRoomSettings } from '../../../shared/learning/lessons/settings-of
 import { judgeText } from '../../../shared/engine/judge/judge.ts';
 import type { RoomEvent } from '../../../shared/engine/room/events.ts';
 import { evolveRoom, NO_ROOM } from '../../../shared/engine/room/state.ts';
-import { paxos } from '../../../shared/compat/paxos/index.ts';
+import { paxos } from '../../../shared/protocols/paxos/index.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { withEvent } from '../../support/class-state.ts';
 import { unionMembers } from '../../support/union-members.ts';
-import { parseLesson } from '../../../shared/compat/lessons/files.ts';
+import { parseLesson } from '../../../shared/protocols/paxos/lessons/files/check.ts';
 
 const ROOMS = ['room', 'attempt', 'campaign', 'mission', 'aided', 'series', 'match', 'versions'];
 const EARLY_CLASSES = ['class', 'term'];

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { LessonScript } from '../../../shared/compat/lessons/script.ts';
+import type { LessonScript } from '../../../shared/protocols/paxos/lessons/scripts/script.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import { fakeClock, type FakeClock } from '../../../bench/support/fake-clock.ts';
 import { LivePlayer } from '../../support/live-player.ts';

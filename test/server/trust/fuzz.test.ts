@@ -7,9 +7,9 @@ import { startServer, type LiveServer } from '../../support/live-server.ts';
 import { seatTable, type LiveTable } from '../../support/live-table.ts';
 import { shareOf } from '../../support/seeds.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
-import { allSchemas } from '../../../server/compat/api.ts';
+import { requestSchemas } from '../../../shared/wire/schemas.ts';
 
-const REQUESTS = allSchemas(PROTOCOLS);
+const REQUESTS = requestSchemas(PROTOCOLS);
 
 const SEED = 20_241_124;
 const NAMES = Object.keys(REQUESTS);

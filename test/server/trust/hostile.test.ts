@@ -12,9 +12,9 @@ import { isLong } from '../../support/seeds.ts';
 import { startProcess } from '../../support/server-process.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
-import { allSchemas } from '../../../server/compat/api.ts';
+import { requestSchemas } from '../../../shared/wire/schemas.ts';
 
-const REQUESTS = allSchemas(PROTOCOLS);
+const REQUESTS = requestSchemas(PROTOCOLS);
 
 const STUDENTS = 40;
 const MEGABYTE = 1024 * 1024;

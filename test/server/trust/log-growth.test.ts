@@ -16,9 +16,9 @@ import { LivePlayer } from '../../support/live-player.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
 import { seatTable, settingsWith, type LiveTable } from '../../support/live-table.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
-import { allSchemas } from '../../../server/compat/api.ts';
+import { requestSchemas } from '../../../shared/wire/schemas.ts';
 
-const REQUESTS = allSchemas(PROTOCOLS);
+const REQUESTS = requestSchemas(PROTOCOLS);
 
 /** The i-th time that it is asked for; whatever makes it possible once more comes with it. */
 type Again = (i: number) => Promise<unknown>;

@@ -9,7 +9,7 @@ import {
   newRoomsFor,
   decideAnyClassInternal,
 } from '../../support/class-decisions.ts';
-import type { PollGuess, GroundTruth } from '../../../shared/compat/poll/model.ts';
+import type { PollGuess, GroundTruth } from '../../../shared/class/model/polls.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
 import { NO_CLASS } from '../../../shared/class/class.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { activityIn, ruleBreaksOf } from '../../../shared/class/marks/activity-by-person.ts';
 import { actRows } from '../../../shared/class/marks/acts-spreadsheet.ts';
-import { assignmentGrade } from '../../../shared/compat/grades/grade.ts';
+import { assignmentGrade } from '../../../shared/class/marks/single-grade.ts';
 import { judgeRecord } from '../../../shared/protocols/paxos/judge/judge.ts';
 import { hasActed } from '../../../shared/learning/lessons/decisions.ts';
 import { isAsExpected } from '../../../shared/learning/lessons/expectation.ts';

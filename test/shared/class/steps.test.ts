@@ -9,7 +9,7 @@ import { isTeachable } from '../../../shared/class/protocol.ts';
 import { conceptsOf } from '../../../shared/learning/questions/concepts.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
 import { agendaSchema, STEP_KINDS } from '../../../shared/class/steps/table.ts';
-import { upgradeAgenda } from '../../../shared/compat/rounds/stored-agendas.ts';
+import { upgradeAgenda } from '../../../shared/class/state/agenda-upgrade.ts';
 import { packSteps, unpackRequest } from '../../../shared/compat/wire/step-ids.ts';
 import { oldDashboardView } from '../../../shared/compat/wire/views.ts';
 import { defaultSettings } from '../../../shared/engine/room/settings.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { gradeAnswers } from '../../../shared/compat/lessons/grade-replies.ts';
-import type { FixedQuestion } from '../../../shared/compat/lessons/format.ts';
+import { gradeAnswers } from '../../../shared/protocols/paxos/lessons/scripts/grade-replies.ts';
+import type { FixedQuestion } from '../../../shared/protocols/paxos/lessons/scripts/format.ts';
 import { oneOfficer } from '../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import type { LessonAnswer } from '../../../shared/engine/room/events.ts';
 import { playLesson } from '../../support/lesson-play.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { countGrades, POLL_QUESTIONS } from '../../../shared/compat/poll/guess-grades.ts';
 import { gradeGuess as gradeAgainst } from '../../../shared/compat/poll/grade-guess.ts';
-import type { PollGuess, GroundTruth } from '../../../shared/compat/poll/model.ts';
+import type { PollGuess, GroundTruth } from '../../../shared/class/model/polls.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import { withDeductions } from '../../support/guesses.ts';
 

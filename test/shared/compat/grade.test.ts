@@ -1,7 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import type { StudentActivity } from '../../../shared/class/marks/activity-by-person.ts';
-import { assignmentGrade, classGrade, type GradedPoll, type GradedGame } from '../../../shared/compat/grades/grade.ts';
-import type { PollGuess, GroundTruth } from '../../../shared/compat/poll/model.ts';
+import {
+  assignmentGrade,
+  classGrade,
+  type GradedPoll,
+  type GradedGame,
+} from '../../../shared/class/marks/single-grade.ts';
+import type { PollGuess, GroundTruth } from '../../../shared/class/model/polls.ts';
 import type { LessonResult } from '../../../shared/learning/lessons/result.ts';
 import { answerOf } from '../../support/guesses.ts';
 

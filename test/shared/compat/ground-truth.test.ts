@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { groundTruthOf } from '../../../shared/compat/poll/ground-truth.ts';
 import type { GameHeader } from '../../../shared/protocols/paxos/play/header.ts';
-import type { LessonScript } from '../../../shared/compat/lessons/script.ts';
+import type { LessonScript } from '../../../shared/protocols/paxos/lessons/scripts/script.ts';
 import { isProtocolEvent } from '../../../shared/protocols/paxos/play/record.ts';
 import { findBuiltInLesson } from '../../../shared/learning/lessons/built-in.ts';
 import type { ProtocolEvent } from '../../../shared/protocols/paxos/events.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { diagnosisOf } from '../../../shared/compat/wire/misses.ts';
+import { diagnosisOf } from '../../../shared/class/marks/missed-concepts.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 
 const answer = (concept: string | null, right: boolean, rest = {}) => ({

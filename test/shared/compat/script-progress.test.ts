@@ -6,8 +6,8 @@ import {
   newProgressBySeat,
   type Part,
   type ProgressBySeat,
-} from '../../../shared/compat/lessons/script-progress.ts';
-import type { LessonScript } from '../../../shared/compat/lessons/script.ts';
+} from '../../../shared/protocols/paxos/lessons/scripts/script-progress.ts';
+import type { LessonScript } from '../../../shared/protocols/paxos/lessons/scripts/script.ts';
 import type { PlayerCommand } from '../../../shared/protocols/paxos/play/commands.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import { letterOf } from '../../../shared/engine/game/message-log.ts';

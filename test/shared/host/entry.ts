@@ -4,4 +4,3 @@ export { createHost } from '../../../shared/host/host.ts';
 export { memoryStore } from '../../../shared/host/base/memory-store.ts';
 export { judgeGame } from '../../../shared/host/base/judge-game.ts';
 export { PROTOCOLS } from '../../../shared/protocols/registry.ts';
-export { MIXED_HOST } from '../../../shared/compat/host.ts';

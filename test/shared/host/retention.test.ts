@@ -9,7 +9,6 @@ import type { ClassEvent } from '../../../shared/class/model/class.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
 import { retentionAt } from '../../../shared/host/class/retention-policy.ts';
-import { MIXED_HOST } from '../../../shared/compat/host.ts';
 
 const DAY = 86_400_000;
 
@@ -38,7 +37,7 @@ async function teach(...events: readonly ClassEvent[]): Promise<void> {
 const played = (session: string): ClassEvent => ({ type: 'played', room: 'R', session, at: 0 });
 const classNow = async () =>
   foldClassLog(
-    { reader: MIXED_HOST.reader, protocols: PROTOCOLS, clock: systemClock },
+    { protocols: PROTOCOLS, clock: systemClock },
     (await store.read('class/C')).flatMap(({ lines }) => lines),
   );
 
@@ -46,7 +45,6 @@ const classNow = async () =>
 async function deletedOn(day: number, rest: Partial<RetentionOptions> = {}): Promise<readonly string[]> {
   now = day * DAY + 1;
   const deleted = await deleteExpired({
-    reader: MIXED_HOST.reader,
     protocols: PROTOCOLS,
     store,
     clock: { soon: setImmediate },

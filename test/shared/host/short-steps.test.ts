@@ -14,7 +14,6 @@ import { roomAsOfGame } from '../../../shared/host/room/room-as-of-game.ts';
 import { gameHeader } from '../../../shared/engine/room/settings.ts';
 import { paxos } from '../../../shared/protocols/paxos/index.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
-import { MIXED_HOST } from '../../../shared/compat/host.ts';
 
 /** Characters that are parsed between two turns of the event loop. Milliseconds would say how busy the machine is. */
 const MOST = 100_000;
@@ -57,9 +56,7 @@ test.each([
   const logs = lengths.map(logOf);
   expect(logs.flat().join('').length).toBeGreaterThan(5 * MOST);
   const longest = await longestStep(() =>
-    Promise.all(
-      logs.map((log) => foldClassLog({ reader: MIXED_HOST.reader, protocols: PROTOCOLS, clock: systemClock }, log)),
-    ),
+    Promise.all(logs.map((log) => foldClassLog({ protocols: PROTOCOLS, clock: systemClock }, log))),
   );
   expect(longest).toBeGreaterThan(0);
   expect(longest).toBeLessThan(MOST);

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { assignmentIn, worksheetsAt } from '../../../shared/class/state/assignments.ts';
 import type { ClassEvent, ClassState } from '../../../shared/class/model/class.ts';
 import { scopeKey, workIn } from '../../../shared/class/model/evidence.ts';
-import { withMisses } from '../../../shared/compat/wire/misses.ts';
+import { withMisses } from '../../../shared/class/marks/missed-concepts.ts';
 import { sittingResultsOf, marksInScope, worksheetScore } from '../../../shared/class/marks/scope-marks.ts';
 import { isMap } from '../../../shared/class/collections.ts';
 import { scopesOf } from '../../../shared/class/shelves.ts';
@@ -27,7 +27,6 @@ import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { withEvent } from '../../support/class-state.ts';
 import { syntheticTerm, type TermShape } from '../../support/synthetic-term.ts';
 import { isLong } from '../../support/seeds.ts';
-import { MIXED_HOST } from '../../../shared/compat/host.ts';
 
 const SHAPE: TermShape = {
   code: 'C',
@@ -45,7 +44,7 @@ const textOf = (value: unknown): string =>
 
 /** The limit is so small that a snapshot is due every few commands. */
 async function opened(store: Store): Promise<ClassLog> {
-  const both = { reader: MIXED_HOST.reader, protocols: PROTOCOLS, store, clock: systemClock, metrics: NO_METRICS };
+  const both = { protocols: PROTOCOLS, store, clock: systemClock, metrics: NO_METRICS };
   const commit = new GroupCommit({ ...both, onError: () => undefined });
   const log = { warn: () => undefined, error: () => undefined };
   const deps = { ...both, commit, log, limits: { ...LIMITS, classLog: 80_000 } } as unknown as ClassDeps;
@@ -205,7 +204,6 @@ describe('a snapshot', () => {
     const stored = () => Promise.all(caches.map(async (stream) => (await store.names(stream)).size > 0));
     expect(new Set(await stored())).toEqual(new Set([true]));
     await deleteExpired({
-      reader: MIXED_HOST.reader,
       protocols: PROTOCOLS,
       store,
       clock: systemClock,

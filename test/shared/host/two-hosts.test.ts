@@ -14,35 +14,31 @@ import { LIMITS } from '../../../server/limits/limits.ts';
 import { fakeClock } from '../../../bench/support/fake-clock.ts';
 import { settingsWith } from '../../support/live-table.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
-import { MIXED_HOST } from '../../../shared/compat/host.ts';
 
 const nothing = (): undefined => undefined;
 const clock = fakeClock();
 let codes = 0;
 
 function hostOn(store: Store): Host {
-  return createHost(
-    {
-      protocols: PROTOCOLS,
-      store,
-      clock,
-      wallTime: () => 0,
-      ids: {
-        code: () => `ROOM${(codes += 1) + 10}`,
-        session: () => `session-${(codes += 1)}`,
-        seed: () => 'seed',
-        tokenHash: (token) => token,
-        sha256,
-      },
-      chance: () => 0.5,
-      judge: (text) => Promise.resolve(judgeGame(PROTOCOLS, text)),
-      limits: LIMITS,
-      log: { error: nothing, warn: nothing },
-      metrics: NO_METRICS,
-      lan: () => [],
+  return createHost({
+    protocols: PROTOCOLS,
+    store,
+    clock,
+    wallTime: () => 0,
+    ids: {
+      code: () => `ROOM${(codes += 1) + 10}`,
+      session: () => `session-${(codes += 1)}`,
+      seed: () => 'seed',
+      tokenHash: (token) => token,
+      sha256,
     },
-    MIXED_HOST,
-  );
+    chance: () => 0.5,
+    judge: (text) => Promise.resolve(judgeGame(PROTOCOLS, text)),
+    limits: LIMITS,
+    log: { error: nothing, warn: nothing },
+    metrics: NO_METRICS,
+    lan: () => [],
+  });
 }
 
 /** Everything that is under way has its turn. */

@@ -6,9 +6,9 @@ import { describe, expect, test } from 'vitest';
 import { SHARES } from '../../../shared/wire/shares.ts';
 import { WIRE_VERSION } from '../../../shared/wire/wire.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
-import { allSchemas } from '../../../server/compat/api.ts';
+import { requestSchemas } from '../../../shared/wire/schemas.ts';
 
-const REQUESTS = allSchemas(PROTOCOLS);
+const REQUESTS = requestSchemas(PROTOCOLS);
 
 const root = path.join(import.meta.dirname, '../../..');
 const PAGES = [

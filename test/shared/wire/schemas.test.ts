@@ -15,9 +15,9 @@ import { ALIEN_KEYS, BARE, extended, WELL_FORMED, withEach } from '../../support
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
 import { paxos } from '../../../shared/protocols/paxos/index.ts';
-import { allSchemas } from '../../../server/compat/api.ts';
+import { requestSchemas } from '../../../shared/wire/schemas.ts';
 
-const REQUESTS = allSchemas(PROTOCOLS);
+const REQUESTS = requestSchemas(PROTOCOLS);
 
 /** The wire's schema and then, for a move, the check that a room of Paxos makes. */
 function accepts(name: RequestName, request: unknown): boolean {

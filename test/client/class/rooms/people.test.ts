@@ -13,7 +13,7 @@ import {
 } from '../../../../client/class/rooms/room-summary.ts';
 import { newWatchedGame, watchEvent } from '../../../../shared/engine/diagram/watched-game.ts';
 import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
-import type { LessonScript } from '../../../../shared/compat/lessons/script.ts';
+import type { LessonScript } from '../../../../shared/protocols/paxos/lessons/scripts/script.ts';
 import { seatsOf, type Seat } from '../../../../shared/engine/game/seats.ts';
 import type { StudentOfClass } from '../../../../shared/wire/class-view.ts';
 import type { SeatView } from '../../../../shared/wire/room-view.ts';

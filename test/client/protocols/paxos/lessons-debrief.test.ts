@@ -1,5 +1,5 @@
 /** What comes of a lesson: its goals, its end, and what is kept of it. */
-import { scriptAnswers } from '../../../../client/compat/lessons/answers.ts';
+import { scriptAnswers } from '../../../../client/protocols/paxos/lessons/scripts/answers.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import { sceneAnswers } from '../../../../client/learning/lessons/choices.ts';
 import { progress } from '../../../../client/learning/progress/progress.svelte.ts';

@@ -5,7 +5,7 @@ import { lessonIdIn, OwnLessons } from '../../../../client/learning/lessons/own-
 import { EditedLesson } from '../../../../client/protocols/paxos/lessons/edit/edited-lesson.svelte.ts';
 import { LessonImporter } from '../../../../client/protocols/paxos/lessons/edit/lesson-intake.svelte.ts';
 import { nameOf, newLessonText } from '../../../../client/protocols/paxos/lessons/edit/new-lesson.ts';
-import type { ScriptLesson } from '../../../../shared/compat/lessons/format.ts';
+import type { ScriptLesson } from '../../../../shared/protocols/paxos/lessons/scripts/format.ts';
 import { crossingLesson } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { oneOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import type { SceneLesson } from '../../../../shared/protocols/paxos/lessons/lesson.ts';
@@ -13,7 +13,7 @@ import { render, cleanup, fireEvent, screen, within } from '../../support/render
 import { LESSONS } from '../../../support/built-in-lessons.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import LessonEditor from '../../../../client/protocols/paxos/lessons/edit/LessonEditor.svelte';
-import { checkLesson, parseLesson } from '../../../../shared/compat/lessons/files.ts';
+import { checkLesson, parseLesson } from '../../../../shared/protocols/paxos/lessons/files/check.ts';
 
 afterEach(cleanup);
 

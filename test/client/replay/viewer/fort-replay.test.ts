@@ -6,7 +6,7 @@ import { fortNames, fortSession, fortEventOf, withFortName } from '../../../../c
 import { ReplayedGame } from '../../../../client/replay/viewer/game.svelte.ts';
 import { openRecord, openSession } from '../../../../client/replay/viewer/open-session.ts';
 import { namedCast } from '../../../../client/ui/words/named-cast.ts';
-import { nextTurncoatMove } from '../../../../shared/compat/march/hosted.ts';
+import { nextTurncoatMove } from '../../../../shared/protocols/paxos/march/hosted.ts';
 import { Night } from '../../../support/march.ts';
 import { playedNight } from '../../../support/played-night.ts';
 

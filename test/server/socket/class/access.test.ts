@@ -5,7 +5,7 @@ import { crossingLesson } from '../../../../shared/protocols/paxos/lessons/ladde
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { QUICK } from '../../../support/live-class.ts';
 import { teamClass } from '../../../support/team-class.ts';
-import { allSchemas } from '../../../../server/compat/api.ts';
+import { requestSchemas } from '../../../../shared/wire/schemas.ts';
 
 const DENIALS = ['not-entered', 'not-instructor', 'not-permitted', 'other-section'];
 
@@ -189,7 +189,7 @@ function send(sender, label, fields) {
 }
 
 test('the cases cover every request, and every command of the teaching team', () => {
-  const schemas = allSchemas(PROTOCOLS);
+  const schemas = requestSchemas(PROTOCOLS);
   const labels = Object.values(requests({})).flatMap((group) => Object.keys(group));
   const commands = ['teach', 'records', 'uploads', 'team', 'waitingAccounts'].flatMap((name) => {
     const { command } = schemas[name].entries;

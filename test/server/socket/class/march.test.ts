@@ -6,7 +6,7 @@ import { activityIn } from '../../../../shared/class/marks/activity-by-person.ts
 import { evidenceInMeeting } from '../../../../shared/class/marks/game-evidence.ts';
 import { marksOf } from '../../../../shared/class/marks/marks.ts';
 import { readRecord } from '../../../../shared/engine/judge/judge.ts';
-import { march } from '../../../../shared/compat/march/index.ts';
+import { march } from '../../../../shared/protocols/paxos/march/index.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 
 const STEPS = ['arrive', 'missions', 'discuss', 'missions'].map((kind, i) => ({

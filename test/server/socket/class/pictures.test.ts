@@ -19,7 +19,6 @@ import { PATIENCE_MS } from '../../../support/patience.ts';
 import { EXECUTABLE, png, SCRIPTED_SVG, testPicture } from '../../../support/pictures.ts';
 import { newDatabase } from '../../../support/postgres.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
-import { MIXED_HOST } from '../../../../shared/compat/host.ts';
 
 const shown = (shade) => `![A dot](picture:${testPicture(shade).id})`;
 const slides = (shade) => ({ kind: 'slides', minutes: 1, rich: true, slides: [shown(shade)] });
@@ -130,7 +129,6 @@ test('pictures expire with their class, and not before', async () => {
   const { upload, has, code } = await serve({ store });
   await upload(png(1));
   const later = {
-    reader: MIXED_HOST.reader,
     protocols: PROTOCOLS,
     store,
     clock: systemClock,

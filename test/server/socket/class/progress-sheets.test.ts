@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { NO_CLASS } from '../../../../shared/class/class.ts';
 import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../../shared/host/base/store.ts';
-import { sheetViews, NO_SHEETS, type SheetView, type ProgressSheet } from '../../../../shared/compat/sheets/sheets.ts';
+import { sheetViews, NO_SHEETS, type SheetView, type ProgressSheet } from '../../../../shared/class/parts/sheets.ts';
 import { instructorAt, LiveStudent, studentsAt, type LiveInstructor } from '../../../support/live-class.ts';
 import { startServer, type LiveServer } from '../../../support/live-server.ts';
 

@@ -1,6 +1,6 @@
 /** Time stands still for a question of the class. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import type { PollGuess } from '../../../../shared/compat/poll/model.ts';
+import type { PollGuess } from '../../../../shared/class/model/polls.ts';
 import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../../shared/host/base/store.ts';
 import type { StudentView } from '../../../../shared/wire/class-view.ts';

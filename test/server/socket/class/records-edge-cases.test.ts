@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { newToken } from '../../../../server/system/random-ids.ts';
 import type { ClassEvent } from '../../../../shared/class/model/class.ts';
-import { evolveStored } from '../../../../shared/compat/class/log.ts';
+import { evolveClass } from '../../../../shared/class/class.ts';
 import { NO_CLASS } from '../../../../shared/class/class.ts';
 import { oneOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
@@ -157,7 +157,7 @@ test('deleting a student removes their pause answers, votes and warm-up', () => 
     discussions: [{ first: both('a'), second: both('b'), origin: { students: ['s1', 's2'] } }],
     warmUp: { solutions: both([]), shown: { student: 's1', moves: [] } },
   } as unknown as typeof NO_CLASS;
-  const { deleted, ...after } = evolveStored(PROTOCOLS, before, { type: 'deleted', who: ['s1'] } satisfies ClassEvent);
+  const { deleted, ...after } = evolveClass(PROTOCOLS, before, { type: 'deleted', who: ['s1'] } satisfies ClassEvent);
   const text = JSON.stringify(after, (_, value: unknown) => (value instanceof Map ? [...value] : value));
   expect([[...deleted], text.match(/"s1"/g), text.match(/"s2"/g)?.length]).toEqual([['s1'], null, 6]);
 });

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import type { PollGuess } from '../../../../shared/compat/poll/model.ts';
+import type { PollGuess } from '../../../../shared/class/model/polls.ts';
 import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../../shared/host/base/store.ts';
 import type { FollowersFrame, DebriefCursor, DebriefFrame } from '../../../../shared/wire/debrief.ts';

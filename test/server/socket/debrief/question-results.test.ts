@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { PollGuess, GroundTruth } from '../../../../shared/compat/poll/model.ts';
+import type { PollGuess, GroundTruth } from '../../../../shared/class/model/polls.ts';
 import { questionResults } from '../../../../shared/compat/poll/question-results.ts';
 import type { ClassEvent } from '../../../../shared/class/model/class.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../../support/class-state.ts';

@@ -11,11 +11,11 @@ import { oneOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/on
 import { twoArmies } from '../../../../shared/protocols/paxos/lessons/ladder/two-armies.ts';
 import { hasValidLessonParts } from '../../../../shared/protocols/paxos/room/settings-schema.ts';
 import { LESSON_FORMAT, type Lesson } from '../../../../shared/learning/lessons/lesson.ts';
-import { SCRIPT_FORMAT } from '../../../../shared/compat/lessons/format.ts';
+import { SCRIPT_FORMAT } from '../../../../shared/protocols/paxos/lessons/scripts/format.ts';
 import { lessonRoomSettings } from '../../../../shared/learning/lessons/settings-of.ts';
 import { paxos } from '../../../../shared/protocols/paxos/index.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
-import { checkLesson, parseLesson } from '../../../../shared/compat/lessons/files.ts';
+import { checkLesson, parseLesson } from '../../../../shared/protocols/paxos/lessons/files/check.ts';
 
 type Loose = Record<string, unknown>;
 

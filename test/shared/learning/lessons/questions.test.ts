@@ -2,8 +2,12 @@
 import { describe, expect, test } from 'vitest';
 import { newView, viewEvent, type PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
 import type { PlayerEvent } from '../../../../shared/protocols/paxos/play/redact.ts';
-import { FIXED_QUESTION_KINDS } from '../../../../shared/compat/lessons/format.ts';
-import { isRightReply, fixedAnswerKey, type OldAnswer } from '../../../../shared/compat/lessons/questions.ts';
+import { FIXED_QUESTION_KINDS } from '../../../../shared/protocols/paxos/lessons/scripts/format.ts';
+import {
+  isRightReply,
+  fixedAnswerKey,
+  type OldAnswer,
+} from '../../../../shared/protocols/paxos/lessons/scripts/questions.ts';
 import type { Pair, Reply } from '../../../../shared/protocols/paxos/letters.ts';
 import type { Seat } from '../../../../shared/engine/game/seats.ts';
 

@@ -3,7 +3,7 @@ import { cleanup } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
 import { m } from '../../../../../client/platform/i18n/generated/messages.js';
 import { progress } from '../../../../../client/learning/progress/progress.svelte.ts';
-import { scriptedCommand } from '../../../../../client/compat/lessons/script.ts';
+import { scriptedCommand } from '../../../../../client/protocols/paxos/lessons/scripts/script.ts';
 import type { Lesson } from '../../../../../shared/learning/lessons/lesson.ts';
 import { cuedQuestion } from '../../../../../shared/learning/lessons/scene-questions.ts';
 import { generalBot } from '../../../../../shared/protocols/paxos/play/bots/general-bot.ts';

@@ -2,7 +2,7 @@
 import { expect } from 'vitest';
 import { readRecord } from '../../../../../shared/engine/judge/judge.ts';
 import { nightAccountOf } from '../../../../../shared/protocols/paxos/march/account.ts';
-import { hosted } from '../../../../../shared/compat/march/hosted.ts';
+import { hosted } from '../../../../../shared/protocols/paxos/march/hosted.ts';
 import { advisedAnswer } from '../../../../../shared/protocols/paxos/play/help.ts';
 import { Night } from '../../../../support/march.ts';
 
