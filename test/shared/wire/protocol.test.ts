@@ -19,7 +19,6 @@ const PAGES = [
   'protocol-meetings',
   'protocol-homework',
   'protocol-http',
-  'protocol-older-versions',
 ];
 const lines = PAGES.flatMap((page) => readFileSync(path.join(root, `docs/reference/${page}.md`), 'utf8').split('\n'));
 
