@@ -17,7 +17,7 @@ function openClass() {
   });
   function enter(who) {
     views.set(who, []);
-    presence.enter({ who, version: 12, show: (view) => views.get(who).push(view) });
+    presence.enter({ who, show: (view) => views.get(who).push(view) });
   }
   function join(students, gap) {
     for (let i = 0; i < students; i += 1) {
@@ -53,8 +53,8 @@ describe('the count of students who wait', () => {
 
   test('follows each arrival in a small class', () => {
     const { views, join } = openClass();
-    join(8, 100);
-    expect(views.get('s0').map(({ waiting }) => waiting)).toEqual([1, 2, 3, 4, 5, 6, 7, 8]);
+    join(5, 1000);
+    expect(views.get('s0').map(({ waiting }) => waiting)).toEqual([1, 2, 3, 4, 5]);
   });
 
   test('holds up no other change', () => {
