@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { NO_CLASS } from '../../../shared/class/class.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
-import { workForVersion } from '../../../shared/compat/wire/evidence.ts';
 import { studentMarksView } from '../../../shared/wire/marks-view.ts';
 import { withEvent } from '../../support/class-state.ts';
 
@@ -61,8 +60,4 @@ test('homework is listed as two activities, starting and finishing, even for a s
     { kind: 'homework end', done: false },
   ]);
   expect(workOf(events, 'p2', scope).activities.map(({ done }) => done)).toEqual([false, false]);
-});
-
-test('only clients from version 5 on are sent the activities', () => {
-  expect([4, 5].map((version) => 'activities' in workForVersion(workOf(EVENTS), version))).toEqual([false, true]);
 });

@@ -3,32 +3,39 @@ import { describe, expect, test } from 'vitest';
 import type { ClassCommand, ClassEvent, ClassState } from '../../../shared/class/model/class.ts';
 import type { DecisionContext } from '../../../shared/class/model/decision.ts';
 import { minutesOf, AGENDA_LIMITS, AGENDAS, SLIDES } from '../../../shared/class/model/agenda.ts';
-import { decideAnyClass, newRoomsFor, decideAnyClassInternal } from '../../support/class-decisions.ts';
-import { wallSceneOf } from '../../../shared/compat/wire/views.ts';
+import { newRoomsFor } from '../../support/class-decisions.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
-import { NO_CLASS } from '../../../shared/class/class.ts';
+import { decideClass, decideClassInternal, NO_CLASS } from '../../../shared/class/class.ts';
 
 const OPENED = { type: 'opened', code: 'CLASS1', link: 'l', passphrase: 'p', settings: CLASS_DEFAULTS } as const;
-const TRUTH = { chosen: [], open: true, known: [] };
 const HERE = [1, 2, 3].map((n): ClassEvent => ({ type: 'arrived', student: `s${n}`, token: `t${n}` }));
-const given = (...events: readonly ClassEvent[]): ClassState => [OPENED, ...events].reduce(withEvent, NO_CLASS);
+const PLANNED: ClassEvent = {
+  type: 'planned',
+  steps: [
+    { kind: 'arrive', minutes: 4 },
+    { kind: 'play', minutes: 10, lesson: null },
+    { kind: 'discuss', minutes: 7 },
+    { kind: 'play', minutes: 9, lesson: 'all-at-once' },
+    { kind: 'end', minutes: 4 },
+  ],
+};
+const given = (...events: readonly ClassEvent[]): ClassState =>
+  [OPENED, PLANNED, ...events].reduce(withEvent, NO_CLASS);
 
-const around = (fresh: readonly string[] = [], ...running: readonly string[]): DecisionContext => ({
+const around = (fresh: readonly string[] = []): DecisionContext => ({
   fresh,
-  playing: new Set(running),
-  truths: Object.fromEntries(running.map((room) => [room, () => TRUTH])),
-  moments: {},
+  playing: new Set(),
   now: 5000,
 });
 
 function taken(state: ClassState, command: ClassCommand, there = around()): readonly ClassEvent[] {
-  const decision = decideAnyClass(PROTOCOLS, state, command, there);
+  const decision = decideClass(PROTOCOLS, state, command, there);
   return decision.ok ? decision.events : expect.fail(decision.code);
 }
 const after = (state: ClassState, events: readonly ClassEvent[]): ClassState => events.reduce(withEvent, state);
 const types = (events: readonly ClassEvent[]): readonly string[] => events.map(({ type }) => type);
-const go = (from: number, to = from + 1): ClassCommand => ({ type: 'step', from, to });
+const go = (from: number, to = from + 1): ClassCommand => ({ type: 'go', from, to });
 
 describe('the agendas', () => {
   test.each([20, 50, 90] as const)(
@@ -44,7 +51,7 @@ describe('the agendas', () => {
 
   test('a class opens with the requested agenda, or else with the default agenda that old stored logs rely on', () => {
     const opened = (plan?: typeof AGENDAS.free) => {
-      const decision = decideAnyClassInternal(PROTOCOLS, NO_CLASS, { ...OPENED, type: 'open', plan }, 1);
+      const decision = decideClassInternal(PROTOCOLS, NO_CLASS, { ...OPENED, type: 'open', plan }, 1);
       return after(NO_CLASS, decision.ok ? decision.events : []).plan.steps;
     };
     expect(opened(AGENDAS.free)).toEqual(AGENDAS.free);
@@ -63,14 +70,14 @@ describe('the briefing', () => {
 
   test('shows a slide once, however often it is asked for', () => {
     const shown = after(briefing, taken(briefing, slide(2)));
-    expect([wallSceneOf(shown.plan, null), shown.plan.slide]).toEqual(['brief', 2]);
+    expect(shown.plan).toMatchObject({ at: 1, slide: 2 });
     expect(taken(shown, slide(2))).toEqual([]);
   });
 
   test('refuses a slide that does not exist, and any slide at another step', () => {
     const refusal = { ok: false, code: 'unknown-step' };
-    expect(decideAnyClass(PROTOCOLS, briefing, slide(SLIDES.length), around())).toEqual(refusal);
-    expect(decideAnyClass(PROTOCOLS, arriving, slide(1), around())).toEqual(refusal);
+    expect(decideClass(PROTOCOLS, briefing, slide(SLIDES.length), around())).toEqual(refusal);
+    expect(decideClass(PROTOCOLS, arriving, slide(1), around())).toEqual(refusal);
   });
 
   test('is at its last slide when the class comes back to it', () => {
@@ -84,13 +91,22 @@ describe('moving to a step', () => {
     const state = given(...HERE);
     expect(newRoomsFor(PROTOCOLS, state, go(0), around())).toBe(1);
     const events = taken(state, go(0), around(['R1']));
-    expect(types(events)).toEqual(['tickets-graded', 'settled', 'roomed', 'placed', 'placed', 'placed', 'stepped']);
+    expect(types(events)).toEqual([
+      'tickets-graded',
+      'counting-begun',
+      'settled',
+      'roomed',
+      'placed',
+      'placed',
+      'placed',
+      'stepped',
+    ]);
     expect(after(state, events).settings.room).toMatchObject({ level: 'guided' });
     expect(after(state, events).plan).toMatchObject({ at: 1, since: 5000, round: 1 });
   });
 
   test('works even if nobody has joined', () => {
-    expect(types(taken(given(), go(0)))).toEqual(['tickets-graded', 'settled', 'stepped']);
+    expect(types(taken(given(), go(0)))).toEqual(['tickets-graded', 'counting-begun', 'settled', 'stepped']);
   });
 
   test('advances only one step if the same command is sent twice', () => {
@@ -102,89 +118,34 @@ describe('moving to a step', () => {
     const full = [1, 2, 3, 4, 5, 6, 7].map((n): ClassEvent => ({ type: 'arrived', student: `s${n}`, token: `t${n}` }));
     const seated = after(given(...full.slice(0, 6)), taken(given(...full.slice(0, 6)), go(0), around(['R1'])));
     const late = after(seated, full.slice(6));
-    expect(newRoomsFor(PROTOCOLS, late, go(1), around())).toBe(1);
-    const events = taken(late, go(1), around(['R2']));
+    expect(newRoomsFor(PROTOCOLS, late, go(1, 3), around())).toBe(1);
+    const events = taken(late, go(1, 3), around(['R2']));
     expect(after(late, events).students.get('s7')?.place).toEqual({ room: 'R2', seat: 'P1', role: 'player' });
     // The class is there already: nobody opens a room for nothing.
-    expect(newRoomsFor(PROTOCOLS, after(late, events), go(1), around())).toBe(0);
+    expect(newRoomsFor(PROTOCOLS, after(late, events), go(1, 3), around())).toBe(0);
     expect(newRoomsFor(PROTOCOLS, late, go(0), around())).toBe(0);
   });
 
   test('rotates the seats for the next game, once a game has been played', () => {
     const seated = after(given(...HERE), taken(given(...HERE), go(0), around(['R1'])));
-    const first = taken(seated, go(1));
-    expect(types(first)).toEqual(['stepped']);
-    const played = after(seated, [...first, { type: 'played', room: 'R1', session: 'g1', at: 6000 }]);
-    const second = taken(played, go(2, 5));
+    expect(types(taken(seated, go(1, 3)))).toEqual(['settled', 'stepped']);
+    const played = after(seated, [{ type: 'played', room: 'R1', session: 'g1', at: 6000 }]);
+    const second = taken(played, go(1, 3));
     expect(types(second)).toEqual(['round', 'placed', 'placed', 'placed', 'settled', 'stepped']);
     expect(after(played, second).plan.round).toBe(2);
     expect(after(played, second).settings.room.lesson?.id).toBe('all-at-once');
   });
 
-  test('pauses the games for a question step, and resumes them at the next step', () => {
-    const playing = after(given(...HERE), taken(given(...HERE), go(0, 2), around(['R1'])));
-    const asked = taken(playing, go(2), around([], 'R1'));
-    expect(types(asked)).toEqual(['frozen', 'stepped']);
-    expect(types(taken(after(playing, asked), go(3), around([], 'R1')))).toEqual(['thawed', 'stepped']);
-  });
-
-  test('returns to the game step if play resumes before the answers are shown, so the question can be asked again', () => {
-    const playing = after(given(...HERE), taken(given(...HERE), go(0, 2), around(['R1'])));
-    const asking = after(playing, taken(playing, go(2), around([], 'R1')));
-    const goesOn = taken(asking, { type: 'thaw' }, around([], 'R1'));
-    expect(goesOn).toEqual([
-      { type: 'thawed', ask: 1 },
-      { type: 'stepped', step: 2, at: 5000 },
-    ]);
-    expect(types(taken(after(asking, goesOn), go(2), around([], 'R1')))).toEqual(['frozen', 'stepped']);
-    // The last orders are given, or the class has seen the answers: the question is not lost.
-    for (const type of ['closed', 'shown'] as const) {
-      expect(types(taken(after(asking, [{ type, ask: 1 }]), { type: 'thaw' }, around()))).toEqual(['thawed']);
-    }
-    // Asked by hand, while the class plays.
-    const byHand = after(playing, taken(playing, { type: 'freeze', rooms: ['R1'] }, around([], 'R1')));
-    expect(types(taken(byHand, { type: 'thaw' }, around([], 'R1')))).toEqual(['thawed']);
-  });
-
-  test('a question step asks nobody if all games are already over', () => {
-    const playing = after(given(...HERE), taken(given(...HERE), go(0, 2), around(['R1'])));
-    expect(taken(playing, go(2))).toEqual([{ type: 'stepped', step: 4, at: 5000 }]);
-  });
-
   test('refuses a step beyond the end, and a new agenda that ends before the current step', () => {
-    const state = after(given(), [{ type: 'stepped', step: 8, at: 1 }]);
-    expect(decideAnyClass(PROTOCOLS, state, go(8), around())).toEqual({ ok: false, code: 'unknown-step' });
-    const short: ClassCommand = { type: 'plan', steps: AGENDAS[20] };
-    expect(decideAnyClass(PROTOCOLS, state, short, around())).toEqual({ ok: false, code: 'unknown-step' });
+    const state = after(given(), [{ type: 'stepped', step: 4, at: 1 }]);
+    expect(decideClass(PROTOCOLS, state, go(4), around())).toEqual({ ok: false, code: 'unknown-step' });
+    const short: ClassCommand = { type: 'set-steps', steps: PLANNED.steps.slice(0, 4) };
+    expect(decideClass(PROTOCOLS, state, short, around())).toEqual({ ok: false, code: 'current-step' });
   });
 });
 
-const ASKED = { on: true, closed: false, shown: false };
-
-describe('the projector', () => {
-  test('follows the agenda, and keeps a pinned screen until the next step', () => {
-    const state = after(given(), taken(given(), { type: 'hold-wall', scene: 'seats' }));
-    expect(wallSceneOf(state.plan, null)).toBe('seats');
-    expect(wallSceneOf(after(state, taken(state, go(0, 2))).plan, null)).toBe('game');
-  });
-
-  test.each(['rooms', 'replay', 'seats'] as const)(
-    'shows the question while it is open, whichever screen is pinned: %s',
-    (scene) => {
-      const { plan } = after(given(), [{ type: 'wall-held', scene }]);
-      expect(wallSceneOf(plan, ASKED)).toBe('question');
-      expect(wallSceneOf(plan, { ...ASKED, closed: true })).toBe('game');
-      expect(wallSceneOf(plan, { ...ASKED, closed: true, shown: true })).toBe('result');
-    },
-  );
-
-  test('shows no result before the answer is revealed, even if the result screen is pinned', () => {
-    const { plan } = after(given(), [{ type: 'wall-held', scene: 'result' }]);
-    const asking = after(given(), [{ type: 'stepped', step: 3, at: 1 }]).plan;
-    for (const one of [plan, asking]) {
-      expect(wallSceneOf(one, null)).toBe('game');
-      expect(wallSceneOf(one, { ...ASKED, on: false })).toBe('game');
-      expect(wallSceneOf(one, { on: false, closed: true, shown: true })).toBe('result');
-    }
-  });
+test('the projector keeps a pinned screen until the next step', () => {
+  const state = after(given(), taken(given(), { type: 'hold-wall', scene: 'seats' }));
+  expect(state.plan.held).toBe('seats');
+  expect(after(state, taken(state, go(0))).plan.held).toBeNull();
 });

@@ -2,30 +2,30 @@
 import { expect, test } from 'vitest';
 import { placesIn, seatGroup, settingsIn } from '../../../shared/class/state/seating.ts';
 import { AGENDAS } from '../../../shared/class/model/agenda.ts';
-import { decideAnyClassInternal, decideAnyClass, newRoomsFor } from '../../support/class-decisions.ts';
+import { newRoomsFor } from '../../support/class-decisions.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
-import { NO_CLASS } from '../../../shared/class/class.ts';
+import { decideClass, decideClassInternal, NO_CLASS } from '../../../shared/class/class.ts';
 import { defaultSettings } from '../../../shared/engine/room/settings.ts';
 import { twoPhaseCommit } from '../../../shared/protocols/two-phase-commit/index.ts';
 
 const COMMIT = defaultSettings(twoPhaseCommit.outline);
-const IDLE = { fresh: [], playing: new Set(), truths: {}, moments: {}, now: 1 };
+const IDLE = { fresh: [], playing: new Set(), now: 1 };
 
 function taught(state, command) {
   const fresh = Array.from(
     { length: newRoomsFor(PROTOCOLS, state, command, IDLE) },
     (_, i) => `R${state.rooms.length + i + 1}`,
   );
-  return decideAnyClass(PROTOCOLS, state, command, { ...IDLE, fresh }).events.reduce(withEvent, state);
+  return decideClass(PROTOCOLS, state, command, { ...IDLE, fresh }).events.reduce(withEvent, state);
 }
 
 const internal = (state, command) =>
-  decideAnyClassInternal(PROTOCOLS, state, command, 100).events.reduce(withEvent, state);
+  decideClassInternal(PROTOCOLS, state, command, 100).events.reduce(withEvent, state);
 const arrived = (state, count) =>
   Array.from({ length: count }).reduce((now) => internal(now, { type: 'arrive', token: `t${now.arrived}` }), state);
 const opened = (count) =>
-  arrived(taught(NO_CLASS, { type: 'plan', steps: AGENDAS[20], protocol: COMMIT.protocol }), count);
+  arrived(taught(NO_CLASS, { type: 'set-steps', steps: AGENDAS[20], protocol: COMMIT.protocol }), count);
 const seated = (count) => taught(opened(count), { type: 'seat', all: false });
 const rolesIn = (state, room) =>
   [...placesIn(state, room).values()].map(({ seat, role }) => (role === 'player' ? seat : role));
@@ -64,7 +64,7 @@ test.each([3, 4, 5, 6, 9])(
 );
 
 test('a latecomer shares a seat until the next game, and a room that loses students gets fewer seats', () => {
-  let state = arrived(taught(opened(4), { type: 'step', from: 0, to: 3 }), 1);
+  let state = arrived(taught(opened(4), { type: 'go', from: 0, to: 3 }), 1);
   expect(rolesIn(state, 'R1').at(-1)).toBe('partner');
   state = internal(state, { type: 'next-mission', room: 'R1', after: 'first', present: [] });
   expect(rolesIn(state, 'R1').toSorted()).toEqual(['A1', 'A2', 'A3', 'P1', 'red']);
@@ -77,14 +77,17 @@ test('changing the protocol before a meeting begins closes its rooms, and is ref
   const back = { type: 'settle', settings: CLASS_DEFAULTS };
   const state = taught(seated(4), back);
   expect([state.rooms, state.settings.room.protocol, state.students.get('s1').place]).toEqual([[], undefined, null]);
-  const begun = taught(opened(4), { type: 'step', from: 0, to: 1 });
-  expect(decideAnyClass(PROTOCOLS, begun, back, IDLE)).toEqual({ ok: false, code: 'meeting-begun' });
+  const begun = taught(opened(4), { type: 'go', from: 0, to: 1 });
+  expect(decideClass(PROTOCOLS, begun, back, IDLE)).toEqual({ ok: false, code: 'meeting-begun' });
 });
 
 test('an agenda’s game steps keep the meeting’s protocol, even if they name a lesson of the other one', () => {
   for (const lesson of [null, 'crossing']) {
-    const planned = taught(opened(4), { type: 'plan', steps: [AGENDAS[20][0], { kind: 'play', minutes: 5, lesson }] });
-    const { room } = taught(planned, { type: 'step', from: 0, to: 1 }).settings;
+    const planned = taught(opened(4), {
+      type: 'set-steps',
+      steps: [AGENDAS[20][0], { kind: 'play', minutes: 5, lesson }],
+    });
+    const { room } = taught(planned, { type: 'go', from: 0, to: 1 }).settings;
     expect([room.protocol, room.lesson]).toEqual([COMMIT.protocol, undefined]);
   }
 });

@@ -2,18 +2,14 @@
 import { describe, expect, test } from 'vitest';
 import { digestOf } from '../../../shared/class/agenda-edits.ts';
 import { readAgendaFile, writeAgendaFile } from '../../../shared/class/agenda-file.ts';
-import { evolveClass, NO_CLASS } from '../../../shared/class/class.ts';
+import { decideClass, evolveClass, NO_CLASS } from '../../../shared/class/class.ts';
 import { isTeachable } from '../../../shared/class/protocol.ts';
 import { questionOnConcept } from '../../../shared/class/questions/concept-question.ts';
 import { currentDiscussion } from '../../../shared/class/state/discussion.ts';
-import { translateCommand } from '../../../shared/compat/class/instructions.ts';
-import { packSteps } from '../../../shared/compat/wire/step-ids.ts';
-import { stepsForVersion } from '../../../shared/compat/wire/steps.ts';
 import { defaultSettings } from '../../../shared/engine/room/settings.ts';
 import { allConcepts, conceptOfMisconception, conceptsOf } from '../../../shared/learning/questions/concepts.ts';
 import { ALL_PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { twoPhaseCommit } from '../../../shared/protocols/two-phase-commit/index.ts';
-import { WIRE_VERSION } from '../../../shared/wire/wire.ts';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
 
 const PROTOCOLS = ALL_PROTOCOLS.filter(isTeachable);
@@ -31,11 +27,11 @@ function given(steps = planOn('choosing')) {
   return [opened, { type: 'planned', steps }, { type: 'arrived', student: 's1', token: 't' }].reduce(evolve, NO_CLASS);
 }
 
-const decided = (state, command, version = WIRE_VERSION) =>
-  translateCommand(PROTOCOLS, command, version).decide(state, { fresh: [], playing: new Set(), now: 5000 });
+const decided = (state, command) =>
+  decideClass(PROTOCOLS, state, command, { fresh: [], playing: new Set(), now: 5000 });
 
-function after(state, command, version = WIRE_VERSION) {
-  const decision = decided(state, command, version);
+function after(state, command) {
+  const decision = decided(state, command);
   return decision.ok ? decision.events.reduce(evolve, state) : expect.fail(decision.code);
 }
 
@@ -116,34 +112,5 @@ describe('a discussion of a concept', () => {
       readAgendaFile(PROTOCOLS, Buffer.from(writeAgendaFile({ protocol, steps: planOn('choosing'), lessons: [] })));
     expect(reread('paxos').plan.steps[1]).toEqual({ kind: 'discuss', minutes: 5, concept: 'choosing' });
     expect(reread('raft').fault).toMatchObject({ code: 'other-concept', path: [1] });
-  });
-});
-
-describe.each([8, 11])('a client of wire version %i', (version) => {
-  const seen = [ARRIVE, PLAIN, END];
-
-  test('sees and copies a plain discussion, with nothing added to its id', () => {
-    expect(stepsForVersion(planOn('choosing'), version)).toEqual(seen);
-    expect(packSteps(PROTOCOLS, planOn('choosing'), version)).toEqual(seen);
-  });
-
-  test('keeps the concept when it edits the step', () => {
-    const edit = { type: 'set-steps', steps: seen.with(1, { ...PLAIN, minutes: 9 }), replaces: digestOf(seen) };
-    expect(after(given(), edit, version).plan.steps[1]).toEqual({ ...PLAIN, minutes: 9, concept: 'choosing' });
-  });
-
-  test('finds the shortlist when it enters the step', () => {
-    expect(after(given(), { type: 'go', from: 0, to: 1 }, version).discussions).toEqual([]);
-  });
-
-  test.each([TO_COMMIT, { type: 'set-steps', steps: seen, protocol: 'two-phase-commit' }])(
-    'can change the protocol with $type, which drops the concept',
-    (command) => {
-      expect(after(given(), command, version).plan.steps).toEqual(seen);
-    },
-  );
-
-  test('gets the plain discussion again in the next meeting', () => {
-    expect(after(given(), { type: 'next-meeting', from: 1 }, version).plan.steps).toEqual(seen);
   });
 });

@@ -3,19 +3,13 @@ import type { ClassCommand, ClassEvent, ClassState } from '../../../shared/class
 import type { ClassRefusal, DecisionContext, ClassDecision } from '../../../shared/class/model/decision.ts';
 import { MOST_LESSONS } from '../../../shared/class/model/homework.ts';
 import type { SeatPlace } from '../../../shared/class/model/people.ts';
-import {
-  decideAnyClass,
-  decideAnyStudent,
-  newRoomsFor,
-  decideAnyClassInternal,
-} from '../../support/class-decisions.ts';
-import type { PollGuess, GroundTruth } from '../../../shared/class/model/polls.ts';
+import { newRoomsFor } from '../../support/class-decisions.ts';
+import type { PollGuess, GroundTruth } from '../../../shared/compat/poll/model.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
-import { NO_CLASS } from '../../../shared/class/class.ts';
+import { decideClass, decideClassInternal, decideStudent, NO_CLASS } from '../../../shared/class/class.ts';
 import { oneOfficer } from '../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
-import { revealClosedPoll } from '../../../shared/compat/poll/poll.ts';
 
 const OPENED: ClassEvent = { type: 'opened', code: 'CLASS1', link: 'l', passphrase: 'p', settings: CLASS_DEFAULTS };
 const arrived = (...numbers: number[]): readonly ClassEvent[] =>
@@ -34,8 +28,6 @@ const FROZEN: ClassEvent = { type: 'frozen', ask: 1, rooms: ['R1'], truths: { R1
 const around = (fresh: readonly string[] = [], ...running: readonly string[]): DecisionContext => ({
   fresh,
   playing: new Set(running),
-  truths: Object.fromEntries(running.map((room) => [room, () => TRUTH])),
-  moments: Object.fromEntries(running.map((room) => [room, { session: `game of ${room}`, seq: 7 }])),
   now: 5000,
 });
 
@@ -45,44 +37,41 @@ const refused = (decision: ClassDecision, code: ClassRefusal): void => {
   expect(decision).toEqual({ ok: false, code });
 };
 const ruled = (state: ClassState, command: ClassCommand, fresh?: readonly string[]): readonly ClassEvent[] =>
-  events(decideAnyClass(PROTOCOLS, state, command, around(fresh)));
+  events(decideClass(PROTOCOLS, state, command, around(fresh)));
 
 describe('joining a class', () => {
   test('each student gets the next pseudonym, also after somebody has left', () => {
     const state = given(...arrived(1, 2), { type: 'left', student: 's2' });
-    expect(events(decideAnyClassInternal(PROTOCOLS, state, { type: 'arrive', token: 't' }, 9))).toEqual([
+    expect(events(decideClassInternal(PROTOCOLS, state, { type: 'arrive', token: 't' }, 9))).toEqual([
       { type: 'arrived', student: 's3', token: 't' },
     ]);
   });
 
   test('a locked or full class refuses a newcomer', () => {
     refused(
-      decideAnyClassInternal(PROTOCOLS, given({ type: 'locked', on: true }), { type: 'arrive', token: 't' }, 9),
+      decideClassInternal(PROTOCOLS, given({ type: 'locked', on: true }), { type: 'arrive', token: 't' }, 9),
       'class-locked',
     );
-    refused(
-      decideAnyClassInternal(PROTOCOLS, given(...arrived(1, 2)), { type: 'arrive', token: 't' }, 2),
-      'class-full',
-    );
+    refused(decideClassInternal(PROTOCOLS, given(...arrived(1, 2)), { type: 'arrive', token: 't' }, 2), 'class-full');
   });
 
   test('replacing a student’s token keeps their identity and seat, also in a locked class', () => {
     const state = given(...TWO, { type: 'locked', on: true });
-    const rekeyed = events(decideAnyClassInternal(PROTOCOLS, state, { type: 'rekey', student: 's1', token: 'new' }, 9));
+    const rekeyed = events(decideClassInternal(PROTOCOLS, state, { type: 'rekey', student: 's1', token: 'new' }, 9));
     expect(rekeyed).toEqual([{ type: 'rekeyed', student: 's1', token: 'new' }]);
     const after = rekeyed.reduce(withEvent, state);
     expect(after.students.get('s1')).toEqual({ token: 'new', place: at('R1', 'P1') });
-    expect(events(decideAnyClassInternal(PROTOCOLS, after, { type: 'rekey', student: 's1', token: 'new' }, 9))).toEqual(
+    expect(events(decideClassInternal(PROTOCOLS, after, { type: 'rekey', student: 's1', token: 'new' }, 9))).toEqual(
       [],
     );
   });
 
   test('replacing a token is refused if the new one is already in use, or the student is unknown', () => {
     const state = given(...arrived(1, 2));
-    refused(decideAnyClassInternal(PROTOCOLS, state, { type: 'rekey', student: 's1', token: 't2' }, 9), 'claim-over');
-    refused(decideAnyClassInternal(PROTOCOLS, state, { type: 'rekey', student: 's1', token: 'l' }, 9), 'claim-over');
+    refused(decideClassInternal(PROTOCOLS, state, { type: 'rekey', student: 's1', token: 't2' }, 9), 'claim-over');
+    refused(decideClassInternal(PROTOCOLS, state, { type: 'rekey', student: 's1', token: 'l' }, 9), 'claim-over');
     refused(
-      decideAnyClassInternal(PROTOCOLS, state, { type: 'rekey', student: 's7', token: 'new' }, 9),
+      decideClassInternal(PROTOCOLS, state, { type: 'rekey', student: 's7', token: 'new' }, 9),
       'unknown-student',
     );
   });
@@ -118,9 +107,8 @@ describe('the seat command', () => {
     expect([...after.students.values()].map(({ place }) => place?.seat)).toEqual(['P1', 'P2', 'P3']);
   });
 
-  test('is refused when nobody is waiting, and during a pause question', () => {
-    refused(decideAnyClass(PROTOCOLS, given(), { type: 'seat', all: false }, around()), 'nobody-waits');
-    refused(decideAnyClass(PROTOCOLS, given(...TWO, FROZEN), { type: 'seat', all: false }, around()), 'frozen');
+  test('is refused when nobody is waiting', () => {
+    refused(decideClass(PROTOCOLS, given(), { type: 'seat', all: false }, around()), 'nobody-waits');
   });
 });
 
@@ -143,7 +131,7 @@ describe('moving students', () => {
       placed('s3', at('R1', 'P1')),
       { type: 'deleted', who: ['s1'] },
     ]);
-    expect(events(decideAnyStudent(PROTOCOLS, given(...pair), { type: 'leave' }, 's1'))).toHaveLength(2);
+    expect(events(decideStudent(PROTOCOLS, given(...pair), { type: 'leave' }, 's1'))).toHaveLength(2);
   });
 
   test.each([
@@ -155,7 +143,7 @@ describe('moving students', () => {
     ['no-such-seat', 's3', { room: 'R1', seat: null, role: 'player' }],
     ['no-such-seat', 's3', { room: 'R1', seat: 'A3', role: 'watcher' }],
   ] as const)('an invalid move of a student is refused with %s', (code, student, place) => {
-    refused(decideAnyClass(PROTOCOLS, given(...TWO), move(student, place), around()), code);
+    refused(decideClass(PROTOCOLS, given(...TWO), move(student, place), around()), code);
   });
 
   test('swap exchanges two students’ places, even if one has no seat', () => {
@@ -164,7 +152,7 @@ describe('moving students', () => {
       { ...placed('s3', at('R1', 'P1')), byHand: true },
     ]);
     refused(
-      decideAnyClass(PROTOCOLS, given(...TWO), { type: 'swap', students: ['s1', 's9'] }, around()),
+      decideClass(PROTOCOLS, given(...TWO), { type: 'swap', students: ['s1', 's9'] }, around()),
       'unknown-student',
     );
   });
@@ -173,18 +161,27 @@ describe('moving students', () => {
     const after = ruled(given(...TWO), { type: 'close', room: 'R1' }).reduce(withEvent, given(...TWO));
     expect(after.rooms).toEqual([]);
     expect([...after.students.values()].map(({ place }) => place)).toEqual([null, null, null]);
-    refused(decideAnyClass(PROTOCOLS, given(...TWO), { type: 'close', room: 'R2' }, around()), 'not-in-class');
+    refused(decideClass(PROTOCOLS, given(...TWO), { type: 'close', room: 'R2' }, around()), 'not-in-class');
   });
 });
 
 describe('rounds', () => {
-  test('a new round rotates the seats on request, and gives the officers’ seats to people before bots', () => {
-    expect(ruled(given(...TWO), { type: 'next-round', rotate: true })).toEqual([
+  test('the next game after a played one is a new round, and rotates the seats if it is a single game', () => {
+    const steps = ['arrive', 'play', 'missions'].map((kind) => ({ kind, minutes: null }));
+    const state = given(
+      { type: 'planned', steps },
+      ...TWO,
+      { type: 'left', student: 's3' },
+      { type: 'played', room: 'R1', session: 'g' },
+    );
+    const changesOn = (to: number) =>
+      ruled(state, { type: 'go', from: 0, to }).filter(({ type }) => type === 'round' || type === 'placed');
+    expect(changesOn(1)).toEqual([
       { type: 'round', round: 2 },
-      placed('s1', at('R1', 'P2')),
-      placed('s2', at('R1', 'P3')),
+      placed('s1', at('R1', 'A1')),
+      placed('s2', at('R1', 'P2')),
     ]);
-    expect(ruled(given(...TWO), { type: 'next-round', rotate: false })).toEqual([{ type: 'round', round: 2 }]);
+    expect(changesOn(2)).toEqual([{ type: 'round', round: 2 }]);
   });
 
   test('a game from an older log has no start time', () => {
@@ -207,7 +204,7 @@ describe('rounds', () => {
       ...['a', 'b'].map((session): ClassEvent => ({ type: 'played', room: 'R1', session, at: 5 })),
     );
     const erase = (session: string, due: boolean) => (before: ClassState) =>
-      events(decideAnyClassInternal(PROTOCOLS, before, { type: 'erase', session, due }, 9));
+      events(decideClassInternal(PROTOCOLS, before, { type: 'erase', session, due }, 9));
     const after = [...erase('a', true)(state), ...erase('b', false)(state)].reduce(withEvent, state);
     expect(after.played).toEqual([
       { round: 1, room: 'R1', roomNumber: 1, session: 'a', at: 5, lesson: null, gone: true },
@@ -219,7 +216,7 @@ describe('rounds', () => {
 
   test('a room’s members are mapped to students once, and stay so after they leave and the room closes', () => {
     const enrol = (state: ClassState, members: Readonly<Record<string, string>>) =>
-      events(decideAnyClassInternal(PROTOCOLS, state, { type: 'enrol', room: 'R1', members }, 9));
+      events(decideClassInternal(PROTOCOLS, state, { type: 'enrol', room: 'R1', members }, 9));
     const state = enrol(given(...TWO), { m2: 's1', m3: 's2' }).reduce(withEvent, given(...TWO));
     expect(enrol(state, { m2: 's1' })).toEqual([]);
     expect(enrol(state, { m2: 's1', m4: 's3' })).toEqual([{ type: 'enrolled', room: 'R1', members: { m4: 's3' } }]);
@@ -236,81 +233,27 @@ describe('rounds', () => {
   test('a game is recorded under the current round', () => {
     const state = given(...TWO, { type: 'round', round: 1 }, { type: 'round', round: 2 });
     const after = events(
-      decideAnyClassInternal(PROTOCOLS, state, { type: 'play', room: 'R1', session: 'g', at: 5 }, 9),
+      decideClassInternal(PROTOCOLS, state, { type: 'play', room: 'R1', session: 'g', at: 5 }, 9),
     ).reduce(withEvent, state);
     expect(after.played).toEqual([
       { round: 2, room: 'R1', roomNumber: 1, session: 'g', at: 5, lesson: null, gone: false },
     ]);
     refused(
-      decideAnyClassInternal(PROTOCOLS, state, { type: 'play', room: 'R7', session: 'g', at: 5 }, 9),
+      decideClassInternal(PROTOCOLS, state, { type: 'play', room: 'R7', session: 'g', at: 5 }, 9),
       'not-in-class',
     );
   });
 });
 
-describe('pausing the games to ask the class a question', () => {
-  test('a student can change their guess until the answer is shown, and the last guess counts', () => {
-    let state = given(...TWO, FROZEN);
-    for (const chosen of [false, true]) {
-      const decision = decideAnyStudent(PROTOCOLS, state, { type: 'guess', guess: { ...GUESS, chosen } }, 's1');
-      state = events(decision).reduce(withEvent, state);
-    }
-    expect([...(state.asks[0]?.guesses ?? [])]).toMatchObject([['s1', { guess: GUESS }]]);
-    expect(events(decideAnyStudent(PROTOCOLS, state, { type: 'guess', guess: GUESS }, 's1'))).toEqual([]);
-    state = ruled(state, { type: 'show' }).reduce(withEvent, state);
-    refused(decideAnyStudent(PROTOCOLS, state, { type: 'guess', guess: GUESS }, 's1'), 'not-frozen');
-    state = ruled(state, { type: 'thaw' }).reduce(withEvent, state);
-    expect(state.asks[0]).toMatchObject({ on: false, shown: true });
-    const again = decideAnyClass(PROTOCOLS, state, { type: 'freeze', rooms: ['R1', 'R1'] }, around([], 'R1'));
-    expect(events(again)).toMatchObject([{ type: 'frozen', ask: 2, rooms: ['R1'], truths: { R1: TRUTH } }]);
-  });
-
-  test('the right answer is shown only once the games that it is about are over', () => {
-    const frozen = events(
-      decideAnyClass(PROTOCOLS, given(...TWO), { type: 'freeze', rooms: ['R1'] }, around([], 'R1')),
-    );
-    const asked = frozen.reduce(withEvent, given(...TWO));
-    const closed = events(decideAnyClass(PROTOCOLS, asked, { type: 'show' }, around([], 'R1')));
-    expect(closed).toEqual([{ type: 'closed', ask: 1 }]);
-    const state = closed.reduce(withEvent, asked);
-    refused(decideAnyStudent(PROTOCOLS, state, { type: 'guess', guess: GUESS }, 's1'), 'not-frozen');
-    expect(events(decideAnyClass(PROTOCOLS, state, { type: 'show' }, around([], 'R1')))).toEqual([]);
-    // By itself, once it can be.
-    expect(revealClosedPoll(state)).toEqual([{ type: 'shown', ask: 1 }]);
-    expect(revealClosedPoll(asked)).toEqual([]);
-    expect(events(decideAnyClass(PROTOCOLS, asked, { type: 'show' }, around()))).toEqual([{ type: 'shown', ask: 1 }]);
-  });
-
-  test('only rooms with a running game are asked, and the command is refused if there are none', () => {
-    const state = given(...TWO, roomed('R2'), roomed('R3'));
-    const command: ClassCommand = { type: 'freeze', rooms: ['R1', 'R2', 'R3'] };
-    const [frozen] = events(decideAnyClass(PROTOCOLS, state, command, around([], 'R1', 'R3')));
-    const moments = { R1: { session: 'game of R1', seq: 7 }, R3: { session: 'game of R3', seq: 7 } };
-    expect(frozen).toEqual({ type: 'frozen', ask: 1, rooms: ['R1', 'R3'], truths: { R1: TRUTH, R3: TRUTH }, moments });
-    refused(decideAnyClass(PROTOCOLS, state, command, around()), 'nothing-runs');
-    refused(decideAnyClass(PROTOCOLS, state, command, { ...around(), playing: new Set(['R1']) }), 'nothing-runs');
-  });
-
-  test('the right answers are not computed for a command that does not pause the games', () => {
-    const context = { ...around([], 'R1'), truths: { R1: () => expect.fail('computed the ground truth') } };
-    expect(decideAnyClass(PROTOCOLS, given(...TWO), { type: 'lock', on: true }, context).ok).toBe(true);
-  });
-
-  test('an answer is logged with its grades', () => {
-    const guess = { chosen: true, value: '06:00', open: null, known: [] };
-    const grades = { chosen: 'wrong', value: 'wrong', open: 'right', known: null };
-    expect(events(decideAnyStudent(PROTOCOLS, given(...TWO, FROZEN), { type: 'guess', guess }, 's1'))).toEqual([
-      { type: 'guessed', ask: 1, student: 's1', guess, grades },
-    ]);
-  });
-
-  test('logged grades are read back even if the current rules would give others', () => {
+describe('a stored poll', () => {
+  test('keeps a student’s last guess, with the grades that were logged for it', () => {
     const grades = { chosen: 'missed', value: 'lucky', open: null, known: 'right' } as const;
-    const state = given(...TWO, FROZEN, { type: 'guessed', ask: 1, student: 's1', guess: GUESS, grades });
+    const guessed = { type: 'guessed', ask: 1, student: 's1', guess: GUESS, grades } as const;
+    const state = given(...TWO, FROZEN, { ...guessed, guess: { ...GUESS, chosen: false } }, guessed);
     expect(state.asks[0]?.guesses.get('s1')).toEqual({ guess: GUESS, grades });
   });
 
-  test('a question remembers each student’s room and seat, even after they move or leave', () => {
+  test('remembers each student’s room and seat, even after they move or leave', () => {
     const state = given(...TWO, roomed('R2'), FROZEN, { type: 'guessed', ask: 1, student: 's1', guess: GUESS });
     const moved = [placed('s1', at('R2', 'A1')), { type: 'left', student: 's2' } as const].reduce(withEvent, state);
     expect(moved.asks[0]?.asked).toEqual(
@@ -321,45 +264,31 @@ describe('pausing the games to ask the class a question', () => {
     );
   });
 
-  test('refuses a guess from a student who has no seat, or whose room was not paused', () => {
-    const state = given(...TWO, roomed('R2'), placed('s2', at('R2', 'A1')), FROZEN);
-    for (const student of ['s2', 's3'])
-      refused(decideAnyStudent(PROTOCOLS, state, { type: 'guess', guess: GUESS }, student), 'not-asked');
+  test('is on until the event that ends it', () => {
+    const shown = given(...TWO, FROZEN, { type: 'closed', ask: 1 }, { type: 'shown', ask: 1 });
+    expect([shown, withEvent(shown, { type: 'thawed', ask: 1 })].map(({ asks }) => asks[0]?.on)).toEqual([true, false]);
   });
+});
 
-  test('refuses commands in the wrong pause state, or for an unknown room or student', () => {
-    refused(decideAnyClass(PROTOCOLS, given(...TWO, FROZEN), { type: 'freeze', rooms: ['R1'] }, around()), 'frozen');
-    refused(decideAnyClass(PROTOCOLS, given(...TWO, FROZEN), { type: 'next-round', rotate: true }, around()), 'frozen');
-    for (const type of ['show', 'thaw'] as const)
-      refused(decideAnyClass(PROTOCOLS, given(...TWO), { type }, around()), 'not-frozen');
-    for (const rooms of [['R9'], ['R1', 'R9']]) {
-      refused(decideAnyClass(PROTOCOLS, given(...TWO), { type: 'freeze', rooms }, around([], 'R1')), 'not-in-class');
-    }
-    refused(decideAnyStudent(PROTOCOLS, given(...TWO), { type: 'guess', guess: GUESS }, 's1'), 'not-frozen');
-    refused(decideAnyStudent(PROTOCOLS, given(...TWO), { type: 'leave' }, 's9'), 'unknown-student');
-  });
+test('a command from an unknown student is refused', () => {
+  refused(decideStudent(PROTOCOLS, given(...TWO), { type: 'leave' }, 's9'), 'unknown-student');
 });
 
 test('commands that would unseat a player are refused during a game', () => {
   const commands: readonly ClassCommand[] = [
     { type: 'settle', settings: CLASS_DEFAULTS },
     { type: 'seat', all: true },
-    { type: 'next-round', rotate: false },
     { type: 'close', room: 'R1' },
   ];
-  for (const command of commands)
-    refused(decideAnyClass(PROTOCOLS, given(...TWO), command, around([], 'R1')), 'game-on');
+  for (const command of commands) refused(decideClass(PROTOCOLS, given(...TWO), command, around([], 'R1')), 'game-on');
 });
 
 test('only one student can command a room’s red army, and they cannot have a seat too', () => {
   const red = (role: SeatPlace['role'], seat: Seat | null = null): SeatPlace => ({ room: 'R1', seat, role });
   const state = given(...TWO, placed('s3', red('red')));
+  refused(decideClass(PROTOCOLS, state, { type: 'move', student: 's1', place: red('red') }, around()), 'place-taken');
   refused(
-    decideAnyClass(PROTOCOLS, state, { type: 'move', student: 's1', place: red('red') }, around()),
-    'place-taken',
-  );
-  refused(
-    decideAnyClass(PROTOCOLS, state, { type: 'move', student: 's1', place: red('red', 'P1') }, around()),
+    decideClass(PROTOCOLS, state, { type: 'move', student: 's1', place: red('red', 'P1') }, around()),
     'no-such-seat',
   );
   expect(ruled(state, { type: 'move', student: 's3', place: red('red') })).toMatchObject([placed('s3', red('red'))]);
@@ -377,10 +306,10 @@ test('settings, locking and a new link are logged as events, and a no-op is not'
   expect(ruled(given(), { type: 'lock', on: false })).toEqual([]);
   const after = [
     ...ruled(given(), { type: 'lock', on: true }),
-    ...events(decideAnyClassInternal(PROTOCOLS, given(), { type: 'relink', link: 'new' }, 9)),
+    ...events(decideClassInternal(PROTOCOLS, given(), { type: 'relink', link: 'new' }, 9)),
   ].reduce(withEvent, given());
   expect(after).toMatchObject({ locked: true, link: 'new' });
-  refused(decideAnyClass(PROTOCOLS, after, { type: 'remove', student: 's1' }, around()), 'unknown-student');
+  refused(decideClass(PROTOCOLS, after, { type: 'remove', student: 's1' }, around()), 'unknown-student');
 });
 
 describe('lessons of the class', () => {
@@ -398,8 +327,8 @@ describe('lessons of the class', () => {
 
   test('a new lesson over the limit is refused, but an existing one can be replaced', () => {
     const state = ruling(...Array.from({ length: MOST_LESSONS }, (_, i) => keep(`l${i}`)));
-    refused(decideAnyClass(PROTOCOLS, state, keep('one-more'), around()), 'too-many-lessons');
-    expect(decideAnyClass(PROTOCOLS, state, keep('l3'), around()).ok).toBe(true);
+    refused(decideClass(PROTOCOLS, state, keep('one-more'), around()), 'too-many-lessons');
+    expect(decideClass(PROTOCOLS, state, keep('l3'), around()).ok).toBe(true);
   });
 
   test('a game remembers which lesson it was played for', () => {

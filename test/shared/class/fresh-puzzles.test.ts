@@ -1,11 +1,9 @@
 /** A warm-up is a puzzle that the class hasn't been set before. */
 import { expect, test } from 'vitest';
-import { NO_CLASS } from '../../../shared/class/class.ts';
+import { decideClass, decideClassInternal, NO_CLASS } from '../../../shared/class/class.ts';
 import { openPuzzle } from '../../../shared/class/steps/warm-up.ts';
 import { outline } from '../../../shared/protocols/paxos/outline.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
-import { WIRE_VERSION } from '../../../shared/wire/wire.ts';
-import { decideAnyClass, decideAnyClassInternal } from '../../support/class-decisions.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
 
 const planWith = (fields = {}) => [
@@ -15,17 +13,12 @@ const planWith = (fields = {}) => [
 ];
 const homework = (...puzzles) => ({ title: null, until: null, task: { kind: 'puzzles', puzzles } });
 
-function classOf(plan, version = WIRE_VERSION) {
+function classOf(plan) {
   const opening = { type: 'open', code: 'K7Q4MX', link: 'link', passphrase: '', settings: CLASS_DEFAULTS, plan };
-  let state = decideAnyClassInternal(PROTOCOLS, NO_CLASS, opening, 9).events.reduce(withEvent, NO_CLASS);
+  let state = decideClassInternal(PROTOCOLS, NO_CLASS, opening, 9).events.reduce(withEvent, NO_CLASS);
   state = withEvent(state, { type: 'arrived', student: 's1', token: 's1' });
   function teach(command): void {
-    const decision = decideAnyClass(
-      PROTOCOLS,
-      state,
-      { ...command, version },
-      { fresh: [], playing: new Set(), now: 0 },
-    );
+    const decision = decideClass(PROTOCOLS, state, command, { fresh: [], playing: new Set(), now: 0 });
     expect(decision).toMatchObject({ ok: true });
     state = decision.events.reduce(withEvent, state);
   }
@@ -45,15 +38,11 @@ test.each([
     { type: 'add-meeting', id: 'a', topic: null, protocol: 'paxos', steps: planWith({ puzzle: 'accept-everything' }) },
     'first-order-wins',
   ],
-])(
-  'the automatic choice of a warm-up puzzle skips one that is %s, except for an older client',
-  (_, command, expected) => {
-    const today = classOf(planWith());
-    const older = classOf(planWith(), 8);
-    for (const { teach } of [today, older]) teach(command);
-    expect([today.go(), older.go()]).toEqual([expected, 'accept-everything']);
-  },
-);
+])('the automatic choice of a warm-up puzzle skips one that is %s', (_, command, expected) => {
+  const { teach, go } = classOf(planWith());
+  teach(command);
+  expect(go()).toBe(expected);
+});
 
 test('the automatic choice of a warm-up puzzle skips the puzzles of earlier meetings', () => {
   const { teach, go } = classOf(planWith());
@@ -76,15 +65,9 @@ test('a meeting keeps its warm-up puzzle when the instructor returns to that ste
   expect(go()).toBe('accept-everything');
 });
 
-test.each([
-  [WIRE_VERSION, 'first-report'],
-  [8, 'no-promise'],
-])(
-  'with client version %i, the meeting after one with a hand-picked warm-up puzzle gets the puzzle %s',
-  (version, expected) => {
-    const { teach, go } = classOf(planWith({ puzzle: 'no-promise' }), version);
-    go();
-    teach({ type: 'next-meeting', from: 1 });
-    expect(go()).toBe(expected);
-  },
-);
+test('the meeting after one with a hand-picked warm-up puzzle gets the next puzzle', () => {
+  const { teach, go } = classOf(planWith({ puzzle: 'no-promise' }));
+  go();
+  teach({ type: 'next-meeting', from: 1 });
+  expect(go()).toBe('first-report');
+});

@@ -1,16 +1,14 @@
-/** Which campaign a class's missions are, and how the march seats a class. */
+/** How the march seats a class. */
 import { beforeEach, expect, test } from 'vitest';
-import { NO_CLASS } from '../../../shared/class/class.ts';
-import { decideAnyClass, decideAnyClassInternal, newRoomsFor } from '../../support/class-decisions.ts';
+import { decideClass, decideClassInternal, NO_CLASS } from '../../../shared/class/class.ts';
+import { newRoomsFor } from '../../support/class-decisions.ts';
 import { outline as march } from '../../../shared/protocols/paxos/march/outline.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { campaignSettings } from '../../../shared/engine/room/campaign.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
-import { outlineInPlay } from '../../../shared/class/state/games.ts';
 
-const IDLE = { fresh: [], playing: new Set(), truths: {}, moments: {}, now: 1 };
+const IDLE = { fresh: [], playing: new Set(), now: 1 };
 const steps = ['arrive', 'missions', 'discuss', 'missions'].map((kind) => ({ kind, minutes: null }));
-const OLD = { version: 6 };
 
 let state;
 
@@ -20,12 +18,11 @@ function apply(decision) {
 }
 function teach(command) {
   const fresh = Array.from({ length: newRoomsFor(PROTOCOLS, state, command, IDLE) }, (_, i) => `R${i + 1}`);
-  return apply(decideAnyClass(PROTOCOLS, state, command, { ...IDLE, fresh }));
+  return apply(decideClass(PROTOCOLS, state, command, { ...IDLE, fresh }));
 }
-const internal = (command) => apply(decideAnyClassInternal(PROTOCOLS, state, command, 100));
-const go = (to, marks = {}) => teach({ type: 'go', from: state.plan.at, to, ...marks });
+const internal = (command) => apply(decideClassInternal(PROTOCOLS, state, command, 100));
+const go = (to) => teach({ type: 'go', from: state.plan.at, to });
 const settle = (room) => teach({ type: 'settle', settings: { ...CLASS_DEFAULTS, room } });
-const inPlay = () => outlineInPlay(PROTOCOLS, state).id;
 function nextNight(room, after = null) {
   internal({ type: 'next-mission', room, after, present: [...state.students.keys()] });
   return state.missions.get(room);
@@ -36,25 +33,6 @@ beforeEach(() => {
   settle(CLASS_DEFAULTS.room);
   teach({ type: 'set-steps', steps });
   for (let i = 0; i < 12; i += 1) internal({ type: 'arrive', token: `t${i}` });
-});
-
-test('a meeting that began the older Paxos campaign continues it, and the next meeting plays the march', () => {
-  go(1, OLD);
-  nextNight('R1');
-  for (const to of [0, 1, 2, 3]) go(to);
-  expect([inPlay(), nextNight('R1', 'first').number]).toEqual(['paxos', 2]);
-  teach({ type: 'next-meeting', from: 1 });
-  go(1);
-  expect(inPlay()).toBe('march');
-});
-
-test('an older client resumes a paused march, but starts the old campaign from its first night', () => {
-  go(1);
-  nextNight('R1');
-  for (const to of [0, 1]) go(to, OLD);
-  expect(inPlay()).toBe('march');
-  go(3, OLD);
-  expect([inPlay(), nextNight('R1', 'first').number]).toEqual(['paxos', 1]);
 });
 
 test('replacing the instructor’s link does not change the march’s road code', () => {
@@ -99,10 +77,4 @@ test('a step with firstNight set starts every room at that night, with the same 
   const { number, road } = nextNight('R1', 'a');
   expect([number, nextNight('R1', 'b').number, nextNight('R1', 'c').number]).toEqual([4, 5, 6]);
   expect(nextNight('R2')).toMatchObject({ number, road });
-});
-
-test('the older Paxos campaign ignores a step’s firstNight setting', () => {
-  teach({ type: 'set-steps', steps: steps.with(1, { ...steps[1], firstNight: 4 }) });
-  go(1, OLD);
-  expect(nextNight('R1').number).toBe(1);
 });

@@ -1,16 +1,16 @@
 /** Nobody shares a seat or watches while a bot has one. */
 import { expect, test } from 'vitest';
-import { NO_CLASS } from '../../../shared/class/class.ts';
+import { decideClass, decideClassInternal, NO_CLASS } from '../../../shared/class/class.ts';
 import { meetingProtocol } from '../../../shared/class/protocol.ts';
 import { placesIn, seatsIn } from '../../../shared/class/state/seating.ts';
-import { decideAnyClass, decideAnyClassInternal, newRoomsFor } from '../../support/class-decisions.ts';
+import { newRoomsFor } from '../../support/class-decisions.ts';
 import { Dice } from '../../../shared/engine/game/dice.ts';
 import { defaultSettings } from '../../../shared/engine/room/settings.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
 import { seedsFrom } from '../../support/seeds.ts';
 
-const CONTEXT = { fresh: [], playing: new Set(), truths: {}, moments: {}, now: 1 };
+const CONTEXT = { fresh: [], playing: new Set(), now: 1 };
 const NIGHTS = { kind: 'missions' };
 const GUIDED = { kind: 'play', lesson: null };
 
@@ -27,7 +27,7 @@ class Meeting {
   teach(command) {
     const length = newRoomsFor(PROTOCOLS, this.state, command, CONTEXT);
     const fresh = Array.from({ length }, (_, i) => `R${this.state.rooms.length + i + 1}`);
-    this.#apply(decideAnyClass(PROTOCOLS, this.state, command, { ...CONTEXT, fresh }));
+    this.#apply(decideClass(PROTOCOLS, this.state, command, { ...CONTEXT, fresh }));
   }
 
   arrive(count) {
@@ -65,7 +65,7 @@ class Meeting {
   }
 
   #run(command) {
-    this.#apply(decideAnyClassInternal(PROTOCOLS, this.state, command, 400));
+    this.#apply(decideClassInternal(PROTOCOLS, this.state, command, 400));
   }
 
   #apply(decision) {

@@ -5,10 +5,9 @@ import type { ClassEvent } from '../../../shared/class/model/class.ts';
 import { MARKING_SCHEME } from '../../../shared/class/model/marks.ts';
 import { sittingResultsOf, studentMarksIn } from '../../../shared/class/marks/scope-marks.ts';
 import { quizAtStep } from '../../../shared/class/questions/quiz.ts';
-import { decideAnyClassInternal, decideAnyClass, decideAnyStudent } from '../../support/class-decisions.ts';
 import { paxos } from '../../../shared/protocols/paxos/index.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
-import { NO_CLASS } from '../../../shared/class/class.ts';
+import { decideClass, decideClassInternal, decideStudent, NO_CLASS } from '../../../shared/class/class.ts';
 import { decideWorksheet } from '../../../shared/class/questions/worksheets.ts';
 import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
 import { conceptsOf, isCore, allConcepts, type Concept } from '../../../shared/learning/questions/concepts.ts';
@@ -29,7 +28,7 @@ class Course {
 
   constructor(earlier?: readonly ClassEvent[]) {
     if (earlier) this.log({ type: 'opened', ...OPENING }, { type: 'planned', steps: STEPS }, ...earlier);
-    else this.#take(decideAnyClassInternal(PROTOCOLS, NO_CLASS, { type: 'open', ...OPENING, plan: STEPS }, 9));
+    else this.#take(decideClassInternal(PROTOCOLS, NO_CLASS, { type: 'open', ...OPENING, plan: STEPS }, 9));
     this.log(...['s1', 's2', 's3'].map((student) => ({ type: 'arrived', student, token: student }) as const));
   }
 
@@ -42,16 +41,21 @@ class Course {
   }
 
   teach(command): void {
-    const context = { fresh: [], playing: new Set<string>(), truths: {}, moments: {}, now: this.now };
-    this.#take(decideAnyClass(PROTOCOLS, this.state, command, context));
+    const context = { fresh: [], playing: new Set<string>(), now: this.now };
+    this.#take(decideClass(PROTOCOLS, this.state, command, context));
   }
 
   step(kind: string): void {
     this.teach({
-      type: 'step',
+      type: 'go',
       from: this.state.plan.at,
       to: this.state.plan.steps.findIndex((one) => one.kind === kind),
     });
+  }
+
+  openCountedTicket(): void {
+    this.step('ticket');
+    this.teach({ type: 'count-activity', activity: 'ticket', on: true });
   }
 
   /** Answers one question for each letter: r is right, and w is wrong. A person does the first homework. */
@@ -62,7 +66,7 @@ class Course {
     const send = (command) =>
       isHomework
         ? decideWorksheet(PROTOCOLS, this.state, sheet, command, { student: null, now: this.now })
-        : decideAnyStudent(PROTOCOLS, this.state, command, who, this.now);
+        : decideStudent(PROTOCOLS, this.state, command, who, this.now);
     return [...results].map((result) => {
       const [{ quiz, concept, seed }] = this.#take(send({ type: 'pose' }));
       const question = generateQuestion(PROTOCOLS, concept, seed);
@@ -97,7 +101,7 @@ describe('a meeting', () => {
     for (const who of ['s1', 's3']) course.slip(who);
     expect(course.meeting).toMatchObject({ ticket: 'none', marks: { s1: { understanding: 0 } } });
     expect(course.meeting?.marks['s1']).not.toHaveProperty('incomplete');
-    course.step('ticket');
+    course.openCountedTicket();
     const own = course.answer('s1', 'rrrrrrrr');
     const other = course.answer('s2', 'rrwrrrrw');
     expect(conceptsIn(own)).toEqual(conceptsIn(other));
@@ -116,7 +120,7 @@ describe('a meeting', () => {
 
   test('needs four exit ticket answers for a mark, and stopping there scores the same as getting the rest wrong', () => {
     const course = new Course();
-    course.step('ticket');
+    course.openCountedTicket();
     for (const [who, results] of Object.entries({ s1: 'rrr', s2: 'rrrr', s3: 'rrrrwwww' })) course.answer(who, results);
     expect(course.meeting?.marks).toEqual({
       s1: { participation: 100, understanding: 0, incomplete: true },
@@ -141,9 +145,9 @@ describe('a meeting', () => {
     course.step('ticket');
     course.answer('s1', 'wwrrrrrr');
     course.step('end');
-    course.teach({ type: 'plan', steps: STEPS.map((step) => ({ ...step, minutes: 1 })) });
+    course.teach({ type: 'set-steps', steps: STEPS.map((step) => ({ ...step, minutes: 1 })) });
     course.step('ticket');
-    expect(decideAnyStudent(PROTOCOLS, course.state, { type: 'pose' }, 's1', 0)).toEqual({ ok: true, events: [] });
+    expect(decideStudent(PROTOCOLS, course.state, { type: 'pose' }, 's1', 0)).toEqual({ ok: true, events: [] });
     expect(quizAtStep(paxos.outline, course.state, 's2', 0)?.size).toBe(8);
     expect(course.meeting?.marks['s1']?.understanding).toBe(67);
   });
@@ -197,7 +201,7 @@ describe('after an upgrade that changes the grading rule', () => {
 
   test('a meeting that has not begun uses the new grading rule', () => {
     const course = new Course([]);
-    course.step('ticket');
+    course.openCountedTicket();
     course.answer('s1', 'rr');
     expect(course.meeting?.marks['s1']?.incomplete).toBe(true);
   });
@@ -284,7 +288,7 @@ describe('an exit ticket whose concepts the instructor chose', () => {
 
   test('can be marked on the instructor’s questions alone', () => {
     const course = courseWith({ concepts: [], questions: own(6) });
-    const send = (command) => course.log(...decideAnyStudent(PROTOCOLS, course.state, command, 's1', 0).events);
+    const send = (command) => course.log(...decideStudent(PROTOCOLS, course.state, command, 's1', 0).events);
     for (let i = 1; i <= 6; i += 1) {
       send({ type: 'pose' });
       send({ type: 'pick', question: `ticket-1-s1-${i}`, option: 'a' });

@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { isProposer, seatsOf, type Seat } from '../../../shared/engine/game/seats.ts';
+import { seatsOf } from '../../../shared/engine/game/seats.ts';
 import { newRoomsNeeded, spreadOverRooms, type RoomVacancies } from '../../../shared/class/state/seating.ts';
-import { nextSeats } from '../../../shared/compat/rounds/rotation.ts';
 import type { LeftoverPolicy } from '../../../shared/class/model/people.ts';
 
 const students = (count: number): readonly string[] => Array.from({ length: count }, (_, i) => `s${i + 1}`);
@@ -72,40 +71,4 @@ test('late arrivals fill the emptiest rooms first', () => {
   ];
   const places = spreadOverRooms(students(4), boards, { seats: seatsOf(3), leftovers: 'bots' });
   expect([...places.values()].map(({ room, seat }) => `${room} ${seat}`)).toEqual(['R2 A1', 'R2 A2', 'R1 A3', 'R2 A3']);
-});
-
-test.each([2, 3, 5, 9])(
-  'older clients: with %i armies and no bots everyone goes through every seat, officer and general in turn',
-  (armies) => {
-    const all = seatsOf(armies);
-    const turn = nextSeats(all, armies);
-    for (const first of all) {
-      const seen: Seat[] = [first];
-      for (let seat = turn.get(first); seat !== undefined && seat !== first; seat = turn.get(seat)) {
-        expect(seat.charAt(0)).not.toBe(seen.at(-1)?.charAt(0));
-        seen.push(seat);
-      }
-      expect([...seen].sort()).toEqual([...all].sort());
-    }
-  },
-);
-
-test('older clients: with 2 to 60 students, people get the officers’ seats first, and nobody keeps a seat', () => {
-  for (let count = 2; count <= 60; count += 1) {
-    for (const { length } of seated(count, 3, 'bots').perRoom) {
-      let seats: readonly Seat[] = seatsOf(3).slice(0, length);
-      for (let round = 2; round <= 8; round += 1) {
-        const turn = nextSeats(seats, 3);
-        const next = seats.map((seat) => turn.get(seat) ?? seat);
-        expect(new Set(next).size).toBe(length);
-        expect(next.filter(isProposer)).toHaveLength(Math.min(length, 3));
-        for (const [i, seat] of next.entries()) {
-          expect(seat).not.toBe(seats[i]);
-          // Who has only answered proposes next.
-          if (!isProposer(seats[i] ?? '')) expect(isProposer(seat)).toBe(true);
-        }
-        seats = next;
-      }
-    }
-  }
 });

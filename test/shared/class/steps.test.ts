@@ -9,9 +9,7 @@ import { isTeachable } from '../../../shared/class/protocol.ts';
 import { conceptsOf } from '../../../shared/learning/questions/concepts.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
 import { agendaSchema, STEP_KINDS } from '../../../shared/class/steps/table.ts';
-import { upgradeAgenda } from '../../../shared/class/state/agenda-upgrade.ts';
-import { packSteps, unpackRequest } from '../../../shared/compat/wire/step-ids.ts';
-import { oldDashboardView } from '../../../shared/compat/wire/views.ts';
+import { upgradeAgenda } from '../../../shared/compat/rounds/stored-agendas.ts';
 import { defaultSettings } from '../../../shared/engine/room/settings.ts';
 import { WIRE_VERSION } from '../../../shared/wire/wire.ts';
 import { paxos } from '../../../shared/protocols/paxos/index.ts';
@@ -191,27 +189,13 @@ describe('editing the agenda', () => {
     expect(v.is(agendaSchema(PROTOCOLS), steps)).toBe(false);
   });
 
-  test('accepts every kind of step, and shows older clients only the kinds that they know', () => {
+  test('accepts every kind of step', () => {
     const steps = STEP_KINDS.map((kind) => step(kind));
     expect(v.is(agendaSchema(PROTOCOLS), steps)).toBe(true);
-    const shown = oldDashboardView(given(steps), null).plan.steps;
-    const known = 'brief warm-up missions play discuss ticket end'.split(' ');
-    const oldKind = (kind) => (kind === 'battles' ? 'play' : known.includes(kind) ? kind : 'arrive');
-    expect(shown.map(({ kind }) => kind)).toEqual(STEP_KINDS.map(oldKind));
-    expect(JSON.stringify(shown)).not.toContain('Because');
-  });
-
-  test('step ids that encode newer fields for older clients keep their format, because users’ files contain them', () => {
-    const concepts = `majorities promising accepting reporting choosing chosen knowing unreliable progress
-      unanimity doubt asking recovery blocking`.split(/\s+/);
-    const steps = [step('battles', { story: true, optional: true, sets: true }), step('ticket', { concepts })];
-    const plan = packSteps(PROTOCOLS, steps, 8);
-    expect(plan.map(({ id }) => id)).toEqual(['v9-0-0124', 'v9-1-356789abcdefghi']);
-    expect(unpackRequest(PROTOCOLS, { plan }, 8)).toMatchObject({ plan: steps });
   });
 
   test('a new kind of step comes with a new WIRE_VERSION, because an older server refuses it', () => {
-    const kindsByVersion = { 4: 10, 5: 10, 6: 10, 7: 10, 8: 10, 9: 11, 10: 11, 11: 11, 12: 11 };
+    const kindsByVersion = { 12: 11 };
     const advice = `Increment WIRE_VERSION if it has been released, and set its count in kindsByVersion to ${STEP_KINDS.length}.`;
     expect(kindsByVersion[WIRE_VERSION], advice).toBe(STEP_KINDS.length);
   });

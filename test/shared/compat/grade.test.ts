@@ -1,25 +1,18 @@
 import { describe, expect, test } from 'vitest';
 import type { StudentActivity } from '../../../shared/class/marks/activity-by-person.ts';
-import {
-  assignmentGrade,
-  classGrade,
-  type GradedPoll,
-  type GradedGame,
-} from '../../../shared/class/marks/single-grade.ts';
-import type { PollGuess, GroundTruth } from '../../../shared/class/model/polls.ts';
+import { assignmentGrade, classGrade, type GradedPoll, type GradedGame } from '../../../shared/compat/grades/grade.ts';
+import type { GuessGrades } from '../../../shared/compat/poll/model.ts';
 import type { LessonResult } from '../../../shared/learning/lessons/result.ts';
-import { answerOf } from '../../support/guesses.ts';
 
 const game = (round: number, rest: Partial<StudentActivity> = {}): GradedGame => ({
   round,
   activity: [{ student: 's1', acted: true, broken: 0, lasted: 60_000, ...rest }],
 });
-const TRUTH: GroundTruth = { chosen: ['06:00'], open: false, known: ['P1'] };
-const RIGHT: PollGuess = { chosen: true, value: '06:00', open: false, known: ['P1'] };
-const ask = (guess: PollGuess | null, on = false): GradedPoll => ({
+const RIGHT: GuessGrades = { chosen: 'right', value: 'right', open: 'right', known: 'right' };
+const ask = (grades: GuessGrades | null, on = false): GradedPoll => ({
   on,
   asked: [{ student: 's1' }],
-  guesses: [answerOf('s2', RIGHT, TRUTH), ...(guess === null ? [] : [answerOf('s1', guess, TRUTH)])],
+  guesses: [{ student: 's2', grades: RIGHT }, ...(grades === null ? [] : [{ student: 's1', grades }])],
 });
 
 describe('the legacy grade for a class', () => {
@@ -32,10 +25,15 @@ describe('the legacy grade for a class', () => {
   test.each([
     ['one of two rounds', [game(1), game(2, { acted: false })], [ask(RIGHT)], [20, 40, 20]],
     ['two games in one round are one round', [game(1), game(1, { acted: false })], [ask(RIGHT)], [40, 40, 20]],
-    ['half of the answers', [game(1)], [ask({ ...RIGHT, value: '07:00', open: true })], [40, 20, 20]],
+    ['half of the answers', [game(1)], [ask({ ...RIGHT, value: 'wrong', open: 'wrong' })], [40, 20, 20]],
     ['who answers nothing has the two wrong that everybody is asked', [game(1)], [ask(RIGHT), ask(null)], [40, 27, 20]],
     ['what nobody answered does not count', [game(1)], [ask(RIGHT), { ...ask(null), guesses: [] }], [40, 40, 20]],
-    ['what only happens to be true counts for nothing', [game(1)], [ask({ ...RIGHT, chosen: false })], [40, 20, 20]],
+    [
+      'what only happens to be true counts for nothing',
+      [game(1)],
+      [ask({ chosen: 'lucky', value: null, open: 'right', known: null })],
+      [40, 20, 20],
+    ],
     ['one that is still asked does not count', [game(1)], [ask(RIGHT), ask(null, true)], [40, 40, 20]],
     ['each broken rule costs a quarter', [game(1, { broken: 1 })], [ask(RIGHT)], [40, 40, 15]],
     ['never less than nothing', [game(1, { broken: 9 })], [ask(RIGHT)], [40, 40, 0]],
