@@ -1,10 +1,5 @@
 import { AGENDAS, type AgendaView, type MeetingStep } from '../../../shared/class/model/agenda.ts';
-import { NO_CLASS } from '../../../shared/class/class.ts';
 import { shownSteps } from '../../../shared/class/state/shown-agenda.ts';
-import { oldDashboardView } from '../../../shared/compat/wire/views.ts';
-
-/** Of a class that has just been opened. */
-export const FIRST_STEP = oldDashboardView(NO_CLASS, null).plan;
 
 export function agenda(
   rest: Partial<Omit<AgendaView, 'steps'>> = {},

@@ -1,5 +1,5 @@
 /** A class at its instructor's desk, as short as a test can say it: real rooms, each on a line that the test holds. */
-import { agenda, FIRST_STEP } from './agenda.ts';
+import { agenda } from './agenda.ts';
 import { vi } from 'vitest';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
 import type { GameEvent } from '../../../shared/protocols/paxos/play/events.ts';
@@ -18,7 +18,6 @@ export function deskView(rest: Partial<DashboardView> = {}): DashboardView {
   return {
     role: 'instructor',
     code: 'CLASS1',
-    round: 1,
     locked: false,
     settings: CLASS_DEFAULTS,
     claims: [],
@@ -33,11 +32,10 @@ export function deskView(rest: Partial<DashboardView> = {}): DashboardView {
     meeting: 1,
     absent: [],
     marking: { gradeBy: 'understanding', changes: 0 },
-    sheets: { collecting: false, count: 0, changes: 0 },
+    sheets: { count: 0, changes: 0 },
     keeping: KEEPING,
     asks: [],
     discussion: null,
-    plan: FIRST_STEP,
     agenda: agenda(),
     roster: [],
     rosterOnly: false,

@@ -3,7 +3,7 @@ import type { StudentDiscussion } from '../../../shared/class/questions/discussi
 import type { Question } from '../../../shared/protocols/paxos/questions/question.ts';
 import { marksOf } from '../../../shared/class/marks/marks.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
-import { agenda, FIRST_STEP } from './agenda.ts';
+import { agenda } from './agenda.ts';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
 import type { DashboardView, StudentView } from '../../../shared/wire/class-view.ts';
 import { KEEPING } from './retention.ts';
@@ -14,8 +14,6 @@ export function studentView(rest: Partial<StudentView> = {}): StudentView {
     code: 'CLASS2',
     student: 's1',
     name: 'Ada',
-    round: 1,
-    step: 'play',
     activity: { kind: 'play', games: 'none' },
     more: true,
     place: null,
@@ -26,10 +24,7 @@ export function studentView(rest: Partial<StudentView> = {}): StudentView {
     quiz: null,
     homework: [],
     corrections: {},
-    collecting: false,
-    handedIn: null,
     marks: { meeting: 1, ...marksOf(PROTOCOLS) },
-    ask: null,
     discussion: null,
     stalled: false,
     ...rest,
@@ -63,7 +58,6 @@ export function deskView(rooms: readonly string[], rest: Partial<DashboardView> 
     planEdits: 0,
     meeting: 1,
     absent: [],
-    round: 1,
     locked: false,
     settings: CLASS_DEFAULTS,
     students: [],
@@ -76,11 +70,10 @@ export function deskView(rooms: readonly string[], rest: Partial<DashboardView> 
     warmUp: { puzzle: 'accept-everything', solved: 0, shown: null },
     ticket: { students: 0, finished: 0, finishing: 0, fixed: false, own: [], revisit: [] },
     marking: { gradeBy: 'understanding', changes: 0 },
-    sheets: { collecting: false, count: 0, changes: 0 },
+    sheets: { count: 0, changes: 0 },
     keeping: KEEPING,
     asks: [],
     discussion: null,
-    plan: FIRST_STEP,
     agenda: agenda(),
     roster: [],
     rosterOnly: false,

@@ -1,5 +1,5 @@
 /** A class as its instructor sees it, and a model of it that notes what it is asked. */
-import { agenda, FIRST_STEP } from './agenda.ts';
+import { agenda } from './agenda.ts';
 import { vi } from 'vitest';
 import type { ClassModel } from '../../../client/class/model/class-model.svelte.ts';
 import type { ClassCommand } from '../../../shared/class/model/class.ts';
@@ -35,7 +35,6 @@ export function deskView(rest: Partial<DashboardView> = {}): DashboardView {
   return {
     role: 'instructor',
     code: 'K7Q4MX',
-    round: 1,
     locked: false,
     settings: CLASS_DEFAULTS,
     students: STUDENTS,
@@ -52,11 +51,10 @@ export function deskView(rest: Partial<DashboardView> = {}): DashboardView {
     planEdits: 0,
     absent: [],
     marking: { gradeBy: 'understanding', changes: 0 },
-    sheets: { collecting: false, count: 0, changes: 0 },
+    sheets: { count: 0, changes: 0 },
     keeping: KEEPING,
     asks: [],
     discussion: null,
-    plan: FIRST_STEP,
     agenda: agenda(),
     roster: [],
     records: { changes: 0, requests: 0, unlisted: 0 },

@@ -1,5 +1,5 @@
 /** The board of a class's sessions, with a server that answers when the test says so. */
-import { agenda, FIRST_STEP } from './agenda.ts';
+import { agenda } from './agenda.ts';
 import { cleanup, fireEvent, render, screen, within } from './render.ts';
 import { tick } from 'svelte';
 import { vi } from 'vitest';
@@ -63,7 +63,6 @@ export const student = (name: string, called: string | null): StudentOfClass => 
 export const desk = (rest: Partial<DashboardView> = {}): DashboardView => ({
   role: 'instructor',
   code: 'CLASS1',
-  round: 1,
   locked: false,
   settings: CLASS_DEFAULTS,
   students: [],
@@ -72,7 +71,6 @@ export const desk = (rest: Partial<DashboardView> = {}): DashboardView => ({
   played: [],
   asks: [],
   discussion: null,
-  plan: FIRST_STEP,
   agenda: agenda(),
   claims: [],
   roster: [],
@@ -84,7 +82,7 @@ export const desk = (rest: Partial<DashboardView> = {}): DashboardView => ({
   meeting: 1,
   absent: [],
   marking: { gradeBy: 'understanding', changes: 0 },
-  sheets: { collecting: false, count: 0, changes: 0 },
+  sheets: { count: 0, changes: 0 },
   keeping: KEEPING,
   lessons: [],
   assignments: [],

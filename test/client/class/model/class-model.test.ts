@@ -96,7 +96,7 @@ describe('being in a class', () => {
       beside: true,
     });
     expect(model.rooms.get('ROOM22')?.view?.code).toBe('ROOM22');
-    await show(seatedView('ROOM22', { round: 2 }));
+    await show(seatedView('ROOM22', { more: false }));
     expect(line.asked).toEqual([]);
   });
 

@@ -57,7 +57,7 @@ test('the dashboard’s replay follows a debrief led from the projector, and tak
   const { record, text } = exampleSession('break-o3');
   const session = record.header.id;
   const debrief = new DebriefFollower((_name, _request, take) => {
-    const reply = { ok: true, text, asks: [], follow: 0, wander: 0 };
+    const reply = { ok: true, text, follow: 0, wander: 0 };
     take?.(reply);
     return Promise.resolve(reply);
   });

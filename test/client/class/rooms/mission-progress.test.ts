@@ -5,7 +5,7 @@ import { outline } from '../../../../shared/protocols/paxos/outline.ts';
 describe('missionProgress', () => {
   it('counts the games of this step in rooms that have begun', () => {
     const game = (session: string, round: number) => ({ room: 'B', session, round, at: 0, lesson: null, gone: false });
-    const desk = { rooms: ['A', 'B'], round: 2, played: [game('earlier', 1), game('last', 2)] };
+    const desk = { rooms: ['A', 'B'], played: [game('earlier', 1), game('last', 2)] };
     const mission = { number: 5, finished: true, nextIn: 0 };
     const judged = { number: 4, stars: { agreed: true, together: true, clean: false } };
     const campaign = { nights: [judged, { number: 5, stars: null }] };
