@@ -62,10 +62,10 @@ export class BattleClass {
     return this.teach({ type: 'go', from: at, to: at + 1 });
   }
 
-  async arrive(count, habit = 'correct', { version, pace = [2000, 6000] } = {}) {
+  async arrive(count, habit = 'correct', { pace = [2000, 6000] } = {}) {
     const come = Array.from({ length: count }, () => {
       const student = `s${this.people.length + 1}`;
-      const person = { student, name: `Student ${student}`, token: newToken(), habit, version, pace };
+      const person = { student, name: `Student ${student}`, token: newToken(), habit, pace };
       this.people.push(person);
       this.connect(person);
       return person;
@@ -75,7 +75,7 @@ export class BattleClass {
   }
 
   connect(person) {
-    const { name, token, habit, student, version, pace } = person;
+    const { name, token, habit, student, pace } = person;
     const options = {
       code: this.code,
       token,
@@ -85,7 +85,7 @@ export class BattleClass {
       pace: () => pace,
       reasons: ['Because'],
     };
-    person.line = this.server.connect(version);
+    person.line = this.server.connect();
     person.line.received = person.received ??= [];
     person.page = new SimulatedStudent(PROTOCOLS.filter(isTeachable), person.line, options);
   }

@@ -9,7 +9,6 @@ const MATCH = { from: 'P1', to: 'A2', kind: 'prepare', n: 1, nth: 1 };
 /** One of each form that the wire knows. */
 const TOKEN = 'x'.repeat(32);
 const PLACE = { room: 'ZZZZ99', seat: 'A1', role: 'player' };
-const GUESS = { chosen: true, value: '06:00', open: false, known: ['P1'] };
 
 /** These ask for nothing in particular: an empty object is all they need. */
 export const BARE: readonly string[] = [
@@ -29,8 +28,6 @@ export const BARE: readonly string[] = [
   'sheets',
 ];
 
-const SHEET = { lessons: { 'one-officer': { times: 3, best: 1, goals: 2, done: 1000 } }, mistakes: { G4: 2 } };
-
 export const WELL_FORMED: readonly (readonly [RequestName, object])[] = [
   ['open', { name: 'Ann', settings: ROOM_DEFAULTS }],
   ['look', { code: 'ZZZZ99' }],
@@ -49,12 +46,8 @@ export const WELL_FORMED: readonly (readonly [RequestName, object])[] = [
   ['teach', { id: ID, command: { type: 'swap', students: ['s1', 's2'] } }],
   ['teach', { id: ID, command: { type: 'remove', student: 's1' } }],
   ['teach', { id: ID, command: { type: 'close', room: 'ZZZZ99' } }],
-  ['teach', { id: ID, command: { type: 'next-round', rotate: true } }],
   ['teach', { id: ID, command: { type: 'go', from: 0, to: 1 } }],
   ['teach', { id: ID, command: { type: 'set-steps', steps: [{ kind: 'brief', minutes: 1 }] } }],
-  ['teach', { id: ID, command: { type: 'freeze', rooms: ['ZZZZ99'] } }],
-  ['teach', { id: ID, command: { type: 'show' } }],
-  ['study', { id: ID, command: { type: 'guess', guess: GUESS } }],
   ['study', { id: ID, command: { type: 'leave' } }],
   ['teach', { id: ID, command: { type: 'discuss', after: 1 } }],
   ['teach', { id: ID, command: { type: 'advance-discussion', discussion: 1, stage: 'talk' } }],
@@ -131,9 +124,6 @@ export const WELL_FORMED: readonly (readonly [RequestName, object])[] = [
   ['assignment', { code: 'ZZZZ99', assignment: 1 }],
   ['attemptEvidence', { code: 'ZZZZ99', token: TOKEN }],
   ['attempt', { code: 'ZZZZ99', assignment: 1, name: 'Ann', role: 'P1', token: TOKEN }],
-  ['teach', { id: ID, command: { type: 'collect', on: true } }],
-  ['teach', { id: ID, command: { type: 'drop-sheets' } }],
-  ['study', { id: ID, command: { type: 'hand-in', sheet: SHEET, named: true } }],
   ['sheets', {}],
   ['roster', { names: ['Ann'], only: false }],
   ['results', { assignment: 1 }],

@@ -20,6 +20,9 @@ export const QUICK: ClassSettings = {
   },
 };
 
+/** An agenda whose game has the class's own settings. Going back from step 1 pauses the game, and returning resumes it. */
+export const ONE_GAME = (['arrive', 'play', 'end'] as const).map((kind) => ({ kind, minutes: null }));
+
 export class LiveStudent extends LivePlayer {
   get desk(): StudentView {
     if (this.class?.role !== 'student') throw new Error('not in the class as a student');
@@ -95,6 +98,12 @@ export class LiveInstructor extends LivePlayer {
       const answer = await this.request('arrange', { id: this.newId(), command: { type }, room });
       if (!answer.ok) throw new Error(`${type}: ${answer.code}`);
     }
+  }
+
+  /** Takes the class to another step, and waits until the dashboard shows it. */
+  async go(to: number): Promise<void> {
+    await this.rule({ type: 'go', from: this.desk.agenda.at, to });
+    await this.until(() => this.desk.agenda.at === to, `step ${to}`);
   }
 
   /** A command that must succeed, and change something: what it has changed is shown when this resolves. */

@@ -3,6 +3,7 @@ import { pino } from 'pino';
 import { expect } from 'vitest';
 import { newToken } from '../../server/system/random-ids.ts';
 import type { ClassCommand } from '../../shared/class/model/class.ts';
+import { SHORTEST_ACTIVITY_MS } from '../../shared/class/marks/counting.ts';
 import { cellOf } from '../../shared/class/marks/gradebook.ts';
 import type { QuizView } from '../../shared/class/questions/quiz.ts';
 import type { RecordCommand } from '../../shared/class/students/records.ts';
@@ -49,7 +50,7 @@ export class TermClass {
     if (store !== undefined) term.store = store;
     await term.#start();
     term.code = await term.instructor.openClass();
-    await term.teach({ type: 'plan', steps: STEPS });
+    await term.teach({ type: 'set-steps', steps: STEPS });
     return term;
   }
 
@@ -103,17 +104,21 @@ export class TermClass {
     return this.instructor.desk;
   }
 
+  /** Goes to this step, after long enough at the current one for it to count. */
   async step(kind: (typeof STEPS)[number]['kind']): Promise<void> {
+    this.now += SHORTEST_ACTIVITY_MS;
     await this.teach({
-      type: 'step',
-      from: (await this.desk()).plan.at,
+      type: 'go',
+      from: (await this.desk()).agenda.at,
       to: STEPS.findIndex((one) => one.kind === kind),
     });
   }
 
+  /** Ends the meeting, after long enough at its current step for that to count. */
   async nextMeeting(): Promise<void> {
+    this.now += SHORTEST_ACTIVITY_MS;
     await this.teach({ type: 'next-meeting', from: (await this.desk()).meeting });
-    await this.teach({ type: 'plan', steps: STEPS });
+    await this.teach({ type: 'set-steps', steps: STEPS });
   }
 
   async hold(meeting: number, section: string | null): Promise<void> {

@@ -123,9 +123,6 @@ test('only a listed account starts a class or a rehearsal, with the password too
     expect(await open({ rehearsal, proof: 'forged' })).toMatchObject({ code: 'sign-in-required' });
     expect(await open({ rehearsal, proof: ada })).toMatchObject({ code: 'not-a-teacher' });
   }
-  const older = new LiveInstructor(term.origin, 'older', { version: 1 });
-  onTestFinished(() => older.close());
-  expect(await older.request('openClass', { token: newToken() })).toMatchObject({ code: 'sign-in-required' });
 
   expect(accepted(await open({ proof, rehearsal: true }))).not.toHaveProperty('tied');
   const { code, tied } = accepted(await open({ proof }));

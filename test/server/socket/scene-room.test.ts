@@ -11,7 +11,7 @@ import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
 import { fakeClock, type FakeClock } from '../../../bench/support/fake-clock.ts';
 import { openFork } from '../../support/forking.ts';
-import { instructorAt, studentsAt } from '../../support/live-class.ts';
+import { instructorAt, ONE_GAME, studentsAt } from '../../support/live-class.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { endAndRead } from '../../support/live-record.ts';
 import { allHeard, comeBack } from '../../support/live-return.ts';
@@ -47,8 +47,8 @@ function closedLater(player: LivePlayer): LivePlayer {
   return player;
 }
 
-async function alone(seat: Seat, settings: RoomSettings, version?: number): Promise<LivePlayer> {
-  const player = closedLater(new LivePlayer(server.origin, 'Ada', version === undefined ? {} : { version }));
+async function alone(seat: Seat, settings: RoomSettings): Promise<LivePlayer> {
+  const player = closedLater(new LivePlayer(server.origin, 'Ada'));
   await player.open(settings);
   for (const command of [{ type: 'sit', seat }, { type: 'fill' }, { type: 'start' }] as const) {
     expect(await player.arrange(command)).toMatchObject({ ok: true });
@@ -174,7 +174,7 @@ describe('a scripted scene can still be finished', () => {
     expect(await finish(player, late)).toMatchObject(WON);
   });
 
-  test('after a class question', async () => {
+  test('after its class has paused the games', async () => {
     // The dashboard is updated on a timer, so this server needs the real clock.
     await server.close();
     server = await startServer();
@@ -184,15 +184,15 @@ describe('a scripted scene can still be finished', () => {
     const [student = expect.fail()] = await studentsAt(server, await instructor.openClass(), 1);
     open.push(student);
     await instructor.rule({ type: 'settle', settings: { leftovers: 'bots', room } });
-    await instructor.rule({ type: 'seat', all: false });
+    await instructor.rule({ type: 'set-steps', steps: ONE_GAME });
+    await instructor.go(1);
     await student.enterRoom();
-    await instructor.begin(instructor.desk.rooms[0] ?? '');
     await student.until(() => student.room?.phase === 'playing', 'the game');
     await student.enter(true);
-    await instructor.rule({ type: 'freeze', rooms: instructor.desk.rooms });
-    await student.until(() => student.room?.frozen === true, 'the question');
+    await instructor.go(0);
+    await student.until(() => student.room?.frozen === true, 'the pause');
     expect(await student.act({ type: 'prepare', to: ALL, n: 2 })).toMatchObject({ code: 'paused' });
-    await instructor.rule({ type: 'thaw' });
+    await instructor.go(1);
     await student.until(() => student.room?.frozen === false, 'the game to resume');
     expect(await finish(student)).toMatchObject(WON);
   });
@@ -235,8 +235,8 @@ describe('a fork of a scene is an ordinary game', () => {
   });
 });
 
-test('a client of wire version 1 opens a room with its own lesson, and gets only events that it knows', async () => {
-  const player = await alone('P2', lessonRoomSettings(paxos, scriptLesson('one-after-another'), false), 1);
+test('a room plays a lesson of format version 1, with no events but those of its letters', async () => {
+  const player = await alone('P2', lessonRoomSettings(paxos, scriptLesson('one-after-another'), false));
   await passTime(clock, 60_000, [player], 2000);
   expect(player.room?.you.part).toMatchObject({ done: 0, due: true });
   await player.do({ type: 'prepare', to: ALL, n: 2 });

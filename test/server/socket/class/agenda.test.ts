@@ -1,12 +1,14 @@
-/** A class that is led by its agenda alone: rooms begin, stand still and end with its steps. */
+/** A class that is led by its agenda alone: games begin and end with its steps. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
-import { FALLBACK_STEPS } from '../../../../shared/class/model/agenda.ts';
 import { instructorAt, studentsAt, type LiveInstructor, LiveStudent } from '../../../support/live-class.ts';
 import { moodyStore } from '../../../support/moody-store.ts';
 import { startServer, type LiveServer } from '../../../support/live-server.ts';
 
-const STEPS = FALLBACK_STEPS.map(({ kind }) => ({ kind, minutes: null }));
+const step = (kind: string) => ({ kind, minutes: null });
+const game = (lesson: string) => ({ ...step('play'), lesson });
+const STEPS = ['arrive', 'play', 'discuss', 'play', 'discuss', 'play'].map(step);
+const TWO_LESSONS = [step('arrive'), game('one-officer'), step('discuss'), game('crossing')];
 
 let server: LiveServer;
 let instructor: LiveInstructor;
@@ -19,48 +21,51 @@ beforeEach(async () => {
   // The rooms play what they are set to, and that is over quickly.
   const { settings } = instructor.desk;
   await instructor.rule({ type: 'settle', settings: { ...settings, room: { ...settings.room, dawn: 100 } } });
-  await instructor.rule({ type: 'plan', steps: STEPS });
+  await instructor.rule({ type: 'set-steps', steps: STEPS });
 });
 
 afterEach(async () => {
   await server.close();
 });
 
-const next = () => instructor.rule({ type: 'step', from: instructor.desk.plan.at, to: instructor.desk.plan.at + 1 });
+const next = () => instructor.go(instructor.desk.agenda.at + 1);
 const everyRoom = (phase: string) =>
   Promise.all(students.map((one) => one.until(() => one.room?.phase === phase, `rooms that are ${phase}`)));
 
-test('an agenda takes the class from arrival through seating, a question and a replay to a second game', async () => {
-  expect(instructor.desk.plan).toMatchObject({ at: 0, elapsed: null, scene: 'code' });
+test('an agenda takes the class from arrival through a game and a discussion to a second game', async () => {
+  expect(instructor.desk.agenda).toMatchObject({ at: 0, elapsed: null, games: 'none' });
   await next();
   expect(instructor.desk.rooms).toHaveLength(2);
-  expect(instructor.desk.plan).toMatchObject({ at: 1, scene: 'seats', held: false });
+  expect(instructor.desk.agenda).toMatchObject({ at: 1, games: 'on', held: null });
   await Promise.all(students.map((student) => student.enterRoom()));
   expect(students.map(({ desk }) => desk.roomNumber).sort()).toEqual([1, 1, 1, 1, 2, 2, 2]);
+  await everyRoom('playing');
 
   await next();
-  await everyRoom('playing');
-  await next();
-  await instructor.until(() => instructor.desk.plan.scene === 'question', 'the question on the wall');
-  await instructor.rule({ type: 'show' });
-  expect(instructor.desk.plan.scene).toBe('game');
-  await instructor.until(() => instructor.desk.plan.scene === 'result', 'the answers on the wall');
-  expect(students.map(({ room }) => room?.phase)).toEqual(students.map(() => 'over'));
-  await next();
-  expect(instructor.desk.plan.scene).toBe('replay');
+  await everyRoom('over');
 
   await next();
   await everyRoom('playing');
   await instructor.until(() => instructor.desk.played.length === 4, 'two rounds');
   expect(instructor.desk.played.map(({ round }) => round)).toEqual([1, 1, 2, 2]);
-  await instructor.rule({ type: 'plan', steps: STEPS.slice(0, instructor.desk.plan.at + 1) });
+  expect(students.map(({ desk }) => desk.more)).toEqual(students.map(() => true));
+  await instructor.rule({ type: 'set-steps', steps: STEPS.slice(0, instructor.desk.agenda.at + 1) });
   await Promise.all(students.map((one) => one.until(() => !one.desk.more, 'the last game of the plan')));
+});
+
+test('a class that was opened without an agenda starts its games at the first step', async () => {
+  const other = instructorAt(server);
+  const [student] = await studentsAt(server, await other.openClass(), 1);
+  expect(await other.teach({ type: 'go', from: 0, to: 1 })).toEqual({ ok: true });
+  await student.enterRoom();
+  await student.until(() => student.room?.phase === 'playing', 'the game');
+  await other.until(() => other.desk.played.length === 1, 'the game on the dashboard');
+  expect(other.desk.agenda).toMatchObject({ at: 1, games: 'on' });
 });
 
 test('a game that was ended by hand does not begin again', async () => {
   await next();
   await Promise.all(students.map((student) => student.enterRoom()));
-  await next();
   await everyRoom('playing');
   const [room = ''] = instructor.desk.rooms;
   await instructor.request('enter', { code: room, token: instructor.token, session: null, have: 0, beside: true });
@@ -73,15 +78,10 @@ test('a game that was ended by hand does not begin again', async () => {
 });
 
 test('each play step uses its own lesson, and starts even if the previous game has not ended', async () => {
-  const game = (lesson: string) => ({ kind: 'play', minutes: null, lesson }) as const;
-  const look = { kind: 'look-back', minutes: null } as const;
-  const steps = [{ kind: 'sit', minutes: null } as const, game('one-officer'), look, game('crossing'), look];
-  await instructor.rule({ type: 'plan', steps });
+  await instructor.rule({ type: 'set-steps', steps: TWO_LESSONS.toSpliced(2, 1) });
   await next();
   await Promise.all(students.map((student) => student.enterRoom()));
   await everyRoom('playing');
-  // Nobody has given their last orders yet.
-  await next();
   await next();
   await instructor.until(() => instructor.desk.played.length === 4, 'two rounds');
   expect(instructor.desk.played.map(({ lesson }) => lesson)).toEqual([
@@ -99,8 +99,8 @@ test('if the server stops right after a step is stored, the rooms still begin th
   const dying = moodyStore({
     ...kept,
     commit: (appends) => {
-      const step = JSON.stringify({ type: 'stepped', step: 3 }).slice(0, -1);
-      dying.slowCommits ||= appends.some(({ lines }) => lines.some((line) => line.startsWith(step)));
+      const stepped = JSON.stringify({ type: 'stepped', step: 3 }).slice(0, -1);
+      dying.slowCommits ||= appends.some(({ lines }) => lines.some((line) => line.startsWith(stepped)));
       return kept.commit(appends);
     },
   });
@@ -109,16 +109,11 @@ test('if the server stops right after a step is stored, the rooms still begin th
   instructor = instructorAt(server);
   const code = await instructor.openClass();
   await studentsAt(server, code, 3);
-  const game = (lesson: string) => ({ kind: 'play', minutes: null, lesson }) as const;
-  const look = { kind: 'look-back', minutes: null } as const;
-  await instructor.rule({
-    type: 'plan',
-    steps: [{ kind: 'sit', minutes: null }, game('one-officer'), look, game('crossing')],
-  });
+  await instructor.rule({ type: 'set-steps', steps: TWO_LESSONS });
   await next();
   await instructor.until(() => instructor.desk.played.length === 1, 'the first game');
   await next();
-  expect(await instructor.teach({ type: 'step', from: 2, to: 3 })).toEqual({ ok: true });
+  expect(await instructor.teach({ type: 'go', from: 2, to: 3 })).toEqual({ ok: true });
 
   server = await startServer({ store: kept });
   const again = instructorAt(server);
@@ -134,7 +129,6 @@ test('if the server stops right after a step is stored, the rooms still begin th
 test('a latecomer takes a bot’s seat during play, as long as there is one', async () => {
   await next();
   await Promise.all(students.map((student) => student.enterRoom()));
-  await next();
   await everyRoom('playing');
   const late = new LiveStudent(server.origin, 'late');
   await late.attend(instructor.desk.code, 'Late');

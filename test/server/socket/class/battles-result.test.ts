@@ -1,6 +1,5 @@
 /** What a class keeps of its battles: the score, each student's rules, and the concepts to discuss. */
 import { expect, test } from 'vitest';
-import { newToken } from '../../../../server/system/random-ids.ts';
 import { rulesLearnt } from '../../../../shared/class/marks/battles-result.ts';
 import { isWarnedOf } from '../../../../shared/engine/game/header.ts';
 import { BattleClass } from '../../../support/battle-class.ts';
@@ -110,29 +109,20 @@ test('a vote that didn’t count is not listed as a missed activity for an absen
   expect(await live.activitiesOf({ student: 's9' })).toEqual(['play false']);
 });
 
-test.each([
-  [undefined, ['arrive', 'brief', 'missions', 'end']],
-  [10, ['arrive', 'missions', 'end']],
-])(
-  'after a meeting of battles, the next meeting started by a client of version %s has the steps %j',
-  async (version, kinds) => {
-    const live = await BattleClass.open('week two');
-    const steps = ['arrive', 'battles', 'end'].map((kind) => ({ kind, minutes: 10, id: kind }));
-    await live.teach({ type: 'set-steps', steps });
-    const line = live.server.connect(version);
-    await line.ask('enterClass', { code: live.code, token: live.token });
-    const next = async (from) => {
-      await line.ask('teach', { id: newToken(), command: { type: 'next-meeting', from } });
-      await live.pass(1);
-      return live.desk.view.agenda.steps;
-    };
-    const second = await next(1);
-    expect(second.map(({ kind }) => kind)).toEqual(kinds);
-    expect(second.reduce((sum, { minutes }) => sum + minutes, 0)).toBe(30);
-    expect((await next(2)).map(({ kind, minutes }) => `${kind} ${minutes}`)).toEqual([
-      'arrive 10',
-      'missions 10',
-      'end 10',
-    ]);
-  },
-);
+test('after a meeting of battles, the next has the march and its briefing, and the third only the march', async () => {
+  const live = await BattleClass.open('week two');
+  const steps = ['arrive', 'battles', 'end'].map((kind) => ({ kind, minutes: 10, id: kind }));
+  await live.teach({ type: 'set-steps', steps });
+  const next = async (from) => {
+    await live.teach({ type: 'next-meeting', from });
+    return live.desk.view.agenda.steps;
+  };
+  const second = await next(1);
+  expect(second.map(({ kind }) => kind)).toEqual(['arrive', 'brief', 'missions', 'end']);
+  expect(second.reduce((sum, { minutes }) => sum + minutes, 0)).toBe(30);
+  expect((await next(2)).map(({ kind, minutes }) => `${kind} ${minutes}`)).toEqual([
+    'arrive 10',
+    'missions 10',
+    'end 10',
+  ]);
+});

@@ -5,7 +5,6 @@ import { defaultSettings } from '../../../../shared/engine/room/settings.ts';
 import { outline as twoPhaseCommit } from '../../../../shared/protocols/two-phase-commit/outline.ts';
 import { BattleClass } from '../../../support/battle-class.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
-import { digestOf } from '../../../../shared/class/agenda-edits.ts';
 import { newToken } from '../../../../server/system/random-ids.ts';
 
 async function started(students, step, seed = 'battles') {
@@ -519,28 +518,4 @@ describe('marks', () => {
       expect(live.people.filter(({ student, habit }) => habit !== 'idle' && missed.includes(student))).toEqual([]);
     },
   );
-});
-
-describe('a client of version 8', () => {
-  test('is shown the battles step as a play step, and plays its battles', async () => {
-    const live = await BattleClass.open('older');
-    const [older] = await live.arrive(1, 'correct', { version: 8 });
-    await live.next();
-    expect(await live.play(2)).toBe(true);
-    await live.next();
-    const { activities } = await older.line.ask('evidence', { scope: { meeting: 1 }, who: older.student });
-    expect(activities).toEqual([{ kind: 'game', at: expect.any(Number), done: true }]);
-    expect(older.received.map(({ text }) => text).join()).not.toContain('"kind":"battles"');
-  });
-
-  test('edits an agenda without losing its battles', async () => {
-    const live = await BattleClass.open('older desk', { optional: true });
-    const line = live.server.connect(8);
-    const { steps } = (await line.ask('enterClass', { code: live.code, token: live.token })).class.agenda;
-    expect(steps[1]).toEqual({ kind: 'play', minutes: null, id: 'battles' });
-    expect((await line.ask('meeting', { meeting: 1 })).meeting.steps).toEqual(steps);
-    const command = { type: 'set-steps', steps: steps.with(1, { ...steps[1], minutes: 9 }), replaces: digestOf(steps) };
-    expect(await line.ask('teach', { id: 'older-edit', command })).toEqual({ ok: true });
-    expect(live.classroom.plan.steps[1]).toEqual({ kind: 'battles', minutes: 9, id: 'battles', optional: true });
-  });
 });

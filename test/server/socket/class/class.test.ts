@@ -5,7 +5,7 @@ import { LONGEST_NAME, MOST_NAMES } from '../../../../shared/engine/room/names.t
 import { newToken } from '../../../../server/system/random-ids.ts';
 import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../../shared/host/base/store.ts';
-import { instructorAt, LiveStudent, studentsAt, LiveInstructor } from '../../../support/live-class.ts';
+import { instructorAt, LiveInstructor, LiveStudent, ONE_GAME, studentsAt } from '../../../support/live-class.ts';
 import { listed } from '../../../support/listed.ts';
 import { startServer, type LiveServer } from '../../../support/live-server.ts';
 
@@ -29,17 +29,14 @@ afterEach(async () => {
 });
 
 describe('a class’s stored state', () => {
-  test('a restart restores a class with its names, seats, games and open question', async () => {
+  test('a restart restores a class with its names, seats and paused games', async () => {
     const students = await studentsAt(server, code, 3);
-    await instructor.rule({ type: 'seat', all: false });
+    await instructor.rule({ type: 'set-steps', steps: ONE_GAME });
     await instructor.request('roster', { students: listed('Student 1', 'Nobody'), only: false });
-    await instructor.begin(instructor.desk.rooms[0] ?? '');
+    await instructor.go(1);
     await instructor.until(() => instructor.desk.played.length === 1, 'the game');
-    await instructor.rule({ type: 'freeze', rooms: instructor.desk.rooms });
-    await instructor.until(
-      () => instructor.desk.asks.length === 1 && instructor.desk.roster.length === 2,
-      'the question',
-    );
+    await instructor.go(0);
+    await instructor.until(() => instructor.desk.roster.length === 2, 'the roster');
     const before = instructor.desk;
     const tokens = students.map(({ token }) => token);
     await server.close();
@@ -49,6 +46,7 @@ describe('a class’s stored state', () => {
     expect(await again.enterClass(instructor.token)).toMatchObject({ ok: true });
     const bare = ({ students: all, ...rest }: typeof before) => ({
       ...rest,
+      agenda: { ...rest.agenda, elapsed: 0 },
       records: { ...rest.records, changes: 0 },
       students: all.map(({ student, name, place, listed }) => ({ student, name, place, listed })),
     });
@@ -60,13 +58,11 @@ describe('a class’s stored state', () => {
   });
 
   test('a resent command takes effect once, and opening a class again with the same token returns the same class', async () => {
-    await studentsAt(server, code, 1);
-    await instructor.rule({ type: 'seat', all: false });
-    const rooms = instructor.desk.rooms;
-    expect(await instructor.teach({ type: 'next-round', rotate: false }, 'the-same-command')).toEqual({ ok: true });
-    expect(await instructor.teach({ type: 'next-round', rotate: false }, 'the-same-command')).toEqual({ ok: true });
-    await instructor.until(() => instructor.desk.round === 2, 'the round');
-    expect(instructor.desk.rooms).toEqual(rooms);
+    const assign = { type: 'assign', lesson: 'one-officer', own: false, title: null, until: null } as const;
+    expect(await instructor.teach(assign, 'the-same-command')).toEqual({ ok: true });
+    expect(await instructor.teach(assign, 'the-same-command')).toEqual({ ok: true });
+    await instructor.enterClass(instructor.token);
+    expect(instructor.desk.assignments).toHaveLength(1);
     const { token } = instructor;
     expect(await instructor.request('openClass', { token })).toMatchObject({ ok: true, code });
   });
@@ -102,7 +98,7 @@ describe('a class’s stored state', () => {
     const end = async () => instructor.request('act', { id: instructor.newId(), command: { type: 'end' }, room });
     await instructor.begin(room);
     await end();
-    await instructor.rule({ type: 'next-round', rotate: true });
+    await instructor.rule({ type: 'swap', students: ['s1', 's2'] });
     await instructor.begin(room);
     await end();
     await instructor.until(() => instructor.desk.played.length === 2, 'two games');
@@ -237,14 +233,14 @@ test('if a room’s log is damaged, the class and its other rooms run, and the d
     stream === `room/${damaged}` ? Promise.reject(new Error('it is damaged')) : store.read(stream, after);
   server = await startServer({ store: { ...store, read } });
   const { token } = instructor;
-  instructor = instructorAt(server);
+  instructor = new LiveInstructor(server.origin, 'instructor-again');
   instructor.code = code;
   expect(await instructor.enterClass(token)).toMatchObject({ ok: true });
   await instructor.until(() => instructor.desk.unreadable.join() === damaged, 'word of the damage');
-  await instructor.begin(sound);
-  await instructor.rule({ type: 'freeze', rooms: [damaged, sound] });
-  expect(instructor.desk.asks[0]?.rooms).toEqual([sound]);
-  await instructor.rule({ type: 'thaw' });
+  await instructor.rule({ type: 'set-steps', steps: ONE_GAME });
+  await instructor.go(1);
+  await instructor.until(() => instructor.desk.played.length > 0, 'the game');
+  expect(instructor.desk.played).toMatchObject([{ room: sound }]);
   await instructor.rule({ type: 'close', room: damaged });
   await instructor.until(() => instructor.desk.rooms.join() === sound, 'the room to be given up');
   expect(instructor.desk.unreadable).toEqual([]);
@@ -275,17 +271,11 @@ test('only the dashboard sees which rule a student is stuck on', async () => {
   expect(await instructor.request('stuck', { on })).toMatchObject({ code: 'not-student' });
 });
 
-test.each([
-  [4, 'paxos'],
-  [6, 'paxos'],
-  [7, 'march'],
-])('for a version-%i client, the agenda’s missions step starts games of %s', async (version, protocol) => {
-  const older = new LiveInstructor(server.origin, 'older', { version });
-  const [student] = await studentsAt(server, await older.openClass(), 1);
-  await older.rule({ type: 'set-steps', steps: ['arrive', 'missions'].map((kind) => ({ kind, minutes: null })) });
-  await older.rule({ type: 'go', from: 0, to: 1 });
+test('the agenda’s missions step starts the march', async () => {
+  const [student] = await studentsAt(server, code, 1);
+  await instructor.rule({ type: 'set-steps', steps: ['arrive', 'missions'].map((kind) => ({ kind, minutes: null })) });
+  await instructor.go(1);
   await student.enterRoom();
   await student.until(() => student.room?.phase === 'playing', 'the first night');
-  expect(student.room).toMatchObject({ protocol, campaign: { night: 1 } });
-  older.close();
+  expect(student.room).toMatchObject({ protocol: 'march', campaign: { night: 1 } });
 });

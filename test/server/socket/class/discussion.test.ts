@@ -15,7 +15,7 @@ let students: readonly LiveStudent[];
 let officer: LiveStudent;
 let other: LiveStudent;
 
-const next = () => instructor.rule({ type: 'step', from: instructor.desk.plan.at, to: instructor.desk.plan.at + 1 });
+const next = () => instructor.go(instructor.desk.agenda.at + 1);
 const advance = (stage: DiscussionStage) => instructor.rule({ type: 'advance-discussion', discussion: 1, stage });
 const vote = (student: LiveStudent, option: string, discussion = 1) =>
   student.request('study', { id: student.newId(), command: { type: 'vote', discussion, option } });
@@ -44,7 +44,7 @@ beforeEach(async () => {
     6,
   );
   const kinds = ['arrive', 'play', 'discuss', 'end'] as const;
-  await instructor.rule({ type: 'plan', steps: kinds.map((kind) => ({ kind, minutes: null })) });
+  await instructor.rule({ type: 'set-steps', steps: kinds.map((kind) => ({ kind, minutes: null })) });
   await next();
   await Promise.all(students.map((student) => student.enterRoom()));
   officer = seatedAt('P1');
@@ -54,6 +54,7 @@ beforeEach(async () => {
   await officer.do({ type: 'accept', to: ['A1', 'A2', 'A3'], n: 1, value: '06:00' });
   await instructor.until(() => instructor.desk.played.length === 1, 'the game in the class');
   await next();
+  await instructor.rule({ type: 'discuss', after: 0 });
   await Promise.all(students.map((one) => one.until(() => one.desk.discussion !== null, 'the question')));
 });
 
@@ -72,14 +73,12 @@ test('starting a discussion ends the running game, and asks about a mistake that
 test('no view gives the answer, the tallies or the game away before the instructor does', async () => {
   const session = instructor.desk.played[0]?.session ?? '';
   const cursor = { session, seq: 1, at: 0, eyes: 'all' } as const;
-  await instructor.rule({ type: 'hold-wall', scene: 'rooms' });
   for (const stage of ['talk', 'second-vote', 'revealed'] as const) {
     await vote(other, 'count-0');
     for (const { desk } of [instructor, ...students]) {
       expect(JSON.stringify(desk.discussion)).not.toMatch(new RegExp(`"key"|explanation|"O1"|"s\\d"|${session}`));
       expect(desk.discussion?.outcome).toBeNull();
     }
-    expect(instructor.desk.plan.scene).toBe('discuss');
     expect(await other.request('discussion', {})).toMatchObject({ code: 'not-instructor' });
     expect(await instructor.request('lead', { cursor })).toMatchObject({ code: 'answer-hidden' });
     expect(await evidence()).toEqual([]);

@@ -77,21 +77,3 @@ test('removing an agenda step whose games are paused ends those games', async ()
   await pass(2);
   expect(seen.room).toMatchObject({ phase: 'over', frozen: false });
 });
-
-test('turning a slide returns to the briefing after an older client has moved on to the seating step', async () => {
-  const { teach, view } = await classWith('arrive');
-  await teach({ type: 'plan', steps: ['arrive', 'brief', 'sit', 'play'].map((kind) => ({ kind, minutes: 3 })) });
-  await teach({ type: 'step', from: 0, to: 2 });
-  await teach({ type: 'slide', slide: 3 });
-  expect((await view()).agenda).toMatchObject({ at: 1, slide: 3 });
-});
-
-test('an older client resumes the games that a current client has paused', async () => {
-  const { go, seen, teach, pass } = await classWith('arrive discuss play end');
-  await go(2, 5);
-  const { session } = seen.room.game;
-  await go(1);
-  await teach({ type: 'step', from: 1, to: 2 });
-  await pass(2);
-  expect(seen.room).toMatchObject({ phase: 'playing', frozen: false, game: { session } });
-});

@@ -9,7 +9,7 @@ const passphrase = 'three blue armies';
 
 let store, server, laptop, code, room;
 
-const device = (at = server, options = {}) => Object.assign(new LiveInstructor(at.origin, 'device', options), { code });
+const device = (at = server) => Object.assign(new LiveInstructor(at.origin, 'device'), { code });
 const enterRoom = (who, token = who.token) =>
   who.request('enter', { code: room, token, session: null, have: 0, beside: true });
 const dismissals = (who) => who.received.filter(({ name }) => name.startsWith('out')).map(({ name }) => name);
@@ -74,10 +74,4 @@ test('replacing the link signs every other device out of the class and its rooms
     expect(await enterRoom(other)).toMatchObject({ code: 'bad-token' });
   }
   expect(await phone.enterClass(token)).toMatchObject({ ok: true });
-});
-
-test('a version-4 client that signs in with the passphrase still signs all other devices out', async () => {
-  const tablet = await withPassphrase();
-  await withPassphrase(device(server, { version: 4 }));
-  for (const { token } of [laptop, tablet]) expect(await device().enterClass(token)).toMatchObject({ ok: false });
 });

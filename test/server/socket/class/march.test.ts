@@ -131,7 +131,6 @@ test('going back pauses the night, and returning resumes it', async () => {
     await live.pass(2);
     expect(room.game).toMatchObject({ session, running: to === 1 });
   }
-  await expect(live.teach({ type: 'freeze', rooms: desk.rooms })).rejects.toThrow('nothing-runs');
 });
 
 test('the moments suggested for discussion start with a guessing student’s mistake, and omit scripted opening moves', async () => {

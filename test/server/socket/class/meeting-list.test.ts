@@ -1,9 +1,8 @@
 /** Preparing meetings ahead, and opening past ones. */
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { digestOf } from '../../../../shared/class/agenda-edits.ts';
 import { snapshotStream } from '../../../../shared/host/base/stream-names.ts';
 import { crossingLesson } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
-import { LiveInstructor } from '../../../support/live-class.ts';
 import { teamClass } from '../../../support/team-class.ts';
 import { accepted } from '../../../support/term-class.ts';
 import { shortestSolution } from '../../../../shared/learning/puzzles/puzzles.ts';
@@ -94,18 +93,6 @@ test('a past meeting keeps its agenda, votes and topic, from a snapshot and from
     expect((await term.desk()).played).toMatchObject([{ meeting: 1, roomNumber: 1, section: 'Mon' }]);
     expect((await term.book()).columns).toContainEqual(expect.objectContaining({ id: 'meeting_2', topic: 'Topic a' }));
   }
-});
-
-test('when an older client starts the next meeting, it gets a new one and the prepared meetings stay unused', async () => {
-  const { term, owner } = await teamClass();
-  const older = Object.assign(new LiveInstructor(term.origin, 'older', { version: 7 }), { code: term.code });
-  onTestFinished(() => older.close());
-  await older.enterClass(owner.token);
-  await term.teach(add('a', 'raft'));
-  accepted(await older.teach({ type: 'next-meeting', from: 1 }));
-  accepted(await older.teach({ type: 'hold-meeting', from: 2, meeting: 3, section: null }));
-  await term.teach({ type: 'next-meeting', from: 3 });
-  expect(await listIn(term)).toEqual(['1 1', '2 2', '3 3', 'a 4']);
 });
 
 test('a lesson cannot be deleted while a meeting’s agenda uses it', async () => {

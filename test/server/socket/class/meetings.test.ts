@@ -76,7 +76,7 @@ async function participation() {
 test('each meeting has its own marks, an absent student gets none, and they outlive the games', async () => {
   await playBadly(ann);
   await nextMeeting();
-  expect(instructor.desk).toMatchObject({ rooms: [], revisit: ['knowing'], plan: { at: 0, elapsed: null } });
+  expect(instructor.desk).toMatchObject({ rooms: [], revisit: ['knowing'], agenda: { at: 0, elapsed: null } });
 
   await comeBackOn(7);
   const back = await reopen(bob);
@@ -130,16 +130,6 @@ test('a student who came before a restart is back in the same meeting after a re
   await instructor.until(() => present().includes('s1'), 'the return');
 });
 
-test('a version-4 client that stayed connected attends the next meeting', async () => {
-  const old = new LiveStudent(server.origin, 'old', { version: 4 });
-  await old.attend(code, 'Old page');
-  await nextMeeting();
-  await instructor.rule({ type: 'lock', on: true });
-  expect(present()).toEqual(['s3']);
-  await old.until(() => old.desk.marks.meeting === 2, 'the next meeting');
-  expect(old.desk).not.toHaveProperty('absent');
-});
-
 test('an absent student can leave the class without attending', async () => {
   await nextMeeting();
   expect(await ann.request('study', { id: ann.newId(), command: { type: 'leave', keep: true } })).toEqual({ ok: true });
@@ -147,14 +137,16 @@ test('an absent student can leave the class without attending', async () => {
 });
 
 test('the next agenda skips the briefing but keeps its length, and a double press starts one meeting', async () => {
-  await instructor.rule({ type: 'plan', steps: AGENDAS[20] });
+  await instructor.rule({ type: 'set-steps', steps: AGENDAS[20] });
   await nextMeeting();
   await instructor.teach({ type: 'next-meeting', from: 1 });
   await instructor.rule({ type: 'lock', on: true });
-  const { meeting, plan } = instructor.desk;
+  const { meeting, agenda } = instructor.desk;
   expect(meeting).toBe(2);
-  expect(plan.steps.map(({ kind }) => kind)).toEqual(AGENDAS[20].flatMap(({ kind }) => (kind === 'brief' ? [] : kind)));
-  expect(plan.steps.reduce((sum, { minutes }) => sum + (minutes ?? 0), 0)).toBe(20);
+  expect(agenda.steps.map(({ kind }) => kind)).toEqual(
+    AGENDAS[20].flatMap(({ kind }) => (kind === 'brief' ? [] : kind)),
+  );
+  expect(agenda.steps.reduce((sum, { minutes }) => sum + (minutes ?? 0), 0)).toBe(20);
 });
 
 test('an absent student on a new device claims their identity, even in a locked class', async () => {

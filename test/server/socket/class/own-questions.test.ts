@@ -300,21 +300,4 @@ describe('the exit ticket with the instructor’s own questions', () => {
     expect(ada.desk.quiz?.size).toBe(GENERATED + 2);
     expect(instructor.desk.ticket.own.map(({ question }) => question.concept)).toEqual([null, null]);
   });
-
-  test('a version-3 client is sent none of them, and is told to upgrade when it reaches one', async () => {
-    const old = new LiveStudent(server.origin, 'old', { version: 3 });
-    await old.enterClass(instructor.code, ada.token);
-    await go(VOTE);
-    await go(TICKET);
-    await answerGenerated(old);
-    await study(old, { type: 'pose' });
-    await old.until(() => old.desk.quiz?.current === null, 'no question');
-    expect(await study(old, { type: 'pose' })).toMatchObject({ code: 'old-version' });
-
-    await answer(ada, 'b');
-    await refresh(old);
-    expect((await evidenceOf('s1', 1, old)).evidence.at(-1)).toMatchObject({ outcome: 'right' });
-    expect(old.frames.join()).not.toContain('make a majority');
-    old.close();
-  });
 });

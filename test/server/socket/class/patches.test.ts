@@ -3,10 +3,11 @@ import { expect, test } from 'vitest';
 import { InProcessServer, type Line } from '../../../../bench/support/in-process-server.ts';
 import { newToken } from '../../../../server/system/random-ids.ts';
 import type { ClassCommand } from '../../../../shared/class/model/class.ts';
+import { isTeachable } from '../../../../shared/class/protocol.ts';
 import { stageAfter } from '../../../../shared/class/state/discussion.ts';
 import { AGENDAS } from '../../../../shared/class/model/agenda.ts';
 import { Dice } from '../../../../shared/engine/game/dice.ts';
-import { paxos } from '../../../../shared/protocols/paxos/index.ts';
+import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { SimulatedStudent, type StudentSocket } from '../../../../shared/simulation/student.ts';
 import type { DashboardView } from '../../../../shared/wire/class-view.ts';
 import { LastViews, type PatchFrame } from '../../../../shared/wire/view-patches.ts';
@@ -70,15 +71,19 @@ test.each(seedsFrom(1, 20))(
       if (dice.below(3) === 0 && pages.delete(person.name)) return;
       const line = server.connect();
       const options = { ...person, code, habit: 'guesser', seed: person.name, pace: () => [0, 2000] as const } as const;
-      pages.set(person.name, { line, student: new SimulatedStudent([paxos], line as StudentSocket, options) });
+      pages.set(person.name, {
+        line,
+        student: new SimulatedStudent(PROTOCOLS.filter(isTeachable), line as StudentSocket, options),
+      });
     }
 
-    function anyCommand({ plan, students, rooms, discussion, meeting, locked }: DashboardView): ClassCommand {
+    function anyCommand({ agenda, students, rooms, discussion, meeting, locked }: DashboardView): ClassCommand {
       const student = dice.pick([...students.map((one) => one.student), 's1']);
       const stage = discussion && stageAfter(discussion.stage);
       if (discussion && stage) return { type: 'advance-discussion', discussion: discussion.number, stage };
-      if (plan.at === plan.steps.length - 1) return { type: 'next-meeting', from: meeting };
-      if (dice.below(2) === 0) return { type: 'step', from: plan.at, to: plan.at + 1, campaign: true };
+      if (discussion === null && agenda.steps[agenda.at]?.kind === 'discuss') return { type: 'open-moment' };
+      if (agenda.at === agenda.steps.length - 1) return { type: 'next-meeting', from: meeting };
+      if (dice.below(2) === 0) return { type: 'go', from: agenda.at, to: agenda.at + 1 };
       return dice.pick<ClassCommand>([
         { type: 'seat', all: false },
         { type: 'move', student, place: null },
@@ -122,7 +127,7 @@ test('offline students add nothing to a dashboard patch, and the passing of time
     await pass(330);
     line.close();
   }
-  await whole.line.ask('teach', { id: 'command-step', command: { type: 'step', from: 0, to: 1 } });
+  await whole.line.ask('teach', { id: 'command-step', command: { type: 'go', from: 0, to: 1 } });
   await pass(5000);
   await whole.line.ask('teach', { id: 'command-slide', command: { type: 'slide', slide: 1 } });
   await pass(7500);
@@ -132,6 +137,6 @@ test('offline students add nothing to a dashboard patch, and the passing of time
   await pass(2500);
   await whole.line.ask('teach', { id: 'command-lock', command: { type: 'lock', on: true } });
   await pass(100);
-  const patch = { locked: true, agenda: { elapsed: 15_080 }, plan: { elapsed: 15_080 } };
+  const patch = { locked: true, agenda: { elapsed: 15_080 } };
   expect(thin.frames).toEqual([{ number: expect.any(Number), seconds: 10, patch }]);
 });

@@ -1,138 +1,85 @@
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { NO_CLASS } from '../../../../shared/class/class.ts';
-import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
-import type { Store } from '../../../../shared/host/base/store.ts';
-import { sheetViews, NO_SHEETS, type SheetView, type ProgressSheet } from '../../../../shared/class/parts/sheets.ts';
-import { instructorAt, LiveStudent, studentsAt, type LiveInstructor } from '../../../support/live-class.ts';
-import { startServer, type LiveServer } from '../../../support/live-server.ts';
+/** Nothing makes progress sheets or polls any more, but a class's log may contain them. */
+import { expect, test } from 'vitest';
+import { classStream } from '../../../../shared/host/base/stream-names.ts';
+import { teamClass } from '../../../support/team-class.ts';
+import { accepted } from '../../../support/term-class.ts';
 
-const SHEET: ProgressSheet = {
-  lessons: { 'one-officer': { times: 2, best: 2, goals: 2, done: 1000 } },
-  mistakes: { G4: 3 },
-};
+const SHEET = { lessons: { 'a-lesson-on-a-sheet': { times: 2, best: 2, goals: 2, done: 1000 } }, mistakes: { G4: 3 } };
+const GUESS = { chosen: false, value: null, open: true, known: [] };
+const GRADES = { chosen: 'right', value: null, open: 'lucky', known: null };
 
-let store: Store;
-let server: LiveServer;
-let instructor: LiveInstructor;
-let students: readonly LiveStudent[];
-
-beforeEach(async () => {
-  store = memoryStore(Date.now);
-  server = await startServer({ store });
-  instructor = instructorAt(server);
-  students = await studentsAt(server, await instructor.openClass(), 3);
-});
-afterEach(async () => {
-  for (const one of [instructor, ...students]) one.close();
-  await server.close();
+/** A sheet's key is a hash, of which the instructor sees eight digits. */
+const handedIn = (digit: string, student: string | null, sheet: object | null = SHEET) => ({
+  type: 'handed-in',
+  key: digit.repeat(24),
+  student,
+  sheet,
 });
 
-const at = (i: number): LiveStudent => students[i] ?? expect.fail('no such student');
-const hand = (student: LiveStudent, sheet: object | null, named = false, id = student.newId()) =>
-  student.request('study', { id, command: { type: 'hand-in', sheet: sheet as ProgressSheet | null, named } });
-const counted = (count: number): Promise<void> =>
-  instructor.until(() => instructor.desk.sheets.count === count, `${count} sheets`);
+const pollIn = (room: string) => [
+  { type: 'frozen', ask: 1, rooms: [room], truths: { [room]: { chosen: [], open: true, known: [] } } },
+  ...['s1', 's2'].map((student) => ({ type: 'guessed', ask: 1, student, guess: GUESS, grades: GRADES })),
+  { type: 'thawed', ask: 1 },
+];
 
-async function sheets(): Promise<readonly SheetView[]> {
-  const answer = await instructor.request('sheets', {});
-  return answer.ok ? answer.sheets : expect.fail(answer.code);
+/** Appends the events to the class's log while the server is stopped. */
+async function restartWith(term, events: readonly object[]): Promise<void> {
+  await term.restart(async () => {
+    const stream = classStream(term.code);
+    const after = (await term.store.read(stream)).flatMap(({ lines }) => lines).length;
+    await term.store.commit([{ stream, after, lines: events.map((event) => JSON.stringify(event)), commands: [] }]);
+    return term.store;
+  });
 }
 
-describe('progress reports that students upload', () => {
-  test('an anonymous report does not reveal its student', async () => {
-    const before = instructor.received.length;
-    expect(await hand(at(1), SHEET)).toEqual({ ok: true });
-    await counted(1);
-    const [sheet] = await sheets();
-    expect(sheet).toMatchObject({ name: null, sheet: SHEET });
-    expect(sheet?.key).toMatch(/^[\da-f]{8}$/);
-    expect(at(1).desk.handedIn).toBe('nameless');
-    expect(at(0).desk.handedIn).toBeNull();
-    const told = instructor.received.slice(before).filter(({ name }) => name === 'answer to sheets');
-    expect(JSON.stringify(told)).not.toMatch(/Student|"s\d"/);
-  });
+const sheetsIn = async (term) => accepted(await term.instructor.request('sheets', {})).sheets;
 
-  test('reports are listed by key, not in order of arrival', () => {
-    const kept = new Map(['b', 'c', 'a'].map((key) => [key, { sheet: SHEET, student: null }]));
-    const keys = sheetViews({ ...NO_CLASS, sheets: { ...NO_SHEETS, byKey: kept } }, () => null).map(({ key }) => key);
-    expect(keys).toEqual(['a', 'b', 'c']);
-  });
-
-  test('a report shows its student’s name until the name is deleted or an anonymous report replaces it', async () => {
-    await hand(at(0), SHEET, true);
-    await counted(1);
-    expect(await sheets()).toMatchObject([{ name: 'Student 1' }]);
-    await instructor.request('nameStudent', { student: 's1', name: null });
-    expect(await sheets()).toMatchObject([{ name: null }]);
-    await hand(at(1), SHEET, true);
-    await counted(2);
-    await hand(at(1), { ...SHEET, mistakes: {} });
-    await instructor.until(() => instructor.desk.sheets.changes === 3, 'the third one');
-    expect((await sheets()).map(({ name }) => name)).toEqual([null, null]);
-    expect(instructor.desk.sheets.count).toBe(2);
-  });
-
-  test('a report survives a restart, and its student can still withdraw it', async () => {
-    await hand(at(2), SHEET);
-    await counted(1);
-    const [before] = await sheets();
-    await server.close();
-    server = await startServer({ store });
-    const { token, code } = instructor;
-    instructor = instructorAt(server);
-    instructor.code = code;
-    await instructor.enterClass(token);
-    expect(await sheets()).toEqual([before]);
-    const back = await thirdAgain(code);
-    expect(back.desk.handedIn).toBe('nameless');
-    await hand(back, null);
-    await counted(0);
-    expect(await sheets()).toEqual([]);
-    back.close();
-  });
-
-  test('students see whether the instructor is collecting reports', async () => {
-    await instructor.rule({ type: 'collect', on: true });
-    await at(0).until(() => at(0).desk.collecting, 'to be asked');
-    await instructor.rule({ type: 'collect', on: false });
-    await at(0).until(() => !at(0).desk.collecting, 'to be asked no more');
-  });
-
-  test('a report with invalid counts, unknown rules or fields, or too many lessons is refused', async () => {
-    const lesson = { times: 1, best: 1, goals: 2 };
-    const many = Object.fromEntries(Array.from({ length: 61 }, (_, i) => [`lesson-${i}`, lesson]));
-    for (const sheet of [
-      { ...SHEET, mistakes: { G99: 1 } },
-      { ...SHEET, mistakes: { G4: -1 } },
-      { ...SHEET, lessons: { '=1+1': lesson } },
-      { ...SHEET, lessons: { one: { ...lesson, times: 1.5 } } },
-      { ...SHEET, lessons: many },
-      { ...SHEET, name: 'Mallory' },
-    ]) {
-      expect(await hand(at(0), sheet)).toMatchObject({ ok: false, code: 'bad-request' });
-    }
-    expect(instructor.desk.sheets.count).toBe(0);
-  });
-
-  test('uploading the same report again changes nothing, and the instructor can delete all reports', async () => {
-    for (const student of [at(0), at(0), at(1)]) await hand(student, SHEET);
-    await counted(2);
-    expect(instructor.desk.sheets.changes).toBe(2);
-    await instructor.rule({ type: 'drop-sheets' });
-    expect(await sheets()).toEqual([]);
-  });
-
-  test('students are refused when they ask to read the reports', async () => {
-    await hand(at(0), SHEET);
-    expect(await at(1).request('sheets', {})).toMatchObject({ ok: false, code: 'not-instructor' });
-    await counted(1);
-    expect(JSON.stringify(at(1).received)).not.toContain('one-officer');
-  });
+test('stored sheets are listed by key, not in order of arrival, and an anonymous one does not reveal its student', async () => {
+  const { term } = await teamClass();
+  await restartWith(term, [{ type: 'collecting', on: true }, ...['b', 'c', 'a'].map((digit) => handedIn(digit, null))]);
+  expect(await sheetsIn(term)).toEqual(
+    ['a', 'b', 'c'].map((digit) => ({ key: digit.repeat(8), name: null, sheet: SHEET })),
+  );
+  expect((await term.desk()).sheets).toMatchObject({ count: 3, changes: 3 });
 });
 
-/** The third student, at another server. */
-async function thirdAgain(code: string): Promise<LiveStudent> {
-  const student = new LiveStudent(server.origin, 'student-3-again');
-  await student.enterClass(code, at(2).token);
-  return student;
-}
+test.each([
+  ['replaced by an anonymous one', handedIn('a', null), [null]],
+  ['withdrawn', handedIn('a', null, null), []],
+  ['deleted by the instructor', { type: 'sheets-dropped' }, []],
+])('a stored sheet that was %s is no longer listed under its student’s name', async (_, later, names) => {
+  const { term } = await teamClass();
+  await restartWith(term, [handedIn('a', 's1'), later]);
+  expect((await sheetsIn(term)).map(({ name }) => name)).toEqual(names);
+  expect((await term.desk()).sheets).toMatchObject({ count: names.length, changes: 2 });
+});
+
+test('a stored sheet shows its student’s name until the name is deleted', async () => {
+  const { term } = await teamClass();
+  await restartWith(term, [handedIn('a', 's1')]);
+  expect(await sheetsIn(term)).toMatchObject([{ name: 'Ada' }]);
+  accepted(await term.instructor.request('nameStudent', { student: 's1', name: null }));
+  expect(await sheetsIn(term)).toMatchObject([{ name: null }]);
+});
+
+test('deleting a student erases their stored sheet and guesses', async () => {
+  const { term, room } = await teamClass();
+  await restartWith(term, [handedIn('a', 's1'), handedIn('b', 's2'), ...pollIn(room)]);
+  await term.records({ type: 'delete', record: 'r1' });
+  expect(await sheetsIn(term)).toMatchObject([{ name: 'Zebulon' }]);
+  expect((await term.desk()).asks).toMatchObject([
+    { on: false, asked: [{ student: 's2' }], guesses: [{ student: 's2', grades: GRADES }] },
+  ]);
+});
+
+test('neither a student nor an assistant who is limited to a section can read stored sheets or polls', async () => {
+  const { term, room, tokens, invite, connect } = await teamClass();
+  const { token } = await invite('Tam', 'assistant', ['Mon']);
+  await restartWith(term, [handedIn('a', 's2'), ...pollIn(room)]);
+  const assistant = await connect(token);
+  const student = await connect(tokens[0]);
+  expect([(await term.desk()).asks.length, assistant.desk.asks.length]).toEqual([1, 0]);
+  expect(await assistant.request('sheets', {})).toMatchObject({ code: 'not-permitted' });
+  expect(await student.request('sheets', {})).toMatchObject({ code: 'not-instructor' });
+  expect(JSON.stringify([assistant.received, student.received])).not.toMatch(/a-lesson-on-a-sheet|lucky/);
+});

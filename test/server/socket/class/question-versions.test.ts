@@ -1,7 +1,7 @@
 /** Which version of Paxos's generator a class's tickets and homework draw on, and what suits a first meeting. */
 import { expect, onTestFinished, test } from 'vitest';
+import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
 import { CONCEPTS } from '../../../../shared/protocols/paxos/questions/concepts.ts';
-import { LiveInstructor } from '../../../support/live-class.ts';
 import { accepted, TermClass } from '../../../support/term-class.ts';
 import { versionOfSeed } from '../../../../shared/learning/questions/question.ts';
 
@@ -13,21 +13,14 @@ async function openTerm() {
   return term;
 }
 
-async function olderClient(term) {
-  const older = Object.assign(new LiveInstructor(term.origin, 'older', { version: 11 }), { code: term.code });
-  onTestFinished(() => older.close());
-  accepted(await older.enterClass(term.instructor.token));
-  return older;
-}
-
 async function answersOf(term, scope, who) {
   const { evidence } = accepted(await term.instructor.request('evidence', { scope, who }));
   return evidence.map(({ source }) => source.answered.question);
 }
 
-/** Each of these sets the work with `instructor`, has the students do it, and returns each student's questions. */
+/** Each of these sets the work, has the students do it, and returns each student's questions. */
 const WORK = {
-  async ticket(term, instructor, concepts, names) {
+  async ticket(term, concepts, names) {
     const steps = [
       { kind: 'arrive', minutes: null },
       { kind: 'ticket', minutes: 3, concepts },
@@ -35,7 +28,7 @@ const WORK = {
     await term.teach({ type: 'set-steps', steps });
     const tokens = [];
     for (const name of names) tokens.push(await term.attend(name));
-    accepted(await instructor.teach({ type: 'go', from: (await term.desk()).plan.at, to: 1 }));
+    await term.teach({ type: 'go', from: (await term.desk()).agenda.at, to: 1 });
     const { meeting } = await term.desk();
     const asked = [];
     for (const token of tokens) {
@@ -44,9 +37,9 @@ const WORK = {
     }
     return asked;
   },
-  async homework(term, instructor, concepts, names) {
+  async homework(term, concepts, names) {
     const task = { kind: 'questions', concepts, count: 5 };
-    accepted(await instructor.teach({ type: 'assign', task, title: null, until: null }));
+    await term.teach({ type: 'assign', task, title: null, until: null });
     const asked = [];
     for (const [i, name] of names.entries()) {
       await term.homework(1, { name }, Array(5).fill(true));
@@ -63,19 +56,33 @@ async function versionsIn(term) {
   return events.filter(({ type }) => type === 'posed').map(({ seed }) => versionOfSeed(seed));
 }
 
-const hasFiveGenerals = ({ position }) => position.armies === 5;
+/** Restarts the server with the class's log as it was stored before events named their generator. */
+async function withoutGenerators(term) {
+  await term.restart(async () => {
+    const stream = `class/${term.code}`;
+    const stored = (await term.store.read(stream)).flatMap((stretch) => stretch.lines);
+    const lines = stored.map((line) => line.replaceAll(/,"generator":\d+/g, ''));
+    const store = memoryStore(() => term.now);
+    await store.commit([{ stream, after: 0, lines, commands: [] }]);
+    return store;
+  });
+}
 
-test.each(Object.keys(WORK))('a %s that an older client sets draws on version 1', async (kind) => {
+test('a ticket that was stored without a generator draws on version 1', async () => {
   const term = await openTerm();
-  await WORK[kind](term, await olderClient(term), ['promising', 'choosing'], ['Ann']);
+  await term.step('ticket');
+  await withoutGenerators(term);
+  await term.ticket(await term.attend('Ann'), Array(5).fill(true));
   expect(await versionsIn(term)).toEqual(Array(5).fill(1));
 });
+
+const hasFiveGenerals = ({ position }) => position.armies === 5;
 
 test.each(Object.keys(WORK))(
   'a first meeting’s %s has five generals only for majorities, and asks everyone to adopt a reported time',
   async (kind) => {
     const term = await openTerm();
-    const asked = await WORK[kind](term, term.instructor, ['majorities', 'choosing', 'chosen'], NAMES);
+    const asked = await WORK[kind](term, ['majorities', 'choosing', 'chosen'], NAMES);
     expect(new Set(await versionsIn(term))).toEqual(new Set([2]));
     const concepts = asked.flat().flatMap((question) => (hasFiveGenerals(question) ? [question.concept] : []));
     expect(new Set(concepts)).toEqual(new Set(['majorities']));
@@ -92,14 +99,15 @@ test.each(Object.keys(WORK))('a later meeting’s %s may have five generals for 
   await term.nextMeeting();
   // Homework follows the latest meeting that has begun.
   if (kind === 'homework') await term.step('end');
-  const asked = await WORK[kind](term, term.instructor, ['choosing', 'chosen'], NAMES);
+  const asked = await WORK[kind](term, ['choosing', 'chosen'], NAMES);
   expect([new Set(await versionsIn(term)), asked.flat().some(hasFiveGenerals)]).toEqual([new Set([2]), true]);
 });
 
-test('homework keeps its version after a restart', async () => {
+test('homework that was stored without a generator draws on version 1, and new homework on version 2', async () => {
   const term = await openTerm();
   const task = { kind: 'questions', concepts: CONCEPTS.slice(0, 2), count: 3 };
-  accepted(await (await olderClient(term)).teach({ type: 'assign', task, title: null, until: null }));
+  await term.teach({ type: 'assign', task, title: null, until: null });
+  await withoutGenerators(term);
   await term.teach({ type: 'assign', task, title: null, until: null });
   await term.restart();
   await term.homework(1, { name: 'Ann' }, [true]);

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { newToken } from '../../../../server/system/random-ids.ts';
+import { SHORTEST_ACTIVITY_MS } from '../../../../shared/class/marks/counting.ts';
 import { questionSet } from '../../../../shared/class/state/assignments.ts';
 import type { StudentCommand } from '../../../../shared/class/model/class.ts';
 import type { WorksheetCommand } from '../../../../shared/class/model/homework.ts';
@@ -11,7 +12,7 @@ import { instructorAt, LiveStudent, type LiveInstructor } from '../../../support
 import { startServer, type LiveServer } from '../../../support/live-server.ts';
 import { shortestWin } from '../../../support/puzzles.ts';
 
-const STEPS = (['arrive', 'warm-up', 'missions', 'ticket', 'end'] as const).map((kind) => ({ kind, minutes: 3 }));
+const STEPS = (['arrive', 'warm-up', 'ticket', 'end'] as const).map((kind) => ({ kind, minutes: 3 }));
 const puzzle = 'accept-everything';
 const moves = shortestWin(PUZZLES[puzzle]).map(moveId);
 
@@ -40,20 +41,22 @@ beforeEach(async () => {
   store = memoryStore(() => today);
   await start();
   code = await instructor.openClass();
-  await instructor.rule({ type: 'plan', steps: STEPS });
+  await instructor.rule({ type: 'set-steps', steps: STEPS });
   await ada.attend(code, 'Ada');
   await bo.attend(code, 'Bo');
 });
 afterEach(stop);
 
-async function goTo(kind: (typeof STEPS)[number]['kind']): Promise<void> {
+/** Goes to this step, after `stay` milliseconds at the current one. By default, that is long enough for it to count. */
+async function goTo(kind: (typeof STEPS)[number]['kind'], stay = SHORTEST_ACTIVITY_MS): Promise<void> {
+  today += stay;
   await instructor.teach({
-    type: 'step',
-    from: instructor.desk.plan.at,
+    type: 'go',
+    from: instructor.desk.agenda.at,
     to: STEPS.findIndex((one) => one.kind === kind),
   });
-  await instructor.until(() => STEPS[instructor.desk.plan.at]?.kind === kind, kind);
-  for (const student of [ada, bo]) await student.until(() => student.desk.step === kind, kind);
+  await instructor.until(() => STEPS[instructor.desk.agenda.at]?.kind === kind, kind);
+  for (const student of [ada, bo]) await student.until(() => student.desk.activity.kind === kind, kind);
 }
 
 const study = (student: LiveStudent, command: StudentCommand) =>
@@ -130,21 +133,9 @@ describe('the exit ticket', () => {
   test('counts for nobody if it was skipped', async () => {
     await goTo('ticket');
     await posed(ada);
-    await goTo('end');
+    await goTo('end', 0);
     expect(await asked('s1')).toEqual([]);
   });
-});
-
-test('a prediction counts only if it is answered during the missions', async () => {
-  await goTo('missions');
-  await answerOne(ada);
-  const { id, options } = await posed(ada);
-  expect(ada.desk.quiz?.purpose).toBe('prediction');
-  await goTo('ticket');
-  expect(await study(ada, { type: 'pick', question: id, option: options[0] ?? '' })).toMatchObject({
-    code: 'not-offered',
-  });
-  expect(await asked('s1')).toHaveLength(1);
 });
 
 test('the server verifies each warm-up solution by replaying it, and shows one only when the instructor asks', async () => {

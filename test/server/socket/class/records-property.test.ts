@@ -5,6 +5,7 @@ import { columnTitle, gradeFile, gradeItemTitle } from '../../../../client/class
 import { readMarks } from '../../../../client/class/dashboard/uploaded-marks/marks-sheet.ts';
 import { matchMarks } from '../../../../client/class/dashboard/uploaded-marks/match-marks.ts';
 import { newToken } from '../../../../server/system/random-ids.ts';
+import { SHORTEST_ACTIVITY_MS } from '../../../../shared/class/marks/counting.ts';
 import { averageOf, cellOf, type Gradebook, type GradebookRow } from '../../../../shared/class/marks/gradebook.ts';
 import { Dice } from '../../../../shared/engine/game/dice.ts';
 import { LiveInstructor } from '../../../support/live-class.ts';
@@ -210,8 +211,9 @@ class Model {
         this.met = [];
       }
       this.met.push(this.dice.pick(SECTIONS.filter((section) => !this.met.includes(section))));
+      this.term.now += SHORTEST_ACTIVITY_MS;
       await this.term.hold(this.meeting, this.met.at(-1));
-      await this.term.teach({ type: 'plan', steps: STEPS });
+      await this.term.teach({ type: 'set-steps', steps: STEPS });
       await this.term.step('ticket');
     },
     restart: () => this.term.restart(),

@@ -97,7 +97,7 @@ describe('merging student records', () => {
     expect(await term.table()).toEqual(before);
   });
 
-  test.each(['s2', 'p1'])('can be done by an older client, by matching %s to the roster entry', async (student) => {
+  test.each(['s2', 'p1'])('can be done with nameStudent, by matching %s to the roster entry', async (student) => {
     accepted(await term.instructor.request('nameStudent', { student, name: 'Robert Lee', key: 'id:001' }));
     expect((await term.table())[0]).toEqual(['Robert Lee', 100, 0, 100]);
   });
@@ -239,7 +239,7 @@ describe('leaving and deleting', () => {
     expect(await term.phone.request('signIn', { code: term.code, link })).toMatchObject({ code: 'bad-personal-link' });
   });
 
-  test('removing a student from an older client deletes their homework too', async () => {
+  test('the remove command deletes a student, and their homework too', async () => {
     await term.upload([]);
     await term.teach({ type: 'remove', student: 's1' });
     await eventually(async () => !(await stored()).includes('Robert'), 'the deletion');

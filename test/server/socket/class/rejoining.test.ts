@@ -1,7 +1,6 @@
 /** A whole class asks to rejoin, as it does when the server's address has changed. */
 import { expect, test } from 'vitest';
 import { newToken } from '../../../../server/system/random-ids.ts';
-import { VERSIONS } from '../../../compat/mixed/program.ts';
 import { BattleClass } from '../../../support/battle-class.ts';
 
 /** Its students have lost their connections, and with them their tokens. */
@@ -10,8 +9,8 @@ async function strandedClass(size, prepare = async (_) => {}) {
   await live.arrive(size, 'idle');
   await prepare(live);
   for (const person of live.people) live.disconnect(person);
-  async function ask({ name }, version?) {
-    const line = live.server.connect(version);
+  async function ask({ name }) {
+    const line = live.server.connect();
     const token = newToken();
     const claim = (again) => line.ask('claim', { code: live.code, name, token, again });
     const first = await claim(false);
@@ -101,17 +100,14 @@ test('a request leaves the dashboard two minutes after its last retry, and no la
   expect(listed()).toEqual([]);
 });
 
-test.each(VERSIONS)(
-  'a version-%i client is let back in by admitting all, and as instructor can approve a contested request',
-  async (version) => {
-    const { live, ask, listed, admit } = await strandedClass(2);
-    const [ann, bob] = live.people;
-    const askers = [await ask(ann, version), await ask(bob, version), await ask(bob, version)];
-    const [, { claim }] = listed();
-    expect(await admit()).toBe(1);
-    const program = live.server.connect(version);
-    await program.ask('enterClass', { code: live.code, token: live.token });
-    expect(await program.ask('answerClaim', { claim, admit: true })).toEqual({ ok: true });
-    expect(await Promise.all(askers.map(({ student }) => student()))).toEqual(['s1', null, 's2']);
-  },
-);
+test('admitting all skips a contested request, which the instructor can then approve by itself', async () => {
+  const { live, ask, listed, admit } = await strandedClass(2);
+  const [ann, bob] = live.people;
+  const askers = [await ask(ann), await ask(bob), await ask(bob)];
+  const [, { claim }] = listed();
+  expect(await admit()).toBe(1);
+  const program = live.server.connect();
+  await program.ask('enterClass', { code: live.code, token: live.token });
+  expect(await program.ask('answerClaim', { claim, admit: true })).toEqual({ ok: true });
+  expect(await Promise.all(askers.map(({ student }) => student()))).toEqual(['s1', null, 's2']);
+});

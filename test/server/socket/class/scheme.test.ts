@@ -108,7 +108,7 @@ describe('a meeting’s marking scheme', () => {
     await term.ticket(await term.attend('Ann'), answers(3));
     await next(term, second);
     await term.hold(1, null);
-    await term.teach({ type: 'plan', steps: ['arrive', 'ticket', 'end'].map(step) });
+    await term.teach({ type: 'set-steps', steps: ['arrive', 'ticket', 'end'].map(step) });
     await next(term, second);
     await term.ticket(await term.attend('Bo'), answers(3));
     await next(term, second);

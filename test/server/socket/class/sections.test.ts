@@ -1,6 +1,5 @@
 /** Sections: where they come from, meetings that are held once for each, and their own deadlines. */
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { LivePlayer } from '../../../support/live-player.ts';
 import { gradeFile } from '../../../../client/class/dashboard/gradebook/grade-files.ts';
 import { meetingDue } from '../../../../client/class/meetings/sections.ts';
 import { parseRoster } from '../../../../client/class/dashboard/roster/roster.ts';
@@ -63,17 +62,6 @@ test('a section name that looks like a list is stored unchanged, also after a re
   await term.upload(LISTS, 'add');
   await term.restart();
   expect((await sectionsOf()).slice(4)).toEqual(LISTS.map(({ section }) => section));
-});
-
-test('if a version-7 client lists several sections for a student, the first is used, and later uploads move nobody else', async () => {
-  const older = Object.assign(new LiveInstructor(term.origin, 'older', { version: 7 }), { code: term.code });
-  onTestFinished(() => older.close());
-  accepted(await older.enterClass(term.instructor.token));
-  accepted(await older.request('roster', { students: LISTS, only: false, mode: 'add' }));
-  expect((await sectionsOf()).slice(4)).toEqual(FIRSTS);
-  const edited = (await term.desk()).roster.map((one) => (one.name === 'Cy' ? { ...one, section: 'C' } : one));
-  accepted(await older.request('roster', { students: [...edited, ...listOf({ Hal: 'Lab 1' })], only: false }));
-  expect((await sectionsOf()).slice(4)).toEqual([...FIRSTS.with(0, 'C'), 'Lab 1']);
 });
 
 test('students whom an earlier release stored keep their sections, whoever is added', async () => {
@@ -316,18 +304,6 @@ test('the homework page says that a meeting is under way only to the section tha
     false,
     false,
   ]);
-});
-
-test('a version-7 client without a personal link is told on its homework page when any section is meeting', async () => {
-  await term.assign();
-  const program = new LivePlayer(term.origin, 'program', { version: 7 });
-  onTestFinished(() => program.close());
-  const isOn = async (as?: string) =>
-    accepted(await program.request('assignment', { code: term.code, assignment: 1, as })).assignment.meetingOn;
-  await term.hold(1, 'A');
-  expect(await isOn()).toBeUndefined();
-  await go(1);
-  expect(await Promise.all([undefined, links.Ann, links.Bo].map(isOn))).toEqual([true, true, undefined]);
 });
 
 test('the wrap-up reports the failed and unfinished tickets of its own section', async () => {

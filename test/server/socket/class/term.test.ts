@@ -8,10 +8,10 @@ import {
 import { homeworkProgressOf } from '../../../../client/class/meetings/term.ts';
 import { deadlineInAWeek } from '../../../../client/class/meetings/dates.ts';
 import { endCommand, homeworkAfter, sittingStatusOf, usualDeadline } from '../../../../client/class/meetings/term.ts';
+import { SHORTEST_ACTIVITY_MS } from '../../../../shared/class/marks/counting.ts';
 import { isFallingBehind } from '../../../../shared/class/marks/gradebook.ts';
 import { splitMaterial } from '../../../../shared/class/material/parts.ts';
 import { loadClass, saveClass } from '../../../support/class-material.ts';
-import { LiveInstructor } from '../../../support/live-class.ts';
 import { accepted, DAY, entry, STEPS, TermClass } from '../../../support/term-class.ts';
 
 // The page's messages need a browser, and the summaries use none.
@@ -33,14 +33,6 @@ async function threeWeeks() {
   await term.teach({ type: 'save-draft', homework: draft('B', 'two') });
   await term.teach({ type: 'save-draft', homework: draft('C', 'three') });
   return term;
-}
-
-async function olderProgram(term: TermClass, version: number) {
-  const older = new LiveInstructor(term.origin, 'older', { version });
-  onTestFinished(() => older.close());
-  older.code = term.code;
-  accepted(await older.enterClass(term.instructor.token));
-  return older;
 }
 
 /** Each row's topic, week and homework. */
@@ -91,14 +83,11 @@ test('dates for an unknown meeting, or too many, are refused whole', async () =>
   expect(rowsOf(await term.desk())).toEqual(['one 0 A', 'two 1 B', 'three 2 C']);
 });
 
-test('an exported class file keeps the dates and each meeting’s homework, and a 0.6.0 client is sent neither', async () => {
+test('an exported class file keeps the dates and each meeting’s homework', async () => {
   const term = await threeWeeks();
   const { owner } = await loadClass(term.origin, await saveClass(term.origin, term.instructor));
   accepted(await owner.enterClass(owner.token));
   expect(rowsOf(owner.desk)).toEqual(['one 0 A', 'two 1 B', 'three 2 C']);
-
-  const older = await olderProgram(term, 8);
-  expect(JSON.stringify(accepted(await older.request('material', { part: 0 })))).not.toMatch(/"dates"|"meeting"/);
 });
 
 /** Noon in Los Angeles, which is Tuesday in the zone of the tests. */
@@ -136,44 +125,6 @@ test.each([
     { type: 'add-material', material: { lessons: [], homework: [], meetings } },
   ])
     expect((await term.instructor.teach(command)).code).toBe(isTaken ? undefined : 'bad-request');
-});
-
-test('a 0.7.0 client is sent no calendar day; writing a date back keeps the day, and changing the time clears it', async () => {
-  const term = await threeWeeks();
-  await term.teach({ type: 'set-dates', dates: [{ meeting: 1, ...MONDAY }] });
-  const older = await olderProgram(term, 9);
-  const bare = { section: null, at: MONDAY.at };
-  const { material } = accepted(await older.request('material', { part: 0 }));
-  const { meeting } = accepted(await older.request('meeting', { meeting: 1 }));
-  for (const read of [older.desk.meetings[0], material.meetings[0], meeting]) expect(read.dates).toEqual([bare]);
-
-  const write = async (date) => accepted(await older.teach({ type: 'set-dates', dates: [{ meeting: 1, ...date }] }));
-  await write(bare);
-  accepted(await older.teach({ type: 'add-material', material }));
-  expect(await datesOf(term)).toMatchObject({ 0: [MONDAY], 3: [MONDAY] });
-  await write({ ...bare, at: bare.at + 1 });
-  expect((await datesOf(term))[0]).toEqual([{ ...bare, at: bare.at + 1 }]);
-});
-
-test('a 0.7.0 client that copies meetings to another class keeps their calendar days, except for dates that it changes', async () => {
-  const term = await threeWeeks();
-  const thursday = { section: 'Thu', at: MONDAY.at + 3 * DAY, day: '2027-01-14' };
-  const dates = [1, 'two'].flatMap((meeting) => [MONDAY, thursday].map((date) => ({ meeting, ...date })));
-  await term.teach({ type: 'set-dates', dates });
-  const { material } = accepted(await (await olderProgram(term, 9)).request('material', { part: 0 }));
-  expect(JSON.stringify(material)).not.toContain('"day"');
-  material.meetings[1].dates[0].at += 1;
-  material.meetings[1].steps.unshift(material.meetings[1].steps[0]);
-
-  const copy = await TermClass.open();
-  onTestFinished(() => copy.close());
-  accepted(await (await olderProgram(copy, 9)).teach({ type: 'add-material', material }));
-  expect((await datesOf(copy)).slice(1, 3)).toEqual([
-    [MONDAY, thursday],
-    [{ section: null, at: MONDAY.at + 1 }, thursday],
-  ]);
-  const { key } = (await copy.desk()).meetings[1];
-  expect(JSON.stringify(accepted(await copy.instructor.request('meeting', { meeting: key })))).not.toContain('v10-');
 });
 
 test.each([1, 500, 700, 100_000])(
@@ -263,6 +214,7 @@ test('a sitting held for the wrong section is pointed out, and can be corrected 
   await term.step('ticket');
   for (const token of tokens) await term.ticket(token, [true, true, true, true, true]);
   expect((await term.desk()).sittings.at(-1).mostlyFrom).toBe('Mon');
+  term.now += SHORTEST_ACTIVITY_MS;
   await term.hold(2, 'Mon');
   const marks = async () => (await term.table()).map((row) => row[1]);
   expect(await marks()).toEqual([100, 100, 'pending', 'missing']);
@@ -306,12 +258,12 @@ test.each([
   { type: 'hold-meeting', from: 2, meeting: 2, section: null },
   { type: 'go', from: 0, to: 1 },
   { type: 'next-meeting', from: 2 },
-])('an older client ends the recess between sessions with %j', async (command) => {
+])('the recess between sessions ends with %j', async (command) => {
   const term = await threeWeeks();
   await term.step('end');
   await term.teach(endCommand(await term.desk()));
   expect((await term.desk()).recess).toEqual({ meeting: 1, section: null });
-  accepted(await (await olderProgram(term, 9)).teach(command));
+  await term.teach(command);
   expect((await term.desk()).recess).toBeUndefined();
 });
 

@@ -24,7 +24,7 @@ const mean = (numbers) => numbers.reduce((sum, one) => sum + one, 0) / numbers.l
 
 beforeAll(async () => {
   live = await openSimulatedClass(HABITS, 'commit', 50);
-  await live.teach({ type: 'plan', steps: AGENDAS[20], ...COMMIT });
+  await live.teach({ type: 'set-steps', steps: AGENDAS[20], ...COMMIT });
   await live.followPlan();
   desk = await live.view();
   ({ marks } = await live.ask('marks', { scope: { meeting: 1 } }));
@@ -59,9 +59,9 @@ test('each game of a room has another officer', () => {
 test('a room that keeps the rules commits on its first night, and is blocked during its second', async () => {
   const room = await openSimulatedClass(HABITS.slice(0, 4), 'blocked', 20);
   onTestFinished(room.stop);
-  await room.teach({ type: 'plan', steps: AGENDAS[20], ...COMMIT });
+  await room.teach({ type: 'set-steps', steps: AGENDAS[20], ...COMMIT });
   await room.pass(2);
-  await room.teach({ type: 'step', from: 0, to: 3, campaign: true });
+  await room.teach({ type: 'go', from: 0, to: 3 });
   await room.pass(420);
   const { played } = await room.view();
   const [first, second] = await Promise.all(played.slice(0, 2).map(({ session }) => room.ask('session', { session })));
@@ -102,16 +102,21 @@ test('the spreadsheet of moves has the notebook’s state instead of ballot numb
   expect(csv).toMatch(/,answered,yes,[^,]+,[^,]+,P1,prepared,/);
 });
 
-test('the protocol can’t change once the meeting has begun, and games can’t be paused to ask the class a question', async () => {
-  await expect(live.teach({ type: 'plan', steps: AGENDAS[20], protocol: 'paxos' })).rejects.toThrow('meeting-begun');
-  await expect(live.teach({ type: 'freeze', rooms: desk.rooms })).rejects.toThrow('not-offered');
+test('the protocol can’t change once the meeting has begun', async () => {
+  await expect(live.teach({ type: 'set-steps', steps: AGENDAS[20], protocol: 'paxos' })).rejects.toThrow(
+    'meeting-begun',
+  );
 });
 
 test('two-phase commit questions can be homework, and the next meeting can be on Paxos alone', async () => {
   await live.teach({ type: 'assign', task: questionSet(['blocking']), title: null, until: null });
   await live.pass(300);
   await live.teach({ type: 'next-meeting', from: 1 });
-  await live.teach({ type: 'plan', steps: AGENDAS[20].map((step) => ({ ...step, minutes: 1 })), protocol: 'paxos' });
+  await live.teach({
+    type: 'set-steps',
+    steps: AGENDAS[20].map((step) => ({ ...step, minutes: 1 })),
+    protocol: 'paxos',
+  });
   await live.followPlan();
 
   const second = await live.ask('marks', { scope: { meeting: 2 } });

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test } from 'vitest';
 import { gradeFile } from '../../../../client/class/dashboard/gradebook/grade-files.ts';
 import { readMarks } from '../../../../client/class/dashboard/uploaded-marks/marks-sheet.ts';
 import { matchMarks } from '../../../../client/class/dashboard/uploaded-marks/match-marks.ts';
@@ -7,7 +7,6 @@ import { previewUpload } from '../../../../client/class/dashboard/uploaded-marks
 import { averageOf, cellOf } from '../../../../shared/class/marks/gradebook.ts';
 import { clashesBetween } from '../../../../shared/class/students/adjustments.ts';
 import { rosterStream } from '../../../../shared/host/base/stream-names.ts';
-import { LivePlayer } from '../../../support/live-player.ts';
 import { accepted, entry, TermClass } from '../../../support/term-class.ts';
 
 const ROSTER = [entry('Ann', '701'), entry('Bo', '702'), entry('Cy', '703')];
@@ -220,68 +219,6 @@ test('an upload changes exactly what its preview said, whatever the order of its
     }),
     { seed: 70, numRuns: 120 },
   );
-});
-
-describe('a client of wire version 7', () => {
-  const programs = [];
-  afterEach(() => programs.splice(0).forEach((one) => one.close()));
-
-  async function program(version = 7, token = term.instructor.token) {
-    const one = new LivePlayer(term.origin, 'program', { version });
-    programs.push(one);
-    accepted(await one.request('enterClass', { code: term.code, token }));
-    return one;
-  }
-
-  test.each([
-    [7, { mark: 105 }, 'command.marks.1.mark'],
-    [7, { mark: 105, seen: 104 }, 'command.marks.1.mark'],
-    [7, { mark: 105, record: 'r1' }, 'command.marks.1.mark'],
-    [7, { mark: 250 }, 'command.marks.1.mark'],
-    [7, { mark: 5, record: 'r1' }, 'command.marks'],
-    [8, { mark: 105 }, 'command'],
-  ])('a version-%i client is told which field of %o is invalid, as its own release did', async (version, bad, at) => {
-    const marks = [
-      { record: 'r1', mark: 50 },
-      { record: 'r2', ...bad },
-    ];
-    const sender = await program(version);
-    for (const command of [
-      { type: 'add', title: 'Other', marks },
-      { type: 'update', column, marks },
-    ])
-      expect(await sender.request('uploads', { command })).toMatchObject({ code: 'bad-request', params: { at } });
-  });
-
-  test('is sent marks above 100 as 100, and writing them back keeps the bonus and its points', async () => {
-    const token = await term.attend('Ann');
-    await save(['Ann,22', 'Bo,50%', 'Cy,24'], 20, { bonus: 'keep' });
-    await term.records({ type: 'adjust', record: 'r3', columns: [column], adjustment: { note: 'Extra work' } });
-    const before = await term.book();
-    const answersOf = async (version) => {
-      const instructor = await program(version);
-      const student = await program(version, token);
-      return Promise.all([
-        ...['gradebook', 'records'].map((name) => instructor.request(name, {})),
-        instructor.request('markHistory', { record: 'r1', column }),
-        student.request('ownTerm', {}),
-      ]);
-    };
-    const hasBonus = (answer) => /:1[12]0\b/.test(JSON.stringify(accepted(answer)));
-    expect((await answersOf(8)).map(hasBonus)).toEqual([true, true, true, true]);
-    const answers = await answersOf(7);
-    expect(answers.map(hasBonus)).toEqual([false, false, false, false]);
-
-    const old = await program();
-    const write = async (marks) =>
-      accepted(await old.request('uploads', { command: { type: 'update', column, marks } }));
-    const read = answers[1].records.map(({ record, uploaded }) => ({ record, mark: uploaded[column] }));
-    await write(read);
-    await write(read.map((one) => ({ ...one, seen: one.mark })));
-    expect(await term.book()).toEqual(before);
-    await write([{ record: 'r1', mark: 90, seen: 100 }]);
-    expect(await table()).toEqual(['Ann 90', 'Bo 50', 'Cy 120']);
-  });
 });
 
 test.each(['Lab Final Score', 'Current Points', 'Override Grade (2)'])(

@@ -79,11 +79,8 @@ test('passing through a step again doesn’t count it against those who came lat
   expect(Object.keys((await live.desk.ask('marks', { scope: { meeting: 1 } })).marks)).toEqual(['s1']);
 });
 
-test('counting a past activity is refused from an older client, and from any client once the sitting has ended', async () => {
+test('counting a past activity is refused once the sitting has ended', async () => {
   const live = await afterShortWarmUp();
-  const older = live.server.connect(9);
-  await older.ask('enterClass', { code: live.code, token: live.token });
-  expect(await older.ask('teach', { id: newToken(), command: COUNT })).toMatchObject({ code: 'changed-meanwhile' });
   await live.teach({ type: 'next-meeting', from: 1 });
   await expect(live.teach(COUNT)).rejects.toThrow('changed-meanwhile');
 });

@@ -1,5 +1,4 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import type { PollGuess } from '../../../../shared/class/model/polls.ts';
 import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../../shared/host/base/store.ts';
 import type { FollowersFrame, DebriefCursor, DebriefFrame } from '../../../../shared/wire/debrief.ts';
@@ -94,7 +93,7 @@ describe('leading a class through a debrief', () => {
     const answer = await one.request('debrief', {});
     const record = await instructor.request('session', { session });
     if (!answer.ok || !record.ok) throw new Error('no record');
-    expect(answer).toEqual({ ok: true, session, text: record.text, asks: [] });
+    expect(answer).toEqual({ ok: true, session, text: record.text });
     await instructor.request('lead', { cursor: null });
     expect(await one.request('debrief', {})).toMatchObject({ ok: false, code: 'not-led' });
   });
@@ -162,8 +161,8 @@ describe('leading a class through a debrief', () => {
     const { instructor, session, one } = await finished();
     await instructor.request('lead', { cursor: at(session, 1) });
     await isLedTo(one, at(session, 1));
-    const from = instructor.desk.plan.at;
-    await instructor.rule({ type: 'step', from, to: from + 1 });
+    const from = instructor.desk.agenda.at;
+    await instructor.rule({ type: 'go', from, to: from + 1 });
     expect(await one.request('debrief', {})).toMatchObject({ code: 'not-led' });
     await isLedTo(one, null);
   });
@@ -229,7 +228,7 @@ describe('debrief permissions', () => {
     expect(await host.request('lead', { cursor: at(session, 2) })).toMatchObject({ ok: true });
     await isLedTo(guest, at(session, 2), guest.code);
     expect(await guest.request('record', {})).toMatchObject({ ok: false, code: 'record-closed' });
-    expect(await guest.request('debrief', {})).toMatchObject({ ok: true, session, asks: [] });
+    expect(await guest.request('debrief', {})).toMatchObject({ ok: true, session });
     await guest.request('follow', { stance: 'follows' });
     await host.until(() => counted(host)?.follow === 1, 'one follows');
     const again = await guest.enter(true);
@@ -246,41 +245,6 @@ describe('debrief permissions', () => {
     const { instructor } = await finished();
     expect(await instructor.request('lead', payload as never)).toMatchObject({ ok: false, code: 'bad-request' });
   });
-});
-
-test('a debrief includes the game’s questions: all for the instructor, and the revealed ones for students', async () => {
-  const { instructor, room, session, one, other } = await classroom();
-  const guess: PollGuess = { chosen: false, value: null, open: true, known: [] };
-  // What is shown ends the game: it comes last.
-  for (const show of [false, true]) {
-    await instructor.rule({ type: 'freeze', rooms: [room] });
-    await one.until(() => one.desk.ask?.on === true, 'the question');
-    const command = { type: 'guess', guess: { ...guess, open: show } } as const;
-    expect(await one.request('study', { id: one.newId(), command })).toEqual({ ok: true });
-    if (!show) await instructor.rule({ type: 'thaw' });
-  }
-  await end(instructor, room);
-  await instructor.rule({ type: 'show' });
-  await instructor.request('lead', { cursor: at(session, 0) });
-  const all = await instructor.request('debrief', {});
-  const shown = await other.request('debrief', {});
-  if (!all.ok || !shown.ok) throw new Error('no debrief');
-  expect(all.asks.map(({ ask }) => ask)).toEqual([1, 2]);
-  expect(shown.asks).toEqual(all.asks.slice(1));
-  const [first, second] = all.asks;
-  expect(second).toMatchObject({
-    truth: { chosen: [], open: true, known: [] },
-    tally: { asked: 2, answered: 1, open: 1 },
-  });
-  expect(first?.lucky).toEqual({ chosen: 1, value: 0, open: 0, known: 0 });
-  expect(second?.lucky).toEqual({ chosen: 1, value: 0, open: 1, known: 0 });
-  // Time was stopped there: the pause is what comes next in the record.
-  const events = all.text
-    .trimEnd()
-    .split('\n')
-    .slice(1)
-    .map((line) => JSON.parse(line) as { type: string; seq: number });
-  for (const ask of all.asks) expect(events.find(({ seq }) => seq > ask.seq)?.type).toBe('paused');
 });
 
 describe('debrief timing', () => {
