@@ -9,7 +9,7 @@ import { CLASS_DEFAULTS } from '../../support/class-state.ts';
 import type { RequestName, Requests } from '../../../shared/wire/schemas.ts';
 import { eventually } from '../../support/eventually.ts';
 import { fakeClock } from '../../../bench/support/fake-clock.ts';
-import { instructorAt, LiveStudent, studentsAt, type LiveInstructor } from '../../support/live-class.ts';
+import { instructorAt, LiveStudent, ONE_GAME, studentsAt, type LiveInstructor } from '../../support/live-class.ts';
 import { listed } from '../../support/listed.ts';
 import type { LivePlayer } from '../../support/live-player.ts';
 import { moodyStore } from '../../support/moody-store.ts';
@@ -64,12 +64,12 @@ function instructorsRequests({ room, session }: Pick<School, 'room' | 'session'>
     { type: 'swap', students: [student, student] },
     { type: 'remove', student },
     { type: 'close', room },
-    { type: 'next-round', rotate: true },
-    { type: 'freeze', rooms: [room] },
+    { type: 'go', from: 0, to: 1 },
+    { type: 'set-steps', steps: ONE_GAME },
     { type: 'keep-lesson', lesson: oneOfficer },
     { type: 'drop-lesson', lesson: oneOfficer.id },
-    { type: 'show' },
-    { type: 'thaw' },
+    { type: 'advance-discussion', discussion: 1, stage: 'revealed' },
+    { type: 'hold-nights', on: false },
   ];
   return [
     ...commands.map((command, i): Asking => ['teach', { id: `command-${i}-${student}`, command }]),
@@ -141,9 +141,6 @@ describe('acting for others', () => {
     expect(await told(['teach', { id: 'foreign-close', command: { type: 'close', room: foreign.room } }])).toBe(
       'not-in-class',
     );
-    expect(await told(['teach', { id: 'foreign-freeze', command: { type: 'freeze', rooms: [foreign.room] } }])).toBe(
-      'not-in-class',
-    );
     const place = { room: foreign.room, seat: 'A1', role: 'player' } as const;
     expect(await told(['teach', { id: 'foreign-move', command: { type: 'move', student: 's1', place } }])).toBe(
       'not-in-class',
@@ -160,8 +157,8 @@ describe('acting for others', () => {
 
   test('the instructor is refused when answering a question as a student', async () => {
     const { instructor } = await school();
-    const guess = { chosen: false, value: null, open: true, known: [] };
-    const answer = await instructor.request('study', { id: 'a-guess-by-hand', command: { type: 'guess', guess } });
+    const command = { type: 'vote', discussion: 1, option: 'a' } as const;
+    const answer = await instructor.request('study', { id: 'a-vote-by-hand', command });
     expect(answer).toMatchObject({ ok: false, code: 'not-student' });
   });
 });
@@ -295,7 +292,7 @@ describe('the instructor’s link', () => {
 });
 
 test('a student is never sent the roster, other students’ answers or the instructor’s token', async () => {
-  const { instructor, students, room, code } = await school();
+  const { instructor, students, code } = await school();
   const [one, other] = students;
   const from = one?.received.length ?? 0;
   await instructor.request('roster', {
@@ -303,11 +300,17 @@ test('a student is never sent the roster, other students’ answers or the instr
     only: false,
   });
   await new LiveStudent(server.origin, 'late').attend(code, 'Late');
-  await instructor.rule({ type: 'freeze', rooms: [room] });
-  const guess = { chosen: true, value: '23:59', open: false, known: ['A3'] } as const;
-  await other?.request('study', { id: 'a-private-guess', command: { type: 'guess', guess } });
-  await instructor.until(() => instructor.desk.asks[0]?.guesses.length === 1, 'the answer');
-  await one?.until(() => one.desk.ask?.on === true, 'the question');
+  const question = { text: 'When?', options: ['At dawn', 'At dusk'], answer: 0 };
+  const vote = { kind: 'vote', minutes: null, question, reasons: true } as const;
+  await instructor.rule({ type: 'set-steps', steps: [{ kind: 'arrive', minutes: null }, vote] });
+  await instructor.go(1);
+  for (const stage of ['talk', 'second-vote'] as const)
+    await instructor.rule({ type: 'advance-discussion', discussion: 1, stage });
+  const command = { type: 'vote', discussion: 1, option: 'b' } as const;
+  expect(await other?.request('study', { id: 'a-private-vote', command })).toEqual({ ok: true });
+  expect(await other?.request('reason', { discussion: 1, text: 'Secret Reason' })).toEqual({ ok: true });
+  await one?.enterClass(code, one.token);
+  expect(one?.desk.discussion).toMatchObject({ stage: 'second-vote', outcome: null });
   const seen = (one?.received ?? []).slice(from);
   const text = JSON.stringify(seen);
   for (const hidden of [
@@ -315,11 +318,11 @@ test('a student is never sent the roster, other students’ answers or the instr
     'Secret Id',
     'secret@',
     'Late',
-    '23:59',
-    'truth',
+    'Secret Reason',
+    '"key"',
     'roster',
     'students',
-    'guesses',
+    '"s2"',
     instructor.token,
   ]) {
     expect(text, hidden).not.toContain(hidden);
@@ -329,7 +332,6 @@ test('a student is never sent the roster, other students’ answers or the instr
     'code',
     'student',
     'name',
-    'round',
     'more',
     'place',
     'roomNumber',
@@ -337,16 +339,12 @@ test('a student is never sent the roster, other students’ answers or the instr
     'partners',
     'marks',
     'activity',
-    'step',
     'warmUp',
     'quiz',
     'discussion',
     'homework',
-    'collecting',
     'corrections',
     'termStamp',
-    'handedIn',
-    'ask',
     'stalled',
   ];
   const frames = seen.filter(({ name }) => name === 'class');

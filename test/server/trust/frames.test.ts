@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, test } from 'vitest';
+import { WIRE_VERSION } from '../../../shared/wire/wire.ts';
 import { eventually } from '../../support/eventually.ts';
 import { RawSocket } from '../../support/raw-socket.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
@@ -26,8 +27,8 @@ test.each([
   ['a reserved name', '42["disconnect"]'],
   ['another one', '421["connect",{}]'],
   ['an answer to nothing', '4399[{}]'],
-  ['another namespace', '40/admin,{"version":1}'],
-  ['to connect twice', '40{"version":1}'],
+  ['another namespace', `40/admin,{"version":${WIRE_VERSION}}`],
+  ['to connect twice', `40{"version":${WIRE_VERSION}}`],
   ['binary that never comes', '4599-["act",{"_placeholder":true,"num":0}]'],
   ['binary out of place', '451-["act",{"_placeholder":true,"num":-1}]'],
   ['a huge number of parts', '459999999999-["act"]'],

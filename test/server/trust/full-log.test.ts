@@ -44,7 +44,6 @@ test('a class whose log is full warns and refuses more work, but people still ge
   if (!student || !other) throw new Error('nobody came');
   await instructor.rule({ type: 'seat', all: true });
   for (const room of instructor.desk.rooms) await instructor.begin(room);
-  await instructor.rule({ type: 'freeze', rooms: instructor.desk.rooms });
   expect(instructor.desk.warnings).toEqual([]);
   const assign = { type: 'assign', lesson: 'one-officer', own: false, title: null, until: null } as const;
   for (let i = 0; i < 20 && (await instructor.teach(assign)).ok; i += 1);
@@ -53,7 +52,6 @@ test('a class whose log is full warns and refuses more work, but people still ge
   expect(instructor.desk.warnings).toEqual([{ limit: 'size', used: 100, most: 100 }]);
   expect(await other.request('attend', { code, name: 'New', token: newToken() })).toMatchObject({ code: 'log-full' });
 
-  expect(await instructor.teach({ type: 'thaw' })).toMatchObject({ ok: true });
   expect(await other.request('study', { id: 'a-command', command: { type: 'leave' } })).toMatchObject({ ok: true });
   student.close();
   expect(await instructor.teach({ type: 'next-meeting', from: 1 })).toMatchObject({ ok: true });

@@ -194,7 +194,5 @@ function isWellFormed(json: string, by: string): boolean {
   if (by.startsWith('"xxx')) return false;
   if (by === '["__proto__"]')
     return ['"evidence":', '"sessions":', '"names":', '"moves":'].some((field) => json.includes(field + by));
-  return (
-    by === '{}' && ['"entry":{}', '"match":{}', '"lessons":{}', '"mistakes":{}'].some((field) => json.includes(field))
-  );
+  return by === '{}' && ['"entry":{}', '"match":{}'].some((field) => json.includes(field));
 }

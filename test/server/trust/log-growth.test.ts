@@ -7,16 +7,17 @@ import { systemClock } from '../../../server/system/system-clock.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import { chunksSize, type Store } from '../../../shared/host/base/store.ts';
 import { oneOfficer } from '../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
+import { outline as march } from '../../../shared/protocols/paxos/march/outline.ts';
+import { campaignSettings } from '../../../shared/engine/room/campaign.ts';
 import { MOVE_SCHEMAS } from '../../../shared/protocols/paxos/room/hosting.ts';
 import type { RoomCommand } from '../../../shared/engine/room/commands.ts';
 import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
-import { ENGINE_COMMANDS, type RequestName, type WireCommand } from '../../../shared/wire/schemas.ts';
+import { ENGINE_COMMANDS, requestSchemas, type RequestName, type WireCommand } from '../../../shared/wire/schemas.ts';
 import { instructorAt, QUICK, studentsAt, type LiveInstructor, type LiveStudent } from '../../support/live-class.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
 import { seatTable, settingsWith, type LiveTable } from '../../support/live-table.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
-import { requestSchemas } from '../../../shared/wire/schemas.ts';
 
 const REQUESTS = requestSchemas(PROTOCOLS);
 
@@ -68,17 +69,14 @@ const UNEXERCISED = [
   // Each has an effect only once or a few times for a question, a puzzle, a game or a class.
   'choose',
   'reply',
-  'hunch',
-  'linger',
   'release',
   'pick',
   'try',
   'end-rehearsal',
-  // They need a battle, a match, an absent host, a sheet that was handed in, and the film of a game.
+  // They need a battle, a match, an absent host, and the film of a game.
   'predict',
   'end-match',
   'take-over',
-  'drop-sheets',
   'show-shot',
 ];
 
@@ -175,11 +173,7 @@ test('no room command makes a log grow without bound', async () => {
   const guest = await new LivePlayer(server.origin, 'guest').join(host.code);
   const other = await new LivePlayer(server.origin, 'other').join(host.code);
   // Between two nights of a campaign, which waits for its other player.
-  const leader = await new LivePlayer(server.origin, 'leader').open({
-    ...settingsWith({}),
-    mission: 1,
-    campaign: true,
-  });
+  const leader = await new LivePlayer(server.origin, 'leader').open(campaignSettings(march));
   const friend = await new LivePlayer(server.origin, 'friend').join(leader.code);
   for (const player of [leader, friend]) await player.arrange({ type: 'sit', seat: 'any' });
   await leader.arrange({ type: 'start' });
@@ -195,7 +189,6 @@ test('no room command makes a log grow without bound', async () => {
     speed: (i) => host.arrange({ type: 'speed', speed: i % 2 === 0 ? 8 : 0.5 }),
     ready: (i) => friend.arrange({ type: 'ready', on: i % 2 === 0 }),
     react: (i) => friend.arrange({ type: 'react', with: i % 2 === 0 ? 'cheer' : 'gasp' }),
-    hunch: () => guest.arrange({ type: 'hunch', yes: true }),
     reply: () => guest.arrange({ type: 'reply', question: 5, answer: ['P1', 'P2', 'P3'] }),
     start: async (i) => {
       if (i === 0) await host.arrange({ type: 'fill' });
@@ -205,7 +198,6 @@ test('no room command makes a log grow without bound', async () => {
     'take-over': (i) => (i % 2 === 0 ? guest : host).arrange({ type: 'take-over' }),
     predict: () => guest.arrange({ type: 'predict', value: '06:00', stands: true }),
     'end-match': () => host.arrange({ type: 'end-match' }),
-    linger: () => host.arrange({ type: 'linger' }),
     stopped: async (i) => {
       if (i === 0) {
         await guest.arrange({ type: 'sit', seat: 'P2' });
@@ -245,9 +237,7 @@ describe('in a class', () => {
       return instructor.desk;
     };
     const room = async () => (await desk()).rooms[0] ?? '';
-    const turns = (i: number, ...commands: readonly ClassCommand[]) =>
-      teach(commands[i % commands.length] ?? { type: 'thaw' });
-    const freeze = async (): Promise<ClassCommand> => ({ type: 'freeze', rooms: (await desk()).rooms });
+    const turns = (i: number, ...commands: readonly ClassCommand[]) => teach(commands[i % commands.length]);
     const assign = { type: 'assign', lesson: 'our-own', own: true, title: 'x'.repeat(60), until: HOUR } as const;
     const task = { kind: 'own', questions: [{ text: 'Why?', options: ['Because', 'No'], answer: 0 }], sealed: false };
     let assignment = 0;
@@ -263,7 +253,6 @@ describe('in a class', () => {
           { type: 'move', student: 's1', place: { room: await room(), seat: null, role: 'watcher' } },
         ),
       swap: () => teach({ type: 'swap', students: ['s2', 's3'] }),
-      'next-round': () => teach({ type: 'next-round', rotate: true }),
       close: async () => teach({ type: 'close', room: await room() }),
       'keep-lesson': () => teach({ type: 'keep-lesson', lesson }),
       assign: (i) => turns(i, assign, { type: 'drop-assignment', assignment: i / 2 + 0.5 }),
@@ -289,16 +278,14 @@ describe('in a class', () => {
         teach({ type: 'add-material', material: { lessons: [lesson], meetings: [], homework: [] } }),
       'drop-lesson': (i) => turns(i, { type: 'drop-lesson', lesson: 'our-own' }, { type: 'keep-lesson', lesson }),
       'show-attempt': async (i) => {
-        if (i === 0) await instructor.rule({ type: 'plan', steps: [{ kind: 'warm-up', minutes: 5 }] });
+        if (i === 0) await instructor.rule({ type: 'set-steps', steps: [{ kind: 'warm-up', minutes: 5 }] });
         return teach({ type: 'show-attempt', puzzle: 'accept-everything', attempt: { moves: ['s10'], at: i % 2 } });
       },
       'show-solution': (i) => teach({ type: 'show-solution', on: i % 2 === 0 }),
-      collect: (i) => teach({ type: 'collect', on: i % 2 === 0 }),
       'grade-by': (i) => teach({ type: 'grade-by', mark: i % 2 === 0 ? 'participation' : 'understanding' }),
       'count-column': (i) => teach({ type: 'count-column', column: 'meeting_1', on: i % 2 === 1 }),
       'end-rehearsal': () => teach({ type: 'end-rehearsal' }),
       'require-links': (i) => teach({ type: 'require-links', on: i % 2 === 0 }),
-      'drop-sheets': () => teach({ type: 'drop-sheets' }),
       'add-section': (i) => teach({ type: 'add-section', section: `S${i}` }),
       'rename-section': (i) => teach({ type: 'rename-section', section: `S${i + 1}`, to: `S${i + 2}` }),
       'move-to-section': (i) => teach({ type: 'move-to-section', records: ['rs1'], section: i % 2 ? null : 'S0' }),
@@ -326,13 +313,12 @@ describe('in a class', () => {
       'move-meeting': (i) => teach({ type: 'move-meeting', meeting: `m${i % 2}`, before: null }),
       'swap-meeting': async () => teach({ type: 'swap-meeting', meeting: 'm0', current: (await desk()).meeting }),
       'remove-meeting': (i) => teach({ type: 'remove-meeting', meeting: `m${i}` }),
-      plan: () => teach({ type: 'plan', steps }),
       slide: async (i) => {
-        if (i === 0) await teach({ type: 'plan', steps: steps.map(() => ({ kind: 'brief', minutes: 1 })) });
+        if (i === 0) await teach({ type: 'set-steps', steps: steps.map(() => ({ kind: 'brief', minutes: 1 })) });
         await teach({ type: 'slide', slide: i % 2 });
       },
       discuss: async (i) => {
-        if (i === 0) await teach({ type: 'plan', steps: steps.map(() => ({ kind: 'discuss', minutes: 1 })) });
+        if (i === 0) await teach({ type: 'set-steps', steps: steps.map(() => ({ kind: 'discuss', minutes: 1 })) });
         await teach({ type: 'discuss', after: (await desk()).discussion?.number ?? 0 });
       },
       'show-shortlist': async (i) =>
@@ -356,19 +342,14 @@ describe('in a class', () => {
           stage: STAGES[i % 4] ?? 'talk',
         });
       },
-      'hold-wall': (i) => teach({ type: 'hold-wall', scene: i % 2 === 0 ? 'question' : null }),
-      freeze: async (i) => {
+      'hold-wall': (i) => teach({ type: 'hold-wall', scene: i % 2 === 0 ? 'seats' : null }),
+      go: async (i) => {
         if (i === 0) {
           for (const one of students) await one.enterClass(instructor.code, one.token);
-          await instructor.rule({ type: 'seat', all: true });
-          for (const one of (await desk()).rooms) await instructor.begin(one);
+          await instructor.rule({ type: 'set-steps', steps });
         }
-        await turns(i, await freeze(), { type: 'thaw' });
+        await teach({ type: 'go', from: (await desk()).agenda.at, to: i % 40 });
       },
-      show: async (i) => turns(i, await freeze(), { type: 'show' }, { type: 'thaw' }),
-      thaw: async (i) => turns(i, { type: 'thaw' }, await freeze()),
-      step: async (i) => teach({ type: 'step', from: (await desk()).plan.at, to: i % 40 }),
-      go: async (i) => teach({ type: 'go', from: (await desk()).agenda.at, to: i % 40 }),
       'set-steps': async () => teach({ type: 'set-steps', steps: (await desk()).agenda.steps }),
       'correct-key': (i) => teach({ type: 'correct-key', assignment, question: 0, key: i % 2 === 0 ? 'a' : 'b' }),
       'hold-nights': (i) => teach({ type: 'hold-nights', on: i % 2 === 0 }),
@@ -512,28 +493,24 @@ describe('in a class', () => {
   test('no student’s command makes a log grow without bound', async () => {
     for (const room of instructor.desk.rooms) await instructor.begin(room);
     now += HOUR;
-    await instructor.rule({ type: 'freeze', rooms: instructor.desk.rooms });
     const [student] = students;
     const study = (command: StudentCommand) =>
       student?.request('study', { id: student.newId(), command }) ?? Promise.reject(new Error('nobody'));
-    const known = ['A1', 'A2', 'A3', 'P1', 'P2', 'P3'] as const;
     const commands: Readonly<Record<StudentCommand['type'], Again>> = {
-      guess: (i) => study({ type: 'guess', guess: { chosen: i % 2 === 0, value: '06:00', open: true, known } }),
-      'hand-in': (i) => study({ type: 'hand-in', sheet: { lessons: {}, mistakes: { G4: i } }, named: true }),
       pose: async (i) => {
-        if (i === 0) await instructor.rule({ type: 'plan', steps: [{ kind: 'ticket', minutes: 5 }] });
+        if (i === 0) await instructor.rule({ type: 'set-steps', steps: [{ kind: 'ticket', minutes: 5 }] });
         await study({ type: 'pose' });
       },
       skip: () => study({ type: 'skip', question: 'ticket-1-s1-1' }),
       pick: (i) => study({ type: 'pick', question: 'ticket-1-s1-1', option: i % 2 === 0 ? 'yes' : 'no' }),
       solve: async (i) => {
-        if (i === 0) await instructor.rule({ type: 'plan', steps: [{ kind: 'warm-up', minutes: 5 }] });
+        if (i === 0) await instructor.rule({ type: 'set-steps', steps: [{ kind: 'warm-up', minutes: 5 }] });
         await study({ type: 'solve', puzzle: 'accept-everything', moves: ['s10', 'd11', 'd12', 's20', 'd21', 'd22'] });
       },
       try: () => study({ type: 'try', puzzle: 'accept-everything', moves: ['s10'] }),
       vote: async (i) => {
         if (i === 0) {
-          await instructor.rule({ type: 'plan', steps: [{ kind: 'discuss', minutes: 1 }] });
+          await instructor.rule({ type: 'set-steps', steps: [{ kind: 'discuss', minutes: 1 }] });
           await instructor.rule({ type: 'discuss', after: 0 });
         }
         await study({

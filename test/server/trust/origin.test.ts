@@ -1,6 +1,7 @@
 import { request } from 'node:http';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
+import { WIRE_VERSION } from '../../../shared/wire/wire.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
 
 let server: LiveServer;
@@ -71,26 +72,15 @@ describe.each([
   });
 });
 
-const BROWSER = { 'User-Agent': 'Mozilla/5.0 (X11; Linux x86_64)' };
 const REFUSED = /^44\{"message":"old-version"\}$/;
 const CONNECTED = /^40\{"sid":/;
 
 test.each([
-  ['an unknown version of the wire is told so', 999, {}, REFUSED],
-  ['a page of a version-1 release is told to reload', 1, { ...BROWSER, 'Sec-Fetch-Site': 'same-origin' }, REFUSED],
-  [
-    'so is one on plain HTTP, which has no such header',
-    1,
-    { ...BROWSER, 'Accept-Language': 'zh' },
-    REFUSED,
-    '&home=&version=1',
-  ],
-  ['a page of version 2 connects', 2, BROWSER, CONNECTED, '&version=2'],
-  ['a version-1 program connects', 1, {}, CONNECTED],
-  ['so does one that calls itself a browser', 1, BROWSER, CONNECTED, '&home=&version=1'],
-  ['a version-1 program in a browser connects', 1, { ...BROWSER, Origin: 'https://play.example.org' }, CONNECTED],
-])('the handshake’s version check: %s', async (_what, version, headers, response, query = '') => {
-  const ws = new WebSocket(`ws://${host}${PATH}websocket${query}`, { headers });
+  ['the current version connects', WIRE_VERSION, CONNECTED],
+  ['an unknown version is refused', 999, REFUSED],
+  ['an earlier version is refused', 11, REFUSED],
+])('the handshake’s version check: %s', async (_what, version, response) => {
+  const ws = new WebSocket(`ws://${host}${PATH}websocket`);
   const frames: string[] = [];
   await new Promise<void>((resolve) => {
     ws.on('message', (data: Buffer) => {

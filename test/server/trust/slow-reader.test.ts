@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { WIRE_VERSION } from '../../../shared/wire/wire.ts';
 import { LIMITS } from '../../../server/limits/limits.ts';
 import type { LivePlayer } from '../../support/live-player.ts';
 import { comeBack } from '../../support/live-return.ts';
@@ -21,7 +22,7 @@ async function pollingReader(origin: string, player: LivePlayer): Promise<void> 
   const url = `${origin}/socket.io/?EIO=4&transport=polling`;
   const { sid } = JSON.parse((await (await fetch(url)).text()).slice(1)) as { sid: string };
   const post = (body: string) => fetch(`${url}&sid=${sid}`, { method: 'POST', body });
-  await post('40{"version":1}');
+  await post(`40{"version":${WIRE_VERSION}}`);
   await (await fetch(`${url}&sid=${sid}`)).text();
   await post(`420["enter",${entering(player)}]`);
 }
