@@ -83,12 +83,15 @@ test('on a landscape phone, nothing covers a class question, the dashboard, a le
   await expect(phone.getByRole('main')).toContainText('Ann');
   await besideDesk(page, async (instructor) => {
     const steps = (['arrive', 'play', 'discuss'] as const).map((kind) => ({ kind, minutes: null }));
-    await instructor.rule({ type: 'plan', steps });
-    await instructor.rule({ type: 'step', from: 0, to: 1 });
+    await instructor.rule({ type: 'set-steps', steps });
+    await instructor.rule({ type: 'go', from: 0, to: 1 });
   });
   await expect(phone.locator('.seat .desk')).toBeVisible();
 
-  await besideDesk(page, (instructor) => instructor.rule({ type: 'step', from: 1, to: 2 }));
+  await besideDesk(page, async (instructor) => {
+    await instructor.go(2);
+    await instructor.rule({ type: 'discuss', after: 0 });
+  });
   const option = phone.getByRole('list', { name: 'Answers' }).getByRole('button').last();
   await phone.setViewportSize({ width: 568, height: 320 });
   await expect(option).toBeInViewport({ ratio: 0.9 });

@@ -36,10 +36,10 @@ test('a student does a warm-up, an exit ticket and homework while the instructor
   const instructor = await instructorAt(page);
   const { code } = instructor;
   const steps = KINDS.map((kind) => ({ kind, minutes: 3 }));
-  await besideDesk(page, (desk) => desk.rule({ type: 'plan', steps }));
+  await besideDesk(page, (desk) => desk.rule({ type: 'set-steps', steps }));
   const goTo = (kind: StepKind) =>
     besideDesk(page, (live) =>
-      live.rule({ type: 'step', from: live.desk.plan.at, to: steps.findIndex((step) => step.kind === kind) }),
+      live.rule({ type: 'go', from: live.desk.agenda.at, to: steps.findIndex((step) => step.kind === kind) }),
     );
   const { page: phone } = await attend(browser, code, 'Ada', PHONE);
   const wall = await page.context().newPage();

@@ -21,7 +21,7 @@ test('two meetings and a homework, from the home page to the gradebook @picture 
   const instructor = await instructorAt(page);
   const { code } = instructor;
   const runMeeting = async (phone: Page) => {
-    await besideDesk(page, (desk) => desk.teach({ type: 'plan', steps: STEPS }));
+    await besideDesk(page, (desk) => desk.teach({ type: 'set-steps', steps: STEPS }));
     await instructor.next('Start exit ticket').click();
     await answer(phone);
     await instructor.next('Wrap up').click();
@@ -163,7 +163,7 @@ test('homework assigned from two dashboards is created once, and opens by class 
   const { code } = instructor;
   const { page: ada } = await attend(browser, code, 'Ada', PHONE);
   await besideDesk(page, async (desk) => {
-    await desk.teach({ type: 'plan', steps: STEPS });
+    await desk.teach({ type: 'set-steps', steps: STEPS });
     await desk.rule({ type: 'go', from: 0, to: 2 });
   });
   const elsewhere = await browser.newContext({ storageState: await page.context().storageState(), locale: 'en-US' });
