@@ -10,11 +10,11 @@ import { ROOT } from './command.ts';
 /** `npm test`: the referee, and a sample of every other layer. Only folders of cheap tests are listed whole. */
 const QUICK = [
   'conformance/**/*',
-  'shared/{engine,wire,compat}/**/*',
-  'shared/protocols/paxos/{general-rules,officer-rules,march/rules,play/bots,play/help-fog,replay/why,table/table}',
+  'shared/{engine,wire}/**/*',
+  'shared/protocols/paxos/{general-rules,officer-rules,scripts/*,march/rules,play/bots,play/help-fog,replay/why,table/table}',
   'shared/protocols/{raft/puzzles,two-phase-commit/{referee,scenes}}',
   'shared/learning/{course/course,lessons/{check,goals,ladder,score}}',
-  'shared/class/{decide,marks,scope-marks,seating,steps,struggle}',
+  'shared/class/{decide,guess-grades,marks,scope-marks,seating,single-grade,steps,struggle}',
   'shared/host/{battle,idempotent-requests,registry,retention,snapshots,stream-writer,viewer-stream}',
   'server/{store/store-sqlite,http/app,socket/{door,fog,game,mistakes,class/class}}',
   'client/protocols/paxos/desk/desk-battle',
@@ -64,7 +64,7 @@ const AREAS: Readonly<Record<string, readonly string[]>> = {
   ],
   labs: ['server/{programs,commands}/*', 'e2e/{lab,program}'],
   server: ['server/**/*', 'e2e/{kill,public-address,subpath}'],
-  releases: ['{compat,shared/compat,client/compat,tools}/**/*'],
+  releases: ['{compat,client/compat,tools}/**/*'],
   pages: ['**/*'],
 };
 

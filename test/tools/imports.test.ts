@@ -19,7 +19,7 @@ test.each([
   ['shared/engine/room', 'shared/engine/replay'],
   ['shared/wire', 'shared/host'],
   ['shared/host/base', 'server'],
-  ['shared/compat', 'client'],
+  ['shared/class', 'client'],
   ['server', 'client'],
   ['client', 'server'],
   ['client/game/seat', 'client/pages'],

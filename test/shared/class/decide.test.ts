@@ -4,7 +4,7 @@ import type { ClassRefusal, DecisionContext, ClassDecision } from '../../../shar
 import { MOST_LESSONS } from '../../../shared/class/model/homework.ts';
 import type { SeatPlace } from '../../../shared/class/model/people.ts';
 import { newRoomsFor } from '../../support/class-decisions.ts';
-import type { PollGuess, GroundTruth } from '../../../shared/compat/poll/model.ts';
+import type { PollGuess, GroundTruth } from '../../../shared/class/model/polls.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
 import { decideClass, decideClassInternal, decideStudent, NO_CLASS } from '../../../shared/class/class.ts';
@@ -246,11 +246,11 @@ describe('rounds', () => {
 });
 
 describe('a stored poll', () => {
-  test('keeps a student’s last guess, with the grades that were logged for it', () => {
+  test('keeps the grades that were logged for a student’s last guess', () => {
     const grades = { chosen: 'missed', value: 'lucky', open: null, known: 'right' } as const;
     const guessed = { type: 'guessed', ask: 1, student: 's1', guess: GUESS, grades } as const;
-    const state = given(...TWO, FROZEN, { ...guessed, guess: { ...GUESS, chosen: false } }, guessed);
-    expect(state.asks[0]?.guesses.get('s1')).toEqual({ guess: GUESS, grades });
+    const state = given(...TWO, FROZEN, { ...guessed, grades: { ...grades, chosen: 'right' } }, guessed);
+    expect(state.asks[0]?.guesses.get('s1')).toEqual({ grades });
   });
 
   test('remembers each student’s room and seat, even after they move or leave', () => {

@@ -12,13 +12,13 @@ const STATE = `
   sections meeting sittings confirmedSitting plans labels upcoming schedule planEdits term students absent left deleted
   arrived rooms members round played expired missions battles scores tracksRules turnout closed lessons assignments drafts lastDraft start attempts
   attemptRooms unscored worksheets earlierWork quizzes warmUp namedWarmUps people portfolio shelves marking
-  keepDays discussions tallies highlight plan standstills`;
+  keepDays discussions tallies highlight plan standstills asks sheets`;
 
 const DESK = `
   role you otherSection team code name meetings planEdits meeting recess absent locked rehearsal settings
   marching students claims rooms unreadable damaged played lessons assignments drafts warmUp ticket counting countables battles
   marking keeping warnings discussion highlight agenda roster records sections sittings linksOnly rosterOnly
-  recoverable waitingAccounts lan stalled`;
+  recoverable waitingAccounts lan stalled asks revisit sheets`;
 
 test('every field of ClassState is on the list reviewed for ending a sitting and deleting a student', () => {
   expect(fieldsOf('shared/class/model/class.ts', 'ClassState')).toEqual(sorted(STATE));

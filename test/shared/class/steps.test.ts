@@ -9,7 +9,7 @@ import { isTeachable } from '../../../shared/class/protocol.ts';
 import { conceptsOf } from '../../../shared/learning/questions/concepts.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
 import { agendaSchema, STEP_KINDS } from '../../../shared/class/steps/table.ts';
-import { upgradeAgenda } from '../../../shared/compat/rounds/stored-agendas.ts';
+import { upgradeAgenda } from '../../../shared/class/state/agenda-upgrade.ts';
 import { defaultSettings } from '../../../shared/engine/room/settings.ts';
 import { WIRE_VERSION } from '../../../shared/wire/wire.ts';
 import { paxos } from '../../../shared/protocols/paxos/index.ts';
@@ -213,12 +213,13 @@ test("the next meeting keeps the instructor's notes, but not questions whose ans
 });
 
 describe('a stored agenda in the old format of rounds', () => {
+  const GO = { type: 'go', from: 0, to: 1 };
   const at = (steps, index) => evolveClass(PROTOCOLS, given(steps), { type: 'stepped', step: index, at: 1 });
 
   test('is upgraded, whichever step it is at, to the same agenda that clients were already shown', () => {
     const upgraded = FALLBACK_STEPS.map((_, index) => {
       const state = at(FALLBACK_STEPS, index);
-      const { plan } = upgradeAgenda(state).reduce(withEvent, state);
+      const { plan } = upgradeAgenda(state, GO).reduce(withEvent, state);
       expect(plan).toEqual(shownAgenda(state.plan));
       return plan.at;
     });
@@ -233,7 +234,7 @@ describe('a stored agenda in the old format of rounds', () => {
   });
 
   test('an agenda in the current format is not changed by the upgrade', () => {
-    expect(Object.values(AGENDAS).flatMap((steps) => upgradeAgenda(given(steps)))).toEqual([]);
+    expect(Object.values(AGENDAS).flatMap((steps) => upgradeAgenda(given(steps), GO))).toEqual([]);
   });
 });
 

@@ -1,7 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import type { StudentActivity } from '../../../shared/class/marks/activity-by-person.ts';
-import { assignmentGrade, classGrade, type GradedPoll, type GradedGame } from '../../../shared/compat/grades/grade.ts';
-import type { GuessGrades } from '../../../shared/compat/poll/model.ts';
+import {
+  assignmentGrade,
+  classGrade,
+  type GradedPoll,
+  type GradedGame,
+} from '../../../shared/class/marks/single-grade.ts';
+import type { GuessGrades } from '../../../shared/class/model/polls.ts';
 import type { LessonResult } from '../../../shared/learning/lessons/result.ts';
 
 const game = (round: number, rest: Partial<StudentActivity> = {}): GradedGame => ({
