@@ -244,7 +244,7 @@ export interface RoomView {
   readonly story: string | null;
   /** The game that this one was forked from. Null if it is not a fork. */
   readonly fork: ForkOrigin | null;
-  /** The game is paused for a question of the class. It resumes when the question ends. */
+  /** The class has paused the game, and only the class can resume it. */
   readonly frozen: boolean;
   /** The server cannot write at the moment. Nothing is lost, but the room makes no progress. */
   readonly stalled: boolean;

@@ -171,8 +171,8 @@ export interface Term {
   /** The concepts that the agenda named for the ticket, also fixed by the first answer. */
   readonly ticketConcepts?: Readonly<Record<number, readonly Concept[]>>;
   /**
-   * By meeting, the activities that count or that the instructor has ruled out. A meeting is missing if an earlier release or
-   * an earlier release began it. An activity then counts as soon as one student takes part.
+   * By meeting, the activities that count or that the instructor has ruled out. A meeting is missing if an earlier release
+   * began it. An activity then counts as soon as one student takes part.
    */
   readonly counted?: Readonly<Record<number, Readonly<Partial<Record<Activity, boolean>>>>>;
   /** By the meeting's number in the gradebook, because all its sittings are marked alike. */

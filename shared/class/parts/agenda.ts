@@ -171,7 +171,7 @@ function afterEdit(startedAs: StoredStep, old?: StoredStep, edited?: StoredStep)
 function stepped({ plan, round, students }: ClassState, event: EventOf<'stepped'>): Agenda {
   if (event.afresh) return newAgenda(plan.steps, round, plan.previous);
   // Older logs don't name the slide. Going back to their briefing returned to its last one.
-  const isBackAtBriefing = event.step < plan.at && plan.steps[event.step]?.kind === 'brief';
+  const isBackAtBriefing = event.step < plan.at && traitsOf(plan.steps[event.step]).introduces;
   const { step: at, slide = isBackAtBriefing ? SLIDES.length - 1 : 0, at: since, roads, preview, idle, paused } = event;
   // A step doesn't count as finished if the instructor passes through it with no students present.
   const left = at > plan.at && students.size > 0 ? [stepId(plan)] : [];

@@ -6,6 +6,7 @@ import { AGENDAS, minutesOf, type StoredStep } from '../model/agenda.ts';
 import type { ClassCommand, ClassEvent, ClassState } from '../model/class.ts';
 import { isCurrentMeeting } from './meeting-list.ts';
 import { isHiddenStep, isRetiredStep, shownAgenda } from './shown-agenda.ts';
+import { currentTraits } from '../steps/traits.ts';
 
 /** The events to store before this command. They also end an open poll, which then counts, so loading a class never does it. */
 export function upgradeAgenda(state: ClassState, command: ClassCommand): readonly ClassEvent[] {
@@ -25,7 +26,7 @@ function refersToSteps(state: ClassState, command: ClassCommand): boolean {
   const { steps, at } = state.plan;
   const step = steps[at];
   const shown = shownAgenda(state.plan);
-  return step !== undefined && isHiddenStep(step, at) && shown.steps[shown.at]?.kind === 'brief';
+  return step !== undefined && isHiddenStep(step, at) && currentTraits(shown).introduces;
 }
 
 /** For the next meeting, a timed agenda of single games that nobody has edited gives way to the preset that is closest in length. */

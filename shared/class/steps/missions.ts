@@ -1,8 +1,8 @@
 /** The missions: each room plays a campaign at its own pace. This decides which night a room is seated for, and how seats change. */
 import * as v from 'valibot';
 import { campaignOutline, type Outlined, type Outline } from '../../engine/game/outline.ts';
-import { isProposer, type Seat } from '../../engine/game/seats.ts';
-import { CAMPAIGN_PACES, newSeed, MIN_PLAYERS_FOR_RED, nightOf } from '../../engine/room/campaign.ts';
+import type { Seat } from '../../engine/game/seats.ts';
+import { CAMPAIGN_PACES, newSeed } from '../../engine/room/campaign.ts';
 import { defaultSettings } from '../../engine/room/settings.ts';
 import type { ClassEvent, ClassState, CommandOf } from '../model/class.ts';
 import type { SeatPlace, Student } from '../model/people.ts';
@@ -59,7 +59,7 @@ export interface NextMissionEvent {
   readonly clock?: string;
   /** Identifies the step and its `firstNight`, if it has one, so that the room goes to that night only once. */
   readonly opening?: string;
-  /** The student who commands the red army for this night only. */
+  /** In stored logs, the student who commanded the red army for this night only. */
   readonly drafted?: Student;
 }
 
@@ -169,11 +169,8 @@ export function decideNextMission(
   const goesOn = last?.campaign === true && (last.road === undefined) === (roads === undefined);
   const following = goesOn ? last.number + 1 : 1;
   const number = last?.opening === opening ? following : (first ?? following);
-  const next = new Map(nextPlaces(outline, state, room, present, after !== null));
+  const next = nextPlaces(outline, state, room, present, after !== null);
   if (next.size === 0) return [];
-  const isRedNight = nightOf(outline, number).id === outline.redNight;
-  const drafted = isRedNight ? commanderAmong(next, present) : undefined;
-  if (drafted !== undefined) next.set(drafted, { room, seat: null, role: 'red' });
   return [
     ...[...next]
       .filter(([student, place]) => place !== state.students.get(student)?.place)
@@ -188,21 +185,8 @@ export function decideNextMission(
       ...(roads !== undefined && { road: newSeed(new Dice(`${roads}${opening ?? ''} ${number}`)) }),
       ...(clock !== undefined && { clock }),
       ...(opening !== undefined && { opening }),
-      ...(drafted !== undefined && { drafted }),
     },
   ];
-}
-
-/** Picks the red army's commander: somebody without a seat, or else an officer. Undefined if the room is small or has one. */
-function commanderAmong(places: RoomPlaces, present: readonly Student[]): Student | undefined {
-  if (places.size < MIN_PLAYERS_FOR_RED || [...places.values()].some(({ role }) => role === 'red')) return undefined;
-  const here = [...places].filter(([student]) => present.includes(student));
-  const officers = here.filter(([, { seat }]) => seat !== null && isProposer(seat));
-  const [student] =
-    here.find(([, { role }]) => role !== 'player') ??
-    officers.findLast(([, { seat }]) => studentsOnSeat(places, seat, 'partner').length === 0) ??
-    [];
-  return student;
 }
 
 /** The room's drafted commander, with the place to which they return: a free seat, or else beside a player. */

@@ -54,7 +54,7 @@ export type InternalRoomCommand =
   | { readonly type: 'join'; readonly token: string }
   | { readonly type: 'rekey'; readonly member: Member; readonly token: string }
   | { readonly type: 'settle'; readonly settings: RoomSettings }
-  /** Pauses the game for a question. `still`: the game is already paused. */
+  /** The class pauses the game. `still`: the game is already paused. */
   | { readonly type: 'freeze'; readonly still: boolean }
   | { readonly type: 'thaw' }
   | {
@@ -85,7 +85,7 @@ export type RoomRefusal =
   | 'unknown-member'
   /** The class assigns this room's seats. Members cannot change seats or the number of armies. */
   | 'class-seats'
-  /** The game is paused for a question of the class. */
+  /** The class has paused the game. */
   | 'frozen'
   | 'host-stays'
   /** The host is connected, or has only just left. */

@@ -92,7 +92,7 @@ export type RoomEvent =
   | { readonly type: 'settled'; readonly settings: RoomSettings; readonly continues?: true }
   /** A campaign or a battle makes room for more people. */
   | { readonly type: 'resized'; readonly armies: number }
-  /** The game is paused for a question of the class until `thawed`. `still`: it was already paused. */
+  /** The class has paused the game until `thawed`. `still`: it was already paused. */
   | { readonly type: 'frozen'; readonly still: boolean }
   | { readonly type: 'thawed' }
   | { readonly type: 'paced'; readonly speed: number }

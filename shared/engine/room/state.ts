@@ -75,7 +75,7 @@ export interface RoomState {
   /** The match to which the last finished game belonged. */
   readonly match?: Match | undefined;
   readonly speed: number;
-  /** The class has paused the game for a question. `still`: it was paused before. Null while nothing is asked. */
+  /** The class has paused the game. `still`: it was paused before. */
   readonly frozen: { readonly still: boolean } | null;
   /** True between a campaign's night or a battle of a series and the next, which starts after a countdown. */
   readonly intermission: boolean;

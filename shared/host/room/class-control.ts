@@ -169,7 +169,7 @@ export class ClassControl {
     return game === null || game.ended || !playing ? null : game;
   }
 
-  /** Pauses the game for a question. */
+  /** Pauses the game until the class resumes it. */
   freeze(): void {
     const { game } = this.#pending;
     if (game === null) return;

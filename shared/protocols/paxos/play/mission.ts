@@ -71,9 +71,11 @@ export function isMoveDue(state: GameState, seat: Seat): boolean {
   }
   const officer = referee.officers[armyOf(seat) - 1];
   if (officer === undefined || down.has(seat)) return false;
-  if (officer.knowledge.told.size > 0) return false;
-  if (officer.knowledge.known.size > 0) {
-    return !all.some(({ from, kind }) => from === seat && kind === 'announce');
+  const { told, known } = officer.knowledge;
+  const owesOrder = state.header.campaign !== undefined && !referee.orders.has(armyOf(seat));
+  if (told.size > 0) return owesOrder;
+  if (known.size > 0) {
+    return owesOrder || !all.some(({ from, kind }) => from === seat && kind === 'announce');
   }
   const { highest, promises, accepts } = officer.proposer;
   return highest === 0 || (!accepts.has(highest) && (promises.get(highest)?.size ?? 0) >= referee.quorum);

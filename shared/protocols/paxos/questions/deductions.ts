@@ -1,4 +1,4 @@
-/** What a player can deduce in a running game. It supplies the answer keys for a lesson's fixed questions and a class's pause. */
+/** What a player can deduce in a running game. It supplies the answer keys for a lesson's fixed questions. */
 import type { PlayerHeader } from '../play/header.ts';
 import { armyOf, quorumOf } from '../../../engine/game/seats.ts';
 import { bitCount } from '../tally.ts';

@@ -100,7 +100,7 @@ export function deduceIsOpen(position: Position): Conclusion {
   return unknown(reason, yes === 'gave-up' ? yes : withLastAccepted(yes), gameChoosing(position, outline, values));
 }
 
-/** A class runs `timesLeft` for every seat of every room at once, so its searches give up early. */
+/** `timesLeft` runs while a game is being played, so its searches give up early. */
 const QUICK_STEPS = 25;
 
 /**
