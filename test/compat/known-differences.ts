@@ -24,10 +24,29 @@ const CANVAS_NAMESAKES: KnownDifference = {
   reason: 'Canvas could give both rows to one of two namesakes, so their names get a question mark.',
 };
 
+const LADDER_ROOM: KnownDifference = {
+  checks: ['stored'],
+  at: /^tao enter: (answer\.room|views\.tao\.\w+)\.(mission|nextGame)$/,
+  reason: 'A room that was between two missions of the ladder offers another single game.',
+};
+
 /** By the release's number. */
 const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
-  '0.4.0': [CANVAS_NAMESAKES],
+  '0.9.0': [LADDER_ROOM],
+  '0.8.0': [LADDER_ROOM],
+  '0.7.0': [LADDER_ROOM],
+  '0.6.0': [LADDER_ROOM],
+  '0.5.0': [
+    LADDER_ROOM,
+    {
+      checks: ['stored'],
+      at: /^head enterClass: views\.head\.\w+\.(sittings\.3\.held|marking\.changes)$/,
+      reason: "A running night of the march's first edition ends when its room loads, and is marked at once.",
+    },
+  ],
+  '0.4.0': [LADDER_ROOM, CANVAS_NAMESAKES],
   '0.3.0': [
+    LADDER_ROOM,
     CANVAS_NAMESAKES,
     NOT_YET_DUE,
     {

@@ -4,7 +4,7 @@ import path from 'node:path';
 import Papa from 'papaparse';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { shiftDatesTo } from '../../client/class/meetings/dates.ts';
-import { sheetsCsv } from '../../client/compat/dashboard/sheets-csv.ts';
+import { sheetsCsv } from '../../client/class/dashboard/gradebook/sheets-csv.ts';
 import { mergeProgress, NO_PROGRESS, parseProgress } from '../../client/learning/progress/stored-progress.ts';
 import { restoreBackup } from '../../server/store/backup.ts';
 import { databaseFileIn, openDataFolder } from '../../server/store/open-data-folder.ts';

@@ -18,7 +18,7 @@ import { assignmentViews } from './assignment-views.ts';
 import { packToLines, unpackFromLines } from './packed-text.ts';
 
 /** Raise this whenever the same log would give another state, other shelves or another digest. A golden test says when. */
-export const SNAPSHOT_VERSION = 7;
+export const SNAPSHOT_VERSION = 8;
 const VERSION = `${SNAPSHOT_VERSION} ${Object.keys(NO_CLASS).join(' ')}`;
 /** Characters in one stored row. SQLite reads a whole row of names to compare its key, so a huge row slows every search. */
 const ROW = 16 * 1024;

@@ -7,7 +7,7 @@ import path from 'node:path';
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { NO_CLASS } from '../../../shared/class/class.ts';
-import type { StoredEvent } from '../../../shared/class/class.ts';
+import type { ClassEvent } from '../../../shared/class/model/class.ts';
 import type { GameEvent } from '../../../shared/protocols/paxos/play/events.ts';
 import type { GameHeader } from '../../../shared/protocols/paxos/play/header.ts';
 import { readRecord } from '../../../shared/protocols/paxos/play/record.ts';
@@ -56,7 +56,7 @@ test.each(ROOMS)('the log of a room still loads: %s', async (name) => {
 });
 
 test.each(EARLY_CLASSES)('the log of a class still loads: %s', async (name) => {
-  const state = eventsOf<StoredEvent>(name).reduce(withEvent, NO_CLASS);
+  const state = eventsOf<ClassEvent>(name).reduce(withEvent, NO_CLASS);
   // Today's fold keeps more of the past than these files record.
   expect([...(state.plans?.values() ?? [])]).toEqual(state.plan.previous ? [state.plan.previous] : []);
   const played = state.played.map((game) => ({ ...game, roomNumber: undefined, night: undefined }));
@@ -64,7 +64,7 @@ test.each(EARLY_CLASSES)('the log of a class still loads: %s', async (name) => {
 });
 
 test.each(CLASSES)('the log of a class with newer features still loads: %s', async (name) => {
-  await expectClass(name, eventsOf<StoredEvent>(name).reduce(withEvent, NO_CLASS));
+  await expectClass(name, eventsOf<ClassEvent>(name).reduce(withEvent, NO_CLASS));
 });
 
 test.each(GAMES)('the record of a game still loads: %s', async (name) => {
@@ -90,7 +90,7 @@ test('a lesson written before newer fields existed is still valid, and so are it
 
 test.each([
   ['rooms', ROOMS, 'shared/engine/room/events.ts', 'RoomEvent'],
-  ['classes', [...EARLY_CLASSES, ...CLASSES], 'shared/compat/class/log.ts', 'StoredEvent'],
+  ['classes', [...EARLY_CLASSES, ...CLASSES], 'shared/class/model/class.ts', 'ClassEvent'],
   ['Paxos', GAMES, 'shared/protocols/paxos/play/events.ts', 'GameEvent'],
   // The engine's events are the same in every protocol.
   ['the march', [...GAMES, 'night'], 'shared/protocols/paxos/march/events.ts', 'MarchEvent'],

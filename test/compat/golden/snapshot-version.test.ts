@@ -16,6 +16,7 @@ import { withEvent } from '../../support/class-state.ts';
  */
 const DIGESTS = {
   7: { lines: [73, 24, 64, 31], digest: '1c23aec4a9faf482' },
+  8: { lines: [73, 24, 64, 31], digest: '35fb9a322016a0fe' },
 };
 
 const LOGS = ['class', 'term', 'prepared', 'battles'];
