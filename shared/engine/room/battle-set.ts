@@ -74,7 +74,7 @@ export function withVersusResult(sets: Sets, result: VersusResult, commander: st
 
 /**
  * The red army's trick in the next battle. A copy can mislead only an officer, so it is postponed if no person is an
- * officer. `isLossless`: a seat's client expects letters only to be delayed or copied.
+ * officer. `isLossless`: a program has a seat, and expects letters only to be delayed or copied.
  */
 export function nextTrick(sets: Sets, hasOfficer: boolean, isLossless: boolean, drawn?: DrawnSet): Trick {
   const before = setSoFar(sets);

@@ -35,8 +35,6 @@ export interface NightSetup {
   readonly previous: BaseHeader | null;
   /** A person commands the red army. */
   readonly red: boolean;
-  /** The room's last few nights: their lengths in game time, and whether a person commanded the red army. */
-  readonly earlier: readonly { readonly length: number; readonly red: boolean }[];
 }
 
 /** What a room's players have played before, which decides how its next battle differs from the first. */
@@ -63,8 +61,6 @@ export interface DealtNight extends Pick<RoomSettings, 'valley' | 'pace'>, Omit<
   readonly night?: number;
   /** How long last orders take, if not the usual time. */
   readonly dawn?: number;
-  /** The protocol's own additions to the header's `campaign`, which every player sees. */
-  readonly rules?: object;
 }
 
 export interface HostedGame<T extends Types = ErasedTypes> {

@@ -11,7 +11,6 @@ import { playHistoryOf } from '../../engine/room/battle-seating.ts';
 import { needsLossless, settingsInEffect } from '../../engine/room/programs.ts';
 import { slowedForRed } from '../../engine/room/battle.ts';
 import { nightOf } from '../../engine/room/campaign.ts';
-import { redCommanderIn } from '../../engine/room/finished-nights.ts';
 import type { InternalRoomCommand } from '../../engine/room/commands.ts';
 import { decideRoomInternal } from '../../engine/room/decide.ts';
 import type { Member, RoomEvent } from '../../engine/room/events.ts';
@@ -253,17 +252,12 @@ const LAST_ORDERS_MS = 20_000;
 /** The plot follows from the game's secret seed, so not even the host can know it. */
 function nightHeader(room: UncommittedRoom, session: string, seed: string): GameHeader {
   const { outline, hosting } = room.protocol;
-  const { settings, chairs, red, nights } = room.state;
-  const { id, length } = nightOf(outline, settings.mission ?? 1);
+  const { settings, chairs, red } = room.state;
+  const { id } = nightOf(outline, settings.mission ?? 1);
   const people = peopleIn(chairs);
-  const earlier = nights
-    .slice(-length)
-    .flatMap((night) =>
-      night.score === null ? [] : [{ length: night.score.length, red: redCommanderIn(night) !== null }],
-    );
   const previous = room.game?.header ?? null;
-  const table = { id, armies: settings.armies, people, red: red !== null, earlier, settings, previous };
-  const { catches, rules, ...dealt } = hosting.dealNight(table, new Dice(`${seed} plot`));
+  const table = { id, armies: settings.armies, people, red: red !== null, settings, previous };
+  const { catches, ...dealt } = hosting.dealNight(table, new Dice(`${seed} plot`));
   // Only the room's very first night is guided. Those who play again know the rules.
   const level = (settings.mission ?? 1) === 1 ? 'guided' : 'exam';
   return {
@@ -271,7 +265,6 @@ function nightHeader(room: UncommittedRoom, session: string, seed: string): Game
     campaign: {
       ...(dealt.night !== undefined && { ends: dealt.night }),
       ...(catches !== undefined && { catches }),
-      ...rules,
     },
   };
 }
