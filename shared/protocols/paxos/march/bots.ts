@@ -159,14 +159,14 @@ const HOLD_BACK_MS = 30_000;
 
 /** Without a clock there is no hurry, so an officer starts no other fort while a person has two of its letters to answer. */
 function waitsForPerson({ header: { march }, pending }: MarchView, now: number, { people }: Strategy): boolean {
-  if (march.clock !== 'none' || march.edition === undefined) return false;
+  if (march.clock !== 'none') return false;
   const recent = pending.filter(({ at }) => now - at < HOLD_BACK_MS);
   return people.some((person) => recent.filter(({ letter }) => letter.to === person).length >= 2);
 }
 
-/** What one prepare covers. It is one fort in the first edition, whose clients would have to answer a long letter page by page. */
+/** What one prepare covers. */
 const reachOf = ({ header: { march } }: MarchView, { leads }: Strategy): Strategy['leads'] =>
-  hasLongLetters(march) && march.edition !== undefined ? leads : 'fort';
+  hasLongLetters(march) ? leads : 'fort';
 
 function isOurs(view: MarchView, page: FortView, now: number, way: Strategy): boolean {
   if (reachOf(view, way) === 'road') return true;
@@ -216,8 +216,8 @@ type Request = Extract<MarchMove, { to: unknown }>;
  * prepare at a time, but most proposals, so that their vote is the one that takes the fort.
  */
 function byLoad(view: MarchView, { fort, ballot }: FortView, now: number, { people }: Strategy): readonly Acceptor[] {
-  const { armies, march } = view.header;
-  const favour = march.edition === undefined ? 1.5 : ballot === null ? 0.6 : 3.5;
+  const { armies } = view.header;
+  const favour = ballot === null ? 0.6 : 3.5;
   const load = (general: Acceptor): number =>
     messengersAway(view, now).filter(({ letter }) => letter.to === general).length +
     view.pending.filter((one) => one.fort === fort && one.letter.to === general).length * 5 +
@@ -247,7 +247,7 @@ function pressOn(
 ): Request | null {
   const { armies, march, wishes } = view.header;
   const { fort } = page;
-  const leeway = PATIENCE_FACTOR[march.clock] * (march.night === 'first' ? 3 : march.edition === undefined ? 1 : 2);
+  const leeway = PATIENCE_FACTOR[march.clock] * (march.night === 'first' ? 3 : 2);
   const refusers = whoSaid(page, 'reject');
   const willing = byLoad(view, page, now, way).filter((general) => !refusers.includes(general));
   const granted = whoSaid(page, value === null ? 'promise' : 'accepted');
