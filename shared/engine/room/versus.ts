@@ -14,13 +14,8 @@ import { rotationRing } from './rotation.ts';
 import type { RoomSettings } from './settings.ts';
 import { playersIn, type RoomState } from './state.ts';
 
-/**
- * Outside a match, the deadline in milliseconds of game time, by the number of people in the armies. Bots are quicker than people, and
- * five people make more moves than the red army can stop.
- */
-const DEADLINE_MS = { none: 105_000, some: 145_000, many: 130_000 };
-/** The same for the red army's moves, against one, two, or more human officers. Each officer can finish what another has begun. */
-const MOVES = [6, 7, 9];
+/** The limits of a commander who plays alone against bots. Deadlines are in milliseconds of game time. */
+const SOLO_LIMITS: RedLimits = { moves: 6, ends: 105_000 };
 
 /** The limits of a turn against one, two, or more people. `bench -- versus` measures how fair they are. */
 const TURN_LIMITS: readonly RedLimits[] = [
@@ -32,11 +27,6 @@ const TURN_LIMITS: readonly RedLimits[] = [
 ];
 /** How long bots think in a turn. Without a person among the generals, they take as long as people would. */
 const TURN_PACE = { withGeneral: [800, 1600], alone: [3000, 7000] } as const;
-
-function singleLimits(people: readonly Seat[]): RedLimits {
-  const moves = MOVES.slice(0, Math.max(1, people.filter(isProposer).length)).at(-1) ?? 0;
-  return { moves, ends: DEADLINE_MS[people.length === 0 ? 'none' : people.length < 5 ? 'some' : 'many'] };
-}
 
 /** A match keeps its first deadline while people come and go, so that the commanders' times can be compared. */
 function turnLimits(room: RoomState, people: readonly Seat[]): RedLimits {
@@ -50,7 +40,7 @@ export function versusRules(
   people: readonly Seat[],
 ): Partial<RoomSettings> & Pick<GameHeader, 'redLimits' | 'match'> {
   const isMatch = room.red !== null && isTurn(room, room.red);
-  const redLimits = isMatch ? turnLimits(room, people) : singleLimits(people);
+  const redLimits = isMatch ? turnLimits(room, people) : SOLO_LIMITS;
   return {
     valley: { ...room.settings.valley, walk: [4000, 6000] },
     night: redLimits.ends,
