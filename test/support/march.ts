@@ -8,18 +8,17 @@ import { nextMarchMove } from '../../shared/protocols/paxos/march/bots.ts';
 import { hosted } from '../../shared/protocols/paxos/march/hosted.ts';
 import { campaignSettings } from '../../shared/engine/room/campaign.ts';
 import { gameHeader } from '../../shared/engine/room/settings.ts';
-import { WIRE_VERSION } from '../../shared/wire/wire.ts';
 
 export class Night {
   clock = fakeClock();
   lines = [];
 
-  /** `header` replaces what was dealt, and `wire` is the oldest player's version. */
-  constructor(id, { seed = 'seed', armies = 3, level = 'exam', header = {}, wire = WIRE_VERSION } = {}) {
+  /** `header` replaces what was dealt. */
+  constructor(id, { seed = 'seed', armies = 3, level = 'exam', header = {} } = {}) {
     const settings = { ...campaignSettings(hosted.outline, armies), level };
     this.seats = seatsOf(armies);
     const dealt = hosted.hosting.dealNight(
-      { id, armies, people: this.seats, settings, previous: null, versions: [wire] },
+      { id, armies, people: this.seats, settings, previous: null },
       new Dice(seed),
     );
     this.header = { ...gameHeader(hosted.outline, { ...settings, ...dealt }, 'night', seed), campaign: {}, ...header };

@@ -1,6 +1,5 @@
 /** A random night of the march, whose players choose freely, or also slip. */
 import { outline } from '../../shared/protocols/paxos/march/outline.ts';
-import { nextTurncoatMove } from '../../shared/protocols/paxos/march/hosted.ts';
 import { Dice } from '../../shared/engine/game/dice.ts';
 import { acceptorsOf, isAcceptor, proposersOf } from '../../shared/engine/game/seats.ts';
 import { nextMarchMove, DEFAULT_STRATEGY } from '../../shared/protocols/paxos/march/bots.ts';
@@ -41,9 +40,9 @@ function slip(view, move, dice) {
 }
 
 /** The turncoat tries to break the rules even among players who keep them. */
-export function randomNight(seed, slips, wire) {
+export function randomNight(seed, slips) {
   const dice = new Dice(`players ${seed}`);
-  const options = { seed: `night ${seed}`, armies: 3 + (seed % 3), wire };
+  const options = { seed: `night ${seed}`, armies: 3 + (seed % 3) };
   const dealt = (id) => new Night(id, options).header;
   const { valley, floods } = dealt('storm');
   const everything = { valley, floods, raids: dealt('raids').raids };
@@ -55,8 +54,7 @@ export function randomNight(seed, slips, wire) {
   while (!night.game.ended) {
     const seat = dice.pick(night.seats);
     const view = night.views[seat];
-    const isAmbusher = view.isTurncoat && wire < 8;
-    const move = isAmbusher ? nextTurncoatMove(view, night.game.now()) : nextMarchMove(view, night.game.now(), way);
+    const move = nextMarchMove(view, night.game.now(), way);
     const isSlip = view.isTurncoat ? dice.below(2) === 0 : slips && dice.below(5) === 0;
     if (dice.below(8) === 0) night.act(seat, whim(view, dice));
     else if (move !== null) night.act(seat, isSlip ? slip(view, move, dice) : move);

@@ -31,7 +31,6 @@ test.each([1, 2, 3, 4, 6, 7, 10])(
         for (const [seat, { member }] of room.state.chairs) if (member !== null) expect(lineup[member]).toBe(seat);
       expect(room.game.header.march.night).toBe(night);
       expect(scoreIn(room).progress.edition).toBe(2);
-      expect(players[0].view.campaign.firstEdition).toBeUndefined();
       expect(scoreIn(room).stars.clean).toBe(true);
       for (const { seen } of players) {
         const moves = seen.filter(({ at, type }) => at > 0 && ['sent', 'answered'].includes(type));

@@ -276,9 +276,7 @@ describe.each([false, true])('random games of the march, with player mistakes: %
         expect(countIn(stars[2].textContent) || 0).toBe(account.mistakes.length);
         expect(countMistakes(story.charges)).toBe(account.mistakes.length);
         expect(page.textContent.includes('The turncoat wins')).toBe(
-          verdict.turncoat !== null &&
-            taken < verdict.goals[1] &&
-            !(verdict.edition && verdict.accusation?.seat === verdict.turncoat.seat),
+          verdict.turncoat !== null && taken < verdict.goals[1] && verdict.accusation?.seat !== verdict.turncoat.seat,
         );
       }
 
@@ -293,8 +291,7 @@ describe.each([false, true])('random games of the march, with player mistakes: %
       }
       const conquests = account.deeds.flatMap(({ type, fort, seat }) => (type === 'took' ? [[fort, seat]] : []));
       const takers = forts.flatMap(({ status, order }, i) => (status === 'taken' ? [[i + 1, order.by]] : []));
-      // The first edition's armies also obey an order without proof, which earns no credit.
-      expect(takers).toEqual(verdict.edition || !slips ? conquests : expect.arrayContaining(conquests));
+      expect(takers).toEqual(conquests);
       for (const { by: seat } of account.mistakes.slice(-1)) {
         expect(replay.story(account, { cast, seat }).charges.find(({ kind }) => kind === 'mistake').isOwn).toBe(true);
       }

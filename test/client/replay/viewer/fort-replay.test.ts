@@ -6,8 +6,7 @@ import { fortNames, fortSession, fortEventOf, withFortName } from '../../../../c
 import { ReplayedGame } from '../../../../client/replay/viewer/game.svelte.ts';
 import { openRecord, openSession } from '../../../../client/replay/viewer/open-session.ts';
 import { namedCast } from '../../../../client/ui/words/named-cast.ts';
-import { nextTurncoatMove } from '../../../../shared/protocols/paxos/march/hosted.ts';
-import { Night } from '../../../support/march.ts';
+import { firstEditionNight } from '../../../support/first-edition.ts';
 import { playedNight } from '../../../support/played-night.ts';
 
 const NAMES = { P1: 'Ann', P2: 'Bob', P3: 'Cem', A1: 'Dee', A2: 'Eve', A3: 'Fay' };
@@ -66,15 +65,8 @@ test('a fort that no player wrote about says so, despite scripted earlier moves 
     ]);
 });
 
-test('under the older rules, every ambush is attributed to the traitor, and no other lost letter is', async () => {
-  const march = { ...new Night('turncoat').header.march, edition: undefined };
-  const night = new Night('turncoat', { header: { march, turncoat: { seat: 'P2', at: 1000 } } });
-  while (!night.game.ended) {
-    night.dutifully('P1', 'P3', 'A1', 'A2', 'A3');
-    const ambush = nextTurncoatMove(night.views.P2, night.game.now());
-    if (ambush !== null) night.act('P2', ambush);
-    night.wait(4000);
-  }
+test('in a stored night of the first edition, every ambush is attributed to the traitor, and no other lost letter is', async () => {
+  const night = firstEditionNight('ambushes');
   const forts = await fortsOf(night);
   expect(forts.flatMap(({ account }) => account.catches)).toHaveLength(night.text.match(/"byRed"/g).length);
   const told = forts.flatMap((game) => game.story(cast).beats.map(({ words }) => words)).join(' ');

@@ -3,7 +3,8 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { nightStoryOf } from '../../../../../client/protocols/paxos/march/dawn/story.ts';
 import { countMistakes } from '../../../../../client/replay/viewer/story.ts';
 import { namedCast } from '../../../../../client/ui/words/named-cast.ts';
-import { ScriptedNight } from '../../../../shared/protocols/paxos/march/scripted-night.ts';
+import { accountOfNight, ScriptedNight } from '../../../../shared/protocols/paxos/march/scripted-night.ts';
+import { firstEditionNight } from '../../../../support/first-edition.ts';
 import { castOf, cleanup, march, render } from '../../../support/render.ts';
 
 afterEach(cleanup);
@@ -14,34 +15,30 @@ const cast = namedCast(
 );
 const LEFT = ['A1', 'A2'];
 const RIGHT = ['A2', 'A3'];
-const FIRST_EDITION = { rules: { edition: undefined } };
 
 const nightAt = (fort, ...options) => Object.assign(new ScriptedNight(...options), { fort });
+const storedNight = (name) => ({ dawn: () => accountOfNight(firstEditionNight(name)) });
 const storyAt = (night) => nightStoryOf(night.dawn(), { cast });
 const pageOf = (night) =>
   render(march.road.Ending, { story: storyAt(night) }, march).container.textContent.replaceAll(/\s+/g, ' ');
 
 describe('an officer’s attack order that rests on reports with different ballot numbers', () => {
-  function hastyOrder(night) {
+  test('is explained in the night’s summary: the reports, the armies’ refusal, and who took the fort later', () => {
+    const night = nightAt(4);
     night.ask('P1', 1, LEFT);
     night.propose('P1', 1, '05:00', ['A1']);
     night.ask('P3', 3, LEFT);
     night.propose('P3', 3, '05:00', ['A2']);
     night.ask('P2', 5, LEFT);
     night.attack('P2', 3, '05:00');
-    return night;
-  }
-
-  test('is explained in the night’s summary: the reports, the armies’ refusal, and who took the fort later', () => {
-    const night = hastyOrder(nightAt(4));
     night.take('P1', 7);
     expect(pageOf(night)).toMatch(
       /1 mistake\. Citadel: Bob .* #1 05:00 and #3 05:00 are different numbers.* stayed in camp\. Ann then rescued the fort/,
     );
   });
 
-  test('counts as one mistake under the older rules too, where the armies obey it and win by luck', () => {
-    const page = pageOf(hastyOrder(nightAt(1, 'first', FIRST_EDITION)));
+  test('counts as one mistake in a stored night of the first edition too, where the armies obey it and win by luck', () => {
+    const page = pageOf(storedNight('hasty-order'));
     expect(page).toMatch(/0 of 4 forts.*attacked together at 05:00.*won by luck.*1 mistake\./);
     expect(page).not.toMatch(/routed|too late|stayed in camp/i);
   });
@@ -80,7 +77,7 @@ describe('the night’s summary of a split fort, where two different times were 
   });
 
   test('still reports the split if the night didn’t end early', () => {
-    for (const page of [split(nightAt(4), 1), split(nightAt(4, 'first', FIRST_EDITION), 2)]) {
+    for (const page of [split(nightAt(4), 1), pageOf(storedNight('split'))]) {
       expect(page).toContain('Further on, Citadel split');
       expect(page).not.toContain('early');
     }
@@ -204,7 +201,7 @@ describe('the night’s summary of long letters (one prepare for many forts)', (
   test('says how many letters they could have saved, but only on a night that allows them', () => {
     expect(pageOf(nightAt(1, 'raids'))).toContain('could have saved 36 letters');
     expect(pageOf(nightAt(1, 'turncoat'))).not.toContain('Multi-Paxos');
-    for (const night of [nightAt(1, 'storm'), nightAt(1, 'raids', FIRST_EDITION)])
+    for (const night of [nightAt(1, 'storm'), storedNight('idle-raids')])
       expect(pageOf(night)).not.toMatch(/long letter/i);
   });
 

@@ -47,27 +47,27 @@ test.each([
 });
 
 test('a general may answer rival officers out of order, and resend a reply by horse, with no violation', async () => {
-  const night = new Night('first', { wire: 7 });
-  // An empty road, with the controls of a later night.
+  const night = new Night('first');
+  // The first night's empty citadel, with the controls of a later night.
   night.views.A3.header.march = { ...night.header.march, night: 'storm' };
   const { moves, wait } = sit(night, 'A3');
-  night.act('P1', { type: 'prepare', fort: 1, n: 4, to: ['A1', 'A2'] });
+  night.act('P1', { type: 'prepare', fort: 4, n: 4, to: ['A1', 'A2'] });
   await wait(2000);
   night.dutifully('A1', 'A2');
   await wait(5000);
-  night.act('P2', { type: 'prepare', fort: 1, n: 5, to: ['A3'] });
+  night.act('P2', { type: 'prepare', fort: 4, n: 5, to: ['A3'] });
   await wait(2000);
-  night.act('P1', { type: 'accept', fort: 1, n: 4, value: '06:00', to: ['A3'] });
+  night.act('P1', { type: 'accept', fort: 4, n: 4, value: '06:00', to: ['A3'] });
   await wait(2000);
   await tap(
-    /^Ash: accept/,
+    /^Citadel: accept/,
     /as promised/,
     /as accepted/,
     'Accept',
     /^Write down #5/,
     /^Report #4/,
     'Promise',
-    /^Ash/,
+    /^Citadel/,
     /^Your horse/,
     /^Resend/,
   );
@@ -98,23 +98,6 @@ test('a raid is announced, and takes the open letter off the desk', async () => 
   await wait(2000);
   expect(screen.queryByRole('article')).toBeNull();
   expect(prompt()).toMatch(/raid/i);
-});
-
-test('under the older rules the traitor can ambush and send false signals, and plays normally once exposed', async () => {
-  const night = new Night('turncoat', { wire: 7, header: { turncoat: { seat: 'P2', at: 1000 } } });
-  const { moves, wait } = sit(night, 'P2');
-  await wait(ACCUSE_FROM_MS);
-  expect(screen.queryByRole('button', { name: /^Ask/ })).toBeNull();
-  await tap(/^Ash/, /^Lay an ambush/, /^Birch/, 'Signal', '“Mine”');
-  expect(moves).toEqual([
-    { type: 'ambush', fort: 1 },
-    { type: 'signal', fort: 2, say: 'mine' },
-  ]);
-  night.act('A1', { type: 'accuse', seat: 'P2' });
-  await wait(0);
-  expect(screen.getByRole('log').textContent).toContain('You are unmasked');
-  await tap(/^Only Birch/);
-  expect(night.views.P2.pages[1].ballot).not.toBeNull();
 });
 
 test('an officer takes a fort in three taps, and tapping too early shows what is still missing', async () => {

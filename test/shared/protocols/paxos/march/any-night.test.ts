@@ -7,19 +7,18 @@ import { battleOutcomeOf } from '../../../../../shared/protocols/paxos/judge/bat
 import { protocol as march } from '../../../../../shared/protocols/paxos/march/protocol.ts';
 import { fortStatuses, fortStatusOf } from '../../../../../shared/protocols/paxos/march/referee.ts';
 import { protocol as paxos } from '../../../../../shared/protocols/paxos/protocol.ts';
+import { firstEditionNight } from '../../../../support/first-edition.ts';
 import { randomNight } from '../../../../support/random-night.ts';
 import { seedsFrom } from '../../../../support/seeds.ts';
 
 describe.each([
-  ['keep the rules', false, 8, ['chosen', 'open', 'taken', 'long letter', 'long answer']],
-  ['slip', true, 8, ['chosen', 'open', 'split', 'taken', 'long letter', 'long answer', 'refused order']],
-  ['keep the rules of the first edition', false, 7, ['open', 'taken']],
-  ['slip in the first edition', true, 7, ['open', 'routed', 'taken']],
-])('players who %s', (_, slips, wire, expected) => {
+  ['keep the rules', false, ['chosen', 'open', 'taken', 'long letter', 'long answer']],
+  ['slip', true, ['chosen', 'open', 'split', 'taken', 'long letter', 'long answer', 'refused order']],
+])('players who %s', (_, slips, expected) => {
   const met = new Set();
 
   test.each(seedsFrom(1, 200))('seed %i: each fort’s live result matches the judge’s verdict on its record', (seed) => {
-    const night = randomNight(seed, slips, wire);
+    const night = randomNight(seed, slips);
     const { record } = readRecord([march], night.text);
     const { referee } = night.game.state;
     const verdicts = march.instances(record).map((fort) => judgeText([paxos], writeRecord(fort)).verdict);
@@ -57,16 +56,22 @@ describe.each([
   });
 });
 
+test('a stored night of the first edition is judged fort by fort, as it was when it was played', () => {
+  const { record } = readRecord([march], firstEditionNight('ambushes').text);
+  const verdicts = march.instances(record).map((fort) => judgeText([paxos], writeRecord(fort)).verdict);
+  const { forts, edition } = march.judge(record);
+  expect(edition).toBeUndefined();
+  expect(forts.map((fort) => fort.verdict)).toEqual(verdicts);
+  expect(forts.map(({ status }) => status).join(' ')).toBe(
+    'taken taken taken split taken split taken open taken routed routed routed',
+  );
+});
+
 test.each(seedsFrom(1, 60))('seed %i: a seat is sent only its own letters and moves', (seed) => {
-  const wire = seed % 4 === 1 ? 7 : 8;
-  const night = randomNight(seed, true, wire);
-  const common = wire === 7 ? ['accused'] : ['accused', 'suspected', 'flooded'];
+  const night = randomNight(seed, true);
+  const common = ['accused', 'suspected', 'flooded'];
   for (const seat of night.seats) {
-    let isTurncoat = false;
     const foreign = night.logs[seat].filter((event) => {
-      if (event.type === 'turned') isTurncoat = true;
-      if (event.type === 'accused' && event.seat === seat) isTurncoat = false;
-      if (event.type === 'spotted' || event.type === 'caught') return !isTurncoat || wire > 7;
       if (common.includes(event.type)) return 'seq' in event;
       const owner = { sent: event.letter?.from, delivered: event.letter?.to }[event.type];
       return 'seq' in event || (owner ?? event.reply?.from ?? event.by ?? event.seat ?? seat) !== seat;

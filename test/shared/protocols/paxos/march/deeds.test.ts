@@ -1,6 +1,7 @@
 /** Who is credited with what at dawn. */
 import { expect, test } from 'vitest';
-import { ScriptedNight } from './scripted-night.ts';
+import { firstEditionNight } from '../../../../support/first-edition.ts';
+import { accountOfNight, ScriptedNight } from './scripted-night.ts';
 
 const PAIR = ['A1', 'A2'];
 const deedsOf = ({ deeds }, ...seats) =>
@@ -8,9 +9,7 @@ const deedsOf = ({ deeds }, ...seats) =>
     deeds.flatMap((deed) => (deed.seat === seat && deed.type !== 'served' ? [deed.type] : [])).sort(),
   );
 
-function nightAt(fort) {
-  return Object.assign(new ScriptedNight('first', { rules: { edition: undefined } }), { fort });
-}
+const nightAt = (fort) => Object.assign(new ScriptedNight(), { fort });
 
 test('a general is credited for refusing a lower proposal, even if the fort is not taken', () => {
   const night = nightAt(1);
@@ -23,9 +22,10 @@ test('a general is credited for refusing a lower proposal, even if the fort is n
 test('taking another officer’s fort earns no rescue credit if that officer already had proof', () => {
   const night = nightAt(1);
   night.ask('P1', 4, PAIR);
-  night.propose('P1', 4, '06:00', PAIR);
+  const value = night.safeTime('P1', 4);
+  night.propose('P1', 4, value, PAIR);
   night.ask('P2', 5, PAIR);
-  night.attack('P2', 4, '06:00');
+  night.attack('P2', 4, value);
   expect(deedsOf(night.dawn(), 'A1', 'P1', 'P2')).toEqual([['voted'], [], ['took']]);
 });
 
@@ -36,12 +36,8 @@ test('a fort taken while an earlier one still stands scores nothing, but its tak
   expect([account.taken, ...deedsOf(account, 'A1', 'P1')]).toEqual([0, ['voted'], ['rescued', 'took']]);
 });
 
-test('an order that guessed the chosen time earns no credit', () => {
-  const night = nightAt(1);
-  night.ask('P1', 4, PAIR);
-  night.propose('P1', 4, '06:00', PAIR);
-  night.attack('P2', 4, '06:00');
-  const account = night.dawn();
+test('in a stored night of the first edition, an order that guessed the chosen time earns no credit', () => {
+  const account = accountOfNight(firstEditionNight('guessed-order'));
   expect([account.taken, ...deedsOf(account, 'P2')]).toEqual([1, []]);
 });
 

@@ -10,6 +10,7 @@ import {
 import { protocol } from '../../../../../shared/protocols/paxos/march/protocol.ts';
 import { messengersHome } from '../../../../../shared/protocols/paxos/march/view.ts';
 import { advisedAnswer } from '../../../../../shared/protocols/paxos/play/help.ts';
+import { firstEditionNight } from '../../../../support/first-edition.ts';
 import { Night } from '../../../../support/march.ts';
 
 const ALL = ['A1', 'A2', 'A3'];
@@ -59,12 +60,12 @@ describe('a night of the march, along a road of forts', () => {
 
   const unproven = { type: 'attack', fort: 1, n: 4, value: '06:00', evidence: [] };
 
-  test('an attack without proof is blocked at the guided level, and routs the army under the old rules (wire 7)', () => {
+  test('an attack without proof is blocked at the guided level', () => {
     expect(new Night('first', { level: 'guided' }).act('P1', unproven)).toMatchObject({ code: 'blocked' });
-    const night = new Night('first', { wire: 7 });
-    night.act('P1', unproven);
-    night.wait(2000);
-    expect(verdictOf(night).forts[0].status).toBe('routed');
+  });
+
+  test('an attack without proof routs the army in a stored night of the first edition', () => {
+    expect(verdictOf(firstEditionNight('unproven-order')).forts[0].status).toBe('routed');
   });
 
   test('armies ignore an unproven order, everyone hears why, and a friend can still take the fort', () => {
@@ -262,22 +263,15 @@ describe('the turncoat (an officer who secretly works against the team)', () => 
   }
   const vote = (night, seat, ...voters) => voters.map((voter) => night.act(voter, { type: 'accuse', seat }));
 
-  test('may outbid a friend and write to one general, but can’t break a rule or lay an ambush', () => {
+  test('may outbid a friend and write to one general, but can’t break a rule', () => {
     const night = betrayed('P2');
     const moves = [
       ask(1, ['A1'], 11),
       ask(1, ['A1'], 13),
       propose(night, 1, 11),
       { type: 'attack', fort: 1, n: 11, value: '06:00', evidence: [] },
-      { type: 'ambush', fort: 1 },
     ];
-    expect(moves.map((move) => night.act('P2', move)?.code)).toEqual([
-      undefined,
-      'blocked',
-      'blocked',
-      'blocked',
-      'not-your-act',
-    ]);
+    expect(moves.map((move) => night.act('P2', move)?.code)).toEqual([undefined, 'blocked', 'blocked', 'blocked']);
   });
 
   test('is accused only by a majority of the others, each of whom has one vote and may change it', () => {
@@ -325,57 +319,6 @@ describe('the turncoat (an officer who secretly works against the team)', () => 
     for (const night of [one, other]) vote(night, 'P2', ...ALL);
     for (const seat of ['P1', ...ALL]) expect(one.logs[seat]).toEqual(other.logs[seat]);
     expect(messengersHome(other.views.P2, other.game.now())).toBe(3);
-  });
-});
-
-describe('the turncoat under the old rules (wire version 7)', () => {
-  function betrayed(seat = 'P2') {
-    const night = new Night('turncoat', { wire: 7, header: { turncoat: { seat, at: 1000 } } });
-    night.wait(1000);
-    return night;
-  }
-
-  test('cannot send letters, and can lay an ambush that captures one reply on foot but none by horse', () => {
-    const night = betrayed();
-    expect(night.act('P2', ask(2))).toMatchObject({ code: 'not-your-act' });
-    expect(night.act('P3', { type: 'ambush', fort: 1 })).toMatchObject({ code: 'not-your-act' });
-    for (const fort of [1, 5]) expect(night.act('P2', { type: 'ambush', fort })).toBeNull();
-    expect(night.act('P2', { type: 'ambush', fort: 1 })).toMatchObject({ code: 'too-soon' });
-    night.act('P1', ask(1));
-    night.wait(2000);
-    answer(night, 'A1', { horse: true });
-    answer(night, 'A2');
-    answer(night, 'A3');
-    night.wait(5000);
-    expect(repliesAt(night, 1)).toEqual(['A1', 'A3']);
-  });
-
-  test('the team accuses once: the guilty return to work, and the innocent lose messengers', () => {
-    const right = betrayed('P2');
-    const wrong = betrayed('P3');
-    for (const night of [right, wrong]) {
-      expect(night.act('A1', { type: 'accuse', seat: 'P2' })).not.toBeNull();
-      night.wait(ACCUSE_FROM_MS);
-      expect(night.act('A1', { type: 'accuse', seat: 'P2' })).toBeNull();
-      expect(night.act('A2', { type: 'accuse', seat: 'P3' })).not.toBeNull();
-    }
-    expect(right.act('P2', ask(2, ALL, 5))).toBeNull();
-    expect(messengersHome(wrong.views.P2, wrong.game.now())).toBe(3);
-  });
-
-  test('nobody else’s log depends on who has turned, or on letters between others', () => {
-    const one = betrayed('P2');
-    const other = betrayed('P3');
-    other.act('P2', ask(1, ['A2', 'A3'], 5));
-    other.act('P3', { type: 'ambush', fort: 2 });
-    for (const night of [one, other]) {
-      night.act('P1', ask(1, ['A1']));
-      night.wait(2000);
-      night.dutifully('A2', 'A3', 'A1', 'A1');
-      night.wait(ACCUSE_FROM_MS);
-      night.act('A1', { type: 'accuse', seat: 'P2' });
-    }
-    for (const seat of ['P1', 'A1']) expect(JSON.stringify(one.logs[seat])).toBe(JSON.stringify(other.logs[seat]));
   });
 });
 
