@@ -68,7 +68,9 @@ test('a fort that no player wrote about says so, despite scripted earlier moves 
 test('in a stored night of the first edition, every ambush is attributed to the traitor, and no other lost letter is', async () => {
   const night = firstEditionNight('ambushes');
   const forts = await fortsOf(night);
-  expect(forts.flatMap(({ account }) => account.catches)).toHaveLength(night.text.match(/"byRed"/g).length);
+  // A letter whose copy was ambushed too counts once.
+  const ambushed = new Set(night.text.match(/"letter":"[^"]+"(?=,"copy":\d+,"byRed")/g));
+  expect(forts.flatMap(({ account }) => account.catches)).toHaveLength(ambushed.size);
   const told = forts.flatMap((game) => game.story(cast).beats.map(({ words }) => words)).join(' ');
   expect(told).toContain('the turncoat captured');
   expect(told).not.toContain('red army');

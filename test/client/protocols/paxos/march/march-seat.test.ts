@@ -48,7 +48,7 @@ test.each([
 
 test('a general may answer rival officers out of order, and resend a reply by horse, with no violation', async () => {
   const night = new Night('first');
-  // The first night's empty citadel, with the controls of a later night.
+  // The vanguard never reaches the first night's fourth fort. The page has the controls of a later night.
   night.views.A3.header.march = { ...night.header.march, night: 'storm' };
   const { moves, wait } = sit(night, 'A3');
   night.act('P1', { type: 'prepare', fort: 4, n: 4, to: ['A1', 'A2'] });
@@ -60,14 +60,14 @@ test('a general may answer rival officers out of order, and resend a reply by ho
   night.act('P1', { type: 'accept', fort: 4, n: 4, value: '06:00', to: ['A3'] });
   await wait(2000);
   await tap(
-    /^Citadel: accept/,
+    /^Dale: accept/,
     /as promised/,
     /as accepted/,
     'Accept',
     /^Write down #5/,
     /^Report #4/,
     'Promise',
-    /^Citadel/,
+    /^Dale/,
     /^Your horse/,
     /^Resend/,
   );
