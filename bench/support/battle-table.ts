@@ -167,7 +167,6 @@ export class BattleTable {
     });
     const friends: readonly Friend[] = await gather(world, room, seats.length, {
       pace: [3000 * slowness, 8000 * slowness],
-      catches: 'first',
       ...(company.command && { command: company.command }),
       lapse: 25_000 * slowness,
       choose(view, now) {

@@ -2,10 +2,10 @@
 import type { Dice } from '../../shared/engine/game/dice.ts';
 import { RED_MOVES, redMoveIn, type RedMove } from '../../shared/engine/game/commands.ts';
 import type { RedEvent } from '../../shared/engine/game/redact.ts';
-import { armyOf, isProposer, seatsOf, type Seat } from '../../shared/engine/game/seats.ts';
+import { armyOf, isAcceptor, isProposer, quorumOf, seatsOf, type Seat } from '../../shared/engine/game/seats.ts';
 import type { Clock } from '../../shared/host/base/clock.ts';
 import type { WireCommand } from '../../shared/wire/schemas.ts';
-import { Lookout, REACTION_MS, type Friend } from './friend.ts';
+import type { Friend } from './friend.ts';
 
 /**
  * Each tactic but `random` waits for a reply that would complete a majority, and strikes at that:
@@ -19,10 +19,41 @@ export type Tactic = (typeof TACTICS)[number];
 
 type Departure = Extract<RedEvent, { type: 'departed' }>;
 
+/** How long a commander takes to see a messenger and tap it, in milliseconds. */
+const REACTION_MS = 1500;
 /** The time between two of its taps, in milliseconds. */
 const TAP_MS = 800;
 /** The captures that keep an announcement from both other armies. */
 const TO_SILENCE = 4;
+
+/** Counts majorities from the lanes alone. A letter to every general starts a new count, and a resend continues it. */
+class Lookout {
+  readonly #armies: number;
+  readonly #asked = new Map<Seat, { readonly at: number; count: number }>();
+  readonly #replied = new Map<Seat, Set<Seat>>();
+  /** The officers whose last letter to every general seems to have been a proposal. */
+  readonly proposing = new Set<Seat>();
+
+  constructor(armies: number) {
+    this.#armies = armies;
+  }
+
+  completesMajority({ from, to, at }: Departure): boolean {
+    if (isProposer(from)) {
+      const burst = this.#asked.get(from)?.at === at ? this.#asked.get(from) : undefined;
+      const count = (burst?.count ?? 0) + Number(isAcceptor(to));
+      this.#asked.set(from, { at, count });
+      if (count < this.#armies || isProposer(to)) return false;
+      if (!this.proposing.delete(from) && this.#replied.has(from)) this.proposing.add(from);
+      this.#replied.delete(from);
+      return false;
+    }
+    const replied = this.#replied.get(to) ?? new Set<Seat>();
+    if (!replied.has(from) && replied.size === quorumOf(this.#armies) - 1) return true;
+    this.#replied.set(to, replied.add(from));
+    return false;
+  }
+}
 
 export class Commander {
   readonly #tactic: Tactic;

@@ -1,15 +1,12 @@
 /** A simulated friend in a battle or a campaign. It knows only the frames that its page would get. */
 import type { PlayerEvent, RedEvent } from '../../shared/engine/game/redact.ts';
-import { acceptorsOf, isAcceptor, isProposer, quorumOf, seatsOf, type Seat } from '../../shared/engine/game/seats.ts';
+import { isAcceptor } from '../../shared/engine/game/seats.ts';
 import type { RawJson } from '../../shared/host/base/json-text.ts';
 import type { RoomSubscriber } from '../../shared/host/room/room-presence.ts';
 import type { Room } from '../../shared/host/room/room.ts';
-import { firstKnownAt } from '../../shared/protocols/paxos/knowledge.ts';
-import { isRequest } from '../../shared/protocols/paxos/letters.ts';
 import { generalBot } from '../../shared/protocols/paxos/play/bots/general-bot.ts';
-import { nextNumber, officerBot } from '../../shared/protocols/paxos/play/bots/officer-bot.ts';
 import type { PlayerCommand } from '../../shared/protocols/paxos/play/commands.ts';
-import { isRefused } from '../../shared/protocols/paxos/play/patience.ts';
+import { adviceForOfficer } from '../../shared/protocols/paxos/play/help.ts';
 import type { PlayerView } from '../../shared/protocols/paxos/play/view.ts';
 import { protocol } from '../../shared/protocols/paxos/protocol.ts';
 import type { RoomCommand } from '../../shared/engine/room/commands.ts';
@@ -25,86 +22,22 @@ export interface Habits {
   readonly pace: readonly [number, number];
   /** How long it takes instead over one move in twenty. */
   readonly lapse?: number;
-  /**
-   * What it catches as the red army: a reply that would complete a majority, such a reply only if it seems to be an
-   * acceptance, one letter in three, or the first letters that it sees.
-   */
-  readonly catches: 'majority' | 'acceptance' | 'random' | 'first';
-  /** What it does as the red army in a battle, about each event that it sees. */
+  /** What it does as the red army, about each event that it sees. */
   readonly command?: (event: RedEvent, friend: Friend) => void;
-  /** How it picks a move, if not impatiently. */
+  /** How it picks a move, if not as its desk advises. */
   readonly choose?: (view: PlayerView, now: number) => PlayerCommand | null;
 }
 
-/** How long a commander takes to see a messenger and tap it, in milliseconds. */
-export const REACTION_MS = 1500;
-
-/** The move that is due or, failing that, any retry that the desk offers. */
-function impatientMove(view: PlayerView, now: number): PlayerCommand | null {
-  if (isAcceptor(view.seat)) return generalBot(view);
-  if (view.down) return null;
-  return officerBot(view, { wish: view.header.wish ?? '06:00', patience: Infinity }, now) ?? retriesOf(view)[0] ?? null;
-}
-
-function retriesOf(view: PlayerView): readonly PlayerCommand[] {
-  const { header, seat, knowledge, sent, received } = view;
-  const known = firstKnownAt(knowledge.known);
-  const others = seatsOf(header.armies).filter((other) => other !== seat);
-  if (known !== null) return header.campaign ? [{ type: 'announce', to: others, value: known.value }] : [];
-  if (knowledge.told.size > 0) return [];
-  const generals = acceptorsOf(header.armies);
-  const ballot: PlayerCommand = { type: 'prepare', to: generals, n: nextNumber(view) };
-  const last = sent.findLast(isRequest);
-  if (last === undefined) return [];
-  const asks = new Set(sent.flatMap((one) => (one.kind === last.kind && one.n === last.n ? [one.id] : [])));
-  const replies = [...received.values()].filter(({ letter }) => 're' in letter && asks.has(letter.re));
-  const to = generals.filter((general) => !replies.some(({ letter }) => letter.from === general));
-  if (to.length === 0) return [ballot];
-  const { n } = last;
-  const resend: PlayerCommand =
-    last.kind === 'prepare' ? { type: 'prepare', to, n } : { type: 'accept', to, n, value: last.value };
-  return isRefused(view) ? [ballot, resend] : [resend, ballot];
-}
-
-type Departure = Extract<RedEvent, { type: 'departed' }>;
-
-/** Counts majorities from the lanes alone. A letter to every general starts a new count, and a resend continues it. */
-export class Lookout {
-  readonly #armies: number;
-  readonly #asked = new Map<Seat, { readonly at: number; count: number }>();
-  readonly #replied = new Map<Seat, Set<Seat>>();
-  /** The officers whose last letter to every general seems to have been a proposal. */
-  readonly proposing = new Set<Seat>();
-
-  constructor(armies: number) {
-    this.#armies = armies;
-  }
-
-  completesMajority({ from, to, at }: Departure): boolean {
-    if (isProposer(from)) {
-      const burst = this.#asked.get(from)?.at === at ? this.#asked.get(from) : undefined;
-      const count = (burst?.count ?? 0) + Number(isAcceptor(to));
-      this.#asked.set(from, { at, count });
-      if (count < this.#armies || isProposer(to)) return false;
-      if (!this.proposing.delete(from) && this.#replied.has(from)) this.proposing.add(from);
-      this.#replied.delete(from);
-      return false;
-    }
-    const replied = this.#replied.get(to) ?? new Set<Seat>();
-    if (!replied.has(from) && replied.size === quorumOf(this.#armies) - 1) return true;
-    this.#replied.set(to, replied.add(from));
-    return false;
-  }
-}
+const advisedMove = (view: PlayerView, now: number): PlayerCommand | null =>
+  isAcceptor(view.seat) ? generalBot(view) : adviceForOfficer(view, now, true);
 
 export class Friend {
   readonly member: Member;
   view: RoomView | null = null;
   play: PlayerView | null = null;
-  /** Tonight: the moves made, and the longest time with none to make, in milliseconds. */
+  /** The number of moves made tonight. */
   moves = 0;
-  longestWait = 0;
-  /** Tonight's time with a move to make. */
+  /** Tonight's time with a move to make, in milliseconds. */
   busy = 0;
   /** An idle friend makes no move and never says that they are ready. */
   idle = false;
@@ -115,9 +48,7 @@ export class Friend {
   #room: Room;
   #session: string | null = null;
   #seenAt = 0;
-  #waitsSince = 0;
   #movesAt: number | null = null;
-  #lookout = new Lookout(0);
 
   constructor(world: SimulatedHost, room: Room, member: Member, habits: Habits) {
     this.#world = world;
@@ -161,13 +92,11 @@ export class Friend {
       if (now >= (this.#movesAt ?? 0)) this.arrange({ type: 'bot', seat: play.seat, on: false });
       return;
     }
-    const move = (this.#habits.choose ?? impatientMove)(play, now);
+    const move = (this.#habits.choose ?? advisedMove)(play, now);
     if (move === null) {
       this.#movesAt = null;
-      this.longestWait = Math.max(this.longestWait, now - this.#waitsSince);
       return;
     }
-    this.#waitsSince = now;
     this.busy += STEP_MS;
     this.#movesAt ??= now + this.#thinkingTime();
     if (now < this.#movesAt) return;
@@ -193,12 +122,9 @@ export class Friend {
     if (game === null || game.session === this.#session) return;
     this.#session = game.session;
     this.moves = 0;
-    this.longestWait = 0;
-    this.#waitsSince = 0;
     this.#movesAt = null;
     this.busy = 0;
     this.play = you.seat === null ? null : (protocol.newView(game.header, you.seat) as PlayerView);
-    this.#lookout = new Lookout(view.armies);
     this.#room.presence.follow(this.#subscriber, null, 0, (frame) => {
       if (frame !== null && 'text' in frame) this.#take(frame);
     });
@@ -207,20 +133,9 @@ export class Friend {
   readonly #take = (frame: RawJson): void => {
     for (const event of (JSON.parse(frame.text) as LogFrame).events) {
       if (this.play !== null) protocol.viewEvent(this.play, event as PlayerEvent);
-      else if (this.#habits.command && this.view?.you.role === 'red') this.#habits.command(event as RedEvent, this);
-      else if (event.type === 'departed' && this.view?.you.role === 'red') this.#spot(event as Departure);
+      else if (this.view?.you.role === 'red') this.#habits.command?.(event as RedEvent, this);
     }
   };
-
-  #spot(departure: Departure): void {
-    const { clock, dice } = this.#world;
-    const { letter, copy } = departure;
-    const { catches } = this.#habits;
-    const majority = this.#lookout.completesMajority(departure);
-    const acceptance = majority && this.#lookout.proposing.has(departure.to);
-    const isWanted = { majority, acceptance, random: dice.below(3) === 0, first: true }[catches];
-    if (isWanted && !this.idle) clock.after(REACTION_MS, () => this.act({ type: 'capture', letter, copy }));
-  }
 }
 
 /** Opens a room and lets this many friends join it, each taking the seat that is needed. The first is the host. */

@@ -30,9 +30,9 @@ export class SimulatedHost {
   /** What the host has logged as an error or a warning. */
   readonly errors: unknown[] = [];
   readonly dice: Dice;
+  readonly store = memoryStore(() => 0);
   host: Host;
   readonly #seed: string;
-  readonly #store = memoryStore(() => 0);
   #count = 0;
 
   constructor(seed: string) {
@@ -61,7 +61,7 @@ export class SimulatedHost {
     const note = (details: unknown): void => void this.errors.push(details);
     return createHost({
       protocols: PROTOCOLS,
-      store: this.#store,
+      store: this.store,
       clock,
       wallTime: clock.now,
       ids: { code: id, session: id, seed: () => `${this.#seed} ${id()}`, tokenHash: (token) => token, sha256 },

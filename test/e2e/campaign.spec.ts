@@ -1,11 +1,12 @@
-/** A campaign as a guest on a phone sees it. The host is an older client, so the nights are those of Paxos's old campaign. */
-import { dueInCampaign } from '../../shared/compat/campaign/due-move.ts';
+/** A campaign of Paxos, which only a program can open, as a guest on a phone sees it. */
+import { campaignSettings } from '../../shared/engine/room/campaign.ts';
+import { outline } from '../../shared/protocols/paxos/outline.ts';
+import { honestBot } from '../../shared/protocols/paxos/play/bots/honest-bot.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { expect, test } from './fixtures.ts';
 import { promise } from './table/general.ts';
 import { check, PHONE } from './table/look.ts';
 import { Person } from './table/person.ts';
-import { oldCampaignSettings } from '../../bench/support/old-campaign.ts';
 
 test.use({ viewport: PHONE });
 
@@ -20,7 +21,7 @@ async function playUntilDawn(host: LivePlayer, friends: readonly LivePlayer[]): 
     for (const friend of friends) {
       if (friend.session !== friend.room?.game?.session) await friend.enter(true);
       const now = (friend.room?.game?.now ?? 0) + (performance.now() - seenAt(friend)) * SPEED;
-      const move = dueInCampaign(friend.view, now, PATIENCE);
+      const move = honestBot(friend.view, { wish: '06:00', patience: PATIENCE }, now);
       if (move !== null) await friend.act(move);
     }
     return host.room?.phase === 'over';
@@ -38,7 +39,7 @@ function seenAt({ room }: LivePlayer): number {
 }
 
 test('a guest plays two nights through a reload and a dropout, and replays the first', async ({ page, baseURL }) => {
-  const host = await new LivePlayer(baseURL ?? '', 'Ada').open(oldCampaignSettings());
+  const host = await new LivePlayer(baseURL ?? '', 'Ada').open(campaignSettings(outline));
   await host.sit('P1');
   const guest = new Person(page, 'Bo');
   await guest.join(host.code);

@@ -1,9 +1,10 @@
 /** A guest finds a campaign's nights under Past games, and goes back to their seat. */
+import { campaignSettings } from '../../shared/engine/room/campaign.ts';
+import { outline } from '../../shared/protocols/paxos/outline.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { expect, test } from './fixtures.ts';
 import { lookAround, PHONE } from './table/look.ts';
 import { Person } from './table/person.ts';
-import { oldCampaignSettings } from '../../bench/support/old-campaign.ts';
 
 test.use({ viewport: PHONE });
 
@@ -11,7 +12,7 @@ test('a night that ended while a guest was away is saved, and its replay leads b
   page,
   baseURL,
 }) => {
-  const host = await new LivePlayer(baseURL ?? '', 'Bartholomew').open(oldCampaignSettings());
+  const host = await new LivePlayer(baseURL ?? '', 'Bartholomew').open(campaignSettings(outline));
   await host.sit('P1');
   const guest = new Person(page, 'Clementine');
   await guest.join(host.code);

@@ -1,6 +1,6 @@
 /** People and bots at a table of a host that runs in this very process: no server and no socket is between them. */
 import { NO_METRICS } from '../../shared/host/base/deps.ts';
-import type { createHost, Host, HostParts } from '../../shared/host/host.ts';
+import type { createHost, Host } from '../../shared/host/host.ts';
 import type { RawJson } from '../../shared/host/base/json-text.ts';
 import type { memoryStore } from '../../shared/host/base/memory-store.ts';
 import type { JudgedGame } from '../../shared/host/base/judge-game.ts';

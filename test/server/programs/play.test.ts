@@ -22,9 +22,7 @@ import { settingsWith } from '../../support/live-table.ts';
 import { PATIENCE_MS } from '../../support/patience.ts';
 import { paxos } from '../../../shared/protocols/paxos/index.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
-import { ladderSettings } from '../../../shared/compat/rounds/ladder.ts';
 import { readOutput } from '../../../shared/protocols/paxos/programs/lines.ts';
-import { oldCampaignSettings } from '../../../bench/support/old-campaign.ts';
 
 const ROOT = path.join(import.meta.dirname, '../../..');
 const PAXOS = [process.execPath, 'test/support/programs/paxos.mjs'];
@@ -186,23 +184,8 @@ describe('a game', () => {
     await program.says('The highest you can use right now is 100.');
   });
 
-  test('a program in a campaign need not wait for its turn', async () => {
-    const host = await hostOf(oldCampaignSettings(), 'P1');
-    await seated(host, 'P3');
-    const general = await new LivePlayer(server.origin, 'general').join(host.code);
-    cleanups.push(() => general.close());
-    await general.sit('A1');
-    await start(host);
-    await general.enter(true);
-    await general.letter('prepare', 'P3');
-    expect(general.log.find(({ type }) => type === 'delivered').letter.n).toBe(3);
-  });
-
-  test.each([
-    ['missions', ladderSettings(1)],
-    ['nights', oldCampaignSettings()],
-  ])('a program keeps its seat between %s, and people rotate past it', async (_, settings) => {
-    const host = await hostOf(settings, 'P1');
+  test('a program keeps its seat between nights, and people rotate past it', async () => {
+    const host = await hostOf(campaignSettings(paxos.outline), 'P1');
     const program = await seated(host, 'A1');
     await start(host);
     await host.do({ type: 'end' });

@@ -28,8 +28,6 @@ import { lettersIn, storyLetters } from '../../support/story-letters.ts';
 /** As a program opens it. The page's battles are in cunning.test.ts. */
 const BATTLE = asBattle(defaultSettings(outline));
 
-const NO_FRAMES = Object.fromEntries(['room', 'log', 'verdict', 'out', 'led'].map((name) => [name, () => undefined]));
-
 /** People in these seats do what their desks advise. With a number, that many take the seats that they are given. */
 async function table(seats, { settings = BATTLE, seed = 'seed', pace = [4000, 12_000], twist = (move) => move } = {}) {
   const world = new SimulatedHost(seed);
@@ -70,7 +68,6 @@ async function table(seats, { settings = BATTLE, seed = 'seed', pace = [4000, 12
     },
     enter: (friend) => friend.enter(room),
     header: () => room.game.header,
-    enterAs: (version, { member }) => room.presence.enter({ ...NO_FRAMES, member, version }),
     async restart() {
       await world.restart();
       room = await world.host.rooms.find(room.code);
@@ -387,14 +384,6 @@ describe('a person who commands the red army', () => {
     await start();
     await finish();
     friends[0].arrange({ type: 'stand' });
-    await start();
-    expect(header().valley.walk).toEqual(BATTLE.valley.walk);
-  });
-
-  it('gets the room’s usual messenger speed if their client is older', async () => {
-    const { start, friends, header, enterAs } = await table([null]);
-    enterAs(9, friends[0]);
-    friends[0].arrange({ type: 'command' });
     await start();
     expect(header().valley.walk).toEqual(BATTLE.valley.walk);
   });

@@ -1,37 +1,45 @@
 import { describe, expect, it } from 'vitest';
 import { gather, pass, type Friend, type Habits } from '../../../bench/support/friend.ts';
+import { muster } from '../../../bench/support/marcher.ts';
 import { SimulatedHost } from '../../../bench/support/simulated-host.ts';
-import { oldCampaignSettings } from '../../../bench/support/old-campaign.ts';
-import { MOST_HUNCHES } from '../../../shared/compat/campaign/hunches.ts';
+import { CALM_VALLEY } from '../../../shared/engine/game/network.ts';
 import { countStars } from '../../../shared/engine/game/verdict.ts';
 import { campaignSettings, MAX_READY_WAIT_MS, READY_WAIT_MS } from '../../../shared/engine/room/campaign.ts';
 import { mayOpenGame } from '../../../shared/engine/room/finished-nights.ts';
+import { outline as march } from '../../../shared/protocols/paxos/march/outline.ts';
+import { outline as paxos } from '../../../shared/protocols/paxos/outline.ts';
 import { ROOM_DEFAULTS } from '../../../shared/protocols/paxos/room/settings.ts';
 import { seatOrRedOf } from '../../../shared/engine/room/state.ts';
 import { twoPhaseCommit } from '../../../shared/protocols/two-phase-commit/index.ts';
 import { isLong } from '../../support/seeds.ts';
 
-const HABITS: Habits = { pace: [4000, 12_000], catches: 'majority' };
+/** A commander of the red army tries to capture every messenger. */
+const HABITS: Habits = {
+  pace: [4000, 12_000],
+  command({ type, letter, copy }, friend) {
+    if (type === 'departed') friend.act({ type: 'capture', letter, copy });
+  },
+};
+
+async function eventsIn(world: SimulatedHost, { state }) {
+  const lines = (await world.host.verdicts.record(state.session)).trim().split('\n');
+  return lines.map((line) => JSON.parse(line));
+}
 
 async function company(count: number, { mission = 1, seed = 'seed' } = {}) {
   const world = new SimulatedHost(seed);
-  let room = await world.host.rooms.open(oldCampaignSettings(3, mission));
+  let room = await world.host.rooms.open(campaignSettings(paxos, 3, mission));
   const friends = await gather(world, room, count, HABITS);
   const [host] = friends as [Friend];
   const wait = (seconds: number, until?: () => boolean) => pass(world, friends, seconds, until);
   const isOn = () => room.state.phase === 'playing';
-  const events = async () =>
-    (await world.host.verdicts.record(room.state.session))
-      .trim()
-      .split('\n')
-      .map((line) => JSON.parse(line));
   return {
     world,
     friends,
     host,
     wait,
     isOn,
-    events,
+    events: () => eventsIn(world, room),
     room: () => room,
     at: (seat: string) => friends.find(({ view }) => view?.you.seat === seat),
     start: async () => {
@@ -66,6 +74,7 @@ describe('a whole campaign', () => {
       const roles = friends.map(() => new Set<string>());
       for (let night = 1; night <= 5; night += 1) {
         expect(room().game?.header.level).toBe(night === 1 ? 'guided' : 'exam');
+        expect(room().game?.header.valley).toEqual(CALM_VALLEY);
         expect(room().state.red !== null).toBe(night === 5 && count >= 4);
         const places = friends.map(({ view }) => view?.you.seat ?? view?.you.role);
         expect(new Set(places).size).toBe(count);
@@ -105,26 +114,32 @@ describe('a whole campaign', () => {
     expect(room.viewFor({ member: 'm1', atServer: false }).campaign).toMatchObject({ night: 4, length: 4 });
   });
 
-  it('generates each night’s faults and preferred times from its seed, and hides them from the host', async () => {
+  it('of the march generates each night’s raids and preferred times from its seed, and hides them from the host', async () => {
     const plots = new Set<string>();
     for (const seed of ['a', 'b', 'c', 'd']) {
-      const { host, room, start } = await company(6, { mission: 4, seed });
-      await start();
-      const { valley, wishes, raid } = room().game.header;
-      plots.add(JSON.stringify([valley.script, wishes, raid]));
-      expect(host.view?.settings).toEqual(oldCampaignSettings(3, 4));
-      expect(JSON.stringify(host.view)).not.toContain('"raid"');
+      const world = new SimulatedHost(seed);
+      const room = await world.host.rooms.open(campaignSettings(march, 3, 4));
+      const [host] = await muster(world, room, 6, { pace: [3000, 7000], think: () => null });
+      host.arrange({ type: 'start' });
+      await world.settle();
+      const { wishes, raids } = room.game.header;
+      plots.add(JSON.stringify([wishes, raids]));
+      expect(host.view.settings).toEqual(campaignSettings(march, 3, 4));
+      expect(JSON.stringify(host.view)).not.toContain('"raids":');
     }
     expect(plots.size).toBe(4);
   });
 
-  it.each([1, 6])('raids one of %i people on the fourth night, and not again after a restart', async (count) => {
-    const { friends, start, wait, restart, untilDawn, events } = await company(count, { mission: 4 });
-    await start();
-    await wait(200, () => friends.some(({ play }) => play?.down));
-    await restart();
-    await untilDawn();
-    expect((await events()).filter(({ type }) => type === 'crashed')).toHaveLength(1);
+  it('of two-phase commit raids the officer on the second night, and not again after a restart', async () => {
+    const world = new SimulatedHost('raid');
+    let room = await world.host.rooms.open(campaignSettings(twoPhaseCommit.outline, 3, 2));
+    room.members.add('Ann', 'token', () => undefined);
+    room.arrange('m1', world.id(), { type: 'start' }, () => undefined);
+    await pass(world, [], 200, () => room.game?.state.referee.messages.down.size > 0);
+    await world.restart();
+    room = await world.host.rooms.find(room.code);
+    await pass(world, [], 300, () => room.state.phase === 'over');
+    expect((await eventsIn(world, room)).filter(({ type }) => type === 'crashed')).toHaveLength(1);
   });
 
   it('keeps its score and who is ready across a restart', async () => {
@@ -142,7 +157,7 @@ describe('a whole campaign', () => {
 
 describe('seats', () => {
   it('three friends who take any seat are not all officers, in any room', async () => {
-    for (const settings of [oldCampaignSettings(), ROOM_DEFAULTS]) {
+    for (const settings of [campaignSettings(paxos), ROOM_DEFAULTS]) {
       const world = new SimulatedHost('seats');
       const friends = await gather(world, await world.host.rooms.open(settings), 3, HABITS);
       expect(friends.map(({ view }) => view?.you.seat)).toEqual(['P1', 'A1', 'A2']);
@@ -169,7 +184,6 @@ describe('seats', () => {
     for (let night = 1; night <= 6; night += 1) {
       commanders.add(room().state.red);
       expect([...room().state.chairs].filter(([, { bot }]) => bot).map(([seat]) => seat[0])).toEqual(['P']);
-      expect(room().game?.header.campaign?.backOff?.starts.filter((at) => at !== null)).toEqual([0, 30_000]);
       await untilDawn();
       await allReady();
     }
@@ -209,7 +223,6 @@ describe('starting a campaign’s next night', () => {
     const { host, start, untilDawn, wait, isOn } = await company(3);
     await start();
     await untilDawn();
-    host.arrange({ type: 'linger' });
     expect(await wait(300, isOn)).toBe(300);
     host.arrange({ type: 'ready', on: true });
     await wait(5);
@@ -266,19 +279,32 @@ describe('during a night', () => {
   }
   const to = ['A1', 'A2', 'A3'];
 
-  it('officers start in turn, and a retry or a resend has to wait', async () => {
+  it('every officer may start a round at once, and retry at once', async () => {
     const { at, wait } = await idleCompany(1);
-    const first = at('P1');
-    const second = at('P2');
-    for (const command of [1, 1, 4].map((n) => ({ type: 'prepare', to, n }))) first.act(command);
-    second.act({ type: 'prepare', to, n: 2 });
-    await wait(26);
-    expect(first.refusals.map(({ params }) => params['seconds'])).toEqual([25, 75]);
-    expect(codesOf(second)).toEqual(['too-soon']);
-    first.act({ type: 'prepare', to, n: 1 });
-    second.act({ type: 'prepare', to, n: 2 });
+    for (const n of [1, 4]) at('P1').act({ type: 'prepare', to, n });
+    at('P2').act({ type: 'prepare', to, n: 2 });
     await wait(1);
-    expect([first, second].map(({ play }) => play?.sent.length)).toEqual([6, 3]);
+    expect([at('P1').play.sent.length, at('P2').play.sent.length]).toEqual([6, 3]);
+  });
+
+  it('the night ends once every army has an order, even if the orders differ', async () => {
+    const { at, wait, isOn } = await idleCompany(2);
+    at('P1').act({ type: 'order', value: '06:00' });
+    at('A2').act({ type: 'order', value: '07:00' });
+    await wait(5);
+    expect(isOn()).toBe(true);
+    at('P3').act({ type: 'order', value: null });
+    await wait(1);
+    expect(isOn()).toBe(false);
+  });
+
+  it('an announcement that has reached everyone doesn’t call last orders, which would give the choice away', async () => {
+    const { start, untilDawn, events } = await company(6);
+    await start();
+    await untilDawn();
+    const types = (await events()).map(({ type }) => type);
+    expect(types).not.toContain('dawn');
+    expect(types.slice(-2)).toEqual(['ordered', 'ended']);
   });
 
   it.each([
@@ -294,20 +320,11 @@ describe('during a night', () => {
     },
   );
 
-  it('a player’s guess about the game sends nothing to the others, and is scored only when the night ends', async () => {
-    const { at, friends, room, start, wait, untilDawn } = await company(6);
-    await start();
-    const guesser = at('P3');
-    const views = friends.map(({ view }) => view);
-    for (let i = 0; i <= MOST_HUNCHES; i += 1) guesser.arrange({ type: 'hunch', yes: i === 0 });
-    guesser.arrange({ type: 'react', with: 'cheer' });
+  it('a reaction is refused', async () => {
+    const { host, wait } = await idleCompany(1);
+    host.arrange({ type: 'react', with: 'cheer' });
     await wait(1);
-    expect(friends.filter(({ view }, i) => view !== views[i])).toEqual([]);
-    expect(codesOf(guesser)).toEqual(['no-question', 'game-on']);
-    const { hunches } = room().viewFor({ member: guesser.member, atServer: false }).campaign;
-    expect(hunches.map(({ right }) => right)).toEqual([null, null, null]);
-    await untilDawn();
-    expect(guesser.view?.campaign?.hunches.map(({ right }) => right)).toEqual([false, true, true]);
+    expect(codesOf(host)).toEqual(['game-on']);
   });
 
   it('the red army can only capture messengers, and only a few times', async () => {
@@ -319,21 +336,6 @@ describe('during a night', () => {
     const { catches } = room().game.header.campaign;
     expect((await events()).filter(({ byRed }) => byRed)).toHaveLength(catches);
     expect(codesOf(red)).toEqual(expect.arrayContaining(['not-your-act', 'no-catches']));
-  });
-
-  it('the night against the red army has a later deadline if the team was slow the night before', async () => {
-    const clocks = [];
-    for (const pace of [HABITS.pace, [10_000, 20_000] as const]) {
-      const world = new SimulatedHost('clock');
-      const room = await world.host.rooms.open(oldCampaignSettings(3, 4));
-      const friends = await gather(world, room, 6, { ...HABITS, pace });
-      friends[0]?.arrange({ type: 'start' });
-      await pass(world, friends, 400, () => Boolean(room.state.nights[0]?.score));
-      friends[0]?.arrange({ type: 'start' });
-      await world.settle();
-      clocks.push(room.game.header.campaign.ends);
-    }
-    expect(clocks[1] - clocks[0]).toBeGreaterThan(30_000);
   });
 });
 

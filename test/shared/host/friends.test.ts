@@ -11,13 +11,6 @@ import { outline } from '../../../shared/protocols/paxos/outline.ts';
 const settings = { ...friendsSettings(outline), level: 'exam' };
 const open = (names, more = {}) =>
   BattleTable.open({ seed: names, seats: names.split(' '), sets: true, settings, slowness: 0.5, ...more });
-/** The host has a client of wire 11, so games against a friend are no match. */
-async function openWithoutMatches(names, more) {
-  const table = await open(names, more);
-  table.friends[0].enter(table.room, 11);
-  await table.world.settle();
-  return table;
-}
 const tricksOf = (battles) => battles.map(({ header }) => header.ambush.trick);
 const refusalsOf = (friend) => friend.refusals.splice(0).map(({ code }) => code);
 
@@ -86,7 +79,7 @@ describe('four-battle sets after the first, with shuffling on', () => {
 
 describe('a friend who commands the red army', () => {
   async function inGame(names = 'P1 A2 P3 A1') {
-    const table = await openWithoutMatches(names);
+    const table = await open(names);
     table.friends[0].arrange({ type: 'start', red: 'm2' });
     await table.wait(60, () => table.room.game?.state.messengers.size >= 3);
     const walking = () => [...table.room.game.state.messengers.values()].map(({ letter, copy }) => ({ letter, copy }));
@@ -102,13 +95,14 @@ describe('a friend who commands the red army', () => {
     const { table, walking, order } = await inGame('P1 A2');
     const [first, second, third] = walking();
     expect(table.friends.map(({ view }) => view.game.header.redLimits)).toEqual(
-      Array(2).fill({ moves: 6, ends: 145_000 }),
+      Array(2).fill({ moves: 8, ends: 150_000 }),
     );
     const moves = [
       { type: 'capture', ...first },
       { type: 'hold', ...second },
       { type: 'copy', ...third },
       { type: 'raid', seat: 'A1' },
+      { type: 'raid', seat: 'A2' },
     ];
     for (const move of moves) expect(await order(move)).toBe('done');
     await table.world.restart();
@@ -132,10 +126,16 @@ describe('a friend who commands the red army', () => {
       'diverted',
       'departed',
       'crashed',
+      'crashed',
       'diverted',
     ]);
     expect(events.some(({ type, letter }) => type === 'delivered' && letter === second.letter)).toBe(true);
     expect(events.some(({ type }) => type === 'recovered')).toBe(true);
+  });
+
+  it('has six moves and 105 seconds when playing alone, which is no match', async () => {
+    const { redLimits, match } = await stopped(await open('P1'), { red: 'm1' });
+    expect([redLimits, match]).toEqual([{ moves: 6, ends: 105_000 }, undefined]);
   });
 
   it('triggers no view update for the other players by making a move', async () => {
@@ -146,34 +146,37 @@ describe('a friend who commands the red army', () => {
   });
 
   it('wins at the deadline, loses to armies that attack together, and scores nothing in a stopped game', async () => {
-    const table = await openWithoutMatches('P1 A2');
+    const table = await open('P1 A2');
     const winners = [];
-    for (const isIdle of [true, false]) {
-      for (const friend of table.friends) friend.idle = isIdle;
+    for (const capture of [1, 0]) {
+      table.friends[0].arrange({
+        type: 'settle',
+        settings: { ...table.room.state.settings, valley: { ...settings.valley, capture } },
+      });
       const { events } = await table.playVersus();
-      winners.push([table.friends[1].view.versus.winner, events.at(-1).at === 145_000]);
+      winners.push([table.friends[1].view.versus.winner, events.at(-1).at === 150_000]);
     }
     await stopped(table, { red: 'm2' });
     expect(winners).toEqual([
       ['red', true],
       ['blue', false],
     ]);
-    expect(table.friends[1].view.versus).toEqual({ winner: null, score: { blue: 1, red: 1 }, next: 'm1' });
+    expect(table.friends[1].view.versus).toMatchObject({ winner: null, score: { blue: 1, red: 1 } });
   });
 
   it.each(['P1 A2', 'P1 A2 P3', 'P1 A2 P3 A1', 'P1 A2 P3 A1 P2 A3'])(
-    'rotates through the players at %s, and nobody is a general three times running',
+    'changes everyone’s role outside a match at %s, and nobody is a general three times running',
     async (names) => {
-      const table = await openWithoutMatches(names);
+      const table = await open(names, { settings: { ...settings, versus: undefined } });
       const roles = table.friends.map(() => '');
       const count = table.friends.length;
-      for (const kind of `ssss${'v'.repeat(count)}ssvs`) {
-        await table.world.settle();
-        await stopped(table, { red: kind === 'v' ? table.friends[0].view.versus.next : null });
+      const [host, ...guests] = table.friends.map(({ member }) => member);
+      for (const red of [null, null, null, null, ...guests, host, null, null, guests[0], null]) {
+        await stopped(table, { red });
         const now = table.friends.map(({ view: { you } }) =>
           you.role === 'red' ? 'R' : isProposer(you.seat) ? 'O' : 'G',
         );
-        if (kind === 'v') expect(now).toContain('O');
+        if (red !== null) expect(now).toContain('O');
         now.forEach((role, i) => (roles[i] += role));
       }
       expect(roles.map((one) => one.slice(4, 4 + count).match(/R/g).length)).toEqual(Array(count).fill(1));
@@ -239,14 +242,13 @@ it('the attack is ordered automatically for a player who has obeyed an announcem
   expect(table.friends.map(({ play }) => play.order)).toEqual(orders.map(({ value }) => value));
 });
 
-describe.each([
-  ['a client of wire 10', (table) => table.friends[1].enter(table.room, 10)],
-  ['a program', (table) => table.friends[1].arrange({ type: 'sit', seat: 'A2', program: true })],
-])('with %s in a seat', (_name, seat) => {
+describe('with a program in a seat', () => {
+  const seatProgram = (table) => table.friends[1].arrange({ type: 'sit', seat: 'A2', program: true });
+
   it('sets of battles are not shuffled, and predictions and automatic attack orders are off', async () => {
     const table = await open('P1 A2');
     await table.playSet();
-    seat(table);
+    seatProgram(table);
     const headers = [];
     for (let battle = 0; battle < 4; battle += 1) headers.push(await stopped(table));
     expect(headers.flatMap(({ ambush, obeying }) => ambush.set ?? ambush.comeback ?? obeying ?? [])).toEqual([]);
@@ -257,18 +259,19 @@ describe.each([
   it('the red army’s commander has no move limit and no deadline', async () => {
     const table = await open('P1 A2 P3');
     await table.world.settle();
-    seat(table);
+    seatProgram(table);
     const { redLimits, night } = await stopped(table, { red: 'm3' });
     expect([redLimits, night, table.friends[0].view.versus.next]).toEqual([undefined, undefined, null]);
   });
 });
 
 it('names whoever has taken the red army’s seat as the next commander, until they have played', async () => {
-  const table = await openWithoutMatches('P1 A2 P3');
+  const table = await open('P1 A2 P3');
   const [host, , third] = table.friends;
   third.arrange({ type: 'command' });
   await table.world.settle();
   expect(host.view.versus.next).toBe(third.member);
-  await stopped(table, {});
+  await table.start();
+  await table.finish();
   expect(host.view.versus.next).toBe('m2');
 });

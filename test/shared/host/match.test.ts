@@ -50,7 +50,7 @@ async function open(size, tactics = {}, more = {}) {
   async function join() {
     const number = table.room.state.joined + 1;
     await settled(() => table.room.members.add(`Friend ${number}`, `token ${number}`, () => undefined));
-    const friend = new Friend(world, table.room, `m${number}`, { pace: [1000, 2000], catches: 'first' });
+    const friend = new Friend(world, table.room, `m${number}`, { pace: [1000, 2000] });
     await settled(() => friend.arrange({ type: 'sit', seat: 'needed' }));
     return friend;
   }
@@ -189,19 +189,6 @@ describe('a match', () => {
     await room.settled(() => room.host.arrange({ type: 'start', red: null }));
     await room.table.finish();
     expect(room.versus().match).toMatchObject({ ladder: [], waiting: ['m3', 'm1', 'm2'] });
-  });
-
-  it.each([
-    ['a player', 1],
-    ['the host', 0],
-  ])('isn’t played while %s has a client of wire 11, whose games keep their seats and limits', async (_, index) => {
-    const room = await open(4);
-    await room.settled(() => room.friends[index].enter(room.table.room, 11));
-    await room.begin();
-    const { match, rival, redLimits } = room.table.room.game.header;
-    expect([match, rival, redLimits]).toEqual([undefined, undefined, { moves: 6, ends: 145_000 }]);
-    await room.table.finish();
-    expect(room.versus().match).toBeUndefined();
   });
 });
 

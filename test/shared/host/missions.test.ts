@@ -1,20 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { generalBot, orderForToldTime } from '../../../shared/protocols/paxos/play/bots/general-bot.ts';
-import { adviceForOfficer } from '../../../shared/protocols/paxos/play/help.ts';
-import type { PlayerEvent } from '../../../shared/protocols/paxos/play/redact.ts';
-import { newView, viewEvent } from '../../../shared/protocols/paxos/play/view.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
-import { seatOf } from '../../../shared/engine/room/state.ts';
 import type { Room } from '../../../shared/host/room/room.ts';
 import { eventsIn } from '../../../shared/host/room/viewer-stream.ts';
 import { isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
+import { READY_WAIT_MS } from '../../../shared/engine/room/campaign.ts';
 import type { RoomCommand } from '../../../shared/engine/room/commands.ts';
-import { RESULT_MS } from '../../../shared/host/room/mission-timers.ts';
 import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
 import { SimulatedHost } from '../../../bench/support/simulated-host.ts';
 import { prngOf } from '../../support/prng.ts';
 import { ROOM_DEFAULTS } from '../../../shared/protocols/paxos/room/settings.ts';
-import { ladderSettings } from '../../../shared/compat/rounds/ladder.ts';
+
+const MISSION = { ...ROOM_DEFAULTS, mission: 1 };
 
 const nothing = (): undefined => undefined;
 
@@ -45,9 +41,9 @@ class World extends SimulatedHost {
     for (const [seat, { member }] of state.chairs) {
       const token = state.members.get(member ?? '');
       if (member === null || token === undefined || this.idle.has(token)) continue;
-      const view = newView(game.view(seat).header, seat);
-      for (const event of eventsIn(game.viewers.get(seat)?.after(0) ?? [])) viewEvent(view, event as PlayerEvent);
-      const move = orderForToldTime(view) ?? (isAcceptor(seat) ? generalBot(view) : adviceForOfficer(view, game.now()));
+      const view = game.newView(seat);
+      for (const event of eventsIn(game.viewers.get(seat)?.after(0) ?? [])) game.protocol.viewEvent(view, event);
+      const move = game.protocol.teaching.playing.nextMove(view, game.now());
       const at = this.#movesAt.get(token) ?? this.clock.now() + this.#prng.between(8000, 25_000);
       if (move !== null && at > this.clock.now()) this.#movesAt.set(token, at);
       else {
@@ -59,7 +55,7 @@ class World extends SimulatedHost {
 }
 
 /** The first friend is the host. Each token is its holder's first seat. */
-async function friends(seats: readonly Seat[], settings: RoomSettings = ladderSettings(1), world = new World()) {
+async function friends(seats: readonly Seat[], settings: RoomSettings = MISSION, world = new World()) {
   const room = await world.host.rooms.open(settings);
   const arrange = async (command: RoomCommand, member = 'm1'): Promise<void> => {
     room.arrange(member, world.id(), command, nothing);
@@ -78,47 +74,26 @@ async function friends(seats: readonly Seat[], settings: RoomSettings = ladderSe
   seats.forEach((seat, i) => {
     if (!world.idle.has(seat)) enter(`m${i + 1}`);
   });
-  return { world, room, arrange, enter, isOver: () => room.state.phase === 'over' };
+  return { world, room, enter, isOver: () => room.state.phase === 'over' };
 }
 
 const SIX: readonly Seat[] = ['P1', 'P2', 'P3', 'A1', 'A2', 'A3'];
 
-describe('a room of friends playing a series of games (missions)', () => {
-  it('ends its mission on agreement, shows the result, and starts the next with rotated seats', async () => {
+describe('a room with a mission but no campaign', () => {
+  it('plays one game that ends by itself on agreement, and starts no other', async () => {
     const { world, room, isOver } = await friends(SIX);
+    const { session } = room.state;
     expect(await world.pass(400, isOver)).toBeLessThan(300);
-    expect((await world.host.verdicts.on(room.state.session ?? ''))?.verdict.chosen.length).toBeGreaterThan(0);
-    expect(room.viewFor({ member: 'm2', atServer: false }).mission).toEqual({
-      number: 1,
-      finished: true,
-      nextIn: RESULT_MS,
-    });
-    expect(await world.pass(60, () => !isOver())).toBe(RESULT_MS / 1000);
-    expect(room.game?.header.mission).toBe(2);
-    expect(SIX.map((_, i) => seatOf(room.state, `m${i + 1}`))).toEqual(['A1', 'A2', 'A3', 'P2', 'P3', 'P1']);
-  });
-
-  it('stays on the result until the host starts the next mission', async () => {
-    const { world, room, arrange, isOver } = await friends(['P1', 'A2']);
-    await world.pass(400, isOver);
-    await arrange({ type: 'linger' });
-    expect(await world.pass(30, () => !isOver())).toBe(30);
-    await arrange({ type: 'start' });
-    expect([...room.state.chairs].filter(([, { bot }]) => !bot).map(([seat]) => seat)).toEqual(['P3', 'A1']);
-    expect(room.game?.header.mission).toBe(2);
-  });
-
-  it('waits for a host who has ended a mission by hand', async () => {
-    const { world, room, isOver } = await friends(['P1']);
-    room.act('m1', world.id(), { type: 'end' }, nothing);
-    await world.settle();
-    expect(await world.pass(30, () => !isOver())).toBe(30);
+    expect((await world.host.verdicts.on(session))?.verdict.chosen.length).toBeGreaterThan(0);
+    expect(room.viewFor({ member: 'm2', atServer: false })).toMatchObject({ mission: null, campaign: null });
+    await world.pass(200);
+    expect(room.state).toMatchObject({ phase: 'over', session, intermission: false });
   });
 
   it('lets a bot cover for an absent player until they return, and for an idle one later', async () => {
     const world = new World();
     world.idle.add('P1').add('P2');
-    const { room, enter } = await friends(['P1', 'P2', 'A1'], ladderSettings(2), world);
+    const { room, enter } = await friends(['P1', 'P2', 'A1'], MISSION, world);
     const isCovered = (seat: Seat): boolean => room.state.chairs.get(seat)?.bot === true;
     enter('m2');
     await world.pass(20);
@@ -130,22 +105,14 @@ describe('a room of friends playing a series of games (missions)', () => {
     await world.settle();
     expect(isCovered('P2')).toBe(false);
   });
+});
 
-  it('does not start the next mission once everybody has gone', async () => {
-    const world = new World();
-    world.idle.add('P1');
-    const { isOver } = await friends(['P1'], ladderSettings(1), world);
-    await world.pass(400, isOver);
-    expect(await world.pass(30, () => !isOver())).toBe(30);
-  });
-
-  it('neither ends an ordinary game nor gives its idle seats to bots', async () => {
-    const world = new World();
-    world.idle.add('A1');
-    const { room, isOver } = await friends(['A1'], ROOM_DEFAULTS, world);
-    expect(await world.pass(120, isOver)).toBe(120);
-    expect(room.state.chairs.get('A1')?.bot).toBe(false);
-  });
+it('an ordinary game neither ends by itself nor gives its idle seats to bots', async () => {
+  const world = new World();
+  world.idle.add('A1');
+  const { room, isOver } = await friends(['A1'], ROOM_DEFAULTS, world);
+  expect(await world.pass(120, isOver)).toBe(120);
+  expect(room.state.chairs.get('A1')?.bot).toBe(false);
 });
 
 async function classOf(size: number) {
@@ -159,7 +126,7 @@ async function classOf(size: number) {
     await world.settle();
   };
   const step = async (to: number): Promise<void> => {
-    await classroom().teach(world.id(), { type: 'step', from: to - 1, to }, nothing);
+    await classroom().teach(world.id(), { type: 'go', from: to - 1, to }, nothing);
     await world.pass(1);
   };
   for (let i = 0; i < size; i += 1) await arrive();
@@ -170,8 +137,8 @@ async function classOf(size: number) {
   return { world, classroom, arrive, step, missions, placeOf };
 }
 
-describe('a class playing a series of games (missions)', () => {
-  it('continues after a restart between missions, swaps every role, and stops when the instructor moves on', async () => {
+describe('a class playing the nights of a march', () => {
+  it('continues after a restart between nights, swaps every role, and stops when the instructor moves on', async () => {
     const { world, classroom, step, missions, placeOf } = await classOf(3);
     const generals = () => ['s1', 's2', 's3'].map((student) => isAcceptor(placeOf(student)?.seat ?? ''));
     expect([missions(), generals()]).toEqual([[1], [false, false, false]]);
@@ -179,15 +146,15 @@ describe('a class playing a series of games (missions)', () => {
     const { code } = classroom();
     await world.restart();
     await (await world.host.classes.find(code))?.readRooms();
-    await world.pass(20);
+    await world.pass(READY_WAIT_MS / 1000 + 5);
     expect([missions(), generals()]).toEqual([[2], [true, true, true]]);
     await step(2);
-    expect(await world.pass(30, () => missions()[0] !== undefined)).toBe(30);
+    expect(await world.pass(60, () => missions()[0] !== undefined)).toBe(60);
     expect(classroom().state.played).toHaveLength(2);
     expect(world.errors).toEqual([]);
   });
 
-  it.each([5, 6])('lets a latecomer play with %i others in the next mission', async (size) => {
+  it.each([5, 6])('lets a latecomer play with %i others in the next night', async (size) => {
     const { world, classroom, arrive, missions, placeOf } = await classOf(size);
     await arrive();
     const late = `s${size + 1}`;
@@ -200,7 +167,7 @@ describe('a class playing a series of games (missions)', () => {
     );
   });
 
-  it('opens a room for a crowd of latecomers, and starts its first mission', async () => {
+  it('opens a room for a crowd of latecomers, and starts its first night', async () => {
     const { world, classroom, arrive, missions, placeOf } = await classOf(6);
     for (let i = 0; i < 5; i += 1) await arrive();
     expect([placeOf('s8')?.role, placeOf('s9')]).toEqual(['partner', null]);

@@ -1,4 +1,4 @@
-/** Sets of four battles on the real host: the tricks, the parts that go round, the score and older clients. */
+/** Sets of four battles on the real host: the tricks, the parts that go round, the score and programs. */
 import { describe, expect, it } from 'vitest';
 import * as figures from '../../../bench/support/battle-figures.ts';
 import { BattleTable } from '../../../bench/support/battle-table.ts';
@@ -147,16 +147,23 @@ it('a set’s summary credits each person with a different correct move of their
 });
 
 describe('the red army only delays and copies', () => {
-  it('while a seat has an old client (wire version 9), even after a restart', async () => {
-    const table = await open('P1 A2');
-    const [host, older] = table.friends;
-    older.enter(table.room, 9);
+  async function keepSeat(table, friend, as) {
+    friend.arrange({ type: 'sit', seat: friend.view.you.seat, ...as });
+    await table.world.settle();
+  }
+
+  it('while a program has a seat, even after a restart', async () => {
+    const table = await open('P1 A2 A3');
+    const [host, , program] = table.friends;
+    await table.world.settle();
+    await keepSeat(table, program, { program: true });
     const battles = await table.playSet();
     expect([battles.map(trickOf), battles.flatMap(lossesIn)]).toEqual([['delay', 'copy', 'delay', 'copy'], []]);
     await restart(table, [host]);
     await stop(table, 3);
     expect(trickOf(table.room.game)).toBe('delay');
-    older.enter(table.room);
+    program.enter(table.room);
+    program.arrange({ type: 'stand' });
     await stop(table, 1);
     expect(trickOf(table.room.game)).toBe('raid');
   });
@@ -164,17 +171,14 @@ describe('the red army only delays and copies', () => {
   it.each([
     [2, 'capture'],
     [3, 'raid'],
-  ])(
-    'once an old client (wire version 9) enters after %i battles, during the battle planned with a %s',
-    async (count, trick) => {
-      const table = await open('P1 A2');
-      await stop(table, count);
-      await table.start();
-      table.friends[1].enter(table.room, 9);
-      const battle = await table.finish();
-      expect([trickOf(battle), lossesIn(battle), winnersAt(table).at(-1)]).toEqual([trick, [], 'blue']);
-    },
-  );
+  ])('once a program takes a seat after %i battles, during the battle planned with a %s', async (count, trick) => {
+    const table = await open('P1 A2');
+    await stop(table, count);
+    await table.start();
+    await keepSeat(table, table.friends[1], { program: true });
+    const battle = await table.finish();
+    expect([trickOf(battle), lossesIn(battle), winnersAt(table).at(-1)]).toEqual([trick, [], 'blue']);
+  });
 
   it('if the room’s sets setting is off, and no score is kept', async () => {
     const table = await open('P1 A2', { sets: undefined });

@@ -1,7 +1,8 @@
 /** A room whose host has gone. */
 import { expect, test } from 'vitest';
 import { SimulatedHost } from '../../../bench/support/simulated-host.ts';
-import { oldCampaignSettings } from '../../../bench/support/old-campaign.ts';
+import { campaignSettings } from '../../../shared/engine/room/campaign.ts';
+import { outline as march } from '../../../shared/protocols/paxos/march/outline.ts';
 import { ROOM_DEFAULTS } from '../../../shared/protocols/paxos/room/settings.ts';
 
 const nothing = (): undefined => undefined;
@@ -48,8 +49,8 @@ async function friends(settings = ROOM_DEFAULTS) {
 
 test.each([
   ['in the lobby', ROOM_DEFAULTS, [], 'start'],
-  ['in a campaign’s lobby', oldCampaignSettings(), [], 'start'],
-  ['between two nights', oldCampaignSettings(), ['start', 'end'], 'start'],
+  ['in a campaign’s lobby', campaignSettings(march), [], 'start'],
+  ['between two nights', campaignSettings(march), ['start', 'end'], 'start'],
   ['after a game', ROOM_DEFAULTS, ['start', 'end'], 'release'],
   ['in a paused game', ROOM_DEFAULTS, ['start', 'pause'], 'resume'],
   ['in a game that only the host can end', ROOM_DEFAULTS, ['start'], 'end'],

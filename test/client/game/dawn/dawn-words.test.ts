@@ -295,7 +295,7 @@ describe('the scripted scene in which two officers’ proposals cross', () => {
   test('shows its three captured letters in the result table, and its summary names the general with the outdated time', async () => {
     const world = new SimulatedHost('crossing');
     const room = await world.host.rooms.open(storySettings(outline, 'crossing'));
-    const friends = await gather(world, room, 1, { pace: [1000, 2000], catches: 'first', choose: promptedMove });
+    const friends = await gather(world, room, 1, { pace: [1000, 2000], choose: promptedMove });
     friends[0].arrange({ type: 'start' });
     await pass(world, friends, 600, () => room.state.phase === 'over');
     const { record } = readRecord(await world.host.verdicts.record(room.state.session));

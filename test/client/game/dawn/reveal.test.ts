@@ -109,7 +109,7 @@ test.each([
 ])('the scene “%s” ends by showing who knows, and no army marches without an order', async (name, known, line) => {
   const world = new SimulatedHost(name);
   const room = await world.host.rooms.open(storySettings(outline, name));
-  const friends = await gather(world, room, 1, { pace: [1000, 2000], catches: 'first', choose: promptedMove });
+  const friends = await gather(world, room, 1, { pace: [1000, 2000], choose: promptedMove });
   friends[0].arrange({ type: 'start' });
   await pass(world, friends, 600, () => room.state.phase === 'over');
   const { record } = readRecord(await world.host.verdicts.record(room.state.session));

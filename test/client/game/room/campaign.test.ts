@@ -30,7 +30,7 @@ function afterNight(number: number, you: string, campaign: Partial<CampaignView>
   const view = friendsView(FRIENDS, you, { night: number, nights, ...campaign }, { phase: 'over', ...rest, mission });
   const arrange = vi.fn();
   const nextAt = mission.nextIn === null ? null : performance.now() + mission.nextIn;
-  render(NextMission, { model: { arrange, nextAt }, view, mission });
+  render(NextMission, { model: { arrange, nextAt }, view, campaign: view.campaign });
   return arrange;
 }
 
@@ -84,7 +84,7 @@ describe('the panel between a campaign’s nights', () => {
 
   test('doesn’t address a spectator as “you” in the briefing, as if they were in an army', () => {
     afterNight(4, 'Di', { next: null });
-    expect(screen.getByText(/red army is hunting/).textContent).not.toMatch(/\byou/i);
+    expect(screen.getByText(/wants a different time/).textContent).not.toMatch(/\byou/i);
   });
 
   test('says that the first Ready starts a countdown, until one is running', () => {
@@ -141,11 +141,6 @@ describe('the panel between a campaign’s nights', () => {
     screen.getByRole('button', { name: 'Ready', pressed: true });
     expect(screen.queryByRole('button', { name: /Start now|Replay/ })).toBeNull();
   });
-
-  test('in an older room without campaign data, shows only the next night’s number and the countdown', () => {
-    afterNight(2, 'Bo', {}, { campaign: null, ...counting(2) });
-    expect(document.body.textContent.replaceAll(/\s+/g, ' ').trim()).toBe('Night 3 Starts in 30 s');
-  });
 });
 
 describe('between the nights of a march', () => {
@@ -177,12 +172,6 @@ describe('between the nights of a march', () => {
       expect(document.body.textContent.includes(castOf(MARCH).job('P2'))).toBe(newToNextRole === true);
     },
   );
-
-  test('in a room with an older client, night 4’s briefing omits the long letter (one prepare for many slots)', () => {
-    afterNight(3, 'Bo', { firstEdition: true }, MARCH);
-    screen.getByRole('heading', { name: 'Night 4: The raids' });
-    expect(document.body.textContent).not.toMatch(/long letter/);
-  });
 
   test.each([2, 5])(
     'when offered, the host can choose to play night %i again, and a guest is told of that choice',

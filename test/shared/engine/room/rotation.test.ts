@@ -14,8 +14,8 @@ const IDLE = { fresh: [], playing: new Set(), truths: {}, moments: {}, now: 1 };
 const GAMES = ['first', 'second', 'third', 'fourth'];
 const outlineOf = (protocol) => protocolIn(PROTOCOLS, { protocol }).outline;
 
-/** Everybody's place in each game of a class with one room. `marks` are those that the server adds to `go`. */
-function inClass(protocol, people, kind, marks = {}) {
+/** Everybody's place in each game of a class with one room. */
+function inClass(protocol, people, kind) {
   let state = NO_CLASS;
   const apply = ({ events }) => (state = events.reduce(withEvent, state));
   const internal = (command) => apply(decideAnyClassInternal(PROTOCOLS, state, command, 100));
@@ -27,7 +27,7 @@ function inClass(protocol, people, kind, marks = {}) {
   teach({ type: 'plan', steps: ['arrive', kind].map((one) => ({ kind: one, minutes: null })) });
   for (let i = 0; i < people; i += 1) internal({ type: 'arrive', token: `t${i}` });
   return GAMES.map((session, i) => {
-    if (i === 0 || kind === 'play') teach({ type: 'go', from: state.plan.at, to: 1, ...marks });
+    if (i === 0 || kind === 'play') teach({ type: 'go', from: state.plan.at, to: 1 });
     if (kind === 'missions') internal({ type: 'next-mission', room: 'R1', after: GAMES[i - 1] ?? null, present: [] });
     apply({ events: [{ type: 'played', room: 'R1', session }] });
     return [...state.students.values()].map(({ place }) => (place.role === 'player' ? place.seat : place.role));
@@ -71,9 +71,4 @@ test('students who share a seat take turns in single games, as they do in a camp
   const games = inClass('paxos', 7, 'play');
   expect(new Set(games.map((places) => places.indexOf('partner'))).size).toBe(GAMES.length);
   expect(games).toEqual(inClass('paxos', 7, 'missions'));
-});
-
-test('an older client’s `go` still gives people the officers’ seats first, and moves a pair together', () => {
-  const old = (people) => inClass('paxos', people, 'play', { version: 4 })[1].join(' ');
-  expect([old(4), old(7)]).toEqual(['P2 P3 A3 P1', 'A1 A2 A3 P2 P3 P1 partner']);
 });

@@ -81,7 +81,7 @@ test('a player is given every field of PlayerHeader, the optional ones included'
     campaign: { ends: 1000 },
     redLimits: { moves: 3 },
   };
-  const whole = { ...header, campaign: { ends: 1000 }, redLimits: { moves: 3 }, raid: 'A1' };
+  const whole = { ...header, campaign: { ends: 1000 }, redLimits: { moves: 3 } };
   expect(playerHeader(whole, 'P1')).toEqual(all);
 
   const ambush = { opening: 'another', trick: 'copy' };
@@ -93,31 +93,6 @@ test('a player is given every field of PlayerHeader, the optional ones included'
   const advice =
     'Copy a new field in `playerHeader` or `playerHeaderWith`, and give the header in this test a value for it.';
   expect(Object.keys(inSet).sort(), advice).toEqual(declared);
-});
-
-/** How many settings each version of the wire knows. Never change a released version's count. */
-const SETTINGS_BY_VERSION: Readonly<Record<number, number>> = {
-  1: 12,
-  2: 13,
-  3: 14,
-  4: 15,
-  5: 15,
-  6: 15,
-  7: 15,
-  8: 17,
-  9: 19,
-  10: 20,
-  11: 24,
-  12: 24,
-};
-
-test('a new setting comes with a new WIRE_VERSION, because an older server refuses it', () => {
-  const advice = `Raise WIRE_VERSION if it has been released, and set its count in SETTINGS_BY_VERSION to ${names.length}.`;
-  expect(SETTINGS_BY_VERSION[WIRE_VERSION], advice).toBe(names.length);
-  const rows = Object.values(settingTableOf(paxos.outline));
-  const newest = rows.filter(({ since }) => since === WIRE_VERSION);
-  const added = SETTINGS_BY_VERSION[WIRE_VERSION] - SETTINGS_BY_VERSION[WIRE_VERSION - 1];
-  expect(newest, `Give a new setting \`since: ${WIRE_VERSION}\`.`).toHaveLength(added);
 });
 
 test('the handshake in docs/reference/protocol.md has the current WIRE_VERSION', () => {

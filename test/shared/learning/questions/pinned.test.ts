@@ -12,8 +12,7 @@ import { selectableProtocols } from '../../../../shared/engine/game/outline.ts';
 const NEW_VERSION = `To ask different questions:
 1. Leave the generator as it is, and write the new one beside it. It may call the old one for the concepts that stay.
 2. Append it to \`revisions\` in the protocol's \`questions\`, and raise NEWEST_GENERATOR to its version.
-3. Increment LOG_VERSION, because an older server can't generate its questions. Increment WIRE_VERSION too, and keep older
-   clients on their version in \`policyOf\`.
+3. Increment LOG_VERSION, because an older server can't generate its questions.
 4. Run this test again, and commit the files that it writes.`;
 const NEW_TOPIC =
   'Scenes always use version 1. To ask a different question, add a topic to the syllabus, and name it in the scene.';

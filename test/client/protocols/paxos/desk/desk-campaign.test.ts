@@ -11,8 +11,7 @@ import { canTap, control, page, prompt, settled, tap, warning } from '../../../s
 import { roomView } from '../../../support/rooms.ts';
 import { chosen, paxos, prepare, promised, type SeatedGame } from '../../../support/seated-game.ts';
 
-const RULES = { ends: 300_000, backOff: { starts: [0, 15_000, 30_000], turn: 45_000, resend: 25_000 } };
-const NIGHT = { mission: 2, campaign: RULES };
+const NIGHT = { mission: 2, campaign: { ends: 300_000 } };
 const CAMPAIGN = { round: 1, night: 2, length: 5, nights: [], ready: [], reactions: {} };
 const NAMES = { P1: 'Ann', P2: 'Bo' };
 
@@ -43,17 +42,7 @@ async function inRoom(game: SeatedGame, campaign = {}, rest = {}) {
   return room;
 }
 
-describe('an officer in a stored campaign of Paxos', () => {
-  test('is told in words that a move is too soon, and can make it later', async () => {
-    const game = await paxos('P2', NIGHT).sit();
-    await pass(game, 3);
-    await tap('Ask with #2');
-    expect(warning()).toContain(m.refusal_too_soon({ seconds: 12 }));
-    await pass(game, 12);
-    await tap('Ask with #2');
-    expect(game.play.view.sent).toHaveLength(3);
-  });
-
+describe('an officer in a campaign of Paxos', () => {
   test('resends to the silent generals', async () => {
     const game = await paxos('P1', NIGHT).by('P1', prepare(1)).answer('A1').sit();
     await pass(game, 25);
@@ -87,7 +76,7 @@ describe('a general', () => {
   test('can order the attack once the time is announced, and still answers letters', async () => {
     const game = await told(paxos('A2', NIGHT)).sit({ names: NAMES });
     await tap('Attack at 06:00');
-    game.wait(15_000).by('P2', prepare(2)).wait();
+    game.by('P2', prepare(2)).wait();
     await settled();
     expect([prompt(), canTap('Promise')]).toEqual(['Bo asks for your promise', true]);
   });
