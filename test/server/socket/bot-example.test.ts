@@ -7,6 +7,8 @@ import { outline as march } from '../../../shared/protocols/paxos/march/outline.
 import { outline as paxos } from '../../../shared/protocols/paxos/outline.ts';
 import { battleSettings } from '../../../shared/engine/room/battle.ts';
 import { campaignSettings } from '../../../shared/engine/room/campaign.ts';
+import { defaultSettings } from '../../../shared/engine/room/settings.ts';
+import { outline as twoPhaseCommit } from '../../../shared/protocols/two-phase-commit/outline.ts';
 import { seatsOf } from '../../../shared/engine/game/seats.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
 import { LivePlayer } from '../../support/live-player.ts';
@@ -71,10 +73,30 @@ test('the example bot plays in a new room’s battles, and keeps its seat when t
   }
 });
 
-test('the example bot asks for a battle in place of a march', async () => {
+const runBot = ({ code }: LivePlayer) =>
+  promisify(execFile)(process.execPath, ['tools/run.mjs', 'examples/bot.ts', server.origin, code, 'A2'], { cwd: ROOT });
+const ADVICE = { code: 1, stderr: expect.stringContaining('"One battle"') };
+
+test('the example bot asks for a battle in place of a march without joining, and the host is told', async () => {
   const host = await new LivePlayer(server.origin, 'host').open(campaignSettings(march));
-  const args = ['tools/run.mjs', 'examples/bot.ts', server.origin, host.code, 'A2'];
-  const run = promisify(execFile)(process.execPath, args, { cwd: ROOT });
-  await expect(run).rejects.toMatchObject({ code: 1, stderr: expect.stringContaining('"One battle"') });
+  await expect(runBot(host)).rejects.toMatchObject(ADVICE);
+  await host.until(() => host.room.turnedAway === true, 'the notice');
+  expect(JSON.stringify(host.received)).not.toContain('bot A2');
   host.close();
+});
+
+test('the example bot gives up its seat and its name when the host chooses another protocol, and the host is told', async () => {
+  const host = await new LivePlayer(server.origin, 'host').open(battleSettings(paxos));
+  const run = runBot(host);
+  const stopped = run.catch((error: unknown) => error);
+  try {
+    await host.until(() => host.room.seats.some(({ name }) => name === 'bot A2'), 'the bot to sit');
+    await host.arrange({ type: 'settle', settings: defaultSettings(twoPhaseCommit) });
+    await host.until(() => host.room.turnedAway === true, 'the notice');
+    expect(await stopped).toMatchObject(ADVICE);
+    await host.until(() => !JSON.stringify(host.room).includes('bot A2'), 'the bot to leave');
+  } finally {
+    run.child.kill();
+    host.close();
+  }
 });

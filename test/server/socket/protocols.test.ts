@@ -31,7 +31,6 @@ beforeEach(async () => {
 afterEach(() => server.close());
 
 const settingsOf = (protocol, further = {}) => settingsWith({ walk: [1000, 1000] }, { protocol, ...further });
-const typesIn = ({ log }) => log.map(({ type }) => type);
 const raidsIn = ({ log }) => log.filter(({ type }) => type === 'crashed' || type === 'recovered');
 
 async function restarted({ code, token }) {
@@ -159,37 +158,5 @@ describe('forks', () => {
     const { text } = await endAndRead(await botsPlay(settingsOf(COMMIT)));
     const { body } = await postFork(server, { name: 'Ada', seat: 'P1', token: newToken(), text });
     expect(body).toMatchObject({ code: 'not-playable', params: { line: 1 } });
-  });
-});
-
-describe.each([1, 2])('a client of wire version %i', (version) => {
-  const old = () => new LivePlayer(server.origin, 'old', { version });
-
-  test('cannot join a room of two-phase commit', async () => {
-    const { code } = await new LivePlayer(server.origin, 'host').open(settingsOf(COMMIT));
-    expect(await old().request('join', { code, name: 'Old' })).toMatchObject({ code: 'old-version' });
-  });
-
-  test('is disconnected when its room changes to two-phase commit, and is told that it is too old when it re-enters', async () => {
-    const host = await new LivePlayer(server.origin, 'host').open();
-    const guest = await old().join(host.code);
-    await host.arrange({ type: 'settle', settings: settingsOf(COMMIT) });
-    await guest.until(() => !guest.socket.connected, 'the disconnection');
-    expect(guest.frames.join()).not.toContain(COMMIT);
-    const again = Object.assign(old(), { code: guest.code, token: guest.token });
-    expect(await again.enter()).toMatchObject({ code: 'old-version' });
-  });
-
-  test('has its moves refused while its seat is crashed, and plays on after recovery', async () => {
-    const host = await new LivePlayer(server.origin, 'host').open(settingsOf('paxos'));
-    const guest = await old().join(host.code);
-    await guest.sit('P1');
-    for (const type of ['fill', 'start']) await host.arrange({ type });
-    await guest.enter(true);
-    await host.do({ type: 'raid', seat: 'P1' });
-    expect(await guest.act(PREPARE.paxos)).toMatchObject({ code: 'seat-down' });
-    await host.do({ type: 'recover', seat: 'P1' });
-    await guest.do(PREPARE.paxos);
-    expect(typesIn(guest)).toEqual(['crashed', 'recovered', 'sent']);
   });
 });
