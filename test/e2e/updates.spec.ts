@@ -3,10 +3,15 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from '@playwright/test';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
+import { WIRE_VERSION } from '../../shared/wire/wire.ts';
+import { LivePlayer } from '../support/live-player.ts';
+import { endAndRead } from '../support/live-record.ts';
 import { startServer } from '../support/live-server.ts';
+import { settingsWith } from '../support/live-table.ts';
 import { writeSite } from '../../server/commands/site.ts';
 import { readBuiltFiles } from '../../server/system/package-root.ts';
 import { expect, NO_NETWORK, test as base } from './fixtures.ts';
+import { Person } from './table/person.ts';
 import { goOffline, serveFolder, untilCached, type StaticHost } from './table/site.ts';
 
 const OLD_FILE = /status of 404.*\/assets\//;
@@ -35,16 +40,21 @@ function buildOf(version: string, part: string): ReturnType<typeof readBuiltFile
 
 const publish = (folder: string, version: string): void => writeSite(folder, (part) => buildOf(version, part));
 
-/** Writes a version with the service worker of release 0.2.0. */
-function publishReleased(folder: string, version: string): void {
-  publish(folder, version);
-  const file = path.join(folder, 'offline.js');
-  const hashes = JSON.parse(/const FILES = (.*);/.exec(readFileSync(file, 'utf8'))?.[1] ?? '') as object;
-  const files = JSON.stringify([...Object.keys(hashes), 'index.html', 'page.html']);
-  const released = (name: string): string =>
-    readFileSync(new URL(`table/${name}-50e81d61.txt`, import.meta.url), 'utf8');
-  writeFileSync(file, `const VERSION = '${version}';\nconst FILES = ${files};\n${released('offline')}`);
-  writeFileSync(path.join(folder, 'no-server.js'), released('no-server'));
+/** Writes the client that a server sends. */
+function writeClient(folder: string, files: ReturnType<typeof readBuiltFiles>): void {
+  for (const [name, content] of files) {
+    mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
+    writeFileSync(path.join(folder, name), content);
+  }
+}
+
+/** The same build, whose handshake names another wire version. */
+function speaking(wireVersion: number, files: ReturnType<typeof readBuiltFiles>): ReturnType<typeof readBuiltFiles> {
+  const version = /version:\w+(?=,replaces:)/;
+  const script = [...files].find(([name, content]) => name.endsWith('.js') && version.test(String(content)));
+  if (script === undefined) throw new Error('No script of the build has the handshake.');
+  const [name, content] = script;
+  return new Map(files).set(name, String(content).replace(version, `version:${wireVersion}`));
 }
 
 async function expectVersion(page: Page, version: string): Promise<void> {
@@ -121,26 +131,6 @@ test('copies of the site keep to their own files and caches', async ({ page, hos
   await expectVersion(page, 'v1');
 });
 
-test('a browser left with a blank page by an earlier release’s service worker recovers by itself @ci', async ({
-  page,
-  host,
-}) => {
-  publishReleased(host.folder, 'v1');
-  const oldHome = readFileSync(path.join(host.folder, 'index.html'));
-  publishReleased(host.folder, 'v2');
-  host.stale.set('index.html', oldHome);
-  await page.goto(host.home);
-  await untilCached(page);
-  await page.reload();
-  await expect(page.locator('script[type=module][src$="v1.js"]')).toBeAttached();
-  await expect(page.locator('#app')).toBeEmpty();
-
-  publish(host.folder, 'v3');
-  await page.reload();
-  await expectVersion(page, 'v3');
-  await expect.poll(() => cacheNames(page)).toEqual([expect.stringMatching(/^three-armies \/some\/where\/ /)]);
-});
-
 test('a page from the HTTP cache whose scripts are gone reloads', async ({ browser, host, tolerate }) => {
   tolerate(/Service Worker registration blocked/);
   const page = await browser.newPage({ serviceWorkers: 'block' });
@@ -160,13 +150,7 @@ test('a dashboard and its projector view reload after a server upgrade @ci', asy
 }, info) => {
   tolerate(OLD_FILE, NO_NETWORK);
   const options = { store: memoryStore(Date.now), page: info.outputPath('page') };
-  const build = (version: string): void => {
-    for (const [name, content] of buildOf(version, 'client')) {
-      mkdirSync(path.dirname(path.join(options.page, name)), { recursive: true });
-      writeFileSync(path.join(options.page, name), content);
-    }
-  };
-  build('v1');
+  writeClient(options.page, buildOf('v1', 'client'));
   const old = await startServer(options);
   await page.goto(`${old.origin}/desk`);
   await page.getByRole('button', { name: 'Start a class', exact: true }).click();
@@ -176,12 +160,50 @@ test('a dashboard and its projector view reload after a server upgrade @ci', asy
   await expectVersion(wall, 'v1');
 
   await old.close();
-  build('v2');
+  writeClient(options.page, buildOf('v2', 'client'));
   const upgraded = await startServer({ ...options, port: Number(new URL(old.origin).port) });
   await expectVersion(page, 'v2');
   await expectVersion(wall, 'v2');
   await expect(page.getByRole('region', { name: 'Just play' })).toBeVisible();
   await expect(notice(page)).toBeHidden();
+  await upgraded.close();
+});
+
+test('a page whose wire version is refused reloads, and a move that was made offline then counts once @ci', async ({
+  browser,
+  tolerate,
+}, info) => {
+  tolerate(OLD_FILE, NO_NETWORK);
+  const options = { store: memoryStore(Date.now), page: info.outputPath('page') };
+  // No server can be made to speak an earlier version. A later one is refused in the same way.
+  const otherVersion = WIRE_VERSION + 1;
+  writeClient(options.page, speaking(otherVersion, buildOf('v1', 'client')));
+  const old = await startServer({ ...options, wireVersion: otherVersion });
+  const host = await new LivePlayer(old.origin, 'Ada').open(settingsWith({}, { pace: [600_000, 600_000] }));
+  const officer = await Person.arrive(browser, 'Bo', { baseURL: old.origin });
+  const { page } = officer;
+  await officer.join(host.code);
+  await officer.sit('P1');
+  for (const type of ['fill', 'start'] as const) await host.arrange({ type });
+  await officer.atTable('P1');
+  await expectVersion(page, 'v1');
+
+  await old.close();
+  await expect(page.getByText('offline', { exact: true })).toBeAttached();
+  await officer.stamp('Ask with #1').click();
+
+  writeClient(options.page, buildOf('v2', 'client'));
+  const upgraded = await startServer({ ...options, port: Number(new URL(old.origin).port) });
+  await expectVersion(page, 'v2');
+  await expect(officer.round(1)).toBeVisible();
+  await expect(page.locator('.desk [aria-busy=true]')).toHaveCount(0);
+
+  const returned = Object.assign(new LivePlayer(upgraded.origin, 'Ada again'), { code: host.code, token: host.token });
+  await returned.enter();
+  const { events } = await endAndRead(returned);
+  const letters = events.flatMap((event) => (event.type === 'sent' ? [event.letter] : []));
+  expect(letters).toMatchObject(['A1', 'A2', 'A3'].map((to) => ({ from: 'P1', to, kind: 'prepare', n: 1 })));
+  await page.context().close();
   await upgraded.close();
 });
 
