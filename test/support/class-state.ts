@@ -1,7 +1,7 @@
 /** The state of a class, for tests of its decisions and its fold. */
 import type { ClassSettings } from '../../shared/class/parts/rooms.ts';
 import { questionSet } from '../../shared/class/state/assignments.ts';
-import { evolveClass, type StoredClass, type StoredEvent } from '../../shared/class/class.ts';
+import { evolveClass } from '../../shared/class/class.ts';
 import { outline } from '../../shared/protocols/paxos/outline.ts';
 import { conceptsOf } from '../../shared/learning/questions/concepts.ts';
 import { defaultSettings } from '../../shared/engine/room/settings.ts';
@@ -12,5 +12,4 @@ export const CLASS_DEFAULTS: ClassSettings = { room: defaultSettings(outline), l
 /** Homework on every concept of Paxos. */
 export const PAXOS_QUESTIONS = questionSet(conceptsOf(outline));
 
-export const withEvent = (state: StoredClass, event: StoredEvent): StoredClass =>
-  evolveClass([{ outline }, { outline: twoPhaseCommit }], state, event);
+export const withEvent = (state, event) => evolveClass([{ outline }, { outline: twoPhaseCommit }], state, event);
