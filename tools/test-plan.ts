@@ -29,7 +29,7 @@ const LONG_ONLY = [
   'client/{game/seat/steady-controls,learning/puzzles/puzzle-repairs}',
   'client/protocols/{paxos/desk/desk-lessons,raft/raft-board}',
   'server/{fleet,https,two-versions,store/mend-file,commands/{raft-commands,replay-option}}',
-  'server/programs/{breakdowns,check,faults,languages,mutants,raft-matrix,scores,variants}',
+  'server/programs/{breakdowns,check,faults,languages,mutants,raft-matrix,sandbox-languages,scores,variants}',
   'tools/{fences,bench/teaching}',
 ];
 

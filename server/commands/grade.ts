@@ -19,6 +19,7 @@ import {
 } from '../programs/grading/grades-csv.ts';
 import type { ExportLayout } from '../programs/grading/layouts.ts';
 import { GradesWriter } from '../programs/grading/output.ts';
+import { Sandbox, SandboxError } from '../programs/grading/sandbox.ts';
 import { CommandError, positiveNumber, UsageError, type CliCommand } from './command.ts';
 import { TIMEOUT_HELP, TIMEOUT_OPTIONS, timeoutsFrom } from './patience.ts';
 
@@ -36,6 +37,7 @@ const options = {
   seed: { type: 'string' },
   jobs: { type: 'string' },
   'time-limit': { type: 'string' },
+  'no-sandbox': { type: 'boolean' },
   ...TIMEOUT_OPTIONS,
 } as const;
 
@@ -53,7 +55,8 @@ For the Raft lab, put "raft" first. It then finds raft.py, raft.mjs and so on.
   ${name} acceptor submissions -- python3 acceptor.py
   ${name} raft submissions.zip --out raft.csv
 
-Submissions are NOT sandboxed: they run with all the rights of your account. docs/instructors/grading.md has a recipe for a container.
+Each submission runs in a sandbox, which needs Linux and bubblewrap. It sees its own copy, the system's programs, your
+interpreters and compilers, and any full path in the command. docs/instructors/grading.md has a container recipe for other systems.
 
 Options:
   --out FILE           The CSV file (default: ${DEFAULT_OUT}). Feedback goes beside it, as in grades-feedback/
@@ -63,6 +66,7 @@ Options:
   --seed SEED          Selects the random games, which are the same for everyone (default: ${DEFAULT_SEED})
   --jobs NUMBER        How many submissions run at once (default: half the cores, here ${DEFAULT_JOBS})
   --time-limit SECONDS For each submission. Scores that are established by then are kept (default: ${DEFAULT_SECONDS})
+  --no-sandbox         Give submissions all the rights of your account. Only for a container or a throwaway machine
 ${TIMEOUT_HELP}
   -h, --help           Show this help
 
@@ -81,7 +85,8 @@ Exit code: 0 once every submission has its row, whatever the scores, and 1 after
       throw new UsageError("With --, name a role and the download before it, and that role's command after it.");
     }
     const lab = only === undefined ? LABS[0] : labOf(only);
-    const lines: Readonly<Record<string, string | undefined>> = values;
+    const { 'no-sandbox': isUnconfined, ...texts } = values;
+    const lines: Readonly<Record<string, string | undefined>> = texts;
     const foreign = LAB_ROLES.find((role) => labOf(role) !== lab && role.name in lines)?.name;
     if (foreign !== undefined) {
       throw new UsageError(`--${foreign} belongs to another lab. To grade that, put "${foreign}" before the download.`);
@@ -97,7 +102,7 @@ Exit code: 0 once every submission has its row, whatever the scores, and 1 after
       if (isGraded) commands.set(role, words.length > 0 ? words.map(withSlashes) : null);
     }
     const { first, later } = timeoutsFrom(values);
-    const plan: GradeOptions = {
+    const settings = {
       commands,
       seed: values.seed ?? DEFAULT_SEED,
       timeLimit: positiveNumber('--time-limit', values['time-limit']) ?? DEFAULT_SECONDS,
@@ -107,8 +112,11 @@ Exit code: 0 once every submission has its row, whatever the scores, and 1 after
     if (values.out === '') throw new UsageError('--out needs the name of a file.');
     const out = path.resolve(cwd, values.out ?? DEFAULT_OUT);
     await withScratch(async (scratch, stop) => {
-      const layout = await submissionsIn(path.resolve(cwd, folder), lab, out, scratch, stop);
-      await gradeAll(layout, lab, { plan, jobs, out, scratch, stop });
+      const download = path.resolve(cwd, folder);
+      const layout = await submissionsIn(download, lab, out, scratch, stop);
+      const downloads = statSync(download).isDirectory() ? download : path.dirname(real(download));
+      const sandbox = isUnconfined ? null : sandboxFor(commands, [cwd, downloads, path.dirname(out), scratch]);
+      await gradeAll(layout, lab, { plan: { ...settings, sandbox }, jobs, out, scratch, stop });
     });
   },
 };
@@ -118,6 +126,19 @@ function programAt([role, , word]: readonly string[], cwd: string): number | und
   if (!word || !LAB_ROLES.some(({ name }) => name === role)) return undefined;
   const file = path.resolve(cwd, word);
   return /\.(zip|csv)$/i.test(word) || (existsSync(file) && statSync(file).isDirectory()) ? undefined : 2;
+}
+
+function sandboxFor(commands: GradeOptions['commands'], privateFolders: readonly string[]): Sandbox {
+  const words = [...commands.values()].flatMap((command) => command ?? []);
+  try {
+    return new Sandbox(words, privateFolders);
+  } catch (error) {
+    if (!(error instanceof SandboxError)) throw error;
+    throw new CommandError(
+      `Cannot run the submissions in a sandbox: ${error.message}.
+Without one, they could read and change your files. Use the recipe under "In a container" in docs/instructors/grading.md, or add --no-sandbox on a machine that you can throw away.`,
+    );
+  }
 }
 
 /** Runs the task with a temporary folder, and with a signal that fires on Ctrl+C. */
@@ -199,7 +220,8 @@ async function gradeAll(
 
   const count = `${results.length} ${results.length === 1 ? 'submission' : 'submissions'}`;
   const source = system === null ? '' : ` from ${system}`;
-  console.error(`Grading ${count}${source} with seed ${plan.seed}, ${jobs} at a time. They are not sandboxed.`);
+  const warning = plan.sandbox === null ? ' They are not sandboxed.' : '';
+  console.error(`Grading ${count}${source} with seed ${plan.seed}, ${jobs} at a time.${warning}`);
   const queue = submissions.entries();
   let done = 0;
   const work = async (): Promise<void> => {

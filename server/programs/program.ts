@@ -7,6 +7,7 @@ import type { Role, Trial } from '../../shared/learning/lab/role.ts';
 import { HangTracker } from './hangs.ts';
 import { launchProcess, type LaunchedProcess } from './launch.ts';
 import { bannerAdvice, spawnErrorWords, fileFault, printable } from './start-advice.ts';
+import { signalBehind, wrapperWords } from './wrapper.ts';
 
 export interface AnswerTimeouts {
   /** Milliseconds for the first answer, which includes starting the program. */
@@ -67,7 +68,7 @@ export class Program<I extends Input = Input, O extends object = object> {
     this.#hangs = hangs;
     this.#trace = trace;
     try {
-      this.#process = launchProcess(command, cwd);
+      this.#process = launchProcess([...wrapperWords(), ...command], cwd);
       this.#listen(this.#process, log);
     } catch (error) {
       this.#failToRun(error as Error);
@@ -250,5 +251,7 @@ const SLOW_START = 'If it is only slow to start, allow more time with --startup 
 const STARTING =
   'It may still be compiling or starting. Allow more time with --startup SECONDS, or build it first and run the result, which is faster because a check starts it several times.';
 
-const exited = (code: number | null, signal: string | null): string =>
-  `The program ${signal === null ? `exited with code ${code}` : `was ended by ${signal}`} before it answered.`;
+function exited(code: number | null, signal: string | null): string {
+  const cause = signal ?? signalBehind(code);
+  return `The program ${cause === undefined ? `exited with code ${code}` : `was ended by ${cause}`} before it answered.`;
+}

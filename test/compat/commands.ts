@@ -23,13 +23,13 @@ export async function commandsIn(root: string): Promise<Record<string, CliComman
 }
 
 /** The rows that `grade` writes for a program that crashes and for a missing one, without wording, seeds and paths. */
-export function gradedIn(root: string, folder: string): readonly object[] {
+export function gradedIn(root: string, folder: string, options: readonly string[] = []): readonly object[] {
   for (const [file, text] of Object.entries({ 'ann/acceptor.js': 'process.exit(3);', 'bob/notes.txt': 'Sorry.' })) {
     const target = path.join(folder, 'submissions', file);
     mkdirSync(path.dirname(target), { recursive: true });
     writeFileSync(target, text);
   }
-  const command = ['--import=tsx', 'tools/grade.ts', 'submissions'];
+  const command = ['--import=tsx', 'tools/grade.ts', 'submissions', ...options];
   execFileSync(process.execPath, command, { cwd: root, env: { ...process.env, INIT_CWD: folder }, stdio: 'pipe' });
   return Papa.parse<object>(readFileSync(path.join(folder, 'grades.csv'), 'utf8'), {
     header: true,

@@ -26,10 +26,11 @@ export function commandFault(
   const [first = '', second] = steps.at(-1) ?? [];
   const files = copy.levels.flat();
 
-  if (error.startsWith('Cannot run') && /^[\w.-]+ /.test(first) && !existsSync(path.resolve(cwd, first))) {
+  const isNotFound = /^Cannot run|code 127/.test(error);
+  if (isNotFound && /^[\w.-]+ /.test(first) && !existsSync(path.resolve(cwd, first))) {
     return 'The command after -- is in quotes. Remove them';
   }
-  if (CODE.test(first) && !/[/\\]/.test(first) && /^Cannot run|code 127/.test(error)) {
+  if (CODE.test(first) && !/[/\\]/.test(first) && isNotFound) {
     return `The command names ${first} without what runs it. Put its interpreter or ./ in front`;
   }
   const language = LANGUAGES.find(({ interpreter }) => interpreter.test(path.basename(first)));

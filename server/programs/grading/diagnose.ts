@@ -32,6 +32,8 @@ const PROBE_MS = 10_000;
 
 export interface ProgramFailure {
   readonly copy: WorkingCopy;
+  /** The words that put a command into the program's sandbox, where a tool must be looked for. */
+  readonly wrapper: readonly string[];
   readonly role: Role;
   readonly launch: LaunchSpec;
   /** The check's own message, which a program can't forge. */
@@ -51,7 +53,7 @@ export function diagnoseFailure(failure: ProgramFailure): Obstacle | null {
   if (fault !== null) return machineFault(`${fault}, and grade again.`);
   const hasNotStarted = error.startsWith('Cannot run');
   const hasAnswered = !hasNotStarted && !/^The program (exited|was ended).*\n {2}Input line 1:/.test(error);
-  const lasting = fullDisk(failure) ?? missingModule(failure) ?? pythonPackaging(failure);
+  const lasting = brokenSandbox(failure) ?? fullDisk(failure) ?? missingModule(failure) ?? pythonPackaging(failure);
   if (lasting !== null || hasAnswered || (hasPlayed && !hasNotStarted)) return lasting;
   return (
     missingTool(failure) ??
@@ -63,6 +65,11 @@ export function diagnoseFailure(failure: ProgramFailure): Obstacle | null {
 }
 
 const machineFault = (reason: string): Obstacle => ({ status: 'ungraded', reason });
+
+function brokenSandbox({ wrapper, stderr }: ProgramFailure): Obstacle | null {
+  if (!/^bwrap: /m.test(stderr) || succeeds(...wrapper, '/bin/sh', '-c', ':')) return null;
+  return machineFault(`The sandbox did not start (${errorMessageIn(stderr)}). Correct that, and grade again.`);
+}
 
 function fullDisk({ copy, stderr }: ProgramFailure): Obstacle | null {
   if (!/No space left|ENOSPC/.test(stderr)) return null;
@@ -93,7 +100,7 @@ function missingModule({ copy, stderr }: ProgramFailure): Obstacle | null {
 }
 
 /** A Python package may be imported under another name than it is installed by, or be the program's own folder. */
-function pythonPackaging({ copy, role, launch: { command }, stderr }: ProgramFailure): Obstacle | null {
+function pythonPackaging({ copy, wrapper, role, launch: { command }, stderr }: ProgramFailure): Obstacle | null {
   const name = /^ModuleNotFoundError: No module named '(\w+)'/m.exec(stderr)?.[1];
   const files = copy.levels.flat();
   const sourcesOf = (kind: RegExp): string[] =>
@@ -125,7 +132,7 @@ function pythonPackaging({ copy, role, launch: { command }, stderr }: ProgramFai
   if (declared.length === 0) return null;
   const python = commandTokens(command).find((word) => /^python[\d.]*$/.test(word)) ?? 'python3';
   const probe = 'import sys, importlib.metadata as m; [m.version(name) for name in sys.argv[1:]]';
-  if (succeeds(python, '-c', probe, ...declared)) return null;
+  if (succeeds(...wrapper, python, '-c', probe, ...declared)) return null;
   return machineFault(
     `The program can't import ${name}, and this machine lacks a package that it declares (${fileListWords(declared)}). Install them, and grade again.`,
   );
@@ -141,7 +148,7 @@ function unknownLanguage({ launch: { command, cwd } }: ProgramFailure): Obstacle
   return { status: 'unclear', reason };
 }
 
-function missingTool({ copy, launch: { command, cwd }, error, stderr }: ProgramFailure): Obstacle | null {
+function missingTool({ copy, wrapper, launch: { command, cwd }, error, stderr }: ProgramFailure): Obstacle | null {
   const scripts = copy.levels.flat().flatMap((file) => {
     const source = readSourceText(path.join(copy.root, file));
     // Make calls its default compilers even if the Makefile doesn't name them.
@@ -169,10 +176,13 @@ function missingTool({ copy, launch: { command, cwd }, error, stderr }: ProgramF
     ),
     ...reported.filter((tool) => isCalled(tool) && !CODE.test(tool) && !isArgument(tool, stderr)),
   ];
-  const missing = suspects.find((tool) => tool !== undefined && isToolName(tool) && !isInstalled(tool));
-  return missing === undefined
-    ? null
-    : machineFault(`${missing} is not installed on this machine, or is not on the PATH. Install it, and grade again.`);
+  const missing = suspects.find((tool) => tool !== undefined && isToolName(tool) && !isInstalled(tool, wrapper));
+  if (missing === undefined) return null;
+  return machineFault(
+    isInstalled(missing, [])
+      ? `${missing} is installed, but the sandbox hides it or its files. Name them in the command, and grade again.`
+      : `${missing} is not installed on this machine, or is not on the PATH. Install it, and grade again.`,
+  );
 }
 
 const isToolName = (word: string): boolean => path.isAbsolute(word) || /^\w[\w.+-]*$/.test(word);
@@ -187,13 +197,13 @@ function interpreterOf(script: string): string | undefined {
   return /^#!\s*(?:\S*\/env\s+(?:-S\s+)?)?(\S+)/.exec(readFileStart(script)?.toString() ?? '')?.[1];
 }
 
-const succeeds = (file: string, ...args: string[]): boolean =>
+const succeeds = (...[file = '', ...args]: readonly string[]): boolean =>
   spawnSync(file, args, { stdio: 'ignore', timeout: PROBE_MS }).status === 0;
 
-function isInstalled(tool: string): boolean {
-  if (OFTEN_STUBBED.test(tool)) return succeeds(tool, '--version');
-  if (path.isAbsolute(tool)) return existsSync(tool);
-  return process.platform === 'win32' ? succeeds('where', tool) : succeeds('/bin/sh', '-c', 'command -v "$0"', tool);
+function isInstalled(tool: string, wrapper: readonly string[]): boolean {
+  if (OFTEN_STUBBED.test(tool)) return succeeds(...wrapper, tool, '--version');
+  if (process.platform === 'win32') return path.isAbsolute(tool) ? existsSync(tool) : succeeds('where', tool);
+  return succeeds(...wrapper, '/bin/sh', '-c', 'command -v "$0"', tool);
 }
 
 function unrunnableFile({ launch: { command, cwd }, stderr }: ProgramFailure): Obstacle | null {

@@ -55,7 +55,9 @@ async function layoutWithin({ parts }: Submission<Entry>, open: Open): Promise<E
   const entry = parts[0]?.entry;
   if (entry === undefined || entry.name.includes('\\')) return null;
   try {
-    return await open(entry);
+    // This may be a student's folder, whose links must not be taken for submissions and followed.
+    const entries = entry.isFolder ? readdirSync(entry.location, { withFileTypes: true }) : [];
+    return entries.some((one) => one.isSymbolicLink()) ? null : await open(entry);
   } catch (error) {
     if (error instanceof ArchiveError || 'syscall' in (error as Error)) return null;
     throw error;

@@ -36,6 +36,10 @@ export const safePathSegments = (name: string): string[] =>
     .split(/[/\\]/)
     .filter((segment) => !/^\.{0,2} *$/.test(segment));
 
+/** Whether the file is the folder itself or lies below it, going by their paths alone. */
+export const isWithin = (folder: string, file: string): boolean =>
+  path.join(file, path.sep).startsWith(path.join(folder, path.sep));
+
 /** The name that the student gave a file: `acceptor (1).py`, `acceptor-2.PY` and `acceptor.py.txt` are `acceptor.py`. */
 export function originalName(file: string): string {
   const { name, ext } = path.parse(file);

@@ -9,6 +9,7 @@ import type { Entry } from './download.ts';
 import { findProgram, type LaunchSpec, type Obstacle } from './find-program.ts';
 import type { Submission } from './layouts.ts';
 import { runCheck, type CheckOutput } from './run-check.ts';
+import type { Sandbox } from './sandbox.ts';
 import { makeWorkingCopy, type WorkingCopy } from './working-copy.ts';
 
 /** A check stops itself at its limit. It is killed if it hasn't explained its result this much later. */
@@ -22,6 +23,17 @@ export interface GradeOptions {
   /** In seconds, for all roles together. */
   readonly timeLimit: number;
   readonly passedOn: readonly string[];
+  /** Null with --no-sandbox. */
+  readonly sandbox: Sandbox | null;
+}
+
+/** What the checks of one submission share. */
+interface Grading {
+  readonly copy: WorkingCopy;
+  /** The words that put a command into the submission's sandbox. */
+  readonly wrapper: readonly string[];
+  readonly plan: GradeOptions;
+  readonly stop: AbortSignal;
 }
 
 export interface ProgramMark {
@@ -86,6 +98,7 @@ export async function gradeSubmission(
     const copy = await makeWorkingCopy(parts, path.join(folder, 'submission'), commands, stop);
     // Find every role's program before running any, because a program may write files.
     const programs = [...plan.commands].map(([role, command]) => ({ role, found: findProgram(copy, role, command) }));
+    const wrapper = (await plan.sandbox?.around(copy.root, folder)) ?? [];
     const began = performance.now();
     for (const [i, { role, found }] of programs.entries()) {
       // A slow acceptor can't use up the proposer's share, but a quick one leaves it more.
@@ -94,7 +107,7 @@ export async function gradeSubmission(
       marks.push(
         'status' in found
           ? obstructed(role, found)
-          : noted(await gradeRole(role, found, { copy, plan, seconds, stop }), found),
+          : noted(await gradeRole(role, found, seconds, { copy, wrapper, plan, stop }), found),
       );
     }
   } catch (error) {
@@ -115,13 +128,14 @@ function noted(mark: ProgramMark, { note }: LaunchSpec): ProgramMark {
 async function gradeRole(
   role: Role,
   launch: LaunchSpec,
-  { copy, plan, seconds, stop }: { copy: WorkingCopy; plan: GradeOptions; seconds: number; stop: AbortSignal },
+  seconds: number,
+  { copy, wrapper, plan, stop }: Grading,
 ): Promise<ProgramMark> {
   const limit = Math.ceil(seconds);
   const overdue = AbortSignal.timeout((limit + OVERTIME_SECONDS) * 1000);
   const options = ['--json', `--seed=${plan.seed}`, `--time-limit=${limit}`, ...plan.passedOn];
   const args = [role.name, ...options, '--', ...launch.command];
-  const ended = await runCheck(args, launch.cwd, AbortSignal.any([stop, overdue]));
+  const ended = await runCheck(args, launch.cwd, wrapper, AbortSignal.any([stop, overdue]));
   stop.throwIfAborted();
 
   const { summary, text } = read(ended, copy.root);
@@ -137,7 +151,8 @@ async function gradeRole(
   const record = summary.errorRecord ?? summary.record;
   const stderr = stderrInExcerpt(text);
   const hasPlayed = summary.games > 0;
-  const obstacle = error === undefined ? null : diagnoseFailure({ copy, role, launch, error, stderr, hasPlayed });
+  const obstacle =
+    error === undefined ? null : diagnoseFailure({ copy, wrapper, role, launch, error, stderr, hasPlayed });
   if (obstacle !== null) {
     const unsaved = text.replace(/^The game is saved in .*\n*/m, '');
     return { ...obstructed(role, obstacle), feedback: `${obstacle.reason}\n\n${unsaved}\n` };

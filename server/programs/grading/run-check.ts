@@ -6,8 +6,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { packageRoot } from '../../system/package-root.ts';
+import { WRAPPER_VARIABLE } from '../wrapper.ts';
 
-/** Every descendant of a check inherits this variable, even one that has left its process group. */
+/** Without a sandbox, every descendant of a check inherits this variable, even one that has left its process group. */
 const MARK = 'THREE_ARMIES_CHECK';
 /** How long the watchdog of a killed check gets to end the program's process group. */
 const WATCHDOG_MS = 250;
@@ -24,13 +25,18 @@ function executable(): readonly string[] {
   return files.map((file) => path.join(packageRoot(), file));
 }
 
-export async function runCheck(args: readonly string[], cwd: string, kill: AbortSignal): Promise<CheckOutput> {
+export async function runCheck(
+  args: readonly string[],
+  cwd: string,
+  wrapper: readonly string[],
+  kill: AbortSignal,
+): Promise<CheckOutput> {
   kill.throwIfAborted();
   const id = randomUUID();
   // Detached, or Ctrl+C would reach the check first, and its death would be held against the student.
   const child = spawn(process.execPath, [...executable(), 'check', ...args], {
     cwd,
-    env: { ...process.env, [MARK]: id },
+    env: { ...process.env, [MARK]: id, [WRAPPER_VARIABLE]: JSON.stringify(wrapper) },
     stdio: ['ignore', 'pipe', 'pipe'],
     detached: process.platform !== 'win32',
   });

@@ -11,6 +11,7 @@ import {
   CODE,
   decodeName,
   DOCUMENT_PATTERN,
+  isWithin,
   originalName,
   safePathSegments,
   unusedName,
@@ -27,9 +28,14 @@ export interface WorkingCopy {
   readonly root: string;
   /** The paths from the root, one list for each level of folders. Archives' levels follow all the others. */
   readonly levels: readonly (readonly string[])[];
-  /** A sentence about each archive that couldn't be unpacked whole. */
+  /** A sentence about each archive that couldn't be unpacked whole, and about links that were left out. */
   readonly unopened: readonly string[];
   readonly names: FormerNames;
+}
+
+interface Link {
+  readonly file: string;
+  readonly destination: string;
 }
 
 /** Each archive becomes a folder of the same name. `commands` is the text of the commands that will run in the copy. */
@@ -41,7 +47,7 @@ export async function makeWorkingCopy(
 ): Promise<WorkingCopy> {
   await mkdir(root);
   const names = new FormerNames(root);
-  const links: { destination: string; file: string }[] = [];
+  const links: Link[] = [];
   const copy = async (source: Buffer, name: string, isFolder: boolean, listed?: string): Promise<void> => {
     stop.throwIfAborted();
     const target = path.join(root, ...safePathSegments(name));
@@ -57,9 +63,9 @@ export async function makeWorkingCopy(
   };
   for (const { entry, path: name } of parts) await copy(entry.location, name, entry.isFolder, entry.name);
   // Links come last, so that nothing is written through one.
-  for (const { destination, file } of links) await symlink(destination, file);
+  const lost = await createInnerLinks(root, links);
 
-  const unopened = await unpackArchives(root, names, stop);
+  const unopened = [...lostLinkWords(root, lost, names, 'submission'), ...(await unpackArchives(root, names, stop))];
   const files = filesByDepth(root).flat();
   for (const file of files) repairEncoding(path.join(root, file));
   restoreNames(root, names, files, commands);
@@ -75,6 +81,28 @@ async function copyExecutable(source: Buffer, target: string): Promise<string> {
   await copyFile(source, file);
   await chmod(file, (await stat(source)).mode | 0o700);
   return file;
+}
+
+/** Returns the links that were left out because they lead out of the copy. */
+async function createInnerLinks(root: string, links: readonly Link[]): Promise<string[]> {
+  const lost: string[] = [];
+  for (const { file, destination } of links) {
+    const folder = path.dirname(file);
+    const target = path.resolve(folder, destination);
+    // The destination is rewritten, because a `..` after another link could still lead out.
+    if (isWithin(root, target)) await symlink(path.relative(folder, target) || '.', file);
+    else lost.push(file);
+  }
+  return lost;
+}
+
+/** A sentence about the first link that could have been the student's work, unlike those of a virtual environment. */
+function lostLinkWords(root: string, links: readonly string[], names: FormerNames, container: string): string[] {
+  const lost = links
+    .map((link) => path.relative(root, link))
+    .find((link) => !link.split(path.sep).some((one) => one === 'bin' || CLUTTER.test(one)));
+  if (lost === undefined) return [];
+  return [`${names.downloaded(lost)} is a link to a file outside the ${container}. Ask for the file.`];
 }
 
 async function unpackArchives(root: string, names: FormerNames, stop: AbortSignal): Promise<string[]> {
@@ -95,10 +123,7 @@ async function unpackArchives(root: string, names: FormerNames, stop: AbortSigna
         if (depth === DEEPEST_NESTING) throw new ArchiveError('is inside too many other archives');
         const unpacked = await unpack(moved, file, budget, stop);
         for (const [numbered, wanted] of unpacked.numbered) names.add(numbered, wanted);
-        const links = unpacked.links.map((link) => path.relative(root, link));
-        const lost = links.find((link) => !link.split(path.sep).some((one) => one === 'bin' || CLUTTER.test(one)));
-        if (lost !== undefined)
-          unopened.push(`${names.downloaded(lost)} is a link to a file outside the archive. Ask for the file.`);
+        unopened.push(...lostLinkWords(root, unpacked.links, names, 'archive'));
       } catch (error) {
         if (!(error instanceof ArchiveError)) throw error;
         unopened.push(

@@ -93,7 +93,7 @@ test.each([
 
 test('`grade` accepts a command without --, but refuses a second zip file', async () => {
   const cwd = folderWith({ 'all/ann/notes.txt': 'Elections work.' });
-  const { stderr } = await start(cwd, 'grade', 'raft', 'all', ...PATIENT, ...ELECTS).ended;
+  const { stderr } = await start(cwd, 'grade', 'raft', 'all', '--no-sandbox', ...PATIENT, ...ELECTS).ended;
   expect(stderr).toContain('ann: failed, 1 of 5');
   expect((await start(cwd, 'grade', 'raft', 'all', 'more.zip').ended).stderr).toContain('Name one zip file');
 });
@@ -118,7 +118,7 @@ test('grade raft scores elections, keeps the instructor’s edits, and its file 
   const cwd = folderWith({ 'all.zip': zipOf({ ...files, ...last }), 'last.zip': zipOf(last), 'raft/ann/': '' });
   const file = path.join(cwd, 'grades.csv');
   const rows = () => Papa.parse(readFileSync(file, 'utf8'), { header: true }).data;
-  const grade = (...args) => start(cwd, 'grade', ...args, ...PATIENT).ended;
+  const grade = (...args) => start(cwd, 'grade', '--no-sandbox', ...args, ...PATIENT).ended;
 
   await grade('raft', 'last.zip');
   writeFileSync(file, Papa.unparse(rows().map((row) => ({ ...row, total: '2', comment: 'Oral exam' }))));

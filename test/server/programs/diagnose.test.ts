@@ -26,7 +26,7 @@ async function obstacleOf(files, line) {
   });
   const { message: error } = await program.ask(initFor('A1', 3, null)).catch((thrown) => thrown);
   program.stop();
-  return diagnoseFailure({ copy, role: roleNamed('acceptor'), launch, error, stderr });
+  return diagnoseFailure({ copy, wrapper: [], role: roleNamed('acceptor'), launch, error, stderr });
 }
 
 test.each([
@@ -121,6 +121,7 @@ test.each([
   const copy = await uploaded({ 'Acceptor.java': '' }, command);
   const obstacle = diagnoseFailure({
     copy,
+    wrapper: [],
     role: roleNamed('acceptor'),
     launch: { cwd: copy.root, command },
     error,

@@ -219,7 +219,7 @@ test.each([
 test('30 MB of metadata fit in a small heap, and a file over the limit is refused', async () => {
   const history = `  :history:\n${'  - :score: 1.0\n    :status: ok\n'.repeat(1e6)}`;
   const cwd = folderWith({ 'in/submission_metadata.yml': METADATA.replace('  :history:\n', history) });
-  const args = ['--max-old-space-size=200', ...CLI, 'grade', 'in'];
+  const args = ['--max-old-space-size=200', ...CLI, 'grade', 'in', '--no-sandbox'];
   expect(String(execFileSync(process.execPath, args, { cwd, stdio: 'pipe' }))).toContain('3 ungraded');
   truncateSync(path.join(cwd, 'in/submission_metadata.yml'), 600e6);
   await expect(open(path.join(cwd, 'in'))).rejects.toThrow('larger than 500 MB');

@@ -9,12 +9,16 @@ import { PATIENCE_MS } from '../../support/patience.ts';
 import { folderWith, zipOf } from '../../support/programs/uploads.ts';
 import { isAlive, PATIENT, pidsIn, start } from '../../support/programs/cli.ts';
 import { PAXOS_AREAS, roleNamed } from '../../support/programs/roles.ts';
+import { SANDBOX_IF_POSSIBLE } from '../../support/programs/sandbox.ts';
 
 const ROOT = path.join(import.meta.dirname, '../../..');
 
 const read = (...parts) => readFileSync(path.join(...parts), 'utf8');
 const shell = (script) => `#!/bin/sh\n${script}\n`;
 const sample = (trait = '') => shell(`exec "${process.execPath}" "${ROOT}/test/support/programs/paxos.mjs" ${trait}`);
+const grade = (cwd, ...args) => start(cwd, 'grade', ...SANDBOX_IF_POSSIBLE, ...args);
+/** Only without a sandbox can a program report its process ids. */
+const gradeUnconfined = (cwd, ...args) => start(cwd, 'grade', '--no-sandbox', ...args);
 
 /** Ignores signals, and has a child in its own group and, on Linux, one in a session of its own. */
 const STUBBORN = `trap '' INT TERM HUP; sleep 600 & near=$!
@@ -37,7 +41,7 @@ test('every kind of submission gets its row, and none is changed or left running
   });
   const files = () => readdirSync(path.join(cwd, 'in'), { recursive: true });
   const before = files();
-  const { code, stderr } = await start(cwd, 'grade', 'acceptor', 'in', '--seed=7', '--jobs=2', ...PATIENT).ended;
+  const { code, stderr } = await gradeUnconfined(cwd, 'acceptor', 'in', '--seed=7', '--jobs=2', ...PATIENT).ended;
   expect([code, stderr]).toEqual([0, expect.stringMatching(/Skipping .*index\.html[^]*\[7\/7\]/)]);
 
   const rows = rowsIn(cwd);
@@ -64,7 +68,7 @@ test('every kind of submission gets its row, and none is changed or left running
 test('a hanging program is stopped at the time limit, and the other role still gets its turn', async () => {
   const cwd = folderWith({ 'in/ann/hang.sh': `${STUBBORN}; wait` });
   const commands = ['--acceptor', 'sh hang.sh', '--proposer', 'sh ./hang.sh'];
-  expect((await start(cwd, 'grade', 'in', '--time-limit=2', ...commands, ...PATIENT).ended).code).toBe(0);
+  expect((await gradeUnconfined(cwd, 'in', '--time-limit=2', ...commands, ...PATIENT).ended).code).toBe(0);
   expect(rowsIn(cwd)).toMatchObject([
     { total: '0', max: '10', acceptor_status: 'timeout', proposer_status: 'timeout' },
   ]);
@@ -73,7 +77,7 @@ test('a hanging program is stopped at the time limit, and the other role still g
 
 test('Ctrl+C keeps the finished rows, and leaves no process', async () => {
   const cwd = folderWith({ 'in/ann/': '', 'in/bo/lab/hang.sh': `${STUBBORN}; wait`, 'in/cy/': '' });
-  const { child, ended } = start(cwd, 'grade', 'proposer', 'in', '--jobs=1', ...PATIENT, '--', 'sh', 'hang.sh');
+  const { child, ended } = gradeUnconfined(cwd, 'proposer', 'in', '--jobs=1', ...PATIENT, '--', 'sh', 'hang.sh');
   await expect.poll(() => pidsIn(cwd).map(isAlive), { timeout: PATIENCE_MS }).toEqual([true, true, true]);
   child.kill('SIGINT');
   expect(await ended).toMatchObject({ code: 1, stderr: expect.stringContaining('the scores of 1 of 3') });
@@ -87,7 +91,7 @@ test.each([
   ['roster.csv/grades.csv', /Cannot write.*--out/],
 ])('grade refuses --out %s, and writes nothing', async (out, message) => {
   const cwd = folderWith({ 'in/ann/': '', 'roster.csv': 'name' });
-  expect(await start(cwd, 'grade', 'in', '--out', out).ended).toMatchObject({
+  expect(await grade(cwd, 'in', '--out', out).ended).toMatchObject({
     code: 1,
     stderr: expect.stringMatching(message),
   });
@@ -101,7 +105,7 @@ test("Canvas's zip file is graded as it comes, and a second run keeps a typed to
     'lina_4412_link.html': '',
   });
   const cwd = folderWith({ 'submissions.zip': download });
-  const { code, stderr } = await start(cwd, 'grade', 'acceptor', 'submissions.zip', '--jobs=2', ...PATIENT).ended;
+  const { code, stderr } = await grade(cwd, 'acceptor', 'submissions.zip', '--jobs=2', ...PATIENT).ended;
   expect([code, stderr]).toEqual([0, expect.stringMatching(/3 submissions from Canvas[^]*ruby0 is not installed/)]);
   expect(rowsIn(cwd).map(({ name, id, late, total, reason }) => [name, id, late, total, reason])).toEqual([
     ['diazleo', '4411', 'late', '', expect.stringMatching(/^ruby0 is not installed/)],
@@ -119,7 +123,7 @@ test("Canvas's zip file is graded as it comes, and a second run keeps a typed to
 
   writeFileSync(path.join(cwd, 'grades.csv'), read(cwd, 'grades.csv').replace('lina_4412,,', 'lina_4412,4,'));
   writeFileSync(path.join(cwd, 'submissions.zip'), zipOf({ 'lina_4412_link.html': '' }));
-  const { stdout } = await start(cwd, 'grade', 'acceptor', 'submissions.zip').ended;
+  const { stdout } = await grade(cwd, 'acceptor', 'submissions.zip').ended;
   expect(stdout).toMatch(/grades\.backup\.csv[^]*Kept the typed total of lina \(4412\): 4/);
   expect(stdout).toContain("each group has one row, with one member's ID");
   expect(rowsIn(cwd)).toMatchObject([{ total: '4', edited: 'total', computed_total: '' }]);
@@ -127,15 +131,18 @@ test("Canvas's zip file is graded as it comes, and a second run keeps a typed to
 
 test('a program that throws after a restart loses one point, and its harmless rule deviations are explained', async () => {
   const program = `import { createInterface } from 'node:readline';
-    import { paxos } from '${ROOT}/test/support/programs/paxos.mjs';
+    import { paxos } from './paxos.mjs';
     const answer = paxos('strict', 'exact');
     createInterface({ input: process.stdin }).on('line', (line) => {
       const input = JSON.parse(line);
       if (input.stored) throw new RangeError('Cannot restore');
       console.log(JSON.stringify(answer(input)));
     });`;
-  const cwd = folderWith({ 'in/ann/acceptor.mjs': program });
-  const { stdout } = await start(cwd, 'grade', 'acceptor', 'in', ...PATIENT).ended;
+  const cwd = folderWith({
+    'in/ann/acceptor.mjs': program,
+    'in/ann/paxos.mjs': read(ROOT, 'test/support/programs/paxos.mjs'),
+  });
+  const { stdout } = await grade(cwd, 'acceptor', 'in', ...PATIENT).ended;
   const [row] = rowsIn(cwd);
   expect(row).toMatchObject({ total: '4', status: 'error', acceptor_crashes: '0', remarks: 'L1' });
   expect(row.reason).toMatch(/RangeError: Cannot restore$/);
@@ -145,13 +152,13 @@ test('a program that throws after a restart loses one point, and its harmless ru
 
 test('a command with a Windows path runs the program', async () => {
   const cwd = folderWith({ 'in/ann/src/acceptor.sh': 'echo It ran >&2' });
-  await start(cwd, 'grade', 'acceptor', 'in', '--acceptor', 'sh src\\acceptor.sh', ...PATIENT).ended;
+  await grade(cwd, 'acceptor', 'in', '--acceptor', 'sh src\\acceptor.sh', ...PATIENT).ended;
   expect(rowsIn(cwd)).toMatchObject([{ reason: expect.stringMatching(/It ran$/) }]);
 });
 
 test('grade names a second copy of the program that it ignored, and warns if no program ever answered', async () => {
   const cwd = folderWith({ 'in/ann/acceptor.sh': shell('exit 1'), 'in/ann/old/acceptor.sh': '' });
-  const { stdout } = await start(cwd, 'grade', 'acceptor', 'in', ...PATIENT).ended;
+  const { stdout } = await grade(cwd, 'acceptor', 'in', ...PATIENT).ended;
   expect(stdout).toContain('Warning: every acceptor that ran failed before its first answer');
   expect(rowsIn(cwd)).toMatchObject([{ total: '0', reason: expect.stringContaining('passed over old/acceptor.sh') }]);
 });
