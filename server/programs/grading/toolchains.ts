@@ -29,9 +29,9 @@ export function toolchainPaths(words: readonly string[]): string[] {
   const isWanted = (name: string): boolean => names.has(name) || LANGUAGE_TOOL.test(name);
   const named = words.flatMap(absolutePathsIn);
   // The command may extend the PATH, as a virtual environment's `bin/activate` does.
-  const added = [...named, ...named.map(path.dirname).filter((folder) => path.basename(folder) === 'bin')];
-  const folders = [...(process.env['PATH'] ?? '').split(path.delimiter), ...added].filter(path.isAbsolute);
-  const onPath = folders.flatMap((folder) => entriesOf(folder, isWanted));
+  const added = named.map((file) => path.dirname(file)).filter((folder) => path.basename(folder) === 'bin');
+  const listed = (process.env['PATH'] ?? '').split(path.delimiter).filter((folder) => path.isAbsolute(folder));
+  const onPath = [...listed, ...named, ...added].flatMap((folder) => entriesOf(folder, isWanted));
   const tools = new Set([process.execPath, ...named, ...onPath].filter(isFile));
   // The loop also visits the tools that it adds.
   for (const tool of tools) for (const next of toolsBehind(tool).filter(isFile)) tools.add(next);

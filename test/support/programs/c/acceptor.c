@@ -23,8 +23,8 @@ int main(void) {
     int isInit = strcmp(type, "\"init\"") == 0;
     if (isInit) {
       field("promised", promised);
-      field("voted", voted);
-      field("vote", vote);
+      field("n", voted);
+      field("value", vote);
     }
     if (isInit || atoll(n) < atoll(promised)) {
       puts("{}");
@@ -35,12 +35,12 @@ int main(void) {
         strcpy(voted, n);
         field("value", vote);
       }
-      printf("{\"store\":{\"promised\":%s", promised);
-      if (voted[0] != '\0') printf(",\"voted\":%s,\"vote\":%s", voted, vote);
-      printf("},\"send\":[{\"to\":%s,\"n\":%s,", from, n);
-      sprintf(accepted, "{\"n\":%s,\"value\":%s}", voted, vote);
+      if (voted[0] == '\0') strcpy(accepted, "null");
+      else sprintf(accepted, "{\"n\":%s,\"value\":%s}", voted, vote);
+      printf("{\"store\":{\"promised\":%s,\"accepted\":%s},", promised, accepted);
+      printf("\"send\":[{\"to\":%s,\"n\":%s,", from, n);
       if (isAccept) printf("\"type\":\"accepted\",\"value\":%s}]}\n", vote);
-      else printf("\"type\":\"promise\",\"accepted\":%s}]}\n", voted[0] == '\0' ? "null" : accepted);
+      else printf("\"type\":\"promise\",\"accepted\":%s}]}\n", accepted);
     }
     fflush(stdout);
   }
