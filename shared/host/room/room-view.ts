@@ -207,11 +207,6 @@ function matchOf(state: RoomState, isHere: (member: Member) => boolean): MatchVi
   };
 }
 
-/** The view for a client that supports the room's next protocol, but is too old to read the game that has just finished. */
-export function withoutGame(view: RoomView): RoomView {
-  return { ...view, phase: 'lobby', game: null, record: false };
-}
-
 /** Whether a member may have the record of the room's latest game, once that is over. */
 export function mayGetRecord(state: RoomState, member: Member): boolean {
   const { host, released, attempt, session } = state;

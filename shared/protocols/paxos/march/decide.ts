@@ -28,13 +28,13 @@ export function mayAccuse({ header, accusation }: MarchView, now: number): boole
   return header.march.night === 'turncoat' && accusation === null && now >= ACCUSE_FROM_MS;
 }
 
-export function refusalIfTooSoon(ready: number, at: number): Refusal | null {
+function refusalIfTooSoon(ready: number, at: number): Refusal | null {
   const seconds = Math.ceil((ready - at - CLOCK_SKEW_MS) / 1000);
   return seconds > 0 ? { code: 'too-soon', params: { seconds } } : null;
 }
 
 /** Limits on a player are read from that player's own view, so a refusal reveals nothing. */
-export function refusalOfMove(view: MarchView, move: MarchMove, at: number): Refusal | null {
+function refusalOfMove(view: MarchView, move: MarchMove, at: number): Refusal | null {
   const { march, armies } = view.header;
   if (move.type === 'accuse') {
     const isSuspect = move.seat !== view.seat && proposersOf(armies).some((one) => one === move.seat);
@@ -73,7 +73,7 @@ export function decideMarchMove(state: MarchState, move: MarchMove, by: Seat, at
 }
 
 /** `isGuarded`: a move that breaks a rule is refused, whatever the night's level. */
-export function decideAtForts(state: MarchState, move: MarchMove, by: Seat, isGuarded: boolean): Decided {
+function decideAtForts(state: MarchState, move: MarchMove, by: Seat, isGuarded: boolean): Decided {
   if (move.type === 'signal') return signals(state, by, move.fort, move.say);
   const steps = [...fortStepsOf(move)];
   if (move.type === 'attack') {
