@@ -14,16 +14,16 @@ const ROOM = roomView({ session: null, phase: 'lobby', rest: { code: 'ROOM22' } 
 let line: FakeLine;
 let model: ClassModel;
 
-async function enter(round: number, frozen: boolean): Promise<void> {
+async function enter(planEdits: number, frozen: boolean): Promise<void> {
   const { request, answer } = line.take('enterClass');
   expect(request).toEqual({ ...PLACE, patches: true });
-  answer({ ok: true, class: { ...DESK, round } });
+  answer({ ok: true, class: { ...DESK, planEdits } });
   await line.flush();
   line.take('enter').answer({ ok: true, room: { ...ROOM, frozen }, log: null, verdict: null });
   await line.flush();
 }
 
-const shown = () => [model.view?.round, model.rooms.get('ROOM22')?.view?.frozen];
+const shown = () => [model.view?.planEdits, model.rooms.get('ROOM22')?.view?.frozen];
 
 beforeEach(async () => {
   line = new FakeLine();
@@ -37,19 +37,19 @@ afterEach(() => model.close());
 
 test('patches change the views of the class and of its rooms', async () => {
   line.send('room', ROOM);
-  line.send('patch', { number: 1, patch: { round: 2 } });
+  line.send('patch', { number: 1, patch: { planEdits: 2 } });
   line.send('patch', { number: 2, room: 'ROOM22', patch: { frozen: true } });
   await line.flush();
   expect([shown(), line.asked]).toEqual([[2, true], []]);
 });
 
 test('after a missed patch, the dashboard applies no more until it has entered the class and its rooms again', async () => {
-  line.send('patch', { number: 2, patch: { round: 3 } });
-  line.send('patch', { number: 3, patch: { round: 4 } });
+  line.send('patch', { number: 2, patch: { planEdits: 3 } });
+  line.send('patch', { number: 3, patch: { planEdits: 4 } });
   await line.flush();
   expect([shown(), line.asked]).toEqual([[1, false], ['enterClass']]);
   await enter(4, true);
-  line.send('patch', { number: 1, patch: { round: 5 } });
+  line.send('patch', { number: 1, patch: { planEdits: 5 } });
   await line.flush();
   expect([shown(), line.asked]).toEqual([[5, true], []]);
 });

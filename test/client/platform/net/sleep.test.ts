@@ -77,7 +77,7 @@ test('the countdown to the next night is right when it appears late, and after a
   await open(RoomModel);
   await answer(waiting(30_000));
   await vi.advanceTimersByTimeAsync(10_000);
-  render(NextMission, { model, view: model.view, mission: model.view.mission });
+  render(NextMission, { model, view: model.view, campaign: model.view.campaign });
   expect(screen.getByRole('timer').textContent).toBe('Starts in 20 s');
   await jump(5000);
   await answer(waiting(14_000));

@@ -1,7 +1,7 @@
 /** Rooms and classes rotate their seats alike. */
 import { expect, test } from 'vitest';
-import { NO_CLASS } from '../../../../shared/class/class.ts';
-import { decideAnyClass, decideAnyClassInternal, newRoomsFor } from '../../../support/class-decisions.ts';
+import { decideClass, decideClassInternal, NO_CLASS } from '../../../../shared/class/class.ts';
+import { newRoomsFor } from '../../../support/class-decisions.ts';
 import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { campaignSettings } from '../../../../shared/engine/room/campaign.ts';
@@ -10,7 +10,7 @@ import { defaultSettings } from '../../../../shared/engine/room/settings.ts';
 import { evolveRoom, NO_ROOM, seatOrRedOf } from '../../../../shared/engine/room/state.ts';
 import { withEvent } from '../../../support/class-state.ts';
 
-const IDLE = { fresh: [], playing: new Set(), truths: {}, moments: {}, now: 1 };
+const IDLE = { fresh: [], playing: new Set(), now: 1 };
 const GAMES = ['first', 'second', 'third', 'fourth'];
 const outlineOf = (protocol) => protocolIn(PROTOCOLS, { protocol }).outline;
 
@@ -18,13 +18,13 @@ const outlineOf = (protocol) => protocolIn(PROTOCOLS, { protocol }).outline;
 function inClass(protocol, people, kind) {
   let state = NO_CLASS;
   const apply = ({ events }) => (state = events.reduce(withEvent, state));
-  const internal = (command) => apply(decideAnyClassInternal(PROTOCOLS, state, command, 100));
+  const internal = (command) => apply(decideClassInternal(PROTOCOLS, state, command, 100));
   const teach = (command) => {
     const fresh = newRoomsFor(PROTOCOLS, state, command, IDLE) > 0 ? ['R1'] : [];
-    apply(decideAnyClass(PROTOCOLS, state, command, { ...IDLE, fresh }));
+    apply(decideClass(PROTOCOLS, state, command, { ...IDLE, fresh }));
   };
   teach({ type: 'settle', settings: { room: defaultSettings(outlineOf(protocol)), leftovers: 'pairs' } });
-  teach({ type: 'plan', steps: ['arrive', kind].map((one) => ({ kind: one, minutes: null })) });
+  teach({ type: 'set-steps', steps: ['arrive', kind].map((one) => ({ kind: one, minutes: null })) });
   for (let i = 0; i < people; i += 1) internal({ type: 'arrive', token: `t${i}` });
   return GAMES.map((session, i) => {
     if (i === 0 || kind === 'play') teach({ type: 'go', from: state.plan.at, to: 1 });
