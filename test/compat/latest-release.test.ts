@@ -8,6 +8,7 @@ import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import { areasOf } from '../../shared/learning/lab/role.ts';
 import { LAB_ROLES } from '../../shared/protocols/labs.ts';
 import { startServer } from '../support/live-server.ts';
+import { SANDBOX_IF_POSSIBLE } from '../support/programs/sandbox.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { commandsIn, gradedIn } from './commands.ts';
 import { FIRST_VISIT } from './driver.ts';
@@ -92,7 +93,7 @@ describe(`release ${release.number}`, () => {
   });
 
   test('the lab’s “grade” command writes the same columns, scores and statuses', () => {
-    expect(differences(release.graded, gradedIn(ROOT, temporaryFolder()), 'graded')).toEqual([]);
+    expect(differences(release.graded, gradedIn(ROOT, temporaryFolder(), SANDBOX_IF_POSSIBLE), 'graded')).toEqual([]);
   });
 
   for (const [args, printed] of Object.entries(release.explored)) {
