@@ -2,7 +2,6 @@
 import { cleanup, fireEvent, march, screen } from '../../../support/render.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { judgeText } from '../../../../../shared/engine/judge/judge.ts';
-import { ACCUSE_FROM_MS } from '../../../../../shared/protocols/paxos/march/header.ts';
 import { Night } from '../../../../support/march.ts';
 import { canTap, letters, page, prompt, stamps, tap, warning } from '../../../support/desk.ts';
 import { sit } from '../../../support/march-seat.ts';
