@@ -36,9 +36,9 @@ type Table<Payloads> = { readonly [Name in keyof Payloads]: Row<Payloads[Name]> 
 type ByType<Command extends { readonly type: string }> = { [Type in Command['type']]: Command & { type: Type } };
 
 const OWN: AccessRequirement = { role: 'owner' };
-export const MANAGE_ACCESS: AccessRequirement = { role: 'co-instructor' };
+const MANAGE_ACCESS: AccessRequirement = { role: 'co-instructor' };
 const READ: AccessRequirement = { role: 'assistant' };
-export const RUN_MEETING_ACCESS: AccessRequirement = { role: 'assistant', meeting: true };
+const RUN_MEETING_ACCESS: AccessRequirement = { role: 'assistant', meeting: true };
 
 const TEACH: Table<ByType<Requests['teach']['command']>> = {
   go: RUN_MEETING_ACCESS,
@@ -101,6 +101,7 @@ const RECORDS: Table<ByType<NonNullable<Requests['records']['command']>>> = {
   edit: ({ record }) => ({ role: 'marker', students: [record] }),
   adjust: ({ record }) => ({ role: 'marker', students: [record] }),
   excuse: ({ record }) => ({ role: 'marker', students: [record] }),
+  approve: ({ who }) => ({ role: 'marker', students: [who] }),
   restart: MANAGE_ACCESS,
   merge: MANAGE_ACCESS,
   unmerge: MANAGE_ACCESS,
@@ -126,6 +127,9 @@ const REQUESTS: Table<Requests> = {
   openClass: 'anyone',
   attend: 'anyone',
   signIn: 'anyone',
+  offerPin: 'anyone',
+  pair: 'anyone',
+  namesake: 'anyone',
   beginSignIn: 'anyone',
   finishSignIn: 'anyone',
   accountLink: 'anyone',
@@ -159,8 +163,13 @@ const REQUESTS: Table<Requests> = {
   showReason: ({ student }) => ({ ...RUN_MEETING_ACCESS, students: [student] }),
   ticketAnswers: ({ cell }) => ({ ...RUN_MEETING_ACCESS, students: cell ? [cell.student] : [] }),
   shortlist: RUN_MEETING_ACCESS,
-  answerClaim: ({ room, claim }, sender) =>
-    room === undefined ? { ...READ, students: [sender?.classroom.claims.find(claim)?.whose ?? []].flat() } : 'room',
+  answerClaim({ room, claim, instead }, sender) {
+    const found = sender?.classroom.claims.find(claim);
+    const changesMarks = instead !== undefined || found?.waiting === null;
+    return room === undefined
+      ? { role: changesMarks ? 'marker' : 'assistant', students: found ? [found.record.id] : [] }
+      : 'room';
+  },
   admitClaims: ({ claims }) => ({ ...READ, students: claims.map(({ student }) => student) }),
   lead: ({ room, cursor }, sender) =>
     room === undefined && sender !== null ? { ...RUN_MEETING_ACCESS, game: cursor?.session } : 'room',
@@ -224,7 +233,7 @@ export function checkAccess<Name extends RequestName>(
   return typeof need === 'string' ? null : checkRequirement(need, sender);
 }
 
-export function checkRequirement(need: AccessRequirement, sender: RequestSender | null): Refused | null {
+function checkRequirement(need: AccessRequirement, sender: RequestSender | null): Refused | null {
   if (sender === null) return refused('not-entered');
   const { team } = sender.classroom;
   const teacher = team.find(sender.subscriber.teacher);

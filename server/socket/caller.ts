@@ -148,12 +148,12 @@ export class Caller implements SubscribingClient {
     return new RoomSocket(this.#socket, code, member, this.deps.limits.waitingBytes * this.#limitFactor, this, deputy);
   }
 
-  enterClass(classroom: Classroom, who: ClassViewerId, teacher?: TeacherId): ClassSubscriber {
+  enterClass(classroom: Classroom, who: ClassViewerId, token: string, teacher?: TeacherId): ClassSubscriber {
     const { waitingBytes, requestsAtOnce } = this.deps.limits;
     this.#leaveClass();
     // An instructor gets a larger buffer: a term's gradebook can exceed all that a player is ever sent.
     const mostWaiting = waitingBytes * (who === INSTRUCTOR ? INSTRUCTOR_FACTOR : 1);
-    const subscriber = classSubscriber(this.#socket, { who, teacher }, mostWaiting, this, () => {
+    const subscriber = classSubscriber(this.#socket, { who, teacher, token }, mostWaiting, this, () => {
       if (this.#class?.subscriber === subscriber) this.#class = null;
     });
     this.#class = { classroom, subscriber };

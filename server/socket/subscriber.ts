@@ -100,7 +100,7 @@ export class RoomSocket implements RoomSubscriber {
 /** A class subscriber. `onOut` is called when the class has removed it. */
 export function classSubscriber(
   socket: Socket,
-  { who, teacher }: Pick<ClassSubscriber, 'who' | 'teacher'>,
+  { who, teacher, token }: Pick<ClassSubscriber, 'who' | 'teacher' | 'token'>,
   mostWaiting: number,
   owner: Owner,
   onOut: () => void,
@@ -109,6 +109,7 @@ export function classSubscriber(
   return {
     who,
     teacher,
+    token,
     atServer: isAtServer(socket.handshake),
     show: (view) => {
       if (!canSend()) return;

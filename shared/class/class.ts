@@ -130,13 +130,11 @@ export function decideStudent(
   return decide(state, command, { protocols, protocol: meetingProtocol(protocols, state), by, now, aliases });
 }
 
-/** `mostStudents` is a limit of the server. */
 export function decideClassInternal(
   protocols: ClassProtocols,
   state: ClassState,
   command: InternalClassCommand,
-  mostStudents: number,
 ): ClassDecision {
   const [decide] = internalCommandsOf(command.type);
-  return decide(state, command, { protocols, mostStudents });
+  return decide(state, command, { protocols });
 }

@@ -9,7 +9,7 @@ import type { BattlesResult } from '../class/marks/battles-result.ts';
 import type { Struggle } from '../class/marks/diagnosis.ts';
 import type { WorksheetScore } from '../class/marks/scope-marks.ts';
 import type { DashboardDiscussion, StudentDiscussion } from '../class/questions/discussion-views.ts';
-import type { GradebookState, Marks } from '../class/model/marks.ts';
+import type { ColumnId, GradebookState, Marks } from '../class/model/marks.ts';
 import type { RosterEntry, StudentKey } from '../class/students/roster.ts';
 import type { LessonForPlayers } from '../learning/lessons/for-players.ts';
 import type { LessonRole } from '../learning/lessons/goals.ts';
@@ -131,6 +131,8 @@ export type AssignmentCard = AssignmentHeading &
     readonly yours?: true;
     /** The student whose personal link or class token came with the request. */
     readonly name?: string;
+    /** Another device was using that name, so this one's work is kept apart. */
+    readonly provisional?: true;
     readonly linksOnly?: true;
     /** It is closed, except to students with an extension. */
     readonly extended?: true;
@@ -209,22 +211,27 @@ export interface AttemptView {
   readonly lesson?: LessonAssignmentView['lesson'];
 }
 
-/** A request to rejoin as this student, for example from another browser or phone. */
-export interface RejoinRequestView {
-  /** An increasing id. An answer applies to the claim that the instructor saw, never to a newer one. */
+/** A conflict between two devices under one name. The gradebook has both sides' marks. */
+export interface ClaimView {
   readonly claim: number;
-  readonly student: Student;
-  /** Seconds waited when this view was sent. */
-  readonly since: number;
+  /** The student whose name it is, by their first pseudonym and by their record. */
+  readonly student: string;
+  readonly record: RecordId;
   /** Why `admitClaims` skips this claim, so that the instructor has to answer it individually. */
-  readonly doubt?: RejoinDoubt;
+  readonly doubt?: ClaimDoubt;
+  /** The second device is known to be the student's, so only its repeated work is in question. */
+  readonly joined?: true;
+  /** The record's own side has shown proof, so it can't be an impostor's. */
+  readonly proven?: true;
+  /** The homework and the exit tickets that both sides have begun. */
+  readonly repeated?: readonly ColumnId[];
 }
 
 /**
- * `contested`: another device has asked for the same student. `connected`: the student has the class open. `personal`: they
- * joined with a personal link or have a campus account. `absent`: they haven't been in this sitting.
+ * `repeated`: both sides have done the same work. `contested`: several devices wait under this name. `connected`: the first
+ * device has the class open. `personal`: the student has shown proof or has a campus account, and can return by that.
  */
-export type RejoinDoubt = 'contested' | 'connected' | 'personal' | 'absent';
+export type ClaimDoubt = 'repeated' | 'contested' | 'connected' | 'personal';
 
 /** Retention periods for automatic deletion, in days. */
 export interface RetentionDays {
@@ -278,8 +285,8 @@ export interface DashboardView {
   /** The rooms are on the march, which limits the armies and has no seat for the red army. */
   readonly marching?: true;
   readonly students: readonly StudentOfClass[];
-  /** Pending requests to rejoin, oldest first. Each student has at most one. */
-  readonly claims: readonly RejoinRequestView[];
+  /** The conflicts between devices under one name that wait to be settled. */
+  readonly claims: readonly ClaimView[];
   /** Codes, in order of opening. */
   readonly rooms: readonly string[];
   /** The rooms whose logs cannot be read. */
@@ -342,6 +349,12 @@ export const HINT_NOTE_LENGTH = 200;
 
 export interface StudentView {
   readonly role: 'student';
+  /** This device has proof, and so is shown everything in the student's record. */
+  readonly proven?: true;
+  /** Another device was using this name, so this one's work is kept apart. */
+  readonly provisional?: true;
+  /** It came while the class was locked, so it gets homework but no seat. */
+  readonly lockedOut?: true;
   readonly code: string;
   /** Missing until the class is named. */
   readonly className?: string;
@@ -381,8 +394,8 @@ export interface StudentView {
   /** Predictions during the missions step, and the exit ticket during its step. */
   readonly quiz: QuizView | null;
   readonly homework: readonly OpenHomework[];
-  /** This student's marks in the current meeting. */
-  readonly marks: Marks & { readonly meeting: number };
+  /** This student's marks in the current meeting. `withheld`: the instructor has replaced them, and this device has no proof. */
+  readonly marks: Marks & { readonly meeting: number; readonly withheld?: true };
   /** By meeting: how often an answer key has been corrected. */
   readonly corrections: Readonly<Record<number, number>>;
   /** The answer to `ownTerm` may have changed whenever this, `marks`, `corrections` or `homework` has. */

@@ -9,6 +9,12 @@ export type WireRefusal =
   | 'bad-request'
   /** The sample bot of wire version 2 can't play the room's protocol, or send this request. */
   | 'old-version'
+  /** The code for adding a device is unknown, has expired, or has been used. */
+  | 'bad-pin'
+  /** The token that was sent with such a code is already another student's. */
+  | 'other-student'
+  /** Only the instructor can say that this device is a namesake's. */
+  | 'ask-instructor'
   | 'unknown-request'
   /** The request has no acknowledgement callback. */
   | 'no-answer'

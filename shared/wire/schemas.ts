@@ -232,14 +232,20 @@ export function requestSchemas(protocols: BaseProtocols) {
       mustTie: v.exactOptional(v.boolean()),
     }),
     attend: v.strictObject({ code, name: rawName, token, identifier, namesake }),
+    /** These three take a student's own token. */
+    offerPin: v.strictObject({ code, token }),
+    pair: v.strictObject({ code, token, pin: v.pipe(v.string(), v.regex(/^\d{8}$/)) }),
+    namesake: v.strictObject({ code, token }),
     claim: v.strictObject({ code, name: rawName, token, again: v.boolean(), identifier }),
     /** Approves those of these claims that have no `doubt`. */
     admitClaims: v.strictObject({
-      claims: v.pipe(v.array(v.strictObject({ claim, student })), v.maxLength(MOST_NAMES)),
+      claims: v.pipe(v.array(v.strictObject({ claim, student: v.union([student, person]) })), v.maxLength(MOST_NAMES)),
     }),
     answerClaim: v.strictObject({
       claim,
       admit: v.boolean(),
+      /** In a class: its repeated `work` counts instead of the record's, or its `device` is the student's and the first wasn't. */
+      instead: v.exactOptional(v.picklist(['work', 'device'])),
       /** The code of a room that belongs to no class. If omitted, the claim is for this socket's class. */
       room: v.exactOptional(code),
     }),
@@ -306,7 +312,15 @@ export function requestSchemas(protocols: BaseProtocols) {
     meeting: v.strictObject({ meeting: meetingKeySchema }),
     links: v.strictObject({}),
     /** With `preview`, it only says whose link this is. */
-    signIn: v.strictObject({ code, link: token, preview: v.exactOptional(v.literal(true)) }),
+    signIn: v.strictObject({
+      code,
+      link: token,
+      preview: v.exactOptional(v.literal(true)),
+      /** Whether the work that typed names have done is the sender's. */
+      mine: v.exactOptional(v.boolean()),
+      /** The token that the sender's device has had so far. */
+      token: v.exactOptional(token),
+    }),
     /** Begins campus sign-in, which returns to the URL `to`. With `fresh`, the provider makes the user log in again. */
     beginSignIn: v.strictObject({ to: v.pipe(v.string(), v.maxLength(2000)), fresh: v.exactOptional(v.boolean()) }),
     /** `response`: the query with which the provider sent the browser back. */

@@ -149,7 +149,7 @@ const activity = v.custom<Activity>((id) => typeof id === 'string' && /^[a-z-]{1
 export const recordCommand: v.GenericSchema<unknown, RecordCommand> = v.variant('type', [
   v.strictObject({ type: v.literal('merge'), from: record, into: record }),
   v.strictObject({ type: v.picklist(['unmerge', 'delete', 'keep', 'restored', 'replace-link']), record }),
-  v.strictObject({ type: v.literal('split'), who: v.union([student, person]) }),
+  v.strictObject({ type: v.picklist(['split', 'approve']), who: v.union([student, person]) }),
   v.strictObject({ type: v.literal('restart'), record, assignment: number }),
   v.strictObject({ type: v.literal('excuse'), record, meeting: number, activity, on: v.boolean() }),
   v.strictObject({ type: v.literal('edit'), record, cells: v.pipe(v.array(cellEdit), v.maxLength(200)) }),

@@ -22,7 +22,15 @@ import type { AskedQuestion, TicketGrid } from '../class/questions/ticket-answer
 import type { WorksheetView } from '../class/questions/worksheets.ts';
 import type { Member } from '../engine/room/events.ts';
 import type { Refused, WireRefusal } from './refusal.ts';
-import type { AssignmentCard, AttemptView, ClassCard, ClassView, DeadlineView, WorksheetResult } from './class-view.ts';
+import type {
+  AssignmentCard,
+  AttemptView,
+  ClassCard,
+  OpenHomework,
+  ClassView,
+  DeadlineView,
+  WorksheetResult,
+} from './class-view.ts';
 import type { FollowerCounts, FollowersFrame, DebriefCursor, DebriefFrame } from './debrief.ts';
 import type { MarksView, StudentMarksView } from './marks-view.ts';
 import type { RoomCard, RoomView } from './room-view.ts';
@@ -43,6 +51,19 @@ export const WIRE_VERSION = 12;
 export const OLDEST_WIRE_VERSION = 12;
 /** The default limit on the size of one message. */
 export const MESSAGE_BYTES = 192 * 1024;
+
+interface Provisional {
+  /** Another device was using this name, so this one's work is kept apart. */
+  readonly provisional?: true;
+}
+
+/** What was done under a typed name, which the owner of a personal link is asked about. */
+export interface TypedWork {
+  readonly name: string | null;
+  /** The numbers of the meetings that it attended, and the titles of the homework that it began. */
+  readonly meetings: readonly number[];
+  readonly homework: readonly Pick<OpenHomework, 'assignment' | 'title'>[];
+}
 
 /** The pause between a client's answer to one ping and the server's next. */
 export const PING_MS = 2500;
@@ -117,13 +138,13 @@ interface Data {
   readonly ending: PendingEnding;
   /** `tied`: the account of the request's `proof` now opens the class. */
   readonly openClass: { readonly code: string; readonly token: string; readonly tied?: true };
-  readonly attend: Joined;
+  readonly attend: Joined & Provisional;
+  /** A code with which another device becomes this student's, and the seconds for which it is valid. */
+  readonly offerPin: { readonly pin: string; readonly seconds: number };
+  readonly pair: Joined;
+  readonly namesake: object;
   /** `in`: the token is now valid for this student in the class. */
-  readonly claim: {
-    readonly in: boolean;
-    /** This student needn't wait, because their personal link or campus account lets them in. */
-    readonly personal?: true;
-  };
+  readonly claim: Provisional & { readonly in: boolean };
   readonly answerClaim: object;
   readonly admitClaims: { readonly admitted: number };
   readonly enterClass: { readonly class: ClassView; readonly led?: DebriefCursor };
@@ -146,7 +167,7 @@ interface Data {
   readonly meeting: { readonly meeting: MeetingView };
   readonly links: { readonly links: readonly { readonly record: RecordId; readonly link: string }[] };
   /** A preview has the student's `name`, and `in`: whether the link is their token already. */
-  readonly signIn: Joined & { readonly in?: boolean };
+  readonly signIn: Joined & { readonly in?: boolean; readonly typed?: TypedWork };
   /** The browser keeps `flow`, and goes to `url`. */
   readonly beginSignIn: { readonly url: string; readonly flow: string };
   /** `proof` shows for an hour who has signed in, and `label` names that account. `signOut` is the provider's page. */
@@ -191,8 +212,8 @@ interface Data {
   readonly material: { readonly material: Material; readonly parts: number; readonly digest: string };
   readonly assignment: { readonly assignment: AssignmentCard };
   /** `code` and `token` are for the attempt's room. */
-  readonly attempt: Joined & { readonly number: number };
-  readonly beginWorksheet: Joined;
+  readonly attempt: Joined & Provisional & { readonly number: number };
+  readonly beginWorksheet: Joined & Provisional;
   readonly worksheet: { readonly worksheet: WorksheetView; readonly deadline: DeadlineView };
   readonly discussion: {
     readonly notes: DiscussionNotes | null;

@@ -2,8 +2,6 @@
  * Handlers for admission that another person grants: to recover a membership after a lost token, or to enter a room.
  * Before admission, they reveal only whether a name is in use. `join` and `attend` reveal that too.
  */
-import type { SelfIdentification } from '../../../shared/class/students/identify.ts';
-import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import { Classroom } from '../../../shared/host/class/classroom.ts';
 import { respondTo } from '../../../shared/host/requests/result.ts';
 import { inRoom } from '../../../shared/host/requests/room-requests.ts';
@@ -14,13 +12,9 @@ import type { Answer } from '../../../shared/wire/wire.ts';
 import { hashToken } from '../../system/random-ids.ts';
 import type { Handlers } from '../caller.ts';
 import { findRoom } from './join.ts';
-import { asInstructor, introduce } from './preconditions.ts';
-
-interface Claim extends SelfIdentification {
-  /** The hash of the token. */
-  readonly token: string;
-  readonly again: boolean;
-}
+import { asInstructor } from './preconditions.ts';
+import { attend } from './devices.ts';
+import type { Requests } from '../../../shared/wire/schemas.ts';
 
 export const ADMISSION_HANDLERS = {
   claim: async (caller, { code, token, ...rest }) => {
@@ -28,11 +22,12 @@ export const ADMISSION_HANDLERS = {
     const find = async () => (await deps.classes.find(code)) ?? findRoom(code, deps);
     const found = await throttle.lookUp<Classroom | Room>(code, find, refused('unknown-room', { code }));
     if ('ok' in found) return found;
-    const claim = { ...rest, token: hashToken(token) };
-    if (!(found instanceof Classroom)) return claimInRoom(found, claim);
+    const { again, ...said } = rest;
+    if (!(found instanceof Classroom)) return claimInRoom(found, said.name, hashToken(token), again);
     if (found.state.rehearsal === 'ended') return refused('rehearsal-ended');
-    const introduced = await introduce(found, claim, caller);
-    return 'ok' in introduced ? introduced : claimInClass(found, introduced);
+    // In a class, nobody waits to get in. The device's work is kept apart instead.
+    const answer = await attend(found, { ...said, returning: true }, token, caller);
+    return answer.ok ? { ok: true, in: true, ...(answer.provisional && { provisional: true }) } : answer;
   },
 
   answerClaim: (caller, payload) => (payload.room === undefined ? answerAsInstructor : answerInRoom)(caller, payload),
@@ -44,8 +39,7 @@ export const ADMISSION_HANDLERS = {
 } satisfies Partial<Handlers>;
 
 const answerAsInstructor = asInstructor(
-  async ({ claims }, { claim, admit }: { claim: number; admit: boolean }) =>
-    (await claims.answer(claim, admit)) ?? ({ ok: true } as const),
+  async ({ claims }, request: Requests['answerClaim']) => (await claims.answer(request)) ?? ({ ok: true } as const),
 );
 
 const answerInRoom = inRoom(({ room, subscriber }, payload: { claim: number; admit: boolean; room?: string }) =>
@@ -54,29 +48,12 @@ const answerInRoom = inRoom(({ room, subscriber }, payload: { claim: number; adm
   }),
 );
 
-function claimInClass(classroom: Classroom, { token, again, ...introduction }: Claim): Answer<'claim'> {
-  const known = classroom.whoHas(token);
-  if (known === INSTRUCTOR) return refused('not-student');
-  if (known !== null) return { ok: true, in: true };
-  const identity = classroom.names.identify(introduction);
-  const [student] = classroom.enrolment.studentsAmong(
-    identity.is === 'settled' ? identity.fits : [],
-    introduction.name,
-  );
-  if (student === undefined) return refused('unknown-student');
-  const answer = answerTo(classroom.claims.ask(student, token, again));
-  return answer.ok && classroom.claims.hasPersonalAccess(student) ? { ...answer, personal: true } : answer;
-}
-
-function claimInRoom(room: Room, { name: raw, token, again }: Claim): Answer<'claim'> {
+function claimInRoom(room: Room, raw: string, token: string, again: boolean): Answer<'claim'> {
   const name = tidyName(raw);
   if (name === null) return refused('bad-name');
   if (room.state.class !== null) return refused('class-seats');
   if (room.memberWith(token) !== null) return { ok: true, in: true };
   const status = room.members.requestAdmission(name, token, again);
-  return status === 'open' ? refused('unknown-member') : answerTo(status);
-}
-
-function answerTo(status: 'waits' | 'over'): Answer<'claim'> {
+  if (status === 'open') return refused('unknown-member');
   return status === 'over' ? refused('claim-over') : { ok: true, in: false };
 }

@@ -12,12 +12,14 @@ import { ROOM_HANDLERS } from '../../../shared/host/requests/room-requests.ts';
 import type { BaseProtocols } from '../../../shared/full-protocol.ts';
 import { requestSchemas } from '../../../shared/wire/schemas.ts';
 import { checkAccess } from '../access.ts';
+import { DEVICE_HANDLERS } from './devices.ts';
 
 export const HANDLERS: Handlers = {
   ...JOIN_HANDLERS,
   ...ROOM_HANDLERS,
   ...ADMISSION_HANDLERS,
   ...CLASS_HANDLERS,
+  ...DEVICE_HANDLERS,
   ...INSTRUCTOR_HANDLERS,
   ...ASSIGNMENT_HANDLERS,
   ...MARKS_HANDLERS,

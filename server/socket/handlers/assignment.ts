@@ -6,8 +6,9 @@ import {
 } from '../../../shared/class/state/assignments.ts';
 import { isGuest, isMeetingOn, sittingOf } from '../../../shared/class/state/sittings.ts';
 import { recordsIn, type StudentRecord } from '../../../shared/class/students/records.ts';
-import { extensionOf, isSealed } from '../../../shared/class/marks/term-marks.ts';
-import { type AttemptCaller } from '../../../shared/host/class/attempts.ts';
+import { isSealed } from '../../../shared/class/marks/term-marks.ts';
+import type { Person } from '../../../shared/class/model/people.ts';
+import type { WorkerCaller } from '../../../shared/host/class/homework-workers.ts';
 import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { worksheetView } from '../../../shared/class/questions/worksheets.ts';
@@ -31,32 +32,36 @@ export const ASSIGNMENT_HANDLERS = {
     const { state, names } = classroom;
     const assignment = assignmentIn(state, number);
     if (assignment === null) return refused('unknown-assignment');
-    const found = as === undefined ? null : classroom.enrolment.holderOf(as);
-    const holder = found === null || 'ok' in found ? null : found;
-    const reader = holder?.record ?? (as === undefined ? null : workerWith(classroom, number, hashToken(as)));
-    const deadlineOf = (record: StudentRecord | null): DeadlineView =>
-      ownDeadline(classroom, number, assignment, record);
-    const card = assignmentCard(state, number, assignment, deadlineOf(reader), reader);
-    const isExtended = (one: StudentRecord): boolean => deadlineOf(one).open;
+    const known = as === undefined ? null : names.deviceWith(hashToken(as));
+    const device = known?.hasProof || !state.linksOnly ? known : null;
+    const reader = device?.record.id ?? (as === undefined ? undefined : workerWith(classroom, number, hashToken(as)));
+    const deadlineOf = (handle: string | undefined): DeadlineView => ownDeadline(classroom, number, assignment, handle);
+    const card = assignmentCard(
+      state,
+      number,
+      assignment,
+      deadlineOf(reader),
+      device?.own ?? ownWork(classroom, reader),
+    );
+    const name = device && (names.nameOfDevice(device) ?? device.record.id);
     return {
       ok: true,
       assignment: {
         ...card,
         ...(isMeetingFor(classroom, reader) && { meetingOn: true }),
-        ...(reader && { yours: true }),
-        ...(holder && { name: holder.name }),
-        ...(holder && !isAssignedTo(state, number, holder.record) && { notAssigned: true }),
-        ...(!holder && assignment.deadlines && { deadlines: assignment.deadlines }),
+        ...(reader !== undefined && { yours: true }),
+        ...(name !== null && { name }),
+        ...names.provisionalField(device),
+        ...(device && !isAssignedTo(state, number, device.own) && { notAssigned: true }),
+        ...(!device && assignment.deadlines && { deadlines: assignment.deadlines }),
         ...(state.linksOnly && { linksOnly: true }),
-        ...(!card.open && recordsIn(names.register).some(isExtended) && { extended: true }),
+        ...(!card.open && recordsIn(names.register).some(({ id }) => deadlineOf(id).open) && { extended: true }),
       },
     };
   }),
 
-  attempt: withClassCode(async (classroom, { assignment, role, token, worksheet, ...said }, caller) => {
-    const who = worksheet
-      ? { holder: () => classroom.attempts.holderOf(assignment, hashToken(worksheet.token)) }
-      : await callerOf(classroom, said, caller);
+  attempt: withClassCode(async (classroom, { code: _, assignment, role, token, worksheet, ...said }, caller) => {
+    const who = worksheet ? { worksheet: hashToken(worksheet.token) } : await callerOf(classroom, said, token, caller);
     if ('ok' in who) return who;
     const tokenHash = hashToken(token);
     const begin = async (): Promise<Answer<'attempt'>> => {
@@ -68,26 +73,19 @@ export const ASSIGNMENT_HANDLERS = {
         tokenHash,
       });
       if ('ok' in begun) return begun;
-      const label = numberedNameOnly(classroom.names.of(begun.person), 'name' in who ? who.name : '');
-      return { ok: true, code: begun.room, token, number: begun.number, ...label };
+      return { ok: true, code: begun.room, token, number: begun.number, ...toldTo(classroom, who, tokenHash) };
     };
     // A retry after a lost response does not count as a new attempt.
     return attemptByToken(classroom.state, tokenHash) === null ? caller.throttle.open('attempt', begin) : begin();
   }),
 
   beginWorksheet: withClassCode(async (classroom, { code, assignment, token, ...said }, caller) => {
-    const who = await callerOf(classroom, said, caller);
+    const who = await callerOf(classroom, said, token, caller);
     if ('ok' in who) return who;
     const tokenHash = hashToken(token);
     const begin = async (): Promise<Answer<'beginWorksheet'>> => {
       const sheet = await classroom.attempts.beginWorksheet({ assignment, caller: who, tokenHash });
-      if ('ok' in sheet) return sheet;
-      return {
-        ok: true,
-        code,
-        token,
-        ...numberedNameOnly(classroom.names.of(sheet.person), 'name' in who ? who.name : ''),
-      };
+      return 'ok' in sheet ? sheet : { ok: true, code, token, ...toldTo(classroom, who, tokenHash) };
     };
     return worksheetByToken(classroom.state, assignment, tokenHash) ? begin() : caller.throttle.open('attempt', begin);
   }),
@@ -95,26 +93,26 @@ export const ASSIGNMENT_HANDLERS = {
   worksheet: withClassCode(async (classroom, { assignment: number, token, command }, { deps }) => {
     const assignment = assignmentIn(classroom.state, number);
     if (assignment === null || !('task' in assignment)) return refused('unknown-assignment');
-    const holder = classroom.attempts.holderOf(number, hashToken(token));
-    if ('ok' in holder) return holder;
-    const { person } = holder.sheet;
+    const opened = classroom.workers.sheetWith(number, hashToken(token));
+    if ('ok' in opened) return opened;
+    const { person } = opened;
     if (command !== undefined) {
       const checked =
         command.type === 'design' ? await deps.designs.check(`${classroom.code} ${person}`, command) : command;
       if ('ok' in checked) return checked;
       const refusal = await new Promise<Refused | null>((resolve) => {
-        classroom.work(holder.sheet, checked, resolve);
+        classroom.work(opened, checked, resolve);
       });
       if (refusal !== null) return refusal;
     }
     const state = await classroom.archive.recall({ assignment: number }, person);
-    const sheet = worksheetByToken(classroom.state, number, hashToken(token)) ?? holder.sheet;
+    const sheet = worksheetByToken(classroom.state, number, hashToken(token)) ?? opened;
     const now = classroom.now();
     const sealed = isSealed(state, classroom.names.register, number, now);
     return {
       ok: true,
       worksheet: worksheetView(classroom.protocols, state, assignment.task, sheet, sealed, now),
-      deadline: ownDeadline(classroom, number, assignment, holder.record),
+      deadline: ownDeadline(classroom, number, assignment, person),
     };
   }),
 
@@ -133,45 +131,52 @@ export const ASSIGNMENT_HANDLERS = {
 async function callerOf(
   classroom: Classroom,
   { as, name, ...said }: Omit<Requests['beginWorksheet'], 'code' | 'assignment' | 'token'>,
+  token: string,
   caller: Caller,
-): Promise<AttemptCaller | Refused> {
-  if (as !== undefined) {
-    const holder = () => classroom.enrolment.holderOf(as);
-    const found = holder();
-    return 'ok' in found ? found : { holder };
-  }
+): Promise<WorkerCaller | Refused> {
+  if (as !== undefined) return { as: hashToken(as) };
   if (name === undefined) return refused('bad-request', { at: 'name' });
+  if (classroom.whoHas(hashToken(token)) === INSTRUCTOR) return refused('not-student');
   return classroom.state.linksOnly ? refused('link-required') : introduce(classroom, { ...said, name }, caller);
 }
 
-/** The student whose worksheet or attempt at this assignment the token opens. */
-function workerWith(
-  { state, names, attempts }: Classroom,
-  assignment: number,
-  tokenHash: string,
-): StudentRecord | null {
-  const onSheet = attempts.holderOf(assignment, tokenHash);
-  if (!('ok' in onSheet)) return onSheet.record;
-  // Requiring links signs out the worksheets that were begun with only a name, but not the attempts.
-  const attempt = state.linksOnly ? null : attemptByToken(state, tokenHash);
-  return attempt?.assignment === assignment ? names.recordOf(attempt.person) : null;
+/** What somebody who has begun homework is told about their name. */
+function toldTo({ names }: Classroom, who: WorkerCaller, tokenHash: string): { name?: string; provisional?: true } {
+  const device = names.deviceWith('as' in who ? who.as : tokenHash);
+  const label = device && 'name' in who && numberedNameOnly(names.nameOfDevice(device), who.name);
+  return { ...label, ...names.provisionalField(device) };
 }
 
-/** `record` is null for a stranger, who gets the class's deadline. */
+/** The person whose worksheet or attempt at this assignment the token opens. */
+function workerWith({ state, workers }: Classroom, assignment: number, tokenHash: string): Person | undefined {
+  const sheet = workers.sheetWith(assignment, tokenHash);
+  if (!('ok' in sheet)) return sheet.person;
+  // Requiring links signs out the worksheets that were begun with only a name, but not the attempts.
+  const attempt = state.linksOnly ? null : attemptByToken(state, tokenHash);
+  return attempt?.assignment === assignment ? attempt.person : undefined;
+}
+
+/** All that the token of a worksheet or an attempt shows of its student: that one piece of work. */
+function ownWork({ names }: Classroom, person: Person | undefined): StudentRecord | null {
+  const record = person === undefined ? null : names.recordOf(person);
+  return record && { ...record, pseudonyms: [person ?? ''], since: Infinity };
+}
+
+/** `handle` is a pseudonym or a record's id. A stranger has none, and gets the class's deadline. */
 function ownDeadline(
   classroom: Classroom,
   number: number,
   assignment: Assignment,
-  record: StudentRecord | null,
+  handle: string | undefined,
 ): DeadlineView {
-  const section = record && classroom.names.sectionOf(record.id);
-  return deadlineView(assignment, classroom.now(), extensionOf(record, number), section);
+  const { extension, section } = classroom.workers.termsOf(handle, number);
+  return deadlineView(assignment, classroom.now(), extension, section);
 }
 
 /** Whether this student's own meeting is gathering or under way. An unknown reader may belong to any section. */
-function isMeetingFor(classroom: Classroom, record: StudentRecord | null): boolean {
+function isMeetingFor(classroom: Classroom, handle: string | undefined): boolean {
   const { state, names } = classroom;
-  const sections = record === null ? names.sections : [names.sectionOf(record.id)];
+  const sections = handle === undefined ? names.sections : [names.sectionOf(handle)];
   const { recess, since } = state.plan;
   const isGathering = recess === false && since === null && classroom.presence.wasJustHere(INSTRUCTOR);
   const isOn = isGathering || isMeetingOn(state, classroom.now());

@@ -7,7 +7,7 @@ import { refused } from '../../../shared/wire/refusal.ts';
 import { LastViews } from '../../../shared/wire/view-patches.ts';
 import { hashPassphrase, matchesPassphrase } from '../../system/passphrase-hash.ts';
 import type { Handlers } from '../caller.ts';
-import { asInstructor, introduce, numberedNameOnly, withClassCode } from './preconditions.ts';
+import { asInstructor, asStudent, withClassCode } from './preconditions.ts';
 import { classCreatorOf, linkOwnerAccount } from './sign-in.ts';
 import { teacherByToken } from '../../../shared/class/state/students.ts';
 import { sittingOf } from '../../../shared/class/state/sittings.ts';
@@ -35,41 +35,23 @@ export const CLASS_HANDLERS = {
     });
   },
 
-  attend: withClassCode(async (classroom, { code, token, ...said }, caller) => {
-    const { deps, throttle } = caller;
-    const introduction = await introduce(classroom, said, caller);
-    if ('ok' in introduction) return introduction;
-    const { name } = introduction;
-    const { enrolment } = classroom;
-    const hash = hashToken(token);
-    const { arrivals } = deps.rateLimits;
-    const wait = await arrivals.waitFor(code, throttle.address);
-    if (classroom.whoHas(hash) === INSTRUCTOR) return refused('not-student');
-    const isNew = !classroom.expects(hash);
-    const admitted = enrolment.admit(introduction);
-    if (isNew && 'ok' in admitted) return admitted;
-    if (isNew && wait > 0) return refused('too-many', { seconds: wait });
-    const newcomer = 'ok' in admitted ? { name, record: null } : admitted;
-    const student = await enrolment.arrive(newcomer, hash);
-    if (typeof student !== 'string') return student;
-    // Only admitted students count, so refused requests cannot lock others out.
-    if (isNew) await arrivals.count(code, throttle.address);
-    classroom.claims.withdraw(hash);
-    return { ok: true, code, token, ...numberedNameOnly(classroom.names.of(student), name) };
-  }),
-
   enterClass: async (caller, { code, token, patches = false, attended, sitIn }) => {
     const classroom = await caller.deps.classes.find(code);
-    const who = classroom?.whoHas(hashToken(token)) ?? null;
-    if (classroom === null || who === null) return refused('bad-token');
+    if (classroom === null) return refused('bad-token');
+    const hash = hashToken(token);
+    const device = classroom.names.deviceWith(hash);
+    const who =
+      classroom.whoHas(hash) ?? (device && (await classroom.admission.bringIn(device))) ?? refused('bad-token');
+    if (typeof who !== 'string') return who;
+    const mayAttend = device === null || (await classroom.admission.mayAttend(device));
     return async (respond) => {
       // A client that has disconnected meanwhile must not stay marked as present forever.
       if (!caller.connected || classroom.gone) {
         respond(refused('moved'));
         return;
       }
-      const subscriber = caller.enterClass(classroom, who, teacherByToken(classroom.state, hashToken(token))?.id);
-      if (attended === undefined || attended === sittingOf(classroom.decided).meeting)
+      const subscriber = caller.enterClass(classroom, who, hash, teacherByToken(classroom.state, hash)?.id);
+      if (mayAttend && (attended === undefined || attended === sittingOf(classroom.decided).meeting))
         classroom.term.welcome(who, sitIn);
       const view = classroom.viewFor(subscriber);
       caller.lastViews = patches && view?.role === 'instructor' ? new LastViews(view) : null;
@@ -102,37 +84,27 @@ export const CLASS_HANDLERS = {
     });
   }),
 
-  study: ({ class: place }, { id, command }) => {
-    if (place === null) return refused('not-entered');
-    const { classroom, subscriber } = place;
-    const { who } = subscriber;
-    if (who === INSTRUCTOR) return refused('not-student');
-    return respondTo((answer) => {
-      classroom.study(who, id, command, answer);
-    });
-  },
+  study: asStudent(({ classroom, student, device }, { id, command }) =>
+    respondTo((answer) => {
+      classroom.study(student, device, id, command, answer);
+    }),
+  ),
 
-  puzzleProgress: ({ class: place }, report) => {
-    if (place === null) return refused('not-entered');
-    const { classroom, subscriber } = place;
-    if (subscriber.who === INSTRUCTOR) return refused('not-student');
-    return classroom.puzzle.report(classroom.state, subscriber.who, report) ? { ok: true } : refused('not-offered');
-  },
+  puzzleProgress: asStudent(({ classroom, student }, report) =>
+    classroom.puzzle.report(classroom.state, student, report) ? { ok: true } : refused('not-offered'),
+  ),
 
-  reason: async ({ class: place }, { discussion, text }) => {
-    if (place === null) return refused('not-entered');
-    const { classroom, subscriber } = place;
-    if (subscriber.who === INSTRUCTOR) return refused('not-student');
-    return (await classroom.reasons.write(subscriber.who, discussion, text)) ?? { ok: true };
-  },
+  reason: asStudent(
+    async ({ classroom, student }, { discussion, text }) =>
+      (await classroom.reasons.write(student, discussion, text)) ?? { ok: true },
+  ),
 
-  stuck: ({ class: place }, { on, screen = on?.warning && { session: on.session, warning: on.warning } }) => {
-    if (place === null) return refused('not-entered');
-    const { classroom, subscriber } = place;
-    if (subscriber.who === INSTRUCTOR) return refused('not-student');
-    classroom.presence.noteReport(subscriber.who, { ...(on && { stuck: on }), ...(screen && { screen }) });
-    return { ok: true };
-  },
+  stuck: asStudent(
+    ({ classroom, student }, { on, screen = on?.warning && { session: on.session, warning: on.warning } }) => {
+      classroom.presence.noteReport(student, { ...(on && { stuck: on }), ...(screen && { screen }) });
+      return { ok: true };
+    },
+  ),
 } satisfies Partial<Handlers>;
 
 /** Compares in constant time. */

@@ -1,9 +1,8 @@
 import { attemptByToken } from '../../../shared/class/state/assignments.ts';
 import { scopesOfWeek, standingsIn, weekOf } from '../../../shared/class/marks/meeting-standings.ts';
 import { NO_WORK, scopeKey, workIn, type Scope } from '../../../shared/class/model/evidence.ts';
-import type { Gradebook } from '../../../shared/class/marks/gradebook.ts';
-import { recordsIn } from '../../../shared/class/students/records.ts';
-import type { RecordId } from '../../../shared/class/model/people.ts';
+import { homeworkColumnId, type Gradebook } from '../../../shared/class/marks/gradebook.ts';
+import { recordsIn, type StudentRecord } from '../../../shared/class/students/records.ts';
 import {
   countedIn,
   earlierSumOf,
@@ -16,16 +15,19 @@ import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { hasLegacyGrades, sessionsIn } from '../../../shared/class/state/games.ts';
 import { marksInScope } from '../../../shared/class/marks/scope-marks.ts';
 import { ownQuestionsIn } from '../../../shared/class/state/answer-keys.ts';
-import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import { studentMarksView } from '../../../shared/wire/marks-view.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
 import { hashToken } from '../../system/random-ids.ts';
 import type { Handlers } from '../caller.ts';
-import { asInstructor, withClassCode } from './preconditions.ts';
+import { asInstructor, asStudent, withClassCode } from './preconditions.ts';
 import { storedScopes } from '../../../shared/class/state/sittings.ts';
 import { countedScopes } from '../../../shared/class/marks/sitting-marks.ts';
 import { diagnosisOf } from '../../../shared/class/marks/missed-concepts.ts';
 import { sheetViews } from '../../../shared/class/parts/sheets.ts';
+import { ownTermOf } from '../../../shared/class/marks/own-term.ts';
+import { isOverridden } from '../../../shared/class/students/devices.ts';
+import type { Requests } from '../../../shared/wire/schemas.ts';
+import type { Answer } from '../../../shared/wire/wire.ts';
 
 export const MARKS_HANDLERS = {
   marks: asInstructor(async (classroom, { scope }, { sees }) => {
@@ -79,47 +81,13 @@ export const MARKS_HANDLERS = {
 
   uploads: asInstructor(({ uploads }, { command }, { author }) => uploads.run(command, author)),
 
-  ownTerm: async ({ class: place }) => {
-    if (place === null) return refused('not-entered');
-    const { classroom, subscriber } = place;
-    const { who } = subscriber;
-    const record = classroom.names.recordOf(who);
-    if (record === null) return refused('not-student');
-    if (!classroom.enrolment.isTrusted(who)) return refused('link-required');
-    const book = await gradebookIn(classroom, record.id);
-    // This person may have given nothing but a name, so the roster's details aren't sent to them.
-    const identity = { name: classroom.names.of(who), id: null, email: null, username: null, aliases: [], merged: [] };
-    const rows = book.rows.map(({ marks, adjusted = {}, pending = [], unassigned, ungraded, damaged }) => ({
-      record: record.id,
-      ...identity,
-      marks,
-      adjusted,
-      pending,
-      ...(unassigned && { unassigned }),
-      ...(ungraded && { ungraded }),
-      ...(damaged && { damaged }),
-    }));
-    return { ok: true, gradebook: { ...book, rows } };
-  },
+  ownTerm: asStudent(async ({ classroom, student, device }) => {
+    if (classroom.state.linksOnly && !device.hasProof) return refused('link-required');
+    const book = await gradebookIn(classroom, device.own);
+    return { ok: true, gradebook: ownTermOf(classroom.state, book, device, classroom.names.of(student)) };
+  }),
 
-  evidence: async ({ class: place }, { scope: asked, who: handle }) => {
-    if (place === null) return refused('not-entered');
-    const { classroom, subscriber } = place;
-    const { protocols, names } = classroom;
-    const record = names.recordOf(handle);
-    const isOwn = record?.pseudonyms.includes(subscriber.who) === true && classroom.enrolment.isTrusted(subscriber.who);
-    if (subscriber.who !== INSTRUCTOR && subscriber.who !== handle && !isOwn) return refused('not-instructor');
-    const scope = countedScopes(protocols, classroom.state, names.register, asked)(handle);
-    const state = await classroom.archive.recall(scope);
-    const isWithheld = 'assignment' in scope && isSealed(state, names.register, scope.assignment, classroom.now());
-    if (isWithheld && subscriber.who !== INSTRUCTOR) return refused('not-offered');
-    const who = record && handle.startsWith('r') ? (markedPseudonym(protocols, state, scope, record) ?? '') : handle;
-    const earlierSum =
-      record && handle.startsWith('r') && hasLegacyGrades(state, asked)
-        ? earlierSumOf(protocols, state, await classroom.term.earlierGrades(), asked, record)
-        : null;
-    return { ok: true, ...studentMarksView(protocols, state, scope, who), ...(earlierSum && { earlierSum }) };
-  },
+  evidence: (caller, request) => (caller.class?.subscriber.teacher ? anyEvidence : ownEvidence)(caller, request),
 
   attemptEvidence: withClassCode(async (classroom, { token }) => {
     const attempt = attemptByToken(classroom.state, hashToken(token));
@@ -128,20 +96,60 @@ export const MARKS_HANDLERS = {
     const { assignment, person, session } = attempt;
     await classroom.marker.catchUp((game) => game.session === session);
     const state = await classroom.archive.recall({ assignment }, person);
+    const record = classroom.names.recordOf(person);
+    const hasProof = classroom.names.deviceWith(attempt.device ?? '')?.hasProof ?? false;
     const work = workIn(state.portfolio, { assignment }).get(person) ?? NO_WORK;
-    // Anybody can begin an attempt under a classmate's name, so an attempt shows only the marks that it earned itself.
+    // An attempt's token isn't a device, so it shows only the marks that this attempt earned.
     const isOwn = work.evidence.every(({ source }) =>
       source.kind === 'move' ? source.session === session : 'seed' in source && source.seed.startsWith(`${session} `),
     );
-    return { ok: true, work: isOwn ? studentMarksView(classroom.protocols, state, { assignment }, person) : null };
+    const isShown = isOwn && record !== null && !isOverridden({ hasProof, record }, homeworkColumnId(assignment));
+    return { ok: true, work: isShown ? studentMarksView(classroom.protocols, state, { assignment }, person) : null };
   }),
 } satisfies Partial<Handlers>;
 
-async function gradebookIn(classroom: Classroom, only?: RecordId): Promise<Gradebook> {
+const anyEvidence = asInstructor((classroom, request: Requests['evidence']) =>
+  evidenceOf(classroom, request, classroom.names.recordOf(request.who)),
+);
+
+const ownEvidence = asStudent(({ classroom, student, device }, request: Requests['evidence']) => {
+  const { state, names } = classroom;
+  const { scope, who } = request;
+  const { own, hasProof } = device;
+  const isOwn = own.pseudonyms.includes(who) || own.parts.some(({ id }) => id === who);
+  if (!isOwn || (state.linksOnly && !hasProof && who !== student)) return refused('not-instructor');
+  const columns =
+    'meeting' in scope
+      ? [`meeting_${scope.meeting}`, `meeting_${scope.meeting}_continued`]
+      : [homeworkColumnId(scope.assignment)];
+  if (columns.some((column) => isOverridden(device, column))) return refused('link-required');
+  if ('assignment' in scope && isSealed(state, names.register, scope.assignment, classroom.now()))
+    return refused('not-offered');
+  return evidenceOf(classroom, request, own);
+});
+
+/** `record` has the pseudonyms that the sender may see. */
+async function evidenceOf(
+  classroom: Classroom,
+  { scope: asked, who: handle }: Requests['evidence'],
+  record: StudentRecord | null,
+): Promise<Answer<'evidence'>> {
+  const { protocols, names } = classroom;
+  const scope = countedScopes(protocols, classroom.state, names.register, asked)(handle);
+  const state = await classroom.archive.recall(scope);
+  const who = record && handle.startsWith('r') ? (markedPseudonym(protocols, state, scope, record) ?? '') : handle;
+  const earlierSum =
+    record && handle.startsWith('r') && hasLegacyGrades(state, asked)
+      ? earlierSumOf(protocols, state, await classroom.term.earlierGrades(), asked, record)
+      : null;
+  return { ok: true, ...studentMarksView(protocols, state, scope, who), ...(earlierSum && { earlierSum }) };
+}
+
+async function gradebookIn(classroom: Classroom, own?: StudentRecord): Promise<Gradebook> {
   const { marker, attempts, term, names } = classroom;
   await marker.catchUp();
   for (const i of classroom.state.assignments.keys()) await attempts.completeOldResults(i + 1);
   const earlier = await term.earlierGrades();
   const { state } = classroom;
-  return gradebookOf(classroom.protocols, state, earlier, names, classroom.now(), only);
+  return gradebookOf(classroom.protocols, state, earlier, names, classroom.now(), own);
 }

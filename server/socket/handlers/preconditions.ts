@@ -5,6 +5,8 @@ import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { isNamesake, sameName, tidyName } from '../../../shared/engine/room/names.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import type { Caller } from '../caller.ts';
+import type { Student } from '../../../shared/class/model/people.ts';
+import type { Device } from '../../../shared/class/students/devices.ts';
 
 type Serve<Subject, Payload, Given> = (subject: Subject, payload: Payload, caller: Caller) => Given;
 
@@ -27,6 +29,24 @@ export function withClassCode<Payload extends { readonly code: string }, Given>(
     const classroom = await caller.throttle.lookUp(code, find, refused('unknown-class', { code }));
     if ('ok' in classroom) return classroom;
     return classroom.state.rehearsal === 'ended' ? refused('rehearsal-ended') : serve(classroom, payload, caller);
+  };
+}
+
+/** A student who has entered their class, and the device with which they did. */
+export interface EnteredStudent {
+  readonly classroom: Classroom;
+  readonly student: Student;
+  readonly device: Device;
+}
+
+/** Wraps a handler that requires the caller to have entered a class as a student, on a device that is still signed in. */
+export function asStudent<Payload, Given>(serve: (sender: EnteredStudent, payload: Payload) => Given) {
+  return ({ class: place }: Caller, payload: Payload): Given | Refused => {
+    if (place === null) return refused('not-entered');
+    const { classroom, subscriber } = place;
+    if (subscriber.who === INSTRUCTOR) return refused('not-student');
+    const device = classroom.deviceOf(subscriber);
+    return device === null ? refused('bad-token') : serve({ classroom, student: subscriber.who, device }, payload);
   };
 }
 

@@ -1,17 +1,18 @@
 import { peopleIn } from '../../../shared/class/state/assignments.ts';
 import { deletionRequests, isStudent } from '../../../shared/class/state/students.ts';
 import { clashesBetween } from '../../../shared/class/students/adjustments.ts';
-import { nameIn, recordViews, recordWithLink } from '../../../shared/class/students/records.ts';
+import { recordViews } from '../../../shared/class/students/records.ts';
 import { tidyEntry, withoutDuplicates, type StudentKey } from '../../../shared/class/students/roster.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { respondTo } from '../../../shared/host/requests/result.ts';
 import { sameName, tidyName } from '../../../shared/engine/room/names.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
-import { hashToken, newToken } from '../../system/random-ids.ts';
+import { newToken } from '../../system/random-ids.ts';
 import type { Handlers } from '../caller.ts';
-import { asInstructor, withClassCode } from './preconditions.ts';
+import { asInstructor } from './preconditions.ts';
 import { withSection } from '../../../shared/class/students/sections.ts';
 import { EVERY_COLUMN, type MarkChange } from '../../../shared/class/students/mark-history.ts';
+import { unapprovedIn } from '../../../shared/class/students/devices.ts';
 
 export const RECORDS = {
   roster: asInstructor(async (classroom, request) => {
@@ -38,9 +39,12 @@ export const RECORDS = {
     if (refusal !== null) return refusal;
     const records = recordViews(names.register, names.of, deletionRequests(classroom.state)).map((listed) => {
       const view = withSection(classroom.state, names.register, listed);
-      const { adjustments = {}, uploaded = {} } = names.recordOf(view.record) ?? {};
+      const record = names.recordOf(view.record);
+      const { adjustments = {}, uploaded = {} } = record ?? {};
+      const unapproved = record === null || view.waitsFor ? [] : unapprovedIn(names.enrolled(), record);
       return {
         ...view,
+        ...(unapproved.length > 0 && { unapproved }),
         ...(Object.keys(adjustments).length > 0 && { adjustments }),
         ...(Object.keys(uploaded).length > 0 && { uploaded }),
       };
@@ -61,15 +65,6 @@ export const RECORDS = {
   links: asInstructor(async ({ enrolment }) => {
     const links = await enrolment.links(newToken);
     return 'ok' in links ? links : { ok: true, links };
-  }),
-
-  signIn: withClassCode(async (classroom, { code, link, preview }) => {
-    const { enrolment, names } = classroom;
-    if (!preview) return (await enrolment.signIn(link)) ?? { ok: true, code, token: link };
-    const record = recordWithLink(names.register, link);
-    if (record === null) return refused('bad-personal-link');
-    const name = nameIn(record, names.of) ?? record.id;
-    return { ok: true, code, token: link, name, in: classroom.expects(hashToken(link)) };
   }),
 
   nameStudent: asInstructor(async (classroom, { student: who, name, key }) => {

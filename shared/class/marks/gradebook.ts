@@ -104,6 +104,17 @@ export interface GradebookRow extends RecordView {
   /** The numbers of the meetings that the student came to, in a sitting that gave them no marks. */
   readonly attended?: readonly number[];
   readonly points?: UploadedPoints;
+  /** Work that other devices did under this name. It doesn't count until its claim is settled. */
+  readonly waiting?: readonly WaitingWork[];
+  /** Only for a device without proof: the columns whose marks it isn't shown. */
+  readonly withheld?: readonly ColumnId[];
+}
+
+export interface WaitingWork {
+  readonly claim: number;
+  readonly name: string | null;
+  /** By column. Null where no work waits. */
+  readonly marks: readonly (MarkPair | null)[];
 }
 
 export interface Gradebook {
@@ -112,6 +123,8 @@ export interface Gradebook {
   readonly gradeBy: MarkKind;
   /** Milliseconds until the next deadline changes what is pending. Null if there is none. */
   readonly staleIn: number | null;
+  /** Only for a device without proof: some marks are left out, so an average of the rest would mislead. */
+  readonly partial?: true;
 }
 
 export function homeworkColumnId(assignment: number): ColumnId {
@@ -127,7 +140,8 @@ export type GradeCellState =
   | 'missing'
   | 'pending'
   | 'ungraded'
-  | 'unassigned';
+  | 'unassigned'
+  | 'withheld';
 
 export interface Cell {
   readonly state: GradeCellState;
@@ -146,6 +160,7 @@ export function cellOf({ columns }: Gradebook, row: GradebookRow, index: number,
   const computed = isUngraded ? null : (marks?.[kind] ?? null);
   const cell = (state: GradeCellState, grade: number | null): Cell => ({ state, grade, computed, adjustment });
   const override = adjustment[kind];
+  if (row.withheld?.includes(column.id)) return cell('withheld', null);
   if (adjustment.excused) return cell('excused', null);
   if (override !== undefined) return cell('overridden', override);
   if (row.damaged) return cell('damaged', null);
@@ -155,6 +170,11 @@ export function cellOf({ columns }: Gradebook, row: GradebookRow, index: number,
   if (marks === null) return cell('missing', 0);
   if (kind === 'participation' && marks.allExcused) return cell('excused', null);
   return kind === 'understanding' && 'incomplete' in marks ? cell('incomplete', 0) : cell('marked', computed);
+}
+
+/** Whether some work for this cell waits to be settled. The cell's own mark stands meanwhile. */
+export function hasWaitingWork({ waiting = [] }: GradebookRow, index: number): boolean {
+  return waiting.some(({ marks }) => Boolean(marks[index]));
 }
 
 export const isCounted = ({ leftOut, unmarked }: GradebookColumn): boolean => !leftOut && !unmarked;

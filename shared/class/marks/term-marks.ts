@@ -18,7 +18,14 @@ import { hasLegacyGrades } from '../state/games.ts';
 import { hasFinalTicket, sittingOf } from '../state/sittings.ts';
 import { deletionRequests } from '../state/students.ts';
 import type { Adjustment } from '../students/adjustments.ts';
-import { recordViews, recordsIn, type NameOf, type Register, type StudentRecord } from '../students/records.ts';
+import {
+  claimedRecord,
+  recordViews,
+  recordsIn,
+  type NameOf,
+  type Register,
+  type StudentRecord,
+} from '../students/records.ts';
 import {
   homeworkColumnId,
   type Gradebook,
@@ -26,12 +33,14 @@ import {
   type GradebookRow,
   type HomeworkColumn,
   type MeetingColumn,
+  type WaitingWork,
 } from './gradebook.ts';
 import type { MarkSum } from './mark-sums.ts';
 import { marksInScope, worksheetScore } from './scope-marks.ts';
 import { sectionOf, sectionsIn, withSection } from '../students/sections.ts';
 import { pointsOf } from '../students/uploaded-marks.ts';
 import { countedSitting, hasSectionMet, heldSittings, type HeldSitting } from './sitting-marks.ts';
+import { claimsIn, hasTicketAnswers, precedenceOf, type Claim } from '../students/claims.ts';
 
 interface Column {
   readonly heading: GradebookColumn;
@@ -55,23 +64,23 @@ interface Names {
   readonly of: NameOf;
 }
 
-/** With `only`, it has just that student's row, and leaves out the homework that they weren't given. */
+/** With `own`, which is what a device may see, it has just that row, and leaves out the homework that the student wasn't given. */
 export function gradebookOf(
   protocols: Outlined,
   state: ClassState,
   earlier: EarlierGrades,
   names: Names,
   now: number,
-  only?: RecordId,
+  own?: StudentRecord,
 ): Gradebook {
-  const records = recordsIn(names.register);
-  const own = records.find(({ id }) => id === only);
+  const { register } = names;
+  const records = recordsIn(register).filter((record) => claimedRecord(register, record) === null);
   const isHidden = ({ heading }: Column): boolean =>
     heading.kind === 'homework' && isSealed(state, names.register, heading.assignment, now);
   const columns = [
     ...meetingColumns(protocols, state, names.register, earlier.firstMeeting),
-    ...homeworkColumns(protocols, state, names.register, earlier, now, only).map((column) =>
-      isHidden(column) ? sealed(column, only !== undefined) : column,
+    ...homeworkColumns(protocols, state, names.register, earlier, now, own?.id).map((column) =>
+      isHidden(column) ? sealed(column, own !== undefined) : column,
     ),
     ...uploadsIn(state.marking).map(uploadedColumn),
   ].filter(
@@ -85,11 +94,14 @@ export function gradebookOf(
     const attended = pseudonyms.flatMap((who) => unmarkedAt.get(who) ?? []).map(({ meeting }) => meeting);
     return attended.length === 0 ? {} : { attended };
   };
-  const rows = recordViews(names.register, names.of, deletionRequests(state)).flatMap((view, i) => {
-    const record = records[i];
-    return record === undefined || record.id !== (only ?? record.id)
-      ? []
-      : [{ ...withSection(state, names.register, view), ...cellsOf(record, columns), ...attendanceOf(record) }];
+  const claims = grouped(own ? [] : claimsIn(state, register), ({ record }) => [record]);
+  const shown = new Map((own ? [own] : records).map((record) => [record.id, record]));
+  const rows = recordViews(register, names.of, deletionRequests(state)).flatMap((view) => {
+    const record = shown.get(view.record);
+    if (record === undefined) return [];
+    const waiting = claims.get(record)?.map((claim) => waitingWork(claim, columns, names.of));
+    const cells = { ...cellsOf(record, columns), ...attendanceOf(record), ...(waiting && { waiting }) };
+    return [{ ...withSection(state, register, view), ...cells }];
   });
   const isUnmarked = ({ heading, marksOf, isRequired, isPending }: Column): boolean =>
     records.every(
@@ -109,6 +121,17 @@ export function gradebookOf(
     rows,
     gradeBy: state.marking.gradeBy,
     staleIn: deadlines.length === 0 ? null : Math.min(...deadlines) - now,
+  };
+}
+
+function waitingWork(claim: Claim, columns: readonly Column[], nameOf: NameOf): WaitingWork {
+  const { waiting, part, pseudonyms, repeated } = claim;
+  const side = waiting ?? { ...claim.record, parts: [part] as const, pseudonyms, uploaded: {} };
+  const isInQuestion = ({ id }: GradebookColumn): boolean => waiting !== null || repeated.includes(id);
+  return {
+    claim: claim.claim,
+    name: nameOf(pseudonyms[0] ?? ''),
+    marks: columns.map(({ heading, marksOf }) => (isInQuestion(heading) ? marksOf(side) : null)),
   };
 }
 
@@ -149,7 +172,7 @@ function overridden(computed: MarkPair | null, { understanding, participation }:
 
 /**
  * Which of a student's pseudonyms counts: the one with the most complete work, and then the earliest. It is never simply
- * the best, so using a second name is not a second try.
+ * the best, so using a second name is not a second try. Work that a second device has repeated counts only if it was chosen.
  */
 export function countedIn(
   protocols: Outlined,
@@ -168,7 +191,13 @@ export function countedIn(
   if (marked.length < 2) return marked[0] ?? null;
   const byPart = parts.map((part) => marked.filter((who) => part.pseudonyms.includes(who)));
   const ignored = byPart.flatMap((own) => ignoredEarlier(state, scope, own));
-  return marked.filter((who) => !ignored.includes(who)).sort((a, b) => rank(b) - rank(a))[0] ?? null;
+  // In a meeting, a second device continues the first, unless both have answered the exit ticket.
+  const isTry = (who: string): boolean => 'assignment' in scope || hasTicketAnswers(marks[who]);
+  const tries = parts.filter((_, i) => byPart[i]?.some(isTry));
+  const first = Math.min(...tries.map(precedenceOf));
+  const repeats = tries.filter((part) => precedenceOf(part) > first).flatMap((part) => part.pseudonyms);
+  const candidates = marked.filter((who) => !ignored.includes(who) && !repeats.includes(who));
+  return candidates.sort((a, b) => rank(b) - rank(a))[0] ?? null;
 }
 
 /** The pseudonym whose work is behind a record's mark. The gradebook picks it by the marks with which a meeting ended. */

@@ -21,7 +21,7 @@ export type StudentContext = Pick<Deciding, 'protocols' | 'protocol' | 'now'> & 
   by: Student;
   aliases: readonly string[];
 };
-export type InternalContext = Pick<Deciding, 'protocols'> & { mostStudents: number };
+export type InternalContext = Pick<Deciding, 'protocols'>;
 
 export type Handler<One, Context, Result = ClassDecision> = (state: ClassState, one: One, context: Context) => Result;
 

@@ -132,6 +132,8 @@ export interface AssignmentTerms extends SchemeField, GeneratorField {
 }
 
 export interface Attempt {
+  /** The hash of the token of the device that began it. Missing if an earlier release did. */
+  readonly device?: string;
   readonly assignment: number;
   readonly person: Person;
   /** The number of this attempt among the person's attempts, from 1. */
@@ -153,6 +155,9 @@ export interface Attempt {
 }
 
 export interface AttemptStart {
+  readonly device?: string | undefined;
+  /** It is the first attempt of a student whom the class expects, which a full assignment still takes. */
+  readonly isExpected?: boolean;
   readonly assignment: number;
   readonly person: Person;
   readonly role: LessonRole;
@@ -171,11 +176,14 @@ export interface Worksheet {
   readonly concepts?: readonly Concept[];
   /** Hashes of the tokens that open it. */
   readonly tokens: readonly string[];
+  /** The hash of the token of the first device that opened it. Missing if only an earlier release has. */
+  readonly device?: string;
   /** The ids of the puzzles, lessons and workshop tasks that the server has passed. */
   readonly solved: readonly string[];
 }
 
 export interface WorksheetStart {
+  readonly device?: string;
   readonly assignment: number;
   readonly person: Person;
   readonly token: string;

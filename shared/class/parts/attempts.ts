@@ -60,6 +60,8 @@ interface Attempts {
     /** Begins a person's worksheet, or opens it in another browser. */
     | (WorksheetStart & {
         readonly type: 'begin-worksheet';
+        /** The class expects this student, so a full assignment still takes them. */
+        readonly isExpected?: boolean;
         readonly extension?: number | undefined;
         readonly section?: Section | null;
       })
@@ -68,6 +70,7 @@ interface Attempts {
     /** `token` is the SHA-256 of the token for this attempt's room. */
     | {
         readonly type: 'attempted';
+        readonly device?: string;
         readonly lesson?: string;
         readonly assignment: number;
         readonly person: Person;
@@ -110,7 +113,7 @@ export const attemptsPart: ClassPart<Attempts> = {
       if (attemptByToken(state, command.token) !== null) return done();
       const reason = attemptRefusal(state, command);
       if (reason !== null) return refuse(reason);
-      const { assignment, person, token, room, role, at, lesson } = command;
+      const { assignment, person, token, room, role, at, lesson, device } = command;
       return done({
         type: 'attempted',
         assignment,
@@ -120,6 +123,7 @@ export const attemptsPart: ClassPart<Attempts> = {
         role,
         at,
         ...(lesson && { lesson }),
+        ...(device && { device }),
       });
     },
     score(state, { room, result }, { protocols }) {
@@ -128,14 +132,16 @@ export const attemptsPart: ClassPart<Attempts> = {
       const isOpen = attempt !== undefined && attempt.result?.acted === undefined;
       return isOpen ? done({ type: 'scored', room, result }, ...passLesson(protocols, state, attempt, result)) : done();
     },
-    'begin-worksheet'(state, { assignment: number, person, token, at, concepts, extension, section }) {
+    'begin-worksheet'(state, command) {
+      const { assignment: number, person, token, device, at, concepts, extension, section, isExpected } = command;
       const assignment = assignmentIn(state, number);
       if (assignment === null || !('task' in assignment)) return { ok: false, code: 'unknown-assignment' };
       if (worksheetByToken(state, number, token) !== null) return { ok: true, events: [] };
       if (!isAcceptingWork(assignment, at, extension, section)) return { ok: false, code: 'assignment-closed' };
       const others = worksheetsAt(state, number).filter((sheet) => sheet.person !== person);
-      if (others.length >= MOST_ATTEMPTS) return { ok: false, code: 'attempts-used' };
-      return done({ type: 'worksheet-begun', assignment: number, person, token, at, ...(concepts && { concepts }) });
+      if (!isExpected && others.length >= MOST_ATTEMPTS) return { ok: false, code: 'attempts-used' };
+      const begun = { type: 'worksheet-begun', assignment: number, person, token, at } as const;
+      return done({ ...begun, ...(concepts && { concepts }), ...(device && { device }) });
     },
     'signed-out': logAsEvent,
     'homework-restarted'(state, command) {
@@ -146,7 +152,7 @@ export const attemptsPart: ClassPart<Attempts> = {
   },
   events: {
     attempted(state, event) {
-      const { assignment, person, token, room, role, at, scripted, lesson } = event;
+      const { assignment, person, token, room, role, at, scripted, lesson, device } = event;
       const byPerson = state.attemptRooms.get(assignment);
       const rooms = byPerson?.get(person) ?? [];
       const number = Math.max(0, ...rooms.map((one) => state.attempts.get(one)?.number ?? 0)) + 1;
@@ -161,6 +167,7 @@ export const attemptsPart: ClassPart<Attempts> = {
         session: null,
         result: null,
         ...(lesson && { lesson }),
+        ...(device && { device }),
       };
       return {
         attempts: withEntry(state.attempts, room, scripted ? { ...attempt, scripted } : attempt),
@@ -175,11 +182,14 @@ export const attemptsPart: ClassPart<Attempts> = {
       unscored: withoutEntry(state.unscored, room),
     }),
     'worksheet-begun'(state, event) {
-      const { assignment, person, at, token, concepts } = event;
+      const { assignment, person, at, token, concepts, device } = event;
       const blank = { assignment, person, at, ...(concepts && { concepts }), tokens: [], solved: [] };
       const sheet = state.worksheets.get(assignment)?.get(person) ?? blank;
       const tokens = [...sheet.tokens, token].slice(-MOST_TOKENS);
-      return { ...withSheet(state, { ...sheet, tokens }), earlierWork: evolveEarlierWork(state, event) };
+      return {
+        ...withSheet(state, { ...(device && { device }), ...sheet, tokens }),
+        earlierWork: evolveEarlierWork(state, event),
+      };
     },
     solved(state, { assignment, person, puzzle }) {
       const sheet = state.worksheets.get(assignment)?.get(person);

@@ -35,7 +35,7 @@ interface Roster {
     readonly arrived: number;
     readonly locked: boolean;
     readonly listedOnly: boolean;
-    /** Homework and a student's own marks need a personal link. */
+    /** Homework and a student's own marks need proof. */
     readonly linksOnly: boolean;
   };
   commands:
@@ -47,12 +47,12 @@ interface Roster {
   /** Without `keep`, the student also asks to be deleted. */
   studentCommands: { readonly type: 'leave'; readonly keep?: true };
   internalCommands:
-    /** `student` has left earlier and comes back. A personal link is an invitation, even to a locked class. */
+    /** `student` has left earlier and comes back. One who comes `fromHome` is absent until they enter the class. */
     | {
         readonly type: 'arrive';
         readonly token: string;
         readonly student: Student | null;
-        readonly isInvited: boolean;
+        readonly fromHome: boolean;
       }
     | { readonly type: 'return'; readonly student: Student }
     | { readonly type: 'rekey'; readonly student: Student; readonly token: string }
@@ -107,15 +107,9 @@ export const rosterPart: ClassPart<Roster> = {
   },
   studentCommands: { leave: (state, { keep }, { by }) => done(...withdrawStudent(state, by, keep !== true)) },
   internalCommands: {
-    arrive(state, { token, student, isInvited }, { protocols, mostStudents: most }) {
-      if (state.locked && !isInvited) return refuse('class-locked');
-      // Students who have left free their places, but their records remain, so the number who have left is limited too.
-      const isFull =
-        state.students.size + state.absent.size >= most || (student === null && state.left.size >= 2 * most);
-      if (isFull) return refuse('class-full');
+    arrive(state, { token, student, fromHome }, { protocols }) {
       const who = student ?? `s${state.arrived + 1}`;
-      // A link may be opened just for homework, so its student is absent until they enter the class.
-      return isInvited
+      return fromHome
         ? done({ type: 'arrived', student: who, token }, { type: 'went-home', students: [who] })
         : arrive(meetingProtocol(protocols, state).outline, state, token, who);
     },

@@ -59,15 +59,17 @@ export function assignmentIn({ assignments }: Assigning, number: number): Assign
 
 /**
  * Whether this student gets the assignment. A chosen record passes it on to the one that it is merged into, and whoever has
- * begun it keeps it when their work is moved to another record. `record` is null for a stranger.
+ * begun it keeps it when their work is moved to another record. `record` is null for a stranger, who may do any of them, or
+ * trying names would show who was chosen.
  */
 export function isAssignedTo(state: ClassState, number: number, record: StudentRecord | null): boolean {
   const chosen = state.assignments[number - 1]?.records;
-  if (chosen === undefined) return true;
-  if (record === null) return false;
+  if (chosen === undefined || record === null || isChoiceHidden(record, number)) return true;
   const hasWorked = (who: string): boolean => hasBegun(state, number, who) || isRestarted(state, number, who);
   return record.parts.some(({ id }) => chosen.includes(id)) || record.pseudonyms.some(hasWorked);
 }
+
+export const isChoiceHidden = ({ since = 0 }: StudentRecord, number: number): boolean => number <= since;
 
 /** The concepts of an assignment's `practice` that are this student's. Undefined if they get the whole task. */
 export function conceptsFor(
@@ -79,12 +81,23 @@ export function conceptsFor(
   if (practice === undefined || record === null) return undefined;
   const [sheet] = record.pseudonyms.flatMap((who) => state.worksheets.get(number)?.get(who) ?? []);
   if (sheet !== undefined) return sheet.concepts;
+  if (isChoiceHidden(record, number)) return undefined;
   const own = practice.filter(({ records }) => record.parts.some(({ id }) => records.includes(id)));
   return own.length === 0 ? undefined : own.map(({ concept }) => concept);
 }
 
 export function hasBegun({ worksheets, attemptRooms }: ClassState, assignment: number, who: Person): boolean {
   return [worksheets, attemptRooms].some((all) => all.get(assignment)?.has(who));
+}
+
+/** The first device that opened this person's work. Undefined if only an earlier release has, which noted none. */
+export function deviceAt(
+  { worksheets, attemptRooms, attempts }: ClassState,
+  assignment: number,
+  who: Person,
+): string | undefined {
+  const rooms = attemptRooms.get(assignment)?.get(who) ?? [];
+  return worksheets.get(assignment)?.get(who)?.device ?? rooms.map((room) => attempts.get(room)?.device).find(Boolean);
 }
 
 export function isRestarted({ assignments }: Assigning, assignment: number, who: Person): boolean {
@@ -162,14 +175,14 @@ export function deadlineFor(
 
 export function attemptRefusal(
   state: Assigning,
-  { assignment: number, role, lesson, at, extension, section }: AttemptStart,
+  { assignment: number, role, lesson, at, extension, section, isExpected }: AttemptStart,
 ): 'unknown-assignment' | 'assignment-closed' | 'attempts-used' | 'no-such-seat' | null {
   const assignment = assignmentIn(state, number);
   const seats = assignment && seatsAt(assignment, lesson);
   if (assignment === null || seats === null) return 'unknown-assignment';
   if (!isAcceptingWork(assignment, at, extension, section)) return 'assignment-closed';
   if (!seats.includes(role)) return 'no-such-seat';
-  return attemptsAt(state, number).length >= MOST_ATTEMPTS ? 'attempts-used' : null;
+  return !isExpected && attemptsAt(state, number).length >= MOST_ATTEMPTS ? 'attempts-used' : null;
 }
 
 /** The roles on offer. A worksheet's lesson has the one that the course gives it. Null if there is no such lesson. */

@@ -1,6 +1,7 @@
 import type { Student } from '../model/people.ts';
 import type { ClassState } from '../model/class.ts';
 import { OWNER, type Teacher } from '../model/team.ts';
+import { memo } from '../collections.ts';
 
 export function deletionRequests({ left }: ClassState): ReadonlySet<Student> {
   return new Set([...left].filter(([, { asks }]) => asks).map(([student]) => student));
@@ -11,10 +12,12 @@ export function teacherByToken({ link, addedLinks = [], team = [] }: ClassState,
   return team.find((one) => !one.revoked && (one.link === tokenHash || one.addedLinks?.includes(tokenHash))) ?? null;
 }
 
-export function studentByToken({ students, absent }: ClassState, tokenHash: string): Student | null {
-  for (const [student, { token }] of students) if (token === tokenHash) return student;
-  for (const [student, token] of absent) if (token === tokenHash) return student;
-  return null;
+const BY_TOKEN = memo<ReadonlyMap<string, Student>>();
+
+/** The student who arrived with this token. Their other devices are in the register. */
+export function studentByToken(state: ClassState, tokenHash: string): Student | null {
+  const index = () => new Map([...everyStudent(state)].map(([student, token]) => [token, student]));
+  return BY_TOKEN([state.students, state.absent], index).get(tokenHash) ?? null;
 }
 
 /** Every student of the class, present or absent, with the hash of their token. */

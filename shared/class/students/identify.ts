@@ -7,9 +7,11 @@ import { grouped } from '../collections.ts';
 import { hasAccount } from './accounts.ts';
 import { clashesBetween } from './adjustments.ts';
 import {
+  claimedRecord,
   dormantRecords,
   isUnusedRecord,
   personalLinkOf,
+  mergeAsSecond,
   mergeRecordInto,
   recordsIn,
   rosterOf,
@@ -86,6 +88,11 @@ export function isRespelling(one: string, other: string): boolean {
   return looseKeys(one).some((key) => keys.includes(key));
 }
 
+/** Whether two labels are respellings, apart from the numbers that tell namesakes apart. */
+export function isSameLabel(one: string, other: string): boolean {
+  return isRespelling(withoutNumber(one), withoutNumber(other));
+}
+
 /** Whether a student has typed one of this entry's identifiers in place of a name. */
 export function isIdentifierOf(entry: RosterEntry, typed: string): boolean {
   return identifiersOf(entry).map(identifierKey).includes(identifierKey(typed));
@@ -132,7 +139,12 @@ export function identify(register: Register, nameOf: NameOf, { name, identifier 
 
   const uses = ({ pseudonyms }: StudentRecord, isSame: typeof sameName): boolean =>
     pseudonyms.some((who) => isSame(nameOf(who) ?? '', name));
-  const others = records.filter((one) => (one.listed === null || called.length === 0) && uses(one, isNamesake));
+  // Names off the roster match as loosely as those on it, or the difference would show who is on it.
+  const isAlike = called.length === 0 && rosterOf(register).length > 0 ? isSameLabel : isNamesake;
+  const others = records.filter(
+    (one) =>
+      (one.listed === null || called.length === 0) && claimedRecord(register, one) === null && uses(one, isAlike),
+  );
   // "Ann (2)" says which Ann is meant. A plain name means the roster's Ann before any other.
   const exact = withoutNumber(name) === name ? 1 : 4;
   const rank = (one: StudentRecord): number => (uses(one, sameName) ? exact : 0) + (one.listed === null ? 0 : 2);
@@ -187,7 +199,7 @@ function withEarlyComers(register: Register, nameOf: NameOf, before: Register): 
   const matches = recordsIn(register).flatMap((record) => {
     const [own] = record.parts;
     // A campus account must never be matched to a roster entry by name.
-    if (own.entry !== undefined || own.apart || hasAccount(record)) return [];
+    if (own.entry !== undefined || own.apart || hasAccount(record) || claimedRecord(register, record)) return [];
     const names = record.pseudonyms.flatMap((who) => nameOf(who) ?? []);
     const [entry, ...others] = new Set(names.flatMap((name) => roster.only(name) ?? []));
     if (entry === undefined || others.length > 0) return [];
@@ -204,7 +216,7 @@ function withEarlyComers(register: Register, nameOf: NameOf, before: Register): 
       const [own] = record.parts;
       const [line] = target.parts;
       const isBlank = isUnusedRecord(target) && line.link === undefined;
-      if (!isBlank) return mergeRecordInto(now, record, target);
+      if (!isBlank) return (target.pseudonyms.length > 0 ? mergeAsSecond : mergeRecordInto)(now, record, target);
       // An assignment may name a record from before this upload, so its id must still lead to the student.
       const matched = withRecords(now, [{ ...own, entry, line: line.line }], [line.id]);
       return before.stored.has(line.id)

@@ -3,7 +3,6 @@
  * homework, and each of them belongs to exactly one record. Records hold personal data, so they are stored with the names.
  */
 import type { Activity } from '../model/evidence.ts';
-import { sameName } from '../../engine/room/names.ts';
 import { grouped, memo } from '../collections.ts';
 import type { ColumnId } from '../model/marks.ts';
 import type { CampusUser, RecordId } from '../model/people.ts';
@@ -24,8 +23,39 @@ import { rosterKeysOf, type RosterEntry, type StudentKey } from './roster.ts';
 import { changeBetween, withChange, type MarkChange, type MarkHistory } from './mark-history.ts';
 import type { Authorship } from '../model/team.ts';
 
+/** Who has done the work of a stored record's pseudonyms. All of it goes when the last pseudonym does. */
+export interface Holding {
+  /** The hashes of its devices' tokens. The token with which a student arrived is in the log, and is here only with proof. */
+  readonly devices?: readonly { readonly token: string; readonly proof?: true }[] | undefined;
+  /** The merged record whose devices are the same person's. Without it, the record's devices are on their own. */
+  readonly holder?: RecordId | undefined;
+  /** Its device typed the name of this other record, which was in use. Its work counts for nobody until that is settled. */
+  readonly waitsFor?: RecordId | undefined;
+  /**
+   * It joined a record that was in use. Where both have done the same work, its own counts only once the instructor has
+   * `chosen` it. Until they decide, the conflict is `open`.
+   */
+  readonly second?: 'open' | 'kept' | 'chosen' | undefined;
+  /** The student has shown proof, and has taken the record's work as their own. */
+  readonly confirmed?: true | undefined;
+  /** How many assignments there were when its first device came. It isn't told whom those were for. */
+  readonly since?: number | undefined;
+  /** It came while the class was locked, so it gets homework but no seat. */
+  readonly lockedOut?: true | undefined;
+}
+
+export const NO_HOLDING: Record<keyof Holding, undefined> = {
+  devices: undefined,
+  holder: undefined,
+  waitsFor: undefined,
+  second: undefined,
+  confirmed: undefined,
+  since: undefined,
+  lockedOut: undefined,
+};
+
 /** Merging only sets `into` and `rank`, so that undoing it restores both records exactly. */
-export interface StoredRecord extends AdjustmentHolder {
+export interface StoredRecord extends AdjustmentHolder, Holding {
   readonly pseudonyms: readonly string[];
   /** The roster entry. It is kept after the student leaves the roster, so that a later upload can tell them from a namesake. */
   readonly entry?: RosterEntry | undefined;
@@ -67,6 +97,8 @@ export interface StudentRecord {
   /** Where merged records have a mark in the same column, the first one's counts. */
   readonly uploaded: UploadedPercents;
   readonly parts: readonly [own: StoredRecord, ...merged: StoredRecord[]];
+  /** Only in what a device without proof may see: it isn't told whom the assignments up to this number are for. */
+  readonly since?: number;
 }
 
 /** The name that was typed for a pseudonym. Null if it was deleted. */
@@ -87,6 +119,10 @@ export interface RecordView extends Omit<RosterEntry, 'name'> {
   readonly aliases: readonly { readonly who: string; readonly name: string | null }[];
   readonly merged: readonly { readonly record: RecordId; readonly name: string | null }[];
   readonly asksDeletion?: true;
+  /** Its work waits apart from this record, whose name it typed. */
+  readonly waitsFor?: RecordId;
+  /** A pseudonym for each person whose devices have no proof, and so are shown nothing that the instructor enters. */
+  readonly unapproved?: readonly string[];
   /** The labels of their campus accounts. A merged record may have several. */
   readonly accounts?: readonly string[];
   /** Overrides may have been lost, so computed marks are withheld. */
@@ -102,6 +138,8 @@ export type RecordCommand =
   | { readonly type: 'unmerge' | 'delete' | 'keep' | 'restored' | 'replace-link'; readonly record: RecordId }
   /** Gives this pseudonym a record of its own. */
   | { readonly type: 'split'; readonly who: string }
+  /** Says that the devices of this pseudonym are the student's own. */
+  | { readonly type: 'approve'; readonly who: string }
   /** Deletes the student's work on this homework, so that they can do it again. */
   | { readonly type: 'restart'; readonly record: RecordId; readonly assignment: number }
   /** Leaves a missed activity out of the student's participation in this meeting, or counts it again. */
@@ -223,17 +261,31 @@ export function recordOf(register: Register, handle: string): StudentRecord | nu
   return indexOf(register).owners.get(handle) ?? null;
 }
 
+/** The record for which this one's work waits. Null unless it waits. */
+export function claimedRecord(register: Register, record: StudentRecord): StudentRecord | null {
+  const { waitsFor } = record.parts[0];
+  const claimed = waitsFor === undefined ? null : recordOf(register, waitsFor);
+  return claimed === record ? null : claimed;
+}
+
+/** The record whose section and deadlines apply to a pseudonym or a record: the one that it waits for, or else its own. */
+export function namedRecord(register: Register, handle: string): StudentRecord | null {
+  const own = recordOf(register, handle);
+  return own && (claimedRecord(register, own) ?? own);
+}
+
+export function recordsWaitingFor(register: Register, record: StudentRecord): readonly StudentRecord[] {
+  return (
+    WAITING([register], () => grouped(recordsIn(register), (one) => [claimedRecord(register, one)])).get(record) ?? []
+  );
+}
+
+const WAITING = memo<ReadonlyMap<StudentRecord | null, readonly StudentRecord[]>>();
+
 /** The links of merged records keep working. */
 export function recordWithLink(register: Register, link: string): StudentRecord | null {
   for (const part of register.stored.values()) if (part.link === link) return recordOf(register, part.id);
   return null;
-}
-
-/** The part of a merged record that has used this name. New work is stored there, so that it follows if the merge is undone. */
-export function recordPartNamed({ parts }: StudentRecord, name: string, nameOf: NameOf): StoredRecord {
-  const isCalled = ({ entry, pseudonyms }: StoredRecord): boolean =>
-    [entry?.name, ...pseudonyms.map(nameOf)].some((label) => sameName(label ?? '', name));
-  return parts.find(isCalled) ?? parts[0];
 }
 
 export function personalLinkOf({ parts }: StudentRecord): string | null {
@@ -251,12 +303,15 @@ export function recordViews(register: Register, nameOf: NameOf, asking: Readonly
   return records.map((record) => {
     const { id, listed, pseudonyms, parts } = record;
     const accounts = parts.flatMap(({ account }) => account?.label ?? []);
+    const claimed = claimedRecord(register, record);
     return {
       record: id,
       ...(listed === null
         ? { name: nameIn(record, nameOf), id: null, email: null, username: null }
         : { ...listed.entry, key: listed.key }),
+      ...(claimed && { waitsFor: claimed.id }),
       ...(listed === null &&
+        claimed === null &&
         roster.length > 0 && { unlisted: pseudonyms[0] ?? id, ...(parts[0].entry && { dropped: true as const }) }),
       aliases: pseudonyms.map((who) => ({ who, name: nameOf(who) })),
       merged: parts
@@ -304,7 +359,11 @@ export function withoutPseudonyms(
   const parts = owners.flatMap((owner) => owner.parts);
   return withRecords(
     register,
-    parts.map((part) => ({ ...part, pseudonyms: remaining(part.pseudonyms) })),
+    parts.map((part) => {
+      const pseudonyms = remaining(part.pseudonyms);
+      const isEmptied = pseudonyms.length === 0 && part.pseudonyms.length > 0;
+      return { ...part, pseudonyms, ...(isEmptied && NO_HOLDING) };
+    }),
     owners.filter(isEmpty).flatMap((owner) => owner.parts.map(({ id }) => id)),
   );
 }
@@ -324,10 +383,21 @@ export function mergeRecordInto(register: Register, from: StudentRecord, into: S
   return withRecords(register, parts);
 }
 
+/** Merges work into a record that is in use, without letting it replace any of that record's own. */
+export function mergeAsSecond(register: Register, from: StudentRecord, into: StudentRecord): Register {
+  const joined = { waitsFor: undefined, lockedOut: undefined, second: 'open' } as const;
+  const [own, ...merged] = from.parts;
+  const parts = [{ ...own, ...joined }, ...merged.map((part) => ({ ...part, ...joined }))] as const;
+  return mergeRecordInto(register, { ...from, parts }, into);
+}
+
 export function unmergeRecord(register: Register, id: RecordId): Register {
   const part = register.stored.get(id);
   if (part?.into === undefined) return register;
-  return withRecords(register, [{ ...part, into: undefined, rank: undefined, apart: true }]);
+  // Its devices' proof was for the student whom it leaves.
+  const devices = part.devices?.map(({ token }) => ({ token }));
+  const alone = { ...part, ...NO_HOLDING, devices, since: part.since };
+  return withRecords(register, [{ ...alone, into: undefined, rank: undefined, apart: true }]);
 }
 
 /** Gives a pseudonym a record of its own. If it had one before a merge, it gets that back with its adjustments. */

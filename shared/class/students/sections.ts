@@ -2,16 +2,17 @@
 import { memo } from '../collections.ts';
 import { NO_SECTION_EDITS, type Section, type SectionLookup } from '../model/sections.ts';
 import type { ClassState } from '../model/class.ts';
-import { recordOf, recordsIn, type RecordView, type Register } from './records.ts';
+import { namedRecord, recordOf, recordsIn, type RecordView, type Register } from './records.ts';
 import { sectionIn } from './roster.ts';
 
 type Edited = Pick<ClassState, 'sections'>;
 
 /** `handle`: a pseudonym or a record's id. */
 export function sectionOf(state: Edited, register: Register, handle: string): Section | null {
-  const moves = recordOf(register, handle)?.parts.map(({ id }) => state.sections?.moved.get(id)) ?? [];
+  const record = namedRecord(register, handle);
+  const moves = record?.parts.map(({ id }) => state.sections?.moved.get(id)) ?? [];
   const moved = moves.find((section) => section !== undefined);
-  return moved === undefined ? listedSection(state, register, handle) : moved;
+  return moved === undefined ? listedSection(state, register, record?.id ?? handle) : moved;
 }
 
 export function listedSection({ sections }: Edited, register: Register, handle: string): Section | null {

@@ -171,8 +171,8 @@ export function openHomework(
 /** What a visitor with only the class's code is offered. Their section is unknown, so a deadline must be everybody's. */
 export function publicHomework(state: ClassState, now: number): readonly OpenHomework[] {
   return state.assignments.flatMap((assignment, i) => {
-    const { title, gone, records, until, deadlines = [] } = assignment;
-    if (gone || records || !isAssignmentOpen(assignment, now)) return [];
+    const { title, gone, until, deadlines = [] } = assignment;
+    if (gone || !isAssignmentOpen(assignment, now)) return [];
     return { assignment: i + 1, title, until: deadlines.length > 0 ? null : until, ...workOf(assignment) };
   });
 }

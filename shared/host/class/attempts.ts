@@ -2,9 +2,7 @@
  * Attempts at the assignments of a class. Each has its own room, which is reconciled like the class's other rooms. The
  * person plays one role, and bots play the rest. The class scores the finished game from the record and the verdict.
  */
-import { marksInScope } from '../../class/marks/scope-marks.ts';
-import { countedIn, extensionOf } from '../../class/marks/term-marks.ts';
-import type { ClassState, InternalClassCommand } from '../../class/model/class.ts';
+import type { ClassState } from '../../class/model/class.ts';
 import type { Assignment, Attempt, Worksheet } from '../../class/model/homework.ts';
 import type { Person } from '../../class/model/people.ts';
 import { isPlayed, playedIn } from '../../class/protocol.ts';
@@ -15,19 +13,14 @@ import {
   attemptByToken,
   conceptsFor,
   hasBegun,
-  isAssignedTo,
-  isRestarted,
   lessonOf,
   attemptToEvict,
   worksheetByToken,
 } from '../../class/state/assignments.ts';
 import { findClassGame } from '../../class/state/games.ts';
-import type { SelfIdentification } from '../../class/students/identify.ts';
-import type { StudentRecord } from '../../class/students/records.ts';
 import { examOf, type Lesson } from '../../learning/lessons/lesson.ts';
 import { roomStream, sessionStream } from '../base/stream-names.ts';
 import type { ClassLog } from './class-log.ts';
-import type { ClassNames, Newcomer } from './class-names.ts';
 import type { ClassRooms } from './class-rooms.ts';
 import type { ClassDeps } from './deps.ts';
 import type { Room } from '../room/room.ts';
@@ -37,26 +30,13 @@ import type { LessonRole } from '../../learning/lessons/goals.ts';
 import { lessonResultOf } from '../../learning/lessons/result.ts';
 import { markScene } from '../../learning/lessons/scene-questions.ts';
 import { lessonRoomSettings } from '../../learning/lessons/settings-of.ts';
-import { isNamesake } from '../../engine/room/names.ts';
-import { nameTakenRefusal, refused, type Refused } from '../../wire/refusal.ts';
+import { refused, type Refused } from '../../wire/refusal.ts';
 import { findBuiltInLesson } from '../../learning/lessons/built-in.ts';
-import type { Section } from '../../class/model/sections.ts';
-
-/** Unless `returning` is false, a known name continues that student's work. */
-type Named = SelfIdentification & { readonly returning?: boolean };
-
-/** A token's holder is looked up only when the work begins, because it may be revoked until then. */
-export type AttemptCaller = Named | { readonly holder: () => Newcomer | Refused };
-
-interface Worker extends Newcomer {
-  readonly person: Person;
-  readonly extension: number | undefined;
-  readonly section: Section | null;
-}
+import type { HomeworkWorkers, WorkerCaller } from './homework-workers.ts';
 
 export interface AttemptRequest {
   readonly assignment: number;
-  readonly caller: AttemptCaller;
+  readonly caller: WorkerCaller;
   readonly role: LessonRole;
   /** The id of a lesson on the caller's worksheet. */
   readonly lesson?: string | undefined;
@@ -72,16 +52,16 @@ interface AttemptGame {
 
 export class Attempts {
   readonly #log: ClassLog;
-  readonly #names: ClassNames;
   readonly #rooms: ClassRooms;
+  readonly #workers: HomeworkWorkers;
   readonly #deps: ClassDeps;
   /** Whether `scoreOld` has already looked for attempts that a stopped server left unscored. */
   #looked = false;
 
-  constructor(log: ClassLog, names: ClassNames, rooms: ClassRooms, deps: ClassDeps) {
+  constructor(log: ClassLog, rooms: ClassRooms, workers: HomeworkWorkers, deps: ClassDeps) {
     this.#log = log;
-    this.#names = names;
     this.#rooms = rooms;
+    this.#workers = workers;
     this.#deps = deps;
   }
 
@@ -90,7 +70,8 @@ export class Attempts {
     const { assignment: number, caller, role, tokenHash: token } = request;
     const { rooms, wallTime } = this.#deps;
     if (attemptByToken(this.#log.state, token) === null) {
-      const expected = this.#whoIs(caller, number);
+      const expected =
+        (await this.#workers.prepare(caller, number, token)) ?? this.#workers.find(caller, number, token);
       if ('ok' in expected) return expected;
       const wish = {
         assignment: number,
@@ -100,6 +81,7 @@ export class Attempts {
         at: wallTime(),
         extension: expected.extension,
         section: expected.section,
+        isExpected: expected.isExpected && !hasBegun(this.#log.decided, number, expected.person),
       };
       if (attemptRefusal(this.#log.decided, wish) === 'attempts-used') this.#makeRoom(number);
       // Checks in advance, so that a refused request creates no room.
@@ -113,13 +95,14 @@ export class Attempts {
       // Somebody else may have taken the last free attempt meanwhile.
       if (attemptRefusal(this.#log.decided, wish) === 'attempts-used') this.#makeRoom(number);
       // Somebody else may also have taken the name or the next pseudonym.
-      const found = this.#whoIs(caller, number);
+      const found = this.#workers.find(caller, number, token);
       if ('ok' in found) return found;
-      const { person } = found;
-      const refusal = await this.#start(found, {
+      const { person, device } = found;
+      const refusal = await this.#workers.start(found, {
         type: 'attempt',
         ...wish,
         person,
+        device,
         token,
         room: room.code,
       });
@@ -128,7 +111,7 @@ export class Attempts {
     const attempt = attemptByToken(this.#log.state, token);
     const room = attempt === null ? null : await rooms.find(attempt.room);
     if (attempt === null || room === null) return refused('moved');
-    await this.#storeName(attempt, caller);
+    await this.#workers.storeName(attempt, caller, token);
     // The token may have been revoked meanwhile.
     if (attemptByToken(this.#log.state, token) === null) return refused('bad-token');
     return (await this.#rooms.settleAttempt(room, attempt)) ?? attempt;
@@ -141,49 +124,27 @@ export class Attempts {
     tokenHash: token,
   }: Omit<AttemptRequest, 'role'>): Promise<Worksheet | Refused> {
     if (worksheetByToken(this.#log.state, assignment, token) === null) {
-      const found = this.#whoIs(caller, assignment);
+      const found =
+        (await this.#workers.prepare(caller, assignment, token)) ?? this.#workers.find(caller, assignment, token);
       if ('ok' in found) return found;
       const command = {
         type: 'begin-worksheet',
         assignment,
         person: found.person,
+        ...(found.device && { device: found.device }),
+        isExpected: found.isExpected,
         token,
         at: this.#deps.wallTime(),
-        concepts: conceptsFor(this.#log.decided, assignment, found.record),
+        concepts: conceptsFor(this.#log.decided, assignment, found.own),
         extension: found.extension,
         section: found.section,
       } as const;
-      const refusal = await this.#start(found, command);
+      const refusal = await this.#workers.start(found, command);
       if (refusal !== null) return refusal;
     }
     const sheet = worksheetByToken(this.#log.state, assignment, token);
-    if (sheet !== null) await this.#storeName(sheet, caller);
+    if (sheet !== null) await this.#workers.storeName(sheet, caller, token);
     return sheet ?? refused('moved');
-  }
-
-  /** The pseudonym under which this student does an assignment. Null if they haven't begun it. */
-  personIn({ pseudonyms, parts }: StudentRecord, assignment: number): Person | null {
-    const { decided } = this.#log;
-    const people = pseudonyms.filter((who) => this.#isPerson(who) && hasBegun(decided, assignment, who));
-    const [first = null] = people;
-    if (people.length < 2) return first;
-    const scope = { assignment };
-    const { protocols } = this.#deps;
-    return (
-      countedIn(protocols, decided, scope, marksInScope(protocols, decided, scope), { pseudonyms: people, parts }) ??
-      first
-    );
-  }
-
-  /** The worksheet that this token opens, and whose it is. */
-  holderOf(assignment: number, tokenHash: string): (Newcomer & { readonly sheet: Worksheet }) | Refused {
-    const sheet = worksheetByToken(this.#log.state, assignment, tokenHash);
-    const record = sheet && this.#names.recordOf(sheet.person);
-    const name = sheet && this.#names.of(sheet.person);
-    // After the instructor has deleted a person's name, that person begins again.
-    if (sheet === null || record === null || name === null) return refused('bad-token');
-    // After two records are merged, the student may continue only the worksheet that is marked.
-    return this.personIn(record, assignment) === sheet.person ? { sheet, record, name } : refused('bad-token');
   }
 
   /** The assigned lesson, or the one on a worksheet that the request names. */
@@ -198,70 +159,6 @@ export class Attempts {
 
   #builtIn({ lesson }: Pick<AttemptRequest, 'lesson'>): Lesson | null {
     return lesson === undefined ? null : findBuiltInLesson(this.#deps.protocols, lesson);
-  }
-
-  /** Whether this is a homework pseudonym that still has a name. A person whose name was deleted starts over. */
-  #isPerson(who: string): boolean {
-    return who.startsWith('p') && this.#names.of(who) !== null;
-  }
-
-  /** Starts an attempt or a worksheet, and names the person if they are new. */
-  async #start(
-    worker: Worker,
-    command: Extract<InternalClassCommand, { type: 'attempt' | 'begin-worksheet' }>,
-  ): Promise<Refused | null> {
-    const { person } = worker;
-    const before = this.#log.decided;
-    const starting = this.#log.record(command);
-    const isNew = this.#log.decided !== before && this.#names.recordOf(person) === null;
-    if (isNew) this.#names.reserve(person, worker);
-    const refusal = await starting;
-    if (refusal !== null && isNew) this.#names.release(person);
-    return refusal;
-  }
-
-  /** A retry runs this too, in case the store failed or the server stopped the first time. */
-  async #storeName({ person }: Pick<Attempt, 'person'>, caller: AttemptCaller): Promise<void> {
-    if (this.#names.of(person) === null && !this.#log.decided.deleted.has(person)) {
-      const found = 'holder' in caller ? caller.holder() : this.#introduced({ ...caller, returning: true });
-      if (!('ok' in found)) this.#names.reserve(person, found);
-    }
-    await this.#names.set(person, this.#names.of(person));
-  }
-
-  #whoIs(caller: AttemptCaller, assignment: number): Worker | Refused {
-    const found = 'holder' in caller ? caller.holder() : this.#introduced(caller);
-    if ('ok' in found) return found;
-    const { record } = found;
-    if (!isAssignedTo(this.#log.decided, assignment, record)) return refused('not-assigned');
-    const isFree = (who: string): boolean => this.#isPerson(who) && !isRestarted(this.#log.decided, assignment, who);
-    const person =
-      (record && this.personIn(record, assignment)) ??
-      this.#names.partOf(found)?.pseudonyms.find(isFree) ??
-      `p${this.#log.decided.people + 1}`;
-    return {
-      ...found,
-      person,
-      extension: extensionOf(record, assignment),
-      section: record && this.#names.sectionOf(record.id),
-    };
-  }
-
-  #introduced(introduction: Named): Newcomer | Refused {
-    const { name, returning = true, namesake = false } = introduction;
-    const identity = this.#names.identify(introduction);
-    if (identity.is === 'ambiguous') return refused('which-student', { name });
-    if (identity.is === 'mistaken') return refused('wrong-identifier');
-    const { isListed, isProven, identified } = identity;
-    const fits = identified === null ? identity.fits : [identified];
-    const hasWorked = ({ pseudonyms }: StudentRecord): boolean => pseudonyms.some((who) => who.startsWith('p'));
-    const apart = isListed || undefined;
-    if (isProven) return { name, record: fits[0] ?? null };
-    if (namesake) return { name, record: fits.find((one) => one.listed !== null && !hasWorked(one)) ?? null, apart };
-    const labels = fits.flatMap(({ pseudonyms }) => pseudonyms.flatMap((who) => this.#names.of(who) ?? []));
-    const namesakes = [...new Set(labels.filter((label) => isNamesake(label, name)))];
-    const isInDoubt = fits.some(hasWorked) || fits.filter(({ pseudonyms }) => pseudonyms.length > 0).length > 1;
-    return isInDoubt && !returning ? nameTakenRefusal(name, namesakes) : { name, record: fits[0] ?? null, apart };
   }
 
   /** Deletes one abandoned attempt, if there is one. */

@@ -4,15 +4,13 @@ import { salvagedRegister, type CheckedRows } from '../../class/students/damaged
 import { identify, type IdentityMatch, type SelfIdentification } from '../../class/students/identify.ts';
 import {
   isDamaged,
-  recordPartNamed,
+  nameIn,
   recordOf,
   recordsIn,
   rosterOf,
   withoutPseudonyms,
-  withPseudonym,
   type NameOf,
   type Register,
-  type StoredRecord,
   type StudentRecord,
 } from '../../class/students/records.ts';
 import type { RecordId } from '../../class/model/people.ts';
@@ -29,21 +27,14 @@ import { COLLEAGUE_ID } from '../../class/model/team.ts';
 import type { Section } from '../../class/model/sections.ts';
 import { sectionOf, sectionsIn } from '../../class/students/sections.ts';
 import { withFirstSections } from '../../class/students/first-sections.ts';
+import { deviceIn, isToldToWait, type Device, type Enrolled } from '../../class/students/devices.ts';
+import { withNewcomer, type Newcomer } from '../../class/students/newcomers.ts';
 
 export interface StoredNames {
   /** By pseudonym. */
   readonly names: ReadonlyMap<string, string>;
   /** The rows of the register. */
   readonly roster: ReadonlyMap<string, string>;
-}
-
-/** The person behind a new pseudonym. If `record` is null, a new record is created. */
-export interface Newcomer {
-  readonly name: string;
-  readonly record: StudentRecord | null;
-  /** The part of the record to which their token belongs. Without a token, the name decides. */
-  readonly part?: StoredRecord;
-  readonly apart?: true | undefined;
 }
 
 /** Reads the personal data of a class. Rows that are damaged beyond repair become records that are marked as damaged. */
@@ -119,6 +110,27 @@ export class ClassNames {
     return recordOf(this.#register, handle);
   }
 
+  /** What devices are looked up in. With `decided`, it includes the arrivals that are still being stored. */
+  enrolled(state = this.#log.state): Enrolled {
+    return { state, register: this.#register, tokenHash: this.#deps.ids.tokenHash };
+  }
+
+  deviceWith(tokenHash: string): Device | null {
+    return deviceIn(this.enrolled(), tokenHash);
+  }
+
+  /** What a device is called. Only proof gets the roster's spelling. */
+  nameOfDevice({ student, own, record, hasProof }: Device): string | null {
+    const typed = this.of(student ?? own.pseudonyms[0] ?? '');
+    return typed ?? (hasProof ? nameIn(record, this.of) : null);
+  }
+
+  /** The `provisional` field of an answer to this device. */
+  provisionalField(device: Device | null): { readonly provisional?: true } {
+    const isTold = device?.claimed && isToldToWait(this.nameOfDevice(device) ?? '', device.claimed, this.of);
+    return isTold ? { provisional: true } : {};
+  }
+
   get sections(): readonly Section[] {
     return sectionsIn(this.#log.state, this.#register);
   }
@@ -155,18 +167,18 @@ export class ClassNames {
     return free === name ? name : (earlier ?? free);
   }
 
+  /** The first free numbered form of a name that is in use. */
+  numbered(name: string): string {
+    return uniqueName(name, [...this.#given.values()]);
+  }
+
   /** Gives a pseudonym its record and its name in memory. `set` stores them. */
   reserve(who: string, newcomer: Newcomer): void {
     const own = this.recordOf(who);
     // A server may have stopped after storing the record, but before storing the name.
     const isPlaced = own !== null && (own.listed !== null || own.pseudonyms.length > 1);
-    if (!isPlaced)
-      this.#register = withPseudonym(this.#register, who, this.partOf(newcomer)?.id ?? null, newcomer.apart);
+    if (!isPlaced) this.#register = withNewcomer(this.#register, who, newcomer);
     this.#given.set(who, this.labelFor(who, newcomer.name));
-  }
-
-  partOf({ name, record, part }: Newcomer): StoredRecord | null {
-    return part ?? (record && recordPartNamed(record, name, this.of));
   }
 
   release(who: string): void {

@@ -17,6 +17,8 @@ export interface ClassViewer {
   readonly who: ClassViewerId;
   /** Which member of the team it is, if `who` is `INSTRUCTOR`. */
   readonly teacher?: TeacherId | undefined;
+  /** The hash of the token with which they entered. */
+  readonly token: string;
   readonly atServer: boolean;
 }
 
@@ -106,7 +108,7 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
     return is === 'here' || (is === 'away' && this.#leftAt.has(student));
   }
 
-  /** Dismisses this student's subscribers, because another browser was admitted as that student. */
+  /** Dismisses this student's subscribers, because their devices were signed out. */
   dismissStudent(student: Student): void {
     if (!this.#isHere(student)) return;
     this.dismiss('elsewhere', ({ who }) => who === student);

@@ -85,7 +85,7 @@ export class ClassRooms {
       return member === null ? [] : [[member, student] as const];
     });
     const command = { type: 'enrol', room: room.code, members: Object.fromEntries(members) } as const;
-    const decision = decideClassInternal(this.#deps.protocols, this.#log.decided, command, this.#deps.limits.students);
+    const decision = decideClassInternal(this.#deps.protocols, this.#log.decided, command);
     if (decision.ok && decision.events.length > 0) this.#log.runInternal(command);
   }
 

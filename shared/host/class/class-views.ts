@@ -19,14 +19,14 @@ import { placesOf } from '../../class/state/seating.ts';
 import type { ClassState } from '../../class/model/class.ts';
 import type { DashboardView, SittingView, StudentOfClass, StudentView } from '../../wire/class-view.ts';
 import { deletionRequests } from '../../class/state/students.ts';
-import { isDamaged, nameIn, recordsIn } from '../../class/students/records.ts';
+import { claimedRecord, isDamaged, nameIn, recordsIn, type StudentRecord } from '../../class/students/records.ts';
 import { quizAtStep, quizView, ticketPseudonym, ticketView } from '../../class/questions/quiz.ts';
 import { ownWarmUp, warmUpView } from '../../class/steps/warm-up.ts';
 import { assignmentViews, draftViews, openHomework } from './assignment-views.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassReasons } from './class-reasons.ts';
 import type { ClassPresence } from './class-presence.ts';
-import type { RejoinRequests } from './rejoin-requests.ts';
+import type { ClassClaims } from './class-claims.ts';
 import { protocolField } from '../../engine/game/protocol-id.ts';
 import { hasEarlierTicket, isGuest, isInRecess, sittingOf, timeSince } from '../../class/state/sittings.ts';
 import { meetingSummaries } from '../../class/state/meeting-list.ts';
@@ -34,6 +34,7 @@ import { currentTraits } from '../../class/steps/traits.ts';
 import { missedInBattles, revisitedConcepts } from '../../class/marks/missed-concepts.ts';
 import { pollView } from '../../class/model/polls.ts';
 import { sheetsSummary } from '../../class/parts/sheets.ts';
+import { isLockedOut, isOverridden, type Device } from '../../class/students/devices.ts';
 
 interface ViewedClass extends Pick<DashboardView, 'code' | 'keeping' | 'lan' | 'stalled' | 'warnings'> {
   readonly protocols: ClassProtocols;
@@ -43,7 +44,7 @@ interface ViewedClass extends Pick<DashboardView, 'code' | 'keeping' | 'lan' | '
   readonly names: ClassNames;
   readonly reasons: ClassReasons;
   readonly presence: ClassPresence;
-  readonly claims: RejoinRequests;
+  readonly claims: ClassClaims;
   readonly unreadable: ReadonlySet<string>;
   /** Milliseconds since 1970. */
   readonly now: () => number;
@@ -60,6 +61,15 @@ function recordNameField(names: ViewedClass['names'], student: string): { readon
   return recordName === null || recordName === names.of(student) ? {} : { recordName };
 }
 
+/** Whether an absent student only stands for another device of somebody who is listed already. */
+function isOtherDevice({ students, absent }: ClassState, names: ViewedClass['names'], student: string): boolean {
+  const record = names.recordOf(student);
+  if (!record?.parts.some(({ second }) => second)) return false;
+  return (
+    record.pseudonyms.some((who) => students.has(who)) || record.pseudonyms.find((who) => absent.has(who)) !== student
+  );
+}
+
 function mergedField(names: ViewedClass['names'], student: string): Pick<StudentOfClass, 'merged'> {
   return names.recordOf(student)?.parts[0].pseudonyms.includes(student) === false ? { merged: true } : {};
 }
@@ -72,7 +82,9 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
   const countables = countableActivities(protocols, state, classroom.now());
   const discussion = dashboardDiscussion(state);
   const battles = battlesResult(protocols, state);
-  const unlisted = names.roster.length === 0 ? 0 : recordsIn(names.register).length - names.roster.length;
+  const isUnlisted = (record: StudentRecord): boolean =>
+    record.listed === null && claimedRecord(names.register, record) === null;
+  const unlisted = names.roster.length === 0 ? 0 : recordsIn(names.register).filter(isUnlisted).length;
   const work = workIn(state.portfolio, { meeting: state.meeting });
   const ticket = ticketStatusOf(state);
   /** A student who attended under two pseudonyms owes only one exit ticket. */
@@ -107,11 +119,13 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
       sittings: sittingViews(state, names),
     }),
     ...(isInRecess(state) && { recess: sittingOf(state, state.meeting - 1) }),
-    absent: [...state.absent.keys()].map((student) => ({
-      student,
-      ...names.participant(student),
-      ...recordNameField(names, student),
-    })),
+    absent: [...state.absent.keys()]
+      .filter((student) => !isOtherDevice(state, names, student))
+      .map((student) => ({
+        student,
+        ...names.participant(student),
+        ...recordNameField(names, student),
+      })),
     locked: state.locked,
     ...(state.rehearsal && { rehearsal: state.rehearsal }),
     settings: state.settings,
@@ -263,7 +277,7 @@ function cameAt({ term }: ClassState, pseudonyms: readonly string[]): number | n
 }
 
 /** Null if the student is no longer in the class. */
-export function studentView(classroom: ViewedClass, student: Student): StudentView | null {
+export function studentView(classroom: ViewedClass, student: Student, device: Device): StudentView | null {
   const { code, protocols, state, names, stalled } = classroom;
   const { outline } = meetingProtocol(protocols, state);
   const token = state.absent.get(student);
@@ -275,8 +289,8 @@ export function studentView(classroom: ViewedClass, student: Student): StudentVi
   const partners = (place?.seat ? (byRoom.get(place.room) ?? []) : []).filter(
     (other) => other.student !== student && other.place.seat === place?.seat,
   );
-  const record = names.recordOf(student);
-  const aliases = record?.pseudonyms ?? [];
+  const record = device.own;
+  const aliases = record.pseudonyms;
   const scope = { meeting: state.meeting };
   const holder = ticketPseudonym(outline, state, student, aliases);
   const work = workIn(state.portfolio, scope).get(holder) ?? NO_WORK;
@@ -284,10 +298,12 @@ export function studentView(classroom: ViewedClass, student: Student): StudentVi
   const section = names.sectionOf(student);
   const guestOf = isGuest(sitting, section) ? sitting.section : null;
   // Hide the quiz from a student outside this sitting, because their own section may get the same questions later.
-  const isOutside = sitting.section !== null && classroom.decided.absent.has(student);
+  const lockedOut = token !== undefined && isLockedOut(state, device);
+  const isOutside = lockedOut || (sitting.section !== null && classroom.decided.absent.has(student));
   const quiz = isOutside ? null : quizAtStep(outline, state, student, classroom.now(), aliases);
   const discussion = isOutside ? null : studentDiscussion(state, student);
   const homework = openHomework(state, classroom.now(), record, section);
+  const isWithheld = isOverridden(device, `meeting_${sitting.meeting}`);
   const open = homework.map(({ assignment }) => assignment);
   return {
     role: 'student',
@@ -301,6 +317,9 @@ export function studentView(classroom: ViewedClass, student: Student): StudentVi
     ...(guestOf !== null && { guestOf }),
     ...(state.sittings && hasEarlierTicket(state, aliases) && { earlierTicket: true }),
     name: names.of(student),
+    ...(device.hasProof && { proven: true }),
+    ...names.provisionalField(device),
+    ...(lockedOut && { lockedOut }),
     ...protocolField(state.settings.room),
     activity: isOutside ? { kind: 'arrive', games: 'none' } : activityOf(classroom.plan),
     more: state.plan.steps.slice(state.plan.at + 1).some((step) => rulesOf(step).games !== undefined),
@@ -312,12 +331,13 @@ export function studentView(classroom: ViewedClass, student: Student): StudentVi
     warmUp: isOutside ? null : ownWarmUp(outline, state, student),
     quiz: quiz && quizView(protocols, state, quiz),
     homework,
-    marks: OWN_MARKS([work, state.term, state.closed, state.meeting, state.plan.at], () => ({
+    marks: OWN_MARKS([work, state.term, state.closed, state.meeting, state.plan.at, isWithheld], () => ({
       meeting: sitting.meeting,
-      ...studentMarksIn(protocols, state, scope, holder),
+      ...studentMarksIn(protocols, state, scope, isWithheld ? '' : holder),
+      ...(isWithheld && { withheld: true }),
     })),
     corrections: CORRECTIONS([state.term], () => correctionsIn(state)),
-    termStamp: record === null ? '' : termStamp(state, names.register, record, open),
+    termStamp: termStamp(state, names.register, record, open),
     discussion: discussion && { ...discussion, ...classroom.reasons.fieldFor(student) },
     stalled,
   };

@@ -72,7 +72,7 @@ export class Classes extends Registry<Classroom> {
   async passFor(room: Room, tokenHash: string): Promise<RoomAccess> {
     const code = room.state.class;
     const classroom = code === null || room.memberWith(tokenHash) !== null ? null : await this.find(code);
-    return classroom?.team.passFor(room.code, tokenHash) ?? { key: tokenHash };
+    return classroom?.passFor(room.code, tokenHash) ?? { key: tokenHash };
   }
 
   /** The classes whose teaching team may include this campus account. Unreadable classes are skipped. */

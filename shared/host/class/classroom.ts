@@ -9,9 +9,8 @@ import { sessionStream } from '../base/stream-names.ts';
 import type { CheckedCommand, Worksheet } from '../../class/model/homework.ts';
 import type { ClassCommand, ClassState, InternalClassCommand, StudentCommand } from '../../class/model/class.ts';
 import { isRestarted, peopleIn } from '../../class/state/assignments.ts';
-import { extensionOf } from '../../class/marks/term-marks.ts';
 import type { Student } from '../../class/model/people.ts';
-import { everyStudent, studentByToken, teacherByToken } from '../../class/state/students.ts';
+import { everyStudent, teacherByToken } from '../../class/state/students.ts';
 import { findClassGame, type ClassGameEntry } from '../../class/state/games.ts';
 import { decideWorksheet } from '../../class/questions/worksheets.ts';
 import { CLOSED_CODES, refused } from '../../wire/refusal.ts';
@@ -22,7 +21,12 @@ import type { StreamLength } from '../base/event-stream.ts';
 import type { OnCommit } from '../base/stream-writer.ts';
 import { Attempts } from './attempts.ts';
 import type { HostDowntime } from '../base/clock.ts';
-import { RejoinRequests } from './rejoin-requests.ts';
+import { Admission } from './admission.ts';
+import { ClassClaims } from './class-claims.ts';
+import { HomeworkWorkers } from './homework-workers.ts';
+import { Pairing } from './pairing.ts';
+import type { Device } from '../../class/students/devices.ts';
+import type { RoomAccess } from '../room/room-view.ts';
 import { ClassPresence, INSTRUCTOR, type ClassViewer, type ClassViewerId } from './class-presence.ts';
 import { ClassNames, type StoredNames } from './class-names.ts';
 import { ClassReasons } from './class-reasons.ts';
@@ -75,7 +79,10 @@ export class Classroom implements RegistryItem {
   readonly studentAccounts: StudentAccounts;
   readonly pictures: ClassPictures;
   readonly term: TermTracker;
-  readonly claims: RejoinRequests;
+  readonly claims: ClassClaims;
+  readonly admission: Admission;
+  readonly pairing: Pairing;
+  readonly workers: HomeworkWorkers;
   readonly #deps: ClassDeps;
   readonly #log: ClassLog;
   readonly #rooms: ClassRooms;
@@ -95,7 +102,7 @@ export class Classroom implements RegistryItem {
       changed: (before) => this.#changedFrom(before),
       outdated: () => drop(this),
       history: () => this.presence.history,
-      decide: (command) => decideClassInternal(this.protocols, this.decided, command, deps.limits.students),
+      decide: (command) => decideClassInternal(this.protocols, this.decided, command),
     });
     const presence = new ClassPresence(deps.clock, (viewer) => this.viewFor(viewer));
     this.code = code;
@@ -106,19 +113,22 @@ export class Classroom implements RegistryItem {
     this.names = new ClassNames(log, presence, deps, past);
     this.reasons = new ClassReasons(log, presence, deps, past.reasons);
     this.#rooms = new ClassRooms(log, this.names, presence, deps);
-    this.attempts = new Attempts(log, this.names, this.#rooms, deps);
     this.puzzle = new PuzzleProgress(deps);
     this.enrolment = new Enrolment(log, this.names, this.#rooms, deps);
+    this.admission = new Admission(log, this.names, this.enrolment, deps);
+    this.pairing = new Pairing(this.names, this.enrolment, deps.clock);
+    this.workers = new HomeworkWorkers(log, this.names, this.admission, deps);
+    this.attempts = new Attempts(log, this.#rooms, this.workers, deps);
     this.uploads = new GradebookUploads(log, this.names);
     this.team = new Team(log, this.names, presence, deps);
     this.teamAccounts = new TeamAccounts(log, deps.store);
-    this.studentAccounts = new StudentAccounts(log, this.names, this.enrolment, deps);
+    this.studentAccounts = new StudentAccounts(log, this.names, this.enrolment, this.admission, deps);
     this.pictures = new ClassPictures(log, deps);
     this.marker = new GameMarker(log, presence.history, deps);
     this.term = new TermTracker(log, presence, this.marker, this.names, deps);
     const { names, term, marker } = this;
     this.#teaching = new TeachingCommands({ log, rooms: this.#rooms, presence, names, term, marker }, deps);
-    this.claims = new RejoinRequests({ log, names, presence, enrolment: this.enrolment }, deps.clock);
+    this.claims = new ClassClaims({ log, names, presence, enrolment: this.enrolment });
   }
 
   get state(): ClassState {
@@ -172,8 +182,24 @@ export class Classroom implements RegistryItem {
     return meetingsIn(this.state).map((one) => ({ ...one, steps: shownSteps(one.steps) }));
   }
 
-  viewFor({ who, teacher, atServer }: ClassViewer): ClassView | null {
-    return who === INSTRUCTOR ? this.#deskView(this.team.find(teacher), atServer) : studentView(this, who);
+  viewFor(viewer: ClassViewer): ClassView | null {
+    const { who, teacher, atServer } = viewer;
+    if (who === INSTRUCTOR) return this.#deskView(this.team.find(teacher), atServer);
+    const device = this.deviceOf(viewer);
+    return device && studentView(this, who, device);
+  }
+
+  /** The device with which a student has entered. Null once it is signed out, or is no longer that student's. */
+  deviceOf({ who, token }: ClassViewer): Device | null {
+    const device = this.names.deviceWith(token);
+    return device?.own.pseudonyms.includes(who) ? device : null;
+  }
+
+  /** What a token opens in one of the class's rooms. A room knows a student by the token with which they arrived. */
+  passFor(room: string, tokenHash: string): RoomAccess {
+    const student = this.names.deviceWith(tokenHash)?.student;
+    const key = student ? this.state.students.get(student)?.token : undefined;
+    return key === undefined ? this.team.passFor(room, tokenHash) : { key };
   }
 
   #deskView(teacher: Teacher | null, atServer: boolean): DashboardView | null {
@@ -183,17 +209,12 @@ export class Classroom implements RegistryItem {
 
   /** The holder of the token with this hash. Null if nobody in the class has it. */
   whoHas(tokenHash: string): ClassViewerId | null {
-    return teacherByToken(this.state, tokenHash) ? INSTRUCTOR : studentByToken(this.state, tokenHash);
+    return teacherByToken(this.state, tokenHash) ? INSTRUCTOR : (this.names.deviceWith(tokenHash)?.student ?? null);
   }
 
   /** Whether a replay could give away the answer to an open question. */
   get hidesReplays(): boolean {
     return isAnswerSecret(this.state) || isAnswerSecret(this.decided);
-  }
-
-  /** Whether the token with this hash belongs to a current or pending student. */
-  expects(tokenHash: string): boolean {
-    return studentByToken(this.decided, tokenHash) !== null;
   }
 
   async noteEntry(student: Student): Promise<void> {
@@ -206,7 +227,6 @@ export class Classroom implements RegistryItem {
 
   afterStandstill(standstill: HostDowntime): void {
     this.term.noteStandstill(standstill);
-    this.claims.afterStandstill(standstill);
   }
 
   /** Runs an instructor's command. With `step`, it is refused at any other step. */
@@ -222,10 +242,15 @@ export class Classroom implements RegistryItem {
     return this.#teaching.shortlist();
   }
 
-  study(student: Student, id: string, command: StudentCommand, answer: OnCommit): void {
+  study(
+    student: Student,
+    { own: { pseudonyms } }: Device,
+    id: string,
+    command: StudentCommand,
+    answer: OnCommit,
+  ): void {
     const own = `${student}:${id}`;
-    const aliases = this.names.recordOf(student)?.pseudonyms;
-    const decide = () => decideStudent(this.protocols, this.decided, command, student, this.now(), aliases);
+    const decide = () => decideStudent(this.protocols, this.decided, command, student, this.now(), pseudonyms);
     this.#log.run(own, payerOf(command, { who: student }), decide, (refusal) => {
       if (refusal !== null && CLOSED_CODES.has(refusal.code)) this.#log.noteLate(student, command);
       answer(refusal);
@@ -234,12 +259,10 @@ export class Classroom implements RegistryItem {
 
   /** Runs a command on a worksheet. Repeating one changes nothing, so it needs no id. */
   work(sheet: Worksheet, command: CheckedCommand, answer: OnCommit): void {
-    const extension = extensionOf(this.names.recordOf(sheet.person), sheet.assignment);
     const context = {
       student: this.names.studentOf(sheet.person),
       now: this.now(),
-      extension,
-      section: this.names.sectionOf(sheet.person),
+      ...this.workers.termsOf(sheet.person, sheet.assignment),
     };
     this.#log.run(
       null,
@@ -307,7 +330,6 @@ export class Classroom implements RegistryItem {
   close(reason: 'moved' | null): void {
     this.#log.writer.close();
     this.presence.close();
-    this.claims.close();
     if (reason === null) return;
     this.presence.dismiss(reason, () => true);
     this.team.renewPasses();
@@ -319,7 +341,6 @@ export class Classroom implements RegistryItem {
     const isSamePeople = state.students === before.students && state.absent === before.absent;
     for (const [student, token] of isSamePeople ? [] : everyStudent(before)) {
       const now = state.students.get(student)?.token ?? state.absent.get(student);
-      if (now !== token) this.claims.drop(student);
       // This runs before the rooms are reconciled, so the old connections learn why they were dismissed.
       if (now !== undefined && now !== token) this.presence.dismissStudent(student);
       // A student who has left can be back, under a new token, before the next views are sent.

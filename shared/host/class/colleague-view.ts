@@ -36,7 +36,7 @@ export function colleagueView(
     ...(sections?.includes(view.recess?.section ?? '') === false && { recess: undefined }),
     students: view.students.filter(isOwn),
     absent: view.absent.filter(isOwn),
-    claims: view.claims.filter(isOwn),
+    claims: view.claims.filter(({ record }) => sees(record)),
     roster: recordsIn(names.register).flatMap((one) => (one.listed && sees(one.id) ? [one.listed.entry] : [])),
     played: view.played.filter(({ room }) => team.seesGamesIn(teacher, room)),
     assignments: view.assignments.map((one) => (one.records ? { ...one, records: one.records.filter(sees) } : one)),

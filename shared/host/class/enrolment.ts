@@ -1,5 +1,5 @@
 /**
- * Admits students, and carries out the changes to their records that also concern the log or the rooms. The log is always
+ * Carries out the changes to students' records that also concern the log or the rooms. The log is always
  * written first, so a crash in between never leaves access that the instructor has withdrawn.
  */
 import { peopleIn } from '../../class/state/assignments.ts';
@@ -9,22 +9,17 @@ import { withoutWaitingFor } from '../../class/students/accounts.ts';
 import { changesTo, conflictsOf, type CellEdit } from '../../class/students/adjustments.ts';
 import { digestOf } from '../../class/agenda-edits.ts';
 import { rosterEffect } from '../../class/students/roster-effect.ts';
-import {
-  isIdentifierOf,
-  isRespelling,
-  withCorrections,
-  withRoster,
-  type SelfIdentification,
-} from '../../class/students/identify.ts';
-import { everyStudent, isStudent, studentByToken } from '../../class/state/students.ts';
+import { isIdentifierOf, withCorrections, withRoster } from '../../class/students/identify.ts';
+import { everyStudent, isStudent } from '../../class/state/students.ts';
 import {
   adjustCells,
   personalLinkOf,
+  mergeRecordInto,
   mergeRecords,
-  nameIn,
+  claimedRecord,
   recordOf,
   recordsIn,
-  recordWithLink,
+  recordsWaitingFor,
   separatePseudonym,
   recordMarkChange,
   unmergeRecord,
@@ -38,7 +33,7 @@ import {
 import { UNLISTED, type RosterUpload, type StudentKey } from '../../class/students/roster.ts';
 import { isRegisterFull } from '../../class/students/stored-records.ts';
 import { MOST_NAMES, sameName, withoutNumber } from '../../engine/room/names.ts';
-import { nameTakenRefusal, refused, type Refused } from '../../wire/refusal.ts';
+import { refused, type Refused } from '../../wire/refusal.ts';
 import { excuseFor } from '../../class/marks/activities.ts';
 import { countedScopes } from '../../class/marks/sitting-marks.ts';
 import { markedPseudonym } from '../../class/marks/term-marks.ts';
@@ -46,12 +41,13 @@ import { workIn } from '../../class/model/evidence.ts';
 import { hasLegacyGrades } from '../../class/state/games.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
 import type { ClassLog } from './class-log.ts';
-import type { ClassNames, Newcomer } from './class-names.ts';
+import type { ClassNames } from './class-names.ts';
 import type { ClassRooms } from './class-rooms.ts';
 import type { ClassDeps } from './deps.ts';
 import type { Authorship } from '../../class/model/team.ts';
 import { homeworkColumnId } from '../../class/marks/gradebook.ts';
 import { EVERY_COLUMN } from '../../class/students/mark-history.ts';
+import { isConfirmed, REVOKED, withApproval, withoutDevices } from '../../class/students/devices.ts';
 
 type Edit = (register: Register) => Register;
 
@@ -70,30 +66,6 @@ export class Enrolment {
     this.#deps = deps;
   }
 
-  /** Identifies a newcomer, or refuses them. */
-  admit(introduction: SelfIdentification): Newcomer | Refused {
-    const { listedOnly, locked } = this.#log.decided;
-    const { name, namesake = false } = introduction;
-    const identity = this.#names.identify(introduction);
-    if (identity.is === 'ambiguous') return refused('which-student', { name });
-    if (identity.is === 'mistaken') return refused('wrong-identifier');
-    const { fits, isListed, isProven, identified } = identity;
-    const known = this.studentsAmong(fits, name);
-    const free = fits.filter(
-      (one) => this.studentsAmong([one], name).length === 0 && !(namesake && one.listed === null),
-    );
-    const isBarred = listedOnly && free.every(({ listed }) => listed === null);
-    // Checked first, so that a student who lost their token can claim their membership even in a locked class.
-    if (known.length > 0 && (isProven || !namesake)) {
-      const labels = known.flatMap((student) => this.#names.of(student) ?? []);
-      return nameTakenRefusal(name, labels, isBarred || locked || isProven);
-    }
-    if (locked) return refused('class-locked');
-    if (isBarred) return refused(introduction.identifier === null ? 'which-student' : 'not-on-roster', { name });
-    const isFree = identified !== null && !identified.pseudonyms.some((who) => isStudent(this.#log.decided, who));
-    return { name, record: free[0] ?? (isFree ? identified : null), apart: isListed || undefined };
-  }
-
   /**
    * The students in the class who belong to these records, the one with exactly this name first. One who typed an
    * identifier is left out, or the answer would reveal whose identifier it is.
@@ -107,85 +79,27 @@ export class Enrolment {
       .sort((a, b) => Number(sameName(label(b), name)) - Number(sameName(label(a), name)));
   }
 
-  /**
-   * Adds a student, or brings back one who has left. A retry after a lost response returns the same student. One who `isInvited`
-   * gets into a locked class too.
-   */
-  async arrive(newcomer: Newcomer, token: string, isInvited = false): Promise<Student | Refused> {
-    const { decided } = this.#log;
-    const known = studentByToken(decided, token);
-    const own = [this.#names.partOf(newcomer), newcomer.record].flatMap((one) => one?.pseudonyms ?? []);
-    const back = own.find((who) => decided.left.has(who)) ?? null;
-    const student = known ?? back ?? `s${decided.arrived + 1}`;
-    const arriving =
-      known === null ? this.#log.record({ type: 'arrive', token, student: back, isInvited }) : this.#durable();
-    const isNew = this.#log.decided !== decided && back === null;
-    if (isNew || (known !== null && this.#names.of(known) === null)) this.#names.reserve(student, newcomer);
-    const refusal = await arriving;
-    if (refusal !== null && isNew) this.#names.release(student);
-    if (refusal === null) await this.rename(student, this.#names.of(student) ?? newcomer.name);
-    return refusal ?? student;
-  }
-
-  /** Makes a personal link its student's token. Whoever had joined under that student's name is signed out. */
-  async signIn(link: string): Promise<Refused | null> {
-    const record = recordWithLink(this.#names.register, link);
-    if (record === null) return refused('bad-personal-link');
-    const { decided } = this.#log;
-    const token = this.#deps.ids.tokenHash(link);
-    const student =
-      record.pseudonyms.find((who) => decided.students.has(who)) ??
-      record.pseudonyms.find((who) => decided.absent.has(who));
-    if (student !== undefined && studentByToken(decided, token) === null)
-      return (await this.#log.record({ type: 'rekey', student, token })) ?? this.#adoptRosterName(student);
-    const name = nameIn(record, this.#names.of) ?? record.id;
-    if (student === undefined && decided.listedOnly && record.listed === null)
-      return refused('not-on-roster', { name });
-    const arrived = await this.arrive({ name, record }, token, true);
-    return typeof arrived === 'string' ? this.#adoptRosterName(arrived) : arrived;
-  }
-
-  /**
-   * Replaces what a student typed to find their roster entry with the entry's name. Only a link may lead here: on a phone
-   * or a seat, the roster's spelling would confirm a stranger's guess at a name, or reveal whose identifier they typed.
-   */
-  async #adoptRosterName(student: Student): Promise<null> {
-    const entry = this.#names.recordOf(student)?.listed?.entry;
-    const typed = withoutNumber(this.#names.of(student) ?? '');
-    if (entry === undefined || typed === entry.name) return null;
-    if (isRespelling(typed, entry.name) || isIdentifierOf(entry, typed))
-      await this.rename(student, this.#names.labelFor(student, entry.name));
-    return null;
-  }
-
-  /** The student whose personal link or class token this is. */
-  holderOf(token: string): Newcomer | Refused {
-    const { state } = this.#log;
-    const linked = recordWithLink(this.#names.register, token);
-    if (linked === null && state.linksOnly) return refused('link-required');
-    const student = linked === null ? (studentByToken(state, this.#deps.ids.tokenHash(token)) ?? '') : '';
-    const record = linked ?? this.#names.recordOf(student);
-    const part = record?.parts.find(({ link, pseudonyms }) => link === token || pseudonyms.includes(student));
-    if (record === null || part === undefined) return refused('bad-token');
-    // Only a link proves who this is, so a class token shows the name that was typed.
-    return { name: this.#names.of(student) ?? nameIn(record, this.#names.of) ?? record.id, record, part };
-  }
-
-  /** Whether this student may see all the work in their record. */
-  isTrusted(student: Student): boolean {
-    return !this.#log.state.linksOnly || this.cameByLink(student);
-  }
-
-  cameByLink(student: Student): boolean {
-    const links = this.#names.recordOf(student)?.parts.flatMap(({ link }) => link ?? []) ?? [];
-    return links.some((link) => studentByToken(this.#log.state, this.#deps.ids.tokenHash(link)) === student);
-  }
-
   /** Null deletes the name, here and in every room. */
   async rename(who: string, name: string | null): Promise<void> {
     await this.#names.set(who, name);
     const token = this.#log.state.students.get(who)?.token;
     if (token !== undefined) for (const room of await this.#rooms.all()) room.classControl.rename(token, name);
+  }
+
+  /** Numbers the name of pseudonyms that have left a record, so that its student can have the plain one. */
+  async yieldName(pseudonyms: readonly string[]): Promise<void> {
+    const label = this.#names.of(pseudonyms[0] ?? '');
+    if (label === null) return;
+    const numbered = this.#names.numbered(label);
+    for (const who of pseudonyms) await this.rename(who, numbered);
+  }
+
+  /** Drops the number from the name of pseudonyms that have joined their record, unless another student has that name. */
+  async takeName(pseudonyms: readonly string[]): Promise<void> {
+    for (const who of pseudonyms) {
+      const label = this.#names.of(who);
+      if (label !== null) await this.rename(who, this.#names.labelFor(who, withoutNumber(label)));
+    }
   }
 
   /** Takes a pseudonym's student off the roster, and deletes their identifiers and their account. */
@@ -207,7 +121,13 @@ export class Enrolment {
     if (target === undefined) return own?.listed === null ? null : this.#separate(who);
     if (own === null || own.id === target.id) return null;
     if (own.listed === null) return this.#merge(own.id, target.id);
-    return this.edit((register) => withPseudonym(register, who, target.id));
+    // It gets a stored record of its own there, so that its device isn't shown the other student's work.
+    return this.edit((register) => {
+      const apart = withPseudonym(register, who, null);
+      const moved = recordOf(apart, who);
+      const into = recordOf(apart, target.id);
+      return moved && into ? mergeRecordInto(apart, moved, into) : register;
+    });
   }
 
   /** A dry run of a roster upload. Nothing is stored. */
@@ -234,7 +154,10 @@ export class Enrolment {
   async links(
     newLink: () => string,
   ): Promise<readonly { readonly record: RecordId; readonly link: string }[] | Refused> {
-    const lacking = (register: Register) => recordsIn(register).filter((record) => personalLinkOf(record) === null);
+    const lacking = (register: Register) =>
+      recordsIn(register).filter(
+        (record) => personalLinkOf(record) === null && claimedRecord(register, record) === null,
+      );
     const isComplete = lacking(this.#names.register).length === 0;
     const refusal = isComplete
       ? null
@@ -254,7 +177,7 @@ export class Enrolment {
         .change((register) => recordMarkChange(register, who, EVERY_COLUMN, { ...author, action }))
         .then(() => null);
     if (command.type === 'merge') return (await this.#merge(command.from, command.into)) ?? sign(command.into, 'merge');
-    const record = this.#names.recordOf(command.type === 'split' ? command.who : command.record);
+    const record = this.#names.recordOf('who' in command ? command.who : command.record);
     if (record === null) return refused('unknown-student');
     const { id, pseudonyms } = record;
     const change = (edit: (register: Register, current: StudentRecord) => Register, ...first: InternalClassCommand[]) =>
@@ -296,6 +219,8 @@ export class Enrolment {
       case 'split':
         if (record.listed === null && pseudonyms.length === 1) return null;
         return (await this.#split(record, command.who)) ?? sign(id, 'separate');
+      case 'approve':
+        return this.edit((register) => withApproval({ ...this.#names.enrolled(), register }, command.who));
       case 'replace-link':
         return this.replaceLink(id, newLink);
       case 'delete':
@@ -306,9 +231,14 @@ export class Enrolment {
 
   async replaceLink(id: RecordId, newLink: () => string): Promise<Refused | null> {
     const signOut = () => ({ type: 'signed-out', people: this.#names.recordOf(id)?.pseudonyms ?? [] }) as const;
-    const edit: Edit = (register) => withNewLinks(register, [recordOf(register, id) ?? []].flat(), newLink);
+    const record = this.#names.recordOf(id);
+    // Whoever had the link could pair other devices, so all of them are signed out if it was ever used.
+    const isUsed = record !== null && isConfirmed(this.#names.enrolled(), record);
+    const edit: Edit = (register) =>
+      withNewLinks(isUsed ? withoutDevices(register, id) : register, [recordOf(register, id) ?? []].flat(), newLink);
+    const revoked = isUsed ? this.#revoke(record.pseudonyms) : [];
     // The old link worked until the new one was stored.
-    return (await this.edit(edit, signOut())) ?? this.#log.record(signOut());
+    return (await this.edit(edit, ...revoked, signOut())) ?? this.#log.record(signOut());
   }
 
   async #excuse(
@@ -354,23 +284,36 @@ export class Enrolment {
   async #split({ id }: StudentRecord, who: string): Promise<Refused | null> {
     const signOut = () =>
       ({ type: 'signed-out', people: [...new Set([who, ...(this.#names.recordOf(id)?.pseudonyms ?? [])])] }) as const;
-    const rekey = isStudent(this.#log.decided, who)
-      ? [{ type: 'rekey', student: who, token: `revoked ${who}` } as const]
-      : [];
+    const edit: Edit = (register) => {
+      const signedOut = withoutDevices(register, who);
+      const record = recordOf(signedOut, who);
+      return record === null ? register : separatePseudonym(signedOut, record, who);
+    };
     // The device may begin homework until its token is revoked.
-    return (await this.#separate(who, ...rekey, signOut())) ?? this.#log.record(signOut());
+    return (await this.edit(edit, ...this.#revoke([who]), signOut())) ?? this.#log.record(signOut());
   }
 
-  #separate(who: string, ...first: readonly InternalClassCommand[]): Promise<Refused | null> {
+  /** Replaces the tokens with which these students arrived. Each new value differs, so that their rooms dismiss every device. */
+  #revoke(pseudonyms: readonly string[]): readonly InternalClassCommand[] {
+    return pseudonyms
+      .filter((who) => isStudent(this.#log.decided, who))
+      .map((student) => ({ type: 'rekey', student, token: REVOKED + this.#deps.ids.session() }));
+  }
+
+  #separate(who: string): Promise<Refused | null> {
     const edit: Edit = (register) => {
       const record = recordOf(register, who);
       return record === null ? register : separatePseudonym(register, record, who);
     };
-    return this.edit(edit, ...first);
+    return this.edit(edit);
   }
 
-  async #delete({ id: own, parts, pseudonyms }: StudentRecord): Promise<Refused | null> {
-    const ids = parts.map(({ id }) => id);
+  /** Work that waits under the student's name goes with them. */
+  async #delete(record: StudentRecord): Promise<Refused | null> {
+    const own = record.id;
+    const records = [record, ...recordsWaitingFor(this.#names.register, record)];
+    const ids = records.flatMap(({ parts }) => parts.map(({ id }) => id));
+    const pseudonyms = records.flatMap((one) => one.pseudonyms);
     const all = new Set(pseudonyms);
     const edit: Edit = (register) => {
       for (const who of ids.flatMap((id) => register.stored.get(id)?.pseudonyms ?? [])) all.add(who);
@@ -426,13 +369,7 @@ export class Enrolment {
       const student = link && holders.get(this.#deps.ids.tokenHash(link));
       if (!student || recordOf(next, student) === null) return [];
       const isOwn = next.stored.get(id)?.link === link && recordOf(next, id) === recordOf(next, student);
-      return isOwn ? [] : [{ type: 'rekey', student, token: `revoked ${student}` }];
-    });
-  }
-
-  #durable(): Promise<Refused | null> {
-    return new Promise((resolve) => {
-      this.#log.writer.wait(resolve);
+      return isOwn ? [] : [...this.#revoke([student])];
     });
   }
 }

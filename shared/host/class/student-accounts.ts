@@ -19,6 +19,7 @@ import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassDeps } from './deps.ts';
 import type { Enrolment } from './enrolment.ts';
+import type { Admission } from './admission.ts';
 
 type WaitingCommand = NonNullable<Requests['waitingAccounts']['command']>;
 
@@ -26,14 +27,16 @@ export class StudentAccounts {
   readonly #log: ClassLog;
   readonly #names: ClassNames;
   readonly #enrolment: Enrolment;
+  readonly #admission: Admission;
   readonly #deps: ClassDeps;
   /** Serialises the decisions, because two instructors may decide on the same account at once. */
   readonly #inTurn = oneAtATime();
 
-  constructor(log: ClassLog, names: ClassNames, enrolment: Enrolment, deps: ClassDeps) {
+  constructor(log: ClassLog, names: ClassNames, enrolment: Enrolment, admission: Admission, deps: ClassDeps) {
     this.#log = log;
     this.#names = names;
     this.#enrolment = enrolment;
+    this.#admission = admission;
     this.#deps = deps;
   }
 
@@ -99,7 +102,11 @@ export class StudentAccounts {
     );
     const record = recordWithLink(this.#names.register, link);
     if (refusal !== null || record === null) return refusal ?? refused('changed-meanwhile');
-    const student = await this.#enrolment.arrive({ name, record }, this.#deps.ids.tokenHash(link), true);
+    const student = await this.#admission.arrive(
+      { name, part: record.parts[0], fields: { confirmed: true } },
+      this.#deps.ids.tokenHash(link),
+      true,
+    );
     if (typeof student === 'string') return null;
     // Joining failed, so put the account back in the queue. Otherwise it would be stored where no instructor can see it.
     await this.#enrolment.edit((register) => withWaiting(withRecords(register, [], [record.id]), account));

@@ -1,0 +1,94 @@
+/** Handlers with which a student's device gets into a class: by a name, by a personal link, or by a code from another device. */
+import { randomInt } from 'node:crypto';
+import { hasBegun } from '../../../shared/class/state/assignments.ts';
+import { sittingOf } from '../../../shared/class/state/sittings.ts';
+import type { Introduction } from '../../../shared/class/students/newcomers.ts';
+import { nameIn, recordWithLink } from '../../../shared/class/students/records.ts';
+import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
+import type { Classroom } from '../../../shared/host/class/classroom.ts';
+import { PAIRING_MS } from '../../../shared/host/class/pairing.ts';
+import { refused } from '../../../shared/wire/refusal.ts';
+import type { Answer, TypedWork } from '../../../shared/wire/wire.ts';
+import { hashToken } from '../../system/random-ids.ts';
+import type { Caller, Handlers } from '../caller.ts';
+import { introduce, numberedNameOnly, withClassCode } from './preconditions.ts';
+
+export const DEVICE_HANDLERS = {
+  attend: withClassCode((classroom, { code: _, token, ...said }, caller) => attend(classroom, said, token, caller)),
+
+  signIn: withClassCode(async (classroom, { code, link, preview, mine, token }) => {
+    const { names, admission } = classroom;
+    const device = recordWithLink(names.register, link) && names.deviceWith(hashToken(link));
+    if (device === null) return refused('bad-personal-link');
+    const earlier = token === undefined ? undefined : hashToken(token);
+    if (!preview)
+      return (await admission.signIn(device.token, { mine, token: earlier })) ?? { ok: true, code, token: link };
+    const name = nameIn(device.record, names.of) ?? device.record.id;
+    const typed = admission.typedUnder(device, earlier);
+    const asked = typed.length > 0 && { typed: typedWork(classroom, typed) };
+    return { ok: true, code, token: link, name, in: device.student !== null, ...asked };
+  }),
+
+  offerPin: withClassCode(({ names, pairing }, { token }) => {
+    const device = names.deviceWith(hashToken(token));
+    if (device === null || device.own.pseudonyms.length === 0) return refused('bad-token');
+    const newPin = (): string => String(randomInt(1e8)).padStart(8, '0');
+    return { ok: true, pin: pairing.offer(device, newPin), seconds: PAIRING_MS / 1000 };
+  }),
+
+  pair: withClassCode(async (classroom, { code, token, pin }, { throttle }) => {
+    const { names, pairing } = classroom;
+    const hash = hashToken(token);
+    if (classroom.whoHas(hash) === INSTRUCTOR) return refused('not-student');
+    const isRight = () => Promise.resolve(pairing.issuerOf(pin, hash) !== null);
+    const refusal =
+      (await throttle.unlock(`${code} pin`, isRight, refused('bad-pin'))) ?? (await pairing.redeem(pin, hash));
+    if (refusal !== null) return refusal;
+    const device = names.deviceWith(hash);
+    const name = device && names.nameOfDevice(device);
+    return { ok: true, code, token, ...(name !== null && { name }) };
+  }),
+
+  namesake: withClassCode(async ({ names, admission }, { token }) => {
+    const device = names.deviceWith(hashToken(token));
+    return device === null ? refused('bad-token') : ((await admission.declareNamesake(device)) ?? { ok: true });
+  }),
+} satisfies Partial<Handlers>;
+
+export async function attend(
+  classroom: Classroom,
+  said: Introduction,
+  token: string,
+  caller: Caller,
+): Promise<Answer<'attend'>> {
+  const { deps, throttle } = caller;
+  const introduction = await introduce(classroom, said, caller);
+  if ('ok' in introduction) return introduction;
+  const { code, names, admission } = classroom;
+  const hash = hashToken(token);
+  const { arrivals } = deps.rateLimits;
+  const wait = await arrivals.waitFor(code, throttle.address);
+  if (classroom.whoHas(hash) === INSTRUCTOR) return refused('not-student');
+  const isNew = !admission.expects(hash);
+  if (isNew && wait > 0) return refused('too-many', { seconds: wait });
+  const student = await admission.attend(introduction, hash);
+  if (typeof student !== 'string') return student;
+  // Only admitted students count, so refused requests cannot lock others out.
+  if (isNew) await arrivals.count(code, throttle.address);
+  const label = numberedNameOnly(names.of(student), introduction.name);
+  return { ok: true, code, token, ...label, ...names.provisionalField(names.deviceWith(hash)) };
+}
+
+function typedWork({ state, names }: Classroom, pseudonyms: readonly string[]): TypedWork {
+  const attended = [
+    ...state.term.ended.map(({ marks, unmarked = [] }) => [...Object.keys(marks), ...unmarked]),
+    [...state.students.keys()],
+  ];
+  const meetings = attended.flatMap((all, i) =>
+    pseudonyms.some((who) => all.includes(who)) ? sittingOf(state, i + 1).meeting : [],
+  );
+  const homework = state.assignments.flatMap(({ title, gone }, i) =>
+    !gone && pseudonyms.some((who) => hasBegun(state, i + 1, who)) ? { assignment: i + 1, title } : [],
+  );
+  return { name: names.of(pseudonyms[0] ?? ''), meetings: [...new Set(meetings)], homework };
+}

@@ -1,0 +1,167 @@
+/**
+ * A claim is a conflict between two devices under one name: work that waits apart from the record, or that has joined it and
+ * repeats some of its own. Each is shown to the instructor until it is settled.
+ */
+import { memo } from '../collections.ts';
+import type { ClassState } from '../model/class.ts';
+import { workIn } from '../model/evidence.ts';
+import type { ColumnId, SittingResult } from '../model/marks.ts';
+import { hasBegun } from '../state/assignments.ts';
+import { hasFinalTicket, sittingOf } from '../state/sittings.ts';
+import { holderOf } from './devices.ts';
+import {
+  claimedRecord,
+  mergeAsSecond,
+  NO_HOLDING,
+  recordOf,
+  recordsIn,
+  withRecords,
+  type Register,
+  type StoredRecord,
+  type StudentRecord,
+} from './records.ts';
+
+export interface Claim {
+  readonly claim: number;
+  /** The student whose name it is. */
+  readonly record: StudentRecord;
+  /** The record that waits. Null if the second side has joined already, and only its repeated work is in question. */
+  readonly waiting: StudentRecord | null;
+  /** The second side's stored record, and its pseudonyms. */
+  readonly part: StoredRecord;
+  readonly pseudonyms: readonly string[];
+  /** The homework and the exit tickets that both sides have begun. */
+  readonly repeated: readonly ColumnId[];
+}
+
+type Sides = Omit<Claim, 'repeated'>;
+
+const SIDES = memo<readonly Sides[]>();
+
+export function claimsIn(state: ClassState, register: Register): readonly Claim[] {
+  return SIDES([register], () => recordsIn(register).flatMap((record) => sidesOf(register, record)))
+    .map((sides) => ({ ...sides, repeated: repeatedBy(state, sides) }))
+    .filter(({ waiting, repeated }) => waiting !== null || repeated.length > 0);
+}
+
+function sidesOf(register: Register, record: StudentRecord): readonly Sides[] {
+  const claimed = claimedRecord(register, record);
+  const [own] = record.parts;
+  if (claimed !== null) {
+    const { pseudonyms } = record;
+    return [
+      { claim: numberOf(own.pseudonyms[0] ?? pseudonyms[0]), record: claimed, waiting: record, part: own, pseudonyms },
+    ];
+  }
+  return record.parts
+    .filter(({ second }) => second === 'open')
+    .map((part) => ({ claim: numberOf(part.pseudonyms[0]), record, waiting: null, part, pseudonyms: part.pseudonyms }));
+}
+
+/** A claim's number follows from its first pseudonym, so that it survives a restart and is never reused. */
+function numberOf(who = ''): number {
+  return 2 * Number(who.slice(1)) - Number(who.startsWith('s'));
+}
+
+function repeatedBy(state: ClassState, { record, waiting, part, pseudonyms }: Sides): readonly ColumnId[] {
+  const ahead = waiting ? record.parts : record.parts.filter((one) => precedenceOf(one) < precedenceOf(part));
+  const first = ahead.flatMap((one) => one.pseudonyms);
+  const isShared = (has: (who: string) => boolean): boolean => pseudonyms.some(has) && first.some(has);
+  const homework = state.assignments.flatMap(({ gone }, i) =>
+    !gone && isShared((who) => hasBegun(state, i + 1, who)) ? `homework_${i + 1}` : [],
+  );
+  const tickets = Array.from({ length: state.meeting }, (_, i) => i + 1)
+    .filter((meeting) => isShared((who) => hasAnsweredTicket(state, meeting, who)))
+    .map((sitting) => `meeting_${sittingOf(state, sitting).meeting}`);
+  return [...tickets, ...homework];
+}
+
+function hasAnsweredTicket({ term, portfolio }: ClassState, sitting: number, who: string): boolean {
+  const ended = term.ended[sitting - 1];
+  if (ended !== undefined) return hasTicketAnswers(ended.marks[who]);
+  return (
+    workIn(portfolio, { meeting: sitting })
+      .get(who)
+      ?.evidence.some(({ ticket }) => ticket) ?? false
+  );
+}
+
+export function hasTicketAnswers(marks: SittingResult['marks'][string] | undefined): boolean {
+  return marks !== undefined && (hasFinalTicket(marks) || marks.partial === true);
+}
+
+/** Where several parts of a record have done the same work, that of the part with the lowest number counts. */
+export function precedenceOf({ second, rank = 0 }: StoredRecord): number {
+  if (second === undefined) return 0;
+  return second === 'chosen' ? -1 - rank : 1 + rank;
+}
+
+/** Whether the pseudonym has answered, solved or played anything, or has been marked for a meeting. */
+export function hasWorked({ portfolio, term, worksheets }: ClassState, who: string): boolean {
+  return (
+    [...portfolio.values()].some((scope) => scope.has(who)) ||
+    term.ended.some(({ marks }) => who in marks) ||
+    [...worksheets.values()].some((sheets) => Boolean(sheets.get(who)?.solved.length))
+  );
+}
+
+/**
+ * Joins a waiting record to another. With `sharesWith`, both sides' devices are one person's, and see each other's work.
+ * Otherwise each goes on seeing only its own.
+ */
+export function withJoined(register: Register, from: string, into: string, sharesWith?: StoredRecord): Register {
+  const second = recordOf(register, from);
+  const first = recordOf(register, into);
+  if (second === null || first === null) return register;
+  const merged = second === first ? register : mergeAsSecond(register, second, first);
+  if (sharesWith === undefined) return merged;
+  const own = second.parts.find(({ id }) => id === from) ?? second.parts[0];
+  const parts = second.parts
+    .filter((part) => holderOf(part) === holderOf(own))
+    .flatMap(({ id }) => merged.stored.get(id) ?? []);
+  return withRecords(
+    merged,
+    parts.map((part) => ({ ...part, holder: holderOf(sharesWith), lockedOut: undefined })),
+  );
+}
+
+/** Says whose work counts where these stored records have repeated the record's own. */
+export function withChoice(register: Register, parts: readonly StoredRecord[], second: 'kept' | 'chosen'): Register {
+  const stored = parts.flatMap(({ id }) => register.stored.get(id) ?? []);
+  return withRecords(
+    register,
+    stored.map((part) => ({ ...part, second })),
+  );
+}
+
+/** Makes a waiting record another student. */
+export function withoutClaim(register: Register, id: string): Register {
+  const part = register.stored.get(id);
+  return part ? withRecords(register, [{ ...part, waitsFor: undefined, apart: true }]) : register;
+}
+
+/**
+ * Moves all of a record's work and devices to a new record, which `waits` for the old one or is another student. What the
+ * instructor has entered stays.
+ */
+export function withWorkSetAside(register: Register, handle: string, waits: boolean): Register {
+  const record = recordOf(register, handle);
+  const parts = record?.parts.filter(({ pseudonyms }) => pseudonyms.length > 0) ?? [];
+  if (record === null || parts.length === 0) return register;
+  const ids = new Map(parts.map(({ id }, i) => [id, `r${register.numbered + 1 + i}`]));
+  const root = `r${register.numbered + 1}`;
+  const moved = parts.map(({ id, pseudonyms, devices, holder, second, since, lockedOut }, rank): StoredRecord => {
+    const own = {
+      id: ids.get(id) ?? root,
+      pseudonyms,
+      devices,
+      holder: holder && (ids.get(holder) ?? holder),
+      since,
+      lockedOut,
+    };
+    if (rank > 0) return { ...own, second, into: root, rank };
+    return waits ? { ...own, waitsFor: record.id } : { ...own, apart: true };
+  });
+  const emptied = parts.map((part) => ({ ...part, ...NO_HOLDING, pseudonyms: [] }));
+  return withRecords({ ...register, numbered: register.numbered + parts.length }, [...emptied, ...moved]);
+}

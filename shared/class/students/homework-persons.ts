@@ -1,0 +1,58 @@
+/** Which pseudonym a device does an assignment under. */
+import type { Outlined } from '../../engine/game/outline.ts';
+import { marksInScope } from '../marks/scope-marks.ts';
+import { countedIn } from '../marks/term-marks.ts';
+import type { ClassState } from '../model/class.ts';
+import type { Person } from '../model/people.ts';
+import { deviceAt, hasBegun, hasFinished, isRestarted } from '../state/assignments.ts';
+import { holderOf, isConfirmed, type Device, type Enrolled } from './devices.ts';
+import { secondPartOf, type Newcomer } from './newcomers.ts';
+import type { NameOf, StudentRecord } from './records.ts';
+
+export interface Doing extends Enrolled {
+  readonly protocols: Outlined;
+  readonly nameOf: NameOf;
+  readonly assignment: number;
+}
+
+/** Whether this is a homework pseudonym that still has a name. A person whose name was deleted starts over. */
+const isPerson = ({ nameOf }: Doing, who: string): boolean => who.startsWith('p') && nameOf(who) !== null;
+
+/** The pseudonym under which this student has begun the assignment, if they have. Of several, it is the one that is marked. */
+export function personIn(doing: Doing, { pseudonyms, parts }: StudentRecord): Person | null {
+  const { protocols, state, assignment } = doing;
+  const people = pseudonyms.filter((who) => isPerson(doing, who) && hasBegun(state, assignment, who));
+  const [first = null] = people;
+  if (people.length < 2) return first;
+  const scope = { assignment };
+  return (
+    countedIn(protocols, state, scope, marksInScope(protocols, state, scope), { pseudonyms: people, parts }) ?? first
+  );
+}
+
+/**
+ * Earlier releases kept homework's token only in its tab, so the student who began it may have no device. The first device under
+ * their name that opens it may finish it.
+ */
+export function orphanedWork(doing: Doing, record: StudentRecord, token: string): Person | null {
+  const { state, assignment } = doing;
+  const person = personIn(doing, record);
+  if (person === null) return null;
+  const device = deviceAt(state, assignment, person);
+  if (device !== undefined) return device === token ? person : null;
+  return isConfirmed(doing, record) || hasFinished(state, assignment, record) ? null : person;
+}
+
+/** A pseudonym that the device has already, or else where a new one belongs. */
+export function personFor(doing: Doing, device: Device): Person | Omit<Newcomer, 'name'> {
+  const { state, assignment } = doing;
+  const { own, record, part, claimed, token } = device;
+  const begun = personIn(doing, own) ?? orphanedWork(doing, claimed ?? record, token);
+  if (begun !== null) return begun;
+  // Work that the device can't see has begun it, so this is a second try, which counts only if the instructor chooses it.
+  if (personIn(doing, record) !== null)
+    return { part: null, fields: { ...secondPartOf(record), holder: holderOf(part), since: part.since } };
+  return part.pseudonyms.find((who) => isPerson(doing, who) && !isRestarted(state, assignment, who)) ?? { part };
+}
+
+export const nextPerson = ({ people }: ClassState): Person => `p${people + 1}`;
