@@ -5,6 +5,7 @@
   import { formatCode } from '../platform/net/credentials.ts';
   import Later from '../ui/parts/Later.svelte';
   import { route } from '../platform/browser/navigation.ts';
+  import DeviceButton from '../class/student/devices/DeviceButton.svelte';
   import StudentIdentity, { type IdentityControls } from '../class/student/StudentIdentity.svelte';
   import EnterByCode from '../game/room/joining/EnterByCode.svelte';
   import { playableProtocols } from '../protocol.ts';
@@ -31,6 +32,7 @@
                 {#snippet children(HomeworkList)}<HomeworkList view={{ code, homework }} {name} />{/snippet}
               </Later>
             {/snippet}
+            {#snippet instead()}<DeviceButton kind="enter" />{/snippet}
           </EnterByCode>
         {:else}
           <Joined title={m.class_title({ code: formatCode(code) })} screen={lazyClassPage} {prefetch}>

@@ -14,6 +14,7 @@
   import RoomNote from '../ui/parts/RoomNote.svelte';
   import ClassBar from '../class/student/ClassBar.svelte';
   import { ClassModel } from '../class/model/class-model.svelte.ts';
+  import ApartNotice from '../class/student/devices/ApartNotice.svelte';
   import OutOfClass from '../class/student/OutOfClass.svelte';
   import NoticeBoard from '../game/room/notices/NoticeBoard.svelte';
   import RehearsalBadge from '../class/student/RehearsalBadge.svelte';
@@ -53,7 +54,7 @@
   seat={seated === null ? undefined : seat}
 >
   {#snippet bar()}
-    <ClassBar {model} code={place.code} onmarks={() => (showsMarks = true)} {onswitch} {onsignout} />
+    <ClassBar {model} code={place.code} {isLink} onmarks={() => (showsMarks = true)} {onswitch} {onsignout} />
     {#if seated !== null}<SoundSwitch view={seated.view} />{/if}
   {/snippet}
   {#if trouble !== null}
@@ -62,7 +63,7 @@
         <button class="button" onclick={onsignout}>{m.link_without()}</button>
       </RoomNote>
     {:else if model.elsewhere}
-      <RoomNote heading={m.class_elsewhere()} words={m.class_elsewhere_words()}>
+      <RoomNote heading={m.link_signed_out()} words={m.class_signed_out_words()}>
         <button class="button" onclick={onsignout}>{m.class_enter_anew()}</button>
       </RoomNote>
     {:else}
@@ -82,7 +83,9 @@
   {:else}
     <RehearsalBadge rehearsal={view.rehearsal} />
     {#if view.absent || (view.recess && model.debrief.cursor === null)}
-      <NoticeBoard {model} />
+      <NoticeBoard {model}>
+        {#if view.provisional}<ApartNotice code={place.code} />{/if}
+      </NoticeBoard>
       <OutOfClass {view} onattend={attend} onmarks={() => (showsMarks = true)} />
     {:else}
       <Later part={() => import('./StudentPages.svelte')}>

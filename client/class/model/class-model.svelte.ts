@@ -60,7 +60,7 @@ export class ClassModel {
   /** When `view` arrived, on the `performance.now()` clock. */
   seenAt = $state(0);
   trouble = $state.raw<RoomAccessError | null>(null);
-  /** True if the member was `removed` here because another browser took over the membership. */
+  /** True if the member was `removed` here because the instructor has signed out their devices. */
   elsewhere = $state(false);
   /** Why the last command or `ask` was refused, until the class moves on. */
   refusal = $state.raw<Refused | Offline | null>(null);

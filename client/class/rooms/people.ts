@@ -75,7 +75,7 @@ export interface PersonInRoom {
 }
 
 export function studentStatuses(
-  { students, claims }: Pick<DashboardView, 'students' | 'claims'>,
+  { students }: Pick<DashboardView, 'students'>,
   rooms: readonly RoomSnapshot[],
 ): readonly PersonInRoom[] {
   return students.map((one) => {
@@ -83,9 +83,7 @@ export function studentStatuses(
     const room = rooms.find(({ code }) => code === place?.room) ?? null;
     const seat = place?.seat ?? null;
     const plays = room !== null && seat !== null && place?.role === 'player';
-    // A student who asks to rejoin needs admission, not a bot.
-    const isBack = claims.some((claim) => claim.student === student);
-    const trouble = room === null || isBack ? null : troubleOf(one, room);
+    const trouble = room === null ? null : troubleOf(one, room);
     const broken = plays ? brokenBy(seat, room.summary) : [];
     const hasRecovered = broken.length > 0 && room?.summary?.recovered.some((other) => other === seat) === true;
     const isPast = hasRecovered || room?.summary?.phase === 'over';
@@ -111,7 +109,7 @@ export function studentStatuses(
 
 /** By record: the rules that each student has broken or is stuck on, in a game that is still on. */
 export function runningMistakes(
-  view: Pick<DashboardView, 'students' | 'claims'>,
+  view: Pick<DashboardView, 'students'>,
   rooms: readonly RoomSnapshot[],
 ): ReadonlyMap<RecordId, readonly RuleId[]> {
   const running = rooms.filter(({ summary }) => summary?.phase === 'playing' || summary?.phase === 'paused');

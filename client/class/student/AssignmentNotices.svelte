@@ -5,6 +5,7 @@
   import { timeWords } from '../../ui/words/dates.ts';
   import { sentenceGap } from '../../ui/words/text.ts';
   import type { LiveTerms } from './live-terms.svelte.ts';
+  import ApartNotice from './devices/ApartNotice.svelte';
 
   /** What can't wait until the homework is done: a meeting that is under way, and a deadline that is near. */
   let { code, live }: { code: string; live: LiveTerms } = $props();
@@ -18,6 +19,7 @@
 </script>
 
 <div class="sticky-top" role="status">
+  {#if terms?.provisional}<ApartNotice {code} />{/if}
   {#if terms?.meetingOn}
     <Notice icon="person">
       {m.homework_meeting_on()}{sentenceGap()}<a class="bold" href={withBase(`/class/${code}`)}>

@@ -9,25 +9,28 @@
   import LessonIntro from '../../learning/lessons/LessonIntro.svelte';
   import RoleChoice from '../../learning/lessons/RoleChoice.svelte';
   import { homeworkTitle, homeworkWords, taskRulesWords } from '../../ui/words/homework.ts';
-  import { recallAttempt, recallName, recallHomeworkName, formatCode } from '../../platform/net/credentials.ts';
+  import { recallName, formatCode } from '../../platform/net/credentials.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
   import { beginAttempt, beginWorksheet } from '../../platform/net/student-requests.ts';
   import {
     classCredentials,
+    credentialsNamed,
     isPersonalLink,
-    recallWorkToken,
-    rememberWorkToken,
+    recallAttempt,
   } from '../../platform/net/student-credentials.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { tabStorage } from '../../platform/browser/storage.ts';
   import Page from '../../ui/parts/Page.svelte';
   import SignInButton from '../../ui/parts/SignInButton.svelte';
+  import SureButton from '../../ui/parts/SureButton.svelte';
   import TextField from '../../ui/parts/TextField.svelte';
   import { JoinQuestions, type JoinAnswer } from '../../game/room/joining/join-questions.svelte.ts';
   import JoinQuestion from '../../game/room/joining/JoinQuestion.svelte';
   import { goToRoom } from '../../platform/browser/navigation.ts';
   import { offerToDeleteData } from '../../replay/library/LeftBehind.svelte';
   import AssignmentNotices from './AssignmentNotices.svelte';
+  import DeviceButton from './devices/DeviceButton.svelte';
+  import { signOutWords } from './devices/sign-out-words.ts';
   import { LiveTerms, type Terms } from './live-terms.svelte.ts';
   import type { IdentityControls } from './StudentIdentity.svelte';
   import Worksheet from './Worksheet.svelte';
@@ -42,6 +45,7 @@
   }
   let { code, card, identity, onstale }: Props = $props();
 
+  const uid = $props.id();
   const STALE: ReadonlySet<string> = new Set(['bad-token', 'link-required']);
 
   const place = untrack(() => identity.place);
@@ -53,46 +57,35 @@
 
   // A different assignment creates a new component.
   let role = $state.raw<LessonRole | null>(untrack(() => ('seats' in card ? (card.seats[0] ?? null) : null)));
-  const sheetKey = untrack(() => `worksheet/${code}/${card.assignment}${as === null ? '' : `/${as}`}`);
-  /** The token of the open worksheet. It survives a reload, but not the tab, because computers are shared. */
+  const sheetKeyOf = (device: string | null): string => `worksheet/${code}/${card.assignment}/${device}`;
+  const sheetKey = untrack(() => sheetKeyOf(as));
+  /** The token of the open worksheet. It survives a reload. */
   let token = $state(tabStorage.recall(sheetKey));
-  /** The name under which homework was last begun in this browser. Null once somebody else takes over. */
-  let last = $state(untrack(() => recallHomeworkName(code)));
   /** Don't prefill the browser's remembered name if it may belong to another student who has just used this browser. */
-  let name = $state(untrack(() => last ?? (classCredentials.all(code).length > 0 ? '' : recallName())));
+  let name = $state(untrack(() => (classCredentials.all(code).length > 0 ? '' : recallName())));
   /** This student's earlier attempt from this browser, which may still be running. */
-  const before = $derived.by(() => {
-    const isOwn = card.name === undefined ? last !== null : last === null || sameName(last, card.name);
-    return isOwn ? recallAttempt(code, card.assignment) : null;
-  });
-  const live = untrack(
-    () => new LiveTerms(code, card, () => token ?? as ?? recallWorkToken(code, card.assignment), onstale),
-  );
+  const before = untrack(() => recallAttempt(code, card.assignment));
+  const live = untrack(() => new LiveTerms(code, card, () => as, onstale));
   const { until = null, yours, extended, deadlines = [] }: Partial<Terms> = $derived(live.terms ?? {});
   /** Of a student whom the server doesn't know yet, the page can't tell whether they have an extension. */
-  const isClosed = $derived(live.isClosed && (as !== null || yours === true || extended !== true));
+  const isClosed = $derived(live.isClosed && (as !== null || extended !== true));
   const questions = new JoinQuestions(() => name);
   let error = $state.raw<(() => string) | null>(null);
   let beginning = $state(false);
+  const isUsedHere = $derived(credentialsNamed(code, name).some((one) => one.token !== place?.token));
 
-  /** `own`: the name under which they say that they have played before. */
+  /** `own`: the name under which they say that they have worked before. */
   async function begin(answer?: JoinAnswer, own?: string): Promise<void> {
     if (beginning) return;
     if (as === null && name.trim() === '') error = m.assignment_name_missing;
     else {
       beginning = true;
       error = null;
-      const said = { ...questions.introduce(answer), name: own ?? name };
-      const returning = own !== undefined || name.trim() === last;
-      const wish = { code, assignment: card.assignment, ...(as === null ? { ...said, returning } : { as }) };
+      const said = { ...questions.introduce(answer), name: own ?? name, returning: own !== undefined };
+      const wish = { code, assignment: card.assignment, ...(as === null ? said : { as }) };
       const reply = await (role === null ? beginWorksheet(wish) : beginAttempt({ ...wish, role }));
       beginning = false;
-      if (reply.ok) {
-        if (as === null) rememberWorkToken(code, card.assignment, reply.token);
-        if (role === null) openWorksheet(reply.token);
-        else await goToRoom(reply.code);
-        return;
-      }
+      if (reply.ok) return role === null ? openWorksheet(reply.token) : void (await goToRoom(reply.code));
       if (STALE.has(reply.code)) return onstale();
       if (!questions.take(reply)) error = () => refusalWords(reply);
     }
@@ -100,16 +93,26 @@
     document.getElementById(questions.field)?.focus();
   }
 
-  function openWorksheet(opened: string | null): void {
-    token = opened;
-    last = recallHomeworkName(code);
-    if (opened === null) tabStorage.forget(sheetKey);
-    else tabStorage.remember(sheetKey, opened);
+  /** Somebody who has used this browser before continues on their own device's credential. */
+  function beginAs(own: string): void {
+    const earlier = credentialsNamed(code, name).find(
+      (one) => one.token !== place?.token && sameName(one.name ?? '', own),
+    );
+    if (earlier === undefined) return void begin({}, own);
+    classCredentials.resume(earlier);
+    identity.refresh();
+  }
+
+  function openWorksheet(opened: string): void {
+    tabStorage.remember(sheetKeyOf(as ?? opened), opened);
+    // Under a typed name, the token has also become this tab's credential.
+    if (as === null) identity.refresh();
+    else token = opened;
   }
 
   /** The deadline, the link or the need for one may have changed while the worksheet was open. */
   function closeWorksheet(): void {
-    openWorksheet(null);
+    tabStorage.forget(sheetKey);
     onstale();
   }
 
@@ -121,21 +124,6 @@
   function signOut(): void {
     identity.signOut();
     void offerToDeleteData();
-  }
-
-  /** Another name may be another student, who must not see the last one's deadline. */
-  function rename(typed: string): void {
-    name = typed;
-    if (recallWorkToken(code, card.assignment) === null) return;
-    rememberWorkToken(code, card.assignment, null);
-    live.reset();
-  }
-
-  async function switchPerson(): Promise<void> {
-    last = null;
-    rename('');
-    await tick();
-    document.getElementById('name')?.focus();
   }
 
   // A refusal is out of date once the assignment has closed, and may be wrong when it opens again.
@@ -162,14 +150,7 @@
   </div>
 {/snippet}
 
-{#snippet lastPerson()}
-  {#if as === null && last !== null && name === last}
-    <p class="line-2">
-      <span class="breaks">{m.assignment_last()} <b><bdi>{last}</bdi></b></span>
-      <button class="button" type="button" onclick={switchPerson}>{m.door_switch()}</button>
-    </p>
-  {/if}
-{/snippet}
+{#snippet useCode()}{#if !isUsedHere}<DeviceButton kind="enter" />{/if}{/snippet}
 
 {#snippet closed()}
   <p class="item-line bold" role="alert">
@@ -183,16 +164,12 @@
     <div class="line-2">
       <p class="bold breaks">{m.door_continue({ name: card.name })}</p>
       <button class="button" onclick={identity.release}>{m.door_switch()}</button>
-      {#if hasLink}
-        <button class="button" onclick={signOut}>{m.class_sign_out()}</button>
-      {/if}
     </div>
   {/if}
   {#if !(hasLink && as !== null) && card.linksOnly !== true}<SignInButton purpose={{ kind: 'study', code }} />{/if}
   {#if card.notAssigned}
     <p class="item-line bold" role="status"><Icon name="person" />{m.refusal_not_assigned()}</p>
   {:else if isClosed}
-    {#if yours}{@render lastPerson()}{/if}
     {@render closed()}
     {#if before !== null}<p>{m.assignment_finish()}</p>{/if}
   {:else if card.linksOnly === true && as === null}
@@ -206,20 +183,22 @@
       {#if as !== null}
         <Fault of={error} />
       {:else}
-        {@render lastPerson()}
         <TextField
           id="name"
           label={m.assignment_name()}
-          bind:value={() => name, rename}
+          bind:value={name}
           error={error?.() ?? null}
           maxlength={100}
           note={questions.current === null ? null : 'way-back'}
         />
         <JoinQuestion
           {questions}
-          taken={{ words: m.assignment_taken(), me: m.assignment_me() }}
+          taken={isUsedHere
+            ? { words: m.door_taken(), me: m.door_confirm() }
+            : { words: m.assignment_taken(), me: m.assignment_without_code() }}
           onanswer={(answer: JoinAnswer) => void begin(answer)}
-          onme={(own: string) => void begin({}, own)}
+          instead={useCode}
+          onme={beginAs}
         />
       {/if}
       <p class="quiet">{m.assignment_seen()}</p>
@@ -247,7 +226,16 @@
   {/if}
   {#if as === null && card.linksOnly === true}<SignInButton purpose={{ kind: 'study', code }} primary />{/if}
   {#if before !== null}<a class="button" href={withBase(`/room/${before}`)}>{m.assignment_before()}</a>{/if}
-  {#if as !== null}<p><a class="button" href={withBase(`/class/${code}`)}>{m.assignment_class()}</a></p>{/if}
+  {#if as !== null}
+    <div class="stack-1 ruled">
+      <p class="wrap-2">
+        <a class="button" href={withBase(`/class/${code}`)}>{m.assignment_class()}</a>
+        <DeviceButton kind={live.terms?.provisional ? 'apart' : 'add'} />
+        <SureButton sure={m.class_sign_out_sure()} describedby={uid} onsure={signOut}>{m.class_sign_out()}</SureButton>
+      </p>
+      <p class="quiet small" id={uid}>{signOutWords(hasLink)}</p>
+    </div>
+  {:else if questions.current?.code !== 'name-taken'}<p><DeviceButton kind="enter" /></p>{/if}
 {/snippet}
 
 <Page {title} footer={token === null}>

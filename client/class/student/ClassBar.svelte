@@ -1,6 +1,5 @@
 <script lang="ts">
   import { goHome } from '../../platform/browser/navigation.ts';
-  import { HAS_SIGN_IN } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { formatCode } from '../../platform/net/credentials.ts';
   import { offerToDeleteData } from '../../replay/library/LeftBehind.svelte';
@@ -10,15 +9,19 @@
   import PersonName from '../../game/room/PersonName.svelte';
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import TickBox from '../../ui/parts/TickBox.svelte';
+  import DeviceButton from './devices/DeviceButton.svelte';
+  import { signOutWords } from './devices/sign-out-words.ts';
 
   interface Props {
     model: ClassModel;
     code: string;
+    /** This tab's credential is a personal link. */
+    isLink: boolean;
     onmarks: () => void;
     onswitch: () => void;
     onsignout: () => void;
   }
-  let { model, code, onmarks, onswitch, onsignout }: Props = $props();
+  let { model, code, isLink, onmarks, onswitch, onsignout }: Props = $props();
 
   const uid = $props.id();
 
@@ -55,9 +58,10 @@
         </p>
       {/if}
       <button class="button" aria-haspopup="dialog" onclick={onmarks}>{m.own_term()}</button>
+      <DeviceButton kind={view.provisional ? 'apart' : 'add'} />
       <button class="button" onclick={onswitch}>{m.door_switch()}</button>
       <SureButton sure={m.class_sign_out_sure()} describedby={uid} onsure={signOut}>{m.class_sign_out()}</SureButton>
-      <p class="quiet small" id={uid}>{HAS_SIGN_IN ? m.class_sign_out_campus() : m.class_sign_out_words()}</p>
+      <p class="quiet small" id={uid}>{signOutWords(isLink)}</p>
       <div class="stack-1 ruled">
         <p class="quiet small" id="{uid}-leave">{m.class_leave_words()}</p>
         <TickBox class="small" label={m.class_leave_delete()} bind:checked={asksDeletion} />

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { StudentView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
+  import PartialMarks from './devices/PartialMarks.svelte';
   import OwnMarks from './OwnMarks.svelte';
   import { provideRoomReplays } from '../model/replays.ts';
   import { LiveQuery } from '../../platform/net/fetched.svelte.ts';
@@ -12,11 +13,13 @@
   const work = new LiveQuery(
     () => model.request('evidence', { scope: { meeting: view.marks.meeting }, who: view.student }),
     // Serialized, because the view updates much more often than the marks do.
-    () => JSON.stringify([view.marks, view.corrections]),
+    () => (view.marks.withheld ? null : JSON.stringify([view.marks, view.corrections])),
   );
 </script>
 
-{#if work.answer !== null}
+{#if view.marks.withheld}
+  <div class="page-body"><PartialMarks {view} /></div>
+{:else if work.answer !== null}
   <div class="page-body">
     <OwnMarks work={work.answer} corrected={view.marks.meeting in view.corrections} />
   </div>{/if}

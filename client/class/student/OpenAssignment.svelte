@@ -2,7 +2,6 @@
   import { onDestroy } from 'svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { lookAtAssignment } from '../../platform/net/student-requests.ts';
-  import { recallWorkToken } from '../../platform/net/student-credentials.ts';
   import type { Reply } from '../../platform/net/response.ts';
   import { JoinBackoff } from '../../platform/net/join-backoff.svelte.ts';
   import JoinRetryNotice from '../../ui/parts/JoinRetryNotice.svelte';
@@ -19,18 +18,9 @@
   const backoff = new JoinBackoff();
   onDestroy(() => backoff.close());
 
-  /** A student whose class token no longer works types their name, and is then known only by their work. */
-  async function fetchCard(): Promise<Reply<'assignment'>> {
-    const work = recallWorkToken(code, number);
-    const as = identity.place?.token ?? work;
-    const reply = await lookAtAssignment(code, number, as);
-    const isUnknown = reply.ok && reply.assignment.yours === undefined;
-    return isUnknown && work !== null && work !== as ? lookAtAssignment(code, number, work) : reply;
-  }
-
   async function look(): Promise<void> {
     looked = null;
-    looked = await backoff.ask(fetchCard);
+    looked = await backoff.ask(() => lookAtAssignment(code, number, identity.place?.token ?? null));
   }
   void look();
 </script>

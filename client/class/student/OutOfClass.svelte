@@ -30,7 +30,9 @@
     <p class="eyebrow breaks">{view.className ?? m.class_title({ code: formatCode(view.code) })}</p>
     <p class="breaks"><b><PersonName name={view.name} /></b></p>
   </div>
-  {#if !view.recess}
+  {#if !view.recess && view.lockedOut}
+    <p class="card pad-4" role="status">{m.device_locked_out()}</p>
+  {:else if !view.recess}
     <div class="card stack-2 pad-4">
       <p class="breaks" role="status">
         {#if view.earlierTicket}

@@ -6,6 +6,7 @@
   import SignInButton from '../../ui/parts/SignInButton.svelte';
   import { markKindWords } from '../../ui/words/marks.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
+  import PartialMarks from './devices/PartialMarks.svelte';
   import OwnTermEntry from './OwnTermEntry.svelte';
   import { LiveQuery } from '../../platform/net/fetched.svelte.ts';
   import Fault from '../../ui/parts/Fault.svelte';
@@ -15,7 +16,7 @@
   const fetched = new LiveQuery(
     () => model.request('ownTerm', {}),
     // Serialized, because the view updates much more often than the marks do.
-    () => JSON.stringify([view.marks, view.homework, view.corrections, view.termStamp]),
+    () => JSON.stringify([view.marks, view.homework, view.corrections, view.termStamp, view.proven]),
     { staleIn: ({ gradebook }) => gradebook.staleIn },
   );
   const reply = $derived(fetched.refusal ?? fetched.answer);
@@ -36,19 +37,20 @@
 {:else}
   {@const book = reply.gradebook}
   {@const [row] = book.rows}
+  {#if book.partial || view.provisional}<PartialMarks {view} />{/if}
   {#if row === undefined || book.columns.length === 0}
-    <p class="quiet">{m.own_term_empty()}</p>
+    {#if !book.partial}<p class="quiet">{m.own_term_empty()}</p>{/if}
   {:else}
     {@const average = averageOf(book, row, book.gradeBy)}
-    <div>
-      <p>
-        <b>{m.term_average()}</b>
-        {#if average === null}{m.own_term_no_average()}{:else}
-          <span class="heading-6">{average}</span><span class="small quiet"> / 100</span>
-        {/if}
-      </p>
-      <p class="muted small">{m.own_term_words({ mark: markKindWords(book.gradeBy) })}</p>
-    </div>
+    {#if !book.partial}<div>
+        <p>
+          <b>{m.term_average()}</b>
+          {#if average === null}{m.own_term_no_average()}{:else}
+            <span class="heading-6">{average}</span><span class="small quiet"> / 100</span>
+          {/if}
+        </p>
+        <p class="muted small">{m.own_term_words({ mark: markKindWords(book.gradeBy) })}</p>
+      </div>{/if}
     <ul class="stack-1 one-column">
       {#each book.columns as column, index (column.id)}
         <OwnTermEntry {model} {view} {book} {row} {column} {index} />

@@ -34,7 +34,9 @@
   const { scope, isLeftOut, part } = $derived(columnTraits(column));
   const cells = $derived(MARK_KINDS.map((kind) => cellOf(book, row, index, kind)));
   const hasWork = $derived(
-    scope !== null && cells.some(({ state, computed }) => computed !== null || state === 'missing'),
+    scope !== null &&
+      !row.withheld?.includes(column.id) &&
+      cells.some(({ state, computed }) => computed !== null || state === 'missing'),
   );
   const { adjustment } = $derived(cellOf(book, row, index, book.gradeBy));
   /** The explanations could give away the answer to a question that is being asked. */
@@ -70,7 +72,8 @@
   {:else if isLeftOut}<p class="muted small">
       {m.own_term_left_out()}
     </p>{/if}
-  {#if !column.sealed}<CellMarks {book} {row} {column} work={work.answer} />{/if}
+  {#if row.withheld?.includes(column.id)}<p class="muted">{m.book_not_shown()}</p>
+  {:else if !column.sealed}<CellMarks {book} {row} {column} work={work.answer} />{/if}
   {#if column.kind === 'meeting' && column.meeting in view.corrections && row.marks[index]}
     <p class="note">{m.marks_key_corrected()}</p>
   {/if}

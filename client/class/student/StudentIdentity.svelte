@@ -14,12 +14,13 @@
 
 <script lang="ts">
   import { onDestroy, onMount, untrack, type Snippet } from 'svelte';
+  import type { TypedWork } from '../../../shared/wire/wire.ts';
   import { onStorageChange } from '../../platform/browser/storage.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { requireFreshSignIn } from '../../platform/net/campus-account.ts';
   import { formatCode } from '../../platform/net/credentials.ts';
   import { previewLink, signIn } from '../../platform/net/student-requests.ts';
-  import { forgetOpenedLink, takeOpenedLink, type OpenedLink } from '../../platform/net/link-secrets.ts';
+  import { forgetOpenedLink, takeOpenedLink, takeOpenedPin, type OpenedLink } from '../../platform/net/link-secrets.ts';
   import { tellOtherTabs } from '../../platform/net/other-tabs.ts';
   import { withRetry, type Failure } from '../../platform/net/retry-when-busy.ts';
   import {
@@ -30,9 +31,11 @@
   } from '../../platform/net/student-credentials.ts';
   import { JoinBackoff } from '../../platform/net/join-backoff.svelte.ts';
   import JoinRetryNotice from '../../ui/parts/JoinRetryNotice.svelte';
+  import Later from '../../ui/parts/Later.svelte';
   import Page from '../../ui/parts/Page.svelte';
   import RoomNote from '../../ui/parts/RoomNote.svelte';
   import { refusalWords } from '../../ui/words/refusals.ts';
+  import { provideDeviceDialog, type DeviceTask } from './devices/device-task.ts';
 
   /**
    * Finds out which student this tab is: the one whose personal link was opened, or else the stored one. A link waits for
@@ -40,9 +43,17 @@
    */
   let { code, children }: { code: string; children: Snippet<[IdentityControls]> } = $props();
 
+  interface CheckedLink extends OpenedLink {
+    readonly name?: string;
+    readonly typed?: TypedWork | undefined;
+    readonly refusal?: Failure;
+  }
+
   let place = $state.raw(untrack(() => classCredentials.recall(code)));
   /** The link that was opened. With neither `name` nor `refusal`, the server is being asked about it. */
-  let link = $state.raw<(OpenedLink & { readonly name?: string; readonly refusal?: Failure }) | null>(null);
+  let link = $state.raw<CheckedLink | null>(null);
+  let deviceTask = $state.raw<DeviceTask | null>(null);
+  provideDeviceDialog((task) => (deviceTask = task));
 
   function refresh(): void {
     place = classCredentials.recall(code);
@@ -81,21 +92,28 @@
     const reply = await backoff.ask(() => withRetry(() => previewLink(code, secret)));
     if (reply === null || link !== asked) return;
     if (!reply.ok) link = { secret, refusal: reply };
-    else if (reply.in === true && isPersonalLink(reply)) {
+    else if (reply.in === true && reply.typed === undefined && isPersonalLink(reply)) {
       keepPersonalLink({ code, token: reply.token });
       close();
-    } else link = { secret: reply.token, name: reply.name ?? '' };
+    } else link = { secret: reply.token, name: reply.name ?? '', typed: reply.typed };
   }
 
-  async function confirm(secret: string): Promise<void> {
+  async function confirm(secret: string, claimed?: string): Promise<void> {
     const asked = (link = { secret });
-    const reply = await backoff.ask(() => withRetry(() => signIn(code, secret)));
+    const reply = await backoff.ask(() => withRetry(() => signIn(code, secret, claimed)));
     if (reply === null || link !== asked) return;
     if (reply.ok) close();
     else link = { secret, refusal: reply };
   }
 
+  function changeDevice(): void {
+    deviceTask = null;
+    refresh();
+  }
+
   function look(): void {
+    const pin = takeOpenedPin();
+    if (pin !== null) deviceTask = { kind: 'scanned', pin };
     const opened = takeOpenedLink('class', code);
     if (opened !== null) void preview(opened.secret);
   }
@@ -114,10 +132,28 @@
 
 {#if link === null}
   {#key place}{@render children(identity)}{/key}
+  {#if deviceTask !== null}
+    {@const task = deviceTask}
+    <Later part={() => import('./devices/DeviceDialog.svelte')}>
+      {#snippet children(DeviceDialog)}
+        <DeviceDialog {code} {place} {task} onchange={changeDevice} onclose={() => (deviceTask = null)} />
+      {/snippet}
+    </Later>
+  {/if}
 {:else}
-  {@const { secret, name, refusal } = link}
+  {@const { secret, name, typed, refusal } = link}
   <Page title={m.class_title({ code: formatCode(code) })}>
-    {#if secret !== null && name !== undefined}
+    {#if secret !== null && name !== undefined && typed !== undefined}
+      <Later part={() => import('./devices/WasThisYou.svelte')}>
+        {#snippet children(WasThisYou)}
+          <WasThisYou
+            {name}
+            {typed}
+            onanswer={(isMine: boolean) => void confirm(secret, isMine ? (typed.name ?? name) : undefined)}
+          />
+        {/snippet}
+      </Later>
+    {:else if secret !== null && name !== undefined}
       <RoomNote heading={m.class_title({ code: formatCode(code) })} words={m.link_confirm_words()}>
         <button class="button primary breaks" onclick={() => void confirm(secret)}>{m.link_confirm({ name })}</button>
         <button class="button" onclick={close}>{m.link_without()}</button>

@@ -7,7 +7,6 @@
   import { roleInLesson } from '../../../shared/learning/course/lesson-outlines.ts';
   import { goToRoom } from '../../platform/browser/navigation.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { rememberHomeworkName } from '../../platform/net/credentials.ts';
   import { connectTo } from '../../platform/net/kept-connections.ts';
   import { withRetry, type Failure } from '../../platform/net/retry-when-busy.ts';
   import { beginAttempt } from '../../platform/net/student-requests.ts';
@@ -65,8 +64,6 @@
       live.takeOwn(reply.deadline);
     } else if (reply.code === 'assignment-closed') await live.refresh();
     else if (reply.code === 'bad-token') {
-      // This may be somebody else's homework, so the page must ask again before it continues under that name.
-      rememberHomeworkName(code, null);
       if (sheet === null) onleave();
       else isSignedOut = true;
     }

@@ -9,14 +9,14 @@ import { onWakeFromSleep } from '../../platform/browser/waking.ts';
 import { lookAtAssignment } from '../../platform/net/student-requests.ts';
 import { PolledValue } from '../../ui/parts/ticking.svelte.ts';
 
-export type Terms = DeadlineView & Pick<AssignmentCard, 'yours' | 'deadlines' | 'extended' | 'meetingOn'>;
+export type Terms = DeadlineView &
+  Pick<AssignmentCard, 'yours' | 'deadlines' | 'extended' | 'meetingOn' | 'provisional'>;
 
 const POLL_MS = 10_000;
 /** At the deadline, the page waits this long for the server to say whether it has just been moved. */
 const CONFIRM_MS = 2000;
 
 export class LiveTerms {
-  /** Null from a change of reader until the server has answered. */
   terms = $state.raw<Terms | null>(null);
   /** When the terms arrived, on the `performance.now()` clock. */
   #seenAt = $state(0);
@@ -67,12 +67,6 @@ export class LiveTerms {
   /** Takes the deadline that came with the student's worksheet. */
   takeOwn(deadline: DeadlineView): void {
     this.#take({ ...this.terms, ...deadline, yours: true });
-  }
-
-  /** Drops the last reader's terms at once, and fetches the new one's. */
-  reset(): void {
-    this.terms = null;
-    void this.refresh();
   }
 
   #take(terms: Terms): void {

@@ -39,9 +39,6 @@
   const isQuestioned = $derived(questions.current !== null && findJoinCode(code) === target?.code);
   let card = $state.raw<ClassCard | null>(null);
   const homework = $derived(findJoinCode(code) === card?.code ? card.homework : undefined);
-  const leadsWithHomework = $derived(
-    homework !== undefined && !card?.expectsStudents && questions.current?.code === 'name-taken',
-  );
   const backoff = new JoinBackoff();
   onDestroy(() => backoff.close());
 
@@ -146,7 +143,6 @@
           {of}
           code={wanted}
           {questions}
-          homework={leadsWithHomework ? offer : undefined}
           onanswer={(answer: JoinAnswer) => void join(answer)}
           onback={() => goTo(of, wanted)}
         />
@@ -166,7 +162,7 @@
     </button>
   {/if}
   {#if otherError !== null}<p class="fault-text full-row" role="alert">{refusalWords(otherError)}</p>{/if}
-  {#if (isQuestioned || refusal !== null) && !leadsWithHomework}{@render offer()}{/if}
+  {#if isQuestioned || refusal !== null}{@render offer()}{/if}
 </form>
 
 <style>

@@ -149,26 +149,6 @@ function writePlaces(places: readonly NamedCredential[]): string {
 export const roomCredentials = credentialsIn('room');
 export const { recall: recallPlace, remember: rememberPlace, forget: forgetPlace } = roomCredentials;
 
-/** The room of this browser's last attempt, if the browser still has a credential for it. */
-export function recallAttempt(code: string, assignment: number): string | null {
-  const room = recall(`attempt/${code}/${assignment}`);
-  return room !== null && recallPlace(room) !== null ? room : null;
-}
-
-export function rememberAttempt(code: string, assignment: number, room: string): void {
-  remember(`attempt/${code}/${assignment}`, room);
-}
-
-/** The name under which homework of this class was last begun in this browser. Null if that student was signed in. */
-export function recallHomeworkName(code: string): string | null {
-  return recall(`person/${code}`);
-}
-
-export function rememberHomeworkName(code: string, name: string | null): void {
-  if (name === null) forget(`person/${code}`);
-  else remember(`person/${code}`, name);
-}
-
 /** What a solo game calls a player without a name, in each language. Earlier releases stored it as the name. */
 const STAND_INS: ReadonlySet<string> = new Set(['Player', '玩家']);
 

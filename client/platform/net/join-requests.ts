@@ -3,7 +3,8 @@ import type { SelfIdentification } from '../../../shared/class/students/identify
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { RoomCommand } from '../../../shared/engine/room/commands.ts';
 import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
-import { classCredentials } from './student-credentials.ts';
+import { nameTakenRefusal } from '../../../shared/wire/refusal.ts';
+import { classCredentials, credentialsNamed } from './student-credentials.ts';
 import { Connection } from './connection.svelte.ts';
 import { soloSocket } from './solo-worker-socket.ts';
 import { NEW_BALANCER_KEY, rememberBalancerKey } from './balancer-key.ts';
@@ -102,6 +103,9 @@ export async function enterByName(
     rememberName(said.name);
     return { ok: true, code, token: own.token };
   }
+  // A class would take them for another device, although their work may be in this browser.
+  const known = of === 'class' && isDoubtful && said.namesake !== true ? namesUsedHere(code, name) : [];
+  if (known.length > 0 && said.identifier === undefined) return nameTakenRefusal(name, known);
   const reply = await withJoinToken(code, name, (token) => join({ code, token }, said));
   if (!reply.ok) return reply;
   credentials.remember(reply, reply.name ?? name, namesake);
@@ -109,6 +113,9 @@ export async function enterByName(
   rememberName(said.name);
   return reply;
 }
+
+const namesUsedHere = (code: string, name: string): readonly string[] =>
+  credentialsNamed(code, name).flatMap((place) => place.name ?? []);
 
 /** This browser's credential for the member who has this name, or who joined under it. Invalid ones are deleted. */
 async function ownPlace(of: 'room' | 'class', code: string, name: string): Promise<NamedCredential | Offline | null> {
@@ -141,7 +148,7 @@ export async function withJoinToken<Answered extends { readonly ok: boolean }>(
 /** A claim is stored by name, so that the next person at a shared computer does not inherit it. */
 const claimKey = (code: string, name: string): string => `claim/${code}/${nameKey(withoutNumber(name.trim()))}`;
 
-/** Stores the token across reloads, because the request may have got through, or the instructor may admit a claim meanwhile. */
+/** Stores the token across reloads, because the request may have got through, or the host may admit a claim meanwhile. */
 function tokenFor(code: string, name: string): string {
   const key = claimKey(code, name);
   const [sent, sentFor] = tabStorage.recall(`joining/${code}`)?.split('\n') ?? [];
@@ -158,7 +165,7 @@ function forgetToken(code: string, name: string): void {
 }
 
 /**
- * Asks the instructor or host to restore this name's lost membership, or to grant admission. `again`: this page has
+ * Comes in under a name that is in use: at once in a class, and in a room when the host agrees. `again`: this page has
  * asked before. After admission, this browser stores the credential. Nobody is asked if it still has one.
  */
 export async function claimMembership(
@@ -227,7 +234,7 @@ export function playWithBots(name: string, seat: Seat | null, settings: RoomSett
   }, soloSocket());
 }
 
-export function rememberJoinedRoom({ code, token }: Credential, name: string): void {
+function rememberJoinedRoom({ code, token }: Credential, name: string): void {
   rememberPlace({ code, token }, name.trim());
   rememberName(name);
 }

@@ -52,8 +52,19 @@ export function takeOpenedLink(kind: 'class' | 'desk', code: string): OpenedLink
   const secret = secretIn(hash);
   history.replaceState(history.state, '', location.pathname + location.search);
   if (secret === null) forgetOpenedLink(kind, code);
-  else tabStorage.remember(keyOf(kind, code), secret);
+  else holdOpenedLink(kind, code, secret);
   return { secret };
+}
+
+export function holdOpenedLink(kind: 'class' | 'desk', code: string, secret: string): void {
+  tabStorage.remember(keyOf(kind, code), secret);
+}
+
+/** The code for adding a device that this tab was opened with, if any. It leaves the address bar. */
+export function takeOpenedPin(): string | null {
+  const pin = /^#pin=(\d+)/.exec(location.hash)?.[1] ?? null;
+  if (pin !== null) history.replaceState(history.state, '', location.pathname + location.search);
+  return pin;
 }
 
 export function forgetOpenedLink(kind: 'class' | 'desk', code: string): void {

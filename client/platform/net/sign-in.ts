@@ -13,10 +13,11 @@ import type { Credential } from './credentials.ts';
 import { dropOwnClass, recallOwnClass } from './instructor-credentials.ts';
 import { askOnce } from './join-requests.ts';
 import { sharedRequester } from './kept-connections.ts';
+import { holdOpenedLink } from './link-secrets.ts';
 import { openSocket } from './open-socket.ts';
 import { forgetVisit } from './recent-places.ts';
 import { withRetry, type Failure } from './retry-when-busy.ts';
-import { signIn } from './student-requests.ts';
+import { previewLink, signIn } from './student-requests.ts';
 
 /** Why somebody signs in: to enter a class as a student, to tie it to their account, or to teach. */
 export type SignInPurpose =
@@ -91,6 +92,13 @@ export async function continueSignIn(): Promise<'done' | 'waits' | Failure> {
   if (link === null) {
     if (!waits) keep({ ...visit, waits: true });
     return 'waits';
+  }
+  const preview = await withRetry(() => previewLink(code, link));
+  if (!preview.ok) return preview;
+  // The class's page asks whether the work under a typed name is theirs, as it does when a personal link is opened.
+  if (preview.typed !== undefined) {
+    holdOpenedLink('class', code, link);
+    return 'done';
   }
   const entered = await withRetry(() => signIn(code, link));
   return entered.ok ? 'done' : entered;

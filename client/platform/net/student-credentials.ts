@@ -1,14 +1,14 @@
-/** This browser's student credentials for classes. A personal link's secret is one of them. */
-import { sameName } from '../../../shared/engine/room/names.ts';
+/** This browser's student credentials for classes. Each is a device to the server, and a personal link's secret is one too. */
+import { isNamesake } from '../../../shared/engine/room/names.ts';
 import { forget, keysUnder, recall, remember, tabStorage } from '../browser/storage.ts';
 import { balancerKeyOf } from './balancer-key.ts';
 import {
   credentialsIn,
-  recallHomeworkName,
+  recallPlace,
   rememberName,
-  rememberHomeworkName,
   roomCredentials,
   type Credential,
+  type NamedCredential,
 } from './credentials.ts';
 
 export const classCredentials = credentialsIn('class');
@@ -17,9 +17,14 @@ export function isPersonalLink({ code, token }: Credential): boolean {
   return recall(`link/${code}`) === token;
 }
 
+/** The credentials of those who have used this name in this browser. */
+export function credentialsNamed(code: string, name: string): readonly NamedCredential[] {
+  return classCredentials.all(code).filter((place) => place.name !== null && isNamesake(place.name, name.trim()));
+}
+
 /**
  * Stores a personal link as this browser's credential, and deletes any earlier link. Students who joined by name keep
- * their credentials, because they can't get back in without the instructor.
+ * their credentials, which may be their only way to their work.
  */
 export function keepPersonalLink(place: Credential): void {
   const { code, token } = place;
@@ -45,25 +50,21 @@ export function signOut(place: Credential): void {
 export function carryNameToHomework(code: string, name: string): void {
   rememberName(name);
   if (classCredentials.recall(code) !== null) classCredentials.release(code);
-  if (sameName(recallHomeworkName(code) ?? '', name)) return;
-  for (const key of keysUnder(`worksheet/${code}/`)) tabStorage.forget(key);
-  rememberHomeworkName(code, null);
 }
 
-const workTokenKey = (code: string, assignment: number): string =>
-  `worksheet/${code}/${assignment}/by/${recallHomeworkName(code) ?? ''}`;
+/** Enough of a token to tell this browser's students apart. */
+const OWNER_LENGTH = 6;
 
-/**
- * The token of the worksheet or attempt that the last student to type their name began in this tab. With it, the server
- * knows whose deadline to give.
- */
-export function recallWorkToken(code: string, assignment: number): string | null {
-  return tabStorage.recall(workTokenKey(code, assignment));
+/** The room of this browser's last attempt, unless another student began it. Earlier releases didn't store who did. */
+export function recallAttempt(code: string, assignment: number): string | null {
+  const [room, owner = ''] = recall(`attempt/${code}/${assignment}`)?.split(' ') ?? [];
+  const isOwn = (classCredentials.recall(code)?.token ?? '').startsWith(owner);
+  return room !== undefined && isOwn && recallPlace(room) !== null ? room : null;
 }
 
-export function rememberWorkToken(code: string, assignment: number, token: string | null): void {
-  if (token === null) tabStorage.forget(workTokenKey(code, assignment));
-  else tabStorage.remember(workTokenKey(code, assignment), token);
+export function rememberAttempt(code: string, assignment: number, room: string): void {
+  const owner = classCredentials.recall(code)?.token.slice(0, OWNER_LENGTH) ?? '';
+  remember(`attempt/${code}/${assignment}`, `${room} ${owner}`);
 }
 
 /** Deletes a student's worksheets and attempts from this browser, so that the next student can't open them. */
@@ -73,9 +74,10 @@ function forgetHomework(code: string): void {
   const earlier = keysUnder('room/')
     .map((key) => key.slice('room/'.length))
     .filter((room) => balancerKeyOf(room) === code);
-  for (const room of [...latest.map((key) => recall(key) ?? ''), ...earlier].flatMap(roomCredentials.all))
-    roomCredentials.drop(room);
+  const rooms = [...latest.map((key) => recall(key)?.split(' ')[0] ?? ''), ...earlier];
+  for (const room of rooms.flatMap(roomCredentials.all)) roomCredentials.drop(room);
   for (const key of latest) forget(key);
   for (const key of keysUnder(`worksheet/${code}/`)) tabStorage.forget(key);
-  rememberHomeworkName(code, null);
+  // Earlier releases stored the name under which homework was begun.
+  forget(`person/${code}`);
 }

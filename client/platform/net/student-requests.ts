@@ -1,24 +1,46 @@
-/** The requests with which a student signs in or begins homework. The home page needs none of them. */
+/** The requests with which a student signs in, adds a device or begins homework. The home page needs none of them. */
 import { withoutNumber } from '../../../shared/engine/room/names.ts';
 import type { Requests } from '../../../shared/wire/schemas.ts';
 import { rememberBalancerKey } from './balancer-key.ts';
-import { rememberAttempt, rememberHomeworkName, rememberPlace } from './credentials.ts';
-import { withJoinToken, rememberJoinedRoom } from './join-requests.ts';
+import { rememberName, rememberPlace } from './credentials.ts';
+import { withJoinToken } from './join-requests.ts';
 import { tryTokens } from './link-secrets.ts';
 import { sharedRequester } from './kept-connections.ts';
 import type { Reply } from './response.ts';
-import { keepPersonalLink } from './student-credentials.ts';
+import { classCredentials, credentialsNamed, keepPersonalLink, rememberAttempt } from './student-credentials.ts';
 
-/** Finds out whose personal link this is, and its whole token. It changes nothing. */
+/** The token that this tab has had so far, whose work may wait under the name of a link's owner. */
+function earlierToken(code: string): { readonly token?: string } {
+  const place = classCredentials.recall(code);
+  return place === null ? {} : { token: place.token };
+}
+
+/** Finds out whose personal link this is, its whole token, and what was done under their typed name. It changes nothing. */
 export function previewLink(code: string, secret: string): Promise<Reply<'signIn'>> {
   return tryTokens(secret, 'bad-personal-link', (link) =>
-    sharedRequester(code)('signIn', { code, link, preview: true }),
+    sharedRequester(code)('signIn', { code, link, preview: true, ...earlierToken(code) }),
   );
 }
 
-export async function signIn(code: string, link: string): Promise<Reply<'signIn'>> {
-  const reply = await sharedRequester(code)('signIn', { code, link });
-  if (reply.ok) keepPersonalLink({ code, token: reply.token });
+/** `claimed`: the typed name whose work the student has said is theirs. Their link replaces its credential in this browser. */
+export async function signIn(code: string, link: string, claimed?: string): Promise<Reply<'signIn'>> {
+  const earlier = earlierToken(code);
+  const reply = await sharedRequester(code)('signIn', { code, link, mine: claimed !== undefined, ...earlier });
+  if (!reply.ok) return reply;
+  const replaced = claimed === undefined ? [] : credentialsNamed(code, withoutNumber(claimed));
+  for (const place of replaced) if (place.token === earlier.token) classCredentials.drop(place);
+  keepPersonalLink({ code, token: reply.token });
+  return reply;
+}
+
+/** Makes this tab a device of the student whose other device shows this code. Work that it has done under their name joins. */
+export async function pairDevice(code: string, pin: string): Promise<Reply<'pair'>> {
+  const pair = (token: string): Promise<Reply<'pair'>> => sharedRequester(code)('pair', { code, token, pin });
+  const own = classCredentials.recall(code);
+  const joined = own && (await pair(own.token));
+  const needsNewToken = joined === null || (!joined.ok && joined.code === 'other-student');
+  const reply = needsNewToken ? await withJoinToken(`${code}/pin`, '', pair) : joined;
+  if (reply.ok) classCredentials.remember(reply, reply.name);
   return reply;
 }
 
@@ -35,10 +57,8 @@ export async function beginAttempt(wish: Omit<Requests['attempt'], 'token'>): Pr
     sharedRequester(code)('attempt', { ...wish, token }),
   );
   if (!reply.ok) return reply;
-  if (wish.name !== undefined) rememberJoinedRoom(reply, withoutNumber(name));
-  else rememberPlace(reply);
-  if (wish.worksheet === undefined)
-    rememberHomeworkName(code, wish.as === undefined ? (reply.name ?? name.trim()) : null);
+  rememberPlace(reply);
+  rememberDevice(wish, reply);
   rememberAttempt(code, assignment, reply.code);
   rememberBalancerKey(reply.code, code);
   return reply;
@@ -52,6 +72,17 @@ export async function beginWorksheet(
   const reply = await withJoinToken(`${code}/${assignment}`, name, (token) =>
     sharedRequester(code)('beginWorksheet', { ...wish, token }),
   );
-  if (reply.ok) rememberHomeworkName(code, wish.as === undefined ? (reply.name ?? name.trim()) : null);
+  if (reply.ok) rememberDevice(wish, reply);
   return reply;
+}
+
+/** The token of the first homework that is begun under a typed name becomes this browser's credential for the class. */
+function rememberDevice(
+  { code, name, namesake, identifier }: Omit<Requests['beginWorksheet'], 'token'>,
+  reply: { readonly token: string; readonly name?: string },
+): void {
+  if (name === undefined) return;
+  const hasNamesake = namesake === true || identifier !== undefined;
+  classCredentials.remember({ code, token: reply.token }, reply.name ?? name.trim(), hasNamesake);
+  rememberName(withoutNumber(name.trim()));
 }

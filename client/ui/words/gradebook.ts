@@ -63,6 +63,8 @@ export function cellWords({ state, grade, computed, adjustment }: Cell, column: 
       return m.book_incomplete();
     case 'unassigned':
       return m.book_unassigned();
+    case 'withheld':
+      return m.book_not_shown();
     case 'ungraded':
       return m.upload_no_mark();
   }

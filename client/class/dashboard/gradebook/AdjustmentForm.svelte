@@ -20,6 +20,7 @@
   } from '../../../../shared/class/students/adjustments.ts';
   import { decimalIn, plainText } from '../../../../shared/engine/room/typed-text.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import { offerApproval } from '../../model/just-marked.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { withRetry } from '../../../platform/net/retry-when-busy.ts';
   import SureButton from '../../../ui/parts/SureButton.svelte';
@@ -37,7 +38,7 @@
 
   /** Edits one cell's overrides, excuse, extension and note. Each field shows the server's value until it is edited. */
   interface Props {
-    model: Pick<ClassModel, 'request'>;
+    model: Pick<ClassModel, 'request' | 'view'>;
     book: Gradebook;
     row: GradebookRow;
     column: GradebookColumn;
@@ -148,6 +149,11 @@
     return /[/%]/.test(text) || rounded === decimalIn(text) ? rounded : null;
   }
 
+  /** Every device gets an extension, but nothing else that the instructor enters. */
+  function needsProof({ changes }: CellEdit): boolean {
+    return Object.entries(changes).some(([field, value]) => field !== 'until' && value !== null);
+  }
+
   async function save(own: CellEdit, others: readonly CellEdit[] = []): Promise<void> {
     if (isGone) return;
     error = null;
@@ -155,6 +161,7 @@
     const command = { type: 'edit', record: row.record, cells: [own, ...others] } as const;
     const reply = await withRetry(() => model.request('records', { command }));
     if (reply.ok || reply.code === 'changed-meanwhile') await refresh();
+    if (reply.ok && needsProof(own)) offerApproval(model.view?.code, [row.record]);
     // Closing the element, unlike removing it, returns the focus to the cell.
     if (reply.ok) return form?.closest('dialog')?.close();
     await tick();

@@ -20,6 +20,7 @@
   import { conceptWords, ruleListWords } from '../../../ui/words/by-id.ts';
   import { dateWords } from '../../../ui/words/dates.ts';
   import { withIdentifier } from '../../../ui/words/identities.ts';
+  import ClaimCard from '../devices/ClaimCard.svelte';
   import RestartHomework from '../students/RestartHomework.svelte';
   import AdjustmentForm from './AdjustmentForm.svelte';
   import CorrectKey from '../../results/CorrectKey.svelte';
@@ -59,6 +60,11 @@
   const isUngraded = $derived(columnTraits(column).isUngraded || row.ungraded?.includes(column.id) === true);
 
   const adjustment = $derived(row.adjusted?.[column.id]?.adjustment);
+  const claims = $derived(
+    view.claims.filter(({ claim }) =>
+      row.waiting?.some((one) => one.claim === claim && one.marks[book.columns.indexOf(column)]),
+    ),
+  );
   const weakest = $derived(work.answer?.marks.weakest[0]);
 
   /** Whether the form is open. It starts open for an uploaded mark, which has no evidence to show. */
@@ -154,6 +160,7 @@
   {/if}
   <div aria-live="polite"><CellMarks {book} {row} {column} work={work.answer} /></div>
   {#if adjustment?.note !== undefined}<p class="breaks">{adjustment.note}</p>{/if}
+  {#each claims as claim (claim.claim)}<ClaimCard {model} {claim} {book} {row} />{/each}
   {#if concept !== undefined}{@render evidence()}{/if}
   {#if model.may('marker')}
     <Fold heading={m.book_change()} kept bind:open={isChanging}>

@@ -1,6 +1,7 @@
 <script lang="ts">
   import {
     cellOf,
+    hasWaitingWork,
     columnTraits,
     type Gradebook,
     type WorkColumn,
@@ -97,7 +98,12 @@
 >
   {#snippet cells(row: GradebookRow)}
     {#each MARK_KINDS as kind (kind)}
-      <MarkCell cell={cellOf(book, row, index, kind)} {column} onclick={() => oncell(row, column)} />
+      <MarkCell
+        cell={cellOf(book, row, index, kind)}
+        {column}
+        waits={hasWaitingWork(row, index)}
+        onclick={() => oncell(row, column)}
+      />
     {/each}
     <ConceptCells
       name={row.name ?? ''}

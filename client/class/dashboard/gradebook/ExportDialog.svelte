@@ -1,6 +1,11 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import { countedColumns, type Gradebook, type GradebookColumn } from '../../../../shared/class/marks/gradebook.ts';
+  import {
+    countedColumns,
+    hasWaitingWork,
+    type Gradebook,
+    type GradebookColumn,
+  } from '../../../../shared/class/marks/gradebook.ts';
   import { MARK_KINDS, type MarkKind } from '../../../../shared/class/model/marks.ts';
   import type { DashboardView } from '../../../../shared/wire/class-view.ts';
   import { FILE_TYPES, saveFile } from '../../../platform/browser/save-file.ts';
@@ -92,6 +97,15 @@
   const preview = $derived(gradeFile(book, { format, code: view.code, columns: [], section }));
   const hasBonus = $derived(
     chosen.some((one) => book.rows.some(({ marks }) => (marks[book.columns.indexOf(one)]?.[gradeBy] ?? 0) > 100)),
+  );
+  const unsettled = $derived(
+    book.rows
+      .filter((row) => row.waiting !== undefined && (section === null || row.section === section))
+      .flatMap((row) =>
+        chosen
+          .filter((column) => hasWaitingWork(row, book.columns.indexOf(column)))
+          .map((column) => m.assign_about({ what: row.name ?? m.room_nameless(), title: columnWords(column) })),
+      ),
   );
   const hasRoster = $derived(book.rows.some(({ key }) => key !== undefined));
   const canSave = $derived((chosen.length > 0 || (withAverage && !isSheet)) && preview.students > 0 && !isBusy);
@@ -226,6 +240,9 @@
       )}
       {#if names.length > 0}<p class="small fault-text breaks">{words({ names: names.join(m.list_comma()) })}</p>{/if}
     {/each}
+    {#if unsettled.length > 0}
+      <p class="small fault-text breaks">{m.book_unsettled({ cells: unsettled.join(m.list_comma()) })}</p>
+    {/if}
     {#if !isSheet}<p class="small">{format === 'moodle' ? m.book_moodle_blanks() : m.book_canvas_blanks()}</p>{/if}
     <Fault of={error} />
     <p class="line-2">

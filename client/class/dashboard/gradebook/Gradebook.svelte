@@ -3,6 +3,7 @@
   import {
     averageOf,
     cellOf,
+    hasWaitingWork,
     isFallingBehind,
     columnTraits,
     type Gradebook,
@@ -243,7 +244,12 @@
             <td class="average" class:low={(average ?? 100) < 50}><b class="figure">{average ?? '–'}</b></td>
           {/each}
           {#each shown.columns as column, i (column.id)}
-            <MarkCell cell={cellOf(shown, row, i, kind)} {column} onclick={() => openCell(row, column)} />
+            <MarkCell
+              cell={cellOf(shown, row, i, kind)}
+              {column}
+              waits={hasWaitingWork(row, i)}
+              onclick={() => openCell(row, column)}
+            />
           {/each}
         {/snippet}
       </MarksGrid>

@@ -4,7 +4,14 @@
   import { cellWords } from '../../../ui/words/gradebook.ts';
 
   /** One gradebook cell. Only a mark that counts towards the average is drawn in a box, and a 0 comes with its reason. */
-  let { cell, column, onclick }: { cell: Cell; column: GradebookColumn; onclick: () => void } = $props();
+  interface Props {
+    cell: Cell;
+    column: GradebookColumn;
+    /** Another device's work for this cell waits to be settled. */
+    waits?: boolean;
+    onclick: () => void;
+  }
+  let { cell, column, waits = false, onclick }: Props = $props();
 
   const { state: status, grade, computed, adjustment } = $derived(cell);
   const counts = $derived(grade !== null && isCounted(column));
@@ -13,6 +20,7 @@
     [
       !isNumber && cellWords(cell, column),
       status === 'overridden' && (computed === null ? m.book_set() : m.book_was({ mark: computed })),
+      waits && m.book_second_device(),
       adjustment.note !== undefined && m.book_has_note(),
     ].filter(Boolean),
   );

@@ -5,10 +5,11 @@
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
   import NamesSwitch from '../../rooms/NamesSwitch.svelte';
+  import ApprovalOffer from '../devices/ApprovalOffer.svelte';
+  import ClaimsNotice from '../devices/ClaimsNotice.svelte';
   import MatchAccounts from './MatchAccounts.svelte';
-  import RejoinRequests from './RejoinRequests.svelte';
 
-  /** What awaits the instructor on every tab: limits that are near, requests to rejoin, and campus accounts to match. */
+  /** What awaits the instructor on every tab: limits that are near, devices to settle, and campus accounts to match. */
   let { model, view }: DashboardProps = $props();
   const SENTENCES = {
     size: m.near_limit_size,
@@ -43,5 +44,6 @@
     </Notice>
   {/if}
 </div>
-<RejoinRequests {model} {view} />
+<ClaimsNotice {model} {view} />
+<ApprovalOffer {model} {view} />
 {#if isMatching}<MatchAccounts {model} {view} onclose={() => (isMatching = false)} />{/if}

@@ -16,6 +16,7 @@
   import { markKindWords } from '../../../ui/words/marks.ts';
   import { listed } from '../../../ui/words/text.ts';
   import { refusalWords } from '../../../ui/words/refusals.ts';
+  import ApproveDevice from '../devices/ApproveDevice.svelte';
   import SeatActions from './SeatActions.svelte';
   import PickForm from './PickForm.svelte';
   import { watchRecords } from '../../model/records.svelte.ts';
@@ -127,6 +128,7 @@
         </div>
       {/if}
     {/if}
+    {#if student.waitsFor !== undefined}<p class="muted">{m.claim_second_words()}</p>{/if}
     {#if student.asksDeletion}<p class="callout">{m.student_asks_words()}</p>{/if}
   {/if}
   {@render children?.()}
@@ -137,6 +139,14 @@
       typed={asTyped?.students.find((one) => one.student === who)?.name ?? ''}
       run={attempt}
     />{/if}
+  {#if student?.unapproved !== undefined && model.may('marker')}
+    <Fold heading={m.approve_title()}>
+      <p class="muted small">{m.approve_words()}</p>
+      <div class="wrap-2">
+        <ApproveDevice {student} onapprove={(command: RecordCommand) => void run(command, m.approve_done)} />
+      </div>
+    </Fold>
+  {/if}
   {#if view !== null && student !== undefined && model.may('co-instructor')}
     {@const { record, aliases, merged } = student}
     {@const merges = mergesFor(student, records.all ?? [])}

@@ -30,6 +30,7 @@
       trouble && trouble.kind !== 'away' && formatGameTime(trouble.ms),
       present?.struggle && missedWords(present.struggle),
       stored?.unlisted !== undefined && m.desk_unlisted(),
+      stored?.waitsFor !== undefined && m.claim_second(),
       stored?.asksDeletion && m.students_requests(),
     ].filter(Boolean),
   );

@@ -5,6 +5,7 @@
   import type { RecordId } from '../../../../shared/class/model/people.ts';
   import { tidyText } from '../../../../shared/engine/room/names.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import { offerApproval } from '../../model/just-marked.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { withRetry } from '../../../platform/net/retry-when-busy.ts';
   import Choice from '../../../ui/parts/Choice.svelte';
@@ -23,7 +24,7 @@
   import Fault from '../../../ui/parts/Fault.svelte';
 
   interface Props {
-    model: Pick<ClassModel, 'request'>;
+    model: Pick<ClassModel, 'request' | 'view'>;
     book: Gradebook;
     into: ColumnId | undefined;
     refresh: () => Promise<unknown>;
@@ -90,9 +91,11 @@
       ...(column === '' ? ({ type: 'add', title } as const) : ({ type: 'update', column } as const)),
       ...plan.sheet,
     };
+    const marked = plan.changes.filter(({ isGiven }) => isGiven).map(({ student }) => student.record);
     const reply = await withRetry(() => model.request('uploads', { command }));
     await refresh();
     isBusy = false;
+    if (reply.ok) offerApproval(model.view?.code, marked);
     if (reply.ok) onsaved(reply.column);
     else error = reply.code === 'changed-meanwhile' ? m.upload_stale : () => refusalWords(reply);
   }

@@ -45,7 +45,7 @@
   const clock = new PolledValue(() => performance.now());
   const isLate = $derived((view.agenda.elapsed ?? 0) + clock.now - model.seenAt >= BEGIN_MS);
   const people = $derived(
-    studentStatuses({ students, claims: view.claims }, []).map((one): PersonInRoom => {
+    studentStatuses({ students }, []).map((one): PersonInRoom => {
       const { status, why = status === 'not-begun' && isLate ? status : undefined } = attempts.get(one.student) ?? {};
       return {
         ...one,

@@ -1,9 +1,8 @@
 <script lang="ts">
-  import { onDestroy, untrack, type Snippet } from 'svelte';
+  import { onDestroy, untrack } from 'svelte';
   import type { SelfIdentification } from '../../../../shared/class/students/identify.ts';
   import { refused } from '../../../../shared/wire/refusal.ts';
   import { CLAIM_EXPIRY_MS } from '../../../../shared/wire/wire.ts';
-  import { withBase } from '../../../platform/browser/base.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { claimMembership, enterByName } from '../../../platform/net/join-requests.ts';
   import type { Failure } from '../../../platform/net/retry-when-busy.ts';
@@ -15,26 +14,17 @@
     of: 'class' | 'room';
     code: string;
     questions: JoinQuestions;
-    /** Lists the class's homework between meetings, when nobody may be there to admit a student. */
-    homework?: Snippet | undefined;
     onanswer: (answer: JoinAnswer) => void;
     /** Called after admission. This browser then holds the membership. */
     onback: () => unknown;
   }
-  let { of, code, questions, homework, onanswer, onback }: Props = $props();
+  let { of, code, questions, onanswer, onback }: Props = $props();
 
   const EVERY_MS = 3000;
   /** Temporary refusals. The request may still succeed after one of them. */
   const TEMPORARY: ReadonlySet<string> = new Set(['offline', 'too-many', 'too-fast', 'store-down', 'moved']);
 
-  const WORDS = {
-    class: { asked: m.class_claim_asked, over: m.class_claim_over },
-    room: { asked: m.room_claim_asked, over: m.room_claim_over },
-  };
-  const words = $derived(WORDS[of]);
-
   let refusal = $state.raw<Failure | null>(null);
-  let isPersonal = $state(false);
   let closed = false;
   onDestroy(() => {
     closed = true;
@@ -50,10 +40,9 @@
   /** Null while nobody has answered. */
   async function ask(said: SelfIdentification, again: boolean): Promise<{ readonly ok: true } | Failure | null> {
     const reply = await claimMembership(of, code, said, again);
-    if (reply.ok) isPersonal = reply.personal === true;
     if (reply.ok) return reply.in ? reply : null;
     // The name is now free, or approval is no longer needed.
-    if (reply.code === 'unknown-student' || reply.code === 'unknown-member') return enterByName(of, code, said);
+    if (reply.code === 'unknown-member') return enterByName(of, code, said);
     return TEMPORARY.has(reply.code) ? null : reply;
   }
 
@@ -85,22 +74,20 @@
 </script>
 
 {#snippet status()}
-  {#if refusal === null && isPersonal}
-    <p><b>{words.asked()}</b></p>
-    <p>{m.class_claim_personal()} <a href={withBase('/')}>{m.class_claim_paste()}</a></p>
-  {:else if refusal === null}
-    <p><b>{words.asked()}</b></p>
-    <p>{homework ? m.class_claim_meanwhile() : m.class_claim_wait()}</p>
-  {:else}
+  {#if refusal !== null}
     <p><b>{refusalWords(refusal)}</b></p>
-    {#if refusal.code === 'claim-over'}<p>{words.over()}</p>{/if}
-  {/if}
+    {#if refusal.code === 'claim-over'}<p>{m.room_claim_over()}</p>{/if}
+  {:else if of === 'room'}
+    <p><b>{m.room_claim_asked()}</b></p>
+    <p>{m.class_claim_wait()}</p>
+  {:else}<p>{m.join_joining()}</p>{/if}
 {/snippet}
 
 <JoinQuestion
   {questions}
-  taken={{ words: homework ? m.class_claim_homework() : m.class_claim_question(), me: m.class_claim() }}
-  instead={homework}
+  taken={of === 'room'
+    ? { words: m.class_claim_question(), me: m.class_claim() }
+    : { words: m.door_taken(), me: m.door_confirm() }}
   status={questions.isWaiting || refusal !== null ? status : undefined}
   onanswer={(answer: JoinAnswer) => {
     refusal = null;

@@ -31,8 +31,10 @@
     onentered: () => void;
     /** Lists a class's homework, which can be done without joining, for the name that has been typed. */
     homework?: Snippet<[readonly OpenHomework[], string]>;
+    /** Another way in, shown under the form. */
+    instead?: Snippet;
   }
-  let { code, of, onform, onentered, homework }: Props = $props();
+  let { code, of, onform, onentered, homework, instead }: Props = $props();
 
   const WORDS = {
     room: {
@@ -150,7 +152,7 @@
         <!-- Read out letter by letter, not as a word. -->
         <h1 class="heading-6" aria-label={m.class_title({ code: [...code].join(' ') })}>{m.class_title(shown)}</h1>
         {#if looked.class.name}<p class="heading-4 breaks">{looked.class.name}</p>{/if}
-        {#if leadsWithHomework && questions.current?.code !== 'name-taken'}{@render offer()}{/if}
+        {#if leadsWithHomework}{@render offer()}{/if}
         {#if rehearsal !== undefined}<p class="heading-4">{m.rehearsal_join()}</p>{/if}
         {#if locked || rehearsal === undefined}<p class="heading-4">{locked ? lockedWords() : m.class_open()}</p>{/if}
         {#if rehearsal === undefined}<SignInButton purpose={{ kind: 'study', code }} primary={locked} />{/if}
@@ -169,7 +171,6 @@
             {of}
             {code}
             {questions}
-            homework={leadsWithHomework ? offer : undefined}
             onanswer={(answer: JoinAnswer) => void enter(answer)}
             onback={onentered}
           />
@@ -189,6 +190,7 @@
           <button class="button breaks" onclick={() => resume(place)}>{m.door_continue({ name: place.name })}</button>
         {/if}
       {/each}
+      {#if card?.rehearsal === undefined}{@render instead?.()}{/if}
       {#if !leadsWithHomework}{@render offer()}{/if}
     </section>
   {:else if looked.code === 'unknown-room' && isSoloCode(code)}

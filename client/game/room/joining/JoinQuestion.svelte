@@ -11,7 +11,7 @@
     taken: { readonly words: string; readonly me: string };
     /** Replaces the explanation. */
     status?: Snippet | undefined;
-    /** What the name's owner can do instead of asking to come in. */
+    /** What the name's owner can do instead of coming in by name. */
     instead?: Snippet | undefined;
     onanswer: (answer: JoinAnswer) => void;
     /** Called when the user asks to come in as the existing person with this name. */

@@ -1,0 +1,42 @@
+<script lang="ts">
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import type { Credential } from '../../../platform/net/credentials.ts';
+  import { sharedRequester } from '../../../platform/net/kept-connections.ts';
+  import { withRetry, type Failure } from '../../../platform/net/retry-when-busy.ts';
+  import Fault from '../../../ui/parts/Fault.svelte';
+  import AddDevice from './AddDevice.svelte';
+  import type { DeviceTask } from './device-task.ts';
+  import EnterPin from './EnterPin.svelte';
+
+  interface Props {
+    code: string;
+    place: Credential | null;
+    task: DeviceTask;
+    /** Called when this device has become another student's, or a student of its own. */
+    onchange: () => void;
+    onclose: () => void;
+  }
+  let { code, place, task, onchange, onclose }: Props = $props();
+
+  let refusal = $state.raw<Failure | null>(null);
+
+  async function declareNamesake({ token }: Credential): Promise<void> {
+    const reply = await withRetry(() => sharedRequester(code)('namesake', { code, token }));
+    if (reply.ok) onchange();
+    else refusal = reply;
+  }
+</script>
+
+{#if task.kind === 'add' && place !== null}
+  <AddDevice {place} {onclose} />
+{:else}
+  <EnterPin {code} scanned={task.kind === 'scanned' ? task.pin : ''} onpaired={onchange} {onclose}>
+    {#if task.kind === 'apart' && place !== null}
+      <div class="stack-2 ruled">
+        <p class="muted">{m.device_without()}</p>
+        <p><button class="button" onclick={() => void declareNamesake(place)}>{m.door_namesake()}</button></p>
+        <Fault of={refusal} />
+      </div>
+    {/if}
+  </EnterPin>
+{/if}

@@ -1,0 +1,8 @@
+import { HAS_SIGN_IN } from '../../../platform/browser/base.ts';
+import { m } from '../../../platform/i18n/generated/messages.js';
+
+/** What signing out keeps, and how to get back in. */
+export function signOutWords(isLink: boolean): string {
+  if (!isLink) return m.class_sign_out_typed();
+  return HAS_SIGN_IN ? m.class_sign_out_campus() : m.class_sign_out_words();
+}
