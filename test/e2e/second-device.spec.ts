@@ -51,7 +51,7 @@ test('a student adds her laptop with a code from her phone, and the code works o
   await expect(laptop.getByText('Continue as Ana')).toBeVisible();
   await look(laptop, 'device-paired', 'laptop');
 
-  const stranger = await laptopAt(browser, `/class/${code}#pin=${pin.replace(' ', '')}`);
+  const stranger = await laptopAt(browser, `/class/${code}#pin-${pin.replace(' ', '')}`);
   await press(stranger, 'Connect this device');
   await expect(stranger.getByRole('alert')).toContainText('has been used');
   expect(instructor.desk.claims).toEqual([]);

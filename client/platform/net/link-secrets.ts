@@ -62,7 +62,7 @@ export function holdOpenedLink(kind: 'class' | 'desk', code: string, secret: str
 
 /** The code for adding a device that this tab was opened with, if any. It leaves the address bar. */
 export function takeOpenedPin(): string | null {
-  const pin = /^#pin=(\d+)/.exec(location.hash)?.[1] ?? null;
+  const pin = /^#pin-(\d+)/.exec(location.hash)?.[1] ?? null;
   if (pin !== null) history.replaceState(history.state, '', location.pathname + location.search);
   return pin;
 }

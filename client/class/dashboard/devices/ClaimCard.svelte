@@ -100,7 +100,7 @@
       {/each}
     </tbody>
   </table>
-  <div class="wrap-2">
+  <div class="side-by-side" style:--side="12rem">
     {#each verdicts as [words, verdict] (words)}
       <button class="button breaks" aria-describedby={uid} onclick={(event) => void settle(event, verdict)}>
         {words}
