@@ -75,6 +75,7 @@ const TEACH: Table<ByType<Requests['teach']['command']>> = {
   'set-dates': MANAGE_ACCESS,
   'name-class': MANAGE_ACCESS,
   'correct-key': MANAGE_ACCESS,
+  'release-keys': MANAGE_ACCESS,
   'grade-by': MANAGE_ACCESS,
   'count-column': MANAGE_ACCESS,
   remove: MANAGE_ACCESS,

@@ -44,7 +44,7 @@ export function homeworkSchemas<Time>(
     v.strictObject({
       kind: v.literal('own'),
       questions: v.pipe(v.array(ownQuestionSchema(protocols)), v.minLength(1), v.maxLength(QUESTION_LIMITS.inHomework)),
-      sealed: v.boolean(),
+      sealed: v.optional(v.boolean(), true),
     }),
     v.pipe(
       v.strictObject({

@@ -170,6 +170,7 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
     v.strictObject({ type: v.literal('grade-by'), mark: v.picklist(MARK_KINDS) }),
     v.strictObject({ ...correction, meeting: number }),
     v.strictObject({ ...correction, assignment: number }),
+    v.strictObject({ type: v.literal('release-keys'), meeting: number }),
     v.strictObject({ type: v.literal('keep-lesson'), lesson: soundLesson }),
     v.strictObject({ type: v.literal('drop-lesson'), lesson: lessonId }),
     v.strictObject({

@@ -301,6 +301,8 @@ export interface DashboardView {
   readonly drafts?: readonly HomeworkDraftView[];
   readonly warmUp: WarmUpView;
   readonly ticket: TicketView;
+  /** The meetings whose exit tickets have keys that students can't see yet. Missing if there are none. */
+  readonly sealed?: readonly number[];
   /** During a step of battles, and in the discussion that follows it. */
   readonly battles?: BattlesResult & { readonly missed: MissedConcepts };
   /** Before a meeting begins: the concepts that at least a quarter of the class missed in the last one. */

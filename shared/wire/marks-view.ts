@@ -8,6 +8,7 @@ import type { ClassState } from '../class/model/class.ts';
 import type { OwnQuestionResult } from '../class/questions/ticket-contents.ts';
 import type { MarkSum } from '../class/marks/mark-sums.ts';
 import { studentMarksIn, understandingSums } from '../class/marks/scope-marks.ts';
+import { sealedMarks } from '../class/marks/sealed-tickets.ts';
 import { ownQuestionsIn } from '../class/state/answer-keys.ts';
 import { isAboutOwnGame, type Concept, type Misconception, type Topic } from '../learning/questions/concepts.ts';
 import { generateQuestion, type QuestionSources } from '../learning/questions/question.ts';
@@ -77,6 +78,22 @@ export function studentMarksView(
   }));
   const activities = activitiesOf(protocols, state, scope, who);
   return { marks, evidence, activities, sums: understandingSums(protocols, state, scope, who) };
+}
+
+/** What a student may see of their work in a sitting whose exit ticket is sealed. */
+export function sealedMarksView(
+  protocols: QuestionSources,
+  state: ClassState,
+  sitting: number,
+  who: string,
+): StudentMarksView {
+  const { evidence, activities } = studentMarksView(protocols, state, { meeting: sitting }, who);
+  return {
+    marks: sealedMarks(protocols, state, sitting, who),
+    evidence: evidence.filter(({ source }) => !('own' in source)),
+    activities,
+    sums: [],
+  };
 }
 
 /** Release 0.9.0 stored no `held` in a move's evidence on the rules that it kept. Other evidence of that move may have it. */

@@ -347,7 +347,7 @@ export function requestSchemas(protocols: BaseProtocols) {
     deeds: v.strictObject({ sessions }),
     marks: v.strictObject({ scope }),
     /** Where each student stands on each concept, after this meeting and its homework. */
-    standings: v.strictObject({ scope, section: v.exactOptional(rawName) }),
+    standings: v.strictObject({ scope, section: v.exactOptional(rawName), forPractice: v.exactOptional(v.boolean()) }),
     /** The attempts behind one student's marks. Students may ask only for their own. */
     evidence: v.strictObject({ scope, who: v.union([student, person, record]) }),
     /** The same for a finished attempt at an assigned lesson. `code` is the class's, and `token` the attempt's. */

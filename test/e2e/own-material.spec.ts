@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
 import { attend, besideDesk, instructorAt, confirmOption } from './table/class.ts';
-import { LAPTOP, PHONE } from './table/look.ts';
+import { LAPTOP, lookAround, PHONE } from './table/look.ts';
 
 const SLIDE = '# Quorums <b>overlap</b>\n\n```\nif (n < promised && x) reject<T>();\n```';
 const STEPS = [
@@ -123,12 +123,22 @@ test('custom slides and questions are taught, Back works at every step, and a ne
     await phone.getByRole('button', { name: 'Next question' }).click();
   }
   await expect(phone.getByText('May a promise be taken back?')).toBeVisible();
-  await answer(open.filter({ hasText: 'Never' }));
+  await confirmOption(open.filter({ hasText: 'Never' }));
+  await expect(phone.getByText('You’re done.')).toContainText('once this meeting has ended');
+  await expect(phone.locator('[data-option].key')).toHaveCount(0);
   await expect(wall.getByText('1 of 1 finished')).toBeVisible();
   const marks = await marksOf(page);
   expect(marks).toMatchObject({ marks: { s1: { graded: { size: 9, answered: 9 } } } });
   await reach('Wrap-up');
   expect(await marksOf(page)).toEqual(marks);
+
+  const ownMarks = phone.getByRole('region', { name: 'Your marks' });
+  await expect(ownMarks).toContainText('once this meeting has ended');
+  await lookAround(phone, 'marks-sealed');
+  await lookAround(page, 'release-keys');
+  await instructor.button('Release the answers now').click();
+  await instructor.button('Release them for good?').click();
+  await expect(ownMarks).toContainText('May a promise be taken back?');
 
   await instructor.openClass();
   await instructor.editPlan();

@@ -76,7 +76,7 @@
   const FORM = v.object({
     kind: v.picklist(kinds.map(([value]) => value)),
     title: v.string(),
-    sealed: v.boolean(),
+    isSealed: v.optional(v.boolean()),
     isOnce: v.optional(v.boolean()),
     counts: v.boolean(),
     due: v.nullish(v.string()),
@@ -108,7 +108,7 @@
   let items = $state.raw<readonly string[]>(left?.items ?? savedItems ?? []);
   const typed = homeworkDraft(path);
   const questions = $derived(typed.value ?? (sheet?.kind === 'own' ? sheet.questions : [BLANK_QUESTION]));
-  let sealed = $state(left?.sealed ?? (sheet?.kind !== 'own' || sheet.sealed));
+  let sealed = $state(left?.isSealed ?? (sheet?.kind !== 'own' || sheet.sealed));
   const wasOnce = sheet?.kind === 'questions' && sheet.inARow === undefined;
   let isOnce = $state(left?.isOnce ?? wasOnce);
   let title = $state(isPractice ? m.assign_practice_title() : (left?.title ?? saved?.title ?? ''));
@@ -158,7 +158,7 @@
   function keep(): void {
     if (isSaved) return;
     const lists = { concepts, items: items === savedItems ? null : [...items], selected: [...selected] };
-    unfinished.value = { kind, title, sealed, isOnce, counts, due, lesson, isForSome, ...lists };
+    unfinished.value = { kind, title, isSealed: sealed, isOnce, counts, due, lesson, isForSome, ...lists };
   }
 
   async function drop(): Promise<void> {

@@ -76,7 +76,7 @@ export function unitMaterial(protocols: ClassPageProtocols): Material {
       topic: m.unit_multi(),
       steps: plans.multi,
       title: m.unit_multi_homework(),
-      task: { kind: 'own', questions: sequel?.homework() ?? [], sealed: false } as const,
+      task: { kind: 'own', questions: sequel?.homework() ?? [], sealed: true } as const,
     },
     {
       on: raft,

@@ -16,15 +16,24 @@
   let said = $state.raw<(() => string) | null>(null);
   let isBusy = $state(false);
 
+  const standings = (forPractice: boolean) => withRetry(() => model.request('standings', { scope, forPractice }));
+
+  /** The class may need practice that only its answers to sealed questions show. */
+  async function whyNoPractice(): Promise<() => string> {
+    const all = await standings(false);
+    const isSealed = all.ok && proposedPractice(protocols, all.standings).length > 0;
+    return isSealed ? m.keys_no_practice : m.quiz_revisit_nothing;
+  }
+
   async function open(): Promise<void> {
     if (isBusy) return;
     isBusy = true;
     said = null;
-    const reply = await withRetry(() => model.request('standings', { scope }));
+    const reply = await standings(true);
     isBusy = false;
     proposed = reply.ok ? proposedPractice(protocols, reply.standings) : [];
     if (!reply.ok) said = () => refusalWords(reply);
-    else if (proposed.length === 0) said = m.quiz_revisit_nothing;
+    else if (proposed.length === 0) said = await whyNoPractice();
   }
 
   function close(isAssigned: boolean): void {

@@ -11,6 +11,7 @@
   import TicketReview from '../results/TicketReview.svelte';
   import Fold from '../../ui/parts/Fold.svelte';
   import OwnResults from '../results/OwnResults.svelte';
+  import ReleaseKeys from '../results/ReleaseKeys.svelte';
   import type { Lecture } from '../model/protocol-parts.ts';
   import { formatMinutes } from '../model/step-times.ts';
   import Diagnosis from '../results/Diagnosis.svelte';
@@ -70,6 +71,7 @@
 </StepLayout>
 
 {#snippet ticketResults(model: ClassModel, view: DashboardView)}
+  <ReleaseKeys {model} {view} meeting={view.meeting} />
   <Diagnosis {model} {view} scope={{ meeting: view.meeting }} />
   <OwnResults ticket={view.ticket} scope={{ meeting: view.meeting }} {model} />
   {#if view.ticket.fixed}<Fold heading={m.answers_ticket_grid()}><TicketReview {model} {view} /></Fold>{/if}
@@ -108,7 +110,6 @@
   />
   {#if concepts.length === 0}<p class="small" role="status">{m.plan_ticket_only_own()}</p>{/if}
   <p class={fixed ? 'bold' : 'muted small'}>{fixed ? m.own_question_ticket_fixed() : m.own_question_ticket_hint()}</p>
-  {#if view.sittings}<p class="small">{m.own_question_ticket_sections()}</p>{/if}
   <QuestionList
     questions={step.questions ?? []}
     of={view.settings.room}

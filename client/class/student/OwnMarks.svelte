@@ -25,7 +25,9 @@
   const graded = $derived(evidence.filter((one) => one.graded));
   const others = $derived(evidence.filter((one) => !one.graded && one.outcome !== 'unanswered'));
   /** The ticket may have ended before the student could read this explanation. */
-  const last = $derived(marks.graded && graded.findLast(({ outcome }) => outcome !== 'unanswered'));
+  const last = $derived(
+    marks.graded && !marks.sealed ? graded.findLast(({ outcome }) => outcome !== 'unanswered') : undefined,
+  );
 
   /** `asked`: a ticket may also have questions that the student never reached. */
   function scoreWords(some: readonly EvidenceView[], asked = some.length): string {
@@ -52,7 +54,9 @@
   <dl class="stack-3">
     <div>
       <dt class="bold">{m.marks_understanding()}</dt>
-      {#if marks.graded?.size === 0}
+      {#if marks.sealed}
+        <dd class="muted">{m.ticket_sealed()}</dd>
+      {:else if marks.graded?.size === 0}
         <dd class="muted">{UNGRADED[marks.uncounted ?? 'none']()}</dd>
       {:else if marks.incomplete}
         <dd class="muted">{m.marks_own_incomplete()}</dd>
@@ -82,11 +86,11 @@
   {/if}
   {#if marks.graded === undefined}
     {@render byConcept(graded)}
-  {:else if marks.graded.answered > 0}
+  {:else if marks.graded.answered > 0 && graded.length > 0}
     {@const { size } = marks.graded}
     <Fold
       heading={size > 0 ? m.marks_graded_questions() : m.plan_ticket()}
-      beside={scoreWords(graded, size || graded.length)}
+      beside={scoreWords(graded, marks.sealed || size === 0 ? graded.length : size)}
     >
       <EvidenceList evidence={graded} isBare />
     </Fold>

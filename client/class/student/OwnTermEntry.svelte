@@ -68,7 +68,7 @@
 
 <li class="stack-2 one-column ruled" {@attach noticeWhenNear}>
   <h3 class="heading-4 breaks">{columnWords(column)} <span class="small muted">{columnDetail(column)}</span></h3>
-  {#if column.sealed}<p class="muted small">{m.homework_sealed()}</p>
+  {#if column.sealed}<p class="muted small">{column.kind === 'meeting' ? m.ticket_sealed() : m.homework_sealed()}</p>
   {:else if isLeftOut}<p class="muted small">
       {m.own_term_left_out()}
     </p>{/if}

@@ -65,6 +65,7 @@
     return { ...latest, number: passed + Number(latest.answer === null) };
   });
   const id = $derived(current?.id);
+  const sealedWords = $derived(quiz.purpose === 'ticket' ? m.ticket_sealed : m.homework_sealed);
   const nextBlank = $derived(blank.find(({ number }) => number > (revisited ?? size))?.number);
   const isDone = $derived(passed >= size && current?.answer !== null && nextBlank === undefined);
 
@@ -163,7 +164,7 @@
     {@const score = mastery
       ? m.mastery_all()
       : right === null
-        ? m.homework_sealed()
+        ? sealedWords()
         : m.practice_score({ right, count: answered })}
     {@const isUnfinished = quiz.purpose === 'homework' && blank.length > 0}
     <div class="card stack-2 pad-4">
@@ -181,6 +182,7 @@
       {@render children?.()}
     </div>
   {:else if current === null ? refusal !== null : current.answer !== null}
+    {#if current !== null && !('key' in current.question)}<p class="muted" role="status">{sealedWords()}</p>{/if}
     <button class="button primary pinned-next" aria-disabled={busy || seconds > 0} onclick={next}>
       {seconds > 0 ? m.mastery_wait({ seconds }) : m.practice_next()}
     </button>

@@ -1,5 +1,10 @@
 import { attemptByToken } from '../../../shared/class/state/assignments.ts';
-import { scopesOfWeek, standingsIn, weekOf } from '../../../shared/class/marks/meeting-standings.ts';
+import {
+  scopesOfWeek,
+  standingsIn,
+  weekOf,
+  withoutSealedAnswers,
+} from '../../../shared/class/marks/meeting-standings.ts';
 import { NO_WORK, scopeKey, workIn, type Scope } from '../../../shared/class/model/evidence.ts';
 import { homeworkColumnId, type Gradebook } from '../../../shared/class/marks/gradebook.ts';
 import { recordsIn, type StudentRecord } from '../../../shared/class/students/records.ts';
@@ -15,12 +20,13 @@ import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { hasLegacyGrades, sessionsIn } from '../../../shared/class/state/games.ts';
 import { marksInScope } from '../../../shared/class/marks/scope-marks.ts';
 import { ownQuestionsIn } from '../../../shared/class/state/answer-keys.ts';
-import { studentMarksView } from '../../../shared/wire/marks-view.ts';
+import { isTicketSealed } from '../../../shared/class/marks/sealed-tickets.ts';
+import { sealedMarksView, studentMarksView } from '../../../shared/wire/marks-view.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
 import { hashToken } from '../../system/random-ids.ts';
 import type { Handlers } from '../caller.ts';
 import { asInstructor, asStudent, withClassCode } from './preconditions.ts';
-import { storedScopes } from '../../../shared/class/state/sittings.ts';
+import { sittingOf, storedScopes } from '../../../shared/class/state/sittings.ts';
 import { countedScopes } from '../../../shared/class/marks/sitting-marks.ts';
 import { diagnosisOf } from '../../../shared/class/marks/missed-concepts.ts';
 import { sheetViews } from '../../../shared/class/parts/sheets.ts';
@@ -63,14 +69,16 @@ export const MARKS_HANDLERS = {
 
   sheets: asInstructor(({ state, names }) => ({ ok: true, sheets: sheetViews(state, (who) => names.of(who)) })),
 
-  standings: asInstructor(async (classroom, { scope, section }, { sees }) => {
+  standings: asInstructor(async (classroom, { scope, section, forPractice }, { sees }) => {
     const week = weekOf(classroom.state, scope);
     const scopes = scopesOfWeek(week);
     const stored = scopes.flatMap((one) => storedScopes(classroom.state, one));
     const sessions = new Set(stored.flatMap((one) => sessionsIn(classroom.state, one)));
     await classroom.marker.catchUp(({ session }) => sessions.has(session));
-    const state = await classroom.archive.recallAll(...scopes);
-    const all = Object.entries(standingsIn(state, classroom.names.register, week, section));
+    const whole = await classroom.archive.recallAll(...scopes);
+    const { register } = classroom.names;
+    const state = forPractice ? withoutSealedAnswers(whole, register, week, classroom.now()) : whole;
+    const all = Object.entries(standingsIn(state, register, week, section));
     return { ok: true, standings: Object.fromEntries(all.filter(([record]) => sees(record))) };
   }),
 
@@ -125,7 +133,7 @@ const ownEvidence = asStudent(({ classroom, student, device }, request: Requests
   if (columns.some((column) => isOverridden(device, column))) return refused('link-required');
   if ('assignment' in scope && isSealed(state, names.register, scope.assignment, classroom.now()))
     return refused('not-offered');
-  return evidenceOf(classroom, request, own);
+  return evidenceOf(classroom, request, own, { isForStudent: true });
 });
 
 /** `record` has the pseudonyms that the sender may see. */
@@ -133,6 +141,7 @@ async function evidenceOf(
   classroom: Classroom,
   { scope: asked, who: handle }: Requests['evidence'],
   record: StudentRecord | null,
+  { isForStudent = false } = {},
 ): Promise<Answer<'evidence'>> {
   const { protocols, names } = classroom;
   const scope = countedScopes(protocols, classroom.state, names.register, asked)(handle);
@@ -142,7 +151,14 @@ async function evidenceOf(
     record && handle.startsWith('r') && hasLegacyGrades(state, asked)
       ? earlierSumOf(protocols, state, await classroom.term.earlierGrades(), asked, record)
       : null;
-  return { ok: true, ...studentMarksView(protocols, state, scope, who), ...(earlierSum && { earlierSum }) };
+  const isHidden =
+    isForStudent &&
+    'meeting' in scope &&
+    isTicketSealed(state, names.register, sittingOf(state, scope.meeting).meeting);
+  const view = isHidden
+    ? sealedMarksView(protocols, state, scope.meeting, who)
+    : studentMarksView(protocols, state, scope, who);
+  return { ok: true, ...view, ...(earlierSum && { earlierSum }) };
 }
 
 async function gradebookIn(classroom: Classroom, own?: StudentRecord): Promise<Gradebook> {

@@ -1,14 +1,17 @@
 /** Gathers the work on which a meeting's standings rest: the meeting itself, its homework, and what was mastered later. */
 import type { Concept } from '../../learning/questions/concepts.ts';
+import { withEntry } from '../collections.ts';
 import type { ClassState } from '../model/class.ts';
-import { NO_WORK, workIn, type Scope } from '../model/evidence.ts';
+import { isOwnAnswer, NO_WORK, scopeKey, workIn, type Scope } from '../model/evidence.ts';
 import { contentsOf, ownTask, requiredStreakOf } from '../model/homework.ts';
 import type { RecordId } from '../model/people.ts';
 import type { Section } from '../model/sections.ts';
 import { masteredIn, masteryOf } from '../questions/mastery.ts';
 import { assignmentIn, attemptsAt, worksheetsAt } from '../state/assignments.ts';
 import { meetingSummaries, positionIn } from '../state/meeting-list.ts';
-import { isGuest, sittingOf, sittingsOf } from '../state/sittings.ts';
+import { isGuest, sittingOf, sittingsOf, storedScopes } from '../state/sittings.ts';
+import { isTicketSealed } from './sealed-tickets.ts';
+import { isSealed } from './term-marks.ts';
 import { currentTraits } from '../steps/traits.ts';
 import { recordsIn, type Register, type StudentRecord } from '../students/records.ts';
 import { sectionOf } from '../students/sections.ts';
@@ -46,6 +49,23 @@ export function weekOf(state: ClassState, scope: Scope): Week {
 /** The scopes whose archived work `standingsIn` needs. */
 export function scopesOfWeek({ meeting, homework }: Week): readonly Scope[] {
   return [{ meeting }, ...homework.map((assignment) => ({ assignment }))];
+}
+
+/** Leaves out the week's answers to sealed questions. Practice that was chosen by them would tell a student which were wrong. */
+export function withoutSealedAnswers(state: ClassState, register: Register, week: Week, now: number): ClassState {
+  const sealed = scopesOfWeek(week).filter((scope) =>
+    'meeting' in scope
+      ? isTicketSealed(state, register, scope.meeting)
+      : isSealed(state, register, scope.assignment, now),
+  );
+  let { portfolio } = state;
+  for (const scope of sealed.flatMap((one) => storedScopes(state, one))) {
+    const everyone = [...workIn(portfolio, scope)].map(
+      ([who, work]) => [who, { ...work, evidence: work.evidence.filter((one) => !isOwnAnswer(one)) }] as const,
+    );
+    portfolio = withEntry(portfolio, scopeKey(scope), new Map(everyone));
+  }
+  return { ...state, portfolio };
 }
 
 /** Has every student who has worked that week, or should have. With a `section`, it has only that section's. */

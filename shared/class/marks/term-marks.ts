@@ -37,6 +37,7 @@ import {
 } from './gradebook.ts';
 import type { MarkSum } from './mark-sums.ts';
 import { marksInScope, worksheetScore } from './scope-marks.ts';
+import { isTicketSealed } from './sealed-tickets.ts';
 import { sectionOf, sectionsIn, withSection } from '../students/sections.ts';
 import { pointsOf } from '../students/uploaded-marks.ts';
 import { countedSitting, hasSectionMet, heldSittings, type HeldSitting } from './sitting-marks.ts';
@@ -75,17 +76,20 @@ export function gradebookOf(
 ): Gradebook {
   const { register } = names;
   const records = recordsIn(register).filter((record) => claimedRecord(register, record) === null);
-  const isHidden = ({ heading }: Column): boolean =>
-    heading.kind === 'homework' && isSealed(state, names.register, heading.assignment, now);
+  const isHidden = ({ heading }: Column): boolean => {
+    if (heading.kind === 'homework') return isSealed(state, register, heading.assignment, now);
+    const isOwnTicket = own !== undefined && heading.kind === 'meeting' && heading.part !== 'legacy';
+    return isOwnTicket && isTicketSealed(state, register, heading.meeting);
+  };
   const columns = [
-    ...meetingColumns(protocols, state, names.register, earlier.firstMeeting),
-    ...homeworkColumns(protocols, state, names.register, earlier, now, own?.id).map((column) =>
-      isHidden(column) ? sealed(column, own !== undefined) : column,
-    ),
+    ...meetingColumns(protocols, state, register, earlier.firstMeeting),
+    ...homeworkColumns(protocols, state, register, earlier, now, own?.id),
     ...uploadsIn(state.marking).map(uploadedColumn),
-  ].filter(
-    ({ heading, isAssigned }) => own === undefined || heading.id in own.adjustments || isAssigned?.(own) !== false,
-  );
+  ]
+    .map((column) => (isHidden(column) ? sealed(column, own !== undefined) : column))
+    .filter(
+      ({ heading, isAssigned }) => own === undefined || heading.id in own.adjustments || isAssigned?.(own) !== false,
+    );
   const unmarkedAt = grouped(
     state.term.ended.flatMap(({ unmarked = [] }, i) => unmarked.map((who) => ({ who, ...sittingOf(state, i + 1) }))),
     ({ who }) => [who],

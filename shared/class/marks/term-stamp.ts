@@ -13,6 +13,7 @@ import { currentTraits } from '../steps/traits.ts';
 import { isDamaged, recordsIn, type Register, type StudentRecord } from '../students/records.ts';
 import { sectionOf, sectionsIn } from '../students/sections.ts';
 import { homeworkColumnId } from './gradebook.ts';
+import { sealedMeetings } from './sealed-tickets.ts';
 import { extensionOf } from './term-marks.ts';
 
 const CLASS_STAMPS = memo<string>();
@@ -44,7 +45,13 @@ function classStamp(state: ClassState, register: Register): string {
     // No view has this secret, so nobody can work out a mark from a stamp by trying them all.
     salt: state.link,
     rules: [marking.gradeBy, marking.leftOut, state.linksOnly, sectionsIn(state, register)],
-    meetings: [state.sittings, [...(state.labels ?? [])], term.counted, term.ticketSizes],
+    meetings: [
+      state.sittings,
+      [...(state.labels ?? [])],
+      term.counted,
+      term.ticketSizes,
+      sealedMeetings(state, register),
+    ],
     current: [meeting, term.began, ticket, isWrapUp, workIn(state.portfolio, { meeting }).size > 0],
     homework: state.assignments.map((assignment, i) => homeworkInputs(state, records, assignment, i + 1)),
     uploads: uploadsIn(marking).map((upload) => [upload, hasEnteredMark(records, upload.id)]),

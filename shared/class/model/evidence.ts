@@ -162,6 +162,9 @@ export function isUnanswered({ source }: Evidence): boolean {
   return source.kind !== 'move' && source.option === null;
 }
 
+/** Whether it answers one of the instructor's questions in an exit ticket or homework. */
+export const isOwnAnswer = ({ source }: Evidence): boolean => source.kind === 'own';
+
 export function optionOf(evidence: Evidence | undefined): string | null {
   return evidence === undefined || evidence.source.kind === 'move' ? null : evidence.source.option;
 }

@@ -61,6 +61,13 @@ export interface SavedHomeworkDraft {
   readonly homework: HomeworkDraft;
 }
 
+export const showsKeysAtOnce = (draft: HomeworkDraft): boolean =>
+  'task' in draft && draft.task.kind === 'own' && !draft.task.sealed;
+
+export function sealedDraft(draft: HomeworkDraft): HomeworkDraft {
+  return 'task' in draft && draft.task.kind === 'own' ? { ...draft, task: { ...draft.task, sealed: true } } : draft;
+}
+
 export function withoutQuestions(task: TaskInput): Task {
   return task.kind === 'own' ? { kind: 'own', count: task.questions.length, sealed: task.sealed } : task;
 }

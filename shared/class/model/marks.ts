@@ -50,6 +50,11 @@ export interface Marks extends SchemeField {
   readonly mastered?: readonly Concept[];
   /** Why the meeting's exit ticket gives this student no mark: the instructor said so, or it counts only if finished. */
   readonly uncounted?: 'unticked' | 'unfinished';
+  /**
+   * Only in what a student is sent, while the keys of the exit ticket wait. `understanding` is then 0, and the instructor's
+   * questions count only in `graded.answered`.
+   */
+  readonly sealed?: true;
   readonly activities: { readonly done: number; readonly offered: number };
   /** Only the concepts that the student was asked about. */
   readonly byConcept: Readonly<Partial<Record<Concept, ConceptCount>>>;

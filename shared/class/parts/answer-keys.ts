@@ -1,4 +1,4 @@
-/** Corrects the key of an instructor's question in an exit ticket or homework, and marks everybody's answers to it again. */
+/** The keys of an instructor's questions: releasing an exit ticket's, and correcting one, which marks everybody's answers again. */
 import type { Outlined } from '../../engine/game/outline.ts';
 import { withEntry } from '../collections.ts';
 import { meetingMarks } from '../marks/scope-marks.ts';
@@ -18,11 +18,22 @@ import { withChangeCounted } from './marks.ts';
 interface AnswerKeys {
   state: {
     readonly keyCorrections?: readonly (Authorship & { readonly column: ColumnId })[];
+    /**
+     * By the meeting's number in the gradebook. `sealed` keys wait until every section has met. A meeting is missing if its
+     * ticket has no questions of the instructor's, or was only answered under a release that showed their keys at once.
+     */
+    readonly ticketKeys?: Readonly<Record<number, 'sealed' | 'released'>>;
   };
-  /** `seen`: the options that the sender saw counted as right. */
-  commands: Correction & { readonly type: 'correct-key'; readonly seen?: readonly string[] };
-  /** `understanding`: the new marks of a meeting that has ended, whose answers may no longer be in the state. */
-  events: Correction & { readonly type: 'key-corrected'; readonly understanding?: Readonly<Record<Student, number>> };
+  commands:
+    /** `seen`: the options that the sender saw counted as right. */
+    | (Correction & { readonly type: 'correct-key'; readonly seen?: readonly string[] })
+    /** Shows students the keys of this meeting's exit ticket, although some may still answer it. */
+    | { readonly type: 'release-keys'; readonly meeting: number };
+  events:
+    /** `understanding`: the new marks of a meeting that has ended, whose answers may no longer be in the state. */
+    | (Correction & { readonly type: 'key-corrected'; readonly understanding?: Readonly<Record<Student, number>> })
+    | { readonly type: 'keys-sealed'; readonly meeting: number }
+    | { readonly type: 'keys-released'; readonly meeting: number };
 }
 
 declare module '../model/class.ts' {
@@ -43,8 +54,17 @@ export const answerKeysPart: ClassPart<AnswerKeys> = {
       if (decisions.length === 0) return refuse('not-offered');
       return decisions.find(({ ok }) => !ok) ?? done(...decisions.flatMap(eventsOf));
     },
+    'release-keys'({ ticketKeys }, { meeting }) {
+      const keys = ticketKeys?.[meeting];
+      if (keys === undefined) return refuse('not-offered');
+      return keys === 'released' ? done() : done({ type: 'keys-released', meeting });
+    },
   },
-  events: { 'key-corrected': evolveKeys },
+  events: {
+    'key-corrected': evolveKeys,
+    'keys-sealed': ({ ticketKeys }, { meeting }) => ({ ticketKeys: { ...ticketKeys, [meeting]: 'sealed' } }),
+    'keys-released': ({ ticketKeys }, { meeting }) => ({ ticketKeys: { ...ticketKeys, [meeting]: 'released' } }),
+  },
 };
 
 function correctStoredKey(

@@ -15,6 +15,8 @@ import {
   contentsOf,
   MOST_ASSIGNMENTS,
   MOST_LESSONS,
+  sealedDraft,
+  showsKeysAtOnce,
   withoutQuestions,
   type Assignment,
   type AssignmentTerms,
@@ -74,7 +76,11 @@ interface Assignments {
   events:
     | { readonly type: 'lesson-kept'; readonly lesson: Lesson }
     | { readonly type: 'lesson-dropped'; readonly lesson: string }
-    | (SavedHomeworkDraft & { readonly type: 'draft-saved'; readonly replaces?: number })
+    /**
+     * `unsealed`: the instructor chose to show the keys at once. Without it, a draft is sealed whatever its task says, because
+     * earlier releases stored the five-week unit's questions unsealed without asking.
+     */
+    | (SavedHomeworkDraft & { readonly type: 'draft-saved'; readonly replaces?: number; readonly unsealed?: true })
     | { readonly type: 'draft-dropped'; readonly draft: number }
     | { readonly type: 'start-set'; readonly at: number }
     | (Homework &
@@ -136,7 +142,7 @@ export const homeworkPart: ClassPart<Assignments> = {
       const homework = inheriting(command.homework, draftIn(state, command.replaces));
       const checked = admit(protocols, state, homework, command.replaces);
       if (typeof checked === 'string') return refuse(checked);
-      return done({ ...command, type: 'draft-saved', id: (state.lastDraft ?? 0) + 1, homework });
+      return done(draftSaved({ id: (state.lastDraft ?? 0) + 1, homework }, command.replaces));
     },
     'drop-draft': (state, command) =>
       draftIn(state, command.draft) ? done({ ...command, type: 'draft-dropped' }) : refuse('changed-meanwhile'),
@@ -203,9 +209,9 @@ export const homeworkPart: ClassPart<Assignments> = {
       });
       return { lessons: new Map([...state.lessons].filter(([id]) => id !== lesson)), ...(drafts && { drafts }) };
     },
-    'draft-saved'({ drafts = [], lastDraft = 0 }, { id, homework, replaces }) {
+    'draft-saved'({ drafts = [], lastDraft = 0 }, { id, homework, replaces, unsealed }) {
       const at = drafts.findIndex((one) => one.id === replaces);
-      const saved = { id, homework };
+      const saved = { id, homework: unsealed ? homework : sealedDraft(homework) };
       return { drafts: at === -1 ? [...drafts, saved] : drafts.with(at, saved), lastDraft: Math.max(id, lastDraft) };
     },
     'draft-dropped': ({ drafts = [] }, { draft }) => ({ drafts: drafts.filter(({ id }) => id !== draft) }),
@@ -259,6 +265,15 @@ export function withTerms(
   return { assignments: assignments.map((one, i) => (i + 1 === number ? { ...one, ...change } : one)) };
 }
 
+function draftSaved(draft: SavedHomeworkDraft, replaces: number | undefined): ClassEvent {
+  return {
+    type: 'draft-saved',
+    ...draft,
+    ...(replaces !== undefined && { replaces }),
+    ...(showsKeysAtOnce(draft.homework) && { unsealed: true }),
+  };
+}
+
 /** Handles an assign command that lost a race to a colleague who assigned the same homework or drafted another. Otherwise null. */
 function ifOvertaken(state: ClassState, { after, draft, meeting, title }: Assigning): ClassDecision | null {
   if (after === undefined || draftIn(state, draft) !== undefined) return null;
@@ -304,12 +319,9 @@ export function swapHomework(state: ClassState, one: MeetingKey, other: MeetingK
       const meeting = targetOf(terms);
       return meeting === undefined ? [] : [{ type: 'assignment-moved', assignment: i + 1, meeting }];
     }),
-    ...drafts.map(({ id, homework }): ClassEvent => ({
-      type: 'draft-saved',
-      id,
-      replaces: id,
-      homework: { ...homework, meeting: targetOf(homework) ?? null },
-    })),
+    ...drafts.map(({ id, homework }) =>
+      draftSaved({ id, homework: { ...homework, meeting: targetOf(homework) ?? null } }, id),
+    ),
   ];
 }
 

@@ -2,6 +2,7 @@
 import type { ClassPart } from '../model/class-part.ts';
 import type { ClassCommand, ClassEvent, ClassState, CommandOf } from '../model/class.ts';
 import { done, refuse, type ClassDecision } from '../model/decision.ts';
+import { sealedDraft } from '../model/homework.ts';
 import { uploadColumnId } from '../model/marks.ts';
 import type { Material, GradingSettings } from '../model/material.ts';
 import type { MeetingKey } from '../model/meetings.ts';
@@ -77,7 +78,8 @@ function* changesFor(
   const keys = meetings.length > 0 ? meetings.map((_, i) => keyOf(i)) : meetingSummaries(state).map(({ key }) => key);
   for (const { meeting: position, ...homework } of material.homework) {
     const meeting = keys[Number(position) - 1];
-    yield { type: 'save-draft', homework: meeting === undefined ? homework : { ...homework, meeting } };
+    // Whoever wrote the material may have shown its keys at once, but this class's instructor hasn't chosen to.
+    yield { type: 'save-draft', homework: sealedDraft(meeting === undefined ? homework : { ...homework, meeting }) };
   }
   if (weights !== undefined) yield* weighing(weights, state.marking.uploads?.length ?? 0);
 }

@@ -17,6 +17,7 @@ import {
 import { memo } from '../collections.ts';
 import { closeActivity, offerActivity } from '../marks/counting.ts';
 import {
+  isOwn,
   rightOptions,
   withoutKey,
   type ClassQuestion,
@@ -30,6 +31,7 @@ import { done, type ClassDecision } from '../model/decision.ts';
 import type { ClassEvent, ClassState } from '../model/class.ts';
 import {
   answerEvidence,
+  isOwnAnswer,
   isUnanswered,
   optionOf,
   quizId,
@@ -75,7 +77,7 @@ export interface Quiz extends GeneratorField {
   readonly mastery?: Mastery;
 }
 
-/** A question as its student sees it. It has its key and explanation once it is answered, unless the homework is sealed. */
+/** A question as its student sees it. It has its key and explanation once it is answered, unless it is sealed. */
 export interface QuizQuestion {
   readonly id: string;
   readonly question: PosedClassQuestion | ClassQuestion;
@@ -86,7 +88,7 @@ export interface QuizView extends SchemeField {
   readonly purpose: Quiz['purpose'];
   readonly size: number;
   readonly answered: number;
-  /** Null while homework is sealed. */
+  /** Null while the instructor's questions are sealed. */
   readonly right: number | null;
   /** The latest question. Null before the first. */
   readonly current: QuizQuestion | null;
@@ -187,7 +189,13 @@ export function decideQuiz(
   ];
   if (isTicket && answersTo(state, quiz).length === 0)
     events.push({ type: 'participated', scope, who: [who], activity: purpose, done: true });
-  return done(...events, ...fixing(state, quiz));
+  return done(...events, ...fixing(state, quiz), ...sealing(state, quiz));
+}
+
+function sealing(state: ClassState, { purpose, own }: Quiz): readonly ClassEvent[] {
+  const { meeting } = sittingOf(state);
+  const isNew = purpose === 'ticket' && own.length > 0 && state.ticketKeys?.[meeting] === undefined;
+  return isNew ? [{ type: 'keys-sealed', meeting }] : [];
 }
 
 function posing(protocols: QuestionSources, state: ClassState, quiz: Quiz): readonly ClassEvent[] {
@@ -277,6 +285,19 @@ export function quizView(protocols: QuestionSources, state: ClassState, quiz: Qu
     return question ? { ...question, number: i + 1 } : [];
   });
   return { ...counts, current: shown(posed.length - 1), ...(skipped.length > 0 && { skipped }) };
+}
+
+/** Hides the keys of the instructor's questions, and the count of right answers. Generated questions differ for everyone. */
+export function sealedQuiz(view: QuizView): QuizView {
+  const { current, skipped } = view;
+  const unkeyed = <One extends QuizQuestion>(one: One): One =>
+    isOwn(one.question) ? { ...one, question: withoutKey(one.question) } : one;
+  return {
+    ...view,
+    right: null,
+    current: current && unkeyed(current),
+    ...(skipped && { skipped: skipped.map(unkeyed) }),
+  };
 }
 
 const TICKETS = memo<TicketView>();
@@ -450,5 +471,7 @@ function conceptInDoubt(state: ClassState, quiz: Quiz, last: Concept | undefined
     'meeting' in quiz.scope
       ? meeting(state.meeting)
       : [...meeting(state.meeting - 1), ...meeting(state.meeting), ...evidenceIn(state, quiz.scope, quiz.who)];
-  return nextAdaptiveConcept(quiz.concepts, evidence, last, seed);
+  // The choice of concept would hint at a sealed key.
+  const unsealed = evidence.filter((one) => !isOwnAnswer(one));
+  return nextAdaptiveConcept(quiz.concepts, unsealed, last, seed);
 }

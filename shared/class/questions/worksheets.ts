@@ -12,7 +12,7 @@ import {
   type Task,
   type Worksheet,
 } from '../model/homework.ts';
-import { withoutKey, type QuizCommand } from '../model/questions.ts';
+import type { QuizCommand } from '../model/questions.ts';
 import { done, eventsOf, type ClassDecision } from '../model/decision.ts';
 import type { ClassEvent, ClassState } from '../model/class.ts';
 import { workIn } from '../model/evidence.ts';
@@ -22,7 +22,7 @@ import { ownQuestionsIn } from '../state/answer-keys.ts';
 import { assignmentIn, isAcceptingWork, hasSharedBlueprint } from '../state/assignments.ts';
 import { coveringBlueprint } from './blueprint.ts';
 import { masteryOf, questionsLeft, waitAfterMistake, waitForTomorrow, type Mastery } from './mastery.ts';
-import { answersTo, decideQuiz, posedIn, quizView, type Quiz, type QuizQuestion, type QuizView } from './quiz.ts';
+import { answersTo, decideQuiz, posedIn, quizView, sealedQuiz, type Quiz, type QuizView } from './quiz.ts';
 import type { Section } from '../model/sections.ts';
 
 export interface WorksheetView {
@@ -147,22 +147,9 @@ export function worksheetView(
   const { solved } = sheet;
   if (quiz === null) return { quiz, solved };
   const view = quizView(protocols, state, quiz);
-  if (quiz.mastery === undefined) return { quiz: isSealed ? sealed(view) : view, solved };
+  if (quiz.mastery === undefined) return { quiz: isSealed ? sealedQuiz(view) : view, solved };
   const waitMs = waitAfterMistake(quiz.mastery, posedIn(state, quiz), answersTo(state, quiz), now);
   return { quiz: { ...view, mastery: { ...quiz.mastery, waitMs } }, solved };
-}
-
-function sealed({ purpose, size, answered, current, skipped, scheme }: QuizView): QuizView {
-  const unkeyed = <One extends QuizQuestion>(one: One): One => ({ ...one, question: withoutKey(one.question) });
-  return {
-    ...(scheme && { scheme }),
-    purpose,
-    size,
-    answered,
-    right: null,
-    current: current && unkeyed(current),
-    ...(skipped && { skipped: skipped.map(unkeyed) }),
-  };
 }
 
 function quizOf(

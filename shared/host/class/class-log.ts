@@ -79,6 +79,7 @@ const ESSENTIAL: ReadonlySet<string> = new Set<Asked['type']>([
   'add-upload',
   'set-upload',
   'correct-key',
+  'release-keys',
   'excused',
 ]);
 

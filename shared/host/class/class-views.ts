@@ -9,6 +9,7 @@ import { struggleReportOf, ticketStatusOf, type TicketStatus } from '../../class
 import { battlesResult } from '../../class/marks/battles-result.ts';
 import { countableActivities } from '../../class/marks/activities.ts';
 import { studentMarksIn } from '../../class/marks/scope-marks.ts';
+import { isTicketSealed, sealedMarks, sealedMeetings } from '../../class/marks/sealed-tickets.ts';
 import { termStamp } from '../../class/marks/term-stamp.ts';
 import { scopeOfGame, hasSittingBegun, outlineInPlay } from '../../class/state/games.ts';
 import { grouped, memo } from '../../class/collections.ts';
@@ -20,7 +21,7 @@ import type { ClassState } from '../../class/model/class.ts';
 import type { DashboardView, SittingView, StudentOfClass, StudentView } from '../../wire/class-view.ts';
 import { deletionRequests } from '../../class/state/students.ts';
 import { claimedRecord, isDamaged, nameIn, recordsIn, type StudentRecord } from '../../class/students/records.ts';
-import { quizAtStep, quizView, ticketPseudonym, ticketView } from '../../class/questions/quiz.ts';
+import { quizAtStep, quizView, sealedQuiz, ticketPseudonym, ticketView } from '../../class/questions/quiz.ts';
 import { ownWarmUp, warmUpView } from '../../class/steps/warm-up.ts';
 import { assignmentViews, draftViews, openHomework } from './assignment-views.ts';
 import type { ClassNames } from './class-names.ts';
@@ -82,6 +83,7 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
   const countables = countableActivities(protocols, state, classroom.now());
   const discussion = dashboardDiscussion(state);
   const battles = battlesResult(protocols, state);
+  const sealed = sealedMeetings(state, names.register);
   const isUnlisted = (record: StudentRecord): boolean =>
     record.listed === null && claimedRecord(names.register, record) === null;
   const unlisted = names.roster.length === 0 ? 0 : recordsIn(names.register).filter(isUnlisted).length;
@@ -159,6 +161,7 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
     ...(state.drafts && { drafts: draftViews(protocols, state) }),
     warmUp: warmUpView(outline, state, (student) => names.of(student)),
     ticket: ticketView(outline, state),
+    ...(sealed.length > 0 && { sealed }),
     ...(battles && { battles: { ...battles, missed: missedInBattles(protocols, state) } }),
     ...(counting && { counting }),
     ...(countables.length > 0 && { countables }),
@@ -304,6 +307,9 @@ export function studentView(classroom: ViewedClass, student: Student, device: De
   const discussion = isOutside ? null : studentDiscussion(state, student);
   const homework = openHomework(state, classroom.now(), record, section);
   const isWithheld = isOverridden(device, `meeting_${sitting.meeting}`);
+  const marked = isWithheld ? '' : holder;
+  const isSealed = isTicketSealed(state, names.register, sitting.meeting);
+  const shownQuiz = quiz && quizView(protocols, state, quiz);
   const open = homework.map(({ assignment }) => assignment);
   return {
     role: 'student',
@@ -329,11 +335,13 @@ export function studentView(classroom: ViewedClass, student: Student, device: De
     partners: partners.flatMap((other) => names.of(other.student) ?? []),
     ...classroom.presence.hints.fieldFor(state, student),
     warmUp: isOutside ? null : ownWarmUp(outline, state, student),
-    quiz: quiz && quizView(protocols, state, quiz),
+    quiz: shownQuiz && isSealed ? sealedQuiz(shownQuiz) : shownQuiz,
     homework,
-    marks: OWN_MARKS([work, state.term, state.closed, state.meeting, state.plan.at, isWithheld], () => ({
+    marks: OWN_MARKS([work, state.term, state.closed, state.meeting, state.plan.at, isWithheld, isSealed], () => ({
       meeting: sitting.meeting,
-      ...studentMarksIn(protocols, state, scope, isWithheld ? '' : holder),
+      ...(isSealed
+        ? sealedMarks(protocols, state, state.meeting, marked)
+        : studentMarksIn(protocols, state, scope, marked)),
       ...(isWithheld && { withheld: true }),
     })),
     corrections: CORRECTIONS([state.term], () => correctionsIn(state)),

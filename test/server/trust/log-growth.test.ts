@@ -352,6 +352,7 @@ describe('in a class', () => {
       },
       'set-steps': async () => teach({ type: 'set-steps', steps: (await desk()).agenda.steps }),
       'correct-key': (i) => teach({ type: 'correct-key', assignment, question: 0, key: i % 2 === 0 ? 'a' : 'b' }),
+      'release-keys': () => teach({ type: 'release-keys', meeting: 1 }),
       'hold-nights': (i) => teach({ type: 'hold-nights', on: i % 2 === 0 }),
       'count-activity': async (i) => {
         if (i === 0) {

@@ -8,7 +8,7 @@ import { fieldsOf, unionMembers } from '../../support/union-members.ts';
 const sorted = (words) => words.trim().split(/\s+/).sort();
 
 const STATE = `
-  code name link addedLinks team keyCorrections passphrase settings locked rehearsal listedOnly linksOnly
+  code name link addedLinks team keyCorrections ticketKeys passphrase settings locked rehearsal listedOnly linksOnly
   sections meeting sittings confirmedSitting plans labels upcoming schedule planEdits term students absent left deleted
   arrived rooms members round played expired missions battles scores tracksRules turnout closed lessons assignments drafts lastDraft start attempts
   attemptRooms unscored worksheets earlierWork quizzes warmUp namedWarmUps people portfolio shelves marking
@@ -16,7 +16,7 @@ const STATE = `
 
 const DESK = `
   role you otherSection team code name meetings planEdits meeting recess absent locked rehearsal settings
-  marching students claims rooms unreadable damaged played lessons assignments drafts warmUp ticket counting countables battles
+  marching students claims rooms unreadable damaged played lessons assignments drafts warmUp ticket sealed counting countables battles
   marking keeping warnings discussion highlight agenda roster records sections sittings linksOnly rosterOnly
   recoverable waitingAccounts lan stalled asks revisit sheets`;
 

@@ -21,6 +21,7 @@
   } from '../../meetings/meeting-list.ts';
   import { watchMeeting } from '../../meetings/watch-meeting.svelte.ts';
   import Diagnosis from '../../results/Diagnosis.svelte';
+  import ReleaseKeys from '../../results/ReleaseKeys.svelte';
   import AgendaChoice from '../agenda/AgendaChoice.svelte';
   import AgendaEditor from '../agenda/AgendaEditor.svelte';
   import AgendaSheet from '../agenda/AgendaSheet.svelte';
@@ -152,6 +153,7 @@
       {/if}
     </div>
     <div class="stack-4">
+      {#if number !== null}<ReleaseKeys {model} {view} meeting={number} />{/if}
       {#if meeting.began === null && lastBegun > 0 && lastBegun < watched.view.meeting}
         <LastMeeting {model} view={watched.view} meeting={lastBegun} />
       {:else if number !== null}<Diagnosis {model} {view} scope={{ meeting: number }} />{/if}

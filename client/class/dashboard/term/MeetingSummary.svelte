@@ -10,6 +10,7 @@
   import { meetingSections, sittingsSoFar } from '../../meetings/term.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import Diagnosis from '../../results/Diagnosis.svelte';
+  import ReleaseKeys from '../../results/ReleaseKeys.svelte';
   import { watchGradebook } from '../gradebook/watch-gradebook.svelte.ts';
   import { sittingAttendance, understandingAt } from './results.ts';
 
@@ -75,6 +76,7 @@
     {/if}
   </ul>
   {#key meeting}<HomeworkOffer {model} {view} {meeting} leads={hasJustEnded} />{/key}
+  <ReleaseKeys {model} {view} {meeting} />
   <Diagnosis {model} {view} scope={{ meeting }} />
   {@render access()}
 </div>

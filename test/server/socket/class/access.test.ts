@@ -127,6 +127,7 @@ function requests({ code = '', room = '', session = '', claim = 1, n = 1 }) {
       'teach swap-meeting': { meeting: 'next', current: 1 },
       'teach remove-meeting': { meeting: 'next' },
       'teach correct-key': { meeting: 1, question: 0, key: 'a' },
+      'teach release-keys': { meeting: 1 },
       'teach grade-by': { mark: 'participation' },
       'teach count-column': { column, on },
       'teach require-links': { on },

@@ -36,7 +36,7 @@ const meeting = fc.record({
   ),
 });
 const work = fc.oneof(
-  fc.record({ task: fc.record({ kind: fc.constant('own'), questions: some(question), sealed: fc.boolean() }) }),
+  fc.record({ task: fc.record({ kind: fc.constant('own'), questions: some(question), sealed: fc.constant(true) }) }),
   fc.constantFrom(
     { lesson: 'ours', own: true },
     { lesson: 'crossing', own: false },

@@ -181,7 +181,7 @@ describe('the exit ticket with the instructor’s own questions', () => {
     for (let i = 0; i < GENERATED; i += 1) await answer(student);
   }
 
-  test('marks them like generated questions, and sends each answer key only after the student has answered', async () => {
+  test('marks them like generated questions, and sends a released answer key only after the student has answered', async () => {
     await go(TICKET);
     await answerGenerated(ada);
     const { id, question } = await pose(ada);
@@ -191,6 +191,8 @@ describe('the exit ticket with the instructor’s own questions', () => {
     expect(await study(ada, { type: 'pick', question: id, option: 'd' })).toMatchObject({ code: 'not-offered' });
     await answer(ada, 'a');
     await study(ada, { type: 'pick', question: id, option: 'b' });
+    await instructor.teach({ type: 'release-keys', meeting: 1 });
+    await refresh(ada);
     expect(ada.desk.quiz?.current).toMatchObject({ answer: 'a', question: { key: 'b' } });
 
     // The last question is answered in the wrap-up's extra time.
@@ -284,6 +286,8 @@ describe('the exit ticket with the instructor’s own questions', () => {
       { question: { key: 'b' }, tally: { a: 1, b: 1 } },
     ]);
     if (later > 0) return;
+    await instructor.teach({ type: 'release-keys', meeting: 1 });
+    await refresh(bo);
     expect(bo.desk.quiz?.current).toMatchObject({ question: { key: 'b' } });
     expect(instructor.desk.agenda.steps[TICKET]).toMatchObject({ questions: [{ answer: 1 }] });
   });
