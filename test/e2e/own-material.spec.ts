@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
 import { attend, besideDesk, instructorAt, confirmOption } from './table/class.ts';
-import { LAPTOP, lookAround, PHONE } from './table/look.ts';
+import { LAPTOP, lookAround, LOOKS, PHONE } from './table/look.ts';
 
 const SLIDE = '# Quorums <b>overlap</b>\n\n```\nif (n < promised && x) reject<T>();\n```';
 const STEPS = [
@@ -134,8 +134,8 @@ test('custom slides and questions are taught, Back works at every step, and a ne
 
   const ownMarks = phone.getByRole('region', { name: 'Your marks' });
   await expect(ownMarks).toContainText('once this meeting has ended');
-  await lookAround(phone, 'marks-sealed');
-  await lookAround(page, 'release-keys');
+  await lookAround(phone, 'marks-sealed', LOOKS.toReversed());
+  await lookAround(page, 'release-keys', LOOKS.toReversed());
   await instructor.button('Release the answers now').click();
   await instructor.button('Release them for good?').click();
   await expect(ownMarks).toContainText('May a promise be taken back?');

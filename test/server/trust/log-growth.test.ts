@@ -72,6 +72,7 @@ const UNEXERCISED = [
   'release',
   'pick',
   'try',
+  'release-keys',
   'end-rehearsal',
   // They need a battle, a match, an absent host, and the film of a game.
   'predict',
