@@ -164,6 +164,7 @@ describe('in a class with two sections', () => {
   test('the keys stop waiting for a section that is removed', async () => {
     const ann = await meet('A', 'Ann');
     await term.hold(1, 'B');
+    expect(await isSealedFor(ann)).toBe(true);
     await term.teach({ type: 'rename-section', section: 'B', to: null });
     expect(await isSealedFor(ann)).toBe(false);
   });
