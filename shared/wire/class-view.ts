@@ -223,7 +223,7 @@ export interface ClaimView {
   readonly joined?: true;
   /** The record's own side has shown proof, so it can't be an impostor's. */
   readonly proven?: true;
-  /** The homework and the exit tickets that both sides have begun. */
+  /** The homework and the exit tickets that both sides have tried. */
   readonly repeated?: readonly ColumnId[];
 }
 

@@ -157,10 +157,10 @@ export function refused(code: WireRefusal, params: Refused['params'] = {}): Refu
  * `holders`: the names of those whom the newcomer may be. If namesakes are among them, the parameter `names` lists them,
  * one per line. `only`: the newcomer cannot join as a namesake.
  */
-export function nameTakenRefusal(name: string, holders: readonly string[], only = false): Refused {
+export function nameTakenRefusal(name: string, holders: readonly string[]): Refused {
   const names = holders.filter((other) => isNamesake(other, name));
   const isNumbered = names.some((other) => !sameName(other, name));
-  return refused('name-taken', { name, ...(isNumbered && { names: names.join('\n') }), ...(only && { only: 1 }) });
+  return refused('name-taken', { name, ...(isNumbered && { names: names.join('\n') }) });
 }
 
 /** A student's vote, answer or solution gets one of these if it arrives after its activity or round has closed. */

@@ -214,7 +214,8 @@ interface Data {
   /** `code` and `token` are for the attempt's room. */
   readonly attempt: Joined & Provisional & { readonly number: number };
   readonly beginWorksheet: Joined & Provisional;
-  readonly worksheet: { readonly worksheet: WorksheetView; readonly deadline: DeadlineView };
+  /** `withheld`: the instructor has replaced its mark, so the number of right answers is left out. */
+  readonly worksheet: { readonly worksheet: WorksheetView; readonly deadline: DeadlineView; readonly withheld?: true };
   readonly discussion: {
     readonly notes: DiscussionNotes | null;
     readonly others?: readonly DiscussionNotes[];

@@ -6,12 +6,14 @@ import {
 } from '../../../shared/class/state/assignments.ts';
 import { isGuest, isMeetingOn, sittingOf } from '../../../shared/class/state/sittings.ts';
 import { recordsIn, type StudentRecord } from '../../../shared/class/students/records.ts';
+import { isOverridden, shownIdOf } from '../../../shared/class/students/devices.ts';
+import { homeworkColumnId } from '../../../shared/class/marks/gradebook.ts';
 import { isSealed } from '../../../shared/class/marks/term-marks.ts';
 import type { Person } from '../../../shared/class/model/people.ts';
 import type { WorkerCaller } from '../../../shared/host/class/homework-workers.ts';
 import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
-import { worksheetView } from '../../../shared/class/questions/worksheets.ts';
+import { worksheetView, type WorksheetView } from '../../../shared/class/questions/worksheets.ts';
 import {
   assignmentCard,
   attemptViews,
@@ -19,7 +21,7 @@ import {
   worksheetResults,
 } from '../../../shared/host/class/assignment-views.ts';
 import { hashToken } from '../../system/random-ids.ts';
-import type { Assignment } from '../../../shared/class/model/homework.ts';
+import type { Assignment, Worksheet } from '../../../shared/class/model/homework.ts';
 import type { DeadlineView } from '../../../shared/wire/class-view.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import type { Requests } from '../../../shared/wire/schemas.ts';
@@ -43,7 +45,7 @@ export const ASSIGNMENT_HANDLERS = {
       deadlineOf(reader),
       device?.own ?? ownWork(classroom, reader),
     );
-    const name = device && (names.nameOfDevice(device) ?? device.record.id);
+    const name = device && (names.nameOfDevice(device) ?? shownIdOf(device));
     return {
       ok: true,
       assignment: {
@@ -111,7 +113,7 @@ export const ASSIGNMENT_HANDLERS = {
     const sealed = isSealed(state, classroom.names.register, number, now);
     return {
       ok: true,
-      worksheet: worksheetView(classroom.protocols, state, assignment.task, sheet, sealed, now),
+      ...withoutReplacedMark(classroom, sheet, worksheetView(classroom.protocols, state, assignment.task, sheet, sealed, now)),
       deadline: ownDeadline(classroom, number, assignment, person),
     };
   }),
@@ -138,6 +140,19 @@ async function callerOf(
   if (name === undefined) return refused('bad-request', { at: 'name' });
   if (classroom.whoHas(hashToken(token)) === INSTRUCTOR) return refused('not-student');
   return classroom.state.linksOnly ? refused('link-required') : introduce(classroom, { ...said, name }, caller);
+}
+
+/** A worksheet's token is no proof, so it isn't shown a mark that the instructor has replaced. */
+function withoutReplacedMark(
+  { names }: Classroom,
+  { assignment, person }: Worksheet,
+  worksheet: WorksheetView,
+): { worksheet: WorksheetView; withheld?: true } {
+  const record = names.recordOf(person);
+  const { quiz } = worksheet;
+  const isReplaced = record !== null && isOverridden({ hasProof: false, record }, homeworkColumnId(assignment));
+  if (!isReplaced || quiz === null || quiz.answered === 0) return { worksheet };
+  return { worksheet: { ...worksheet, quiz: { ...quiz, right: null } }, withheld: true };
 }
 
 /** What somebody who has begun homework is told about their name. */

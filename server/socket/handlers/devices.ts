@@ -40,13 +40,15 @@ export const DEVICE_HANDLERS = {
     const { names, pairing } = classroom;
     const hash = hashToken(token);
     if (classroom.whoHas(hash) === INSTRUCTOR) return refused('not-student');
-    const isRight = () => Promise.resolve(pairing.issuerOf(pin, hash) !== null);
-    const refusal =
-      (await throttle.unlock(`${code} pin`, isRight, refused('bad-pin'))) ?? (await pairing.redeem(pin, hash));
-    if (refusal !== null) return refusal;
-    const device = names.deviceWith(hash);
-    const name = device && names.nameOfDevice(device);
-    return { ok: true, code, token, ...(name !== null && { name }) };
+    const isRight = () => Promise.resolve(pairing.isValid(pin, hash));
+    const redeem = async (): Promise<Answer<'pair'>> => {
+      const refusal = await pairing.redeem(pin, hash);
+      const device = names.deviceWith(hash);
+      const name = device && names.nameOfDevice(device);
+      return refusal ?? { ok: true, code, token, ...(name !== null && { name }) };
+    };
+    // Each pairing writes to the class's log, so it is throttled like beginning homework.
+    return (await throttle.unlock(`${code} pin`, isRight, refused('bad-pin'))) ?? throttle.open('attempt', redeem);
   }),
 
   namesake: withClassCode(async ({ names, admission }, { token }) => {

@@ -140,8 +140,10 @@ export const INSTRUCTOR_HANDLERS = {
 
   ticketAnswers: asInstructor(({ protocols, state, names }, { cell }, { sees }) => {
     const { outline } = meetingProtocol(protocols, state);
-    const holderOf = (student: string) =>
-      ticketPseudonym(outline, state, student, names.recordOf(student)?.pseudonyms ?? []);
+    const holderOf = (student: string): string => {
+      const device = names.deviceWith(state.students.get(student)?.token ?? '');
+      return ticketPseudonym(outline, state, student, device?.own.pseudonyms ?? []);
+    };
     const holders = new Map([...state.students.keys()].filter(sees).map((student) => [student, holderOf(student)]));
     const grid = ticketGrid(protocols, outline, state, holders);
     if (cell === undefined) return { ok: true, ...grid };

@@ -7,7 +7,7 @@ import {
 } from '../../../shared/class/marks/meeting-standings.ts';
 import { NO_WORK, scopeKey, workIn, type Scope } from '../../../shared/class/model/evidence.ts';
 import { homeworkColumnId, type Gradebook } from '../../../shared/class/marks/gradebook.ts';
-import { recordsIn, type StudentRecord } from '../../../shared/class/students/records.ts';
+import { countedRecords, type StudentRecord } from '../../../shared/class/students/records.ts';
 import {
   countedIn,
   earlierSumOf,
@@ -31,7 +31,7 @@ import { countedScopes } from '../../../shared/class/marks/sitting-marks.ts';
 import { diagnosisOf } from '../../../shared/class/marks/missed-concepts.ts';
 import { sheetViews } from '../../../shared/class/parts/sheets.ts';
 import { ownTermOf } from '../../../shared/class/marks/own-term.ts';
-import { isOverridden } from '../../../shared/class/students/devices.ts';
+import { isOverridden, shownIdOf } from '../../../shared/class/students/devices.ts';
 import type { Requests } from '../../../shared/wire/schemas.ts';
 import type { Answer } from '../../../shared/wire/wire.ts';
 
@@ -52,7 +52,7 @@ export const MARKS_HANDLERS = {
         ([who]) => scopeKey(scopeFor(who)) === scopeKey(one),
       );
     const marks = visible(Object.fromEntries(stored.flatMap(countingIn)));
-    const counted = recordsIn(classroom.names.register).flatMap((record) => {
+    const counted = countedRecords(classroom.names.register).flatMap((record) => {
       const who = countedIn(protocols, state, scope, marks, record);
       return who === null ? [] : [[record.id, who] as const];
     });
@@ -92,7 +92,7 @@ export const MARKS_HANDLERS = {
   ownTerm: asStudent(async ({ classroom, student, device }) => {
     if (classroom.state.linksOnly && !device.hasProof) return refused('link-required');
     const book = await gradebookIn(classroom, device.own);
-    return { ok: true, gradebook: ownTermOf(classroom.state, book, device, classroom.names.of(student)) };
+    return { ok: true, gradebook: ownTermOf(classroom.names.enrolled(), book, device, classroom.names.of(student)) };
   }),
 
   evidence: (caller, request) => (caller.class?.subscriber.teacher ? anyEvidence : ownEvidence)(caller, request),
@@ -124,33 +124,34 @@ const ownEvidence = asStudent(({ classroom, student, device }, request: Requests
   const { state, names } = classroom;
   const { scope, who } = request;
   const { own, hasProof } = device;
-  const isOwn = own.pseudonyms.includes(who) || own.parts.some(({ id }) => id === who);
-  if (!isOwn || (state.linksOnly && !hasProof && who !== student)) return refused('not-instructor');
+  const isOwnRecord = hasProof ? own.parts.some(({ id }) => id === who) : who === shownIdOf(device);
+  if (!(isOwnRecord || own.pseudonyms.includes(who)) || (state.linksOnly && !hasProof && who !== student)) return refused('not-instructor');
   const columns =
     'meeting' in scope
       ? [`meeting_${scope.meeting}`, `meeting_${scope.meeting}_continued`]
       : [homeworkColumnId(scope.assignment)];
-  if (columns.some((column) => isOverridden(device, column))) return refused('link-required');
+  const isReplaced = columns.some((column) => isOverridden(device, column));
   if ('assignment' in scope && isSealed(state, names.register, scope.assignment, classroom.now()))
     return refused('not-offered');
-  return evidenceOf(classroom, request, own, { isForStudent: true });
+  return evidenceOf(classroom, { scope, who: isOwnRecord ? own.id : who }, own, { isForStudent: true, isWithheld: isReplaced });
 });
 
-/** `record` has the pseudonyms that the sender may see. */
+/** `record` has the pseudonyms that the sender may see. `isWithheld`: they may not see the marks that these have earned. */
 async function evidenceOf(
   classroom: Classroom,
   { scope: asked, who: handle }: Requests['evidence'],
   record: StudentRecord | null,
-  { isForStudent = false } = {},
+  { isForStudent = false, isWithheld = false } = {},
 ): Promise<Answer<'evidence'>> {
   const { protocols, names } = classroom;
-  const scope = countedScopes(protocols, classroom.state, names.register, asked)(handle);
+  const scope = countedScopes(protocols, classroom.state, names.register, asked)(handle, record?.pseudonyms);
   const state = await classroom.archive.recall(scope);
   const who = record && handle.startsWith('r') ? (markedPseudonym(protocols, state, scope, record) ?? '') : handle;
   const earlierSum =
     record && handle.startsWith('r') && hasLegacyGrades(state, asked)
       ? earlierSumOf(protocols, state, await classroom.term.earlierGrades(), asked, record)
       : null;
+  if (isWithheld && (earlierSum !== null || workIn(state.portfolio, scope).has(who))) return refused('link-required');
   const isHidden =
     isForStudent &&
     'meeting' in scope &&

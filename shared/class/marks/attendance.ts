@@ -6,7 +6,7 @@ import type { Section } from '../model/sections.ts';
 import type { ClassState } from '../model/class.ts';
 import { activityPuzzleOf } from '../state/puzzle-work.ts';
 import { sittingsOf } from '../state/sittings.ts';
-import { nameIn, recordsIn, type Register } from '../students/records.ts';
+import { countedRecords, nameIn, type Register } from '../students/records.ts';
 import { sectionOf } from '../students/sections.ts';
 import { fullPortfolio } from '../steps/table.ts';
 
@@ -31,7 +31,7 @@ export function attendanceAt(
 ): readonly Attendee[] {
   const portfolio = fullPortfolio(state);
   const sittings = sittingsOf(state, meeting);
-  return recordsIn(names.register).map((record) => {
+  return countedRecords(names.register).map((record) => {
     const visits = sittings.flatMap((sitting) =>
       record.pseudonyms.map((who) => ({ sitting, who, work: workIn(portfolio, { meeting: sitting }).get(who) })),
     );

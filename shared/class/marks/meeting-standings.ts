@@ -13,7 +13,7 @@ import { isGuest, sittingOf, sittingsOf, storedScopes } from '../state/sittings.
 import { isTicketSealed } from './sealed-tickets.ts';
 import { isSealed } from './term-marks.ts';
 import { currentTraits } from '../steps/traits.ts';
-import { recordsIn, type Register, type StudentRecord } from '../students/records.ts';
+import { countedRecords, type Register, type StudentRecord } from '../students/records.ts';
 import { sectionOf } from '../students/sections.ts';
 import { standingsOf, type Stage, type Standings } from './standing.ts';
 
@@ -76,7 +76,7 @@ export function standingsIn(
   section: Section | null = null,
 ): Readonly<Record<RecordId, Standings>> {
   const sittings = sittingsOf(state, week.meeting).map((number) => sittingOf(state, number));
-  const entries = recordsIn(register).flatMap((record) => {
+  const entries = countedRecords(register).flatMap((record) => {
     const own = sectionOf(state, register, record.id);
     if (isGuest({ section }, own)) return [];
     const standings = standingsOf(stagesOf(state, week, record));

@@ -1,34 +1,36 @@
 /** A student's own row of the gradebook, as one of their devices may see it. */
-import type { ClassState } from '../model/class.ts';
-import { hasBegun, isChoiceHidden } from '../state/assignments.ts';
-import { isOverridden, type Device } from '../students/devices.ts';
+import { hasBegun, cameAfter } from '../state/assignments.ts';
+import { sittingsAttended } from '../state/sittings.ts';
+import { isOverridden, shownIdOf, type Device, type Enrolled } from '../students/devices.ts';
+import { rosterOf } from '../students/records.ts';
 import type { Gradebook, GradebookColumn, GradebookRow } from './gradebook.ts';
 
 /** `book` has only the row of `device.own`. The device may have given nothing but a name, so it gets no details from the roster. */
-export function ownTermOf(state: ClassState, book: Gradebook, device: Device, name: string | null): Gradebook {
-  const { own, record, hasProof, claimed } = device;
+export function ownTermOf(enrolled: Enrolled, book: Gradebook, device: Device, name: string | null): Gradebook {
+  const { state } = enrolled;
+  const { own, hasProof } = device;
   const [row] = book.rows;
   if (row === undefined) return book;
   const isShown = (column: GradebookColumn): boolean => {
     if (column.kind === 'meeting') return true;
     if (column.kind === 'upload') return hasProof;
     const { assignment } = column;
-    const isSecret = state.assignments[assignment - 1]?.records !== undefined && isChoiceHidden(own, assignment);
+    const isSecret = state.assignments[assignment - 1]?.records !== undefined && cameAfter(own, assignment);
     return !isSecret || own.pseudonyms.some((who) => hasBegun(state, assignment, who));
   };
-  // Where this device has done nothing, another may have, so a 0 could be wrong.
-  const isOneOfSeveral = claimed !== null || own.pseudonyms.length < record.pseudonyms.length;
   const cells = book.columns.flatMap((column, i) => {
     const marks = row.marks[i] ?? null;
-    const isWithheld =
-      isOverridden(device, column.id) || (isOneOfSeveral && marks === null && !row.pending?.includes(column.id));
+    const isMissing = marks === null && !row.pending?.includes(column.id);
+    const isWithheld = isMissing
+      ? !mayShowMissing(enrolled, device, column)
+      : marks !== null && isOverridden(device, column.id);
     return isShown(column) ? [{ column, isWithheld, marks: isWithheld ? null : marks }] : [];
   });
   const ids = cells.map(({ column }) => column.id);
   const withheld = cells.filter(({ isWithheld }) => isWithheld).map(({ column }) => column.id);
   const adjusted = Object.entries(row.adjusted ?? {}).filter(([id]) => ids.includes(id) && !withheld.includes(id));
   const { pending = [], unassigned, ungraded, damaged } = row;
-  const identity = { record: own.id, name, id: null, email: null, username: null, aliases: [], merged: [] };
+  const identity = { record: shownIdOf(device), name, id: null, email: null, username: null, aliases: [], merged: [] };
   const shown: GradebookRow = {
     ...identity,
     marks: cells.map(({ marks }) => marks),
@@ -41,4 +43,18 @@ export function ownTermOf(state: ClassState, book: Gradebook, device: Device, na
   };
   const isPartial = withheld.length > 0 || (!hasProof && book.columns.some(({ kind }) => kind === 'upload'));
   return { ...book, columns: cells.map(({ column }) => column), rows: [shown], ...(isPartial && { partial: true }) };
+}
+
+/**
+ * Whether a device may be shown a 0 for work that it hasn't done. Another device may have done it, or the instructor may have
+ * replaced the 0. With a roster, all that came before the device is withheld, or an override would show that a name is listed.
+ */
+function mayShowMissing({ state, register }: Enrolled, device: Device, column: GradebookColumn): boolean {
+  const { own, record, hasProof, claimed } = device;
+  if (hasProof) return true;
+  if (claimed !== null || own.pseudonyms.length < record.pseudonyms.length || isOverridden(device, column.id)) return false;
+  if (rosterOf(register).length === 0) return true;
+  if (column.kind === 'homework') return !cameAfter(own, column.assignment);
+  const attended = own.pseudonyms.flatMap((who) => sittingsAttended(state, who));
+  return column.kind === 'meeting' && attended.some(({ meeting }) => meeting <= column.meeting);
 }

@@ -68,11 +68,10 @@ export function countedScopes(
   state: ClassState,
   register: Register,
   scope: Scope,
-): (handle: string) => Scope {
+): (handle: string, pseudonyms?: readonly string[]) => Scope {
   if ('assignment' in scope || state.sittings === undefined) return () => scope;
   const sittings = heldSittings(protocols, state).filter(({ meeting }) => meeting === scope.meeting);
-  return (handle) => {
-    const pseudonyms = recordOf(register, handle)?.pseudonyms ?? [handle];
+  return (handle, pseudonyms = recordOf(register, handle)?.pseudonyms ?? [handle]) => {
     // If no sitting counts yet, return the next one, which is empty and so reveals no questions.
     return {
       meeting: countedSitting(sittings, pseudonyms, sectionOf(state, register, handle))?.number ?? state.meeting + 1,

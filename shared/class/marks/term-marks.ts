@@ -13,13 +13,13 @@ import {
 } from '../model/marks.ts';
 import type { RecordId } from '../model/people.ts';
 import type { ClassState } from '../model/class.ts';
-import { assignmentIn, deadlineFor, isAssignedTo, isAcceptingWork } from '../state/assignments.ts';
+import { assignmentIn, deadlineFor, hasTried, isAssignedTo, isAcceptingWork } from '../state/assignments.ts';
 import { hasLegacyGrades } from '../state/games.ts';
 import { hasFinalTicket, sittingOf } from '../state/sittings.ts';
 import { deletionRequests } from '../state/students.ts';
 import type { Adjustment } from '../students/adjustments.ts';
 import {
-  claimedRecord,
+  countedRecords,
   recordViews,
   recordsIn,
   type NameOf,
@@ -75,7 +75,7 @@ export function gradebookOf(
   own?: StudentRecord,
 ): Gradebook {
   const { register } = names;
-  const records = recordsIn(register).filter((record) => claimedRecord(register, record) === null);
+  const records = countedRecords(register);
   const isHidden = ({ heading }: Column): boolean => {
     if (heading.kind === 'homework') return isSealed(state, register, heading.assignment, now);
     const isOwnTicket = own !== undefined && heading.kind === 'meeting' && heading.part !== 'legacy';
@@ -103,7 +103,7 @@ export function gradebookOf(
   const rows = recordViews(register, names.of, deletionRequests(state)).flatMap((view) => {
     const record = shown.get(view.record);
     if (record === undefined) return [];
-    const waiting = claims.get(record)?.map((claim) => waitingWork(claim, columns, names.of));
+    const waiting = claims.get(record)?.map((claim) => waitingWork(state, claim, columns, names.of));
     const cells = { ...cellsOf(record, columns), ...attendanceOf(record), ...(waiting && { waiting }) };
     return [{ ...withSection(state, register, view), ...cells }];
   });
@@ -128,10 +128,13 @@ export function gradebookOf(
   };
 }
 
-function waitingWork(claim: Claim, columns: readonly Column[], nameOf: NameOf): WaitingWork {
+function waitingWork(state: ClassState, claim: Claim, columns: readonly Column[], nameOf: NameOf): WaitingWork {
   const { waiting, part, pseudonyms, repeated } = claim;
   const side = waiting ?? { ...claim.record, parts: [part] as const, pseudonyms, uploaded: {} };
-  const isInQuestion = ({ id }: GradebookColumn): boolean => waiting !== null || repeated.includes(id);
+  const isInQuestion = (column: GradebookColumn): boolean => {
+    if (waiting === null) return repeated.includes(column.id);
+    return column.kind !== 'homework' || pseudonyms.some((who) => hasTried(state, column.assignment, who));
+  };
   return {
     claim: claim.claim,
     name: nameOf(pseudonyms[0] ?? ''),
@@ -196,7 +199,7 @@ export function countedIn(
   const byPart = parts.map((part) => marked.filter((who) => part.pseudonyms.includes(who)));
   const ignored = byPart.flatMap((own) => ignoredEarlier(state, scope, own));
   // In a meeting, a second device continues the first, unless both have answered the exit ticket.
-  const isTry = (who: string): boolean => 'assignment' in scope || hasTicketAnswers(marks[who]);
+  const isTry = (who: string): boolean => 'assignment' in scope ? hasTried(state, scope.assignment, who) : hasTicketAnswers(marks[who]);
   const tries = parts.filter((_, i) => byPart[i]?.some(isTry));
   const first = Math.min(...tries.map(precedenceOf));
   const repeats = tries.filter((part) => precedenceOf(part) > first).flatMap((part) => part.pseudonyms);

@@ -5,7 +5,7 @@ import type { LessonRole } from '../../learning/lessons/goals.ts';
 import { questionStepIndexes } from '../../learning/lessons/scene-questions.ts';
 import type { Concept } from '../../learning/questions/concepts.ts';
 import { memo } from '../collections.ts';
-import { workIn } from '../model/evidence.ts';
+import { quizId, workIn } from '../model/evidence.ts';
 import {
   contentsOf,
   STREAK_LIMITS,
@@ -64,12 +64,13 @@ export function assignmentIn({ assignments }: Assigning, number: number): Assign
  */
 export function isAssignedTo(state: ClassState, number: number, record: StudentRecord | null): boolean {
   const chosen = state.assignments[number - 1]?.records;
-  if (chosen === undefined || record === null || isChoiceHidden(record, number)) return true;
+  if (chosen === undefined || record === null || cameAfter(record, number)) return true;
   const hasWorked = (who: string): boolean => hasBegun(state, number, who) || isRestarted(state, number, who);
   return record.parts.some(({ id }) => chosen.includes(id)) || record.pseudonyms.some(hasWorked);
 }
 
-export const isChoiceHidden = ({ since = 0 }: StudentRecord, number: number): boolean => number <= since;
+/** Whether a device without proof came after the assignment was given. It then isn't told whom that is for. */
+export const cameAfter = ({ since = 0 }: StudentRecord, number: number): boolean => number <= since;
 
 /** The concepts of an assignment's `practice` that are this student's. Undefined if they get the whole task. */
 export function conceptsFor(
@@ -81,13 +82,24 @@ export function conceptsFor(
   if (practice === undefined || record === null) return undefined;
   const [sheet] = record.pseudonyms.flatMap((who) => state.worksheets.get(number)?.get(who) ?? []);
   if (sheet !== undefined) return sheet.concepts;
-  if (isChoiceHidden(record, number)) return undefined;
+  if (cameAfter(record, number)) return undefined;
   const own = practice.filter(({ records }) => record.parts.some(({ id }) => records.includes(id)));
   return own.length === 0 ? undefined : own.map(({ concept }) => concept);
 }
 
 export function hasBegun({ worksheets, attemptRooms }: ClassState, assignment: number, who: Person): boolean {
   return [worksheets, attemptRooms].some((all) => all.get(assignment)?.has(who));
+}
+
+/** Whether the person has been shown a question, or has solved or played anything. Merely opening a worksheet is no try. */
+export function hasTried(state: ClassState, assignment: number, who: Person): boolean {
+  const scope = { assignment };
+  return (
+    hasBegun(state, assignment, who) &&
+    (state.attemptRooms.get(assignment)?.has(who) === true ||
+      workIn(state.portfolio, scope).has(who) ||
+      state.quizzes.has(quizId({ purpose: 'homework', scope, who })))
+  );
 }
 
 /** The first device that opened this person's work. Undefined if only an earlier release has, which noted none. */

@@ -6,9 +6,9 @@ import { memo } from '../collections.ts';
 import type { ClassState } from '../model/class.ts';
 import { workIn } from '../model/evidence.ts';
 import type { ColumnId, SittingResult } from '../model/marks.ts';
-import { hasBegun } from '../state/assignments.ts';
+import { hasTried } from '../state/assignments.ts';
 import { hasFinalTicket, sittingOf } from '../state/sittings.ts';
-import { holderOf } from './devices.ts';
+import { holderOf, isConfirmed, partsHeldWith, withProof, type Enrolled } from './devices.ts';
 import {
   claimedRecord,
   mergeAsSecond,
@@ -30,8 +30,14 @@ export interface Claim {
   /** The second side's stored record, and its pseudonyms. */
   readonly part: StoredRecord;
   readonly pseudonyms: readonly string[];
-  /** The homework and the exit tickets that both sides have begun. */
+  /** The homework and the exit tickets that both sides have tried. */
   readonly repeated: readonly ColumnId[];
+}
+
+export interface ClaimAnswer {
+  readonly claim: number;
+  readonly admit: boolean;
+  readonly instead?: 'work' | 'device';
 }
 
 type Sides = Omit<Claim, 'repeated'>;
@@ -50,17 +56,20 @@ function sidesOf(register: Register, record: StudentRecord): readonly Sides[] {
   if (claimed !== null) {
     const { pseudonyms } = record;
     return [
-      { claim: numberOf(own.pseudonyms[0] ?? pseudonyms[0]), record: claimed, waiting: record, part: own, pseudonyms },
+      { claim: numberOf(own.pseudonyms[0] ?? pseudonyms[0], false), record: claimed, waiting: record, part: own, pseudonyms },
     ];
   }
   return record.parts
     .filter(({ second }) => second === 'open')
-    .map((part) => ({ claim: numberOf(part.pseudonyms[0]), record, waiting: null, part, pseudonyms: part.pseudonyms }));
+    .map((part) => ({ claim: numberOf(part.pseudonyms[0], true), record, waiting: null, part, pseudonyms: part.pseudonyms }));
 }
 
-/** A claim's number follows from its first pseudonym, so that it survives a restart and is never reused. */
-function numberOf(who = ''): number {
-  return 2 * Number(who.slice(1)) - Number(who.startsWith('s'));
+/**
+ * A claim's number follows from its first pseudonym, so that it survives a restart. It changes when the work joins, because an
+ * answer then means something else.
+ */
+function numberOf(who: string | undefined, hasJoined: boolean): number {
+  return 4 * Number(who?.slice(1) ?? 0) - (who?.startsWith('s') ? 2 : 0) - (hasJoined ? 0 : 1);
 }
 
 function repeatedBy(state: ClassState, { record, waiting, part, pseudonyms }: Sides): readonly ColumnId[] {
@@ -68,7 +77,7 @@ function repeatedBy(state: ClassState, { record, waiting, part, pseudonyms }: Si
   const first = ahead.flatMap((one) => one.pseudonyms);
   const isShared = (has: (who: string) => boolean): boolean => pseudonyms.some(has) && first.some(has);
   const homework = state.assignments.flatMap(({ gone }, i) =>
-    !gone && isShared((who) => hasBegun(state, i + 1, who)) ? `homework_${i + 1}` : [],
+    !gone && isShared((who) => hasTried(state, i + 1, who)) ? `homework_${i + 1}` : [],
   );
   const tickets = Array.from({ length: state.meeting }, (_, i) => i + 1)
     .filter((meeting) => isShared((who) => hasAnsweredTicket(state, meeting, who)))
@@ -97,11 +106,11 @@ export function precedenceOf({ second, rank = 0 }: StoredRecord): number {
 }
 
 /** Whether the pseudonym has answered, solved or played anything, or has been marked for a meeting. */
-export function hasWorked({ portfolio, term, worksheets }: ClassState, who: string): boolean {
+export function hasWorked({ portfolio, term, attemptRooms }: ClassState, who: string): boolean {
   return (
     [...portfolio.values()].some((scope) => scope.has(who)) ||
     term.ended.some(({ marks }) => who in marks) ||
-    [...worksheets.values()].some((sheets) => Boolean(sheets.get(who)?.solved.length))
+    [...attemptRooms.values()].some((rooms) => rooms.has(who))
   );
 }
 
@@ -116,17 +125,37 @@ export function withJoined(register: Register, from: string, into: string, share
   const merged = second === first ? register : mergeAsSecond(register, second, first);
   if (sharesWith === undefined) return merged;
   const own = second.parts.find(({ id }) => id === from) ?? second.parts[0];
-  const parts = second.parts
-    .filter((part) => holderOf(part) === holderOf(own))
-    .flatMap(({ id }) => merged.stored.get(id) ?? []);
+  const parts = partsHeldWith(second, own).flatMap(({ id }) => merged.stored.get(id) ?? []);
   return withRecords(
     merged,
     parts.map((part) => ({ ...part, holder: holderOf(sharesWith), lockedOut: undefined })),
   );
 }
 
+/**
+ * The instructor's answer to a claim. Admitting a device that waits joins its work and gives it proof. `instead`: its repeated
+ * `work` counts, or the record's first `device` was somebody else's, whose work leaves.
+ */
+export function withAnswer(
+  enrolled: Enrolled,
+  { claim, admit, instead }: ClaimAnswer,
+): Register | 'claim-over' | 'changed-meanwhile' {
+  const { state, register } = enrolled;
+  const found = claimsIn(state, register).find((one) => one.claim === claim);
+  if (found === undefined) return 'claim-over';
+  const { record, waiting, part } = found;
+  if (waiting === null) return withChoice(register, [part], admit ? 'chosen' : 'kept');
+  if (!admit) return withoutClaim(register, waiting.id);
+  if (instead === 'device' && isConfirmed(enrolled, record)) return 'changed-meanwhile';
+  const cleared = instead === 'device' ? withWorkSetAside(register, record.id, false) : register;
+  const first = recordOf(cleared, record.id)?.parts.find(({ pseudonyms }) => pseudonyms.length > 0);
+  const joined = withJoined(cleared, waiting.id, record.id, first);
+  const settled = withChoice(joined, waiting.parts, instead ? 'chosen' : 'kept');
+  return withProof({ ...enrolled, register: settled }, partsHeldWith(waiting, part));
+}
+
 /** Says whose work counts where these stored records have repeated the record's own. */
-export function withChoice(register: Register, parts: readonly StoredRecord[], second: 'kept' | 'chosen'): Register {
+function withChoice(register: Register, parts: readonly StoredRecord[], second: 'kept' | 'chosen'): Register {
   const stored = parts.flatMap(({ id }) => register.stored.get(id) ?? []);
   return withRecords(
     register,

@@ -6,11 +6,12 @@
 import { memo } from '../collections.ts';
 import type { ClassState } from '../model/class.ts';
 import type { RecordId, Student } from '../model/people.ts';
-import { studentByToken } from '../state/students.ts';
+import { isStudent, studentByToken } from '../state/students.ts';
 import type { Adjustments } from './adjustments.ts';
 import { isSameLabel } from './identify.ts';
 import {
   claimedRecord,
+  partWith,
   recordOf,
   withRecords,
   type NameOf,
@@ -56,11 +57,29 @@ export function deviceIn(enrolled: Enrolled, token: string): Device | null {
     return { ...found, own: { ...record, pseudonyms: [] }, student: null };
 
   const held = heldWith(record, part);
-  const own = found.hasProof ? record : withoutProof(held, claimed);
-  const student = studentAmong(state, [part, held, own]);
-  // Leaving the class signs out all of a student's devices. Only a link leads back.
-  const hasLeft = student === null && own.pseudonyms.some((who) => state.left.has(who));
-  return hasLeft && entry.kind !== 'link' ? null : { ...found, own, student };
+  const own = found.hasProof ? record : WITHOUT_PROOF([part, record, claimed], () => withoutProof(held, claimed));
+  const device = { ...found, own, student: studentAmong(state, [part, held, own]) };
+  if (device.student !== null || entry.kind === 'link') return device;
+  // A student who has left is signed out, and only their link leads back. A deleted one is in the register until that is durable.
+  return leftAs(state, device) !== null || part.pseudonyms.some((who) => state.deleted.has(who)) ? null : device;
+}
+
+/** Every view of the class needs this, and caches what it derives from it. */
+const WITHOUT_PROOF = memo<StudentRecord>();
+
+/** The pseudonym under which this device's holder has left the class, if they have. */
+export function leftAs({ left }: ClassState, { record, part }: Device): Student | null {
+  return heldWith(record, part).pseudonyms.find((who) => left.has(who)) ?? null;
+}
+
+/** What a device is told that its record's id is. The real one would show whether the name that it typed is on the roster. */
+export function shownIdOf({ hasProof, own }: Device): RecordId {
+  return hasProof ? own.id : `r${own.pseudonyms[0] ?? ''}`;
+}
+
+/** A class that admits only its roster keeps the students who were in it already. */
+export function isAdmissible(state: ClassState, { listed, pseudonyms }: StudentRecord): boolean {
+  return !state.listedOnly || listed !== null || pseudonyms.some((who) => isStudent(state, who));
 }
 
 interface Entry {
@@ -93,15 +112,15 @@ function arrivalOf({ state, register }: Enrolled, token: string): Entry | null {
   return part && { part: part.id, kind: 'name' };
 }
 
-export function partWith(register: Register, who: string): StoredRecord | null {
-  return recordOf(register, who)?.parts.find(({ pseudonyms }) => pseudonyms.includes(who)) ?? null;
-}
-
 export const holderOf = ({ holder, id }: StoredRecord): RecordId => holder ?? id;
+
+export function partsHeldWith({ parts }: StudentRecord, part: StoredRecord): readonly StoredRecord[] {
+  return parts.filter((one) => holderOf(one) === holderOf(part));
+}
 
 /** A record with only the work that this part's devices have done, or share with another part's. */
 export function heldWith(record: StudentRecord, part: StoredRecord): StudentRecord {
-  const parts = record.parts.filter((one) => holderOf(one) === holderOf(part));
+  const parts = partsHeldWith(record, part);
   if (parts.length === record.parts.length) return record;
   const pseudonyms = record.pseudonyms.filter((who) => parts.some((one) => one.pseudonyms.includes(who)));
   return { ...record, pseudonyms };
@@ -153,14 +172,11 @@ export function isLockedOut({ locked }: ClassState, { part, hasProof }: Device):
   return locked && !hasProof && part.lockedOut === true;
 }
 
-/** The hashes of the tokens of one holder's devices, apart from links. */
-export function tokensOf(enrolled: Enrolled, record: StudentRecord, part: StoredRecord): readonly string[] {
+/** The hashes of the tokens of a stored record's devices, apart from its link. */
+function tokensOf(enrolled: Enrolled, { pseudonyms, devices = [] }: StoredRecord): readonly string[] {
   const { students, absent } = enrolled.state;
-  const parts = record.parts.filter((one) => holderOf(one) === holderOf(part));
-  const arrived = parts.flatMap(({ pseudonyms }) =>
-    pseudonyms.flatMap((who) => students.get(who)?.token ?? absent.get(who) ?? []),
-  );
-  const added = parts.flatMap(({ devices = [] }) => devices.map(({ token }) => token));
+  const arrived = pseudonyms.flatMap((who) => students.get(who)?.token ?? absent.get(who) ?? []);
+  const added = devices.map(({ token }) => token);
   const isDevice = (token: string): boolean =>
     !token.startsWith(REVOKED) && entriesIn(enrolled).get(token)?.kind !== 'link';
   return [...new Set([...arrived, ...added])].filter(isDevice);
@@ -171,12 +187,10 @@ export const REVOKED = 'revoked ';
 
 /** One pseudonym for each holder in the record who has a device without proof. */
 export function unapprovedIn(enrolled: Enrolled, record: StudentRecord): readonly string[] {
-  const holders = new Map(
-    record.parts.filter(({ pseudonyms }) => pseudonyms.length > 0).map((part) => [holderOf(part), part]),
+  const parts = record.parts.filter((part) =>
+    tokensOf(enrolled, part).some((token) => deviceIn(enrolled, token)?.hasProof === false),
   );
-  return [...holders.values()]
-    .filter((part) => tokensOf(enrolled, record, part).some((token) => deviceIn(enrolled, token)?.hasProof === false))
-    .flatMap(({ pseudonyms }) => pseudonyms.slice(0, 1));
+  return [...new Set(parts.flatMap((part) => heldWith(record, part).pseudonyms.slice(0, 1)))];
 }
 
 /** A student who has more devices than this is signed out on the one that was added first. */
@@ -191,19 +205,18 @@ export function withDevices(register: Register, id: RecordId, tokens: readonly s
   return withRecords(register, [{ ...part, devices, ...(hasProof && { confirmed: true, lockedOut: undefined }) }]);
 }
 
-/** Gives proof to all the devices of the holder of this pseudonym. */
-export function withApproval(enrolled: Enrolled, who: string): Register {
+/** Gives proof to the devices of these stored records. Each stays with its own, so that undoing a merge takes it along. */
+export function withProof(enrolled: Enrolled, parts: readonly StoredRecord[]): Register {
+  return parts.reduce((now, part) => withDevices(now, part.id, tokensOf(enrolled, part), true), enrolled.register);
+}
+
+/** Gives proof to all the devices of this pseudonym's holder. Work that waits is approved only by answering its claim. */
+export function withApproval(enrolled: Enrolled, who: string): Register | 'changed-meanwhile' {
   const { register } = enrolled;
   const record = recordOf(register, who);
   const part = partWith(register, who);
-  if (record === null || part === null) return register;
-  const tokens = tokensOf(enrolled, record, part);
-  const others = record.parts.filter((one) => holderOf(one) === holderOf(part));
-  const gathered = withRecords(
-    register,
-    others.map((one) => ({ ...one, devices: undefined })),
-  );
-  return withDevices(gathered, part.id, tokens, true);
+  if (record === null || part === null || claimedRecord(register, record) !== null) return 'changed-meanwhile';
+  return withProof(enrolled, partsHeldWith(record, part));
 }
 
 export function withoutToken(register: Register, token: string | undefined): Register {

@@ -4,7 +4,7 @@ import { marksInScope } from '../marks/scope-marks.ts';
 import { countedIn } from '../marks/term-marks.ts';
 import type { ClassState } from '../model/class.ts';
 import type { Person } from '../model/people.ts';
-import { deviceAt, hasBegun, hasFinished, isRestarted } from '../state/assignments.ts';
+import { deviceAt, hasBegun, hasFinished, hasTried, isRestarted } from '../state/assignments.ts';
 import { holderOf, isConfirmed, type Device, type Enrolled } from './devices.ts';
 import { secondPartOf, type Newcomer } from './newcomers.ts';
 import type { NameOf, StudentRecord } from './records.ts';
@@ -19,15 +19,29 @@ export interface Doing extends Enrolled {
 const isPerson = ({ nameOf }: Doing, who: string): boolean => who.startsWith('p') && nameOf(who) !== null;
 
 /** The pseudonym under which this student has begun the assignment, if they have. Of several, it is the one that is marked. */
-export function personIn(doing: Doing, { pseudonyms, parts }: StudentRecord): Person | null {
+function personIn(doing: Doing, { pseudonyms, parts }: StudentRecord): Person | null {
   const { protocols, state, assignment } = doing;
-  const people = pseudonyms.filter((who) => isPerson(doing, who) && hasBegun(state, assignment, who));
+  const begun = pseudonyms.filter((who) => isPerson(doing, who) && hasBegun(state, assignment, who));
+  const tried = begun.filter((who) => hasTried(state, assignment, who));
+  const people = tried.length > 0 ? tried : begun;
   const [first = null] = people;
   if (people.length < 2) return first;
   const scope = { assignment };
   return (
     countedIn(protocols, state, scope, marksInScope(protocols, state, scope), { pseudonyms: people, parts }) ?? first
   );
+}
+
+function isTriedBy(doing: Doing, { pseudonyms }: StudentRecord): boolean {
+  return pseudonyms.some((who) => isPerson(doing, who) && hasTried(doing.state, doing.assignment, who));
+}
+
+/**
+ * The pseudonym under which a device that sees only `own` may continue. A worksheet that it has merely opened is void once other
+ * work in the record has tried the assignment, or it would be a second try that counts.
+ */
+export function personToContinue(doing: Doing, own: StudentRecord, record: StudentRecord): Person | null {
+  return isTriedBy(doing, own) || !isTriedBy(doing, record) ? personIn(doing, own) : null;
 }
 
 /**
@@ -47,10 +61,10 @@ export function orphanedWork(doing: Doing, record: StudentRecord, token: string)
 export function personFor(doing: Doing, device: Device): Person | Omit<Newcomer, 'name'> {
   const { state, assignment } = doing;
   const { own, record, part, claimed, token } = device;
-  const begun = personIn(doing, own) ?? orphanedWork(doing, claimed ?? record, token);
+  const begun = personToContinue(doing, own, record) ?? orphanedWork(doing, claimed ?? record, token);
   if (begun !== null) return begun;
-  // Work that the device can't see has begun it, so this is a second try, which counts only if the instructor chooses it.
-  if (personIn(doing, record) !== null)
+  // Work that the device can't see has tried it, so this is a second try, which counts only if the instructor chooses it.
+  if (isTriedBy(doing, record))
     return { part: null, fields: { ...secondPartOf(record), holder: holderOf(part), since: part.since } };
   return part.pseudonyms.find((who) => isPerson(doing, who) && !isRestarted(state, assignment, who)) ?? { part };
 }

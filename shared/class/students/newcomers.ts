@@ -1,11 +1,11 @@
 /** Where a device goes that has only typed a name: into the record of that name if it is the first, and otherwise apart. */
 import { isStudent } from '../state/students.ts';
 import { hasWorked } from './claims.ts';
-import { isConfirmed, withoutToken, type Enrolled } from './devices.ts';
+import { isAdmissible, isConfirmed, isToldToWait, withoutToken, type Enrolled } from './devices.ts';
 import { identify, type SelfIdentification } from './identify.ts';
 import {
-  claimedRecord,
-  recordsIn,
+  countedRecords,
+  isUnusedRecord,
   recordsWaitingFor,
   rosterOf,
   withPseudonym,
@@ -49,11 +49,12 @@ export function placeName(enrolled: Enrolled, nameOf: NameOf, said: Introduction
   if (identity.is !== 'settled') return identity;
   // Under this rule, an identifier in place of a name would show whether it is somebody's.
   if (state.listedOnly && identity.identified !== null && identity.fits.length === 0) return { is: 'unlisted' };
-  const fits = identity.fits.length === 0 && identity.identified ? [identity.identified] : identity.fits;
+  const named = identity.fits.length === 0 && identity.identified ? [identity.identified] : identity.fits;
+  const fits = named.filter((record) => isAdmissible(state, record));
   const isUsed = (record: StudentRecord): boolean => record.pseudonyms.length > 0 || isConfirmed(enrolled, record);
   const used = namesake && !identity.isProven ? [] : fits.filter(isUsed);
   const free = fits.find((record) => !isUsed(record));
-  const since = state.assignments.some(({ records }) => records) ? state.assignments.length : undefined;
+  const since = state.assignments.length || undefined;
   const fields = { since, apart: identity.isListed || undefined };
   const stranger: Placement = state.listedOnly
     ? { is: 'unlisted' }
@@ -62,18 +63,22 @@ export function placeName(enrolled: Enrolled, nameOf: NameOf, said: Introduction
   const [record] = used;
   if (record === undefined)
     return free ? { is: 'first', name, record: free, part: free.parts[0], fields: { since } } : stranger;
-  const mustAsk = returning === undefined ? free !== undefined : !returning;
+  const mustAsk = returning === undefined ? free !== undefined : !returning && isToldToWait(name, record, nameOf);
   if (mustAsk && identity.identified === null && !identity.isProven) return { is: 'taken', by: used };
   if (hasNoDevice(enrolled, record))
     return { is: 'first', name, record, part: null, fields: { ...secondPartOf(record), since } };
   const waiting = { is: 'waiting', name, record, part: null, fields: { waitsFor: record.id, since } } as const;
-  if (hasRoomToWait(register, record, mostStudents)) return waiting;
-  const evicts = recordsWaitingFor(register, record).find((one) => isIdle(enrolled, one));
+  // A record that was just evicted is in the register until its deletion is durable.
+  const others = recordsWaitingFor(register, record).filter(
+    ({ pseudonyms }) => !pseudonyms.some((who) => state.deleted.has(who)),
+  );
+  if (hasRoomToWait(register, record, others, mostStudents)) return waiting;
+  const evicts = others.find((one) => isIdle(enrolled, one));
   return evicts ? { ...waiting, evicts } : stranger;
 }
 
 /** Earlier releases gave no lasting token for homework, so a student who never came to a meeting has work but no device. */
-function hasNoDevice(enrolled: Enrolled, record: StudentRecord): boolean {
+export function hasNoDevice(enrolled: Enrolled, record: StudentRecord): boolean {
   const { parts, pseudonyms } = record;
   return (
     pseudonyms.every((who) => who.startsWith('p')) &&
@@ -92,35 +97,36 @@ const MOST_WAITING = 5;
 /** Each device that has waited stays in the register. A class keeps this many for each place, and every student half as many. */
 const DEVICES_PER_PLACE = 8;
 
-function hasRoomToWait(register: Register, record: StudentRecord, mostStudents: number): boolean {
+function hasRoomToWait(register: Register, record: StudentRecord, waiting: readonly StudentRecord[], mostStudents: number): boolean {
   const isExtra = ({ waitsFor, second }: StoredRecord): boolean => (waitsFor ?? second) !== undefined;
-  const waiting = recordsWaitingFor(register, record).length;
-  const hasFew = waiting + record.parts.filter(isExtra).length < DEVICES_PER_PLACE / 2;
+  const hasFew = [record, ...waiting].flatMap(({ parts }) => parts.filter(isExtra)).length < DEVICES_PER_PLACE / 2;
   return (
-    waiting < MOST_WAITING &&
+    waiting.length < MOST_WAITING &&
     (hasFew || [...register.stored.values()].filter(isExtra).length < DEVICES_PER_PLACE * mostStudents)
   );
 }
 
 /** Whether deleting the record would lose nothing: no work, no seat, and nothing that the instructor has entered. */
-function isIdle({ state }: Enrolled, { listed, parts, pseudonyms, adjustments, uploaded }: StudentRecord): boolean {
+function isIdle({ state }: Enrolled, record: StudentRecord): boolean {
+  const { parts, pseudonyms } = record;
   const isPlain = parts.every(({ entry, link, confirmed }) => (entry ?? link ?? confirmed) === undefined);
   return (
-    listed === null &&
     isPlain &&
-    Object.keys({ ...adjustments, ...uploaded }).length === 0 &&
+    isUnusedRecord({ ...record, pseudonyms: [] }) &&
     pseudonyms.every((who) => !hasWorked(state, who) && !state.students.get(who)?.place)
   );
 }
 
 /** Whether every place is taken. A student with several devices takes one, and a device that waits takes none. */
-export function isClassFull({ state, register }: Enrolled, mostStudents: number): boolean {
+export function isClassFull(enrolled: Enrolled, mostStudents: number): boolean {
+  const { state } = enrolled;
   // Students who have left free their places, but their records remain, so the number who have left is limited too.
   if (state.left.size >= 2 * mostStudents) return true;
-  if (state.students.size + state.absent.size < mostStudents) return false;
-  const takesPlace = (record: StudentRecord): boolean =>
-    claimedRecord(register, record) === null && record.pseudonyms.some((who) => isStudent(state, who));
-  return recordsIn(register).filter(takesPlace).length >= mostStudents;
+  return state.students.size + state.absent.size >= mostStudents && placeHolders(enrolled).length >= mostStudents;
+}
+
+function placeHolders({ state, register }: Enrolled): readonly StudentRecord[] {
+  return countedRecords(register).filter(({ pseudonyms }) => pseudonyms.some((who) => isStudent(state, who)));
 }
 
 /**
@@ -128,11 +134,8 @@ export function isClassFull({ state, register }: Enrolled, mostStudents: number)
  * and then show who is on the roster by who still gets in.
  */
 export function idleGuestIn(enrolled: Enrolled): StudentRecord | null {
-  const { state, register } = enrolled;
-  const isGuest = (record: StudentRecord): boolean =>
-    claimedRecord(register, record) === null && record.pseudonyms.some((who) => isStudent(state, who));
-  const guests = rosterOf(register).length === 0 ? [] : recordsIn(register).filter(isGuest);
-  return guests.find((record) => isIdle(enrolled, record)) ?? null;
+  if (rosterOf(enrolled.register).length === 0) return null;
+  return placeHolders(enrolled).find((record) => isIdle(enrolled, record)) ?? null;
 }
 
 export function withNewcomer(register: Register, who: string, { part, fields, token }: Newcomer): Register {

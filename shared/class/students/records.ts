@@ -38,7 +38,7 @@ export interface Holding {
   readonly second?: 'open' | 'kept' | 'chosen' | undefined;
   /** The student has shown proof, and has taken the record's work as their own. */
   readonly confirmed?: true | undefined;
-  /** How many assignments there were when its first device came. It isn't told whom those were for. */
+  /** How many assignments there were when its first device came. It isn't told whom those were for, or who has missed them. */
   readonly since?: number | undefined;
   /** It came while the class was locked, so it gets homework but no seat. */
   readonly lockedOut?: true | undefined;
@@ -97,7 +97,7 @@ export interface StudentRecord {
   /** Where merged records have a mark in the same column, the first one's counts. */
   readonly uploaded: UploadedPercents;
   readonly parts: readonly [own: StoredRecord, ...merged: StoredRecord[]];
-  /** Only in what a device without proof may see: it isn't told whom the assignments up to this number are for. */
+  /** Only in what a device without proof may see: the assignments up to this number came before it. */
   readonly since?: number;
 }
 
@@ -268,19 +268,24 @@ export function claimedRecord(register: Register, record: StudentRecord): Studen
   return claimed === record ? null : claimed;
 }
 
+/** One record for each student. Work that waits under somebody's name counts for nobody, so its record is left out. */
+export function countedRecords(register: Register): readonly StudentRecord[] {
+  return recordsIn(register).filter((record) => claimedRecord(register, record) === null);
+}
+
 /** The record whose section and deadlines apply to a pseudonym or a record: the one that it waits for, or else its own. */
 export function namedRecord(register: Register, handle: string): StudentRecord | null {
   const own = recordOf(register, handle);
   return own && (claimedRecord(register, own) ?? own);
 }
 
+const WAITING = memo<ReadonlyMap<StudentRecord | null, readonly StudentRecord[]>>();
+
 export function recordsWaitingFor(register: Register, record: StudentRecord): readonly StudentRecord[] {
   return (
     WAITING([register], () => grouped(recordsIn(register), (one) => [claimedRecord(register, one)])).get(record) ?? []
   );
 }
-
-const WAITING = memo<ReadonlyMap<StudentRecord | null, readonly StudentRecord[]>>();
 
 /** The links of merged records keep working. */
 export function recordWithLink(register: Register, link: string): StudentRecord | null {
@@ -336,14 +341,27 @@ export function withRecords(
   return { ...register, stored };
 }
 
-/** Moves a pseudonym to a record, or to a new one if `id` is null. */
+export function partWith(register: Register, who: string): StoredRecord | null {
+  return recordOf(register, who)?.parts.find(({ pseudonyms }) => pseudonyms.includes(who)) ?? null;
+}
+
+const withoutTheirProof = ({ devices }: Holding): Holding['devices'] => devices?.map(({ token }) => ({ token }));
+
+/**
+ * Moves a pseudonym to a record, or to a new one if `id` is null. The devices that it shared with other pseudonyms are signed out,
+ * because nothing says whose they are.
+ */
 export function withPseudonym(register: Register, who: string, id: RecordId | null, apart?: true): Register {
-  const rest = recordOf(register, who) === null ? register : withoutPseudonyms(register, [who], id);
+  const source = partWith(register, who);
+  const rest = source ? withoutPseudonyms(withRecords(register, [{ ...source, devices: undefined }]), [who], id) : register;
   const target = rest.stored.get(id ?? '');
   if (target !== undefined) return withRecords(rest, [{ ...target, pseudonyms: [...target.pseudonyms, who] }]);
-  if (rest === register) return withRecords(rest, [{ id: `r${who}`, pseudonyms: [who], apart }]);
+  if (source === null) return withRecords(rest, [{ id: `r${who}`, pseudonyms: [who], apart }]);
   const numbered = rest.numbered + 1;
-  return withRecords({ ...rest, numbered }, [{ id: `r${numbered}`, pseudonyms: [who], apart }]);
+  const devices = source.pseudonyms.length === 1 ? withoutTheirProof(source) : undefined;
+  return withRecords({ ...rest, numbered }, [
+    { id: `r${numbered}`, pseudonyms: [who], apart, devices, since: source.since },
+  ]);
 }
 
 /** A student who is left with no pseudonym and no line on the roster loses their record, unless it is `spared`. */
@@ -372,6 +390,9 @@ export function withoutPseudonyms(
 export function mergeRecords(register: Register, from: StudentRecord, into: StudentRecord): Register | 'both-listed' {
   if (from.id === into.id) return register;
   if (from.listed !== null) return into.listed === null ? mergeRecords(register, into, from) : 'both-listed';
+  // Work that has waited joins the student, and doesn't replace theirs.
+  if (claimedRecord(register, from) !== null) return mergeAsSecond(register, from, into);
+  if (claimedRecord(register, into) !== null) return mergeAsSecond(register, into, from);
   return mergeRecordInto(register, from, into);
 }
 
@@ -394,10 +415,20 @@ export function mergeAsSecond(register: Register, from: StudentRecord, into: Stu
 export function unmergeRecord(register: Register, id: RecordId): Register {
   const part = register.stored.get(id);
   if (part?.into === undefined) return register;
-  // Its devices' proof was for the student whom it leaves.
-  const devices = part.devices?.map(({ token }) => ({ token }));
-  const alone = { ...part, ...NO_HOLDING, devices, since: part.since };
-  return withRecords(register, [{ ...alone, into: undefined, rank: undefined, apart: true }]);
+  const alone = { ...part, into: undefined, rank: undefined, apart: true } as const;
+  const apart = withRecords(register, [alone]);
+  if (part.second === undefined) return apart;
+  // It had joined as another device of the student whom it leaves, so any proof was for that student.
+  const parts = recordOf(apart, id)?.parts ?? [];
+  return withRecords(
+    apart,
+    parts.map((one) => ({
+      ...one,
+      devices: withoutTheirProof(one),
+      confirmed: undefined,
+      ...(one.id === id && { second: undefined }),
+    })),
+  );
 }
 
 /** Gives a pseudonym a record of its own. If it had one before a merge, it gets that back with its adjustments. */

@@ -9,18 +9,13 @@ interface Claim {
   readonly claim: number;
   /** The hash of the token that the membership gets on admission. */
   readonly token: string;
-  /** Clock times of the first request and of the latest retry. */
-  readonly since: number;
+  /** The clock time of the latest retry. */
   retriedAt: number;
   isRejected: boolean;
-  /** It has replaced a request with another token, so two devices may want this membership. */
-  readonly isContested: boolean;
 }
 
-export interface WaitingRequest<Whose> extends Pick<Claim, 'claim' | 'isContested'> {
+interface WaitingRequest<Whose> extends Pick<Claim, 'claim'> {
   readonly whose: Whose;
-  /** Seconds since the first request. */
-  readonly since: number;
 }
 
 /** `Whose` identifies the requested membership. */
@@ -42,10 +37,7 @@ export class AdmissionRequests<Whose extends string> {
   }
 
   get waiting(): readonly WaitingRequest<Whose>[] {
-    const now = this.#clock.now();
-    return [...this.#claims].flatMap(([whose, { claim, since, isRejected, isContested }]) =>
-      isRejected ? [] : [{ claim, whose, isContested, since: Math.floor((now - since) / 1000) }],
-    );
+    return [...this.#claims].flatMap(([whose, { claim, isRejected }]) => (isRejected ? [] : [{ claim, whose }]));
   }
 
   /** Requests this membership, replacing any older request. A retry (`again`) never replaces another request. */
@@ -56,18 +48,9 @@ export class AdmissionRequests<Whose extends string> {
       return before.isRejected ? 'over' : 'waits';
     }
     if (before !== undefined && again) return 'over';
-    const now = this.#clock.now();
     // Moves the entry to the end, because requests are shown in the order they were made.
     this.#claims.delete(whose);
-    const isContested = before !== undefined;
-    this.#claims.set(whose, {
-      claim: (this.#last += 1),
-      token,
-      since: now,
-      retriedAt: now,
-      isRejected: false,
-      isContested,
-    });
+    this.#claims.set(whose, { claim: (this.#last += 1), token, retriedAt: this.#clock.now(), isRejected: false });
     this.#expire();
     this.#changed();
     return 'waits';

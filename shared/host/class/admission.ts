@@ -2,9 +2,10 @@
 import type { Student } from '../../class/model/people.ts';
 import { studentByToken } from '../../class/state/students.ts';
 import { withJoined, withoutClaim, withWorkSetAside } from '../../class/students/claims.ts';
-import { deviceIn, isConfirmed, isLockedOut, isToldToWait, type Device } from '../../class/students/devices.ts';
+import { deviceIn, isAdmissible, isConfirmed, isLockedOut, isToldToWait, leftAs, withDevices, type Device } from '../../class/students/devices.ts';
 import { isIdentifierOf, isRespelling } from '../../class/students/identify.ts';
 import {
+  hasNoDevice,
   idleGuestIn,
   isClassFull,
   placeName,
@@ -24,7 +25,7 @@ export type PlacedName = Extract<Placement, Newcomer>;
 
 /** What the owner of a link says of the work that typed names have done. */
 export interface Inheritance {
-  /** Whether it is theirs. Unless they say so, it leaves their record and waits for the instructor. */
+  /** Whether it is theirs. If not, it leaves their record and waits. Unless they say, only an earlier release's homework is. */
   readonly mine?: boolean | undefined;
   /** The hash of the token that their device has had so far. */
   readonly token?: string | undefined;
@@ -87,8 +88,10 @@ export class Admission {
   async bringIn(device: Device): Promise<Student | Refused> {
     const { own, record, part, claimed, hasProof, token } = device;
     const name = this.#names.nameOfDevice(device);
-    const isNew = own.pseudonyms.length > 0 && own.pseudonyms.every((who) => who.startsWith('p'));
-    if (name === null || !isNew) return refused('bad-token');
+    const { decided } = this.#log;
+    // A link that inherits nothing yet, or whose student has left, must sign in first.
+    if (name === null || own.pseudonyms.length === 0 || leftAs(decided, device) !== null) return refused('bad-token');
+    if (!isAdmissible(decided, claimed ?? record)) return refused('not-on-roster', { name });
     const isExpected = hasProof || claimed !== null || record.listed !== null;
     return this.#makeRoom(isExpected) ?? this.arrive({ name, part }, token, true);
   }
@@ -128,16 +131,20 @@ export class Admission {
     if (isNew) this.#names.reserve(student, newcomer);
     const refusal = await arriving;
     if (refusal !== null && isNew) this.#names.release(student);
-    if (refusal === null) await this.#enrolment.rename(student, this.#names.of(student) ?? newcomer.name);
-    return refusal ?? student;
+    return refusal ?? this.#storeName(student, newcomer);
   }
 
   /** A retry stores the name again, in case the store failed or the server stopped the first time. */
   async #complete(student: Student, newcomer: Newcomer): Promise<Student | Refused> {
     if (this.#names.of(student) === null) this.#names.reserve(student, newcomer);
     const refusal = await new Promise<Refused | null>((resolve) => this.#log.writer.wait(resolve));
-    if (refusal === null) await this.#enrolment.rename(student, this.#names.of(student) ?? newcomer.name);
-    return refusal ?? student;
+    return refusal ?? this.#storeName(student, newcomer);
+  }
+
+  async #storeName(student: Student, { name }: Newcomer): Promise<Student> {
+    // A later arrival may have evicted them already.
+    if (!this.#log.decided.deleted.has(student)) await this.#enrolment.rename(student, this.#names.of(student) ?? name);
+    return student;
   }
 
   /** Whether the device gets a seat when it enters. Once it has had one, locking the class again doesn't keep it out. */
@@ -155,7 +162,9 @@ export class Admission {
     // Once a student has shown proof, only the instructor settles the work under their name, which they may have disowned.
     if (isConfirmed(this.#names.enrolled(), claimed)) return refused('ask-instructor');
     if (this.#log.decided.listedOnly) return refused('not-on-roster', { name: this.#names.nameOfDevice(device) ?? '' });
-    return this.#enrolment.edit((register) => withoutClaim(register, record.id));
+    // Its student takes a place of their own from now on.
+    const refusal = device.student === null ? null : this.#makeRoom(false);
+    return refusal ?? this.#enrolment.edit((register) => withoutClaim(register, record.id));
   }
 
   /** The pseudonyms whose work the owner of this link must be asked about: the record's own, or else those of their own device. */
@@ -171,7 +180,8 @@ export class Admission {
   }
 
   /** Notes that the student has shown their link, and settles what it inherits. */
-  async confirm({ record, part }: Device, { mine = false, token }: Inheritance = {}): Promise<Refused | null> {
+  async confirm({ record, part }: Device, inheritance: Inheritance = {}): Promise<Refused | null> {
+    const { mine = hasNoDevice(this.#names.enrolled(), record), token } = inheritance;
     const isNew = !isConfirmed(this.#names.enrolled(), record);
     const isAskedAboutRecord = isNew && record.pseudonyms.length > 0;
     const joining = mine || isAskedAboutRecord ? this.#waitingOn(record, token) : null;
@@ -185,7 +195,11 @@ export class Admission {
       const own = withFields(disowns ? withWorkSetAside(register, part.id, true) : register, part.id, {
         confirmed: true,
       });
-      return joining === null ? own : withJoined(own, joining.record.id, part.id);
+      const joined = joining === null ? own : withJoined(own, joining.record.id, part.id);
+      // The device that has shown the link has proof under its earlier token too, so nobody is asked to approve that.
+      const earlier = deviceIn({ ...this.#names.enrolled(), register: joined }, token ?? '');
+      const isUnproven = earlier?.record.id === current.id && !earlier.hasProof;
+      return isUnproven ? withDevices(joined, earlier.part.id, [earlier.token], true) : joined;
     });
     if (refusal !== null) return refusal;
     await this.#enrolment.yieldName(disowned);
@@ -199,9 +213,7 @@ export class Admission {
     if (before === null) return refused('bad-personal-link');
     const { record } = before;
     const name = nameIn(record, this.#names.of) ?? record.id;
-    const { listedOnly, students, absent } = this.#log.decided;
-    const isIn = record.pseudonyms.some((who) => students.has(who) || absent.has(who));
-    if (listedOnly && record.listed === null && !isIn) return refused('not-on-roster', { name });
+    if (!isAdmissible(this.#log.decided, record)) return refused('not-on-roster', { name });
     const isAsked = this.typedUnder(before, inheritance.token).length > 0;
     const refusal = isAsked ? await this.confirm(before, inheritance) : null;
     if (refusal !== null) return refusal;
@@ -209,7 +221,7 @@ export class Admission {
     const { decided } = this.#log;
     const device = deviceIn(this.#names.enrolled(decided), token);
     if (device === null) return refused('bad-personal-link');
-    const back = device.own.pseudonyms.find((who) => decided.left.has(who));
+    const back = leftAs(decided, device);
     const newcomer = { name, part: device.part, fields: { confirmed: true } } as const;
     const student = await (device.student
       ? this.#complete(device.student, newcomer)

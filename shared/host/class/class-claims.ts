@@ -5,19 +5,11 @@
 import { withdrawStudent } from '../../class/seats.ts';
 import { isStudent } from '../../class/state/students.ts';
 import { hasAccount } from '../../class/students/accounts.ts';
-import {
-  claimsIn,
-  withChoice,
-  withJoined,
-  withoutClaim,
-  withWorkSetAside,
-  type Claim,
-} from '../../class/students/claims.ts';
-import { isConfirmed, tokensOf, withDevices } from '../../class/students/devices.ts';
-import { recordOf, recordsWaitingFor, type Register, type StudentRecord } from '../../class/students/records.ts';
+import { claimsIn, withAnswer, withJoined, type Claim, type ClaimAnswer } from '../../class/students/claims.ts';
+import { isConfirmed } from '../../class/students/devices.ts';
+import { recordsWaitingFor, type StudentRecord } from '../../class/students/records.ts';
 import type { ClaimDoubt, ClaimView } from '../../wire/class-view.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
-import type { Requests } from '../../wire/schemas.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
@@ -65,43 +57,21 @@ export class ClassClaims {
     return this.#all.find(({ claim }) => claim === number) ?? null;
   }
 
-  answer({ claim: number, admit, instead }: Requests['answerClaim']): Promise<Refused | null> {
+  answer(answer: ClaimAnswer): Promise<Refused | null> {
     return this.#inTurn(async () => {
-      const claim = this.find(number);
-      if (claim === null) return refused('claim-over');
-      const { waiting, part } = claim;
       const { enrolment } = this.#class;
-      if (waiting === null)
-        return enrolment.edit((register) => withChoice(register, [part], admit ? 'chosen' : 'kept'));
-      if (admit) return this.#approve(claim, waiting, instead);
-      return (
-        (await enrolment.edit((register) => withoutClaim(register, waiting.id))) ?? this.#turnAway(waiting.pseudonyms)
-      );
+      const claim = this.find(answer.claim);
+      if (claim === null) return refused('claim-over');
+      const refusal = await enrolment.tryEdit((enrolled) => withAnswer(enrolled, answer));
+      const { record, waiting } = claim;
+      if (refusal !== null || waiting === null) return refusal;
+      if (!answer.admit) return this.#turnAway(waiting.pseudonyms);
+      const replaces = answer.instead === 'device';
+      if (replaces) await enrolment.yieldName(record.pseudonyms);
+      await enrolment.takeName(waiting.pseudonyms);
+      this.#welcome(waiting.pseudonyms);
+      return replaces ? this.#turnAway(record.pseudonyms) : this.#sendHome(record.pseudonyms);
     });
-  }
-
-  /** The waiting device is this student's, so its work joins the record, and it gets proof. */
-  async #approve(
-    { record, part }: Claim,
-    waiting: StudentRecord,
-    instead: Requests['answerClaim']['instead'],
-  ): Promise<Refused | null> {
-    const { names, enrolment } = this.#class;
-    const replaces = instead === 'device';
-    if (replaces && this.#hasProof(record)) return refused('changed-meanwhile');
-    const tokens = tokensOf(names.enrolled(), waiting, part);
-    const edit = (register: Register): Register => {
-      const cleared = replaces ? withWorkSetAside(register, record.id, false) : register;
-      const first = recordOf(cleared, record.id)?.parts.find(({ pseudonyms }) => pseudonyms.length > 0);
-      const joined = withJoined(cleared, waiting.id, record.id, first);
-      return withDevices(withChoice(joined, waiting.parts, instead ? 'chosen' : 'kept'), part.id, tokens, true);
-    };
-    const refusal = await enrolment.edit(edit);
-    if (refusal !== null) return refusal;
-    if (replaces) await enrolment.yieldName(record.pseudonyms);
-    await enrolment.takeName(waiting.pseudonyms);
-    this.#welcome(waiting.pseudonyms);
-    return replaces ? this.#turnAway(record.pseudonyms) : this.#sendHome(record.pseudonyms);
   }
 
   /**

@@ -20,7 +20,7 @@ import { placesOf } from '../../class/state/seating.ts';
 import type { ClassState } from '../../class/model/class.ts';
 import type { DashboardView, SittingView, StudentOfClass, StudentView } from '../../wire/class-view.ts';
 import { deletionRequests } from '../../class/state/students.ts';
-import { claimedRecord, isDamaged, nameIn, recordsIn, type StudentRecord } from '../../class/students/records.ts';
+import { countedRecords, isDamaged, nameIn, recordsIn } from '../../class/students/records.ts';
 import { quizAtStep, quizView, sealedQuiz, ticketPseudonym, ticketView } from '../../class/questions/quiz.ts';
 import { ownWarmUp, warmUpView } from '../../class/steps/warm-up.ts';
 import { assignmentViews, draftViews, openHomework } from './assignment-views.ts';
@@ -84,9 +84,7 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
   const discussion = dashboardDiscussion(state);
   const battles = battlesResult(protocols, state);
   const sealed = sealedMeetings(state, names.register);
-  const isUnlisted = (record: StudentRecord): boolean =>
-    record.listed === null && claimedRecord(names.register, record) === null;
-  const unlisted = names.roster.length === 0 ? 0 : recordsIn(names.register).filter(isUnlisted).length;
+  const unlisted = names.roster.length === 0 ? 0 : countedRecords(names.register).filter(({ listed }) => !listed).length;
   const work = workIn(state.portfolio, { meeting: state.meeting });
   const ticket = ticketStatusOf(state);
   /** A student who attended under two pseudonyms owes only one exit ticket. */
@@ -306,7 +304,7 @@ export function studentView(classroom: ViewedClass, student: Student, device: De
   const quiz = isOutside ? null : quizAtStep(outline, state, student, classroom.now(), aliases);
   const discussion = isOutside ? null : studentDiscussion(state, student);
   const homework = openHomework(state, classroom.now(), record, section);
-  const isWithheld = isOverridden(device, `meeting_${sitting.meeting}`);
+  const isWithheld = work !== NO_WORK && isOverridden(device, `meeting_${sitting.meeting}`);
   const marked = isWithheld ? '' : holder;
   const isSealed = isTicketSealed(state, names.register, sitting.meeting);
   const shownQuiz = quiz && quizView(protocols, state, quiz);

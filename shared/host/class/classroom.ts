@@ -197,7 +197,8 @@ export class Classroom implements RegistryItem {
 
   /** What a token opens in one of the class's rooms. A room knows a student by the token with which they arrived. */
   passFor(room: string, tokenHash: string): RoomAccess {
-    const student = this.names.deviceWith(tokenHash)?.student;
+    // An attempt's room knows the attempt's own token, which may also be a device's.
+    const student = this.state.rooms.includes(room) && this.names.deviceWith(tokenHash)?.student;
     const key = student ? this.state.students.get(student)?.token : undefined;
     return key === undefined ? this.team.passFor(room, tokenHash) : { key };
   }

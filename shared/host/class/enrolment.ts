@@ -16,7 +16,7 @@ import {
   personalLinkOf,
   mergeRecordInto,
   mergeRecords,
-  claimedRecord,
+  countedRecords,
   recordOf,
   recordsIn,
   recordsWaitingFor,
@@ -33,7 +33,7 @@ import {
 import { UNLISTED, type RosterUpload, type StudentKey } from '../../class/students/roster.ts';
 import { isRegisterFull } from '../../class/students/stored-records.ts';
 import { MOST_NAMES, sameName, withoutNumber } from '../../engine/room/names.ts';
-import { refused, type Refused } from '../../wire/refusal.ts';
+import { refused, type Refused, type WireRefusal } from '../../wire/refusal.ts';
 import { excuseFor } from '../../class/marks/activities.ts';
 import { countedScopes } from '../../class/marks/sitting-marks.ts';
 import { markedPseudonym } from '../../class/marks/term-marks.ts';
@@ -47,7 +47,7 @@ import type { ClassDeps } from './deps.ts';
 import type { Authorship } from '../../class/model/team.ts';
 import { homeworkColumnId } from '../../class/marks/gradebook.ts';
 import { EVERY_COLUMN } from '../../class/students/mark-history.ts';
-import { isConfirmed, REVOKED, withApproval, withoutDevices } from '../../class/students/devices.ts';
+import { isConfirmed, REVOKED, withApproval, withoutDevices, type Enrolled } from '../../class/students/devices.ts';
 
 type Edit = (register: Register) => Register;
 
@@ -155,9 +155,7 @@ export class Enrolment {
     newLink: () => string,
   ): Promise<readonly { readonly record: RecordId; readonly link: string }[] | Refused> {
     const lacking = (register: Register) =>
-      recordsIn(register).filter(
-        (record) => personalLinkOf(record) === null && claimedRecord(register, record) === null,
-      );
+      countedRecords(register).filter((record) => personalLinkOf(record) === null);
     const isComplete = lacking(this.#names.register).length === 0;
     const refusal = isComplete
       ? null
@@ -220,7 +218,7 @@ export class Enrolment {
         if (record.listed === null && pseudonyms.length === 1) return null;
         return (await this.#split(record, command.who)) ?? sign(id, 'separate');
       case 'approve':
-        return this.edit((register) => withApproval({ ...this.#names.enrolled(), register }, command.who));
+        return this.tryEdit((enrolled) => withApproval(enrolled, command.who));
       case 'replace-link':
         return this.replaceLink(id, newLink);
       case 'delete':
@@ -329,18 +327,25 @@ export class Enrolment {
     return late.length === 0 ? null : this.#log.record({ type: 'deleted', who: late });
   }
 
-  async #merge(from: RecordId, into: RecordId): Promise<Refused | null> {
-    const outcome = (register: Register): ReturnType<typeof mergeRecords> | 'unknown-student' => {
+  #merge(from: RecordId, into: RecordId): Promise<Refused | null> {
+    return this.tryEdit(({ register }) => {
       const one = recordOf(register, from);
       const other = recordOf(register, into);
       return one === null || other === null ? 'unknown-student' : mergeRecords(register, one, other);
-    };
-    const tried = outcome(this.#names.register);
-    if (typeof tried === 'string') return refused(tried);
-    return this.edit((register) => {
-      const next = outcome(register);
-      return typeof next === 'string' ? register : next;
     });
+  }
+
+  /** An edit that may be refused. Edits are queued, so it is decided again on the register that it finally meets. */
+  async tryEdit(decide: (enrolled: Enrolled) => Register | WireRefusal): Promise<Refused | null> {
+    let refusal = null as Refused | null;
+    const edit: Edit = (register) => {
+      const outcome = decide({ ...this.#names.enrolled(this.#log.decided), register });
+      refusal = typeof outcome === 'string' ? refused(outcome) : null;
+      return typeof outcome === 'string' ? register : outcome;
+    };
+    edit(this.#names.register);
+    if (refusal !== null) return refusal;
+    return (await this.edit(edit)) ?? refusal;
   }
 
   /** Every edit writes to the log, which counts as use and reveals if another server has taken the class over. */

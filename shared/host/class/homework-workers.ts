@@ -5,10 +5,10 @@ import type { Worksheet } from '../../class/model/homework.ts';
 import type { Person } from '../../class/model/people.ts';
 import type { Section } from '../../class/model/sections.ts';
 import { isAssignedTo, worksheetByToken } from '../../class/state/assignments.ts';
-import { deviceIn, heldWith, partWith, type Device } from '../../class/students/devices.ts';
-import { nextPerson, orphanedWork, personFor, personIn, type Doing } from '../../class/students/homework-persons.ts';
+import { deviceIn, heldWith, isAdmissible, shownIdOf, type Device } from '../../class/students/devices.ts';
+import { nextPerson, orphanedWork, personFor, personToContinue, type Doing } from '../../class/students/homework-persons.ts';
 import type { Introduction, Newcomer } from '../../class/students/newcomers.ts';
-import { namedRecord, type StudentRecord } from '../../class/students/records.ts';
+import { namedRecord, partWith, type StudentRecord } from '../../class/students/records.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { Admission, PlacedName } from './admission.ts';
 import type { ClassLog } from './class-log.ts';
@@ -62,7 +62,8 @@ export class HomeworkWorkers {
     const part = sheet && partWith(this.#names.register, sheet.person);
     if (sheet === null || record === null || part === null) return refused('bad-token');
     // After two devices are paired, they may continue only the worksheet that is marked. A person without a name begins again.
-    return personIn(this.#doing(assignment), heldWith(record, part)) === sheet.person ? sheet : refused('bad-token');
+    const person = personToContinue(this.#doing(assignment), heldWith(record, part), record);
+    return person === sheet.person ? sheet : refused('bad-token');
   }
 
   /** Stores what must precede `find`: what a link inherits, or a device for a name that may finish orphaned work. */
@@ -111,12 +112,13 @@ export class HomeworkWorkers {
   #workerOn(device: Device, assignment: number): Worker | Refused {
     const { decided } = this.#log;
     const { own, record, claimed, hasProof, token } = device;
+    const name = this.#names.nameOfDevice(device) ?? shownIdOf(device);
+    if (device.student === null && !isAdmissible(decided, claimed ?? record)) return refused('not-on-roster', { name });
     if (!isAssignedTo(decided, assignment, own)) return refused('not-assigned');
     const isExpected = hasProof || (claimed ?? record).listed !== null;
     const worker = { device: token, own, isExpected, ...this.termsOf(record.id, assignment) };
     const found = personFor(this.#doing(assignment), device);
     if (typeof found === 'string') return { ...worker, person: found };
-    const name = this.#names.nameOfDevice(device) ?? record.id;
     return { ...worker, person: nextPerson(decided), newcomer: { ...found, name } };
   }
 

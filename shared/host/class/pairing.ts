@@ -1,7 +1,6 @@
 /** A student adds a device by entering a code that another of theirs shows. Codes are only in memory. */
-import { withJoined } from '../../class/students/claims.ts';
-import { withDevices, withoutToken, type Device } from '../../class/students/devices.ts';
-import type { Register } from '../../class/students/records.ts';
+import type { Device } from '../../class/students/devices.ts';
+import { withPairing } from '../../class/students/pairing.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { Clock } from '../base/clock.ts';
 import type { ClassNames } from './class-names.ts';
@@ -39,39 +38,21 @@ export class Pairing {
     return pin;
   }
 
-  /** The device that shows this code. Null if it is unknown, has expired, or was used by another device than `token`. */
-  issuerOf(pin: string, token: string): Device | null {
+  /** Whether the device with this token may use the code: it hasn't expired, and no other has used it. */
+  isValid(pin: string, token: string): boolean {
     const offer = this.#offers.get(pin);
-    const isValid = offer !== undefined && this.#clock.now() < offer.until && (offer.usedBy ?? token) === token;
-    return isValid ? this.#names.deviceWith(offer.by) : null;
+    return offer !== undefined && this.#clock.now() < offer.until && (offer.usedBy ?? token) === token;
   }
 
-  /** Gives the device with this token all that the code's own device has. Work that it has done under the same name joins. */
   async redeem(pin: string, token: string): Promise<Refused | null> {
     const offer = this.#offers.get(pin);
-    const issuer = this.issuerOf(pin, token);
-    if (offer === undefined || issuer === null) return refused('bad-pin');
-    const own = this.#names.deviceWith(token);
-    const isShared = own !== null && own.own.pseudonyms.join() === issuer.own.pseudonyms.join();
-    if (isShared && (own.hasProof || !issuer.hasProof)) return null;
-    if (own !== null && !isShared && !mayJoin(own, issuer)) return refused('other-student');
+    if (offer === undefined || !this.isValid(pin, token)) return refused('bad-pin');
+    const joining = this.#names.deviceWith(token)?.own.pseudonyms ?? [];
     offer.usedBy = token;
-    const refusal = await this.#enrolment.edit((register) => paired(register, issuer, own, token));
-    if (refusal === null) await this.#enrolment.takeName(own?.own.pseudonyms ?? []);
+    const refusal = await this.#enrolment.tryEdit((enrolled) => withPairing(enrolled, offer.by, token));
+    if (refusal === null) await this.#enrolment.takeName(joining);
+    // The student may try the code again with a new token.
+    if (refusal?.code === 'other-student') delete offer.usedBy;
     return refusal;
   }
-}
-
-/** The first device of a record never joins another, or a code from a stranger would show them its work. */
-function mayJoin({ claimed, record, part, hasProof }: Device, issuer: Device): boolean {
-  if (hasProof) return false;
-  return claimed === null
-    ? record === issuer.record && part.second !== undefined
-    : claimed === (issuer.claimed ?? issuer.record);
-}
-
-function paired(register: Register, issuer: Device, own: Device | null, token: string): Register {
-  if (own === null) return withDevices(withoutToken(register, token), issuer.part.id, [token], issuer.hasProof);
-  const joined = withJoined(register, own.part.id, issuer.part.id, issuer.part);
-  return issuer.hasProof ? withDevices(withoutToken(joined, token), own.part.id, [token], true) : joined;
 }
