@@ -102,7 +102,10 @@ const teaching: Trade = async (client, socket) => {
   const ask = (name: RequestName, payload: object) => client.ask(socket, name, payload);
   const { code, token } = await ask('openClass', { token: newToken(), passphrase: PASSPHRASE });
   await ask('enterClass', { code, token });
-  await ask('attend', { code, name: 'pupil', token: newToken() });
+  const pupil = await ask('attend', { code, name: 'pupil', token: newToken() });
+  const { pin } = await ask('offerPin', { code, token: pupil.token });
+  await ask('pair', { code, token: newToken(), pin });
+  await ask('namesake', { code, token: pupil.token });
   await ask('admitClaims', { claims: [{ claim: 1, student: 's1' }] });
   await ask('nudge', { student: 's1' });
   await ask('hint', { student: 's1' });

@@ -257,7 +257,10 @@ export class SimulatedTerm {
     };
     line.on('log', see);
     const begin = async (): Promise<void> => {
-      const begun = await line.ask('attempt', { code: this.#code, assignment, name, role: LESSON.role, token });
+      // A student who has missed every meeting so far has no device yet.
+      const as = this.#tokenOf(name);
+      await line.ask('attend', { code: this.#code, name, token: as });
+      const begun = await line.ask('attempt', { code: this.#code, assignment, as, role: LESSON.role, token });
       if (!begun.ok) return;
       line.emit('enter', { code: begun.code, token, session: null, have: 0 }, (answer) => {
         const header = answer.ok ? answer.room.game?.header : undefined;

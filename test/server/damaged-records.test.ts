@@ -70,7 +70,8 @@ for (const [kind, create, isThere] of DATABASES)
     let db, term, before;
     const state = async () => ({
       table: await term.table(),
-      records: await term.records(),
+      // A record that is lost loses its devices too.
+      records: (await term.records()).map(({ unapproved: _, ...record }) => record),
       links: await term.instructor.request('links', {}),
       damaged: (await term.desk()).damaged,
     });

@@ -42,6 +42,8 @@ export class TermClass {
   #server?: LiveServer;
   #instructor?: LiveInstructor;
   #phone?: LiveStudent;
+  /** The token of the first device that has used each name, as it was typed. */
+  readonly #devices = new Map<string, string>();
   /** They apply from the next restart. */
   options: LiveOptions = {};
 
@@ -178,7 +180,37 @@ export class TermClass {
 
   /** Joins by name, and returns the token. */
   async attend(name: string): Promise<string> {
-    return accepted(await this.phone.attend(this.code, name)).token;
+    const { token } = accepted(await this.phone.attend(this.code, name));
+    await this.#remember(name, token);
+    return token;
+  }
+
+  /** Null if no device has used the name, or that device was signed out. */
+  async deviceOf(name: string): Promise<string | null> {
+    const token = this.#devices.get(name);
+    return token !== undefined && (await this.phone.request('offerPin', { code: this.code, token })).ok ? token : null;
+  }
+
+  async #remember(name: string, token: string): Promise<void> {
+    if ((await this.deviceOf(name)) === null) this.#devices.set(name, token);
+  }
+
+  /** Makes the device with `token` the student's who has the device `first`, and returns its token. */
+  async pair(first: string, token = newToken()): Promise<string> {
+    const { pin } = accepted(await this.phone.request('offerPin', { code: this.code, token: first }));
+    return accepted(await this.phone.request('pair', { code: this.code, token, pin })).token;
+  }
+
+  /** Signs in with a student's personal link, and returns it. `mine`: the work under their name is theirs. */
+  async signIn(record: string, mine = true): Promise<string> {
+    const link = await this.linkOf(record);
+    return accepted(await this.phone.request('signIn', { code: this.code, link, mine })).token;
+  }
+
+  /** What this device is shown of its student's row in the gradebook. */
+  async ownTerm(token: string) {
+    await this.enter(token);
+    return accepted(await this.phone.request('ownTerm', {})).gradebook;
   }
 
   async enter(token: string) {
@@ -204,9 +236,12 @@ export class TermClass {
     return this.phone.request('beginWorksheet', { code: this.code, assignment, token: newToken(), ...said });
   }
 
-  /** Gives these answers on a worksheet, and returns its token. */
+  /** Gives these answers on a worksheet, and returns its token. A student who gives only a name is on their usual device. */
   async homework(assignment: number, said: Said, answers: readonly boolean[]): Promise<string> {
-    const { token } = accepted(await this.begin(assignment, said));
+    const name = Object.keys(said).join() === 'name' ? said.name : undefined;
+    const as = name === undefined ? null : await this.deviceOf(name);
+    const { token } = accepted(await this.begin(assignment, as === null ? said : { as }));
+    if (name !== undefined && as === null) this.#devices.set(name, token);
     const sheet = { code: this.code, assignment, token };
     for (const isRight of answers) {
       const { worksheet } = accepted(await this.phone.request('worksheet', { ...sheet, command: { type: 'pose' } }));

@@ -144,7 +144,7 @@ async function evidenceOf(
   { isForStudent = false, isWithheld = false } = {},
 ): Promise<Answer<'evidence'>> {
   const { protocols, names } = classroom;
-  const scope = countedScopes(protocols, classroom.state, names.register, asked)(handle, record?.pseudonyms);
+  const scope = countedScopes(protocols, classroom.state, names.register, asked)(handle, record);
   const state = await classroom.archive.recall(scope);
   const who = record && handle.startsWith('r') ? (markedPseudonym(protocols, state, scope, record) ?? '') : handle;
   const earlierSum =

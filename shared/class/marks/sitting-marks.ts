@@ -5,7 +5,8 @@ import type { SittingResult } from '../model/marks.ts';
 import type { Section, Sitting } from '../model/sections.ts';
 import type { ClassState } from '../model/class.ts';
 import { hasFinalTicket, sittingOf } from '../state/sittings.ts';
-import { recordOf, type Register } from '../students/records.ts';
+import { hasTicketAnswers, withoutRepeats } from '../students/claims.ts';
+import { recordOf, type Register, type StudentRecord } from '../students/records.ts';
 import { sectionOf } from '../students/sections.ts';
 import { sittingResultsOf } from './scope-marks.ts';
 import { currentTraits } from '../steps/traits.ts';
@@ -36,9 +37,11 @@ export function heldSittings(protocols: Outlined, state: ClassState): readonly H
  */
 export function countedSitting(
   sittings: readonly HeldSitting[],
-  pseudonyms: readonly string[],
+  record: StudentRecord | null,
   section: Section | null,
 ): HeldSitting | undefined {
+  const isTry = (who: string): boolean => sittings.some(({ marks }) => hasTicketAnswers(marks[who]));
+  const pseudonyms = record === null ? [] : withoutRepeats(record, isTry);
   const visits = sittings.flatMap((sitting) =>
     pseudonyms.flatMap((who) => sitting.marks[who] ?? []).map((marks) => ({ sitting, marks })),
   );
@@ -68,13 +71,13 @@ export function countedScopes(
   state: ClassState,
   register: Register,
   scope: Scope,
-): (handle: string, pseudonyms?: readonly string[]) => Scope {
+): (handle: string, record?: StudentRecord | null) => Scope {
   if ('assignment' in scope || state.sittings === undefined) return () => scope;
   const sittings = heldSittings(protocols, state).filter(({ meeting }) => meeting === scope.meeting);
-  return (handle, pseudonyms = recordOf(register, handle)?.pseudonyms ?? [handle]) => {
+  return (handle, record = recordOf(register, handle)) => {
     // If no sitting counts yet, return the next one, which is empty and so reveals no questions.
     return {
-      meeting: countedSitting(sittings, pseudonyms, sectionOf(state, register, handle))?.number ?? state.meeting + 1,
+      meeting: countedSitting(sittings, record, sectionOf(state, register, handle))?.number ?? state.meeting + 1,
     };
   };
 }

@@ -41,7 +41,7 @@ import { isTicketSealed } from './sealed-tickets.ts';
 import { sectionOf, sectionsIn, withSection } from '../students/sections.ts';
 import { pointsOf } from '../students/uploaded-marks.ts';
 import { countedSitting, hasSectionMet, heldSittings, type HeldSitting } from './sitting-marks.ts';
-import { claimsIn, hasTicketAnswers, precedenceOf, type Claim } from '../students/claims.ts';
+import { claimsIn, hasTicketAnswers, withoutRepeats, type Claim } from '../students/claims.ts';
 
 interface Column {
   readonly heading: GradebookColumn;
@@ -200,10 +200,7 @@ export function countedIn(
   const ignored = byPart.flatMap((own) => ignoredEarlier(state, scope, own));
   // In a meeting, a second device continues the first, unless both have answered the exit ticket.
   const isTry = (who: string): boolean => 'assignment' in scope ? hasTried(state, scope.assignment, who) : hasTicketAnswers(marks[who]);
-  const tries = parts.filter((_, i) => byPart[i]?.some(isTry));
-  const first = Math.min(...tries.map(precedenceOf));
-  const repeats = tries.filter((part) => precedenceOf(part) > first).flatMap((part) => part.pseudonyms);
-  const candidates = marked.filter((who) => !ignored.includes(who) && !repeats.includes(who));
+  const candidates = withoutRepeats({ pseudonyms: marked, parts }, isTry).filter((who) => !ignored.includes(who));
   return candidates.sort((a, b) => rank(b) - rank(a))[0] ?? null;
 }
 
@@ -280,8 +277,7 @@ function meetingColumns(
   const given = asMarks(legacy);
   const hasLegacy = Object.keys(given).length > 0;
   const column = (heading: MeetingColumn, sittings: readonly HeldSitting[]): Column => {
-    const sittingFor = ({ id, pseudonyms }: StudentRecord) =>
-      countedSitting(sittings, pseudonyms, sectionOf(state, register, id));
+    const sittingFor = (record: StudentRecord) => countedSitting(sittings, record, sectionOf(state, register, record.id));
     const isUngraded = sittings.every(({ ticket }) => ticket === 'none');
     const marksOf: Column['marksOf'] = (record) => {
       const { marks = {}, number = 0 } = sittingFor(record) ?? {};

@@ -2,13 +2,14 @@
  * A claim is a conflict between two devices under one name: work that waits apart from the record, or that has joined it and
  * repeats some of its own. Each is shown to the instructor until it is settled.
  */
-import { memo } from '../collections.ts';
+import { grouped, memo } from '../collections.ts';
 import type { ClassState } from '../model/class.ts';
-import { workIn } from '../model/evidence.ts';
+import { NO_WORK, workIn } from '../model/evidence.ts';
 import type { ColumnId, SittingResult } from '../model/marks.ts';
+import type { Student } from '../model/people.ts';
 import { hasTried } from '../state/assignments.ts';
 import { hasFinalTicket, sittingOf } from '../state/sittings.ts';
-import { holderOf, isConfirmed, partsHeldWith, withProof, type Enrolled } from './devices.ts';
+import { holderOf, isConfirmed, partsHeldWith, withProof, type Device, type Enrolled } from './devices.ts';
 import {
   claimedRecord,
   mergeAsSecond,
@@ -79,20 +80,21 @@ function repeatedBy(state: ClassState, { record, waiting, part, pseudonyms }: Si
   const homework = state.assignments.flatMap(({ gone }, i) =>
     !gone && isShared((who) => hasTried(state, i + 1, who)) ? `homework_${i + 1}` : [],
   );
-  const tickets = Array.from({ length: state.meeting }, (_, i) => i + 1)
-    .filter((meeting) => isShared((who) => hasAnsweredTicket(state, meeting, who)))
-    .map((sitting) => `meeting_${sittingOf(state, sitting).meeting}`);
+  const sittings = Array.from({ length: state.meeting }, (_, i) => i + 1);
+  const tickets = [...grouped(sittings, (sitting) => [sittingOf(state, sitting).meeting])]
+    .filter(([, own]) => isShared((who) => own.some((sitting) => hasAnsweredTicket(state, sitting, who))))
+    .map(([meeting]) => `meeting_${meeting}`);
   return [...tickets, ...homework];
 }
 
-function hasAnsweredTicket({ term, portfolio }: ClassState, sitting: number, who: string): boolean {
-  const ended = term.ended[sitting - 1];
-  if (ended !== undefined) return hasTicketAnswers(ended.marks[who]);
-  return (
-    workIn(portfolio, { meeting: sitting })
-      .get(who)
-      ?.evidence.some(({ ticket }) => ticket) ?? false
-  );
+function hasAnsweredTicket(state: ClassState, sitting: number, who: string): boolean {
+  const ended = state.term.ended[sitting - 1];
+  return ended === undefined ? ticketAnswersIn(state, sitting, who) > 0 : hasTicketAnswers(ended.marks[who]);
+}
+
+function ticketAnswersIn({ portfolio }: ClassState, sitting: number, who: string): number {
+  const { evidence } = workIn(portfolio, { meeting: sitting }).get(who) ?? NO_WORK;
+  return evidence.filter(({ ticket }) => ticket).length;
 }
 
 export function hasTicketAnswers(marks: SittingResult['marks'][string] | undefined): boolean {
@@ -100,9 +102,37 @@ export function hasTicketAnswers(marks: SittingResult['marks'][string] | undefin
 }
 
 /** Where several parts of a record have done the same work, that of the part with the lowest number counts. */
-export function precedenceOf({ second, rank = 0 }: StoredRecord): number {
+function precedenceOf({ second, rank = 0 }: StoredRecord): number {
   if (second === undefined) return 0;
   return second === 'chosen' ? -1 - rank : 1 + rank;
+}
+
+export function precedenceIn({ parts }: Pick<StudentRecord, 'parts'>, who: string): number {
+  return precedenceOf(parts.find(({ pseudonyms }) => pseudonyms.includes(who)) ?? parts[0]);
+}
+
+/** The record's pseudonyms, apart from those that have repeated a try which takes precedence. */
+export function withoutRepeats(
+  record: Pick<StudentRecord, 'pseudonyms' | 'parts'>,
+  isTry: (who: string) => boolean,
+): readonly string[] {
+  const { pseudonyms, parts } = record;
+  if (parts.length === 1) return pseudonyms;
+  const first = Math.min(...pseudonyms.filter(isTry).map((who) => precedenceIn(record, who)));
+  return pseudonyms.filter((who) => !isTry(who) || precedenceIn(record, who) === first);
+}
+
+/**
+ * Whether the student has got further in this meeting's exit ticket under a merged name, which this device can't see. The most
+ * complete of merged tickets counts, so answering here would be a second try.
+ */
+export function hasTicketElsewhere(state: ClassState, { own, record }: Device, student: Student): boolean {
+  if (own.pseudonyms.length === record.pseudonyms.length) return false;
+  const answered = (who: string): number => ticketAnswersIn(state, state.meeting, who);
+  const most = Math.max(...own.pseudonyms.map(answered));
+  return record.pseudonyms.some(
+    (who) => answered(who) > most && precedenceIn(record, who) === precedenceIn(record, student),
+  );
 }
 
 /** Whether the pseudonym has answered, solved or played anything, or has been marked for a meeting. */

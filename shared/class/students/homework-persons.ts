@@ -5,6 +5,7 @@ import { countedIn } from '../marks/term-marks.ts';
 import type { ClassState } from '../model/class.ts';
 import type { Person } from '../model/people.ts';
 import { deviceAt, hasBegun, hasFinished, hasTried, isRestarted } from '../state/assignments.ts';
+import { precedenceIn } from './claims.ts';
 import { holderOf, isConfirmed, type Device, type Enrolled } from './devices.ts';
 import { secondPartOf, type Newcomer } from './newcomers.ts';
 import type { NameOf, StudentRecord } from './records.ts';
@@ -32,16 +33,23 @@ function personIn(doing: Doing, { pseudonyms, parts }: StudentRecord): Person | 
   );
 }
 
-function isTriedBy(doing: Doing, { pseudonyms }: StudentRecord): boolean {
-  return pseudonyms.some((who) => isPerson(doing, who) && hasTried(doing.state, doing.assignment, who));
-}
-
 /**
- * The pseudonym under which a device that sees only `own` may continue. A worksheet that it has merely opened is void once other
- * work in the record has tried the assignment, or it would be a second try that counts.
+ * The pseudonym under which a device that sees only `own` may continue. If the record's marked work is another device's, it may not
+ * continue any that could overtake that, which would be a second try.
  */
 export function personToContinue(doing: Doing, own: StudentRecord, record: StudentRecord): Person | null {
-  return isTriedBy(doing, own) || !isTriedBy(doing, record) ? personIn(doing, own) : null;
+  const marked = markedPerson(doing, record);
+  if (marked === null) return personIn(doing, own);
+  const pseudonyms = own.pseudonyms.filter(
+    (who) => who === marked || precedenceIn(record, who) > precedenceIn(record, marked),
+  );
+  return personIn(doing, { ...own, pseudonyms });
+}
+
+/** Null unless somebody in the record has tried the assignment. */
+function markedPerson(doing: Doing, record: StudentRecord): Person | null {
+  const person = personIn(doing, record);
+  return person !== null && hasTried(doing.state, doing.assignment, person) ? person : null;
 }
 
 /**
@@ -64,7 +72,7 @@ export function personFor(doing: Doing, device: Device): Person | Omit<Newcomer,
   const begun = personToContinue(doing, own, record) ?? orphanedWork(doing, claimed ?? record, token);
   if (begun !== null) return begun;
   // Work that the device can't see has tried it, so this is a second try, which counts only if the instructor chooses it.
-  if (isTriedBy(doing, record))
+  if (markedPerson(doing, record) !== null)
     return { part: null, fields: { ...secondPartOf(record), holder: holderOf(part), since: part.since } };
   return part.pseudonyms.find((who) => isPerson(doing, who) && !isRestarted(state, assignment, who)) ?? { part };
 }

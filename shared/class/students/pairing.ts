@@ -25,5 +25,5 @@ export function withPairing(
 function mayJoin({ claimed, record, part, hasProof }: Device, issuer: Device): boolean {
   if (hasProof) return false;
   if (claimed !== null) return claimed === (issuer.claimed ?? issuer.record);
-  return record === issuer.record && (issuer.hasProof || part.second !== undefined);
+  return record === issuer.record && (issuer.hasProof || part.into !== undefined);
 }

@@ -35,6 +35,7 @@ import { currentTraits } from '../../class/steps/traits.ts';
 import { missedInBattles, revisitedConcepts } from '../../class/marks/missed-concepts.ts';
 import { pollView } from '../../class/model/polls.ts';
 import { sheetsSummary } from '../../class/parts/sheets.ts';
+import { hasTicketElsewhere } from '../../class/students/claims.ts';
 import { isLockedOut, isOverridden, type Device } from '../../class/students/devices.ts';
 
 interface ViewedClass extends Pick<DashboardView, 'code' | 'keeping' | 'lan' | 'stalled' | 'warnings'> {
@@ -301,7 +302,8 @@ export function studentView(classroom: ViewedClass, student: Student, device: De
   // Hide the quiz from a student outside this sitting, because their own section may get the same questions later.
   const lockedOut = token !== undefined && isLockedOut(state, device);
   const isOutside = lockedOut || (sitting.section !== null && classroom.decided.absent.has(student));
-  const quiz = isOutside ? null : quizAtStep(outline, state, student, classroom.now(), aliases);
+  const isTicketTaken = hasTicketElsewhere(state, device, student);
+  const quiz = isOutside || isTicketTaken ? null : quizAtStep(outline, state, student, classroom.now(), aliases);
   const discussion = isOutside ? null : studentDiscussion(state, student);
   const homework = openHomework(state, classroom.now(), record, section);
   const isWithheld = work !== NO_WORK && isOverridden(device, `meeting_${sitting.meeting}`);
@@ -319,7 +321,7 @@ export function studentView(classroom: ViewedClass, student: Student, device: De
     ...(token !== undefined && classroom.decided.absent.has(student) && { absent: true }),
     ...(isInRecess(state) && { recess: { cameAt: cameAt(state, aliases) } }),
     ...(guestOf !== null && { guestOf }),
-    ...(state.sittings && hasEarlierTicket(state, aliases) && { earlierTicket: true }),
+    ...((isTicketTaken || (state.sittings && hasEarlierTicket(state, aliases))) && { earlierTicket: true }),
     name: names.of(student),
     ...(device.hasProof && { proven: true }),
     ...names.provisionalField(device),

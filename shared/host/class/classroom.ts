@@ -25,6 +25,7 @@ import { Admission } from './admission.ts';
 import { ClassClaims } from './class-claims.ts';
 import { HomeworkWorkers } from './homework-workers.ts';
 import { Pairing } from './pairing.ts';
+import { hasTicketElsewhere } from '../../class/students/claims.ts';
 import type { Device } from '../../class/students/devices.ts';
 import type { RoomAccess } from '../room/room-view.ts';
 import { ClassPresence, INSTRUCTOR, type ClassViewer, type ClassViewerId } from './class-presence.ts';
@@ -243,13 +244,13 @@ export class Classroom implements RegistryItem {
     return this.#teaching.shortlist();
   }
 
-  study(
-    student: Student,
-    { own: { pseudonyms } }: Device,
-    id: string,
-    command: StudentCommand,
-    answer: OnCommit,
-  ): void {
+  study(student: Student, device: Device, id: string, command: StudentCommand, answer: OnCommit): void {
+    const isForTicket = command.type === 'pose' || command.type === 'pick' || command.type === 'skip';
+    if (isForTicket && hasTicketElsewhere(this.decided, device, student)) {
+      answer(refused('not-offered'));
+      return;
+    }
+    const { pseudonyms } = device.own;
     const own = `${student}:${id}`;
     const decide = () => decideStudent(this.protocols, this.decided, command, student, this.now(), pseudonyms);
     this.#log.run(own, payerOf(command, { who: student }), decide, (refusal) => {

@@ -232,8 +232,10 @@ export class Enrolment {
     const record = this.#names.recordOf(id);
     // Whoever had the link could pair other devices, so all of them are signed out if it was ever used.
     const isUsed = record !== null && isConfirmed(this.#names.enrolled(), record);
-    const edit: Edit = (register) =>
-      withNewLinks(isUsed ? withoutDevices(register, id) : register, [recordOf(register, id) ?? []].flat(), newLink);
+    const edit: Edit = (register) => {
+      const relinked = withNewLinks(register, [recordOf(register, id) ?? []].flat(), newLink);
+      return isUsed ? withoutDevices(relinked, id) : relinked;
+    };
     const revoked = isUsed ? this.#revoke(record.pseudonyms) : [];
     // The old link worked until the new one was stored.
     return (await this.edit(edit, ...revoked, signOut())) ?? this.#log.record(signOut());

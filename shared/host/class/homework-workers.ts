@@ -145,7 +145,8 @@ export class HomeworkWorkers {
   ): Promise<void> {
     if (this.#names.of(person) === null && !this.#log.decided.deleted.has(person)) {
       const found = this.find(caller, assignment, token);
-      if (!('ok' in found) && found.newcomer !== undefined) this.#names.reserve(person, found.newcomer);
+      const typed = 'name' in caller && { name: caller.name };
+      if (!('ok' in found) && found.newcomer !== undefined) this.#names.reserve(person, { ...found.newcomer, ...typed });
     }
     await this.#names.set(person, this.#names.of(person));
   }

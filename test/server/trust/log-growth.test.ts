@@ -390,6 +390,10 @@ describe('in a class', () => {
       // It is opened in turns with attempts, and a worksheet has a fixed number of questions or puzzles.
       beginWorksheet: null,
       worksheet: null,
+      // It is opened in turns with attempts too.
+      pair: null,
+      // One line for each device that has joined.
+      namesake: null,
       // Its hashing is throttled in the same way, and it pays like `relink`.
       passphrase: null,
       // It adds what `relink` adds, and both pay together.
@@ -402,6 +406,7 @@ describe('in a class', () => {
       deleteSession: null,
       // They add to no log.
       look: null,
+      offerPin: null,
       enter: null,
       enterClass: null,
       record: null,
@@ -468,9 +473,10 @@ describe('in a class', () => {
         await guest.request('claim', { code: room, name: 'guest', token: newToken(), again: false });
         await host.request('answerClaim', { claim: i + 1, admit: true, room });
       },
-      answerClaim: async (i) => {
+      answerClaim: async () => {
         await guest.request('claim', { code, name: 'Student 1', token: newToken(), again: false });
-        await instructor.request('answerClaim', { claim: i + 1, admit: true });
+        await instructor.enterClass(instructor.token);
+        await instructor.request('answerClaim', { claim: instructor.desk.claims.at(-1)?.claim ?? 1, admit: true });
       },
       admitClaims: async (i) => {
         if (i === 0) await guest.request('attend', { code, name: 'Away', token: newToken() });

@@ -42,36 +42,29 @@ const ruled = (state: ClassState, command: ClassCommand, fresh?: readonly string
 describe('joining a class', () => {
   test('each student gets the next pseudonym, also after somebody has left', () => {
     const state = given(...arrived(1, 2), { type: 'left', student: 's2' });
-    expect(events(decideClassInternal(PROTOCOLS, state, { type: 'arrive', token: 't' }, 9))).toEqual([
+    expect(events(decideClassInternal(PROTOCOLS, state, { type: 'arrive', token: 't' }))).toEqual([
       { type: 'arrived', student: 's3', token: 't' },
     ]);
   });
 
-  test('a locked or full class refuses a newcomer', () => {
-    refused(
-      decideClassInternal(PROTOCOLS, given({ type: 'locked', on: true }), { type: 'arrive', token: 't' }, 9),
-      'class-locked',
-    );
-    refused(decideClassInternal(PROTOCOLS, given(...arrived(1, 2)), { type: 'arrive', token: 't' }, 2), 'class-full');
-  });
 
   test('replacing a student’s token keeps their identity and seat, also in a locked class', () => {
     const state = given(...TWO, { type: 'locked', on: true });
-    const rekeyed = events(decideClassInternal(PROTOCOLS, state, { type: 'rekey', student: 's1', token: 'new' }, 9));
+    const rekeyed = events(decideClassInternal(PROTOCOLS, state, { type: 'rekey', student: 's1', token: 'new' }));
     expect(rekeyed).toEqual([{ type: 'rekeyed', student: 's1', token: 'new' }]);
     const after = rekeyed.reduce(withEvent, state);
     expect(after.students.get('s1')).toEqual({ token: 'new', place: at('R1', 'P1') });
-    expect(events(decideClassInternal(PROTOCOLS, after, { type: 'rekey', student: 's1', token: 'new' }, 9))).toEqual(
+    expect(events(decideClassInternal(PROTOCOLS, after, { type: 'rekey', student: 's1', token: 'new' }))).toEqual(
       [],
     );
   });
 
   test('replacing a token is refused if the new one is already in use, or the student is unknown', () => {
     const state = given(...arrived(1, 2));
-    refused(decideClassInternal(PROTOCOLS, state, { type: 'rekey', student: 's1', token: 't2' }, 9), 'claim-over');
-    refused(decideClassInternal(PROTOCOLS, state, { type: 'rekey', student: 's1', token: 'l' }, 9), 'claim-over');
+    refused(decideClassInternal(PROTOCOLS, state, { type: 'rekey', student: 's1', token: 't2' }), 'claim-over');
+    refused(decideClassInternal(PROTOCOLS, state, { type: 'rekey', student: 's1', token: 'l' }), 'claim-over');
     refused(
-      decideClassInternal(PROTOCOLS, state, { type: 'rekey', student: 's7', token: 'new' }, 9),
+      decideClassInternal(PROTOCOLS, state, { type: 'rekey', student: 's7', token: 'new' }),
       'unknown-student',
     );
   });
@@ -204,7 +197,7 @@ describe('rounds', () => {
       ...['a', 'b'].map((session): ClassEvent => ({ type: 'played', room: 'R1', session, at: 5 })),
     );
     const erase = (session: string, due: boolean) => (before: ClassState) =>
-      events(decideClassInternal(PROTOCOLS, before, { type: 'erase', session, due }, 9));
+      events(decideClassInternal(PROTOCOLS, before, { type: 'erase', session, due }));
     const after = [...erase('a', true)(state), ...erase('b', false)(state)].reduce(withEvent, state);
     expect(after.played).toEqual([
       { round: 1, room: 'R1', roomNumber: 1, session: 'a', at: 5, lesson: null, gone: true },
@@ -216,7 +209,7 @@ describe('rounds', () => {
 
   test('a room’s members are mapped to students once, and stay so after they leave and the room closes', () => {
     const enrol = (state: ClassState, members: Readonly<Record<string, string>>) =>
-      events(decideClassInternal(PROTOCOLS, state, { type: 'enrol', room: 'R1', members }, 9));
+      events(decideClassInternal(PROTOCOLS, state, { type: 'enrol', room: 'R1', members }));
     const state = enrol(given(...TWO), { m2: 's1', m3: 's2' }).reduce(withEvent, given(...TWO));
     expect(enrol(state, { m2: 's1' })).toEqual([]);
     expect(enrol(state, { m2: 's1', m4: 's3' })).toEqual([{ type: 'enrolled', room: 'R1', members: { m4: 's3' } }]);
@@ -233,13 +226,13 @@ describe('rounds', () => {
   test('a game is recorded under the current round', () => {
     const state = given(...TWO, { type: 'round', round: 1 }, { type: 'round', round: 2 });
     const after = events(
-      decideClassInternal(PROTOCOLS, state, { type: 'play', room: 'R1', session: 'g', at: 5 }, 9),
+      decideClassInternal(PROTOCOLS, state, { type: 'play', room: 'R1', session: 'g', at: 5 }),
     ).reduce(withEvent, state);
     expect(after.played).toEqual([
       { round: 2, room: 'R1', roomNumber: 1, session: 'g', at: 5, lesson: null, gone: false },
     ]);
     refused(
-      decideClassInternal(PROTOCOLS, state, { type: 'play', room: 'R7', session: 'g', at: 5 }, 9),
+      decideClassInternal(PROTOCOLS, state, { type: 'play', room: 'R7', session: 'g', at: 5 }),
       'not-in-class',
     );
   });
@@ -306,7 +299,7 @@ test('settings, locking and a new link are logged as events, and a no-op is not'
   expect(ruled(given(), { type: 'lock', on: false })).toEqual([]);
   const after = [
     ...ruled(given(), { type: 'lock', on: true }),
-    ...events(decideClassInternal(PROTOCOLS, given(), { type: 'relink', link: 'new' }, 9)),
+    ...events(decideClassInternal(PROTOCOLS, given(), { type: 'relink', link: 'new' })),
   ].reduce(withEvent, given());
   expect(after).toMatchObject({ locked: true, link: 'new' });
   refused(decideClass(PROTOCOLS, after, { type: 'remove', student: 's1' }, around()), 'unknown-student');

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { assignmentIn, worksheetsAt } from '../../../shared/class/state/assignments.ts';
 import type { ClassEvent, ClassState } from '../../../shared/class/model/class.ts';
 import { scopeKey, workIn } from '../../../shared/class/model/evidence.ts';
-import { withMisses } from '../../../shared/class/marks/missed-concepts.ts';
+import { missedInBattles, revisitedConcepts } from '../../../shared/class/marks/missed-concepts.ts';
 import { sittingResultsOf, marksInScope, worksheetScore } from '../../../shared/class/marks/scope-marks.ts';
 import { isMap } from '../../../shared/class/collections.ts';
 import { scopesOf } from '../../../shared/class/shelves.ts';
@@ -87,7 +87,8 @@ function atHand(state: ClassState): string {
     homework,
     sittingResultsOf(PROTOCOLS, state),
     assignmentViews(PROTOCOLS, state),
-    withMisses({ role: 'instructor' }, PROTOCOLS, state),
+    revisitedConcepts(PROTOCOLS, state),
+    missedInBattles(PROTOCOLS, state),
   ]);
 }
 

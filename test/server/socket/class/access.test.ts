@@ -28,6 +28,9 @@ function requests({ code = '', room = '', session = '', claim = 1, n = 1 }) {
       openClass: { token: newToken() },
       attend: { code, token: newToken(), name: '' },
       signIn: { code, link: newToken() },
+      offerPin: { code, token: newToken() },
+      pair: { code, token: newToken(), pin: '00000000' },
+      namesake: { code, token: newToken() },
       beginSignIn: { to: 'http://127.0.0.1/' },
       finishSignIn: { flow: 'forged', response: '' },
       accountLink: { code, proof: 'forged' },
@@ -71,6 +74,7 @@ function requests({ code = '', room = '', session = '', claim = 1, n = 1 }) {
     mark: {
       'uploads add': { title: 'Lab', marks: [{ record, mark: 50 }] },
       'uploads update': { column: 'upload_1', marks: [{ record, mark: 60 }] },
+      'records approve': { who: student },
       'records excuse': { record, meeting: 1, activity: 'ticket', on: true },
       'records adjust': { record, columns: [column], adjustment: { understanding: 70 } },
       'records edit': { record, cells: [{ column, seen: {}, changes: { excused: true } }] },

@@ -193,7 +193,7 @@ describe('a student with the assignment’s link', () => {
     await server.close();
     server = await startServer({ store, wallTime: () => today });
     expect(await begin(stranger(), { token })).toEqual(first);
-    expect(await begin(stranger())).toMatchObject({ ok: true, number: 2 });
+    expect(await begin(stranger(), { as: token })).toMatchObject({ ok: true, number: 2 });
   });
 
   /** The server starts anew, and so many more attempts were begun and left. */
@@ -216,11 +216,11 @@ describe('a student with the assignment’s link', () => {
   }
 
   test('can still begin an attempt after many that were abandoned under their name, or refused', async () => {
-    await begin(stranger());
+    const { token: as } = await begin(stranger());
     await abandon(60, () => 'p1');
     const pest = stranger();
     for (let i = 0; i < 10; i += 1) expect(await begin(pest, { assignment: 9 })).toMatchObject({ ok: false });
-    expect(await begin(stranger())).toMatchObject({ ok: true, number: 62 });
+    expect(await begin(stranger(), { as })).toMatchObject({ ok: true, number: 62 });
   });
 
   test('attempts under invented names do not close an assignment: an abandoned one is deleted with its name', async () => {
@@ -272,10 +272,10 @@ describe('an attempt’s result', () => {
     expect(attempt?.result?.broken).toContainEqual({ rule: 'O1', root: true });
   });
 
-  test('is numbered per person, however the name is written, and is empty for an unfinished attempt', async () => {
+  test('is numbered per person, and is empty for an unfinished attempt', async () => {
     const first = await playing('Li');
     await end(first);
-    await playing('LI ');
+    await begin(stranger(), { as: first.token });
     await playing('Wang');
     await scored(1);
     expect((await results()).map(({ person, number, result }) => [person, number, result?.outcome ?? null])).toEqual([

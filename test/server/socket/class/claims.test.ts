@@ -1,146 +1,185 @@
-import { afterEach, beforeEach, expect, test } from 'vitest';
+/** The instructor's side of two devices under one name. */
+import { describe, expect, test, vi } from 'vitest';
+import { gradeFile } from '../../../../client/class/dashboard/gradebook/grade-files.ts';
 import { newToken } from '../../../../server/system/random-ids.ts';
-import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
-import type { Store } from '../../../../shared/host/base/store.ts';
-import { fakeClock } from '../../../../bench/support/fake-clock.ts';
-import { instructorAt, LiveStudent, studentsAt, type LiveInstructor } from '../../../support/live-class.ts';
-import { startServer, type LiveServer } from '../../../support/live-server.ts';
+import { hasWaitingWork } from '../../../../shared/class/marks/gradebook.ts';
+import { deviceClass, NOTE, RIGHT, WRONG } from '../../../support/device-class.ts';
+import { teamClass } from '../../../support/team-class.ts';
+import { accepted } from '../../../support/term-class.ts';
 
-let store: Store;
-let server: LiveServer;
-let instructor: LiveInstructor;
-let code: string;
+const ANA = 'Ana García';
+const BEN = 'Ben Okafor';
 
-beforeEach(async () => {
-  store = memoryStore(Date.now);
-  server = await startServer({ store });
-  instructor = instructorAt(server);
-  code = await instructor.openClass();
-});
-afterEach(async () => {
-  await server.close();
-});
-
-/** Somebody at another browser, who says that they are a student of the class. */
-function asker(name: string) {
-  const line = new LiveStudent(server.origin, `${name}, elsewhere`);
-  const token = newToken();
-  const claim = (again = false) => line.request('claim', { code, name, token, again });
-  return { line, token, claim };
+/** The first device has failed homework 1. The second has done both well. */
+async function conflict() {
+  const scene = await deviceClass();
+  const first = await scene.type(ANA, 1, WRONG);
+  const second = await scene.type(ANA, 1, RIGHT);
+  await scene.term.homework(2, { as: second }, RIGHT);
+  return { ...scene, first, second };
 }
 
-/** What the desk is shown of whoever waits for this student's place. */
-async function claimOf(student: string, but = 0): Promise<number> {
-  const found = () => instructor.desk.claims.find((one) => one.student === student && one.claim !== but)?.claim;
-  await instructor.until(() => found() !== undefined, 'the claim');
-  return found() ?? 0;
-}
-
-test('a student who has lost their token is let back in with the same identity, seat and log', async () => {
-  const [ann, bea] = await studentsAt(server, code, 2);
-  if (!ann || !bea) throw new Error('nobody is there');
-  await instructor.rule({ type: 'seat', all: false });
-  await Promise.all([ann, bea].map((student) => student.enterRoom()));
-  const room = instructor.desk.rooms[0] ?? '';
-  await instructor.begin(room);
-  await ann.until(() => ann.room?.phase === 'playing', 'the game');
-  await ann.enterRoom();
-  const prepare = { type: 'prepare', to: ['A2'], n: 1 } as const;
-  expect(await ann.request('act', { id: ann.newId(), command: prepare })).toMatchObject({ ok: true });
-  // Nobody new comes in, but whoever is of the class does.
-  await instructor.request('roster', {
-    students: [{ name: 'Somebody else', id: null, email: null, username: null }],
-    only: true,
+describe('work that waits', () => {
+  test('is flagged beside the record’s own mark, which it never hides, also after a restart', async () => {
+    const { term, claims, cellsOf } = await conflict();
+    const before = await claims();
+    await term.restart();
+    expect(await claims()).toEqual(before);
+    expect(before).toMatchObject([{ record: 'r1', doubt: 'repeated', repeated: ['homework_1'] }]);
+    expect(await cellsOf(ANA)).toEqual([0, 'pending']);
+    const marks = [{ understanding: 100 }, { understanding: 100 }];
+    expect((await term.book()).rows[0].waiting).toMatchObject([{ claim: before[0].claim, marks }]);
   });
-  await instructor.rule({ type: 'lock', on: true });
 
-  const { line, token, claim } = asker('student 1');
-  expect(await line.request('attend', { code, name: 'Student 1', token })).toMatchObject({ code: 'name-taken' });
-  expect(await claim()).toEqual({ ok: true, in: false });
-  const number = await claimOf('s1');
-  expect(instructor.desk.claims).toEqual([{ claim: number, student: 's1', since: 0, doubt: 'connected' }]);
-  expect(await claim(true)).toEqual({ ok: true, in: false });
-  // Before that they see nothing, and are nobody.
-  expect(await line.enterClass(code, token)).toMatchObject({ code: 'bad-token' });
-  expect(line.received.filter(({ name }) => !name.startsWith('answer to'))).toEqual([]);
+  test('is not flagged if the worksheet was merely opened', async () => {
+    const { term, type, claims } = await deviceClass();
+    await type(ANA, 1, RIGHT);
+    await type(ANA, 1, []);
+    expect(hasWaitingWork((await term.book()).rows[0], 0)).toBe(false);
+    expect((await claims())[0]).not.toHaveProperty('repeated');
+  });
 
-  expect(await instructor.request('answerClaim', { claim: number, admit: true })).toEqual({ ok: true });
-  await ann.until(
-    () => ann.received.some(({ name, data }) => name === 'outOfClass' && data === 'elsewhere'),
-    'word of it',
-  );
-  expect(await claim(true)).toEqual({ ok: true, in: true });
-  expect(await line.enterClass(code, token)).toMatchObject({ ok: true });
-  await line.enterRoom();
-  expect([line.desk.student, line.room?.you.seat, line.room?.you.role]).toEqual(['s1', ann.room?.you.seat, 'player']);
-  expect(line.log.some(({ type }) => type === 'sent')).toBe(true);
-  expect(await line.request('act', { id: line.newId(), command: { ...prepare, n: 4 } })).toMatchObject({ ok: true });
-  await instructor.until(() => instructor.desk.claims.length === 0, 'nobody to wait');
-  // The old secret opens nothing any more; the others have noticed nothing.
-  const old = new LiveStudent(server.origin, 'old');
-  expect(await old.enterClass(code, ann.token)).toMatchObject({ code: 'bad-token' });
-  expect(bea.received.some(({ name }) => name === 'out' || name === 'outOfClass')).toBe(false);
-  // Nobody has joined the room anew: who has played is the one who plays.
-  const log = JSON.stringify(await store.read(`room/${room}`));
-  expect([...log.matchAll(/joined/g)]).toHaveLength(3);
+  test('is in no export, standing or list of attendance, and gets no personal link', async () => {
+    const { term, second } = await conflict();
+    await term.enter(second);
+    vi.stubGlobal('navigator', { language: 'en' });
+    const { text } = gradeFile(await term.book(), { format: 'spreadsheet', code: term.code, columns: ['homework_1'] });
+    vi.unstubAllGlobals();
+    expect(text.match(/Ana/g)).toHaveLength(1);
+    const ask = async (name, fields) => accepted(await term.instructor.request(name, fields));
+    expect((await ask('marks', { scope: { assignment: 1 } })).counted).toEqual({ r1: 'p1' });
+    expect(Object.keys((await ask('standings', { scope: { assignment: 1 } })).standings)).toEqual(['r1', 'r2']);
+    expect((await ask('meeting', { meeting: 1 })).meeting.students).toHaveLength(2);
+    expect((await ask('links', {})).links).toHaveLength(2);
+  });
+
+  test('gets no proof from a stale approval, and no second try from a merge', async () => {
+    const { term, cellsOf } = await conflict();
+    const approve = { command: { type: 'approve', who: 'p2' } };
+    expect(await term.instructor.request('records', approve)).toMatchObject({ code: 'changed-meanwhile' });
+    await term.records({ type: 'merge', from: 'r1', into: 'rp2' });
+    expect(await cellsOf(ANA)).toEqual([0, 100]);
+  });
 });
 
-test('a request to rejoin ends when it is denied or superseded, and approving it admits no later requester', async () => {
-  await studentsAt(server, code, 1);
-  const first = asker('Student 1');
-  const second = asker('Student 1');
-  const third = asker('Student 1');
-  expect(await first.claim()).toEqual({ ok: true, in: false });
-  const seen = await claimOf('s1');
-  expect(await second.claim()).toEqual({ ok: true, in: false });
-  expect(await first.claim(true)).toMatchObject({ code: 'claim-over' });
-  expect(await instructor.request('answerClaim', { claim: seen, admit: true })).toMatchObject({ code: 'claim-over' });
-  const next = await claimOf('s1', seen);
-  expect(await instructor.request('answerClaim', { claim: next, admit: false })).toEqual({ ok: true });
-  await instructor.until(() => instructor.desk.claims.length === 0, 'nobody to wait');
-  expect(await second.claim(true)).toMatchObject({ code: 'claim-over' });
-  expect(await second.claim()).toMatchObject({ code: 'claim-over' });
-  // Asked anew, it is a new claim.
-  expect(await third.claim()).toEqual({ ok: true, in: false });
-  await instructor.request('answerClaim', { claim: await claimOf('s1', next), admit: true });
-  expect(await third.claim(true)).toEqual({ ok: true, in: true });
+describe('one answer settles a claim', () => {
+  test.each([
+    { verdict: 'the same student', admit: true, ana: [0, 100], first: [0, 100], second: [0, 100] },
+    { verdict: 'the same, and the second try counts', admit: true, instead: 'work', ana: [100, 100], first: [100, 100] },
+    { verdict: 'an impostor came first', admit: true, instead: 'device', ana: [100, 100], first: [0, null] },
+    { verdict: 'somebody else', admit: false, ana: [0, 'pending'], first: [0, null] },
+  ])('$verdict', async ({ admit, instead, ana, first, second = [100, 100] }) => {
+    const scene = await conflict();
+    const { term, adjust, claims, answer, shownTo, cellsOf } = scene;
+    await adjust('r1', 'homework_1', { note: NOTE });
+    const [{ claim }] = await claims();
+    accepted(await answer(admit, instead));
+    await term.restart();
+    expect([await cellsOf(ANA), await claims()]).toEqual([ana, []]);
+    expect([await shownTo(scene.first), await shownTo(scene.second)]).toEqual([first, second]);
+    const seesNote = async (token) => JSON.stringify(await term.ownTerm(token)).includes(NOTE);
+    expect([await seesNote(scene.first), await seesNote(scene.second)]).toEqual([false, admit]);
+    expect(await term.table()).toHaveLength(admit && instead !== 'device' ? 2 : 3);
+    expect(await term.instructor.request('answerClaim', { claim, admit })).toMatchObject({ code: 'claim-over' });
+  });
+
+  test('but not after the student has paired the devices, when it would choose the second try', async () => {
+    const { term, claims, cellsOf, first, second } = await conflict();
+    const [{ claim }] = await claims();
+    await term.pair(first, second);
+    expect(await term.instructor.request('answerClaim', { claim, admit: true })).toMatchObject({ code: 'claim-over' });
+    expect(await cellsOf(ANA)).toEqual([0, 100]);
+  });
+
+  test('but never takes the record from a student who has shown proof', async () => {
+    const { term, answer } = await conflict();
+    await term.signIn('r1');
+    expect(await answer(true, 'device')).toMatchObject({ code: 'changed-meanwhile' });
+  });
 });
 
-test('nobody can rejoin as the instructor or as a removed student, or approve their own request', async () => {
-  const [ann] = await studentsAt(server, code, 1);
-  const { line, claim } = asker('Student 1');
-  const own = { code, name: 'Student 1', token: instructor.token, again: false };
-  expect(await line.request('claim', own)).toMatchObject({ code: 'not-student' });
-  expect(await asker('instructor').claim()).toMatchObject({ code: 'unknown-student' });
-  await claim();
-  const number = await claimOf('s1');
-  expect(await line.request('answerClaim', { claim: number, admit: true })).toMatchObject({ code: 'not-entered' });
-  expect(await ann?.request('answerClaim', { claim: number, admit: true })).toMatchObject({ code: 'not-instructor' });
-  await instructor.rule({ type: 'remove', student: 's1' });
-  await instructor.until(() => instructor.desk.claims.length === 0, 'nobody to wait');
-  expect(await claim(true)).toMatchObject({ code: 'unknown-student' });
+describe('admitting a whole list', () => {
+  test('joins the work, and shows neither device the other’s', async () => {
+    const { term, type, admitAll, shownTo, cellsOf } = await deviceClass();
+    const first = await type(ANA, 1, RIGHT);
+    const second = await type(ANA, 2, WRONG);
+    expect([await admitAll(), await cellsOf(ANA)]).toEqual([1, [100, 0]]);
+    expect([await shownTo(first), await shownTo(second)]).toEqual([[100, null], [null, 0]]);
+    await term.homework(1, { as: second }, WRONG);
+    expect(await cellsOf(ANA)).toEqual([100, 0]);
+  });
+
+  test('gives no second try through a worksheet that the first device had merely opened', async () => {
+    const { term, ask, type, claims, admitAll, cellsOf } = await deviceClass();
+    const first = await type(ANA, 1, []);
+    await type(ANA, 1, WRONG);
+    await admitAll();
+    expect(await ask('worksheet', { assignment: 1, token: first })).toMatchObject({ code: 'bad-token' });
+    await term.homework(1, { as: first }, RIGHT);
+    expect([await cellsOf(ANA), await claims()]).toMatchObject([[0, 'pending'], [{ repeated: ['homework_1'] }]]);
+  });
+
+  test('lets neither device sign the other out by leaving', async () => {
+    const { term, join, type, admitAll } = await deviceClass();
+    const first = await type(ANA, 1, RIGHT);
+    const { token } = await join(ANA);
+    await admitAll();
+    await term.records({ type: 'approve', who: 'p1' });
+    await term.study(token, { type: 'leave' });
+    expect(await term.enter(first)).toMatchObject({ student: 's2', proven: true });
+  });
+
+  test('leaves each device’s exit ticket in its own row of the instructor’s grid', async () => {
+    const { term, join, admitAll } = await deviceClass();
+    const { token: first } = await join(ANA);
+    const { token: second } = await join(ANA);
+    await admitAll();
+    await term.step('ticket');
+    await term.enter(first);
+    await term.ticket(second, [true, true]);
+    const { rows } = accepted(await term.instructor.request('ticketAnswers', {}));
+    expect(rows.s1).not.toEqual(rows.s2);
+  });
 });
 
-test('a request to rejoin expires unless it is repeated', async () => {
-  await server.close();
-  const clock = fakeClock();
-  server = await startServer({ clock });
-  instructor = instructorAt(server);
-  const opened = await instructor.request('openClass', { token: newToken() });
-  if (!opened.ok) throw new Error(opened.code);
-  ({ code } = opened);
-  instructor.code = code;
-  await studentsAt(server, code, 3);
-  const askers = Array.from({ length: 3 }, (_, i) => asker(`Student ${i + 1}`));
-  const last = askers.pop();
-  for (const { claim } of askers) expect(await claim()).toMatchObject({ ok: true });
-  clock.advance(100_000);
-  expect(await askers[0]?.claim(true)).toMatchObject({ ok: true });
-  clock.advance(100_000);
-  expect(await last?.claim()).toMatchObject({ ok: true });
-  expect(await instructor.enterClass(opened.token)).toMatchObject({ ok: true });
-  expect(instructor.desk.claims.map(({ student, since }) => [student, since])).toEqual([
-    ['s1', 200],
-    ['s3', 0],
-  ]);
+describe('a wrong approval is undone', () => {
+  test('by separating the records, which takes the device’s proof', async () => {
+    const { term, answer, shownTo, first, second } = await conflict();
+    await answer(true);
+    await term.records({ type: 'approve', who: 'p1' });
+    await term.records({ type: 'unmerge', record: 'rp2' });
+    expect([await shownTo(first), await shownTo(second)]).toEqual([[0, null], [100, 100]]);
+    expect(await term.enter(second)).not.toHaveProperty('proven');
+  });
+
+  test('by matching the student to another roster entry', async () => {
+    const { term, adjust } = await deviceClass();
+    const token = await term.attend(ANA);
+    await term.homework(1, { as: token }, RIGHT);
+    await term.records({ type: 'approve', who: 's1' });
+    for (const record of ['r1', 'r2']) await adjust(record, 'homework_1', { note: NOTE });
+    accepted(await term.instructor.request('nameStudent', { student: 's1', name: BEN, key: 'id:002' }));
+    expect(JSON.stringify(await term.ownTerm(token))).not.toContain(NOTE);
+  });
+});
+
+test('`claim` joins a class at once, but never with an instructor’s token', async () => {
+  const { term, ask } = await deviceClass();
+  await term.attend(ANA);
+  const claim = (token) => ask('claim', { name: ANA, token, again: false });
+  expect(await claim(newToken())).toEqual({ ok: true, in: true, provisional: true });
+  expect(await claim(term.instructor.token)).toMatchObject({ code: 'not-student' });
+});
+
+test('an assistant sees and settles only their sections’ claims, and chooses no work unless they may mark', async () => {
+  const { term, invite } = await teamClass();
+  for (const name of ['Ada', 'Zebulon']) await term.homework(1, { name, returning: true }, RIGHT);
+  const [ada, zebulon] = (await term.desk()).claims;
+  const assistant = await invite('Tam', 'assistant', ['Mon']);
+  const answer = ({ claim }, more) => assistant.request('answerClaim', { claim, admit: true, ...more });
+  expect(assistant.desk.claims).toEqual([ada]);
+  expect(JSON.stringify(await assistant.request('records', {}))).not.toContain('Zebulon');
+  expect(await answer(zebulon)).toMatchObject({ code: 'other-section' });
+  expect(await answer(ada, { instead: 'work' })).toMatchObject({ code: 'not-permitted' });
+  accepted(await answer(ada));
 });

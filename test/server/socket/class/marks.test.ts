@@ -74,11 +74,12 @@ test('a homework lesson is marked on its first attempt, whose results a later at
   } as const;
   await instructor.rule({ type: 'keep-lesson', lesson });
   await instructor.rule({ type: 'assign', lesson: 'quick', own: true, title: null, until: null });
+  const { token: as } = await instructor.request('attend', { code, name: 'Li', token: newToken() });
   async function attempt() {
     const player = new LivePlayer(server.origin, 'Li');
     open.push(player);
     const token = newToken();
-    const begun = await player.request('attempt', { code, assignment: 1, name: 'Li', role: 'P1', token });
+    const begun = await player.request('attempt', { code, assignment: 1, as, role: 'P1', token });
     if (!begun.ok) throw new Error(begun.code);
     Object.assign(player, { code: begun.code, token });
     await player.enter();
@@ -94,7 +95,7 @@ test('a homework lesson is marked on its first attempt, whose results a later at
   const { review } = await instructor.request('session', { session: instructor.desk.played[0].session, review: true });
   expect(review).toEqual({ names: [{ seat: 'P1', name: 'Li' }], blocked: [] });
   expect(await instructor.request('marks', { scope: { assignment: 1 } })).toMatchObject({ marks: { p1: marks } });
-  await instructor.request('records', { command: { type: 'restart', record: 'rp1', assignment: 1 } });
+  await instructor.request('records', { command: { type: 'restart', record: (await instructor.request('records', {})).records.at(-1).record, assignment: 1 } });
   expect((await instructor.request('marks', { scope: { assignment: 1 } })).marks).toEqual({});
   expect(await attempt(), 'after a restart, the next attempt counts').toMatchObject({ work: { marks } });
 });

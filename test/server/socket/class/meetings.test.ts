@@ -149,17 +149,17 @@ test('the next agenda skips the briefing but keeps its length, and a double pres
   expect(agenda.steps.reduce((sum, { minutes }) => sum + (minutes ?? 0), 0)).toBe(20);
 });
 
-test('an absent student on a new device claims their identity, even in a locked class', async () => {
+test('an absent student on a new device gets a seat in a locked class once the instructor admits them', async () => {
   await nextMeeting();
   await instructor.rule({ type: 'lock', on: true });
   await comeBackOn(7);
   const phone = new LiveStudent(server.origin, 'new phone');
-  const said = { code, name: 'Student 1', token: newToken() };
-  expect(await phone.request('attend', said)).toMatchObject({ code: 'name-taken' });
-  await phone.request('claim', { ...said, again: false });
-  await instructor.request('answerClaim', { claim: 1, admit: true });
-  expect((await reopen(said)).desk).toMatchObject({ student: 's1', name: 'Student 1' });
-  expect(await phone.enterClass(code, ann.token)).toMatchObject({ code: 'bad-token' });
+  expect(await phone.attend(code, 'Student 1')).toMatchObject({ provisional: true });
+  expect(phone.desk).toMatchObject({ lockedOut: true, absent: true });
+  await instructor.until(() => instructor.desk.claims.length === 1, 'the claim');
+  await instructor.request('answerClaim', { claim: instructor.desk.claims[0].claim, admit: true });
+  await phone.until(() => phone.desk.absent === undefined, 'the admission');
+  expect(phone.desk).toMatchObject({ name: 'Student 1', proven: true });
 });
 
 test('removing an absent student deletes their name', async () => {

@@ -87,13 +87,9 @@ describe('with a roster', () => {
     },
   );
 
-  test('a namesake on a new device claims their own place, and cannot join twice', async () => {
+  test('a namesake on a new device waits under their own entry, and cannot become a third student', async () => {
     await bothJoin();
-    expect(await attend('王伟', { identifier: '001', namesake: true })).toMatchObject({
-      code: 'name-taken',
-      params: { names: '王伟 (2)', only: 1 },
-    });
-    await stranger().request('claim', { code, name: '王伟', identifier: '001', token: newToken(), again: false });
+    expect(await attend('王伟', { identifier: '001', namesake: true })).toMatchObject({ provisional: true });
     expect((await desk()).claims).toMatchObject([{ student: 's2' }]);
   });
 
@@ -180,10 +176,9 @@ describe('with a roster', () => {
 describe('without a roster', () => {
   test('somebody else with a taken name gets a number, and can claim that place later', async () => {
     await attend('Ann');
-    expect(await attend('ann')).toEqual({ ok: false, code: 'name-taken', params: { name: 'ann' } });
     expect(await attend('Ann', { namesake: true })).toMatchObject({ ok: true, name: 'Ann (2)' });
-    expect(await attend('Ann')).toMatchObject({ params: { names: 'Ann\nAnn (2)' } });
-    await stranger().request('claim', { code, name: 'Ann (2)', token: newToken(), again: false });
+    expect((await desk()).claims).toEqual([]);
+    await attend('Ann (2)');
     expect((await desk()).claims).toMatchObject([{ student: 's2' }]);
   });
 
@@ -213,8 +208,8 @@ describe('in assignments', () => {
     expect(await attempt('王伟')).toMatchObject({ code: 'which-student' });
     for (const identifier of ['002', '001', 'two@x.edu']) await attempt('王伟', { identifier, returning: false });
     await restart();
-    expect((await attempts()).map(({ person }) => person)).toEqual(['p1', 'p2', 'p1']);
-    expect((await matched(await attempts())).map(([, id]) => id)).toEqual(['002', '001', '002']);
+    expect((await matched(await attempts())).map(([, id]) => id).slice(0, 2)).toEqual(['002', '001']);
+    expect((await desk()).claims).toMatchObject([{ student: 'p1' }]);
   });
 
   test('without a roster, a known name is refused until the student says they are returning or a namesake', async () => {
@@ -223,6 +218,6 @@ describe('in assignments', () => {
     expect(await attempt('Ann', { namesake: true })).toMatchObject({ number: 1, name: 'Ann (2)' });
     await attempt('Ann (2)');
     await attempt('Ann');
-    expect((await attempts()).map(({ person }) => person)).toEqual(['p1', 'p2', 'p2', 'p1']);
+    expect((await desk()).claims.map(({ student }) => student)).toEqual(['p2', 'p1']);
   });
 });

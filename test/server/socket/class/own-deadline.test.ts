@@ -31,8 +31,9 @@ async function moveSection(until) {
 }
 
 async function beginBoth(name) {
-  const { token: sheet } = accepted(await term.begin(1, { name }));
-  const wish = { code: term.code, assignment: 2, name, role: oneOfficer.seats[0], token: newToken() };
+  const as = await term.attend(name);
+  const { token: sheet } = accepted(await term.begin(1, { as }));
+  const wish = { code: term.code, assignment: 2, as, role: oneOfficer.seats[0], token: newToken() };
   return { sheet, attempt: accepted(await term.phone.request('attempt', wish)).token };
 }
 

@@ -157,18 +157,18 @@ test('the server verifies each warm-up solution by replaying it, and shows one o
 });
 
 describe('homework', () => {
-  async function open(name: string) {
+  async function open({ token: as }: LiveStudent) {
     const token = newToken();
-    expect(await bo.request('beginWorksheet', { code, assignment: 1, name, token })).toMatchObject({ ok: true });
+    expect(await bo.request('beginWorksheet', { code, assignment: 1, as, token })).toMatchObject({ ok: true });
     return (command?: WorksheetCommand) =>
       bo.request('worksheet', { code, assignment: 1, token, ...(command && { command }) });
   }
 
-  test('a generated set differs by student, continues in another browser, and stops at its deadline', async () => {
+  test('a generated set differs by student, continues in another tab, and stops at its deadline', async () => {
     await instructor.rule({ type: 'assign', task: questionSet(['choosing']), title: null, until: today + 1 });
     await ada.until(() => ada.desk.homework.length === 1, 'the homework');
-    const own = await open('Ada');
-    const other = await open('Bo');
+    const own = await open(ada);
+    const other = await open(bo);
     const questions = async (work: typeof own) => {
       const seen = [];
       for (let i = 0; i < 4; i += 1) {
@@ -182,7 +182,7 @@ describe('homework', () => {
       return seen;
     };
     expect(await questions(own)).not.toEqual(await questions(other));
-    expect(await (await open('Ada'))()).toMatchObject({ worksheet: { quiz: { answered: 4, size: 6 } } });
+    expect(await (await open(ada))()).toMatchObject({ worksheet: { quiz: { answered: 4, size: 6 } } });
     expect(await bo.request('worksheet', { code, assignment: 1, token: newToken() })).toMatchObject({
       code: 'bad-token',
     });
@@ -196,7 +196,7 @@ describe('homework', () => {
   test('puzzles are graded by the share solved', async () => {
     const task = { kind: 'puzzles', puzzles: [puzzle, 'no-report'] } as const;
     await instructor.rule({ type: 'assign', task, title: null, until: null });
-    const work = await open('Ada');
+    const work = await open(ada);
     expect(await work({ type: 'solve', puzzle, moves: moves.slice(1) })).toMatchObject({ code: 'not-solved' });
     expect(await work({ type: 'solve', puzzle: 'one-reply', moves })).toMatchObject({ code: 'not-offered' });
     await work({ type: 'solve', puzzle, moves });

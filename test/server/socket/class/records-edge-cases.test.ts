@@ -40,7 +40,9 @@ describe('a merged student', () => {
     await term.step('ticket');
     await term.ticket(second, NONE);
     await term.study(second, { type: 'leave' });
-    await term.ticket(first, ALL);
+    expect(await term.enter(first)).toMatchObject({ quiz: null, earlierTicket: true });
+    const pose = { id: newToken(), command: { type: 'pose' } };
+    expect(await term.phone.request('study', pose)).toMatchObject({ code: 'not-offered' });
     expect(await term.table()).toEqual([['Robert Lee', 0]]);
   });
 
@@ -49,17 +51,18 @@ describe('a merged student', () => {
     await term.homework(1, { name: 'Robert Lee' }, [false]);
     await term.homework(1, { name: 'Bob' }, [true, true]);
     await mergeBob();
+    await term.records({ type: 'approve', who: 'p1' });
     await term.homework(1, { name: 'Robert Lee' }, [true]);
     expect(await term.table()).toEqual([['Robert Lee', 100]]);
   });
 
-  test.each(['name', 'token'])('gets back the homework begun by %s when the merge is undone', async (way) => {
+  test('gets back the homework that their device began when the merge is undone', async () => {
     await term.assign();
     await term.assign();
     await term.homework(1, { name: 'Robert Lee' }, ALL);
     const as = await term.attend('Bob');
     const record = await mergeBob();
-    await term.homework(2, way === 'name' ? { name: 'bob' } : { as }, ALL);
+    await term.homework(2, { as }, ALL);
     await term.records({ type: 'unmerge', record });
     expect(await term.table()).toEqual([
       ['Robert Lee', 100, 'pending'],

@@ -21,7 +21,7 @@ interface Student {
   token: string | null;
 }
 
-/** Honest students in two sections, an assistant, and a careless instructor who undoes every wrong merge. */
+/** Honest students in two sections, an assistant, and a careless instructor who admits every device and undoes every wrong merge. */
 class Model {
   readonly students: Student[] = NAMES.map((name, i) => ({ id: `70${i}`, name, token: null }));
   /** Whose pseudonym each one really is. */
@@ -51,7 +51,6 @@ class Model {
     ticket: async (student: Student) => {
       const { term } = this;
       student.token ??= await this.#join(student);
-      if (student.token === null) return;
       accepted(await term.phone.request('enterClass', { code: term.code, token: student.token, sitIn: true }));
       const who = (await term.enter(student.token)).student;
       this.#claim(who, student);
@@ -63,7 +62,10 @@ class Model {
       const assignment = this.dice.pick([1, this.homework]);
       const results = async () => accepted(await term.instructor.request('results', { assignment })).worksheets ?? [];
       const before = await results();
-      await term.homework(assignment, await this.#introduction(student), this.#answers(3));
+      const said = await this.#introduction(student);
+      if (said.as !== undefined) await this.#signIn(student, said.as);
+      await term.homework(assignment, said, this.#answers(3));
+      await this.#admitClaims();
       for (const sheet of await results()) {
         if (before.some(({ person, done }) => person === sheet.person && done === sheet.done)) continue;
         this.#claim(sheet.person, student);
@@ -309,13 +311,25 @@ class Model {
     ]);
   }
 
-  /** Null if the name is taken, by the student's own lost phone. */
-  async #join(student: Student): Promise<string | null> {
+  async #join(student: Student): Promise<string> {
     const { code, phone } = this.term;
     const { as: link, name = '', ...said } = await this.#introduction(student);
-    if (link !== undefined) return accepted(await phone.request('signIn', { code, link })).token;
-    const answer = await phone.request('attend', { code, name, token: newToken(), ...said });
-    return !answer.ok && answer.code === 'name-taken' ? null : accepted(answer).token;
+    if (link !== undefined) return this.#signIn(student, link);
+    const { token } = accepted(await phone.request('attend', { code, name, token: newToken(), ...said }));
+    await this.#admitClaims();
+    return token;
+  }
+
+  async #signIn(student: Student, link: string): Promise<string> {
+    const { code, phone } = this.term;
+    const { token } = accepted(await phone.request('signIn', { code, link, mine: true }));
+    this.#claim((await this.term.enter(token)).student, student);
+    return token;
+  }
+
+  async #admitClaims(): Promise<void> {
+    for (const { claim, joined } of (await this.term.desk()).claims)
+      accepted(await this.term.instructor.request('answerClaim', { claim, admit: !joined }));
   }
 }
 

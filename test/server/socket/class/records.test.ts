@@ -59,8 +59,7 @@ test.each(['lee robert', '001'])(
   async (typed) => {
     await term.upload([ROBERT]);
     expect(JSON.stringify(await term.enter(await term.attend(typed)))).not.toContain('Robert Lee');
-    const link = await term.linkOf(await term.recordOf('Robert Lee'));
-    accepted(await term.phone.request('signIn', { code: term.code, link }));
+    const link = await term.signIn(await term.recordOf('Robert Lee'));
     expect((await term.enter(link)).name).toBe('Robert Lee');
   },
 );
@@ -69,8 +68,7 @@ test('a personal link leaves the name that the instructor has given a student', 
   await term.upload([ROBERT]);
   await term.attend('robert lee');
   accepted(await term.instructor.request('nameStudent', { student: 's1', name: 'Bobby' }));
-  const link = await term.linkOf(await term.recordOf('Robert Lee'));
-  accepted(await term.phone.request('signIn', { code: term.code, link }));
+  const link = await term.signIn(await term.recordOf('Robert Lee'));
   expect((await term.enter(link)).name).toBe('Bobby');
 });
 
@@ -80,7 +78,7 @@ describe('merging student records', () => {
     await meet({ 'Robert Lee': ALL });
     await meet({ Bob: NONE });
     await term.assign();
-    await term.homework(1, { name: 'bob' }, ALL);
+    await term.homework(1, { name: 'Bob' }, ALL);
   });
 
   test('moves meetings and homework in one action, and can be undone after a restart', async () => {
@@ -133,22 +131,25 @@ describe('merging student records', () => {
 });
 
 test.each(['001', 'LEE@x.edu', 'lee, robert'])(
-  'a student who returns as %s continues the same worksheet',
+  'a student who returns as %s on another device is one press from the same record',
   async (name) => {
     await term.upload([ROBERT]);
     await term.assign();
-    await term.homework(1, { name: 'Robert Lee' }, [true]);
-    await term.homework(1, { name }, [true, true]);
+    await term.attend('Robert Lee');
+    await term.homework(1, { name }, ALL);
+    const [{ claim }] = (await term.desk()).claims;
+    accepted(await term.instructor.request('answerClaim', { claim, admit: true }));
     expect(await term.table()).toEqual([['Robert Lee', 100]]);
   },
 );
 
 test('a namesake from the meeting is asked which one they are before their first homework', async () => {
   await term.attend('Ann');
-  accepted(await term.phone.request('attend', { code: term.code, name: 'Ann', token: newToken(), namesake: true }));
+  const as = newToken();
+  accepted(await term.phone.request('attend', { code: term.code, name: 'Ann', token: as, namesake: true }));
   await term.assign();
   expect(await term.begin(1, { name: 'Ann', returning: false })).toMatchObject({ params: { names: 'Ann\nAnn (2)' } });
-  await term.homework(1, { name: 'Ann (2)' }, ALL);
+  await term.homework(1, { as }, ALL);
   expect(await term.table()).toEqual([
     ['Ann', 'pending'],
     ['Ann (2)', 100],
@@ -282,11 +283,6 @@ describe('personal links', () => {
     expect(await stored()).not.toMatch(/Robert|Ann/);
   });
 
-  test('sign out anybody who had joined by typing that student’s name', async () => {
-    const token = await term.attend('Robert Lee');
-    accepted(await signIn(link));
-    expect(await term.phone.enterClass(term.code, token)).toMatchObject({ code: 'bad-token' });
-  });
 
   test('stop working everywhere once replaced', async () => {
     accepted(await signIn(link));

@@ -148,7 +148,7 @@ test('the red army’s player sees messengers but not their letters, and can cap
   expect(officer?.log.some(({ type }) => type === 'captured')).toBe(false);
 });
 
-test('a strict roster lets one student in for each line, accents or not, and gives no id away', async () => {
+test('a strict roster has one student for each line, accents or not, and gives no id away', async () => {
   await instructor.request('roster', {
     students: [{ name: 'José Late', id: '00127', email: null, username: null }],
     only: true,
@@ -156,7 +156,7 @@ test('a strict roster lets one student in for each line, accents or not, and giv
   const attend = (name: string) => new LiveStudent(server.origin, name).attend(code, name);
   expect(await attend('Jose Late')).toMatchObject({ ok: true });
   expect(await attend('00127')).toMatchObject({ code: 'not-on-roster' });
-  expect(await attend('Jóse Late')).toMatchObject({ code: 'name-taken' });
+  expect(await attend('Jóse Late')).toMatchObject({ provisional: true });
   await instructor.until(() => instructor.desk.students[0]?.listed === true, 'a student of the roster');
   await instructor.request('nameStudent', { student: 's1', name: null });
   await instructor.until(() => instructor.desk.roster.length === 0, 'that the line goes with the name');

@@ -210,7 +210,7 @@ test('a section’s deadline may be earlier or later than the class’s, and sur
   expect(await term.begin(1, { name: 'Ann' })).toMatchObject({ code: 'assignment-closed' });
   term.now = day(2.5);
   expect((await term.enter(links.Bo)).homework).toMatchObject([{ until: day(3) }]);
-  await term.homework(1, { name: 'Bo' }, RIGHT);
+  await term.homework(1, { as: links.Bo }, RIGHT);
   expect(await cells()).toEqual({ Ann: ['missing'], Al: ['pending'], Bo: [100], Bea: ['pending'] });
 });
 

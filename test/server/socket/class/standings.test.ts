@@ -89,7 +89,8 @@ test('in practice, each student is asked and marked only on their own concepts',
   await assign(term, { task: masterySet(['promising', 'choosing']), practice });
   await term.restart();
   expect((await term.enter(bo)).homework).toMatchObject([{ task: { concepts: ['choosing'], count: 3 } }]);
-  expect(await term.begin(1, { name: 'Cy' })).toMatchObject({ code: 'not-assigned' });
+  const as = await term.signIn(await term.recordOf('Cy'));
+  expect(await term.begin(1, { as })).toMatchObject({ code: 'not-assigned' });
   for (const token of [ann, bo]) await term.homework(1, { as: token }, RIGHT);
   await term.restart();
   const { marks } = accepted(await term.instructor.request('marks', { scope: { assignment: 1 } }));

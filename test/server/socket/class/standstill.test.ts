@@ -75,17 +75,6 @@ describe.each(Object.entries(STANDSTILLS))('after the server is suspended by %s'
     },
   );
 
-  test('a request to rejoin from a closed browser has expired, and can no longer sign the student out', async () => {
-    const live = await BattleClass.open('standstill');
-    const [{ name }] = await live.arrive(1);
-    await live.server.connect().ask('claim', { code: live.code, name, token: newToken(), again: false });
-    await live.pass(5);
-    const [{ claim }] = live.desk.view.claims;
-    await standStill(live, 7 * 24 * 60 * 60_000);
-    await reconnect(live);
-    expect(live.desk.view.claims).toEqual([]);
-    await expect(live.desk.ask('answerClaim', { claim, admit: true })).rejects.toThrow('claim-over');
-  });
 });
 
 test('the countdown to the next battle resumes where it stopped after the server’s machine sleeps', async () => {

@@ -14,6 +14,7 @@ beforeEach(async () => {
   term = await TermClass.open();
   tokens = { ann: await term.attend('Ann'), bo: await term.attend('Bo') };
   ann = await term.recordOf('Ann');
+  for (const who of ['s1', 's2']) await term.records({ type: 'approve', who });
   await term.enter(tokens.ann);
   await term.step('ticket');
   await term.ticket(tokens.bo, Array(8).fill(true));

@@ -279,7 +279,7 @@ test('homework is due a week after the last section meets, even if that has no d
   expect(await due(1)).toBe(weekAfterDay(now + 6 * DAY));
 });
 
-test('looking up the class’s code lists only the homework that is open to everybody', async () => {
+test('looking up the class’s code lists the homework that is open, without saying whom it is for', async () => {
   const { term } = await twoSections();
   await term.teach({ type: 'assign', ...draft('For Ann', 1), records: [await term.recordOf('Ann')] });
   await term.teach({ type: 'assign', ...draft('Closed', 1) });
@@ -288,7 +288,9 @@ test('looking up the class’s code lists only the homework that is open to ever
   expect(await look()).toEqual({
     code: term.code,
     locked: false,
-    homework: [{ assignment: 1, title: 'A', until: null, task }],
+    homework: [
+{ assignment: 1, title: 'A', until: null, task },
+{ assignment: 2, title: 'For Ann', until: null, task }],
   });
   await term.hold(1, 'Thu');
   expect((await look()).expectsStudents).toBe(true);

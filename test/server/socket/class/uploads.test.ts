@@ -50,6 +50,7 @@ test('the weighted average is the same for the student, Moodle and Canvas', asyn
   const token = await term.attend('Bo');
   await term.homework(1, { as: token }, [true, true, true]);
   await term.uploads({ type: 'set', column, changes: { title: '=Paxos', weight: 3 } });
+  await term.records({ type: 'approve', who: 's1' });
   await term.enter(token);
   const own = accepted(await term.phone.request('ownTerm', {})).gradebook;
   expect(own.rows.map((row) => averageOf(own, row, 'understanding'))).toEqual([25]);

@@ -50,14 +50,13 @@ describe('splitting off a device that joined under another student’s name', ()
 
   test('signs the device out of the class, and the student continues by her link', async () => {
     const link = await term.linkOf(record);
-    await term.homework(1, { as: link }, [true]);
     const as = await term.attend('Ann Wu');
     await term.enter(as);
     await term.records({ type: 'split', who: 's1' });
     expect(await term.phone.request('ownTerm', {})).toMatchObject({ code: 'not-entered' });
     expect(await term.phone.enterClass(term.code, as)).toMatchObject({ code: 'bad-token' });
     expect(await term.begin(1, { as })).toMatchObject({ code: 'bad-token' });
-    await term.homework(1, { as: link }, [true, true]);
+    await term.homework(1, { as: link }, RIGHT);
     expect((await term.table())[0].slice(0, 2)).toEqual(['Ann Wu', 100]);
   });
 });
@@ -109,7 +108,7 @@ describe('restarting a homework', () => {
     await restart(2);
     await eventually(async () => (await term.store.read(`room/${old.code}`)).length === 0, 'the deletion');
     expect(await enterRoom(old)).toMatchObject({ ok: false });
-    expect(await attempt({ name: 'Ann Wu' })).toMatchObject({ number: 1 });
+    expect(await attempt({ as: old.token })).toMatchObject({ number: 1 });
     const { attempts } = accepted(await term.instructor.request('results', { assignment: 2 }));
     expect(attempts.map(({ name }) => name)).toEqual(['Bo Li', 'Ann Wu']);
   });
@@ -117,11 +116,12 @@ describe('restarting a homework', () => {
   test('closes a worksheet of puzzles, and the student stays among those who were given it', async () => {
     const task = { kind: 'puzzles', puzzles: ['no-report'] } as const;
     await term.teach({ type: 'assign', task, title: null, until: null, records: [record] });
-    const { token } = accepted(await term.begin(3, { name: 'Ann Wu' }));
+    const as = await term.signIn(record);
+    const { token } = accepted(await term.begin(3, { as }));
     await restart(3);
     expect(await sheet(token, undefined, 3)).toMatchObject({ code: 'bad-token' });
     expect(await term.instructor.request('results', { assignment: 3 })).toMatchObject({ worksheets: [] });
-    accepted(await term.begin(3, { name: 'Ann Wu' }));
+    accepted(await term.begin(3, { as }));
   });
 
   test('is refused for an unknown homework, and for a record that has been merged since', async () => {
