@@ -42,7 +42,10 @@ test('a student adds her laptop with a code from her phone, and the code works o
 
   await press(phone, 'Class');
   await press(phone, 'Add a device');
-  const pin = await phone.getByRole('dialog').getByText(/^\d{4} \d{4}$/).innerText();
+  const pin = await phone
+    .getByRole('dialog')
+    .getByText(/^\d{4} \d{4}$/)
+    .innerText();
   await look(phone, 'device-add', 'phone');
   await press(laptop, 'Use a code from my other device');
   await laptop.getByLabel('8-digit code').fill(pin);
@@ -102,7 +105,10 @@ test('a note reaches a typed name only after the instructor has approved its dev
   await instructor.tab('Marks');
   await page.getByRole('row', { name: /Ana/ }).getByRole('button').last().click();
   await page.getByText('Change or excuse').click();
-  await page.getByLabel(/^Override/).first().fill('77');
+  await page
+    .getByLabel(/^Override/)
+    .first()
+    .fill('77');
   await page.getByLabel(/^Note/).fill('In hospital');
   await press(page, 'Save');
   await expect(page.getByText('Ana can’t see this yet')).toBeVisible();

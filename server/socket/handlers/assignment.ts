@@ -113,7 +113,11 @@ export const ASSIGNMENT_HANDLERS = {
     const sealed = isSealed(state, classroom.names.register, number, now);
     return {
       ok: true,
-      ...withoutReplacedMark(classroom, sheet, worksheetView(classroom.protocols, state, assignment.task, sheet, sealed, now)),
+      ...withoutReplacedMark(
+        classroom,
+        sheet,
+        worksheetView(classroom.protocols, state, assignment.task, sheet, sealed, now),
+      ),
       deadline: ownDeadline(classroom, number, assignment, person),
     };
   }),

@@ -125,7 +125,8 @@ const ownEvidence = asStudent(({ classroom, student, device }, request: Requests
   const { scope, who } = request;
   const { own, hasProof } = device;
   const isOwnRecord = hasProof ? own.parts.some(({ id }) => id === who) : who === shownIdOf(device);
-  if (!(isOwnRecord || own.pseudonyms.includes(who)) || (state.linksOnly && !hasProof && who !== student)) return refused('not-instructor');
+  if (!(isOwnRecord || own.pseudonyms.includes(who)) || (state.linksOnly && !hasProof && who !== student))
+    return refused('not-instructor');
   const columns =
     'meeting' in scope
       ? [`meeting_${scope.meeting}`, `meeting_${scope.meeting}_continued`]
@@ -133,7 +134,10 @@ const ownEvidence = asStudent(({ classroom, student, device }, request: Requests
   const isReplaced = columns.some((column) => isOverridden(device, column));
   if ('assignment' in scope && isSealed(state, names.register, scope.assignment, classroom.now()))
     return refused('not-offered');
-  return evidenceOf(classroom, { scope, who: isOwnRecord ? own.id : who }, own, { isForStudent: true, isWithheld: isReplaced });
+  return evidenceOf(classroom, { scope, who: isOwnRecord ? own.id : who }, own, {
+    isForStudent: true,
+    isWithheld: isReplaced,
+  });
 });
 
 /** `record` has the pseudonyms that the sender may see. `isWithheld`: they may not see the marks that these have earned. */

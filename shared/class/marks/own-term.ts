@@ -52,7 +52,8 @@ export function ownTermOf(enrolled: Enrolled, book: Gradebook, device: Device, n
 function mayShowMissing({ state, register }: Enrolled, device: Device, column: GradebookColumn): boolean {
   const { own, record, hasProof, claimed } = device;
   if (hasProof) return true;
-  if (claimed !== null || own.pseudonyms.length < record.pseudonyms.length || isOverridden(device, column.id)) return false;
+  if (claimed !== null || own.pseudonyms.length < record.pseudonyms.length || isOverridden(device, column.id))
+    return false;
   if (rosterOf(register).length === 0) return true;
   if (column.kind === 'homework') return !cameAfter(own, column.assignment);
   const attended = own.pseudonyms.flatMap((who) => sittingsAttended(state, who));

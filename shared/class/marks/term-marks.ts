@@ -199,7 +199,8 @@ export function countedIn(
   const byPart = parts.map((part) => marked.filter((who) => part.pseudonyms.includes(who)));
   const ignored = byPart.flatMap((own) => ignoredEarlier(state, scope, own));
   // In a meeting, a second device continues the first, unless both have answered the exit ticket.
-  const isTry = (who: string): boolean => 'assignment' in scope ? hasTried(state, scope.assignment, who) : hasTicketAnswers(marks[who]);
+  const isTry = (who: string): boolean =>
+    'assignment' in scope ? hasTried(state, scope.assignment, who) : hasTicketAnswers(marks[who]);
   const candidates = withoutRepeats({ pseudonyms: marked, parts }, isTry).filter((who) => !ignored.includes(who));
   return candidates.sort((a, b) => rank(b) - rank(a))[0] ?? null;
 }
@@ -277,7 +278,8 @@ function meetingColumns(
   const given = asMarks(legacy);
   const hasLegacy = Object.keys(given).length > 0;
   const column = (heading: MeetingColumn, sittings: readonly HeldSitting[]): Column => {
-    const sittingFor = (record: StudentRecord) => countedSitting(sittings, record, sectionOf(state, register, record.id));
+    const sittingFor = (record: StudentRecord) =>
+      countedSitting(sittings, record, sectionOf(state, register, record.id));
     const isUngraded = sittings.every(({ ticket }) => ticket === 'none');
     const marksOf: Column['marksOf'] = (record) => {
       const { marks = {}, number = 0 } = sittingFor(record) ?? {};

@@ -57,12 +57,24 @@ function sidesOf(register: Register, record: StudentRecord): readonly Sides[] {
   if (claimed !== null) {
     const { pseudonyms } = record;
     return [
-      { claim: numberOf(own.pseudonyms[0] ?? pseudonyms[0], false), record: claimed, waiting: record, part: own, pseudonyms },
+      {
+        claim: numberOf(own.pseudonyms[0] ?? pseudonyms[0], false),
+        record: claimed,
+        waiting: record,
+        part: own,
+        pseudonyms,
+      },
     ];
   }
   return record.parts
     .filter(({ second }) => second === 'open')
-    .map((part) => ({ claim: numberOf(part.pseudonyms[0], true), record, waiting: null, part, pseudonyms: part.pseudonyms }));
+    .map((part) => ({
+      claim: numberOf(part.pseudonyms[0], true),
+      record,
+      waiting: null,
+      part,
+      pseudonyms: part.pseudonyms,
+    }));
 }
 
 /**

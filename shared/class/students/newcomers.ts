@@ -97,7 +97,12 @@ const MOST_WAITING = 5;
 /** Each device that has waited stays in the register. A class keeps this many for each place, and every student half as many. */
 const DEVICES_PER_PLACE = 8;
 
-function hasRoomToWait(register: Register, record: StudentRecord, waiting: readonly StudentRecord[], mostStudents: number): boolean {
+function hasRoomToWait(
+  register: Register,
+  record: StudentRecord,
+  waiting: readonly StudentRecord[],
+  mostStudents: number,
+): boolean {
   const isExtra = ({ waitsFor, second }: StoredRecord): boolean => (waitsFor ?? second) !== undefined;
   const hasFew = [record, ...waiting].flatMap(({ parts }) => parts.filter(isExtra)).length < DEVICES_PER_PLACE / 2;
   return (

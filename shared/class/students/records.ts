@@ -353,7 +353,9 @@ const withoutTheirProof = ({ devices }: Holding): Holding['devices'] => devices?
  */
 export function withPseudonym(register: Register, who: string, id: RecordId | null, apart?: true): Register {
   const source = partWith(register, who);
-  const rest = source ? withoutPseudonyms(withRecords(register, [{ ...source, devices: undefined }]), [who], id) : register;
+  const rest = source
+    ? withoutPseudonyms(withRecords(register, [{ ...source, devices: undefined }]), [who], id)
+    : register;
   const target = rest.stored.get(id ?? '');
   if (target !== undefined) return withRecords(rest, [{ ...target, pseudonyms: [...target.pseudonyms, who] }]);
   if (source === null) return withRecords(rest, [{ id: `r${who}`, pseudonyms: [who], apart }]);

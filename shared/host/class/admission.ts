@@ -2,7 +2,16 @@
 import type { Student } from '../../class/model/people.ts';
 import { studentByToken } from '../../class/state/students.ts';
 import { withJoined, withoutClaim, withWorkSetAside } from '../../class/students/claims.ts';
-import { deviceIn, isAdmissible, isConfirmed, isLockedOut, isToldToWait, leftAs, withDevices, type Device } from '../../class/students/devices.ts';
+import {
+  deviceIn,
+  isAdmissible,
+  isConfirmed,
+  isLockedOut,
+  isToldToWait,
+  leftAs,
+  withDevices,
+  type Device,
+} from '../../class/students/devices.ts';
 import { isIdentifierOf, isRespelling } from '../../class/students/identify.ts';
 import {
   hasNoDevice,

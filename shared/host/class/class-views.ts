@@ -85,7 +85,8 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
   const discussion = dashboardDiscussion(state);
   const battles = battlesResult(protocols, state);
   const sealed = sealedMeetings(state, names.register);
-  const unlisted = names.roster.length === 0 ? 0 : countedRecords(names.register).filter(({ listed }) => !listed).length;
+  const unlisted =
+    names.roster.length === 0 ? 0 : countedRecords(names.register).filter(({ listed }) => !listed).length;
   const work = workIn(state.portfolio, { meeting: state.meeting });
   const ticket = ticketStatusOf(state);
   /** A student who attended under two pseudonyms owes only one exit ticket. */

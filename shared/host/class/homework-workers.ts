@@ -6,7 +6,13 @@ import type { Person } from '../../class/model/people.ts';
 import type { Section } from '../../class/model/sections.ts';
 import { isAssignedTo, worksheetByToken } from '../../class/state/assignments.ts';
 import { deviceIn, heldWith, isAdmissible, shownIdOf, type Device } from '../../class/students/devices.ts';
-import { nextPerson, orphanedWork, personFor, personToContinue, type Doing } from '../../class/students/homework-persons.ts';
+import {
+  nextPerson,
+  orphanedWork,
+  personFor,
+  personToContinue,
+  type Doing,
+} from '../../class/students/homework-persons.ts';
 import type { Introduction, Newcomer } from '../../class/students/newcomers.ts';
 import { namedRecord, partWith, type StudentRecord } from '../../class/students/records.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
@@ -146,7 +152,8 @@ export class HomeworkWorkers {
     if (this.#names.of(person) === null && !this.#log.decided.deleted.has(person)) {
       const found = this.find(caller, assignment, token);
       const typed = 'name' in caller && { name: caller.name };
-      if (!('ok' in found) && found.newcomer !== undefined) this.#names.reserve(person, { ...found.newcomer, ...typed });
+      if (!('ok' in found) && found.newcomer !== undefined)
+        this.#names.reserve(person, { ...found.newcomer, ...typed });
     }
     await this.#names.set(person, this.#names.of(person));
   }

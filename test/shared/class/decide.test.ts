@@ -47,26 +47,20 @@ describe('joining a class', () => {
     ]);
   });
 
-
   test('replacing a student’s token keeps their identity and seat, also in a locked class', () => {
     const state = given(...TWO, { type: 'locked', on: true });
     const rekeyed = events(decideClassInternal(PROTOCOLS, state, { type: 'rekey', student: 's1', token: 'new' }));
     expect(rekeyed).toEqual([{ type: 'rekeyed', student: 's1', token: 'new' }]);
     const after = rekeyed.reduce(withEvent, state);
     expect(after.students.get('s1')).toEqual({ token: 'new', place: at('R1', 'P1') });
-    expect(events(decideClassInternal(PROTOCOLS, after, { type: 'rekey', student: 's1', token: 'new' }))).toEqual(
-      [],
-    );
+    expect(events(decideClassInternal(PROTOCOLS, after, { type: 'rekey', student: 's1', token: 'new' }))).toEqual([]);
   });
 
   test('replacing a token is refused if the new one is already in use, or the student is unknown', () => {
     const state = given(...arrived(1, 2));
     refused(decideClassInternal(PROTOCOLS, state, { type: 'rekey', student: 's1', token: 't2' }), 'claim-over');
     refused(decideClassInternal(PROTOCOLS, state, { type: 'rekey', student: 's1', token: 'l' }), 'claim-over');
-    refused(
-      decideClassInternal(PROTOCOLS, state, { type: 'rekey', student: 's7', token: 'new' }),
-      'unknown-student',
-    );
+    refused(decideClassInternal(PROTOCOLS, state, { type: 'rekey', student: 's7', token: 'new' }), 'unknown-student');
   });
 });
 
@@ -231,10 +225,7 @@ describe('rounds', () => {
     expect(after.played).toEqual([
       { round: 2, room: 'R1', roomNumber: 1, session: 'g', at: 5, lesson: null, gone: false },
     ]);
-    refused(
-      decideClassInternal(PROTOCOLS, state, { type: 'play', room: 'R7', session: 'g', at: 5 }),
-      'not-in-class',
-    );
+    refused(decideClassInternal(PROTOCOLS, state, { type: 'play', room: 'R7', session: 'g', at: 5 }), 'not-in-class');
   });
 });
 

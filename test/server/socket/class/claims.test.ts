@@ -65,7 +65,13 @@ describe('work that waits', () => {
 describe('one answer settles a claim', () => {
   test.each([
     { verdict: 'the same student', admit: true, ana: [0, 100], first: [0, 100], second: [0, 100] },
-    { verdict: 'the same, and the second try counts', admit: true, instead: 'work', ana: [100, 100], first: [100, 100] },
+    {
+      verdict: 'the same, and the second try counts',
+      admit: true,
+      instead: 'work',
+      ana: [100, 100],
+      first: [100, 100],
+    },
     { verdict: 'an impostor came first', admit: true, instead: 'device', ana: [100, 100], first: [0, null] },
     { verdict: 'somebody else', admit: false, ana: [0, 'pending'], first: [0, null] },
   ])('$verdict', async ({ admit, instead, ana, first, second = [100, 100] }) => {
@@ -104,7 +110,10 @@ describe('admitting a whole list', () => {
     const first = await type(ANA, 1, RIGHT);
     const second = await type(ANA, 2, WRONG);
     expect([await admitAll(), await cellsOf(ANA)]).toEqual([1, [100, 0]]);
-    expect([await shownTo(first), await shownTo(second)]).toEqual([[100, null], [null, 0]]);
+    expect([await shownTo(first), await shownTo(second)]).toEqual([
+      [100, null],
+      [null, 0],
+    ]);
     await term.homework(1, { as: second }, WRONG);
     expect(await cellsOf(ANA)).toEqual([100, 0]);
   });
@@ -148,7 +157,10 @@ describe('a wrong approval is undone', () => {
     await answer(true);
     await term.records({ type: 'approve', who: 'p1' });
     await term.records({ type: 'unmerge', record: 'rp2' });
-    expect([await shownTo(first), await shownTo(second)]).toEqual([[0, null], [100, 100]]);
+    expect([await shownTo(first), await shownTo(second)]).toEqual([
+      [0, null],
+      [100, 100],
+    ]);
     expect(await term.enter(second)).not.toHaveProperty('proven');
   });
 

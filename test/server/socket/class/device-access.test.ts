@@ -48,7 +48,18 @@ const NONE = [];
 const HOMEWORK_1 = { assignment: 1 };
 const PUZZLE = { puzzle: 'accept-everything', moves: [] };
 /** A request gets these only after its sender has been recognised. */
-const NOTHING_TO_DO = ['not-offered', 'not-led', 'no-game', 'record-closed', 'game-on', 'vote-closed', 'not-host', 'claim-over', 'reasons-closed', 'not-your-act'];
+const NOTHING_TO_DO = [
+  'not-offered',
+  'not-led',
+  'no-game',
+  'record-closed',
+  'game-on',
+  'vote-closed',
+  'not-host',
+  'claim-over',
+  'reasons-closed',
+  'not-your-act',
+];
 
 /** The request or `study` command, its fields, and the devices that are served. Those that change the device come last. */
 function table({ code, token, room, sheet, attempt, pin }) {
@@ -138,7 +149,9 @@ test.each(ALL)('a device of the kind %s is served what the table says, and is se
     if (name === 'pair') heard = JSON.stringify(device.received);
     const answer = await device.request(name, type ? { id: newToken(), command: { type, ...fields } } : fields);
     expect.soft(answer.code, label).not.toBe('bad-request');
-    expect.soft(answer.ok || NOTHING_TO_DO.includes(answer.code), `${label}: ${answer.code}`).toBe(served.includes(kind));
+    expect
+      .soft(answer.ok || NOTHING_TO_DO.includes(answer.code), `${label}: ${answer.code}`)
+      .toBe(served.includes(kind));
   }
   device.close();
 

@@ -11,7 +11,8 @@ const NEW_FIELDS = ['device', 'devices', 'confirmed', 'since'];
 /** Restarts the server on the class as that release would have stored it. */
 function upgrade(term) {
   const { store, code } = term;
-  const earlier = (text, fields) => JSON.stringify(JSON.parse(text), (key, value) => (fields.includes(key) ? undefined : value));
+  const earlier = (text, fields) =>
+    JSON.stringify(JSON.parse(text), (key, value) => (fields.includes(key) ? undefined : value));
   return term.restart(async () => {
     const stream = classStream(code);
     const lines = (await store.read(stream)).flatMap((chunk) => chunk.lines.map((line) => earlier(line, ['device'])));

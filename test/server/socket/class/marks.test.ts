@@ -95,7 +95,13 @@ test('a homework lesson is marked on its first attempt, whose results a later at
   const { review } = await instructor.request('session', { session: instructor.desk.played[0].session, review: true });
   expect(review).toEqual({ names: [{ seat: 'P1', name: 'Li' }], blocked: [] });
   expect(await instructor.request('marks', { scope: { assignment: 1 } })).toMatchObject({ marks: { p1: marks } });
-  await instructor.request('records', { command: { type: 'restart', record: (await instructor.request('records', {})).records.at(-1).record, assignment: 1 } });
+  await instructor.request('records', {
+    command: {
+      type: 'restart',
+      record: (await instructor.request('records', {})).records.at(-1).record,
+      assignment: 1,
+    },
+  });
   expect((await instructor.request('marks', { scope: { assignment: 1 } })).marks).toEqual({});
   expect(await attempt(), 'after a restart, the next attempt counts').toMatchObject({ work: { marks } });
 });

@@ -283,7 +283,6 @@ describe('personal links', () => {
     expect(await stored()).not.toMatch(/Robert|Ann/);
   });
 
-
   test('stop working everywhere once replaced', async () => {
     accepted(await signIn(link));
     const sheet = await term.homework(1, { as: link }, [true]);

@@ -74,16 +74,19 @@ describe('a code from the first device', () => {
   test.each([
     ['finished', WRONG, 0],
     ['begun', [false], 'pending'],
-  ])('gives no second try at homework that the record has %s, unless the instructor chooses it', async (_, given, cell) => {
-    const { term, ask, type, claims, answer, cellsOf } = await deviceClass();
-    const phone = await type(ANA, 1, given);
-    const laptop = await term.pair(phone, await type(ANA, 1, RIGHT));
-    expect(await cellsOf(ANA)).toEqual([cell, 'pending']);
-    expect(await claims()).toMatchObject([{ joined: true, repeated: ['homework_1'] }]);
-    expect(await ask('worksheet', { assignment: 1, token: laptop })).toMatchObject({ code: 'bad-token' });
-    accepted(await answer(true));
-    expect([await cellsOf(ANA), await claims()]).toEqual([[100, 'pending'], []]);
-  });
+  ])(
+    'gives no second try at homework that the record has %s, unless the instructor chooses it',
+    async (_, given, cell) => {
+      const { term, ask, type, claims, answer, cellsOf } = await deviceClass();
+      const phone = await type(ANA, 1, given);
+      const laptop = await term.pair(phone, await type(ANA, 1, RIGHT));
+      expect(await cellsOf(ANA)).toEqual([cell, 'pending']);
+      expect(await claims()).toMatchObject([{ joined: true, repeated: ['homework_1'] }]);
+      expect(await ask('worksheet', { assignment: 1, token: laptop })).toMatchObject({ code: 'bad-token' });
+      accepted(await answer(true));
+      expect([await cellsOf(ANA), await claims()]).toEqual([[100, 'pending'], []]);
+    },
+  );
 
   test('gives no second try at an exit ticket', async () => {
     const { term, join, claims, cellsOf } = await deviceClass();
@@ -102,7 +105,10 @@ describe('a code from the first device', () => {
     const { term, join, claims, cellsOf } = await deviceClass();
     const phone = await term.attend(ANA);
     const { token: tab } = await join(ANA);
-    for (const [section, token] of [['A', tab], ['B', phone]]) {
+    for (const [section, token] of [
+      ['A', tab],
+      ['B', phone],
+    ]) {
       await term.teach({ type: 'add-section', section });
       await term.hold(1, section);
       await term.teach({ type: 'set-steps', steps: STEPS });
@@ -120,7 +126,9 @@ describe('a code from the first device', () => {
     const { pin } = await ask('offerPin', { token: (await join(ANA)).token });
     for (const token of [ana, await term.attend(BEN), (await join(BEN)).token])
       expect(await ask('pair', { token, pin })).toMatchObject({ code: 'other-student' });
-    expect(await term.enter((await ask('pair', { token: newToken(), pin })).token)).toMatchObject({ provisional: true });
+    expect(await term.enter((await ask('pair', { token: newToken(), pin })).token)).toMatchObject({
+      provisional: true,
+    });
   });
 
   test('signs out the oldest of thirteen devices', () => {
@@ -137,7 +145,11 @@ describe('a personal link', () => {
     const token = await type('ana garcia', 1, RIGHT);
     const link = await term.linkOf('r1');
     const preview = () => ask('signIn', { link, preview: true });
-    expect((await preview()).typed).toEqual({ name: 'ana garcia', meetings: [], homework: [{ assignment: 1, title: null }] });
+    expect((await preview()).typed).toEqual({
+      name: 'ana garcia',
+      meetings: [],
+      homework: [{ assignment: 1, title: null }],
+    });
     expect(await term.phone.enterClass(term.code, link)).toMatchObject({ code: 'bad-token' });
     accepted(await ask('signIn', { link, mine: true, token }));
     expect([await shownTo(link), (await preview()).typed]).toEqual([[100, null], undefined]);
@@ -150,7 +162,10 @@ describe('a personal link', () => {
     const link = await term.signIn('r1', false);
     await term.homework(1, { as: link }, RIGHT);
     await term.homework(2, { as: link }, RIGHT);
-    expect([await cellsOf(ANA), await shownTo(impostor)]).toEqual([[100, 100], [0, null]]);
+    expect([await cellsOf(ANA), await shownTo(impostor)]).toEqual([
+      [100, 100],
+      [0, null],
+    ]);
     expect([(await term.enter(link)).name, await term.enter(impostor)]).toMatchObject([ANA, { provisional: true }]);
     expect(await claims()).toMatchObject([{ proven: true, repeated: ['homework_1'] }]);
   });

@@ -74,7 +74,6 @@ describe.each(Object.entries(STANDSTILLS))('after the server is suspended by %s'
       expect(idleMarks).toEqual([null, 0]);
     },
   );
-
 });
 
 test('the countdown to the next battle resumes where it stopped after the server’s machine sleeps', async () => {

@@ -289,8 +289,9 @@ test('looking up the class’s code lists the homework that is open, without say
     code: term.code,
     locked: false,
     homework: [
-{ assignment: 1, title: 'A', until: null, task },
-{ assignment: 2, title: 'For Ann', until: null, task }],
+      { assignment: 1, title: 'A', until: null, task },
+      { assignment: 2, title: 'For Ann', until: null, task },
+    ],
   });
   await term.hold(1, 'Thu');
   expect((await look()).expectsStudents).toBe(true);

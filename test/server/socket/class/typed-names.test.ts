@@ -42,7 +42,9 @@ describe('the first device to type a name', () => {
     expect([rows[0].marks, rows[0].withheld, partial]).toEqual([[null, null, null], ['meeting_1', 'homework_1'], true]);
     expect(term.phone.desk.marks).toMatchObject({ withheld: true, understanding: 0 });
     for (const scope of [{ meeting: 1 }, { assignment: 1 }])
-      expect(await term.phone.request('evidence', { scope, who: rows[0].record })).toMatchObject({ code: 'link-required' });
+      expect(await term.phone.request('evidence', { scope, who: rows[0].record })).toMatchObject({
+        code: 'link-required',
+      });
     expect(await ask('worksheet', { assignment: 1, token: sheet })).toMatchObject({
       worksheet: { quiz: { right: null } },
       withheld: true,
@@ -138,9 +140,16 @@ describe('trying names reveals nothing', () => {
     const { term, ask, join } = await deviceClass();
     for (const name of [BEN, 'Cy']) await term.attend(name);
     const practice = [
-{ concept: 'promising', records: ['r1'] },
-{ concept: 'choosing', records: [await term.recordOf('Cy')] }];
-    await term.teach({ type: 'assign', task: masterySet(['promising', 'choosing']), title: null, until: null, practice });
+      { concept: 'promising', records: ['r1'] },
+      { concept: 'choosing', records: [await term.recordOf('Cy')] },
+    ];
+    await term.teach({
+      type: 'assign',
+      task: masterySet(['promising', 'choosing']),
+      title: null,
+      until: null,
+      practice,
+    });
     const seen = [];
     for (const name of [ANA, BEN, 'Nobody']) {
       const { token } = await join(name);
@@ -174,7 +183,11 @@ describe('trying names reveals nothing', () => {
   test('about whose identifier is in use', async () => {
     const { term } = await deviceClass();
     await term.attend('001');
-    expect(await term.begin(1, { name: ANA, returning: false })).toEqual({ ok: true, code: term.code, token: expect.any(String) });
+    expect(await term.begin(1, { name: ANA, returning: false })).toEqual({
+      ok: true,
+      code: term.code,
+      token: expect.any(String),
+    });
   });
 });
 
