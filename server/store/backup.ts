@@ -1,5 +1,5 @@
 /** Backs up all games of a folder to one file, and restores them. Failures are returned as error messages. */
-import { chmodSync, copyFileSync, existsSync, renameSync, rmSync, statSync } from 'node:fs';
+import { chmodSync, copyFileSync, existsSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import Database from 'better-sqlite3';
 import { isDamagedRecord } from '../../shared/class/students/stored-records.ts';
@@ -11,6 +11,7 @@ import { isIntactRow, isIntactHead, type Head, type StreamRow } from './row-chec
 import { driverFailure } from './sqlite-driver.ts';
 import { SCHEMA_VERSION } from './sqlite-file.ts';
 import { checkedNames } from './sqlite-names.ts';
+import { createPrivateFile, makeDataPrivate, PRIVATE_FILE } from '../system/private-files.ts';
 import { wallDate } from '../system/system-clock.ts';
 
 /** Copies all pages in one step. Otherwise, a running server's writes would restart the backup after each step. */
@@ -26,6 +27,9 @@ export async function backUp(folder: string, file: string): Promise<string | nul
   if (failure !== null) return failure;
   const part = `${file}.part`;
   try {
+    makeDataPrivate(folder);
+    rmSync(part, { force: true });
+    createPrivateFile(part);
     const db = new Database(source, { readonly: true });
     try {
       await db.backup(part, { progress: () => ALL_PAGES });
@@ -95,8 +99,8 @@ export function restoreBackup(folder: string, file: string): RestoreResult | str
 function replace(target: string, file: string): string | null {
   const copy = `${target}.part`;
   copyFileSync(file, copy);
-  // Backups are often kept read-only, and the copy has the same permissions.
-  chmodSync(copy, statSync(copy).mode | 0o600);
+  // The copy has the backup's mode, which may be read-only, or readable by anyone.
+  chmodSync(copy, PRIVATE_FILE.mode);
   const before = unusedNameBeside(target);
   const had = existsSync(target);
   if (had) renameSync(target, before);

@@ -5,6 +5,7 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import Database from 'better-sqlite3';
+import { createPrivateFile, makeDataPrivate, PRIVATE_FILE, PRIVATE_FOLDER } from '../system/private-files.ts';
 import { wallDate } from '../system/system-clock.ts';
 
 /** Time to wait for a stopping server to release the lock. */
@@ -15,14 +16,17 @@ export type FolderLock =
   /** Another process has the folder; `holder` says which, and since when. */
   | { readonly ok: false; readonly holder: string };
 
-/** Throws if the folder is not writable. */
+/** Creates the folder or makes it private, and locks it. Throws if the folder is not writable. */
 export function lockFolder(folder: string): FolderLock {
   const holder = path.join(folder, 'server.pid');
-  mkdirSync(folder, { recursive: true });
-  const lock = new Database(path.join(folder, 'server.lock'), { timeout: STOPPING_MS });
+  const file = path.join(folder, 'server.lock');
+  mkdirSync(folder, { ...PRIVATE_FOLDER, recursive: true });
+  makeDataPrivate(folder);
+  createPrivateFile(file);
+  const lock = new Database(file, { timeout: STOPPING_MS });
   try {
     lock.exec('BEGIN EXCLUSIVE');
-    writeFileSync(holder, `process ${process.pid}, since ${wallDate()}\n`);
+    writeFileSync(holder, `process ${process.pid}, since ${wallDate()}\n`, PRIVATE_FILE);
   } catch (error) {
     lock.close();
     if ((error as { readonly code?: string }).code !== 'SQLITE_BUSY') throw error;

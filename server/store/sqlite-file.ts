@@ -11,6 +11,7 @@ import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import Database from 'better-sqlite3';
 import { LOG_VERSION } from '../../shared/host/base/log-version.ts';
+import { createPrivateFile, PRIVATE_FOLDER } from '../system/private-files.ts';
 import { headChecksum, isIntactRow, nameChecksum, rowChecksum } from './row-checksum.ts';
 
 /** Raise this when you change the tables, and add a migration to `STEPS`. */
@@ -124,7 +125,8 @@ function rewrite(db: Database.Database): void {
 }
 
 export function openSqliteFile(file: string): Database.Database {
-  mkdirSync(path.dirname(file), { recursive: true });
+  mkdirSync(path.dirname(file), { ...PRIVATE_FOLDER, recursive: true });
+  createPrivateFile(file);
   const db = new Database(file, { timeout: OPENING_MS });
   try {
     const version = db.pragma('user_version', { simple: true }) as number;

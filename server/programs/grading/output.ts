@@ -12,6 +12,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { makePrivate, PRIVATE_FILE, PRIVATE_FOLDER } from '../../system/private-files.ts';
 import Papa from 'papaparse';
 import { BYTE_ORDER_MARK } from '../../../shared/files/csv.ts';
 import { decodeFile } from '../../../shared/files/text-file.ts';
@@ -66,6 +67,7 @@ export class GradesWriter {
     const files = readdirSync(this.feedback);
     const mark = path.join(this.feedback, FEEDBACK_MARK);
     if (files.length > 0 && !files.includes(FEEDBACK_MARK)) throw new Error(`${this.feedback} contains other files`);
+    makePrivate(this.feedback);
     writeFileSync(mark, '', { flag: 'a' });
     this.#memory = memoryIn(readFileSync(mark, 'utf8'));
   }
@@ -150,7 +152,7 @@ export class GradesWriter {
     const isTaken = (other: string): boolean => existsSync(other) && !readFileSync(other).equals(content);
     const copy = unusedName(path.join(dir, `${name}.backup${ext}`), isTaken);
     const isNew = !existsSync(copy);
-    writeFileSync(copy, content);
+    writeFileSync(copy, content, PRIVATE_FILE);
     if (!this.backups.includes(copy)) this.backups.push(copy);
     return { copy, isNew };
   }
@@ -167,7 +169,7 @@ export class GradesWriter {
   #replace(file: string, content: string): void {
     const draft = path.join(this.feedback, '.draft');
     makeFolder(path.dirname(file));
-    writeFileSync(draft, content);
+    writeFileSync(draft, content, PRIVATE_FILE);
     renameSync(draft, file);
   }
 }
@@ -176,7 +178,7 @@ export class GradesWriter {
 function makeFolder(folder: string): void {
   if (existsSync(folder)) return;
   if (path.dirname(folder) !== folder) makeFolder(path.dirname(folder));
-  mkdirSync(folder);
+  mkdirSync(folder, PRIVATE_FOLDER);
 }
 
 function memoryIn(text: string): Memory {
