@@ -11,9 +11,11 @@ RUN npm install --prefix . --omit=dev ../source/three-armies-*.tgz
 FROM node:24-slim
 USER node
 WORKDIR /home/node
-RUN mkdir games
+RUN mkdir -m 700 games
 COPY --from=build /build/app app
 ENV DATA=/home/node/games
+# Docker can make any client look like a neighbour on a private network, so starting a class needs the server password.
+ENV THREE_ARMIES_IMAGE=1
 VOLUME /home/node/games
 EXPOSE 3000
 HEALTHCHECK CMD ["node", "-e", "fetch('http://localhost:' + (process.env.PORT ?? 3000) + '/healthz').then(({ ok }) => process.exit(ok ? 0 : 1))"]

@@ -25,6 +25,7 @@ import { createApi } from './socket/handlers/all.ts';
 import type { SharedGuessCounter } from './limits/shared-guess-counter.ts';
 import { DiskBudget } from './limits/disk-budget.ts';
 import { newRateLimits } from './limits/rate-limiters.ts';
+import { ClassPassword } from './socket/class-password.ts';
 import { createSockets } from './socket/socket-server.ts';
 import { startSignIn } from './sign-in/sign-in.ts';
 import { systemClock, wallTime as systemWallTime } from './system/system-clock.ts';
@@ -80,7 +81,7 @@ const IDLE_CONNECTION_MS = 330_000;
 export function createApplication(options: ApplicationOptions): Application {
   const { page, config, log, clock = systemClock, wallTime = systemWallTime, chance = Math.random } = options;
   const { protocols, shared = false, wireVersion = WIRE_VERSION } = options;
-  const { host: address, base, publicUrl, limits, classPassword } = config;
+  const { host: address, base, publicUrl, limits } = config;
   const origins = publicUrl === null ? config.origins : [...config.origins, new URL(publicUrl).origin];
   const memory = limits.heapShare * getHeapStatistics().heap_size_limit;
   // Reads from a shared store aren't paced: a server that takes over from another has to read hundreds of rooms at once.
@@ -162,7 +163,7 @@ export function createApplication(options: ApplicationOptions): Application {
     designs: new DesignChecks(options.judgeDesign),
     rooms,
     classes,
-    classPassword,
+    classPassword: new ClassPassword(config, store),
     signIn: startSignIn(config.signIn, { storedKey: linkKey, wallTime, timeoutMs: limits.signInMs, log }),
     limitsClasses: config.signIn?.limitsClasses ?? false,
     verdicts,

@@ -21,8 +21,10 @@ export interface Config extends SiteAddress {
   readonly metrics: 'off' | 'local' | 'all';
   readonly logLevel: string;
   readonly limits: Limits;
-  /** The password for opening a class. Null if anyone may open one. */
+  /** The password for opening a class, if the operator has set one. */
   readonly classPassword: string | null;
+  /** The server runs in the image that our Dockerfile builds. */
+  readonly inImage: boolean;
   /** Missing unless the server has campus sign-in. */
   readonly signIn?: SignInSettings | undefined;
 }
@@ -62,6 +64,12 @@ export function configFrom(env: NodeJS.ProcessEnv, root: string): Config {
     logLevel,
     limits: limitsFrom(env['LIMITS']),
     classPassword: env['CLASS_PASSWORD'] === '' ? null : (env['CLASS_PASSWORD'] ?? null),
+    inImage: env['THREE_ARMIES_IMAGE'] !== undefined,
     signIn: signInSettingsFrom(env, site),
   };
+}
+
+/** True unless the operator has said who may start a class. */
+export function makesOwnPassword({ classPassword, signIn }: Pick<Config, 'classPassword' | 'signIn'>): boolean {
+  return classPassword === null && signIn?.limitsClasses !== true;
 }

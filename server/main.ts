@@ -10,10 +10,11 @@ import { createApplication } from './application.ts';
 import { systemClock, wallTime } from './system/system-clock.ts';
 import { judgeDesignsInThread, judgeInThread } from './judge/judge-in-thread.ts';
 import { sharedGuessCounter } from './limits/shared-guess-counter.ts';
-import { configFrom, type Config } from './config.ts';
+import { configFrom, makesOwnPassword, type Config } from './config.ts';
 import { memoryStore } from '../shared/host/base/memory-store.ts';
 import { openPostgres } from './store/open-postgres.ts';
 import { openDataFolder } from './store/open-data-folder.ts';
+import { storedPassword } from './store/server-password.ts';
 import type { Store } from '../shared/host/base/store.ts';
 import { ALL_PROTOCOLS } from '../shared/protocols/registry.ts';
 import { signInReport } from './sign-in/settings.ts';
@@ -42,12 +43,19 @@ async function openStore({ data, database, limits }: Config, log: Logger): Promi
 const config = readConfig();
 const { port, host } = config;
 const log = newLog(config.logLevel);
+const store = await openStore(config, log);
+// The password is made now, because the `password` command can only read a folder that a server holds.
+if (makesOwnPassword(config)) {
+  await storedPassword(store).catch((error: unknown) => {
+    log.error({ error }, 'failed to read or store the server password');
+  });
+}
 const { http, close } = createApplication({
   protocols: ALL_PROTOCOLS,
   page: path.join(ROOT, 'dist', 'client'),
   config,
   clock: awakeClock(coarseClock(systemClock), wallTime),
-  store: await openStore(config, log),
+  store,
   judge: judgeInThread(),
   judgeDesign: judgeDesignsInThread(),
   shared: config.database !== null,

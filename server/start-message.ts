@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { encode } from 'uqr';
-import type { Config } from './config.ts';
+import { makesOwnPassword, type Config } from './config.ts';
 import { describeDatabase } from './store/open-postgres.ts';
 import { lanAddresses, listensEverywhere } from './system/network-addresses.ts';
 
@@ -10,18 +10,19 @@ export function startMessage(
   { port, isTerminal }: { readonly port: number; readonly isTerminal: boolean },
   lan = lanAddresses(config.host),
 ): readonly string[] {
-  const { host, base, publicUrl, signIn, classPassword } = config;
+  const { host, base, publicUrl, signIn, inImage } = config;
   const urlOf = (name = ''): string => `http://${name.includes(':') ? `[${name}]` : name}:${port}${base}`;
   const everywhere = listensEverywhere(host);
   const [forPhones] = publicUrl === null ? lan.map(urlOf) : [publicUrl];
-  const isOpenToAll = publicUrl !== null && classPassword === null && signIn?.limitsClasses !== true;
+  const asksOwnPassword = makesOwnPassword(config) && (publicUrl !== null || inImage);
   return [
     `Three Armies is ready: ${urlOf(everywhere ? 'localhost' : host)}`,
     publicUrl !== null && `Students can use: ${publicUrl}`,
     publicUrl === null && everywhere && lan.map((address) => `Students on this network can use: ${urlOf(address)}`),
     isTerminal && forPhones !== undefined && [...qrCode(forPhones), `Scan this with a phone to try ${forPhones}`],
     publicUrl !== null && signIn !== undefined && `Campus sign-in works only at ${publicUrl}, so teach from there too.`,
-    isOpenToAll && 'Anyone who can reach that address can start a class. To prevent that, set CLASS_PASSWORD.',
+    asksOwnPassword &&
+      'Starting a class from another machine needs the server password. To print it, run: three-armies password (in a clone: npm run password)',
     whereGamesAre(config),
   ]
     .flat()

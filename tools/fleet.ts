@@ -24,6 +24,7 @@ await buildIfStale();
 const port = Number(process.env['PORT'] ?? 3000);
 const folder = mkdtempSync(path.join(tmpdir(), 'three-armies-fleet-'));
 const database = await freePort();
+const DATABASE_URL = `postgresql://postgres@127.0.0.1:${database}/postgres`;
 const cluster = clusterIn(path.join(folder, 'postgres'), database);
 cluster.start();
 process.on('exit', () => {
@@ -49,10 +50,10 @@ const isReady = (): Promise<boolean> =>
     () => false,
   );
 while (!(await isReady())) await setTimeout(500);
-console.log(`\nThe load balancer is ready: ${address}`);
+console.log(`\nThe load balancer is ready: ${address}\nStarting a class there needs this password:`);
+await run(process.execPath, [path.join(path.dirname(BUILT_SERVER), 'three-armies.js'), 'password'], { DATABASE_URL });
 
 async function serve(own: number): Promise<void> {
-  const DATABASE_URL = `postgresql://postgres@127.0.0.1:${database}/postgres`;
   for (;;) {
     const code = await run(process.execPath, [BUILT_SERVER], { DATABASE_URL, HOST: '127.0.0.1', PORT: String(own) });
     console.log(`The server on port ${own} exited with code ${code}. Restarting it.`);

@@ -11,6 +11,7 @@ import { uploadPicture } from '../../server/http/pictures.ts';
 import { DiskBudget } from '../../server/limits/disk-budget.ts';
 import { LIMITS } from '../../server/limits/limits.ts';
 import { newRateLimits } from '../../server/limits/rate-limiters.ts';
+import { ClassPassword } from '../../server/socket/class-password.ts';
 import { Caller, type CallerDeps } from '../../server/socket/caller.ts';
 import type { Socket } from '../../server/socket/subscriber.ts';
 import { awakeClock } from '../../server/system/awake-clock.ts';
@@ -191,7 +192,7 @@ export class InProcessServer {
       classes: host.classes,
       verdicts: host.verdicts,
       ...createApi(protocols),
-      classPassword: null,
+      classPassword: new ClassPassword({ classPassword: null, publicUrl: null, inImage: false }, store),
       signIn: refused('no-sign-in'),
       limitsClasses: false,
       rateLimits: newRateLimits(LIMITS, clock),

@@ -21,6 +21,7 @@ const COMMANDS = new Map<string, () => Promise<CliCommand>>([
   ['backup', async () => (await import('./backup.ts')).backupCommand],
   ['restore', async () => (await import('./backup.ts')).restoreCommand],
   ['recover', async () => (await import('./recover.ts')).recoverCommand],
+  ['password', async () => (await import('./password.ts')).passwordCommand],
   ['site', async () => (await import('./site.ts')).siteCommand],
   ['starter', async () => (await import('./starter.ts')).starterCommand],
 ]);

@@ -1,5 +1,4 @@
-import { existsSync } from 'node:fs';
-import { DamagedStream, type Store } from '../../shared/host/base/store.ts';
+import { DamagedStream } from '../../shared/host/base/store.ts';
 import {
   listClasses,
   readRoom,
@@ -10,14 +9,11 @@ import {
 import type { ReadingDeps } from '../../shared/host/class/snapshots.ts';
 import { ALL_PROTOCOLS } from '../../shared/protocols/registry.ts';
 import { findJoinCode } from '../../shared/wire/altered-links.ts';
-import { configFrom, type Config } from '../config.ts';
-import { databaseFileIn, openDataFolder } from '../store/open-data-folder.ts';
-import { describeDatabase, openPostgres } from '../store/open-postgres.ts';
-import { newLog } from '../system/log.ts';
-import { packageRoot } from '../system/package-root.ts';
+import type { Config } from '../config.ts';
 import { hashToken, newToken } from '../system/random-ids.ts';
 import { systemClock, utcMinute } from '../system/system-clock.ts';
-import { CommandError, dataFolder, UsageError, type CliCommand, type Invocation } from './command.ts';
+import { CommandError, UsageError, type CliCommand, type Invocation } from './command.ts';
+import { openExisting, readConfig } from './server-data.ts';
 
 const options = { list: { type: 'boolean' }, url: { type: 'string' }, data: { type: 'string' } } as const;
 
@@ -40,7 +36,8 @@ Options:
     const code = codeIn(operands, list === true);
     const config = readConfig();
     const site = siteAt(url, config);
-    const { store, place } = await openExisting(data, config, invocation);
+    const ifInUse = 'Stop it, run this command again, and then start it.';
+    const { store, place } = await openExisting(data, config, invocation, ifInUse);
     const deps = { store, protocols: ALL_PROTOCOLS, clock: systemClock };
     try {
       if (code === null) return console.log(table(await listClasses(deps), place));
@@ -83,14 +80,6 @@ function codeIn(operands: readonly string[], isList: boolean): string | null {
   return code;
 }
 
-function readConfig(): Config {
-  try {
-    return configFrom(process.env, packageRoot());
-  } catch (error) {
-    throw new CommandError((error as Error).message);
-  }
-}
-
 /** The address of the home page, without a final slash. */
 function siteAt(url: string | undefined, { port, base, publicUrl }: Config): string {
   if (url === undefined) return publicUrl ?? `http://localhost:${port}${base}`;
@@ -98,28 +87,6 @@ function siteAt(url: string | undefined, { port, base, publicUrl }: Config): str
     throw new UsageError(`--url needs an address such as https://example.edu/paxos, not "${url}".`);
   const { origin, pathname } = new URL(url);
   return origin + (pathname.replace(/\/+$/, '') || base);
-}
-
-/** Unlike a server, this creates no database, so that a wrong folder or URL is reported as such. */
-async function openExisting(
-  data: string | undefined,
-  { database, limits }: Config,
-  invocation: Invocation,
-): Promise<{ readonly store: Store; readonly place: string }> {
-  const log = newLog('warn', process.stderr);
-  const opened = (store: Store | string, place: string) => {
-    if (typeof store === 'string') throw new CommandError(store);
-    return { store, place };
-  };
-  if (database !== null && data === undefined)
-    return opened(await openPostgres(database, log, { ...limits, mustExist: true }), describeDatabase(database));
-  const folder = dataFolder(data, invocation);
-  if (!existsSync(databaseFileIn(folder))) {
-    throw new CommandError(
-      `There is no database in ${folder}. Name the server's folder with --data, or set its DATABASE_URL.`,
-    );
-  }
-  return opened(await openDataFolder(folder, log, 'Stop it, run this command again, and then start it.'), folder);
 }
 
 async function findClass(

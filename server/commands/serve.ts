@@ -34,6 +34,7 @@ Other commands, each with its own --help:
   three-armies backup FILE      Back up all games and classes
   three-armies restore FILE     Restore a backup
   three-armies recover CODE     Print a new instructor link for a class
+  three-armies password         Print the password for starting a class
   three-armies site [FOLDER]    Write the static site, which needs no server
 
 Other settings are environment variables. See ${path.join(packageRoot(), 'docs', 'reference', 'configuration.md')}`,
@@ -41,7 +42,7 @@ Other settings are environment variables. See ${path.join(packageRoot(), 'docs',
   async run({ version, data, ...settings }, [operand], { defaultData, cwd }) {
     if (operand !== undefined) {
       throw new UsageError(
-        `Unexpected argument "${operand}". The command comes first: serve, judge, backup, restore, recover or site, or starter, check, grade or play.`,
+        `Unexpected argument "${operand}". The command comes first: serve, judge, backup, restore, recover, password or site, or starter, check, grade or play.`,
       );
     }
     if (version) {

@@ -55,6 +55,7 @@ const STATUS: Readonly<Record<string, number>> = {
   'bad-token': 403,
   'not-instructor': 403,
   'not-permitted': 403,
+  'no-pictures-in-rehearsal': 403,
   'record-closed': 403,
   'bad-link': 403,
   'foreign-page': 403,

@@ -1,7 +1,7 @@
 /** A replay link holds a grant and its signature. It names no person. Verifying it needs no lookup. */
 import { createHmac, timingSafeEqual, randomBytes } from 'node:crypto';
 import type { Seat } from '../../shared/engine/game/seats.ts';
-import type { Store } from '../../shared/host/base/store.ts';
+import { storedKey, type KeyStore } from '../store/stored-key.ts';
 
 export interface LinkGrant {
   readonly session: string;
@@ -34,7 +34,7 @@ function signatureOf(payload: string, key: Buffer): string {
 const KEY_STREAM = 'key/links';
 
 /** The signing key is created on first use, stored, and cached. After a failure, the next call retries. */
-export function linkKeyLoader(store: Pick<Store, 'read' | 'commit'>): () => Promise<Buffer> {
+export function linkKeyLoader(store: KeyStore): () => Promise<Buffer> {
   let cached: Promise<Buffer> | null = null;
   return () => {
     cached ??= readKey(store).catch((error: unknown) => {
@@ -45,12 +45,7 @@ export function linkKeyLoader(store: Pick<Store, 'read' | 'commit'>): () => Prom
   };
 }
 
-async function readKey(store: Pick<Store, 'read' | 'commit'>): Promise<Buffer> {
-  for (;;) {
-    const line = (await store.read(KEY_STREAM)).flatMap(({ lines }) => lines)[0];
-    if (line !== undefined) return Buffer.from((JSON.parse(line) as { key: string }).key, 'base64url');
-    const key = randomBytes(32).toString('base64url');
-    // If another process wrote a key first, the next read returns that key.
-    await store.commit([{ stream: KEY_STREAM, after: 0, lines: [JSON.stringify({ key })], commands: [] }]);
-  }
+async function readKey(store: KeyStore): Promise<Buffer> {
+  const key = await storedKey(store, KEY_STREAM, () => randomBytes(32).toString('base64url'));
+  return Buffer.from(key, 'base64url');
 }

@@ -137,6 +137,7 @@ const REQUESTS: Table<Requests> = {
   accountClasses: 'anyone',
   enterClass: 'anyone',
   recover: 'anyone',
+  revokeToken: 'anyone',
   assignment: 'anyone',
   attempt: 'anyone',
   attemptEvidence: 'anyone',

@@ -19,6 +19,7 @@ import { takeTokens, type TokenBucket } from '../../shared/host/base/token-bucke
 import type { DeputyHost } from '../../shared/host/room/room-view.ts';
 import type { Authorship, TeacherId } from '../../shared/class/model/team.ts';
 import type { DesignChecks } from '../judge/design-checks.ts';
+import type { Peer } from '../system/client-address.ts';
 import type { checkAccess } from './access.ts';
 
 /** Rate limit costs. A request costs more if it may read a whole game, or all names of a class. */
@@ -112,6 +113,10 @@ export class Caller implements SubscribingClient {
     return this.#socket.connected;
   }
 
+  get peer(): Peer {
+    return this.#socket.handshake;
+  }
+
   /** Whether this is a program such as `play`. Like a page it names its `home`, but it is no browser. */
   get isProgram(): boolean {
     const { headers, query } = this.#socket.handshake;
@@ -141,6 +146,12 @@ export class Caller implements SubscribingClient {
     const place = this.#class;
     if (place?.subscriber.teacher === undefined) throw new Error('only a teacher can be the author of a change');
     return { by: place.subscriber.teacher, at: place.classroom.now() };
+  }
+
+  /** The hash of the token with which this socket has entered its class. Read this before any `await` too. */
+  get token(): string {
+    if (this.#class === null) throw new Error('this socket has entered no class');
+    return this.#class.subscriber.token;
   }
 
   subscribe(code: string, member: Member, deputy?: DeputyHost): RoomSocket {

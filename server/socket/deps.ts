@@ -11,13 +11,13 @@ import type { ClientAddressOf } from '../system/client-address.ts';
 import type { BaseProtocols } from '../../shared/full-protocol.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
 import type { SignIn } from '../sign-in/sign-in.ts';
+import type { ClassPassword } from './class-password.ts';
 
 export interface SocketDeps {
   readonly protocols: BaseProtocols;
   readonly rooms: Rooms;
   readonly classes: Classes;
-  /** The password for opening a class. Null if anyone may open one. */
-  readonly classPassword: string | null;
+  readonly classPassword: ClassPassword;
   /** Campus sign-in, or why there is none. */
   readonly signIn: SignIn | Refused;
   /** Only the accounts that the operator lists may open a class. */

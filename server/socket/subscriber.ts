@@ -89,7 +89,10 @@ export class RoomSocket implements RoomSubscriber {
   out(reason: EjectReason): void {
     this.#owner.places.lose(this);
     this.#socket.emit('out', reason, this.#code);
-    if (reason === 'moved') forceReconnect(this.#socket);
+    if (reason !== 'moved') return;
+    // A deputy's own change of the passphrase can renew their pass, and its answer must go out first.
+    if (this.deputy === undefined) forceReconnect(this.#socket);
+    else setImmediate(forceReconnect, this.#socket);
   }
 
   #canSend(): boolean {

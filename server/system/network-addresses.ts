@@ -2,6 +2,7 @@ import { isIPv4, type Socket } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import type { Clock } from '../../shared/host/base/clock.ts';
 import type { Peer } from './client-address.ts';
+import { isForwarded } from './request-source.ts';
 
 const WILDCARDS: readonly string[] = ['0.0.0.0', '::'];
 const OWN_MACHINE = /^(localhost|127(\.\d+){3}|::1)$/;
@@ -45,8 +46,9 @@ export function lanOf(host: string | undefined, clock: Clock, look = lanAddresse
 }
 
 /** Whether the client opened the page on the server's own machine, and not through a local proxy. */
-export function isAtServer({ address = '', headers }: Peer): boolean {
-  if (headers['x-forwarded-for'] !== undefined || headers.forwarded !== undefined) return false;
+export function isAtServer(peer: Peer): boolean {
+  if (isForwarded(peer)) return false;
+  const { address = '', headers } = peer;
   const named = (headers.host ?? '').replace(/:\d+$/, '').replace(/^\[|\]$/g, '');
   return OWN_MACHINE.test(address.replace('::ffff:', '')) && OWN_MACHINE.test(named);
 }

@@ -82,6 +82,7 @@ export function createHost({
         isOver: (session) => verdicts.isOver(session),
         inUse: () => new Set([...rooms.streams(), ...classes.streams()]),
         expire: (code, sessions) => classes.expire(code, sessions),
+        endTrial: (code) => classes.endTrial(code),
         legacyGrades: (state) => legacyGradesOf(roomDeps, state),
       }),
     handOver: (pause) => handOver(rooms, classes, pause),

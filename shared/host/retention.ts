@@ -25,6 +25,8 @@ export interface RetentionOptions extends ReadingDeps {
   readonly inUse: () => ReadonlySet<string>;
   /** Tells a class in memory which of its games are deleted. Resolves to false if the class is not in memory. */
   readonly expire: (code: string, sessions: readonly string[]) => Promise<boolean>;
+  /** Deletes a class with everything in it, even if it is in use. */
+  readonly endTrial: (code: string) => Promise<void>;
   /** Computes the grades that an earlier release showed for a class, from its games. */
   readonly legacyGrades: (state: ClassState) => Promise<LegacyGrades>;
 }
@@ -33,6 +35,8 @@ export interface RetentionOptions extends ReadingDeps {
 interface ClassSummary extends Pick<ClassState, 'code' | 'keepDays' | 'rooms' | 'played'> {
   /** Its start date or last deadline. */
   readonly lastDate: number;
+  /** It is a trial whose day is over. */
+  readonly isOverdue: boolean;
   /** Lines of its log. */
   readonly length: number;
   /** Its grades still depend on its games. */
@@ -73,6 +77,7 @@ export async function deleteExpired(options: RetentionOptions): Promise<readonly
     await (kind === 'class' ? removeClass(store, name, owners.get(stream)?.scopes ?? []) : store.remove(stream));
     deleted.push(stream);
   }
+  for (const { code } of classes.filter(({ isOverdue }) => isOverdue)) await options.endTrial(code);
   return deleted;
 }
 
@@ -117,6 +122,7 @@ async function classesIn(
         played,
         length,
         lastDate: lastDateOf(state),
+        isOverdue: (state.trialEnds ?? Infinity) <= options.now,
         isLegacy: hasUnstoredGrades(state),
         scopes: scopesOf(state),
       });

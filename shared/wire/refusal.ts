@@ -76,6 +76,8 @@ export type WireRefusal =
   | 'too-many-reasons'
   /** This server requires its password to open a class. */
   | 'wrong-password'
+  /** A rehearsal that was opened without the password stores no pictures. */
+  | 'no-pictures-in-rehearsal'
   | 'wrong-passphrase'
   /** A passphrase needs at least `least` characters. */
   | 'short-passphrase'

@@ -298,6 +298,8 @@ export function requestSchemas(protocols: BaseProtocols) {
     passphrase: v.strictObject({ passphrase: secretWords }),
     /** With the right passphrase, this token becomes one of the instructor's tokens. */
     recover: v.strictObject({ code, passphrase: secretWords, token }),
+    /** Ends a token that `recover` has added. Any other token stays as it is. */
+    revokeToken: v.strictObject({ code, token }),
     /** A null name deletes the name in the class and in all its rooms. `key` links to that roster entry. */
     nameStudent: v.strictObject({
       student: v.union([student, person]),

@@ -158,6 +158,7 @@ interface Data {
   readonly deleteClass: object;
   readonly passphrase: object;
   readonly recover: object;
+  readonly revokeToken: object;
   readonly nameStudent: object;
   /** Only the response to a preview has `effect` and `digest`. */
   readonly roster: { readonly effect?: RosterEffect; readonly digest?: string };

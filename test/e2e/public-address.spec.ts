@@ -1,5 +1,5 @@
 /** The instructor teaches at localhost, and the students come through a tunnel, whose name then changes. */
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
@@ -10,11 +10,11 @@ import { BUILT_SERVER } from '../../tools/build.ts';
 import { freePort } from '../../tools/free-port.ts';
 import { LiveStudent } from '../support/live-class.ts';
 import { PATIENT_SERVER } from '../support/patience.ts';
-import { readyAt } from '../support/server-process.ts';
+import { CLI, readyAt } from '../support/server-process.ts';
 import { expect, NO_NETWORK, test as watched } from './fixtures.ts';
 import { besideDesk, instructorAt } from './table/class.ts';
 import { skipDawn } from './table/dawn.ts';
-import { LAPTOP, lookAround } from './table/look.ts';
+import { LAPTOP, lookAround, LOOKS } from './table/look.ts';
 import { Person } from './table/person.ts';
 import { expiringLink } from './table/replay.ts';
 import { IPHONE } from './table/table.ts';
@@ -40,7 +40,16 @@ const test = watched.extend({
       await readyAt(server);
       return PUBLIC_URL;
     }
-    await use({ start, origin: `http://127.0.0.1:${port}`, forwarded: `http://127.0.0.1:${tunnel.address().port}` });
+    const password = () =>
+      execFileSync(process.execPath, [...CLI, 'password', '--data', DATA])
+        .toString()
+        .trim();
+    await use({
+      start,
+      password,
+      origin: `http://127.0.0.1:${port}`,
+      forwarded: `http://127.0.0.1:${tunnel.address().port}`,
+    });
     if (server?.kill('SIGKILL')) await once(server, 'exit');
     tunnel.close();
     rmSync(DATA, { recursive: true });
@@ -67,6 +76,19 @@ async function pasted(page) {
   await page.locator('#paste').press('ControlOrMeta+v');
   return page.locator('#paste').inputValue();
 }
+
+test('at the public address, starting a class asks for the password that the command prints', async ({
+  page,
+  laptop,
+}) => {
+  await page.goto(`${await laptop.start('first.test')}/desk`);
+  await page.getByRole('button', { name: 'Start a class', exact: true }).click();
+  await expect(page.getByRole('alert')).toContainText('three-armies password');
+  await lookAround(page, 'server-password', LOOKS.toReversed());
+  await page.getByLabel('Server password').fill(laptop.password());
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('tab', { name: 'Marks' })).toBeVisible();
+});
 
 test('a class, its replay and its homework work through a tunnel, and thirty students return when its name changes', async ({
   browser,

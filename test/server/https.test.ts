@@ -24,7 +24,14 @@ test.runIf(isInstalled('Caddy'))(
     const DOMAIN = `localhost:${port}`;
     const { environment } = parse(readFileSync(path.join(ROOT, 'compose.https.yaml'), 'utf8')).services['three-armies'];
     const settings = { PUBLIC_URL: `https://${DOMAIN}`, TRUST_PROXY: environment.TRUST_PROXY, LOG_LEVEL: 'debug' };
-    const env = { ...process.env, ...settings, HOST: '127.0.0.1', PORT: '0', DATA: ':memory:' };
+    const env = {
+      ...process.env,
+      ...settings,
+      HOST: '127.0.0.1',
+      PORT: '0',
+      DATA: ':memory:',
+      CLASS_PASSWORD: 'school',
+    };
     const server = spawn(process.execPath, SERVER, { cwd: ROOT, env });
     onTestFinished(() => void server.kill());
     let logged = '';
@@ -74,6 +81,8 @@ test.runIf(isInstalled('Caddy'))(
       auth: { version: WIRE_VERSION },
     });
     onTestFinished(() => void socket.close());
-    expect(await socket.emitWithAck('openClass', { token: newToken() })).toMatchObject({ ok: true });
+    expect(await socket.emitWithAck('openClass', { token: newToken(), password: 'school' })).toMatchObject({
+      ok: true,
+    });
   },
 );

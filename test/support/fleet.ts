@@ -10,6 +10,7 @@ import { badLineTo, type BadLine } from './bad-line.ts';
 import { metricAt } from './eventually.ts';
 import { startBalancer, type Balancer } from './nginx.ts';
 import { TEST_LIMITS } from './patience.ts';
+import { CLASS_PASSWORD } from './playing-class.ts';
 import { newCluster } from './postgres.ts';
 import { readyAt, SERVER } from './server-process.ts';
 
@@ -63,7 +64,8 @@ export async function startFleet(folder: string, slowness: number): Promise<Flee
   for (let i = 0; i < 3; i += 1) {
     const line = await badLineTo(Number(database.port));
     const address = database.href.replace(database.port, String(line.port));
-    servers.push(new FleetServer(await freePort(), { DATABASE_URL: address, LIMITS: JSON.stringify(limits) }, line));
+    const settings = { DATABASE_URL: address, CLASS_PASSWORD, LIMITS: JSON.stringify(limits) };
+    servers.push(new FleetServer(await freePort(), settings, line));
   }
   let nginx: Balancer | null = null;
   onTestFinished(async () => {

@@ -69,6 +69,7 @@ export const WELL_FORMED: readonly (readonly [RequestName, object])[] = [
   ],
   ['stuck', { on: { session: 'a-session', rule: 'O4', since: 1000 } }],
   ['relink', { token: TOKEN }],
+  ['revokeToken', { code: 'ZZZZ99', token: TOKEN }],
   ['recover', { code: 'ZZZZ99', passphrase: 'words', token: TOKEN }],
   ['passphrase', { passphrase: 'words' }],
   ['gradebook', {}],

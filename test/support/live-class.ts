@@ -64,9 +64,14 @@ export class LiveInstructor extends LivePlayer {
     return this.class;
   }
 
-  async openClass(settings: ClassSettings = QUICK, passphrase?: string): Promise<string> {
+  async openClass(settings: ClassSettings = QUICK, passphrase?: string, password?: string): Promise<string> {
     const token = newToken();
-    const opened = await this.request('openClass', { token, settings, ...(passphrase ? { passphrase } : {}) });
+    const opened = await this.request('openClass', {
+      token,
+      settings,
+      ...(passphrase && { passphrase }),
+      ...(password && { password }),
+    });
     if (!opened.ok) throw new Error(opened.code);
     this.code = opened.code;
     await this.enterClass(token);

@@ -79,6 +79,7 @@ export async function startServer(options: LiveOptions = {}): Promise<LiveServer
       origins,
       metrics: options.metrics ?? 'local',
       classPassword,
+      inImage: false,
       signIn: options.signIn,
       trustsProxy: trustedProxies(trustProxy),
     },

@@ -131,9 +131,12 @@ export function playingClass(students: number, at: (home: string) => string, slo
   return despiteBrokenLines(() => beginClass(students, at, slowness));
 }
 
+/** For servers behind a proxy, which start no class without a password. */
+export const CLASS_PASSWORD = 'school';
+
 async function beginClass(students: number, at: (home: string) => string, slowness: number): Promise<PlayingClass> {
   const opener = new LiveInstructor(at('opening'), 'opener');
-  const code = await opener.openClass();
+  const code = await opener.openClass(undefined, undefined, CLASS_PASSWORD);
   const { token } = opener;
   opener.close();
   const origin = at(code);

@@ -296,7 +296,7 @@ test.each([
   [
     ['bakcup'],
     2,
-    /^Unexpected argument "bakcup"\. The command comes first: serve, judge, backup, restore, recover or site/,
+    /^Unexpected argument "bakcup"\. The command comes first: serve, judge, backup, restore, recover, password or site/,
   ],
   [['--data', 'a', 'backup', 'b'], 2, /^Unexpected argument "backup"\. The command comes first/],
   [['serve', '--version'], 0, /^\d+\.\d+\.\d+\n$/],

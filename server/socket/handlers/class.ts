@@ -1,4 +1,3 @@
-import { timingSafeEqual } from 'node:crypto';
 import { isLongPassphrase, MIN_PASSPHRASE_LENGTH } from '../../../shared/class/model/people.ts';
 import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import { respondTo } from '../../../shared/host/requests/result.ts';
@@ -13,21 +12,18 @@ import { teacherByToken } from '../../../shared/class/state/students.ts';
 import { sittingOf } from '../../../shared/class/state/sittings.ts';
 
 export const CLASS_HANDLERS = {
-  openClass: async ({ deps, throttle }, { token, settings, plan, passphrase, password, proof, mustTie, rehearsal }) => {
-    const { classes, classPassword } = deps;
+  openClass: async (caller, { token, settings, plan, passphrase, password, proof, mustTie, rehearsal }) => {
+    const { deps, throttle } = caller;
     const founder = await classCreatorOf(proof, mustTie === true && rehearsal !== true, deps);
     if (founder !== null && 'ok' in founder) return founder;
-    if (classPassword !== null) {
-      const isRight = () => Promise.resolve(isSame(password ?? '', classPassword));
-      const refusal = await throttle.unlock('', isRight, refused('wrong-password'));
-      if (refusal !== null) return refusal;
-    }
+    const kind = await deps.classPassword.admit(caller, password, rehearsal === true);
+    if (typeof kind !== 'string') return kind;
     if (passphrase !== undefined && !isLongPassphrase(passphrase))
       return refused('short-passphrase', { least: MIN_PASSPHRASE_LENGTH });
     if (deps.disk.isNearlyFull) return refused('storage-full');
     return throttle.open('class', async () => {
       const hashed = () => hashPassphrase(passphrase ?? null);
-      const opened = await classes.open(hashToken(token), hashed, settings, plan, rehearsal);
+      const opened = await deps.classes.open(hashToken(token), hashed, settings, plan, kind);
       if ('ok' in opened) return opened;
       const answer = { ok: true, code: opened.code, token } as const;
       if (founder === null || rehearsal === true) return answer;
@@ -66,22 +62,25 @@ export const CLASS_HANDLERS = {
     };
   },
 
-  passphrase: asInstructor((classroom, { passphrase }, { throttle }) => {
+  passphrase: asInstructor((classroom, { passphrase }, { throttle, token }) => {
     if (!isLongPassphrase(passphrase)) return refused('short-passphrase', { least: MIN_PASSPHRASE_LENGTH });
     // Hashing is costly, so this is throttled like opening a class.
     return throttle.open('passphrase', async () => {
       const hash = await hashPassphrase(passphrase);
-      return (await classroom.term.record({ type: 'passphrase-set', passphrase: hash })) ?? { ok: true };
+      return (await classroom.ownerTokens.changePassphrase(token, hash)) ?? { ok: true };
     });
   }),
 
+  revokeToken: async ({ deps }, { code, token }) => {
+    const classroom = await deps.classes.find(code);
+    return (await classroom?.ownerTokens.revoke(hashToken(token))) ?? { ok: true };
+  },
+
   recover: withClassCode(async (classroom, { code, passphrase, token }, { throttle }) => {
-    const isRight = () => matchesPassphrase(passphrase, classroom.state.passphrase);
+    const stored = classroom.state.passphrase;
+    const isRight = () => matchesPassphrase(passphrase, stored);
     const refusal = await throttle.unlock(code, isRight, refused('wrong-passphrase'));
-    if (refusal !== null) return refusal;
-    return respondTo((answer) => {
-      classroom.runInternal({ type: 'add-link', link: hashToken(token) }, answer);
-    });
+    return refusal ?? (await classroom.ownerTokens.admit(hashToken(token), stored)) ?? { ok: true };
   }),
 
   study: asStudent(({ classroom, student, device }, { id, command }) =>
@@ -106,8 +105,3 @@ export const CLASS_HANDLERS = {
     },
   ),
 } satisfies Partial<Handlers>;
-
-/** Compares in constant time. */
-function isSame(given: string, secret: string): boolean {
-  return timingSafeEqual(Buffer.from(hashToken(given)), Buffer.from(hashToken(secret)));
-}

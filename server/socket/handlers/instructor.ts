@@ -35,10 +35,9 @@ export const INSTRUCTOR_HANDLERS = {
     return respondTo((answer) => classroom.teach(id, signed, answer, step));
   }),
 
-  relink: asInstructor((classroom, { token }) =>
-    respondTo((answer) => {
-      classroom.runInternal({ type: 'relink', link: hashToken(token) }, answer);
-    }),
+  relink: asInstructor(
+    async ({ ownerTokens }, { token }, caller) =>
+      (await ownerTokens.replaceLink(caller.token, hashToken(token))) ?? { ok: true },
   ),
 
   team: asInstructor(async ({ team }, { command }) => (await team.run(command)) ?? { ok: true }),

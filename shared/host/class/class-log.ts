@@ -57,7 +57,8 @@ const ENDS: ReadonlySet<string> = new Set<Asked['type']>([
 const ESSENTIAL: ReadonlySet<string> = new Set<Asked['type']>([
   'relink',
   'add-link',
-  'passphrase-set',
+  'remove-link',
+  'change-passphrase',
   'colleague-set',
   'rekey',
   'return',

@@ -79,6 +79,7 @@ export class ClassPictures {
     };
     return inTurn(async () => {
       if (this.#log.writer.closed) return refused('moved');
+      if (this.#log.decided.trialEnds !== undefined) return refused('no-pictures-in-rehearsal');
       if (!(await fits())) {
         await this.#releaseUnused();
         if (!(await fits())) return refused('pictures-full', { limit: quota / MEGABYTE });

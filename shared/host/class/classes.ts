@@ -14,6 +14,7 @@ import { readNames } from './class-names.ts';
 import { readReasons } from './class-reasons.ts';
 import { Classroom, type LoadedClass } from './classroom.ts';
 import type { ClassDeps } from './deps.ts';
+import { DAY_MS } from './retention-policy.ts';
 import { NO_LOG, readClass } from './snapshots.ts';
 import { hasSeats, selectableProtocols } from '../../engine/game/outline.ts';
 import type { RoomAccess } from '../room/room-view.ts';
@@ -23,6 +24,9 @@ import type { OnCommit } from '../base/stream-writer.ts';
 import { NewerStream } from '../base/log-version.ts';
 import { DamagedStream } from '../base/store.ts';
 import { classCodesOfAccount } from './team-accounts.ts';
+
+/** A `trial` is a rehearsal that was opened without a password. It stores no pictures, and lasts a day. */
+export type ClassKind = 'real' | 'rehearsal' | 'trial';
 
 type Opening = Omit<Extract<InternalClassCommand, { type: 'open' }>, 'type' | 'code'>;
 
@@ -46,7 +50,7 @@ export class Classes extends Registry<Classroom> {
     passphrase: () => Promise<string>,
     chosen?: ClassSettings,
     plan?: readonly StoredStep[],
-    rehearsal?: boolean,
+    kind: ClassKind = 'real',
   ): Promise<Classroom | Refused> {
     const protocol = findProtocol(selectableProtocols(this.#deps.protocols), chosen?.room ?? {});
     if (protocol === undefined) return refused('not-offered');
@@ -55,8 +59,10 @@ export class Classes extends Registry<Classroom> {
     const misfit = firstStepRefusal(protocol.outline, steps ?? []);
     if (misfit) return refused(misfit);
     const settings = chosen ?? { room: defaultSettings(protocol.outline), leftovers: 'bots' };
+    const rehearsal = kind !== 'real';
+    const trialEnds = kind === 'trial' ? this.#deps.wallTime() + DAY_MS : undefined;
     const opened = await this.#opened.once(link, async () =>
-      this.#openNew({ link, passphrase: await passphrase(), settings, plan: steps, rehearsal }),
+      this.#openNew({ link, passphrase: await passphrase(), settings, plan: steps, rehearsal, trialEnds }),
     );
     return 'ok' in opened ? opened : ((await this.find(opened.code)) ?? refused('unknown-class', opened));
   }
@@ -125,6 +131,12 @@ export class Classes extends Registry<Classroom> {
     } finally {
       this.dropWithRooms(classroom);
     }
+  }
+
+  /** Deletes a trial whose day is over, even if it is in use. After a refusal, the next sweep tries again. */
+  async endTrial(code: string): Promise<void> {
+    const classroom = await this.#latest(code);
+    if (classroom !== null) await this.delete(classroom, () => undefined);
   }
 
   dropWithRooms(classroom: Classroom): void {

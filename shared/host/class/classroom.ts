@@ -48,6 +48,7 @@ import type { ClassArchive } from './class-archive.ts';
 import type { StoredLog } from './snapshots.ts';
 import { TeachingCommands } from './teaching.ts';
 import { Team } from './team.ts';
+import { OwnerTokens } from './owner-tokens.ts';
 import { TeamAccounts } from './team-accounts.ts';
 import { StudentAccounts } from './student-accounts.ts';
 import { OWNER, type Teacher } from '../../class/model/team.ts';
@@ -76,6 +77,7 @@ export class Classroom implements RegistryItem {
   readonly enrolment: Enrolment;
   readonly uploads: GradebookUploads;
   readonly team: Team;
+  readonly ownerTokens: OwnerTokens;
   readonly teamAccounts: TeamAccounts;
   readonly studentAccounts: StudentAccounts;
   readonly pictures: ClassPictures;
@@ -122,6 +124,7 @@ export class Classroom implements RegistryItem {
     this.attempts = new Attempts(log, this.#rooms, this.workers, deps);
     this.uploads = new GradebookUploads(log, this.names);
     this.team = new Team(log, this.names, presence, deps);
+    this.ownerTokens = new OwnerTokens(log, deps.store);
     this.teamAccounts = new TeamAccounts(log, deps.store);
     this.studentAccounts = new StudentAccounts(log, this.names, this.enrolment, this.admission, deps);
     this.pictures = new ClassPictures(log, deps);

@@ -37,7 +37,10 @@ export function daysForSchedule(lastDate: number, usedAt: number, { classDays, s
   return lastDate > usedAt ? Math.min((lastDate - usedAt) / DAY_MS + classDays, scheduledDays) : 0;
 }
 
+const TRIAL: RetentionDays = { chosen: null, over: 1, byItself: 1, most: 1, unfinished: 1, whole: 1 };
+
 export function retentionAt(state: ClassState, now: number, limits: DayLimits): RetentionDays {
+  if (state.trialEnds !== undefined) return TRIAL;
   const keeping = retentionOf(state, limits);
   const days = Math.max(keeping.whole, Math.floor(daysForSchedule(lastDateOf(state), now, limits)));
   return {

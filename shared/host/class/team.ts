@@ -19,7 +19,7 @@ import type { RoomAccess } from '../room/room-view.ts';
 import type { Room } from '../room/room.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
-import type { ClassPresence } from './class-presence.ts';
+import type { ClassPresence, ClassViewer } from './class-presence.ts';
 import type { ClassDeps } from './deps.ts';
 import { isMeetingOn, sittingOf, sittingsAttended } from '../../class/state/sittings.ts';
 import type { Sitting } from '../../class/model/sections.ts';
@@ -85,7 +85,7 @@ export class Team {
     };
     const { link: key } = this.#log.state;
     if (host() === null) return { key: tokenHash };
-    if (host() === OWNER) return { key };
+    if (tokenHash === key) return { key };
     const seesName = (member: string): boolean => {
       const teacher = host();
       return teacher !== null && this.sees(teacher, this.#log.decided.members.get(room)?.get(member) ?? '');
@@ -100,22 +100,20 @@ export class Team {
 
   /** Closes the class and its rooms to those whose access has just been withdrawn. */
   follow(before: ClassState): void {
-    const { link, team } = this.#log.state;
-    if (link !== before.link) {
-      this.#presence.dismiss('removed', ({ teacher }) => teacher === OWNER.id);
-      this.renewPasses();
-    }
-    if (team === undefined) return;
-    for (const { id, link: old } of before.team ?? []) {
-      if (teacherByToken(this.#log.state, old) === null)
-        this.#presence.dismiss('removed', ({ teacher }) => teacher === id);
+    const { state } = this.#log;
+    const isSameOwner = state.link === before.link && state.addedLinks === before.addedLinks;
+    if (isSameOwner && state.team === undefined) return;
+    if (!isSameOwner || state.team !== before.team) {
+      const isSignedOut = ({ teacher, token }: ClassViewer): boolean =>
+        teacher !== undefined && teacherByToken(state, token) === null;
+      this.#presence.dismiss('removed', isSignedOut);
     }
     for (const { presence } of this.#rooms) presence.dismiss('removed', ({ deputy }) => deputy?.isValid() === false);
+    if (state.link !== before.link) this.renewPasses();
   }
 
-  /** Makes colleagues enter their rooms again, because a pass expires when the owner's link changes or the class is reloaded. */
+  /** Makes deputies enter their rooms again, because a pass expires when the owner's link changes or the class is reloaded. */
   renewPasses(): void {
-    if (this.#log.state.team === undefined) return;
     for (const { presence } of this.#rooms) presence.dismiss('moved', ({ deputy }) => deputy !== undefined);
   }
 

@@ -120,9 +120,7 @@ export class TermTracker {
     return this.record({ type: 'legacy-graded', grades: await this.legacyGrades() });
   }
 
-  record(
-    record: CommandOf<'went-home' | 'legacy-graded' | 'passphrase-set' | 'colleague-set' | 'visited'>,
-  ): Promise<Refused | null> {
+  record(record: CommandOf<'went-home' | 'legacy-graded' | 'colleague-set' | 'visited'>): Promise<Refused | null> {
     return this.#log.record(record);
   }
 }

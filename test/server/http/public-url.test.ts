@@ -118,7 +118,8 @@ test.each([
   ).toEqual(['http://localhost:3000', address]);
 });
 
-test('a public server without a password is told to set one', () => {
-  const warns = (env) => startMessage(config(env), { port: 1, isTerminal: false }).join().includes('CLASS_PASSWORD');
+test('a public server that has made its own password says how to print it', () => {
+  const warns = (env) =>
+    startMessage(config(env), { port: 1, isTerminal: false }).join().includes('three-armies password');
   expect([{}, { PUBLIC_URL }, { PUBLIC_URL, CLASS_PASSWORD: 'x' }].map(warns)).toEqual([false, true, false]);
 });

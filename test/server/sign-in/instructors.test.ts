@@ -24,6 +24,16 @@ async function scene(env = {}) {
   return { ...all, device, classesOf, rowsAbout };
 }
 
+test('a new passphrase leaves a campus account tied and signed in', async () => {
+  const { term, proofOf, device, classesOf } = await scene();
+  const proof = await proofOf('prof');
+  accepted(await term.instructor.request('tieAccount', { proof }));
+  const [{ token }] = await classesOf(proof);
+  for (const passphrase of ['the first passphrase', 'the second passphrase'])
+    accepted(await term.instructor.request('passphrase', { passphrase }));
+  expect((await device(token)).entered).toMatchObject({ ok: true });
+});
+
 test('an owner finds a class that is tied to their account on any device, until its link is replaced', async () => {
   const { term, proofOf, device, classesOf, rowsAbout } = await scene();
   const proof = await proofOf('prof');

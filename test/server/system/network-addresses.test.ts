@@ -71,13 +71,15 @@ test('a client that connects through a proxy is sent no LAN addresses', async ()
   const server = await startServer({ host: '192.168.1.7' });
   const headers = { 'x-forwarded-for': '203.0.113.9' };
   const host = await new LivePlayer(server.origin, 'host', { headers }).open();
+  const owner = instructorAt(server);
   const instructor = new LiveInstructor(server.origin, 'instructor', { headers });
-  await instructor.openClass();
+  instructor.code = await owner.openClass();
+  await instructor.enterClass(owner.token);
   expect(host.room).toMatchObject({ lan: null, you: { host: true } });
   expect(instructor.desk.lan).toEqual([]);
   await instructor.rule({ type: 'lock', on: true });
   expect(instructor.desk.lan).toEqual([]);
-  for (const one of [host, instructor]) one.close();
+  for (const one of [host, owner, instructor]) one.close();
   await server.close();
 });
 

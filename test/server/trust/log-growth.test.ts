@@ -398,6 +398,8 @@ describe('in a class', () => {
       passphrase: null,
       // It adds what `relink` adds, and both pay together.
       recover: null,
+      // One line for each token that `recover` has added.
+      revokeToken: null,
       // Each needs an account at the provider, and logs a line only when that account is tied, waits or is answered.
       tieAccount: null,
       accountLink: null,

@@ -8,7 +8,7 @@ import { fieldsOf, unionMembers } from '../../support/union-members.ts';
 const sorted = (words) => words.trim().split(/\s+/).sort();
 
 const STATE = `
-  code name link addedLinks team keyCorrections ticketKeys passphrase settings locked rehearsal listedOnly linksOnly
+  code name link linkFromPassphrase addedLinks team keyCorrections ticketKeys passphrase settings locked rehearsal trialEnds listedOnly linksOnly
   sections meeting sittings confirmedSitting plans labels upcoming schedule planEdits term students absent left deleted
   arrived rooms members round played expired missions battles scores tracksRules turnout closed lessons assignments drafts lastDraft start attempts
   attemptRooms unscored worksheets earlierWork quizzes warmUp namedWarmUps people portfolio shelves marking

@@ -37,6 +37,7 @@ function requests({ code = '', room = '', session = '', claim = 1, n = 1 }) {
       accountClasses: { proof: 'forged' },
       enterClass: stranger,
       recover: { code, token: newToken(), passphrase: 'a wrong guess' },
+      revokeToken: stranger,
       assignment: { code, assignment: 1 },
       attempt: { code, token: newToken(), assignment: 9, name: 'Eve', role: 'red' },
       attemptEvidence: { code, token: newToken() },

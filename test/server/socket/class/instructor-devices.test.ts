@@ -1,7 +1,8 @@
-/** An instructor on several devices: the passphrase adds one, and only a new link signs the others out. */
+/** An instructor on several devices: the passphrase adds one, and a new passphrase or link signs others out. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { newToken } from '../../../../server/system/random-ids.ts';
+import { hashToken, newToken } from '../../../../server/system/random-ids.ts';
 import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
+import { classStream } from '../../../../shared/host/base/stream-names.ts';
 import { LiveInstructor, studentsAt } from '../../../support/live-class.ts';
 import { startServer } from '../../../support/live-server.ts';
 
@@ -19,6 +20,30 @@ async function withPassphrase(phone = device()) {
   expect(await phone.request('recover', { code, passphrase, token })).toEqual({ ok: true });
   expect(await phone.enterClass(token)).toMatchObject({ class: { role: 'instructor' } });
   return phone;
+}
+
+const changePassphrase = async (who) =>
+  expect(await who.request('passphrase', { passphrase: 'some other words' })).toEqual({ ok: true });
+
+/** For each token, whether it opens the class. It must open the room just the same. */
+async function opens(...tokens) {
+  const opened = [];
+  for (const token of tokens) {
+    const { ok } = await device().enterClass(token);
+    expect(await enterRoom(device(), token)).toMatchObject({ ok });
+    opened.push(ok);
+  }
+  return opened;
+}
+
+/** Restarts the server, and meanwhile adds these events to the class's log. */
+async function restart(...events) {
+  await server.close();
+  const stream = classStream(code);
+  const after = (await store.lengths([stream])).get(stream);
+  const lines = events.map((event) => JSON.stringify(event));
+  if (lines.length > 0) await store.commit([{ stream, after, lines, commands: [] }]);
+  server = await startServer({ store });
 }
 
 beforeEach(async () => {
@@ -49,17 +74,77 @@ test('signing in on a phone with the passphrase keeps the laptop signed in, and 
   expect(await offer.json()).toMatchObject({ ok: true });
 });
 
-test('every instructor device stays signed in after a passphrase change and a server restart', async () => {
-  const devices = [laptop, await withPassphrase(), await withPassphrase()];
-  await laptop.request('passphrase', { passphrase: 'some other words' });
-  await server.close();
-  server = await startServer({ store });
-  for (const { token } of devices) {
-    const again = device();
-    expect(await enterRoom(again, token)).toMatchObject({ room: { you: { host: true } } });
-    expect(await again.enterClass(token)).toMatchObject({ class: { role: 'instructor' } });
-  }
-  expect(await enterRoom(device(), newToken())).toMatchObject({ code: 'bad-token' });
+test('a new passphrase closes the open class and room of a device that the old one let in', async () => {
+  const phone = await withPassphrase();
+  await enterRoom(phone);
+  await changePassphrase(laptop);
+  await phone.until(() => dismissals(phone).length === 2, 'being signed out');
+  expect(await phone.request('gradebook', {})).toMatchObject({ code: 'not-entered' });
+  expect(await phone.request('record', { room })).toMatchObject({ code: 'not-entered' });
+  expect(dismissals(laptop)).toEqual([]);
+});
+
+test('a new passphrase keeps the instructor link and its sender, and signs the others out for good', async () => {
+  const phone = await withPassphrase();
+  const tablet = await withPassphrase();
+  await changePassphrase(phone);
+  expect(dismissals(phone)).toEqual([]);
+  expect(await opens(laptop.token, phone.token, tablet.token)).toEqual([true, true, false]);
+  await restart();
+  expect(await opens(laptop.token, phone.token, tablet.token)).toEqual([true, true, false]);
+});
+
+test('a device that stayed in by changing the passphrase is signed out by the next change', async () => {
+  const phone = await withPassphrase();
+  await changePassphrase(phone);
+  await changePassphrase(laptop);
+  expect(await opens(laptop.token, phone.token)).toEqual([true, false]);
+});
+
+test('a new passphrase ends a link that was replaced from a device that the old one let in', async () => {
+  const stolen = newToken();
+  await (await withPassphrase()).request('relink', { token: stolen });
+  const owner = await withPassphrase();
+  await enterRoom(owner);
+  await changePassphrase(owner);
+  await restart();
+  expect(await opens(owner.token, stolen)).toEqual([true, false]);
+});
+
+test('a new passphrase keeps a link that was replaced from the device that had the old link', async () => {
+  const link = newToken();
+  await laptop.request('relink', { token: link });
+  await changePassphrase(await withPassphrase());
+  expect(await opens(link)).toEqual([true]);
+});
+
+test.each([
+  ['0.10.0', 'link-added'],
+  ['0.4.0', 'relinked'],
+])('a device that the passphrase let in under %s stays in until the passphrase changes', async (_, type) => {
+  const token = newToken();
+  await restart({ type, link: hashToken(token) });
+  expect(await opens(token)).toEqual([true]);
+  const owner = await withPassphrase();
+  await changePassphrase(owner);
+  expect(await opens(owner.token, token)).toEqual([true, false]);
+});
+
+test('the old passphrase lets nobody in if it is changed while it is being checked', async () => {
+  const phone = device();
+  await phone.request('look', { code });
+  const token = newToken();
+  await Promise.all([changePassphrase(laptop), phone.request('recover', { code, passphrase, token })]);
+  expect(await opens(token)).toEqual([false]);
+});
+
+test('revoking a token ends one that the passphrase added, but not the instructor link', async () => {
+  const phone = await withPassphrase();
+  const tablet = await withPassphrase();
+  for (const { token } of [laptop, phone])
+    expect(await device().request('revokeToken', { code, token })).toEqual({ ok: true });
+  await phone.until(() => dismissals(phone).length === 1, 'being signed out');
+  expect(await opens(laptop.token, phone.token, tablet.token)).toEqual([true, false, true]);
 });
 
 test('replacing the link signs every other device out of the class and its rooms', async () => {
