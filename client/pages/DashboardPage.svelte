@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { HAS_SIGN_IN } from '../platform/browser/base.ts';
   import { m } from '../platform/i18n/generated/messages.js';
   import { findJoinCode } from '../../shared/wire/altered-links.ts';
   import type { Credential } from '../platform/net/credentials.ts';
@@ -21,7 +20,7 @@
   /** Reads the credential again. Another link was opened here, or another tab has replaced the link or signed out. */
   function lookAgain(): void {
     const next = code === null ? null : recallOwnClass(code);
-    if (next === null && HAS_SIGN_IN) place = null;
+    if (next === null) place = null;
     else lead(next);
   }
 
@@ -42,7 +41,7 @@
   }
 </script>
 
-<svelte:window onstorage={lookAgain} />
+<svelte:window onstorage={lookAgain} onpageshow={lookAgain} />
 
 {#if code === null}
   <NotFoundPage title={m.desk_none_title()} heading={m.desk_none()} words={m.desk_none_words()} />

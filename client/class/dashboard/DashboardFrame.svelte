@@ -13,6 +13,7 @@
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import type { DashboardAddress } from './dashboard-address.ts';
   import DashboardTabs from './DashboardTabs.svelte';
+  import SignOutDialog from './sign-out/SignOutDialog.svelte';
 
   /** The dashboard's page, with its top bar. It fills the window, so that the agenda's bar can lie along the bottom. */
   interface Props {
@@ -27,6 +28,8 @@
     children: Snippet;
   }
   let { title, code, model, view, address, panel, children }: Props = $props();
+
+  let isSigningOut = $state(false);
 </script>
 
 {#snippet top()}
@@ -64,11 +67,13 @@
 
 {#snippet menu()}
   <a class="button" href={withBase('/board')} target="_blank"><Icon name="fork" />{m.empty_board_link()}</a>
+  <button class="button" onclick={() => (isSigningOut = true)}>{m.sign_in_out()}</button>
 {/snippet}
 
 <div class="frame">
   <Page {title} seat={top} bar={menu} footer={address.tab === 'settings'}>{@render children()}</Page>
 </div>
+{#if isSigningOut}<SignOutDialog onclose={() => (isSigningOut = false)} />{/if}
 
 <style>
   .frame,

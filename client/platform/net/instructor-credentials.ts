@@ -7,14 +7,14 @@ import { noteClassStarted, removeAccountClass, accountProofFields, recallAccount
 import { forgetClassNote } from './class-notes.ts';
 import type { Connection } from './connection.svelte.ts';
 import type { Credential } from './credentials.ts';
-import { tryTokens } from './link-secrets.ts';
+import { forgetOpenedDashboardLinks, tryTokens } from './link-secrets.ts';
 import type { Failure } from './retry-when-busy.ts';
 import type { Reply } from './response.ts';
 import { askOnce } from './join-requests.ts';
 import { forgetVisit, noteVisit } from './recent-places.ts';
 import { openSocket } from './open-socket.ts';
 import { saveFile } from '../browser/save-file.ts';
-import { askToPersist, forget, recall, remember } from '../browser/storage.ts';
+import { askToPersist, forget, keysUnder, recall, remember } from '../browser/storage.ts';
 import type { ClassSettings } from '../../../shared/class/parts/rooms.ts';
 
 /** The replacement tokens that this page has requested, by code. Another tab may delete the stored ones. */
@@ -43,6 +43,26 @@ export function dropOwnClass({ code, token }: Credential): void {
   for (const key of ['desk', 'desk-saved']) forget(`${key}/${code}`);
   forgetOwnClass(code);
   forgetVisit(code);
+}
+
+/** Every token that this browser has stored for a dashboard, including a replacement whose response was lost. */
+export function storedOwnClasses(): readonly Credential[] {
+  return ['desk/', 'desk-next/'].flatMap((prefix) =>
+    keysUnder(prefix).map((key) => ({ code: key.slice(prefix.length), token: recall(key) ?? '' })),
+  );
+}
+
+/** Deletes every dashboard's token from this browser, with all else that contains one or names its class. */
+export function dropAllOwnClasses(): void {
+  const places = [...storedOwnClasses(), ...(recallAccount()?.classes ?? [])];
+  const tokens = [...places.map(({ token }) => token), ...tried.values()];
+  const outboxes = keysUnder('outbox/').filter((key) => tokens.some((token) => key.endsWith(`/${token}`)));
+  const keys = ['desk/', 'desk-next/', 'desk-saved/', 'desk-note/', 'desks'].flatMap(keysUnder);
+  for (const key of [...keys, ...outboxes]) forget(key);
+  for (const { code } of places) forgetVisit(code);
+  forgetOpenedDashboardLinks();
+  tried.clear();
+  asked.clear();
 }
 
 export function rememberOwnClass({ code, token }: Credential): void {

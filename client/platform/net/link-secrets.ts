@@ -1,7 +1,7 @@
 /** Holds the secret of a personal or an instructor's link, from reading the URL until the user decides to use it. */
 import { COPY } from '../browser/game-copy.ts';
 import { decodeLink } from '../../../shared/wire/altered-links.ts';
-import { tabStorage } from '../browser/storage.ts';
+import { keysUnder, tabStorage } from '../browser/storage.ts';
 import type { Failure } from './retry-when-busy.ts';
 
 const TOKEN_LENGTH = 32;
@@ -69,4 +69,8 @@ export function takeOpenedPin(): string | null {
 
 export function forgetOpenedLink(kind: 'class' | 'desk', code: string): void {
   tabStorage.forget(keyOf(kind, code));
+}
+
+export function forgetOpenedDashboardLinks(): void {
+  for (const key of keysUnder(keyOf('desk', ''))) tabStorage.forget(key);
 }

@@ -1,6 +1,7 @@
 /** Signing out applies to every tab, including one that is restored later: each has its own copy of its tokens. */
 import { keysUnder, onStorageChange, recall, remember, tabStorage } from '../browser/storage.ts';
 import { roomCredentials } from './credentials.ts';
+import { forgetOpenedDashboardLinks } from './link-secrets.ts';
 import { classCredentials } from './student-credentials.ts';
 
 /** The events that tabs tell each other. After `deleted`, any page may be showing data that is gone. */
@@ -19,6 +20,8 @@ function catchUp(): boolean {
   const hasLost = [classCredentials.dropDeleted(), roomCredentials.dropDeleted()].includes(true);
   if (!hasLost && !unheard.includes('deleted')) return false;
   for (const key of keysUnder('worksheet/')) tabStorage.forget(key);
+  // A new tab hasn't heard the news either, but the link that it was opened with is still in its address.
+  forgetOpenedDashboardLinks();
   return true;
 }
 

@@ -88,6 +88,7 @@
   <button class="button">{view.recoverable ? m.desk_passphrase_change() : m.desk_passphrase_set()}</button>
   <button class="button" type="button" onclick={download}><Icon name="save" />{m.desk_link_download()}</button>
 </form>
+{#if view.recoverable}<p class="readable small quiet">{m.desk_passphrase_change_words()}</p>{/if}
 <p class="breaks no-gap" role="status">{status?.() ?? ''}</p>
 <p class="readable small quiet">{m.desk_link_words()}</p>
 <!-- The clipboard is soon overwritten, so a copied link doesn't count as saved. -->

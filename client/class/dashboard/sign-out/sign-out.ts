@@ -1,0 +1,73 @@
+/** Signs a browser out of every class that it teaches, since the next user of a shared computer could open any of them. */
+import { refused } from '../../../../shared/wire/refusal.ts';
+import type { DashboardView } from '../../../../shared/wire/class-view.ts';
+import { isTiedHere, recallAccount } from '../../../platform/net/campus-account.ts';
+import type { Connection } from '../../../platform/net/connection.svelte.ts';
+import type { Credential } from '../../../platform/net/credentials.ts';
+import { isDemo } from '../../../platform/net/demo-class.ts';
+import { dropAllOwnClasses, isLinkSaved, storedOwnClasses } from '../../../platform/net/instructor-credentials.ts';
+import { askOnce } from '../../../platform/net/join-requests.ts';
+import { openSocket } from '../../../platform/net/open-socket.ts';
+import { tellOtherTabs } from '../../../platform/net/other-tabs.ts';
+import { withRetry, type Failure } from '../../../platform/net/retry-when-busy.ts';
+import { signOutAccount } from '../../../platform/net/sign-in.ts';
+import { rehearsalOf, rehearsedIn } from '../rehearsal/rehearsal.ts';
+
+/** How its teacher gets back into a class. With `unknown`, the server couldn't be asked. */
+export type WayBack = 'account' | 'saved-link' | 'passphrase' | 'invitation' | 'none' | 'unknown';
+
+export interface TaughtClass {
+  readonly place: Credential;
+  readonly way: WayBack;
+}
+
+export const isAtRisk = ({ way }: TaughtClass): boolean => way === 'none' || way === 'unknown';
+
+/** The real classes that this browser can still open. */
+export async function taughtClasses(): Promise<readonly TaughtClass[]> {
+  const stored = storedOwnClasses().filter(({ code }) => !isDemo(code) && rehearsedIn(code) === null);
+  const tied = recallAccount()?.classes.filter(({ code }) => !stored.some((place) => place.code === code)) ?? [];
+  const found = await Promise.all([...stored, ...tied].map(async (place) => ({ place, way: await wayBackTo(place) })));
+  return found.flatMap(({ place, way }) => (way === null ? [] : [{ place, way }]));
+}
+
+/** Null if there is nothing to get back to. */
+async function wayBackTo(place: Credential): Promise<WayBack | null> {
+  if (isTiedHere(place)) return 'account';
+  const reply = await inDashboard(place, (view) => Promise.resolve({ ok: true, view } as const));
+  if (!reply.ok) return reply.code === 'bad-token' ? null : isLinkSaved(place) ? 'saved-link' : 'unknown';
+  const { view } = reply;
+  if (rehearsalOf(view) !== undefined) return null;
+  if (view.you !== undefined) return 'invitation';
+  if (view.recoverable) return 'passphrase';
+  return isLinkSaved(place) ? 'saved-link' : 'none';
+}
+
+export async function setPassphrase(place: Credential, passphrase: string): Promise<Failure | null> {
+  const reply = await inDashboard(place, (_, { request }) => request('passphrase', { passphrase }));
+  return reply.ok ? null : reply;
+}
+
+function inDashboard<Done extends { readonly ok: true }>(
+  { code, token }: Credential,
+  use: (view: DashboardView, connection: Connection) => Promise<Done | Failure>,
+): Promise<Done | Failure> {
+  const enter = async (connection: Connection): Promise<Done | Failure> => {
+    const entered = await connection.request('enterClass', { code, token, attended: 0 });
+    if (!entered.ok) return entered;
+    return entered.class.role === 'instructor' ? use(entered.class, connection) : refused('bad-token');
+  };
+  return withRetry(() => askOnce(enter, openSocket(code, true)));
+}
+
+/** The browser is signed out at once, even offline. The promise resolves once the server has been told, or can't be. */
+export function signOut(): Promise<unknown> {
+  // A downloaded link has this browser's token in it, and must go on working.
+  const unsaved = storedOwnClasses().filter((place) => !isLinkSaved(place));
+  dropAllOwnClasses();
+  signOutAccount();
+  tellOtherTabs('deleted');
+  return Promise.all(
+    unsaved.map((place) => askOnce(({ request }) => request('revokeToken', place), openSocket(place.code, true))),
+  );
+}
