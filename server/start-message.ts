@@ -1,8 +1,9 @@
 import path from 'node:path';
 import { encode } from 'uqr';
-import { makesOwnPassword, type Config } from './config.ts';
+import type { Config } from './config.ts';
 import { describeDatabase } from './store/open-postgres.ts';
 import { lanAddresses, listensEverywhere } from './system/network-addresses.ts';
+import { makesOwnPassword } from './socket/class-password.ts';
 
 /** `port`: the one that the server got. `isTerminal`: a person reads the output, so it may have a QR code. */
 export function startMessage(

@@ -43,6 +43,7 @@ interface Answer {
   readonly code: string;
   readonly token: string;
   readonly link?: string;
+  readonly pin?: string;
   readonly links?: readonly { readonly link: string }[];
   readonly log?: { readonly session: string } | null;
 }

@@ -39,7 +39,7 @@
   import DamagedRecords from '../class/dashboard/students/DamagedRecords.svelte';
   import RecordNotices from '../class/dashboard/students/RecordNotices.svelte';
   import type { StudentFilter } from '../class/dashboard/students/student-list.ts';
-  import { rehearsalOf } from '../class/dashboard/rehearsal/rehearsal.ts';
+  import { rehearsalOf } from '../class/meetings/rehearsal.ts';
   import { gameWords } from '../class/dashboard/games/session-words.ts';
   import { DashboardAddress } from '../class/dashboard/dashboard-address.ts';
   import { provideCast } from '../ui/parts/cast.ts';

@@ -23,7 +23,7 @@
   import { roomWords } from '../class/rooms/seat-options.ts';
   import WallCode from '../class/projector/WallCode.svelte';
   import RehearsalBadge from '../class/student/RehearsalBadge.svelte';
-  import { rehearsalOf } from '../class/dashboard/rehearsal/rehearsal.ts';
+  import { rehearsalOf } from '../class/meetings/rehearsal.ts';
   import SittingDialog from '../class/meetings/SittingDialog.svelte';
   import WallSeats from '../class/projector/WallSeats.svelte';
   import { provideCast } from '../ui/parts/cast.ts';

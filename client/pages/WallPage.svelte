@@ -5,7 +5,7 @@
   import { route } from '../platform/browser/navigation.ts';
   import { recallOwnClass } from '../platform/net/instructor-credentials.ts';
   import InstructorLink from '../class/dashboard/InstructorLink.svelte';
-  import { projectedClass } from '../class/dashboard/rehearsal/rehearsal.ts';
+  import { projectedClass } from '../class/meetings/rehearsal.ts';
   import InWall from './InWall.svelte';
   import NotFoundPage from './NotFoundPage.svelte';
 

@@ -1,8 +1,9 @@
-import { makesOwnPassword, type Config } from '../config.ts';
+import type { Config } from '../config.ts';
 import { databaseFileIn } from '../store/open-data-folder.ts';
 import { passwordInFile, storedPassword } from '../store/server-password.ts';
 import { CommandError, dataFolder, UsageError, type CliCommand, type Invocation } from './command.ts';
 import { openExisting, readConfig } from './server-data.ts';
+import { makesOwnPassword } from '../socket/class-password.ts';
 
 const options = { data: { type: 'string' } } as const;
 

@@ -2,19 +2,29 @@
 import { timingSafeEqual } from 'node:crypto';
 import type { ClassKind } from '../../shared/host/class/classes.ts';
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
-import { makesOwnPassword, type Config } from '../config.ts';
 import type { GuessAndOpenLimits } from '../limits/guess-and-open-limits.ts';
+import type { SignInSettings } from '../sign-in/settings.ts';
 import { storedPassword } from '../store/server-password.ts';
 import type { KeyStore } from '../store/stored-key.ts';
 import type { Peer } from '../system/client-address.ts';
 import { hashToken } from '../system/random-ids.ts';
 import { sourceOf, type RequestSource } from '../system/request-source.ts';
 
-type Settings = Pick<Config, 'classPassword' | 'signIn' | 'publicUrl' | 'inImage'>;
+interface Settings {
+  readonly classPassword: string | null;
+  readonly signIn?: SignInSettings | undefined;
+  readonly publicUrl: string | null;
+  readonly inImage: boolean;
+}
 
 interface Sender {
   readonly peer: Peer;
   readonly throttle: GuessAndOpenLimits;
+}
+
+/** True unless the operator has said who may start a class. */
+export function makesOwnPassword({ classPassword, signIn }: Pick<Settings, 'classPassword' | 'signIn'>): boolean {
+  return classPassword === null && signIn?.limitsClasses !== true;
 }
 
 /** Whether a real class needs the password that the server has made. */

@@ -25,6 +25,7 @@ test('namesakes on the roster share a computer, in a class and in an assignment'
   async function joinWith(tab: Page, id: string): Promise<void> {
     await tab.getByLabel('Your name').fill('Wang Wei');
     await press(tab, 'Join class');
+    if (tab !== page) await press(tab, 'I’m someone else with this name');
     await tab.getByLabel(/^Student ID/).fill(id);
     await tab.keyboard.press('Enter');
   }
@@ -45,8 +46,9 @@ test('namesakes on the roster share a computer, in a class and in an assignment'
   await expect(tab.getByRole('status').getByText('You’ve joined as Wang Wei (2)')).toBeVisible();
   await look(tab, 'door-resumed', 'phone-light-en');
   await press(tab, 'Not you? Switch');
-  await joinWith(tab, '0013');
-  await press(tab, 'That’s me, let me back in');
+  await tab.getByLabel('Your name').fill('Wang Wei');
+  await press(tab, 'Join class');
+  await press(tab, 'I’m Wang Wei');
   await expect(tab.getByRole('main').getByText(/^You’ve joined as Wang Wei$/)).toBeVisible();
   expect(instructor.desk.students.map(({ key }) => key)).toEqual(['id:0013', 'id:0012']);
 
@@ -58,11 +60,10 @@ test('namesakes on the roster share a computer, in a class and in an assignment'
   await tab.keyboard.press('Enter');
   await tab.waitForURL(/\/room\//);
   tab = await reopen(tab, `/class/${code}/assignment/1`);
-  await press(tab, 'Not you? Switch');
-  await expect(tab.getByText('Last played in this browser by Ann')).toBeVisible();
+  await expect(tab.getByText('Continue as Ann')).toBeVisible();
   await look(tab, 'door-assignment-last', 'phone-light-en');
   await press(tab, 'Not you? Switch');
-  await tab.keyboard.type('Ann');
+  await tab.getByLabel('Your name or student number').fill('Ann');
   await tab.keyboard.press('Enter');
   await expect(tab.getByText('Was that you?')).toBeVisible();
   await look(tab, 'door-assignment', 'phone-light-en');

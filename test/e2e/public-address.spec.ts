@@ -5,7 +5,6 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { newToken } from '../../server/system/random-ids.ts';
 import { BUILT_SERVER } from '../../tools/build.ts';
 import { freePort } from '../../tools/free-port.ts';
 import { LiveStudent } from '../support/live-class.ts';
@@ -157,17 +156,15 @@ test('a class, its replay and its homework work through a tunnel, and thirty stu
   });
 
   const names = [...Array.from({ length: 29 }, (_, i) => `Student ${i + 1}`), 'Twice', 'Linked'];
-  const ids = [];
   for (const name of names) {
     const phone = new LiveStudent(laptop.forwarded, name);
     await phone.attend(code, name);
-    ids.push(phone.desk.student);
     phone.close();
   }
   let link;
   await besideDesk(page, async (desk) => {
     ({ link } = (await desk.request('links', {})).links.at(-1));
-    expect(await desk.request('signIn', { code, link })).toMatchObject({ ok: true });
+    expect(await desk.request('signIn', { code, link, mine: true })).toMatchObject({ ok: true });
   });
   await ann.page.context().close();
 
@@ -175,38 +172,23 @@ test('a class, its replay and its homework work through a tunnel, and thirty stu
   await expect(wall.getByText(second).first()).toBeVisible();
   await expect(page.getByRole('region', { name: 'Go and see' }).getByRole('button', { name: /^Phones/ })).toBeVisible();
   const annAgain = await joinByProjector(browser, wall, code, 'Ann');
-  await annAgain.button('That’s me, let me back in').click();
-  const phones = [...names, 'Twice'].map((name) => ({
-    name,
-    token: newToken(),
-    line: new LiveStudent(laptop.forwarded, name),
-  }));
-  const poll = async (again) => {
-    for (const { name, token, line } of phones) await line.request('claim', { code, name, token, again });
-  };
-  await poll(false);
+  await expect(annAgain.page.getByText('Your work here is saved separately')).toBeVisible();
+  for (const name of [...names, 'Twice']) {
+    const phone = new LiveStudent(laptop.forwarded, name);
+    await phone.attend(code, name);
+    phone.close();
+  }
 
-  await test.step('two presses let thirty students in, and leave the conflict and the personal link', async () => {
-    await expect(page.getByText('32 students are asking to rejoin.')).toBeVisible();
-    await instructor.button('See who').click();
-    const list = page.getByRole('dialog', { name: 'Asking to rejoin' });
-    await expect(list.getByRole('region', { name: /^Conflict/ })).toContainText('Twice');
-    await expect(list.getByRole('region', { name: /personal link/ })).toContainText('Linked');
-    await lookAround(page, 'rejoin-list');
-    await poll(true);
-    await instructor.button(/^(Let all 30 in|全部同意（30 人）)$/).click();
-    await expect(
-      annAgain.page
-        .getByRole('heading', { name: /^(Officer|General) \d/, level: 1 })
-        .or(annAgain.page.getByText(/^Consensus/))
-        .first(),
-    ).toBeVisible();
-    const back = [];
-    for (const { token, line } of phones) {
-      back.push((await line.enterClass(code, token)).class?.student ?? null);
-      line.close();
-    }
-    expect(back).toEqual([...ids.slice(0, 29), null, null, null]);
+  await test.step('two presses join the work of thirty students, and leave the conflict and the personal link', async () => {
+    await expect(page.getByText('32 students’ names are in use on a second device.')).toBeVisible();
+    await instructor.button('Compare them').click();
+    const list = page.getByRole('dialog');
+    await expect(list.getByRole('region', { name: 'Twice' }).first()).toContainText('More than two devices');
+    await expect(list.getByRole('region', { name: 'Linked' })).toContainText('known to be this student’s');
+    await lookAround(page, 'second-devices');
+    await instructor.button(/^(Join the work of all 30|全部并入（30 人）)$/).click();
+    await expect(list.getByRole('region')).toHaveCount(3);
+    await expect(annAgain.page.getByText('Your work here is saved separately')).toHaveCount(0);
   });
 
   await test.step('a personal link with the old name is pasted at the new one', async () => {

@@ -25,7 +25,7 @@ async function answerOne(page) {
   await expect(page.getByRole('button', { name: /^Next/ })).toBeVisible();
 }
 
-test('a student adds her laptop with a code from her phone, and the code works only once @ci', async ({
+test('a student adds her laptop with a code from her phone, and the code works only once', async ({
   browser,
   baseURL,
 }) => {

@@ -81,8 +81,8 @@ test('two meetings and a homework, from the home page to the gradebook @picture 
     await expect(phone.getByRole('link', { name: /questions$/ })).toBeVisible();
     await phone.getByLabel('Your name').fill('Bo');
     await phone.keyboard.press('Enter');
-    await phone.getByRole('button', { name: 'That’s me, let me back in' }).click();
-    await instructor.button('Let them in').click();
+    await instructor.button('Compare them').click();
+    await instructor.button('Same student').click();
     await expect(page.getByRole('heading', { name: '1 of 2 online' })).toBeVisible();
     await look(page, 'term-second', 'laptop');
     await runMeeting(phone);

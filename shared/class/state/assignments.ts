@@ -102,14 +102,15 @@ export function hasTried(state: ClassState, assignment: number, who: Person): bo
   );
 }
 
-/** The first device that opened this person's work. Undefined if only an earlier release has, which noted none. */
-export function deviceAt(
+/** The first device of this person's worksheet, and that of each stored attempt. Undefined where an earlier release noted none. */
+export function devicesAt(
   { worksheets, attemptRooms, attempts }: ClassState,
   assignment: number,
   who: Person,
-): string | undefined {
+): readonly (string | undefined)[] {
   const rooms = attemptRooms.get(assignment)?.get(who) ?? [];
-  return worksheets.get(assignment)?.get(who)?.device ?? rooms.map((room) => attempts.get(room)?.device).find(Boolean);
+  const work = [worksheets.get(assignment)?.get(who), ...rooms.map((room) => attempts.get(room))];
+  return work.filter((one) => one !== undefined).map(({ device }) => device);
 }
 
 export function isRestarted({ assignments }: Assigning, assignment: number, who: Person): boolean {

@@ -4,7 +4,7 @@ import { marksInScope } from '../marks/scope-marks.ts';
 import { countedIn } from '../marks/term-marks.ts';
 import type { ClassState } from '../model/class.ts';
 import type { Person } from '../model/people.ts';
-import { deviceAt, hasBegun, hasFinished, hasTried, isRestarted } from '../state/assignments.ts';
+import { devicesAt, hasBegun, hasFinished, hasTried, isRestarted } from '../state/assignments.ts';
 import { precedenceIn } from './claims.ts';
 import { holderOf, isConfirmed, type Device, type Enrolled } from './devices.ts';
 import { secondPartOf, type Newcomer } from './newcomers.ts';
@@ -60,9 +60,11 @@ export function orphanedWork(doing: Doing, record: StudentRecord, token: string)
   const { state, assignment } = doing;
   const person = personIn(doing, record);
   if (person === null) return null;
-  const device = deviceAt(state, assignment, person);
-  if (device !== undefined) return device === token ? person : null;
-  return isConfirmed(doing, record) || hasFinished(state, assignment, record) ? null : person;
+  const devices = devicesAt(state, assignment, person);
+  if (devices.includes(token)) return person;
+  // Where every attempt has been deleted, nothing is left to finish.
+  const isOrphaned = devices.length > 0 && devices.every((device) => device === undefined);
+  return isOrphaned && !isConfirmed(doing, record) && !hasFinished(state, assignment, record) ? person : null;
 }
 
 /** A pseudonym that the device has already, or else where a new one belongs. */

@@ -173,11 +173,11 @@ test('the wrap-up shows the exit ticket’s mark and explains its last answer, i
 });
 
 describe('waiting and being seated', () => {
-  test('a student who joined from another browser is told so, and not that they were removed', async () => {
+  test('a student whose devices were signed out is told so, and not that they were removed', async () => {
     await come(studentView());
     line().send('outOfClass', 'elsewhere');
     await flush();
-    expect(screen.getByRole('heading', { name: 'You’ve joined from another browser' })).toBeTruthy();
+    expect(screen.getByRole('heading', { name: 'You’ve been signed out' })).toBeTruthy();
     expect(screen.queryByText(/removed/)).toBeNull();
   });
 

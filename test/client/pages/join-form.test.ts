@@ -8,12 +8,9 @@ import JoinForm from '../../../client/pages/home/JoinForm.svelte';
 import {
   forgetPlace,
   recallName,
-  recallHomeworkName,
-  rememberHomeworkName,
   roomCredentials,
 } from '../../../client/platform/net/credentials.ts';
 import { classCredentials } from '../../../client/platform/net/student-credentials.ts';
-import { tabStorage } from '../../../client/platform/browser/storage.ts';
 import { fakeLines, fakeWays } from '../support/stand-ins.ts';
 
 const lines = fakeLines();
@@ -166,8 +163,7 @@ async function turnedAway(card, refusal) {
 }
 
 test.each([
-  ['name-taken', {}, /open your homework or ask to rejoin/],
-  ['name-taken', { expectsStudents: true }, /ask to rejoin/],
+  ['name-taken', {}, /Was that you/],
   ['which-student', {}, /Student ID, email/],
   ['class-locked', {}, /locked/],
 ])('after the refusal %s from a class with %j, the form links to every open homework', async (refusal, card, words) => {
@@ -179,36 +175,10 @@ test.each([
   expect(links()).toEqual([]);
 });
 
-test('without open homework, a name that has joined before can only ask to rejoin', async () => {
-  await turnedAway({}, 'name-taken');
-  expect(screen.getByText(/ask to rejoin/)).toBeTruthy();
-  expect(links()).toEqual([]);
+test('homework opens under the newly typed name, and not as the browser’s last student', async () => {
+  await turnedAway({ homework: HOMEWORK }, 'class-locked');
+  classCredentials.remember({ code: CODE, token: TOKEN }, 'Cy');
+  addEventListener('click', (event) => event.preventDefault(), { once: true });
+  await fireEvent.click(screen.getByRole('link', { name: 'Week 1' }));
+  expect([recallName(), classCredentials.recall(CODE)]).toEqual(['Ann', null]);
 });
-
-test('the homework stays on offer while a request to rejoin waits', async () => {
-  await turnedAway({ homework: HOMEWORK }, 'name-taken');
-  await fireEvent.click(screen.getByRole('button', { name: /let me back in/ }));
-  expect(screen.getByRole('status').textContent).toMatch(/doesn’t depend on this request/);
-  expect(links()).toHaveLength(2);
-});
-
-test.each([
-  ['Bo', null, null],
-  ['Ann', 'Ann', 'sheet'],
-])(
-  'homework opens under the newly typed name, in a browser where %s last did homework',
-  async (last, person, sheet) => {
-    rememberHomeworkName(CODE, last);
-    tabStorage.remember(`worksheet/${CODE}/1`, 'sheet');
-    await turnedAway({ homework: HOMEWORK }, 'name-taken');
-    classCredentials.remember({ code: CODE, token: TOKEN }, 'Cy');
-    addEventListener('click', (event) => event.preventDefault(), { once: true });
-    await fireEvent.click(screen.getByRole('link', { name: 'Week 1' }));
-    expect([recallName(), recallHomeworkName(CODE), tabStorage.recall(`worksheet/${CODE}/1`)]).toEqual([
-      'Ann',
-      person,
-      sheet,
-    ]);
-    expect(classCredentials.recall(CODE)).toBeNull();
-  },
-);

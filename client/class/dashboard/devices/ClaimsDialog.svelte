@@ -5,7 +5,7 @@
   import Fault from '../../../ui/parts/Fault.svelte';
   import { byName } from '../../model/by-name.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
-  import { watchGradebook } from '../gradebook/watch-gradebook.svelte.ts';
+  import { watchGradebook } from '../../results/watch-gradebook.svelte.ts';
   import ClaimCard from './ClaimCard.svelte';
 
   /** Every name that two devices use. Those that raise a doubt come first, and the others can be joined at once. */

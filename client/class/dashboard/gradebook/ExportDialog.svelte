@@ -24,7 +24,7 @@
   import SectionFilter from '../sections/SectionFilter.svelte';
   import RecordNotices from '../students/RecordNotices.svelte';
   import { sectionFileSuffix } from '../../meetings/sections.ts';
-  import { isMeetingRunning } from './running-meeting.ts';
+  import { isMeetingRunning } from '../../results/running-meeting.ts';
   import RunningNotice from './RunningNotice.svelte';
   import Fault from '../../../ui/parts/Fault.svelte';
   import TickBox from '../../../ui/parts/TickBox.svelte';

@@ -24,14 +24,14 @@
   import CellDialog from './CellDialog.svelte';
   import ConceptGrid from './ConceptGrid.svelte';
   import ExportDialog from './ExportDialog.svelte';
-  import { watchGradebook } from './watch-gradebook.svelte.ts';
+  import { watchGradebook } from '../../results/watch-gradebook.svelte.ts';
   import MarkCell from './MarkCell.svelte';
   import MarksGrid from '../../results/MarksGrid.svelte';
   import type { GridColumn } from '../../results/row-order.ts';
   import { columnDetail, columnWords } from '../../../ui/words/gradebook.ts';
   import SectionFilter from '../sections/SectionFilter.svelte';
   import { inSection } from '../../meetings/sections.ts';
-  import { runningColumn, withoutEarlyZeros } from './running-meeting.ts';
+  import { runningColumn, withoutEarlyZeros } from '../../results/running-meeting.ts';
   import RunningNotice from './RunningNotice.svelte';
   import StudentMarks from './StudentMarks.svelte';
   import Fault from '../../../ui/parts/Fault.svelte';

@@ -18,8 +18,8 @@
   import { studentAttendance } from './attendance.ts';
   import { fetchWeakConcepts } from './column-details.ts';
   import MarkFigures from './MarkFigures.svelte';
-  import { withoutEarlyZeros } from './running-meeting.ts';
-  import { watchGradebook } from './watch-gradebook.svelte.ts';
+  import { withoutEarlyZeros } from '../../results/running-meeting.ts';
+  import { watchGradebook } from '../../results/watch-gradebook.svelte.ts';
   import Fault from '../../../ui/parts/Fault.svelte';
 
   /** One student's marks for the term. All missed work can be excused at once, as for a late enrolment or an illness. */

@@ -14,7 +14,7 @@
   import { isDemo } from '../../../platform/net/demo-class.ts';
   import { openSocket } from '../../../platform/net/open-socket.ts';
   import type { ClientSocket } from '../../../platform/net/socket-interface.ts';
-  import { demoStep, projectRehearsal, rehearsedIn } from './rehearsal.ts';
+  import { demoStep, projectRehearsal, rehearsedIn } from '../../meetings/rehearsal.ts';
   import { sentenceGap, sentences } from '../../../ui/words/text.ts';
   import {
     DEMO_STUDENTS,

@@ -9,7 +9,7 @@
   import TextField from '../../../ui/parts/TextField.svelte';
   import { offeredProtocols } from '../../../protocol.ts';
   import SignInToTeach from '../../material/SignInToTeach.svelte';
-  import { openRehearsal, rehearsalOf } from './rehearsal.ts';
+  import { openRehearsal, rehearsalOf } from '../../meetings/rehearsal.ts';
   import Fault from '../../../ui/parts/Fault.svelte';
 
   let { view, offersDemo = true }: { view: DashboardView; offersDemo?: boolean } = $props();

@@ -7,7 +7,7 @@
   import Choice from '../../../ui/parts/Choice.svelte';
   import { markKindWords } from '../../../ui/words/marks.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
-  import { rehearsalOf } from '../rehearsal/rehearsal.ts';
+  import { rehearsalOf } from '../../meetings/rehearsal.ts';
   import { positionWords, teacherName } from '../team/team-words.ts';
   import TeamCard from '../team/TeamCard.svelte';
   import NameField from '../term/NameField.svelte';

@@ -11,7 +11,7 @@ import { openSocket } from '../../../platform/net/open-socket.ts';
 import { tellOtherTabs } from '../../../platform/net/other-tabs.ts';
 import { withRetry, type Failure } from '../../../platform/net/retry-when-busy.ts';
 import { signOutAccount } from '../../../platform/net/sign-in.ts';
-import { rehearsalOf, rehearsedIn } from '../rehearsal/rehearsal.ts';
+import { rehearsalOf, rehearsedIn } from '../../meetings/rehearsal.ts';
 
 /** How its teacher gets back into a class. With `unknown`, the server couldn't be asked. */
 export type WayBack = 'account' | 'saved-link' | 'passphrase' | 'invitation' | 'none' | 'unknown';

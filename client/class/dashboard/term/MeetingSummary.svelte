@@ -11,7 +11,7 @@
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import Diagnosis from '../../results/Diagnosis.svelte';
   import ReleaseKeys from '../../results/ReleaseKeys.svelte';
-  import { watchGradebook } from '../gradebook/watch-gradebook.svelte.ts';
+  import { watchGradebook } from '../../results/watch-gradebook.svelte.ts';
   import { sittingAttendance, understandingAt } from './results.ts';
 
   /** The Teach tab between two meetings: how the last one went, its homework, and the way to start the next. */

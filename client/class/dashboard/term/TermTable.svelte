@@ -15,7 +15,7 @@
   import { classProtocols } from '../../model/class-protocols.ts';
   import { storedEdits } from '../../model/unsaved-agenda.ts';
   import MoreMenu from '../../rooms/MoreMenu.svelte';
-  import { watchGradebook } from '../gradebook/watch-gradebook.svelte.ts';
+  import { watchGradebook } from '../../results/watch-gradebook.svelte.ts';
   import AssignmentDialog from './AssignmentDialog.svelte';
   import HomeworkCell from './HomeworkCell.svelte';
   import MeetingResult from './MeetingResult.svelte';

@@ -25,7 +25,7 @@ const records = [{ record: 'rs1', name: 'Ann', id: null, email: null, username: 
 
 test.each([
   ['who is here', WhoIsHere, {}, /Ann/],
-  ['who asks to rejoin', DashboardNotices, { view: deskView({ claims }) }, /Ann/],
+  ['the way to the second devices', DashboardNotices, { view: deskView({ claims }) }, /aria-haspopup/],
   ['a damaged record', DamagedRecords, { damaged }, /Ann/],
   ['the students who need practice', AssignDialog, { proposed, onclose: vi.fn() }, /Ann/],
   ['the way to the accounts that wait', DashboardNotices, { view: deskView({ waitingAccounts: 1 }) }, /aria-haspopup/],

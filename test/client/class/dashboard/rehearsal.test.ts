@@ -4,7 +4,7 @@ import {
   projectRehearsal,
   projectedClass,
   rehearsalOf,
-} from '../../../../client/class/dashboard/rehearsal/rehearsal.ts';
+} from '../../../../client/class/meetings/rehearsal.ts';
 import { rememberOwnClass } from '../../../../client/platform/net/instructor-credentials.ts';
 
 const place = (code: string) => ({ code, token: code.padEnd(32, '-') });

@@ -158,15 +158,6 @@ describe('a student needs help', () => {
     expect([after(MOVE_OVERDUE_MS - 1), after(MOVE_OVERDUE_MS)]).toEqual([[], [['A1', 'letter', MOVE_OVERDUE_MS]]]);
   });
 
-  test('but not while they are offline and have asked to rejoin', () => {
-    const game = { stage: RESTING, away: 60, seats: { P1: { here: false } } };
-    const events = PROMISED;
-    const room = roomWith(events, game);
-    const [student] = STUDENTS;
-    const claims = [{ claim: 1, student: student?.student ?? '', since: 5 }];
-    expect(studentStatuses({ students: STUDENTS, claims }, [room])[0]?.trouble).toBeNull();
-  });
-
   test('when the same rule keeps stopping their moves, but only in the current game', () => {
     const on = (session: string) => ({ session, rule: 'O4', since: 5000 }) as const;
     const room = roomWith(PROMISED, { stage: RESTING, now: 20_000 });

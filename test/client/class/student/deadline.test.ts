@@ -35,7 +35,7 @@ let server;
 const answers = {
   assignment({ as }) {
     const yours = server.tokens.includes(as);
-    const card = { assignment: 1, title: null, ...server.work, ...deadlineFor(yours), ...(yours && { yours }) };
+    const card = { assignment: 1, title: null, ...server.work, ...deadlineFor(yours), ...(yours && { yours, name: 'Mei' }) };
     return { ok: true, assignment: { ...card, ...server.more, ...(!card.open && server.own && { extended: true }) } };
   },
   beginWorksheet: admit,
@@ -206,16 +206,13 @@ test('she sees her extension even if the browser has a class token that no longe
   expect(text()).toMatch('2041');
 });
 
-test.each([
-  ['presses “Not you?”', () => press('Not you? Switch')],
-  ['types another name', () => fireEvent.input(screen.getByRole('textbox'), { target: { value: 'Bo' } })],
-])('the next person at the computer no longer sees her extension once he %s', async (_, takeOver) => {
+test('the next person at the computer no longer sees her extension once he presses “Not you?”', async () => {
   await visit('questions', { until: START - MINUTE, own: Date.UTC(2041, 5, 15) });
   await begin();
   await press('Back to the assignment');
   expect(text()).toMatch('2041');
   server.isDown = true;
-  await takeOver();
+  await press('Not you? Switch');
   expect(text()).not.toMatch('2041');
   server.isDown = false;
   await reload();
@@ -229,5 +226,5 @@ test('somebody else can take over a page that is closed only for the last studen
   await press('Back to the assignment');
   expect(screen.queryByRole('textbox')).toBeNull();
   await press('Not you? Switch');
-  expect(document.activeElement).toBe(screen.getByRole('textbox'));
+  expect(screen.getByRole('textbox')).toHaveProperty('value', '');
 });

@@ -5,6 +5,7 @@ import { tick } from 'svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { refused } from '../../../../shared/wire/refusal.ts';
 import { FakeLine, settled } from '../../support/fake-socket.ts';
+import { roomCredentials } from '../../../../client/platform/net/credentials.ts';
 import { classCredentials } from '../../../../client/platform/net/student-credentials.ts';
 import { fakeLines, fakeWays } from '../../support/stand-ins.ts';
 
@@ -31,6 +32,8 @@ beforeEach(() => {
 });
 afterEach(() => {
   cleanup();
+  classCredentials.forget(CODE);
+  roomCredentials.forget(CODE);
   localStorage.clear();
   vi.clearAllMocks();
   vi.useRealTimers();
@@ -95,14 +98,14 @@ test.each([
   expect(document.activeElement).toBe(field);
 });
 
-test('a taken name shows a note about rejoining, and not an error', async () => {
+test('a taken name shows a question, and not an error', async () => {
   await look(false);
   await enterAsAnn();
   line().open();
   await settled();
   line().take('attend').answer(refused('name-taken'));
   await flush();
-  expect(screen.getByRole('status').textContent).toMatch(/This name has joined before. If that was you/);
+  expect(screen.getByRole('status').textContent).toMatch(/This name has joined before. Was that you/);
   expect(screen.queryByRole('alert')).toBeNull();
   expect(screen.getByLabelText('Your name').getAttribute('aria-invalid')).toBe('false');
 });
@@ -148,14 +151,47 @@ async function claim(again: boolean) {
   return taken;
 }
 
-test('a student asks to rejoin with one press, and enters automatically once the instructor agrees', async () => {
-  const entered = vi.fn();
-  await look(true, entered);
-  await enterAsAnn();
+/** Ann's name is taken in a room. */
+async function turnedAwayFromRoom(onentered = () => undefined) {
+  render(EnterByCode, { code: CODE, of: 'room', onentered });
   line().open();
   await settled();
-  line().take('attend').answer(refused('name-taken'));
+  line()
+    .take('look')
+    .answer({ ok: true, home: CODE, room: { code: CODE, phase: 'lobby', armies: 3, free: 6 } });
   await flush();
+  await fireEvent.input(screen.getByLabelText('Your name'), { target: { value: 'Ann' } });
+  await press(button('Join room'));
+  (await attendance('join')).answer(refused('name-taken'));
+  await flush();
+}
+
+test('a student who says that a taken name is hers enters the class at once', async () => {
+  const entered = vi.fn();
+  await look(false, entered);
+  await enterAsAnn();
+  (await attendance()).answer(refused('name-taken'));
+  await flush();
+  await press(button('That’s me'));
+  const { request, answer } = await claim(false);
+  answer({ ok: true, in: true, provisional: true });
+  await flush();
+  expect(entered).toHaveBeenCalledOnce();
+  expect(classCredentials.recall(CODE)?.token).toBe(request.token);
+});
+
+test('a name that this browser has used is questioned, instead of becoming a second device', async () => {
+  classCredentials.remember({ code: CODE, token: 'a'.repeat(32) }, 'Ann');
+  classCredentials.release(CODE);
+  await look(false);
+  await enterAsAnn();
+  await flush();
+  expect(screen.getByRole('status').textContent).toMatch(/Was that you/);
+});
+
+test('a player asks to rejoin a room with one press, and enters automatically once the host agrees', async () => {
+  const entered = vi.fn();
+  await turnedAwayFromRoom(entered);
   await press(button('That’s me, let me back in'));
   const first = await claim(false);
   first.answer({ ok: true, in: false });
@@ -163,7 +199,7 @@ test('a student asks to rejoin with one press, and enters automatically once the
   expect(screen.getByText(/Keep this page open/)).toBeTruthy();
   // Nothing else is to be done, and nothing was wrong.
   expect(screen.queryByRole('alert')).toBeNull();
-  expect(screen.queryByRole('button', { name: 'Join class' })).toBeNull();
+  expect(screen.queryByRole('button', { name: 'Join room' })).toBeNull();
   await vi.advanceTimersByTimeAsync(4000);
   // The connection breaks: the next try makes up for it.
   line().open();
@@ -175,21 +211,16 @@ test('a student asks to rejoin with one press, and enters automatically once the
   last.answer({ ok: true, in: true });
   await flush();
   expect(entered).toHaveBeenCalledOnce();
-  expect(classCredentials.recall(CODE)?.token).toBe(first.request.token);
+  expect(roomCredentials.recall(CODE)?.token).toBe(first.request.token);
 });
 
-test('a declined student is told to talk to the instructor, and a new request uses a new token', async () => {
-  await look(false);
-  await enterAsAnn();
-  line().open();
-  await settled();
-  line().take('attend').answer(refused('name-taken'));
-  await flush();
+test('a declined player is told to talk to the host, and a new request uses a new token', async () => {
+  await turnedAwayFromRoom();
   await press(button('That’s me, let me back in'));
   const first = await claim(false);
   first.answer(refused('claim-over'));
   await flush();
-  expect(screen.getByText(/Talk to your instructor/)).toBeTruthy();
+  expect(screen.getByText(/Talk to the host/)).toBeTruthy();
   await press(button('That’s me, let me back in'));
   expect((await claim(false)).request.token).not.toBe(first.request.token);
 });
@@ -199,18 +230,14 @@ test.each([
   ['comes in if it was admitted meanwhile', { ok: true, code: CODE, token: 'a'.repeat(32) }, 1],
 ])('a page that sleeps for a week after asking to rejoin %s', async (_, answer, times) => {
   const entered = vi.fn();
-  await look(false, entered);
-  await enterAsAnn();
-  (await attendance()).answer(refused('name-taken'));
-  await flush();
+  await turnedAwayFromRoom(entered);
   await press(button('That’s me, let me back in'));
   const first = await claim(false);
-  first.answer({ ok: true, in: false, personal: true });
+  first.answer({ ok: true, in: false });
   await flush();
-  expect(screen.getByText(/Your personal link or campus account lets you in/)).toBeTruthy();
   vi.setSystemTime(Date.now() + 7 * 86_400_000);
   await vi.advanceTimersByTimeAsync(4000);
-  const check = await attendance();
+  const check = await attendance('join');
   expect(check.request.token).toBe(first.request.token);
   check.answer(answer);
   await flush();
@@ -229,10 +256,10 @@ test('a room’s code entered as a class code redirects to the room', async () =
   expect(goToRoom).toHaveBeenCalledWith(CODE);
 });
 
-async function attendance() {
+async function attendance(name = 'attend') {
   line().open();
   await settled();
-  return line().take('attend');
+  return line().take(name);
 }
 
 test('a namesake on the roster is asked for an id, and told if it is wrong', async () => {

@@ -4,14 +4,8 @@ import { tick } from 'svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { declineDeletion, leaveSideLines } from '../../support/signing-out.ts';
 import { m } from '../../../../client/platform/i18n/generated/messages.js';
-import {
-  recallAttempt,
-  recallPlace,
-  rememberAttempt,
-  rememberHomeworkName,
-  rememberPlace,
-} from '../../../../client/platform/net/credentials.ts';
-import { classCredentials, keepPersonalLink } from '../../../../client/platform/net/student-credentials.ts';
+import { recallPlace, rememberPlace } from '../../../../client/platform/net/credentials.ts';
+import { classCredentials, keepPersonalLink, recallAttempt, rememberAttempt } from '../../../../client/platform/net/student-credentials.ts';
 import AssignmentPage from '../../../../client/pages/AssignmentPage.svelte';
 import { keyOwnQuestion } from '../../../../shared/class/model/questions.ts';
 import { paxos } from '../../../../shared/protocols/paxos/index.ts';
@@ -70,10 +64,10 @@ test('a personal link is removed from the address bar, and signing in clears the
   rememberAttempt(code, 1, 'ROOM22');
   open(`#${BO}).`);
   expect(location.hash).toBe('');
-  expect(await answer('signIn', PREVIEW)).toEqual({ code, link: BO, preview: true });
+  expect(await answer('signIn', PREVIEW)).toEqual({ code, link: BO, preview: true, token: ANN });
   expect([lines.length, classCredentials.recall(code)?.token]).toEqual([1, ANN]);
   await press('Sign in as Bo Lee');
-  expect(await answer('signIn', { ok: true, code, token: BO })).toEqual({ code, link: BO });
+  expect(await answer('signIn', { ok: true, code, token: BO })).toEqual({ code, link: BO, mine: false, token: ANN });
   expect(await showCard({ name: 'Bo Lee' })).toEqual({ code, assignment: 1, as: BO });
   expect(screen.getByText('Continue as Bo Lee')).toBeTruthy();
   expect(classCredentials.all(code).map(({ token }) => token)).toEqual([BO]);
@@ -81,6 +75,7 @@ test('a personal link is removed from the address bar, and signing in clears the
 
   leaveSideLines();
   await press('Sign out');
+  await press('Yes, sign out');
   await declineDeletion();
   await showCard();
   expect(nameField()).not.toBeNull();
@@ -120,7 +115,7 @@ test('a link that has lost its last character still signs in', async () => {
   lines[0].take('signIn').answer({ ...PREVIEW, token });
   await lines[0].flush();
   await fireEvent.click(await screen.findByRole('button', { name: 'Sign in as Bo Lee' }));
-  expect(await answer('signIn', { ok: true, code, token })).toEqual({ code, link: token });
+  expect(await answer('signIn', { ok: true, code, token })).toEqual({ code, link: token, mine: false });
 });
 
 test('a damaged or replaced link is explained, and leaves the browser as it was', async () => {
@@ -191,17 +186,46 @@ test('the page sends the student’s token whenever it checks for a meeting', as
   expect(await showCard({ name: 'Bo Lee' })).toEqual({ code, assignment: 1, as: BO });
 });
 
-test('after its homework token is rejected, the browser no longer joins as a returning student', async () => {
-  rememberHomeworkName(code, 'Ann');
+test('the token of homework that is begun under a typed name becomes the browser’s credential for the class', async () => {
   open();
-  await showCard();
-  await press('Open homework');
-  expect(await answer('beginWorksheet', { ok: true, code, token: ANN })).toMatchObject({ returning: true });
-  await answer('worksheet', refused('bad-token'));
   await showCard();
   await fireEvent.input(nameField(), { target: { value: 'Ann' } });
   await press('Open homework');
-  expect(await answer('beginWorksheet', refused('name-taken'))).toMatchObject({ returning: false });
+  expect(await answer('beginWorksheet', { ok: true, code, token: ANN })).toMatchObject({ returning: false });
+  expect(await showCard({ name: 'Ann' })).toEqual({ code, assignment: 1, as: ANN });
+  expect(classCredentials.all(code)).toMatchObject([{ token: ANN, name: 'Ann' }]);
+});
+
+test('a student who types her name after somebody else has used her browser continues on her own credential', async () => {
+  classCredentials.remember({ code, token: ANN }, 'Ann');
+  classCredentials.release(code);
+  open();
+  await showCard();
+  await fireEvent.input(nameField(), { target: { value: 'Ann' } });
+  await press('Open homework');
+  await answer('beginWorksheet', refused('name-taken', { name: 'Ann' }));
+  await press('That’s me');
+  expect(await showCard({ name: 'Ann' })).toEqual({ code, assignment: 1, as: ANN });
+});
+
+test('the last attempt in a browser is offered only to the student who began it', () => {
+  classCredentials.remember({ code, token: ANN }, 'Ann');
+  rememberPlace({ code: 'ROOM22', token: ANN });
+  rememberAttempt(code, 1, 'ROOM22');
+  expect(recallAttempt(code, 1)).toBe('ROOM22');
+  classCredentials.remember({ code, token: BO }, 'Bo');
+  expect(recallAttempt(code, 1)).toBeNull();
+});
+
+test.each([
+  ['Yes, that was me', true],
+  ['No, that wasn’t me', false],
+])('a link’s owner is asked about work under a typed name, and “%s” sends mine: %s', async (button, mine) => {
+  open(`#${BO}`);
+  await answer('signIn', { ...PREVIEW, typed: { name: 'bo lee', meetings: [2], homework: [] } });
+  expect((await screen.findByText(/“bo lee”/)).textContent).toMatch('Meeting 2');
+  await press(button);
+  expect(await answer('signIn', { ok: true, code, token: BO })).toEqual({ code, link: BO, mine });
 });
 
 describe('homework questions that are on screen', () => {
@@ -212,9 +236,9 @@ describe('homework questions that are on screen', () => {
   };
 
   async function pickTwo() {
-    rememberHomeworkName(code, 'Ann');
+    classCredentials.remember({ code, token: BO }, 'Ann');
     open();
-    await showCard();
+    await showCard({ name: 'Ann' });
     await press('Open homework');
     await answer('beginWorksheet', { ok: true, code, token: ANN });
     await answer('worksheet', sheetWith(null));

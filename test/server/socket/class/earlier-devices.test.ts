@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { classStream, rosterStream, snapshotStream } from '../../../../shared/host/base/stream-names.ts';
 import { deviceClass, NOTE, RIGHT, WRONG } from '../../../support/device-class.ts';
+import { eventually } from '../../../support/eventually.ts';
 import { accepted } from '../../../support/term-class.ts';
 
 const ANA = 'Ana García';
@@ -51,6 +52,23 @@ test.each([
   const laptop = await type(ANA, 1, [true]);
   await type(ANA, 1, WRONG);
   await term.restart();
+  await term.homework(1, { as: laptop }, [true]);
+  expect(await cellsOf(ANA)).toEqual([100, 'pending']);
+});
+
+test('a snapshot keeps the device that has taken over a homework, and the claims', async () => {
+  const { term, type, claims, cellsOf } = await deviceClass();
+  await type(ANA, 1, [true]);
+  await upgrade(term);
+  const laptop = await type(ANA, 1, [true]);
+  await type(ANA, 2, RIGHT);
+  // Only a long log is worth a snapshot.
+  for (let i = 0; i < 170; i += 1) await term.teach({ type: 'lock', on: i % 2 === 0 });
+  const before = await claims();
+  await eventually(async () => (await term.store.read(snapshotStream(term.code))).length > 0, 'the snapshot');
+  await term.restart();
+  expect(await claims()).toEqual(before);
+  await type(ANA, 1, WRONG);
   await term.homework(1, { as: laptop }, [true]);
   expect(await cellsOf(ANA)).toEqual([100, 'pending']);
 });

@@ -2,8 +2,10 @@
 import { describe, expect, test } from 'vitest';
 import { newToken } from '../../../../server/system/random-ids.ts';
 import { masterySet } from '../../../../shared/class/state/assignments.ts';
+import { classStream } from '../../../../shared/host/base/stream-names.ts';
 import { oneOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { deviceClass, NOTE, RIGHT, WRONG } from '../../../support/device-class.ts';
+import { eventually } from '../../../support/eventually.ts';
 import { accepted, DAY } from '../../../support/term-class.ts';
 
 const ANA = 'Ana García';
@@ -78,6 +80,26 @@ describe('another device that types a name in use', () => {
     expect(await cellsOf(ANA)).toEqual(['pending', 'pending']);
     await term.homework(1, { as: link }, RIGHT);
     expect(await cellsOf(ANA)).toEqual([100, 'pending']);
+  });
+
+  test('cannot take over a lesson whose only attempt was deleted', async () => {
+    const { term, ask } = await deviceClass();
+    await term.teach({ type: 'assign', lesson: oneOfficer.id, own: false, title: null, until: null });
+    await term.homework(1, { name: ANA }, RIGHT);
+    const attempt = async (said) =>
+      accepted(await ask('attempt', { assignment: 3, role: 'P1', token: newToken(), ...said }));
+    const attempts = async () => accepted(await term.instructor.request('results', { assignment: 3 })).attempts;
+    await attempt({ as: await term.deviceOf(ANA) });
+    await eventually(async () => (await attempts())[0].session !== null, 'the game');
+    const [{ session }] = await attempts();
+    await term.restart(async () => {
+      const stream = classStream(term.code);
+      const after = (await term.store.lengths([stream])).get(stream);
+      await term.store.commit([{ stream, after, lines: [JSON.stringify({ type: 'erased', session })], commands: [] }]);
+      return term.store;
+    });
+    await attempt({ name: ANA });
+    expect(await attempts()).toMatchObject([{ person: 'p2' }]);
   });
 
   test('is shown nothing of a student who has left', async () => {

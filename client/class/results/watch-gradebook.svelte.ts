@@ -1,6 +1,6 @@
-import type { DashboardView } from '../../../../shared/wire/class-view.ts';
-import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
-import type { ClassModel } from '../../model/class-model.svelte.ts';
+import type { DashboardView } from '../../../shared/wire/class-view.ts';
+import { LiveQuery } from '../../platform/net/fetched.svelte.ts';
+import type { ClassModel } from '../model/class-model.svelte.ts';
 import { isMeetingRunning } from './running-meeting.ts';
 
 /** The class's gradebook, which stays current while the calling component is mounted. */
