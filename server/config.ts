@@ -68,8 +68,3 @@ export function configFrom(env: NodeJS.ProcessEnv, root: string): Config {
     signIn: signInSettingsFrom(env, site),
   };
 }
-
-/** True unless the operator has said who may start a class. */
-export function makesOwnPassword({ classPassword, signIn }: Pick<Config, 'classPassword' | 'signIn'>): boolean {
-  return classPassword === null && signIn?.limitsClasses !== true;
-}

@@ -5,11 +5,7 @@ import { refused } from '../../../shared/wire/refusal.ts';
 import { studentView } from '../support/classes.ts';
 import { FakeLine, settled } from '../support/fake-socket.ts';
 import JoinForm from '../../../client/pages/home/JoinForm.svelte';
-import {
-  forgetPlace,
-  recallName,
-  roomCredentials,
-} from '../../../client/platform/net/credentials.ts';
+import { forgetPlace, recallName, roomCredentials } from '../../../client/platform/net/credentials.ts';
 import { classCredentials } from '../../../client/platform/net/student-credentials.ts';
 import { fakeLines, fakeWays } from '../support/stand-ins.ts';
 

@@ -1,10 +1,6 @@
 /** Which class a projector shows while its instructor rehearses. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import {
-  projectRehearsal,
-  projectedClass,
-  rehearsalOf,
-} from '../../../../client/class/meetings/rehearsal.ts';
+import { projectRehearsal, projectedClass, rehearsalOf } from '../../../../client/class/meetings/rehearsal.ts';
 import { rememberOwnClass } from '../../../../client/platform/net/instructor-credentials.ts';
 
 const place = (code: string) => ({ code, token: code.padEnd(32, '-') });

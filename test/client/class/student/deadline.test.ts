@@ -35,7 +35,13 @@ let server;
 const answers = {
   assignment({ as }) {
     const yours = server.tokens.includes(as);
-    const card = { assignment: 1, title: null, ...server.work, ...deadlineFor(yours), ...(yours && { yours, name: 'Mei' }) };
+    const card = {
+      assignment: 1,
+      title: null,
+      ...server.work,
+      ...deadlineFor(yours),
+      ...(yours && { yours, name: 'Mei' }),
+    };
     return { ok: true, assignment: { ...card, ...server.more, ...(!card.open && server.own && { extended: true }) } };
   },
   beginWorksheet: admit,

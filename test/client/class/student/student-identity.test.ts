@@ -5,7 +5,12 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import { declineDeletion, leaveSideLines } from '../../support/signing-out.ts';
 import { m } from '../../../../client/platform/i18n/generated/messages.js';
 import { recallPlace, rememberPlace } from '../../../../client/platform/net/credentials.ts';
-import { classCredentials, keepPersonalLink, recallAttempt, rememberAttempt } from '../../../../client/platform/net/student-credentials.ts';
+import {
+  classCredentials,
+  keepPersonalLink,
+  recallAttempt,
+  rememberAttempt,
+} from '../../../../client/platform/net/student-credentials.ts';
 import AssignmentPage from '../../../../client/pages/AssignmentPage.svelte';
 import { keyOwnQuestion } from '../../../../shared/class/model/questions.ts';
 import { paxos } from '../../../../shared/protocols/paxos/index.ts';
