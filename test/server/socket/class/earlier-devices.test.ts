@@ -65,7 +65,7 @@ test('a snapshot keeps the device that has taken over a homework, and the claims
   // Only a long log is worth a snapshot.
   for (let i = 0; i < 170; i += 1) await term.teach({ type: 'lock', on: i % 2 === 0 });
   const before = await claims();
-  await eventually(async () => (await term.store.read(snapshotStream(term.code))).length > 0, 'the snapshot');
+  await eventually(async () => (await term.store.names(snapshotStream(term.code))).size > 0, 'the snapshot');
   await term.restart();
   expect(await claims()).toEqual(before);
   await type(ANA, 1, WRONG);

@@ -47,13 +47,14 @@ test('refused and repeated joins do not count against the class’s rate limit',
       () => token,
     ),
   ).toEqual({ in: many });
-  expect(await attend(many, () => 'Ann')).toEqual({ 'name-taken': many });
+  await instructor.rule({ type: 'lock', on: true });
+  expect(await attend(many, () => 'Bea')).toEqual({ 'class-locked': many });
+  await instructor.rule({ type: 'lock', on: false });
   expect(await attend(1, () => 'Bea')).toEqual({ in: 1 });
 });
 
-test('concurrent joins with one name admit one student, and so do concurrent joins with one token', async () => {
-  const many = 2 * LIMITS.arrivalsPerClass;
-  expect(await attend(many, () => 'Ann')).toEqual({ in: 1, 'name-taken': many - 1 });
+test('concurrent joins with one name make one student, and so do concurrent joins with one token', async () => {
+  expect(await attend(3, () => 'Ann')).toEqual({ in: 3 });
   const token = newToken();
   expect(
     await attend(
@@ -62,7 +63,8 @@ test('concurrent joins with one name admit one student, and so do concurrent joi
       () => token,
     ),
   ).toEqual({ in: 2 });
-  await instructor.until(() => instructor.desk.students.length === 2, 'both');
+  const { gradebook } = await instructor.request('gradebook', {});
+  expect(gradebook.rows.map(({ name }) => name)).toEqual(['Ann', 'Bea']);
 });
 
 test('joining and leaving repeatedly is rate-limited, but an existing member never is', async () => {
