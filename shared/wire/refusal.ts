@@ -9,6 +9,8 @@ export type WireRefusal =
   | 'bad-request'
   /** The sample bot of wire version 2 can't play the room's protocol, or send this request. */
   | 'old-version'
+  /** The claim was answered or replaced, or has expired. */
+  | 'claim-over'
   /** The code for adding a device is unknown, has expired, or has been used. */
   | 'bad-pin'
   /** The token that was sent with such a code is already another student's. */

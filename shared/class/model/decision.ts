@@ -32,7 +32,6 @@ export type ClassRefusal =
   | 'class-locked'
   | 'rehearsal-ended'
   | 'class-full'
-  | 'claim-over'
   /** Somebody else has changed the same thing since the sender saw it. */
   | 'changed-meanwhile'
   | 'unknown-student'

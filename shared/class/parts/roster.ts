@@ -12,7 +12,7 @@ import type { EnrolledStudent, Student } from '../model/people.ts';
 import { gamesAt, agendaStepAt } from '../model/agenda.ts';
 import { meetingProtocol } from '../protocol.ts';
 import { deletePeople, withdrawStudent } from '../seats.ts';
-import { everyStudent, isStudent, studentByToken, teacherByToken } from '../state/students.ts';
+import { everyStudent, isStudent } from '../state/students.ts';
 import { rulesOf } from '../steps/table.ts';
 
 type RosterRecord =
@@ -117,14 +117,8 @@ export const rosterPart: ClassPart<Roster> = {
       const token = state.absent.get(student);
       return token === undefined ? done() : arrive(meetingProtocol(protocols, state).outline, state, token, student);
     },
-    /** Refuses a token that already belongs to another student or to the instructor. */
-    rekey(state, { student, token }) {
-      const current = everyStudent(state).get(student);
-      if (current === undefined) return refuse('unknown-student');
-      if (current === token) return done();
-      if (teacherByToken(state, token) !== null || studentByToken(state, token) !== null) return refuse('claim-over');
-      return done({ type: 'rekeyed', student, token });
-    },
+    rekey: (state, { student, token }) =>
+      isStudent(state, student) ? done({ type: 'rekeyed', student, token }) : refuse('unknown-student'),
     list: ({ listedOnly }, { only }) => (listedOnly === only ? done() : done({ type: 'listed', only })),
     'went-home': logAsEvent,
     'deletion-declined': logAsEvent,

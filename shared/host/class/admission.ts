@@ -33,7 +33,7 @@ import type { Enrolment } from './enrolment.ts';
 export type PlacedName = Extract<Placement, Newcomer>;
 
 /** What the owner of a link says of the work that typed names have done. */
-export interface Inheritance {
+interface Inheritance {
   /** Whether it is theirs. If not, it leaves their record and waits. Unless they say, only an earlier release's homework is. */
   readonly mine?: boolean | undefined;
   /** The hash of the token that their device has had so far. */

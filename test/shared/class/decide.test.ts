@@ -53,13 +53,10 @@ describe('joining a class', () => {
     expect(rekeyed).toEqual([{ type: 'rekeyed', student: 's1', token: 'new' }]);
     const after = rekeyed.reduce(withEvent, state);
     expect(after.students.get('s1')).toEqual({ token: 'new', place: at('R1', 'P1') });
-    expect(events(decideClassInternal(PROTOCOLS, after, { type: 'rekey', student: 's1', token: 'new' }))).toEqual([]);
   });
 
-  test('replacing a token is refused if the new one is already in use, or the student is unknown', () => {
+  test('replacing the token of an unknown student is refused', () => {
     const state = given(...arrived(1, 2));
-    refused(decideClassInternal(PROTOCOLS, state, { type: 'rekey', student: 's1', token: 't2' }), 'claim-over');
-    refused(decideClassInternal(PROTOCOLS, state, { type: 'rekey', student: 's1', token: 'l' }), 'claim-over');
     refused(decideClassInternal(PROTOCOLS, state, { type: 'rekey', student: 's7', token: 'new' }), 'unknown-student');
   });
 });

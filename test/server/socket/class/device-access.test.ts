@@ -150,7 +150,7 @@ test.each(ALL)('a device of the kind %s is served what the table says, and is se
     const answer = await device.request(name, type ? { id: newToken(), command: { type, ...fields } } : fields);
     expect.soft(answer.code, label).not.toBe('bad-request');
     expect
-      .soft(answer.ok || NOTHING_TO_DO.includes(answer.code), `${label}: ${answer.code}`)
+      .soft(answer.ok || NOTHING_TO_DO.includes(answer.code), JSON.stringify([label, answer.code]))
       .toBe(served.includes(kind));
   }
   device.close();

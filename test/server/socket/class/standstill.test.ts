@@ -1,6 +1,5 @@
 /** A server that sleeps or is stopped for two minutes during a meeting, in simulated time. */
 import { describe, expect, test } from 'vitest';
-import { newToken } from '../../../../server/system/random-ids.ts';
 import { BattleClass } from '../../../support/battle-class.ts';
 
 const TWO_MINUTES = 120_000;
