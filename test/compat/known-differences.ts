@@ -30,14 +30,71 @@ const LADDER_ROOM: KnownDifference = {
   reason: 'A room that was between two missions of the ladder offers another single game.',
 };
 
+const TYPED_NAMES_MARKS: KnownDifference = {
+  checks: ['stored'],
+  at: /^Lea ownTerm: answer\.gradebook\.(columns\.(6|length)|rows\.0\.(record|marks\.(6|length)))$/,
+  reason: "A device that has only typed a name is shown neither an uploaded mark nor its record's id.",
+};
+
+/** A class's view, in an answer or in a frame of one of these clients. */
+const viewOf = (who: string, fields: string): RegExp =>
+  new RegExp(String.raw`^((${who}) [^:]+: answer\.class|[^:]+: views\.(${who})\.\w+)\.(${fields})$`);
+
+const SAFE_DEFAULTS: readonly Omit<KnownDifference, 'checks'>[] = [
+  {
+    at: viewOf('Mae|zoe|abe|stray', String.raw`quiz\.right`),
+    reason: "A ticket's score waits while it has sealed questions.",
+  },
+  {
+    at: viewOf(
+      'zoe',
+      String.raw`quiz\.current\.question\.(key|explanation)|marks\.(understanding|graded\.right|byConcept\.majorities\.\w+)`,
+    ),
+    reason: "The key to an instructor's own question waits, and so do the marks that would give it away.",
+  },
+  { at: /^half attempt: answer\.name$/, reason: 'It is sent with a token instead of a name, so no name comes back.' },
+  { at: /^(borrowed|phone) claim: answer\.in$/, reason: 'In a class, a second device gets in at once.' },
+  {
+    at: viewOf('mentor|tutor', String.raw`claims\.0\.(claim|since)|(students|absent)\.length|ticket\.students`),
+    reason: 'A second device is a student of its own until its claim is settled, and the claim has another number.',
+  },
+  {
+    at: viewOf('mentor', String.raw`students\.5\.(student|place|struggle\.weakness)|absent\.\d\.(student|name|record)`),
+    reason: "Mona's second device, which was admitted with a whole list, has its own pseudonym and no seat yet.",
+  },
+  {
+    at: viewOf('Hana|Ilya', String.raw`waiting|seats\.\d\.(member|name)`),
+    reason: "Mona's first device has lost its seat.",
+  },
+  {
+    at: /^mentor gradebook: answer\.gradebook\.rows\.\d\.(aliases|merged)\.length$/,
+    reason: "Mona's second device is merged into her record.",
+  },
+  {
+    at: /^tutor answerClaim: (frames\.gus|views\.tutor\.\w+\.students\.0\.is)$/,
+    reason: 'Approving a second device no longer signs out the first.',
+  },
+  {
+    at: viewOf('left', String.raw`homework\.(length|\d\.(assignment|title|leftOut))`),
+    reason:
+      "A name that is typed after homework was assigned to chosen students gets it too, so it can't learn who they are.",
+  },
+  {
+    at: viewOf('coach|tablet', String.raw`keeping\.\w+`),
+    reason: 'A rehearsal that was opened without the password expires in a day.',
+  },
+];
+
 /** By the release's number. */
 const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
-  '0.9.0': [LADDER_ROOM],
-  '0.8.0': [LADDER_ROOM],
-  '0.7.0': [LADDER_ROOM],
-  '0.6.0': [LADDER_ROOM],
+  '0.10.0': [TYPED_NAMES_MARKS, ...SAFE_DEFAULTS.map((one) => ({ ...one, checks: ['wire'] as const }))],
+  '0.9.0': [LADDER_ROOM, TYPED_NAMES_MARKS],
+  '0.8.0': [LADDER_ROOM, TYPED_NAMES_MARKS],
+  '0.7.0': [LADDER_ROOM, TYPED_NAMES_MARKS],
+  '0.6.0': [LADDER_ROOM, TYPED_NAMES_MARKS],
   '0.5.0': [
     LADDER_ROOM,
+    TYPED_NAMES_MARKS,
     {
       checks: ['stored'],
       at: /^head enterClass: views\.head\.\w+\.(sittings\.3\.held|marking\.changes)$/,

@@ -16,6 +16,7 @@ import { unexplained } from './known-differences.ts';
 import { CAMPUS_VARIABLES, startProvider } from './provider.ts';
 import { differences, replay } from './replay.ts';
 import { kindOf, readReleases, readVisit } from './transcript.ts';
+import { withUpgradeSteps } from './upgrade-steps.ts';
 import { WITHDRAWN_BENCHMARKS, WITHDRAWN_REQUESTS } from './withdrawn.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
@@ -26,7 +27,12 @@ describe(`release ${release.number}`, () => {
 
   test('its requests still get the same answers and frames', async () => {
     const { wireVersion } = release;
-    const replayed = await replay(firstVisit, { store: memoryStore, start: FIRST_VISIT, wireVersion });
+    const replayed = await replay(firstVisit, {
+      store: memoryStore,
+      start: FIRST_VISIT,
+      wireVersion,
+      upgrade: withUpgradeSteps,
+    });
     expect(unexplained(release.number, 'wire', replayed.differences)).toEqual([]);
   });
 

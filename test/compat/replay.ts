@@ -20,7 +20,7 @@ export interface Difference {
   readonly line?: number;
 }
 
-/** These depend on the moment at which a view is sent, or only signal a change, so any number will do. */
+/** These depend on the moment at which a view is sent, or only signal a change, so any value will do. */
 const SENT_AT = /\.(now|elapsed|awayFor|sinceDawn|countsIn|termStamp|claims\.\d+\.since|records\.changes)$/;
 /** The manual allows a change in this count alone to be pushed late. In an answer, it must be right. */
 const SENT_LATE = /: views\.\w+\.\w+\.waiting$/;
@@ -53,7 +53,7 @@ export function differences(expected: unknown, actual: unknown, at: string, ids 
     const isRecord = at.endsWith('.text') && expected.startsWith('{');
     if (isRecord) return differences(parseLines(expected), parseLines(actual), at, ids);
     ids.learn(expected, actual);
-    if (expected === actual || ids.translate(expected) === actual) return [];
+    if (expected === actual || ids.translate(expected) === actual || dependsOnTiming(at)) return [];
   } else if (isObject(expected) && isObject(actual) && Array.isArray(expected) === Array.isArray(actual)) {
     const fields = [...Object.keys(expected), ...(Array.isArray(expected) ? ['length'] : [])];
     const todays = (key: string) => actual[key in actual ? key : ids.translate(key)];
@@ -72,6 +72,8 @@ interface Visit {
   readonly start: number;
   /** The version that the clients announce. It defaults to today's. */
   readonly wireVersion?: number;
+  /** Changes a request before it is sent. */
+  readonly upgrade?: (step: Step, earlier: readonly Step[]) => Step;
 }
 
 /** Starts today's server as the recorder starts a release's. Closes it and its store when the test ends. */
@@ -104,7 +106,7 @@ export async function replay(transcript: readonly Step[], visit: Visit): Promise
   for (const [i, recorded] of transcript.entries()) {
     const { answer, frames = {}, views: changes = {}, ids: newIds, ...action } = recorded;
     const todays = JSON.parse(ids.translate(JSON.stringify(action))) as typeof action;
-    const step = await driver.perform(todays);
+    const step = await driver.perform(visit.upgrade?.(todays, steps) ?? todays);
     steps.push(step);
     ids.announce(newIds);
     // Each view that changed is compared in full.

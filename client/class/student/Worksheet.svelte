@@ -46,6 +46,7 @@
 
   let sheet = $state.raw<WorksheetView | null>(null);
   let trouble = $state.raw<Failure | null>(null);
+  let isWithheld = $state(false);
   let isSignedOut = $state(false);
   let opened = $state<string | null>(null);
   let isInExam = $state(false);
@@ -61,6 +62,7 @@
     const reply = await withRetry(() => connection.request('worksheet', request));
     if (reply.ok) {
       sheet = reply.worksheet;
+      isWithheld = reply.withheld === true;
       live.takeOwn(reply.deadline);
     } else if (reply.code === 'assignment-closed') await live.refresh();
     else if (reply.code === 'bad-token') {
@@ -158,7 +160,7 @@
     <h1 class="eyebrow breaks">{title}</h1>
     {#if isClosed}{@render closed()}{/if}
     {#if quiz !== null && (isInExam || items.length === 0)}
-      {#key isClosed}<Quiz {quiz} {send} {isClosed}><p>{m.assignment_told()}</p></Quiz>{/key}
+      {#key isClosed}<Quiz {quiz} {send} {isWithheld} {isClosed}><p>{m.assignment_told()}</p></Quiz>{/key}
     {:else}
       {@const isExamDone = quiz !== null && quiz.answered === quiz.size}
       {@const counts = { count: solved.length + Number(isExamDone), all: items.length + Number(quiz !== null) }}

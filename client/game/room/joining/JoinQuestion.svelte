@@ -24,7 +24,7 @@
 </script>
 
 {#if question !== null}
-  {@const { code, names, only } = question}
+  {@const { code, names } = question}
   <div class="callout stack-2 full-row">
     <div id="way-back" role="status">
       {#if status !== undefined}
@@ -56,7 +56,7 @@
           {#if code === 'ask-host'}{m.room_knock()}{:else}{names.length > 1 ? m.door_i_am({ name }) : taken.me}{/if}
         </button>
       {/each}
-      {#if code === 'name-taken' && !only}
+      {#if code === 'name-taken'}
         <button class="button" type="button" onclick={() => onanswer({ namesake: true })}>{m.door_namesake()}</button>
       {/if}
     {/if}

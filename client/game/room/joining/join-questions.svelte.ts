@@ -10,8 +10,6 @@ interface Question {
   readonly code: (typeof QUESTIONS)[number];
   /** The names of those whom this person may be. */
   readonly names: readonly string[];
-  /** Nobody else can join under this name. */
-  readonly only: boolean;
 }
 
 export class JoinQuestions {
@@ -55,7 +53,7 @@ export class JoinQuestions {
     if (code === 'wrong-identifier') this.fault = 'wrong';
     else this.fault = code === 'which-student' && this.#question?.code === code ? 'missing' : null;
     const names = String(params['names'] ?? params['name'] ?? this.said.name).split('\n');
-    this.#question = asked === undefined ? null : { code: asked, names, only: 'only' in params };
+    this.#question = asked === undefined ? null : { code: asked, names };
     return asked !== undefined;
   }
 
