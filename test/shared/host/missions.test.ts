@@ -122,7 +122,7 @@ async function classOf(size: number) {
   if ('ok' in opened) throw new Error(opened.code);
   const classroom = (): Classroom => [...world.host.classes][0] ?? opened;
   const arrive = async (): Promise<void> => {
-    void classroom().enrolment.arrive({ name: `Student ${world.id()}`, record: null }, world.id());
+    void classroom().admission.attend({ name: `Student ${world.id()}` }, world.id());
     await world.settle();
   };
   const step = async (to: number): Promise<void> => {

@@ -144,7 +144,7 @@ test('a server with a stale copy of a class removes nobody from a room that anot
   const opened = await here.classes.open('teacher', () => Promise.resolve(''));
   if ('ok' in opened) throw new Error(opened.code);
   const classroom = await there.classes.find(opened.code);
-  await classroom?.enrolment.arrive({ name: 'Ann', record: null }, 'Ann');
+  await classroom?.admission.attend({ name: 'Ann' }, 'Ann');
   await new Promise((resolve) => void classroom?.teach('seat', { type: 'seat', all: false }, resolve));
   await settled();
   const [code = ''] = classroom?.state.rooms ?? [];
