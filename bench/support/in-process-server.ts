@@ -33,7 +33,7 @@ import type { Protocols } from '../../shared/full-protocol.ts';
 
 const TERM_BEGINS = Date.UTC(2027, 0, 11, 9);
 /** A whole campus shares one address, which is the hardest case for the limits. */
-const ADDRESS = '192.0.2.1';
+const ADDRESS = '10.0.0.1';
 
 /** A frame, or the response to a request of this name, as Socket.IO encodes it. */
 export interface Message {

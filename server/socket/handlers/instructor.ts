@@ -35,9 +35,8 @@ export const INSTRUCTOR_HANDLERS = {
     return respondTo((answer) => classroom.teach(id, signed, answer, step));
   }),
 
-  relink: asInstructor(
-    async ({ ownerTokens }, { token }, caller) =>
-      (await ownerTokens.replaceLink(caller.token, hashToken(token))) ?? { ok: true },
+  relink: asInstructor(({ ownerTokens }, { token }, caller) =>
+    respondTo((answer) => ownerTokens.replaceLink(caller.token, hashToken(token), answer)),
   ),
 
   team: asInstructor(async ({ team }, { command }) => (await team.run(command)) ?? { ok: true }),

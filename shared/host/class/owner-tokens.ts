@@ -29,11 +29,12 @@ export class OwnerTokens {
     return this.#log.record({ type: 'change-passphrase', passphrase, sender, signedOut });
   }
 
-  async replaceLink(sender: string, link: string): Promise<Refused | null> {
+  /** It takes a callback, so that the sender is answered before being signed out with the old link. */
+  async replaceLink(sender: string, link: string, answer: (refusal: Refused | null) => void): Promise<void> {
     const ties = await accountTiesIn(this.#store, this.#log.code);
-    if (!this.#owns(sender)) return refused('bad-token');
+    if (!this.#owns(sender)) return answer(refused('bad-token'));
     const isFromPassphrase = this.#fromPassphrase(ties).includes(sender);
-    return this.#log.record({ type: 'relink', link, ...(!isFromPassphrase && { withoutPassphrase: true }) });
+    this.#log.runInternal({ type: 'relink', link, ...(!isFromPassphrase && { withoutPassphrase: true }) }, answer);
   }
 
   /** Ends a token that the passphrase added. Any other token is a link or an account's, which its holder will use again. */

@@ -71,6 +71,7 @@ function table({ code, token, room, sheet, attempt, pin }) {
     ['openClass', { token: newToken() }, ALL],
     ['join', { code: room, name: ANA }, NONE],
     ['recover', { code, token, passphrase: 'a wrong guess' }, NONE],
+    ['revokeToken', { code, token }, ALL],
     ['beginSignIn', { to: 'http://127.0.0.1/' }, NONE],
     ['finishSignIn', { flow: token, response: '' }, NONE],
     ['accountLink', { code, proof: token }, NONE],
