@@ -179,6 +179,7 @@ const teaching: Trade = async (client, socket) => {
   await ask('reason', { discussion: 1, text: 'Because' });
   await ask('enterClass', { code, token });
   await ask('showReason', { discussion: 1, student: 's1', line: null });
+  await ask('revokeToken', { code, token: newToken() });
   await ask('deleteClass', { code });
 };
 
