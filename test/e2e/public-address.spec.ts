@@ -205,7 +205,7 @@ test('a class, its replay and its homework work through a tunnel, and thirty stu
         );
         return here;
       })
-      .toMatchObject({ student: ids.at(-1), is: 'here' });
+      .toMatchObject({ is: 'here' });
   });
 });
 

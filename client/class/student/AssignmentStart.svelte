@@ -85,7 +85,11 @@
       const wish = { code, assignment: card.assignment, ...(as === null ? said : { as }) };
       const reply = await (role === null ? beginWorksheet(wish) : beginAttempt({ ...wish, role }));
       beginning = false;
-      if (reply.ok) return role === null ? openWorksheet(reply.token) : void (await goToRoom(reply.code));
+      if (reply.ok) {
+        if (role === null) openWorksheet(reply.token);
+        else await goToRoom(reply.code);
+        return;
+      }
       if (STALE.has(reply.code)) return onstale();
       if (!questions.take(reply)) error = () => refusalWords(reply);
     }
@@ -98,9 +102,11 @@
     const earlier = credentialsNamed(code, name).find(
       (one) => one.token !== place?.token && sameName(one.name ?? '', own),
     );
-    if (earlier === undefined) return void begin({}, own);
-    classCredentials.resume(earlier);
-    identity.refresh();
+    if (earlier === undefined) void begin({}, own);
+    else {
+      classCredentials.resume(earlier);
+      identity.refresh();
+    }
   }
 
   function openWorksheet(opened: string): void {

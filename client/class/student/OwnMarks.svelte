@@ -64,7 +64,7 @@
         <dd class="muted">{m.marks_nothing_asked()}</dd>
       {:else}
         <dd class="heading-6">{marks.understanding}<span class="small quiet"> / 100</span></dd>
-        {#each work.sums?.flatMap(sumLines) ?? [] as line, i (i)}<dd class="small muted readable">{line}</dd>{/each}
+        {#each work.sums.flatMap(sumLines) as line, i (i)}<dd class="small muted readable">{line}</dd>{/each}
       {/if}
     </div>
     <div>
@@ -73,7 +73,7 @@
       <dd class="small muted">{m.marks_own_activities({ done, missed: offered - done })}</dd>
     </div>
   </dl>
-  {#if work.activities?.some((one) => !one.done)}
+  {#if work.activities.some((one) => !one.done)}
     <Fold heading={m.activity_own_missed()}><ActivityList activities={work.activities} /></Fold>
   {/if}
   {#if corrected}<p>{m.marks_key_corrected()}</p>{/if}
