@@ -20,7 +20,7 @@ test('opening a sign-in link that mail has mangled changes nothing until a perso
   const [ann, bo] = (await instructor.request('links', {})).links.map(({ link }) => link);
 
   for (const [link, address, name] of [
-    [`/class/${code}#${ann}).`, `/class/${code}`, 'Sign in as Ann Lee'],
+    [`/class/${code}#${ann}).`, `/class/${code}`, 'Yes, that was me'],
     [`/class/${code}/assignment/1%2523${bo}。`, `/class/${code}/assignment/1`, 'Sign in as Bo Chen'],
     [`/desk/${code}/wall%23${instructor.token}>`, `/desk/${code}/wall`, 'Continue as the instructor'],
     [`/desk/${code}%23${instructor.token}?utm_source=x`, `/desk/${code}?utm_source=x`, 'Continue as the instructor'],

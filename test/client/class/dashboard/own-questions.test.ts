@@ -113,7 +113,7 @@ test('a student’s graded questions add up to their mark, apart from games and 
       ...ticketMarks(PROTOCOLS, NO_WORK, 4),
       graded: { size: 4, answered, right: Math.min(answered, 2) },
     };
-    const { container } = render(OwnMarks, { work: { marks, evidence } });
+    const { container } = render(OwnMarks, { work: { marks, evidence, activities: [], sums: [] } });
     return [...container.querySelectorAll('h2, summary')].slice(1).map(({ textContent }) => textContent.trim());
   };
   const ticket = [one(null, 'right', true), one('promising', 'right', true), one('promising', 'wrong', true)];

@@ -123,7 +123,7 @@ test.each([
   [0, /you haven’t finished one/],
   [8, /^Incomplete/],
 ])('a student without answers in a ticket of %i questions is told why they have no mark', (size, words) => {
-  render(OwnMarks, { work: { marks: ticketMarks(PROTOCOLS, NO_WORK, size), evidence: [] } });
+  render(OwnMarks, { work: { marks: ticketMarks(PROTOCOLS, NO_WORK, size), evidence: [], activities: [], sums: [] } });
   expect(screen.getByText(words)).toBeTruthy();
 });
 
@@ -131,6 +131,8 @@ test.each([
   ['unfinished', /cut short before you finished it/],
   ['unticked', /chose not to count/],
 ])('a student whose ticket is %s is told why it gives no mark', (uncounted, words) => {
-  render(OwnMarks, { work: { marks: { ...ticketMarks(PROTOCOLS, NO_WORK, 0), uncounted }, evidence: [] } });
+  render(OwnMarks, {
+    work: { marks: { ...ticketMarks(PROTOCOLS, NO_WORK, 0), uncounted }, evidence: [], activities: [], sums: [] },
+  });
   expect(screen.getByText(words)).toBeTruthy();
 });
