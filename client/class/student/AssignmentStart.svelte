@@ -237,7 +237,13 @@
       <p class="wrap-2">
         <a class="button" href={withBase(`/class/${code}`)}>{m.assignment_class()}</a>
         <DeviceButton kind={live.terms?.provisional ? 'apart' : 'add'} />
-        <SureButton sure={m.class_sign_out_sure()} describedby={uid} onsure={signOut}>{m.class_sign_out()}</SureButton>
+        {#if hasLink}
+          <button class="button" aria-describedby={uid} onclick={signOut}>{m.class_sign_out()}</button>
+        {:else}
+          <SureButton sure={m.class_sign_out_sure()} describedby={uid} onsure={signOut}>
+            {m.class_sign_out()}
+          </SureButton>
+        {/if}
       </p>
       <p class="quiet small" id={uid}>{signOutWords(hasLink)}</p>
     </div>

@@ -80,7 +80,6 @@ test('a personal link is removed from the address bar, and signing in clears the
 
   leaveSideLines();
   await press('Sign out');
-  await press('Yes, sign out');
   await declineDeletion();
   await showCard();
   expect(nameField()).not.toBeNull();
