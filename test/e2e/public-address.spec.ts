@@ -183,11 +183,11 @@ test('a class, its replay and its homework work through a tunnel, and thirty stu
     await expect(page.getByText('32 students’ names are in use on a second device.')).toBeVisible();
     await instructor.button('Compare them').click();
     const list = page.getByRole('dialog');
-    await expect(list.getByRole('region', { name: 'Twice' }).first()).toContainText('More than two devices');
-    await expect(list.getByRole('region', { name: 'Linked' })).toContainText('known to be this student’s');
+    await expect(list.getByRole('group', { name: 'Twice' }).first()).toContainText('More than two devices');
+    await expect(list.getByRole('group', { name: 'Linked' })).toContainText('known to be this student’s');
     await lookAround(page, 'second-devices');
     await instructor.button(/^(Join the work of all 30|全部并入（30 人）)$/).click();
-    await expect(list.getByRole('region')).toHaveCount(3);
+    await expect(list.getByRole('group')).toHaveCount(3);
     await expect(annAgain.page.getByText('Your work here is saved separately')).toHaveCount(0);
   });
 

@@ -77,7 +77,7 @@
   }
 </script>
 
-<section class="stack-2 one-column ruled" aria-labelledby={uid}>
+<div class="stack-2 one-column ruled" role="group" aria-labelledby={uid}>
   <h3 class="heading-4 breaks" id={uid}><bdi>{name}</bdi></h3>
   {#if claim.doubt !== undefined}<p>{claim.joined ? m.claim_joined() : DOUBTS[claim.doubt]()}</p>{/if}
   <table class="plain-table breaks">
@@ -108,4 +108,4 @@
     {/each}
   </div>
   <Fault of={refusal} />
-</section>
+</div>

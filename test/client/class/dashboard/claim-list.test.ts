@@ -22,7 +22,7 @@ async function compare(claims, rest = {}) {
   request.mockResolvedValue({ ok: true, gradebook: bookOf(rows, [homework(1)]) });
   render(DashboardNotices, { view, model });
   await fireEvent.click(screen.getByRole('button', { name: 'Compare them' }));
-  const card = within(await screen.findByRole('region', { name: 'Ann' }));
+  const card = within(await screen.findByRole('group', { name: 'Ann' }));
   return { card, sent: () => request.mock.calls.filter(([name]) => name !== 'gradebook') };
 }
 
