@@ -52,6 +52,7 @@ test('namesakes on the roster share a computer, in a class and in an assignment'
   await expect(tab.getByRole('main').getByText(/^You’ve joined as Wang Wei$/)).toBeVisible();
   expect(instructor.desk.students.map(({ key }) => key)).toEqual(['id:0013', 'id:0012']);
 
+  await instructor.request('roster', { students, only: false });
   await instructor.rule({ type: 'assign', lesson: 'one-officer', own: false, title: null, until: null });
   await tab.goto(`/class/${code}/assignment/1`);
   await expect(tab.getByText('Continue as Wang Wei')).toBeVisible();

@@ -101,6 +101,10 @@ test('a note reaches a typed name only after the instructor has approved its dev
   const instructor = await instructorAt(page);
   await besideDesk(page, (desk) => desk.rule(HOMEWORK));
   const { page: phone } = await attend(browser, instructor.code, 'Ana', { viewport: PHONE });
+  await phone.getByRole('link', { name: 'Week 1' }).click();
+  await press(phone, 'Open homework');
+  await answerOne(phone);
+  await phone.goto(`/class/${instructor.code}`);
 
   await instructor.tab('Marks');
   await page.getByRole('row', { name: /Ana/ }).getByRole('button').last().click();
