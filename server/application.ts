@@ -7,7 +7,7 @@ import type { Logger } from 'pino';
 import type { Clock } from '../shared/host/base/clock.ts';
 import type { Ids, Log } from '../shared/host/base/deps.ts';
 import { createHost } from '../shared/host/host.ts';
-import { DamagedStream, type Store } from '../shared/host/base/store.ts';
+import { DamagedStream, type ServerStore } from '../shared/host/base/store.ts';
 import { WIRE_VERSION } from '../shared/wire/wire.ts';
 import type { Config } from './config.ts';
 import { createApp } from './http/app.ts';
@@ -31,6 +31,7 @@ import { startSignIn } from './sign-in/sign-in.ts';
 import { systemClock, wallTime as systemWallTime } from './system/system-clock.ts';
 import { isPlayable, type BaseProtocols } from '../shared/full-protocol.ts';
 import { DesignChecks, type JudgeDesign } from './judge/design-checks.ts';
+import { isClassLog } from '../shared/host/base/stream-names.ts';
 
 export interface ApplicationOptions {
   readonly protocols: BaseProtocols;
@@ -43,7 +44,7 @@ export interface ApplicationOptions {
   readonly sharedCounter?: SharedGuessCounter | null;
   /** The newest wire version that this server supports. A test runs servers of two versions. */
   readonly wireVersion?: number;
-  readonly store: Store;
+  readonly store: ServerStore;
   readonly judge: JudgeGame;
   readonly judgeDesign: JudgeDesign;
   readonly log: Logger;
@@ -184,6 +185,7 @@ export function createApplication(options: ApplicationOptions): Application {
   const deleteOld = (): void => {
     host.deleteOld().then(
       (deleted) => {
+        for (const stream of deleted.filter(isClassLog)) log.warn({ stream }, 'deleted a class that had expired');
         if (deleted.length > 0) log.info({ deleted: deleted.length }, 'deleted expired data');
       },
       (error: unknown) => {
@@ -228,7 +230,7 @@ export function createApplication(options: ApplicationOptions): Application {
   };
 }
 
-function withDamageLog(store: Store, log: Pick<Log, 'error'>): Store {
+function withDamageLog(store: ServerStore, log: Pick<Log, 'error'>): ServerStore {
   const logged = new Set<string>();
   return {
     ...store,

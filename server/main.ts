@@ -15,7 +15,7 @@ import { memoryStore } from '../shared/host/base/memory-store.ts';
 import { openPostgres } from './store/open-postgres.ts';
 import { openDataFolder } from './store/open-data-folder.ts';
 import { storedPassword } from './store/server-password.ts';
-import type { Store } from '../shared/host/base/store.ts';
+import type { ServerStore } from '../shared/host/base/store.ts';
 import { ALL_PROTOCOLS } from '../shared/protocols/registry.ts';
 import { signInReport } from './sign-in/settings.ts';
 import { makesOwnPassword } from './socket/class-password.ts';
@@ -35,7 +35,7 @@ function readConfig(): Config {
   }
 }
 
-async function openStore({ data, database, limits }: Config, log: Logger): Promise<Store> {
+async function openStore({ data, database, limits }: Config, log: Logger): Promise<ServerStore> {
   if (database === null && data === ':memory:') return memoryStore(wallTime);
   const opened = await (database === null ? openDataFolder(data, log) : openPostgres(database, log, limits));
   return typeof opened === 'string' ? fail(opened) : opened;

@@ -3,7 +3,7 @@ import { setTimeout } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
-import type { Store } from '../../shared/host/base/store.ts';
+import type { ServerStore, Store } from '../../shared/host/base/store.ts';
 import { classStream, rosterStream, snapshotStream } from '../../shared/host/base/stream-names.ts';
 import { InProcessServer } from './in-process-server.ts';
 
@@ -28,7 +28,7 @@ export async function frozenClass(
     await copy.setNames(name, await from.names(name));
   }
   // Writes are dropped, so that no opening can leave a snapshot for the next.
-  const store: Store = {
+  const store: ServerStore = {
     ...copy,
     commit: (appends) => Promise.resolve(appends.map(() => 'kept')),
     setNames: () => Promise.resolve(),

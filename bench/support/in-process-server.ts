@@ -21,7 +21,7 @@ import { Dice } from '../../shared/engine/game/dice.ts';
 import { jsonOf } from '../../shared/host/base/json-text.ts';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
-import type { Store } from '../../shared/host/base/store.ts';
+import type { ServerStore } from '../../shared/host/base/store.ts';
 import { createHost, type Host } from '../../shared/host/host.ts';
 import { refused } from '../../shared/wire/refusal.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
@@ -112,7 +112,7 @@ interface Build {
 export class InProcessServer {
   readonly clock = fakeClock();
   readonly wallTime = (): number => TERM_BEGINS + this.#timeAsleep + this.clock.now();
-  readonly store: Store;
+  readonly store: ServerStore;
   /** How often each request was refused with each code, as in `act no-game`. */
   readonly refusals = new Map<string, number>();
   readonly #dice: Dice;
@@ -122,7 +122,7 @@ export class InProcessServer {
   #timeAsleep = 0;
   #running: { readonly host: Host; readonly deps: CallerDeps };
 
-  constructor(seed: string, store?: Store, build: Build = { protocols: PROTOCOLS }) {
+  constructor(seed: string, store?: ServerStore, build: Build = { protocols: PROTOCOLS }) {
     this.#build = build;
     this.store = store ?? memoryStore(this.wallTime);
     this.#dice = new Dice(`${seed} server`);

@@ -11,7 +11,6 @@ import { createApplication } from '../../server/application.ts';
 import { configFrom } from '../../server/config.ts';
 import { judgeDesignsInThread } from '../../server/judge/judge-in-thread.ts';
 import { STAGES } from '../../shared/class/model/discussion.ts';
-import { MARKING_SCHEME } from '../../shared/class/model/marks.ts';
 import { BATTLE_AGENDAS, type StepKind } from '../../shared/class/model/agenda.ts';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
@@ -230,7 +229,7 @@ export async function openSimulatedClass(all: readonly Behaviour[], seed: string
   /** Takes every step of the meeting's plan, and spends its minutes there. */
   async function followPlan(afterStep?: (kind: StepKind) => Promise<void>): Promise<void> {
     for (const [index, { kind, minutes: length }] of (await view()).agenda.steps.entries()) {
-      if (index > 0) await teach({ type: 'go', from: index - 1, to: index, scheme: MARKING_SCHEME, tracksRules: true });
+      if (index > 0) await teach({ type: 'go', from: index - 1, to: index, tracksRules: true });
       const seconds = 60 * (length ?? 0);
       await (kind === 'discuss' ? discuss(seconds) : pass(seconds, kind === 'battles'));
       await afterStep?.(kind);
@@ -282,7 +281,7 @@ export async function teachClass(
   const standingsAfterHour = await standingsByName();
 
   const task = masterySet(conceptsOf(paxos.outline));
-  await teach({ type: 'assign', task, title: null, until: null, scheme: MARKING_SCHEME });
+  await teach({ type: 'assign', task, title: null, until: null });
   await pass(60);
   while (students.some(({ student, habit }) => habit !== 'leaves' && student.doing !== null)) await pass(60);
   const homework = await ask('marks', { scope: { assignment: 1 } });

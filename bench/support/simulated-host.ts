@@ -20,9 +20,9 @@ const LIMITS = {
   logPerSecond: 1e4,
   unfinishedDays: 7,
   finishedDays: 30,
-  classDays: 180,
+  classDays: Infinity,
   scheduledDays: 730,
-  longestDays: 365,
+  longestDays: Infinity,
 };
 
 export class SimulatedHost {

@@ -23,6 +23,7 @@ import { photo } from './photo.ts';
 import { SimulatedDashboard } from './simulated-dashboard.ts';
 import { PROTOCOLS } from '../../shared/protocols/registry.ts';
 import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
+import type { ServerStore } from '../../shared/host/base/store.ts';
 
 interface Rhythm {
   /** The clock's step, in milliseconds. */
@@ -71,12 +72,12 @@ export class SimulatedTerm {
   #commands = 0;
   #steps = 0;
 
-  constructor(students: number, rhythm: keyof typeof RHYTHMS, sections = 1) {
+  constructor(students: number, rhythm: keyof typeof RHYTHMS, sections = 1, store?: ServerStore) {
     this.#seed = `term of ${students}`;
     this.#rhythm = RHYTHMS[rhythm];
     this.#names = Array.from({ length: students }, (_, i) => `Simulated Student ${i + 1}`);
     this.#sections = sections === 1 ? [null] : Array.from({ length: sections }, (_, i) => `Section ${i + 1}`);
-    this.server = new InProcessServer(this.#seed);
+    this.server = new InProcessServer(this.#seed, store);
   }
 
   get desk(): SimulatedDashboard {

@@ -52,6 +52,7 @@
   import { fullDayWords } from '../ui/words/dates.ts';
   import type { MeetingWithSteps } from '../../shared/wire/meeting-view.ts';
   import DashboardNotices from '../class/dashboard/students/DashboardNotices.svelte';
+  import { FOR_GOOD } from '../../shared/class/state/games.ts';
 
   interface Props {
     place: Credential;
@@ -141,7 +142,7 @@
     view?.rehearsal === undefined ? (view?.keeping.scheduled ?? view?.keeping.whole) : undefined,
   );
   $effect(() => {
-    if (keptDays !== undefined) noteClass(place.code, name, keptDays);
+    if (keptDays !== undefined) noteClass(place.code, name, keptDays === FOR_GOOD ? null : keptDays);
   });
 
   const gone = $derived(trouble !== null && trouble !== 'removed' && trouble.code === 'unknown-class');

@@ -30,7 +30,7 @@
           <a class="card spread pad-4 breaks" href={withBase(`/desk/${code}`)}>
             <bdi class="heading-4">{name || formatCode(code)}</bdi>
             {#if name}<span class="muted">{formatCode(code)}</span>{/if}
-            {#if note !== null}
+            {#if note?.until}
               {@const day = fullDayWords(note.until)}
               <span class="small quiet until">
                 {note.until > Date.now() ? m.desk_mine_until({ day }) : m.desk_mine_overdue({ day })}

@@ -1,6 +1,8 @@
 import path from 'node:path';
 import * as store from '../store/backup.ts';
 import { CommandError, dataFolder, UsageError, type CliCommand, type Invocation } from './command.ts';
+import { databaseFileIn } from '../store/open-data-folder.ts';
+import { breakSeal } from '../store/sqlite-seal.ts';
 
 const options = { data: { type: 'string' } } as const;
 const usage = 'FILE [--data FOLDER]';
@@ -23,9 +25,10 @@ function folderOf(option: string | undefined, invocation: Invocation, advice: st
 }
 
 /** A damaged game must not keep everything else from being backed up or restored, so this only warns. */
-function warnOfDamage(file: string): void {
+function warnOfDamage(file: string, folder: string): void {
   const damage = store.damageIn(file);
   if (damage === 'structure') {
+    breakSeal(databaseFileIn(folder));
     throw new CommandError(
       `${file} can't be restored, because the database is damaged. Restart the server, which repairs it, and make another backup.`,
     );
@@ -53,7 +56,7 @@ ${optionsHelp(invocation)}`,
     const error = await store.backUp(folder, file);
     if (error !== null) throw new CommandError(error);
     console.log(`Backed up ${folder} to ${file}.\nThe backup contains players' names, so store it securely.`);
-    warnOfDamage(file);
+    warnOfDamage(file, folder);
   },
 };
 
@@ -74,6 +77,6 @@ ${optionsHelp(invocation)}`,
     if (restored.before !== null) {
       console.log(`The previous database is now ${restored.before}. Delete it when you no longer need it.`);
     }
-    warnOfDamage(file);
+    warnOfDamage(file, folder);
   },
 };

@@ -43,7 +43,7 @@ export class DiskBudget {
       if (!this.isNearlyFull && use.used >= NEARLY_FULL * budget) {
         this.#log.warn(
           { usedBytes: use.used, budgetBytes: budget },
-          'storage is nearly full, so new rooms, forks and classes are refused; free up disk space, or raise diskBytes or lower finishedDays in LIMITS',
+          'storage is nearly full, so new rooms, forks and classes are refused; free up disk space, raise diskBytes in LIMITS, or set longestDays there to delete classes’ old games',
         );
       }
       this.#share = use.used / budget;

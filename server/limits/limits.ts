@@ -81,13 +81,14 @@ export const LIMITS = {
   diskBytes: 0,
   /** People in one room, watchers included. */
   members: 80,
-  /** Days without activity until a game is deleted: for an unfinished game, and for a finished game. */
+  /** Days without activity until a game outside a class is deleted: for an unfinished game, and for a finished game. */
   unfinishedDays: 7,
   finishedDays: 30,
-  /** The highest value that an instructor may choose instead of `finishedDays`. */
-  longestDays: 365,
-  /** Days without use until a class is deleted, with its rooms, names and marks. */
-  classDays: 180,
+  /** The same for the games of a class. */
+  longestDays: Infinity,
+  /** Days without use until a class is deleted, with its games, names and marks. */
+  classDays: Infinity,
+  /** The longest that dates ahead can keep an unused class that would otherwise expire. */
   scheduledDays: 730,
   students: 400,
   /** Rooms that one socket may have entered at once: an instructor watches a whole class. */
@@ -121,13 +122,6 @@ export function limitsFrom(text: string | undefined): Limits {
     }
     if (typeof value !== 'number' || !(value >= 0)) throw new Error(`LIMITS: "${name}" must be a non-negative number.`);
     limits[name as keyof Limits] = value;
-  }
-  // An operator who has set these two has decided how long names are stored, so `classDays` doesn't extend that.
-  if (!('classDays' in given)) {
-    limits.classDays = 'finishedDays' in given ? limits.finishedDays : Math.min(limits.classDays, limits.longestDays);
-  }
-  if (!('scheduledDays' in given) && ['finishedDays', 'classDays', 'longestDays'].some((name) => name in given)) {
-    limits.scheduledDays = limits.longestDays;
   }
   return limits;
 }

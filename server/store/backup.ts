@@ -13,6 +13,7 @@ import { SCHEMA_VERSION } from './sqlite-file.ts';
 import { checkedNames } from './sqlite-names.ts';
 import { createPrivateFile, makeDataPrivate, PRIVATE_FILE } from '../system/private-files.ts';
 import { wallDate } from '../system/system-clock.ts';
+import { noteRestore } from './heartbeat-file.ts';
 
 /** Copies all pages in one step. Otherwise, a running server's writes would restart the backup after each step. */
 const ALL_PAGES = 0x7fffffff;
@@ -86,6 +87,7 @@ export function restoreBackup(folder: string, file: string): RestoreResult | str
     const lock = lockFolder(folder);
     if (!lock.ok) return `A server is using ${folder} (${lock.holder}). Stop it first.`;
     try {
+      noteRestore(folder);
       return { before: replace(databaseFileIn(folder), file) };
     } finally {
       lock.release();

@@ -2,12 +2,13 @@
 import { stat, statfs } from 'node:fs/promises';
 import path from 'node:path';
 import type { Log } from '../../shared/host/base/deps.ts';
-import type { DiskUse, Store } from '../../shared/host/base/store.ts';
+import type { DiskUse, ServerStore } from '../../shared/host/base/store.ts';
 import { damageLogger } from './correct-row.ts';
 import { lockFolder } from './folder-lock.ts';
 import { driverFailure } from './sqlite-driver.ts';
 import type { FileRepair } from './sqlite-repair.ts';
 import { storeInThread } from './store-in-thread.ts';
+import { heartbeatIn } from './heartbeat-file.ts';
 
 export const databaseFileIn = (folder: string): string => path.join(folder, 'three-armies.db');
 
@@ -45,7 +46,7 @@ export async function openDataFolder(
   folder: string,
   log: Pick<Log, 'warn'>,
   ifInUse?: string,
-): Promise<Store | string> {
+): Promise<ServerStore | string> {
   const failure = driverFailure();
   if (failure !== null) return failure;
   try {
@@ -64,6 +65,7 @@ export async function openDataFolder(
     return {
       ...store,
       diskUse: () => diskUseIn(folder),
+      heartbeat: heartbeatIn(folder),
       close: async () => {
         await store.close();
         lock.release();

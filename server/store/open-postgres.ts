@@ -2,7 +2,7 @@
 import { Pool } from 'pg';
 import type { Log } from '../../shared/host/base/deps.ts';
 import { LOG_VERSION } from '../../shared/host/base/log-version.ts';
-import type { Store } from '../../shared/host/base/store.ts';
+import type { ServerStore } from '../../shared/host/base/store.ts';
 import { damageLogger } from './correct-row.ts';
 import { prepareTables } from './postgres-schema.ts';
 import { postgresStore, PG_TYPE_PARSERS } from './postgres-store.ts';
@@ -87,7 +87,7 @@ export async function openPostgres(
   address: string,
   log: Pick<Log, 'warn'>,
   { version = LOG_VERSION, databaseMs, mustExist = false }: DatabaseOptions,
-): Promise<Store | string> {
+): Promise<ServerStore | string> {
   const poolOf = (max: number, query_timeout: number): Pool => {
     const pool = new Pool({
       connectionString: address,

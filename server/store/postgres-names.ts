@@ -4,13 +4,14 @@ import { CACHE_KINDS, isCache } from '../../shared/host/base/stream-names.ts';
 import { BEYOND_REPAIR, correctedName, streamsOneBitAway, type OnDamage, type RawNameRow } from './correct-row.ts';
 import { NAME_CHECKSUM_SQL } from './postgres-schema.ts';
 import { isIntactName, nameChecksum, type NameRow } from './row-checksum.ts';
+import { wallTime } from '../system/system-clock.ts';
 
 export interface NamesTable {
   /** The stream's rows, including those that are beyond repair. */
   readonly rowsOf: (stream: string) => Promise<readonly NameRow[]>;
   /** Brings back the rows that a damaged key hides, so that a deletion finds them. True if any row was damaged. */
   readonly check: (stream: string) => Promise<boolean>;
-  /** Checks the rows of all streams, and adds the checksums that an older server left out. */
+  /** Checks this hour's share of the rows, and adds the checksums that an older server left out. */
   readonly scrub: () => Promise<void>;
 }
 
@@ -39,12 +40,20 @@ const ADD_SUMS = `
 /** Scans by physical position in the table, because the order of damaged keys can't be trusted. */
 const SCRUB = `${FIND}
   WHERE ctid >= $1::tid AND ctid < $2::tid AND (sum IS NULL OR split_part(stream, '/', 1) <> ALL($3))`;
-const PAGES = `SELECT pg_relation_size('three_armies.names') / current_setting('block_size')::integer AS pages`;
-const PAGES_AT_ONCE = 16;
+const PAGES = `SELECT pg_relation_size($1::regclass) / current_setting('block_size')::integer AS pages`;
+const SCRUBBED_PAGES = 32;
+const HOUR_MS = 3_600_000;
 const DUPLICATE_KEY = '23505';
 
 const isNewlyDamaged = (row: Found): boolean =>
   row.matches === false || (row.sum !== BEYOND_REPAIR && !isIntactName(row));
+
+/** The range of a table's pages that is checked in this hour, as two row positions. It moves on with the clock, and wraps around. */
+export async function pagesToScrub(pool: Pool, table: 'heads' | 'names'): Promise<string[]> {
+  const [{ pages = 0 } = {}] = (await pool.query<{ pages?: number }>(PAGES, [`three_armies.${table}`])).rows;
+  const share = Math.floor(wallTime() / HOUR_MS) % Math.max(1, Math.ceil(pages / SCRUBBED_PAGES));
+  return [share, share + 1].map((one) => `(${one * SCRUBBED_PAGES},0)`);
+}
 
 export function namesTable(pool: Pool, onDamage: OnDamage): NamesTable {
   async function repair({ place, writer }: Found): Promise<void> {
@@ -84,14 +93,11 @@ export function namesTable(pool: Pool, onDamage: OnDamage): NamesTable {
   }
 
   async function scrub(): Promise<void> {
-    const [{ pages = 0 } = {}] = (await pool.query<{ pages?: number }>(PAGES)).rows;
-    for (let page = 0; page < pages; page += PAGES_AT_ONCE) {
-      const { rows } = await pool.query<Found>(SCRUB, [`(${page},0)`, `(${page + PAGES_AT_ONCE},0)`, CACHE_KINDS]);
-      await repairAll(rows);
-      const older = rows.filter(({ matches }) => matches === true);
-      const columns = [older.map(({ place }) => place), older.map(({ writer }) => writer), older.map(nameChecksum)];
-      if (older.length > 0) await pool.query(ADD_SUMS, columns);
-    }
+    const { rows } = await pool.query<Found>(SCRUB, [...(await pagesToScrub(pool, 'names')), CACHE_KINDS]);
+    await repairAll(rows);
+    const older = rows.filter(({ matches }) => matches === true);
+    const columns = [older.map(({ place }) => place), older.map(({ writer }) => writer), older.map(nameChecksum)];
+    if (older.length > 0) await pool.query(ADD_SUMS, columns);
   }
 
   return {

@@ -60,6 +60,21 @@ const STEPS: readonly string[] = [
   CREATE TRIGGER replace_name BEFORE INSERT ON three_armies.names
     FOR EACH ROW WHEN (NEW.sum IS NULL) EXECUTE FUNCTION three_armies.replace_name();
   `,
+  // When each stream is next due for a review. Triggers keep the table, so that it also covers an older server's writes.
+  `
+  CREATE TABLE three_armies.reviews (stream text COLLATE "C" PRIMARY KEY, due bigint NOT NULL);
+  CREATE FUNCTION three_armies.make_due() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+    INSERT INTO three_armies.reviews VALUES (NEW.stream, 0)
+      ON CONFLICT (stream) DO UPDATE SET due = 0 WHERE reviews.due <> 0;
+    RETURN NULL;
+  END $$;
+  CREATE TRIGGER new_stream AFTER INSERT ON three_armies.heads
+    FOR EACH ROW EXECUTE FUNCTION three_armies.make_due();
+  CREATE TRIGGER changed_class AFTER UPDATE ON three_armies.heads
+    FOR EACH ROW WHEN (NEW.stream LIKE 'class/%') EXECUTE FUNCTION three_armies.make_due();
+  -- It has at most one row. writer is the id of the transaction that wrote it: see postgres-heartbeat.ts.
+  CREATE TABLE three_armies.heartbeat (id boolean PRIMARY KEY, at bigint NOT NULL, writer bigint NOT NULL);
+  `,
 ];
 
 /** The advisory lock that lets one server migrate at a time. It is held until the transaction ends. */

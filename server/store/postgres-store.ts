@@ -7,15 +7,16 @@ import {
   DamagedStream,
   type Append,
   type AppendResult,
-  type Store,
+  type ServerStore,
   type StoredChunk,
 } from '../../shared/host/base/store.ts';
 import { isKey } from '../../shared/host/base/stream-names.ts';
 import { wallTime } from '../system/system-clock.ts';
 import { correctedKey, type OnDamage } from './correct-row.ts';
-import { namesTable } from './postgres-names.ts';
+import { namesTable, pagesToScrub } from './postgres-names.ts';
 import { HEAD_CHECKSUM_SQL } from './postgres-schema.ts';
 import { isIntactRow, isIntactName, nameChecksum, rowChecksum } from './row-checksum.ts';
+import { postgresHeartbeat } from './postgres-heartbeat.ts';
 
 const INTACT_HEAD = `checksum = ${HEAD_CHECKSUM_SQL}`;
 
@@ -101,6 +102,13 @@ const ALREADY_STORED = `
     JOIN three_armies.heads USING (stream) JOIN three_armies.log USING (stream, after, commands, lines)
     WHERE length = after + count`;
 
+const DUE = 'SELECT stream FROM three_armies.reviews WHERE due <= $1';
+const SET_DUE = `
+  INSERT INTO three_armies.reviews SELECT DISTINCT unnest($1::text[]), $2::bigint
+    ON CONFLICT (stream) DO UPDATE SET due = excluded.due`;
+
+const DAMAGED_HEADS = `SELECT stream FROM three_armies.heads WHERE ctid >= $1::tid AND ctid < $2::tid AND NOT ${INTACT_HEAD}`;
+
 const SIZE = `
   SELECT sum(pg_total_relation_size(oid))::bigint AS used
     FROM pg_class WHERE relnamespace = 'three_armies'::regnamespace AND relkind = 'r'`;
@@ -145,7 +153,7 @@ export interface Pools {
 }
 
 /** `version`: the newest log version that this server can read. */
-export function postgresStore({ writing, reading }: Pools, version: number, onDamage: OnDamage): Store {
+export function postgresStore({ writing, reading }: Pools, version: number, onDamage: OnDamage): ServerStore {
   const names = namesTable(reading, onDamage);
 
   /** Runs `work` atomically. After an error, the connection is not reused. */
@@ -285,6 +293,15 @@ export function postgresStore({ writing, reading }: Pools, version: number, onDa
       );
       return rows.map(({ stream }) => stream);
     },
+    dueBy: async (moment) => {
+      const { rows } = await reading.query<{ stream: string }>(DUE, [Math.floor(moment)]);
+      return rows.map(({ stream }) => stream);
+    },
+    setDue: async (streams, moment) => {
+      await (moment === Infinity
+        ? reading.query('DELETE FROM three_armies.reviews WHERE stream = ANY($1)', [streams])
+        : reading.query(SET_DUE, [streams, Math.ceil(moment)]));
+    },
     // This is also the database health check, so it uses the write pool with its shorter timeout.
     lengths: async (streams) => {
       const { rows } = await writing.query<{ stream: string; length: number }>(
@@ -305,7 +322,7 @@ export function postgresStore({ writing, reading }: Pools, version: number, onDa
     remove: async (stream) => {
       await names.check(stream);
       await inTransaction(async (client) => {
-        for (const table of ['heads', 'log', 'names']) {
+        for (const table of ['heads', 'log', 'names', 'reviews']) {
           await client.query(`DELETE FROM three_armies.${table} WHERE stream = $1`, [stream]);
         }
       });
@@ -330,9 +347,7 @@ export function postgresStore({ writing, reading }: Pools, version: number, onDa
       if (await names.check(stream)) await forget();
     },
     scrub: async () => {
-      const { rows } = await reading.query<{ stream: string }>(
-        `SELECT stream FROM three_armies.heads WHERE NOT ${INTACT_HEAD}`,
-      );
+      const { rows } = await reading.query<{ stream: string }>(DAMAGED_HEADS, await pagesToScrub(reading, 'heads'));
       for (const { stream } of rows) await rebuildHead(stream);
       await names.scrub();
     },
@@ -340,6 +355,7 @@ export function postgresStore({ writing, reading }: Pools, version: number, onDa
       const { rows } = await reading.query<{ used: number }>(SIZE);
       return { used: rows[0]?.used ?? 0, free: Infinity };
     },
+    heartbeat: postgresHeartbeat(reading),
     close: async () => {
       await Promise.all([writing.end(), reading.end()]);
     },

@@ -54,6 +54,11 @@ const TABLES = `
     id INTEGER PRIMARY KEY,
     stream TEXT NOT NULL
   );
+  -- When each stream is next due for a review. One that is kept for good has no row.
+  CREATE TABLE IF NOT EXISTS reviews (
+    stream TEXT PRIMARY KEY,
+    due INTEGER NOT NULL
+  ) WITHOUT ROWID;
   PRAGMA user_version = ${SCHEMA_VERSION};
 `;
 
@@ -104,6 +109,7 @@ export function columnsIn(version: number): Readonly<Record<string, readonly str
     heads: ['stream', 'length', 'last', ...since(2, 'at'), ...since(5, 'sum')],
     names: ['stream', 'member', 'name', ...since(5, 'sum')],
     ...(version >= 4 && { dropped: ['id', 'stream'] }),
+    ...(version >= 14 && { reviews: ['stream', 'due'] }),
   };
 }
 

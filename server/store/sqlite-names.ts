@@ -1,6 +1,6 @@
 /** The `names` table of a SQLite file. A row with a flipped bit is corrected before its stream is read or erased. */
 import type Database from 'better-sqlite3';
-import { isCache } from '../../shared/host/base/stream-names.ts';
+import { isCache, serverStream } from '../../shared/host/base/stream-names.ts';
 import { BEYOND_REPAIR, correctedName, streamsOneBitAway, type OnDamage, type RawNameRow } from './correct-row.ts';
 import { isIntactName, nameChecksum, type NameRow } from './row-checksum.ts';
 import { NAMES_TABLE_SQL } from './sqlite-file.ts';
@@ -11,8 +11,12 @@ export interface NamesTable {
   readonly set: (stream: string, member: string, name: string) => void;
   readonly forget: (stream: string, member: string) => void;
   readonly clear: (stream: string) => void;
+  /** Checks the next share of the rows. It goes on where the last call ended, even after a restart. */
   readonly scrub: () => void;
 }
+
+/** About a millisecond's work. A scrub goes on to the end of the stream that it has reached. */
+const SCRUBBED_ROWS = 250;
 
 /** In a file of this version or later, a missing checksum is damage too. */
 const ALL_CHECKED = 6;
@@ -34,7 +38,6 @@ export function* checkedNames(db: Database.Database): Generator<{ row: NameRow; 
 }
 
 export function namesTable(db: Database.Database, onDamage: OnDamage): NamesTable {
-  const all = db.prepare<[], NameRow>('SELECT * FROM names');
   const own = db.prepare<[string], NameRow>('SELECT * FROM names WHERE stream = ?');
   const onwards = db.prepare<[string], NameRow>('SELECT * FROM names WHERE stream >= ? ORDER BY stream');
   const backwards = db.prepare<[string], NameRow>('SELECT * FROM names WHERE stream < ? ORDER BY stream DESC');
@@ -82,14 +85,43 @@ export function namesTable(db: Database.Database, onDamage: OnDamage): NamesTabl
       repair();
   }
 
+  function set(stream: string, member: string, name: string): void {
+    replace.run(stream, member, name, nameChecksum({ stream, member, name }));
+  }
+
+  /** Where the next scrub begins. Null at the first damaged row. It skips the caches, which are large and can be rebuilt. */
+  function scrubFrom(first: string, rows = SCRUBBED_ROWS): string | null {
+    let left = rows;
+    let last = first;
+    let cache: string | null = null;
+    for (const row of onwards.iterate(first)) {
+      if (isNewlyDamaged(row)) return null;
+      if (row.sum === BEYOND_REPAIR) continue;
+      if (left <= 0 && row.stream !== last) return row.stream;
+      if (isCache(row.stream)) {
+        cache = row.stream;
+        break;
+      }
+      left -= 1;
+      last = row.stream;
+    }
+    // The character after the slash is 0, so this is the first key beyond that kind of cache.
+    return cache === null ? '' : scrubFrom(cache.replace(/\/.*/, '0'), left);
+  }
+
+  function scrub(): void {
+    const first = own.get(serverStream('scrub'))?.name ?? '';
+    const next = scrubFrom(String(first));
+    if (next === null) repair();
+    else if (next !== first) set(serverStream('scrub'), 'next', next);
+  }
+
   return {
     rowsOf: (stream) => {
       check(stream);
       return own.all(stream);
     },
-    set: (stream, member, name) => {
-      replace.run(stream, member, name, nameChecksum({ stream, member, name }));
-    },
+    set,
     forget: (stream, member) => {
       check(stream);
       forget.run(stream, member);
@@ -98,8 +130,6 @@ export function namesTable(db: Database.Database, onDamage: OnDamage): NamesTabl
       check(stream);
       clear.run(stream);
     },
-    scrub: () => {
-      if (meetsDamage(all.iterate(), null)) repair();
-    },
+    scrub,
   };
 }

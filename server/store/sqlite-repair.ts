@@ -20,6 +20,7 @@ import {
   type StreamRow,
 } from './row-checksum.ts';
 import { wallDate, wallTime } from '../system/system-clock.ts';
+import { isSealed } from './sqlite-seal.ts';
 
 export interface FileRepair {
   /** The path of the damaged file, which is kept unchanged. */
@@ -43,9 +44,14 @@ interface RowLink {
 const linesIn = ({ lines }: StreamRow): number => lines.split('\n').length;
 const keyOf = (stream: string, after: number, end: number): string => `${after} ${end} ${stream}`;
 
-/** Null if the file is intact. Throws if nothing can be recovered. The check takes about 2 s per gigabyte. */
+/** The check takes about 2 s per gigabyte, so nobody notices it up to this size. */
+const ALWAYS_CHECKED_BYTES = 32 * 1024 * 1024;
+
+/** Null if the file is intact, or is large and has been sealed. Throws if nothing can be recovered. */
 export function repairFile(file: string): FileRepair | null {
-  if (!existsSync(file) || isFileIntact(file)) return null;
+  if (!existsSync(file)) return null;
+  const isTrusted = statSync(file).size > ALWAYS_CHECKED_BYTES && !hasWal(file) && isSealed(file);
+  if (isTrusted || isFileIntact(file)) return null;
   const starts = new Map<string, Map<number, number>>();
   for (const row of rowsInPages(file)) {
     const ends = starts.get(row.stream) ?? new Map<number, number>();
@@ -219,6 +225,7 @@ function write(
       addRow.run(link.id, row.stream, row.after, link.prev, row.commands, row.lines, rowChecksum(row));
     }
     for (const row of keys.names) addName.run(row.stream, row.member, row.name, row.sum ?? nameChecksum(row));
+    db.exec('INSERT INTO reviews SELECT stream, 0 FROM heads');
   })();
   db.close();
   const damaged = keys.names.filter(({ sum }) => sum === BEYOND_REPAIR);

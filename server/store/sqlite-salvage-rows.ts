@@ -5,7 +5,7 @@
 import { closeSync, existsSync, fstatSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
 import { isIntactRow, isIntactHead, isIntactName, type Head, type NameRow, type StreamRow } from './row-checksum.ts';
 
-/** Page types. `log` and `dropped` are on table leaves, while `heads` and `names` are stored as indexes. */
+/** Page types. `log` and `dropped` are on table leaves, while the others are stored as indexes. */
 const TABLE_LEAF = 0x0d;
 const INDEX_LEAF = 0x0a;
 const INDEX_INTERIOR = 0x02;
@@ -87,6 +87,8 @@ interface Keys {
 export function keysInPages(file: string): Keys {
   const found: Keys = { heads: [], names: [], dropped: new Set(), realigned: [] };
   for (const { values, variants } of scan(file, cellsOn)) {
+    // A repair makes every stream due again, so it needs no row of `reviews`.
+    if (shapeOf(values) === 'sn') continue;
     const head = headIn(values);
     const name = nameIn(values);
     if (shapeOf(values) === '-s') found.dropped.add(String(values[1]));

@@ -9,7 +9,7 @@ import {
   type Head,
   type StreamRow,
 } from './row-checksum.ts';
-import { isKey } from '../../shared/host/base/stream-names.ts';
+import { isClassLog, isKey } from '../../shared/host/base/stream-names.ts';
 import { correctedKey, type OnDamage } from './correct-row.ts';
 import { namesTable } from './sqlite-names.ts';
 import { openSqliteFile } from './sqlite-file.ts';
@@ -20,7 +20,7 @@ import {
   DamagedStream,
   type Append,
   type AppendResult,
-  type Store,
+  type ServerStore,
   type StoredChunk,
 } from '../../shared/host/base/store.ts';
 
@@ -36,7 +36,7 @@ export function sqliteStore(
   file: string,
   now: () => number = wallTime,
   onDamage: OnDamage = () => undefined,
-): Required<Omit<Store, 'diskUse'>> {
+): Required<Omit<ServerStore, 'diskUse' | 'heartbeat'>> {
   const db = openSqliteFile(file);
   const eraser = eraserOf(db);
   const names = namesTable(db, (stream, outcome) => {
@@ -59,6 +59,12 @@ export function sqliteStore(
 
   const drop = db.prepare<[number, string]>('INSERT OR REPLACE INTO dropped VALUES (?, ?)');
   const dropHead = db.prepare<[string]>('DELETE FROM heads WHERE stream = ?');
+
+  const due = db.prepare<[number], string>('SELECT stream FROM reviews WHERE due <= ?').pluck();
+  const setReview = db.prepare<[string, number]>(
+    'INSERT INTO reviews VALUES (?, ?) ON CONFLICT DO UPDATE SET due = excluded.due WHERE due <> excluded.due',
+  );
+  const dropReview = db.prepare<[string]>('DELETE FROM reviews WHERE stream = ?');
 
   /** A corrupt head is rebuilt from the stream's last row. It counts as used just now, so a corrupt date deletes nothing. */
   function headOf(stream: string): Required<Head> | undefined {
@@ -88,6 +94,7 @@ export function sqliteStore(
     const last = Number(lastInsertRowid);
     const at = quiet && found ? found.at : now();
     setHead.run(stream, length, last, at, headChecksum({ stream, length, last, at }));
+    if (after === 0 || isClassLog(stream)) setReview.run(stream, 0);
     return 'kept';
   }
 
@@ -131,7 +138,15 @@ export function sqliteStore(
     const found = headOf(stream);
     if (found !== undefined) drop.run(found.last, stream);
     dropHead.run(stream);
+    dropReview.run(stream);
     names.clear(stream);
+  });
+
+  const setDue = db.transaction((streams: readonly string[], moment: number) => {
+    for (const stream of streams) {
+      if (moment === Infinity) dropReview.run(stream);
+      else setReview.run(stream, Math.ceil(moment));
+    }
   });
 
   const setNames = db.transaction((stream: string, all: ReadonlyMap<string, string>) => {
@@ -172,6 +187,8 @@ export function sqliteStore(
         }
       }),
     idleSince: (moment) => asPromise(() => idle.all(moment).map(({ stream }) => stream)),
+    dueBy: (moment) => asPromise(() => due.all(moment)),
+    setDue: (streams, moment) => asPromise(() => setDue.immediate(streams, moment)),
     lengths: (streams) =>
       asPromise(
         () =>

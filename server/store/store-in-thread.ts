@@ -1,7 +1,7 @@
 /** A SQLite store in a worker thread. The server goes on while that thread waits for the disk. */
 import { Worker } from 'node:worker_threads';
 import { createBirpc } from 'birpc';
-import type { Store, StoredChunk } from '../../shared/host/base/store.ts';
+import type { ServerStore, StoredChunk } from '../../shared/host/base/store.ts';
 import { threadChannel } from '../system/thread-channel.ts';
 import type { OnDamage } from './correct-row.ts';
 import type { FileRepair } from './sqlite-repair.ts';
@@ -13,7 +13,7 @@ export async function storeInThread(
   file: string,
   onRepair: (repair: FileRepair) => void = () => undefined,
   onDamage: OnDamage = () => undefined,
-): Promise<Store> {
+): Promise<ServerStore> {
   const worker = new Worker(new URL('./sqlite-thread.mjs', import.meta.url), { workerData: { file } });
   let whyGone: Error | null = null;
   const thread = createBirpc<StoreThread, StoreListener>(
@@ -52,21 +52,21 @@ export async function storeInThread(
 
   const repair = await thread.repair();
   if (repair !== null) onRepair(repair);
-  const { commit, idleSince, lengths, lastAt, remove, setName, setNames, names, damagedNames, forgetName, scrub } =
-    thread;
   return {
-    commit,
+    commit: thread.commit,
     read,
-    idleSince,
-    lengths,
-    lastAt,
-    remove,
-    setName,
-    setNames,
-    names,
-    damagedNames,
-    forgetName,
-    scrub,
+    idleSince: thread.idleSince,
+    dueBy: thread.dueBy,
+    setDue: thread.setDue,
+    lengths: thread.lengths,
+    lastAt: thread.lastAt,
+    remove: thread.remove,
+    setName: thread.setName,
+    setNames: thread.setNames,
+    names: thread.names,
+    damagedNames: thread.damagedNames,
+    forgetName: thread.forgetName,
+    scrub: thread.scrub,
     close,
   };
 }

@@ -6,10 +6,11 @@ export const PRIVATE_FOLDER = { mode: 0o700 } as const;
 export const PRIVATE_FILE = { mode: 0o600 } as const;
 
 const OWNER_BITS = 0o700;
+const OTHERS_BITS = 0o077;
 /** Marks a folder such as /tmp, which all users share. */
 const STICKY_BIT = 0o1000;
-/** The database, the files that SQLite, a restore or a repair puts beside it, and the lock. */
-const DATA_FILE = /^(three-armies(-before-.*)?\.db|server\.(lock|pid))/;
+/** The database, the files that SQLite, a restore or a repair puts beside it, the lock and the heartbeat. */
+const DATA_FILE = /^(three-armies(-before-.*)?\.db|server\.(lock|pid|heartbeat))/;
 
 /** SQLite would create a file that anyone can read. It gives a journal or a write-ahead log the mode of its database. */
 export function createPrivateFile(file: string): void {
@@ -20,7 +21,8 @@ export function createPrivateFile(file: string): void {
 export function makePrivate(file: string): void {
   try {
     const { mode } = statSync(file);
-    if ((mode & STICKY_BIT) === 0) chmodSync(file, mode & OWNER_BITS);
+    // Setting even the same mode counts as a change to the file, after which a start checks the whole database.
+    if ((mode & STICKY_BIT) === 0 && (mode & OTHERS_BITS) !== 0) chmodSync(file, mode & OWNER_BITS);
   } catch {
     // It is gone, it belongs to another user, as a mounted volume may, or its file system has no modes.
   }

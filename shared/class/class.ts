@@ -13,6 +13,7 @@ import { refuse, type ClassDecision, type DecisionContext } from './model/decisi
 import type { Student } from './model/people.ts';
 import { answerKeysPart } from './parts/answer-keys.ts';
 import { attemptsPart } from './parts/attempts.ts';
+import { deadlinesPart } from './parts/deadlines.ts';
 import { gamesPart } from './parts/games.ts';
 import { homeworkPart } from './parts/homework.ts';
 import { marksPart } from './parts/marks.ts';
@@ -51,6 +52,7 @@ const PARTS = Object.values({
   meetingList: meetingListPart,
   plan: agendaPart,
   homework: homeworkPart,
+  deadlines: deadlinesPart,
   attempts: attemptsPart,
   marks: marksPart,
   answerKeys: answerKeysPart,

@@ -9,6 +9,7 @@ import type { SubjectSource } from './steps/step-rules.ts';
 import { schemeAfter } from './parts/marks.ts';
 import { stepChangeFor, effectOnGames, roomsForStep } from './parts/agenda.ts';
 import { roomsToSeat } from './seats.ts';
+import { chosenScheme } from './model/marks.ts';
 
 /** The members are functions of the state, because other commands can change it while the host waits for the store. */
 export interface PreparedCommand {
@@ -38,7 +39,7 @@ export function prepareCommand(protocols: ClassProtocols, command: ClassCommand)
       type === 'go' &&
       !hasSittingBegun(state) &&
       effectOnGames(state.plan, command, false) !== null &&
-      schemeAfter(state, command).scheme !== undefined,
+      schemeAfter(state, chosenScheme(command)).scheme !== undefined,
     endsSitting(state, context) {
       if (type !== 'next-meeting' && type !== 'hold-meeting') return false;
       const decision = decide(state, context);

@@ -8,7 +8,9 @@ import type { Registry } from './base/registry.ts';
 import { Classes } from './class/classes.ts';
 import type { Classroom } from './class/classroom.ts';
 import type { HostDeps } from './base/deps.ts';
-import { deleteExpired } from './retention.ts';
+import { Outages } from './base/outages.ts';
+import type { ServerStore } from './base/store.ts';
+import { deleteExpired } from './retention/sweep.ts';
 import { createRoomHost, type RoomHost } from './room-host.ts';
 import { Room } from './room/room.ts';
 import type { Rooms } from './room/rooms.ts';
@@ -36,7 +38,7 @@ export interface Host extends RoomHost {
 export function createHost({
   protocols,
   ...rest
-}: Omit<HostDeps, 'protocols'> & { readonly protocols: BaseProtocols }): Host {
+}: Omit<HostDeps, 'protocols'> & { readonly protocols: BaseProtocols; readonly store: ServerStore }): Host {
   const deps = { ...rest, protocols: protocols.filter(isPlayable) };
   const { store, clock, wallTime, limits, log } = deps;
   const { rooms, forks, verdicts, roomDeps } = createRoomHost(deps, {
@@ -48,9 +50,17 @@ export function createHost({
     },
   });
   const { commit } = roomDeps;
-  const classes: Classes = new Classes({ ...roomDeps, rooms, protocols: protocols.filter(isTeachable) });
+  const outages = new Outages(deps, (outage) => {
+    for (const { code, downtime } of classes) {
+      downtime.moveDeadlines(outage).catch((error: unknown) => {
+        log.error({ error, class: code }, 'failed to move the deadlines that passed in an outage');
+      });
+    }
+  });
+  const classes: Classes = new Classes({ ...roomDeps, rooms, outages, protocols: protocols.filter(isTeachable) });
   clock.onWaking?.((standstill) => {
     for (const one of [...rooms, ...classes]) one.afterStandstill(standstill);
+    void outages.beat();
   });
   return {
     rooms,
@@ -72,13 +82,15 @@ export function createHost({
       classes.dropStale(lengths);
       for (const one of stored) if (!one.gone && !lengths.get(classStream(one.code))) classes.dropWithRooms(one);
     },
-    deleteOld: () =>
+    deleteOld: async () =>
       deleteExpired({
         protocols,
         store,
         clock,
         limits,
         now: wallTime(),
+        restoredAt: (await outages.known()).restoredAt,
+        loaded: (code) => classes.running(code)?.state ?? null,
         isOver: (session) => verdicts.isOver(session),
         inUse: () => new Set([...rooms.streams(), ...classes.streams()]),
         expire: (code, sessions) => classes.expire(code, sessions),
@@ -87,10 +99,10 @@ export function createHost({
       }),
     handOver: (pause) => handOver(rooms, classes, pause),
     stop: async () => {
-      for (const { term } of classes) term.noteStandstill({ from: wallTime() });
+      for (const { downtime } of classes) downtime.noteStandstill({ from: wallTime() });
       rooms.stop();
       classes.stop();
-      await commit.drained();
+      await Promise.all([commit.drained(), outages.stop()]);
       await Promise.all(
         [...classes].flatMap(({ archive, names, reasons }) => [archive.settled(), names.repair(), reasons.settled()]),
       );

@@ -24,7 +24,7 @@ import { allConcepts } from '../learning/questions/concepts.ts';
 
 const section = tidyLine(LONGEST_SECTION);
 const topic = v.nullable(tidyLine(LONGEST_TOPIC));
-const scheme = v.exactOptional(v.literal(MARKING_SCHEME));
+const scheme = v.exactOptional(v.picklist([1, MARKING_SCHEME]));
 const replaces = v.exactOptional(v.pipe(v.string(), v.maxLength(16)));
 
 /** Not just digits, so that it can't be mistaken for a meeting's number in a URL. */

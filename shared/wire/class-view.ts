@@ -165,6 +165,10 @@ interface AssignmentStatus extends AssignmentHeading {
   readonly meeting?: MeetingKey;
   /** Not closed by hand. */
   readonly open: boolean;
+  /** The latest of the deadlines that have moved because the server was off. */
+  readonly movedTo?: number;
+  /** Such a deadline has passed in another outage, so unfinished work doesn't count until the terms are set. */
+  readonly lapsed?: true;
   /** The only students who get it, as they were chosen. Some may have been merged or deleted since. */
   readonly records?: readonly RecordId[];
   /** How many attempts or worksheets there are, and how many of them are finished. */
@@ -233,9 +237,9 @@ export interface ClaimView {
  */
 export type ClaimDoubt = 'repeated' | 'contested' | 'connected' | 'personal';
 
-/** Retention periods for automatic deletion, in days. */
+/** Retention periods for automatic deletion, in days. `FOR_GOOD` stands for no limit. */
 export interface RetentionDays {
-  /** The instructor's choice. Null: the server's default. */
+  /** The instructor's choice for games. Only `DELETING_DAYS` delete any. */
   readonly chosen: number | null;
   /** How many days a game is kept after it ends. */
   readonly over: number;
@@ -245,8 +249,10 @@ export interface RetentionDays {
   readonly most: number;
   /** For unfinished games, counted from their last activity. */
   readonly unfinished: number;
-  /** For the class with its rooms and names, counted from its last use. It is never deleted before its games. */
+  /** For the class with its games, names and marks, counted from its last use. */
   readonly whole: number;
+  /** `whole` applies only until the class has a student or material of its own. */
+  readonly whileEmpty?: true;
   /** Replaces `whole` while a start date or a deadline keeps the class for longer. */
   readonly scheduled?: number;
   /** The start date is too far off for the class to be kept unused until then. */

@@ -1,7 +1,7 @@
 /** Marks and their evidence as pages see them. No view contains the seed of a question. */
 import { activitiesOf, type ActivityView } from '../class/marks/activities.ts';
 import { attemptOutcomeOf, type AttemptOutcome } from '../class/marks/marks.ts';
-import type { Marks, Grade } from '../class/model/marks.ts';
+import type { Marks, Grade, SchemeField } from '../class/model/marks.ts';
 import { NO_WORK, workIn, type Evidence, type MoveSource, type Scope } from '../class/model/evidence.ts';
 import type { ClassQuestion } from '../class/model/questions.ts';
 import type { ClassState } from '../class/model/class.ts';
@@ -14,7 +14,7 @@ import { isAboutOwnGame, type Concept, type Misconception, type Topic } from '..
 import { generateQuestion, type QuestionSources } from '../learning/questions/question.ts';
 import type { ConceptDifficulty } from '../class/marks/missed-concepts.ts';
 
-export interface MarksView {
+export interface MarksView extends SchemeField {
   /** By student or person. Those who were offered nothing are missing. */
   readonly marks: Readonly<Record<string, Marks>>;
   /** By record: the pseudonym whose marks count. */

@@ -9,6 +9,8 @@ import type { Teacher } from '../class/model/team.ts';
 import { talliesIn } from '../class/state/discussion.ts';
 import { sittingOf, ticketSittings } from '../class/state/sittings.ts';
 import type { Attendee } from '../class/marks/attendance.ts';
+import type { PastReason } from '../class/model/reasons.ts';
+import { shownSteps } from '../class/state/shown-agenda.ts';
 
 export type MeetingWithSteps = MeetingSummary & Pick<AgendaView, 'steps'>;
 
@@ -18,11 +20,21 @@ export interface PastVote extends Tallies {
   /** The title that the instructor gave its step. */
   readonly title?: string;
   readonly question: ClassQuestion;
+  /** Missing if the students whom the reader may see have written none. */
+  readonly reasons?: readonly PastReason[];
+}
+
+/** A sitting that has ended, with the agenda that it had then. */
+export interface PastSitting extends Pick<AgendaView, 'steps'> {
+  readonly section: Section | null;
+  /** In milliseconds since 1970. */
+  readonly began: number;
 }
 
 export interface MeetingView extends MeetingWithSteps {
   /** The questions on which somebody voted. Those of the current sitting are listed once their answers are revealed. */
   readonly votes: readonly PastVote[];
+  readonly sittings: readonly PastSitting[];
   /** The students whom the reader may see. Missing while the meeting is only prepared. */
   readonly students?: readonly Attendee[];
   /** How many of its games expired too long ago to be in the dashboard's `played`. */
@@ -37,13 +49,22 @@ export function meetingView(state: ClassState, shown: MeetingWithSteps, sections
     const { meeting, section } = sittingOf(state, sitting);
     return meeting === shown.number && (sections === null || sections.includes(section ?? ''));
   };
+  const stepsAt = (sitting: number): AgendaView['steps'] => {
+    const taught = state.taught?.get(sitting);
+    return taught === undefined ? shown.steps : shownSteps(taught);
+  };
+  const sittings = state.term.ended.flatMap(({ began }, i) =>
+    began === null || !isIncluded(i + 1)
+      ? []
+      : { section: sittingOf(state, i + 1).section, began, steps: stepsAt(i + 1) },
+  );
   const tallies = talliesIn(state);
   const votes = state.discussions
     .filter(({ meeting, stage }) => isIncluded(meeting) && (meeting < state.meeting || stage === 'revealed'))
     .flatMap(({ number, meeting, question, step }) => {
       const { first = {}, second = {} } = tallies.get(number) ?? {};
       const { section } = sittingOf(state, meeting);
-      const title = shown.steps.find(({ id }) => id === step)?.title;
+      const title = stepsAt(meeting).find(({ id }) => id === step)?.title;
       return Object.keys({ ...first, ...second }).length === 0
         ? []
         : { number, section, question, first, second, ...(title && { title }) };
@@ -54,6 +75,7 @@ export function meetingView(state: ClassState, shown: MeetingWithSteps, sections
   return {
     ...shown,
     votes,
+    sittings,
     unlistedGames: unlisted.length,
     ticketFixed: ticketSittings(state, shown.number ?? 0).length > 0,
   };

@@ -1,6 +1,7 @@
 /** Where today's code is meant to differ from a release. Any other difference fails the tests. */
 import type { Difference } from './replay.ts';
 import { isWithdrawnField } from './withdrawn.ts';
+import { CONCEPTS } from '../../shared/protocols/paxos/questions/concepts.ts';
 
 /** `wire` is the first visit, and `stored` the return visit. */
 type Check = 'wire' | 'stored' | 'exports' | 'progress';
@@ -11,6 +12,12 @@ interface KnownDifference {
   readonly at: RegExp;
   readonly reason: string;
 }
+
+/** The columns of a spreadsheet's breakdown that changed for work under today's marking scheme. */
+export const BREAKDOWN = [
+  '(part|rules|answers|goals)_points|rounds(_acted)?|rules_broken|answers(_right)?',
+  ...CONCEPTS,
+].join('|');
 
 const NOT_YET_DUE: KnownDifference = {
   checks: ['exports'],
@@ -34,6 +41,19 @@ const TYPED_NAMES_MARKS: KnownDifference = {
   checks: ['stored'],
   at: /^Lea ownTerm: answer\.gradebook\.(columns\.(6|length)|rows\.0\.(record|marks\.(6|length)))$/,
   reason: "A device that has only typed a name is shown neither an uploaded mark nor its record's id.",
+};
+
+const TRUE_BREAKDOWN: KnownDifference = {
+  checks: ['exports'],
+  at: new RegExp(String.raw`^exports\.(set|setHomework|skipped|mastery)Grades\.\d+\.(${BREAKDOWN})$`),
+  reason:
+    "The breakdown of work under today's marking scheme is true of its marks, and counts concepts as the grid does.",
+};
+
+const KEPT_FOR_GOOD: KnownDifference = {
+  checks: ['stored', 'wire'],
+  at: /\.keeping\.(over|byItself|most|unfinished|whole|scheduled)$/,
+  reason: 'A class and its games are kept until somebody deletes them.',
 };
 
 /** A class's view, in an answer or in a frame of one of these clients. */
@@ -79,17 +99,13 @@ const SAFE_DEFAULTS: readonly Omit<KnownDifference, 'checks'>[] = [
     reason:
       "A name that is typed after homework was assigned to chosen students gets it too, so it can't learn who they are.",
   },
-  {
-    at: viewOf('coach|tablet', String.raw`keeping\.\w+`),
-    reason: 'A rehearsal that was opened without the password expires in a day.',
-  },
 ];
 
 /** By the release's number. */
 const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
-  '0.10.0': [TYPED_NAMES_MARKS, ...SAFE_DEFAULTS.map((one) => ({ ...one, checks: ['wire'] as const }))],
-  '0.9.0': [LADDER_ROOM, TYPED_NAMES_MARKS],
-  '0.8.0': [LADDER_ROOM, TYPED_NAMES_MARKS],
+  '0.10.0': [TRUE_BREAKDOWN, TYPED_NAMES_MARKS, ...SAFE_DEFAULTS.map((one) => ({ ...one, checks: ['wire'] as const }))],
+  '0.9.0': [TRUE_BREAKDOWN, LADDER_ROOM, TYPED_NAMES_MARKS],
+  '0.8.0': [TRUE_BREAKDOWN, LADDER_ROOM, TYPED_NAMES_MARKS],
   '0.7.0': [LADDER_ROOM, TYPED_NAMES_MARKS],
   '0.6.0': [LADDER_ROOM, TYPED_NAMES_MARKS],
   '0.5.0': [
@@ -117,7 +133,7 @@ const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
 
 /** Lists the differences that are not known, and the known ones that no longer occur. */
 export function unexplained(release: string, check: Check, found: readonly Difference[]): readonly string[] {
-  const known = (KNOWN[release] ?? []).filter(({ checks }) => checks.includes(check));
+  const known = [KEPT_FOR_GOOD, ...(KNOWN[release] ?? [])].filter(({ checks }) => checks.includes(check));
   const stale = known.filter((entry) => !found.some((one) => entry.at.test(one.at)));
   return [
     ...found.filter((one) => !isWithdrawnField(one) && !known.some((entry) => entry.at.test(one.at))).map(describe),

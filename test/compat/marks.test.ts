@@ -15,6 +15,8 @@ import { MARKS_FOLDER, readReleases } from './transcript.ts';
 import { shownSteps } from '../../shared/class/state/shown-agenda.ts';
 import { FALLBACK_STEPS } from '../../shared/class/model/agenda.ts';
 import { classStream } from '../../shared/host/base/stream-names.ts';
+import { BREAKDOWN } from './known-differences.ts';
+import { columnTraits } from '../../shared/class/marks/gradebook.ts';
 
 type Row = Record<string, string>;
 
@@ -71,8 +73,16 @@ function isSameAbsence(column: string, was: Row, now: Row): boolean {
 const isSamePerson = (column: string, now: Row) =>
   'session' in now && now['name'] === 'Eve' && /^(name|best)$/.test(column);
 
+/** The columns under today's marking scheme, whose breakdown has been corrected. */
+async function todaysWorkIn({ request }): Promise<string[]> {
+  const ids = [];
+  for (const column of (await request('gradebook', {})).gradebook.columns.filter(({ kind }) => kind !== 'upload'))
+    if ((await request('marks', { scope: columnTraits(column).scope })).scheme) ids.push(column.id);
+  return ids;
+}
+
 /** Files may gain columns. Yan isn't on the roster, so he is in every spreadsheet today, and not in Canvas's file. */
-function changes(before: Files, after: Files): string[] {
+function changes(before: Files, after: Files, todaysWork: readonly string[] = []): string[] {
   return Object.entries(before).flatMap(([file, text]) => {
     const today = new Map(rowsIn(after[file]).map((row) => [whose(row), row]));
     const rows = rowsIn(text).filter((row) => row['Student'] !== 'Yan');
@@ -83,6 +93,7 @@ function changes(before: Files, after: Files): string[] {
         .filter(
           (column) => was[column] !== now[column] && !isSameAbsence(column, was, now) && !isSamePerson(column, now),
         )
+        .filter((column) => !todaysWork.includes(file) || !new RegExp(`^(${BREAKDOWN})$`).test(column))
         .map((column) => `${file}, ${whose(was)}: ${column} was "${was[column]}", is now "${now[column]}"`);
     });
     return [...cells, ...added.map((who) => `${file} has gained ${who}`)];
@@ -96,7 +107,7 @@ describe.each(Object.entries(DAYS))('marks exported %s', (day, start) => {
     async (_, name) => {
       const before = stored(name).files[day];
       const after = await exportedToday(name, start);
-      expect(changes(before, after)).toEqual([]);
+      expect(changes(before, after, await readToday(name, start, 0, todaysWorkIn))).toEqual([]);
 
       const roster = ROSTER.map((student) => student.name);
       for (const [file, text] of Object.entries(after)) {

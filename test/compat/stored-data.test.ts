@@ -97,7 +97,11 @@ describe.each(RELEASES.map((one) => [one.number, one] as const))('release %s', (
   if (classGrades !== undefined) {
     test.each(['expire', 'end with their meeting'])('its class keeps its grades when the games %s', async (how) => {
       const store = await openCopy(release.database);
-      const server = await startServer({ store, wallTime: () => RETURN_VISIT + 170 * 86_400_000 });
+      const server = await startServer({
+        store,
+        wallTime: () => RETURN_VISIT + 170 * 86_400_000,
+        limits: { longestDays: 30 },
+      });
       onTestFinished(server.close);
       const { code, token } = instructorsEntry(returnVisit);
       // The server deletes expired games soon after it starts.

@@ -19,6 +19,8 @@ const JOINED_AS = {
 export function withUpgradeSteps(step: Step, earlier: readonly Step[]): Step {
   const { request, payload } = step;
   if (request === 'attempt' || request === 'beginWorksheet') return { ...step, payload: asOwnDevice(payload) };
+  if (request === 'teach' && ['go', 'assign'].includes(payload.command?.type))
+    return { ...step, payload: { ...payload, command: { scheme: 1, ...payload.command } } };
   if (request === 'admitClaims')
     return { ...step, payload: { claims: payload.claims.map((one) => ({ ...one, claim: claimIn(earlier) })) } };
   if (request === 'answerClaim' && payload.room === undefined)

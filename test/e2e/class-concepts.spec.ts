@@ -136,7 +136,7 @@ test('the default homework explains a wrong answer and continues, and the instru
   await expect(page.getByRole('radio', { name: 'Until mastered' })).toBeChecked();
   await look(page, 'mastery-form', 'laptop');
   await page.getByRole('dialog').getByRole('button', { name: 'Assign', exact: true }).click();
-  await expect(page.getByRole('dialog')).toBeHidden();
+  await expect(page.getByRole('dialog').getByRole('button', { name: 'Copy link' })).toBeVisible();
 
   const phone = await (await browser.newContext({ viewport: PHONE })).newPage();
   await phone.goto(`/class/${instructor.code}/assignment/1`);

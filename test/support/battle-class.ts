@@ -5,6 +5,7 @@ import { newToken } from '../../server/system/random-ids.ts';
 import { isTeachable } from '../../shared/class/protocol.ts';
 import { PROTOCOLS } from '../../shared/protocols/registry.ts';
 import { SimulatedStudent } from '../../shared/simulation/student.ts';
+import { mortalStore } from './mortal-store.ts';
 
 const untimed = (kind) => ({ kind, minutes: null, id: kind });
 
@@ -25,7 +26,8 @@ export class BattleClass {
   static async open(seed, step = {}, settings = undefined) {
     const one = new BattleClass();
     one.seed = seed;
-    one.server = new InProcessServer(seed, undefined, {
+    const store = mortalStore(() => one.server.wallTime());
+    one.server = new InProcessServer(seed, store, {
       protocols: PROTOCOLS,
       maySleep: true,
     });

@@ -3,14 +3,12 @@
   import { digestOf, digestOfTopics } from '../../../shared/class/agenda-edits.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { newId } from '../../platform/net/new-id.ts';
-  import { sentences } from '../../ui/words/text.ts';
   import { currentKey } from '../meetings/meeting-list.ts';
-  import { retentionForTerm } from '../meetings/term.ts';
   import type { ClassModel, DashboardProps } from '../model/class-model.svelte.ts';
   import { classProtocols } from '../model/class-protocols.ts';
   import { unitFromWeek, hasUnit, unitStartWeek, unitMaterial } from './unit.ts';
 
-  /** Adds the prepared unit's meetings and draft homework from a chosen week on, and stores games until its end. */
+  /** Adds the prepared unit's meetings and draft homework from a chosen week on. */
   interface Props extends DashboardProps {
     /** True if the current meeting is the last and its agenda is unedited. The first added week then replaces it. */
     isSpare: boolean;
@@ -22,7 +20,6 @@
   const kept = $derived(isSpare ? view.meetings.slice(0, -1) : view.meetings);
   let chosen = $state<number | null>(null);
   const week = $derived(chosen ?? unitStartWeek(kept));
-  const days = $derived(retentionForTerm(view.keeping, [...kept, ...unitFromWeek(unit, week).meetings]));
   let stage = $state<'idle' | 'sending' | 'added'>('idle');
 
   /** The `first` option replaces only a class's first meeting, so a later meeting is edited in place instead. */
@@ -48,13 +45,11 @@
   async function add(): Promise<void> {
     if (stage !== 'idle') return;
     stage = 'sending';
-    const period = days;
     for (const command of commands()) {
       if ((await model.teach(command)) === null) continue;
       stage = 'idle';
       return model.withdrawRefusalIf((now) => hasUnit(now, unitMaterial(protocols)));
     }
-    if (period !== null) await model.teach({ type: 'keep', days: period });
     stage = 'added';
   }
 </script>
@@ -73,9 +68,7 @@
         <option value={i + 1}>{m.unit_from({ week: i + 1, topic: topic ?? '' })}</option>
       {/each}
     </select>
-    <p class="small muted stretched">
-      {sentences([m.unit_words(), ...(days === null ? [] : [m.unit_keeps({ days })])])}
-    </p>
+    <p class="small muted stretched">{m.unit_words()}</p>
   </div>
 {/if}
 <p class="no-gap" role="status">

@@ -4,9 +4,7 @@
   import { FILE_LIMITS, sizeFault } from '../../../shared/files/text-file.ts';
   import { saveText } from '../../platform/browser/save-file.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { earliestExpiry } from '../../platform/net/class-notes.ts';
   import { downloadPictures } from '../../platform/net/pictures.ts';
-  import { fullDayWords } from '../../ui/words/dates.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
   import type { DashboardProps } from '../model/class-model.svelte.ts';
   import { inLocalTime } from '../meetings/dates.ts';
@@ -14,12 +12,11 @@
   import NewClassDialog from './NewClassDialog.svelte';
   import { fetchMaterial } from './transfer.ts';
   import { sentenceGap } from '../../ui/words/text.ts';
+  import { expiryWords } from '../model/expiry-words.ts';
 
   let { model, view }: DashboardProps = $props();
 
   const uid = $props.id();
-  const { whole: days, scheduled } = $derived(view.keeping);
-  const day = $derived(fullDayWords(earliestExpiry(scheduled ?? days)));
   const personal = $derived(view.assignments.filter(({ records }) => records !== undefined).length);
   let copied = $state.raw<ClassFile | null>(null);
   let stage = $state<'idle' | 'busy' | 'saved'>('idle');
@@ -55,9 +52,7 @@
   <p class="readable">
     {m.material_words()}{sentenceGap()}{#if personal > 0}{m.material_personal({ count: personal })}{/if}
   </p>
-  <p class="readable muted">
-    {scheduled === undefined ? m.material_expires({ days, day }) : m.material_scheduled({ day })}
-  </p>
+  <p class="readable muted">{expiryWords(view.keeping)}</p>
   <div class="wrap-2">
     <button class="button" aria-disabled={stage === 'busy'} onclick={() => void take('file')}>
       {m.material_save()}

@@ -1,18 +1,11 @@
 /** The term as the Meetings tab shows it: where each section stands, and which homework follows which meeting. */
 import { cellOf, homeworkColumnId, type Gradebook } from '../../../shared/class/marks/gradebook.ts';
-import { KEEP_DAYS, type KeepDays } from '../../../shared/class/state/games.ts';
 import type { ClassCommand } from '../../../shared/class/model/class.ts';
 import type { MeetingKey, MeetingSummary } from '../../../shared/class/model/meetings.ts';
 import type { Section, Sitting } from '../../../shared/class/model/sections.ts';
 import { positionIn } from '../../../shared/class/state/meeting-list.ts';
 import { currentTraits } from '../../../shared/class/steps/traits.ts';
-import type {
-  AssignmentView,
-  DashboardView,
-  HomeworkDraftView,
-  RetentionDays,
-  SittingView,
-} from '../../../shared/wire/class-view.ts';
+import type { AssignmentView, DashboardView, HomeworkDraftView, SittingView } from '../../../shared/wire/class-view.ts';
 import { meetingTimeOf, deadlineInAWeek } from './dates.ts';
 import { isUnstarted } from './meeting-list.ts';
 import { hasHeldMeeting, meetingDue, ownSections } from './sections.ts';
@@ -97,21 +90,6 @@ export function usualDeadline(view: DashboardView, key: MeetingKey | null, now: 
     return plannedDay(summary, section) ?? (section === null ? now : last ? last + 7 * DAY_MS : now + 6 * DAY_MS);
   });
   return new Date(deadlineInAWeek(Math.max(now, ...days))).getTime();
-}
-
-/**
- * The shortest period that keeps the first meeting's games until a fortnight after the last meeting, which leaves time to
- * revise. Meetings without dates are taken to be weekly. Null if the default does that, or the instructor has chosen a period.
- */
-export function retentionForTerm(
-  { chosen, over, most }: RetentionDays,
-  meetings: readonly Partial<Pick<MeetingSummary, 'dates' | 'began'>>[],
-): KeepDays | null {
-  const times = meetings.flatMap(({ dates = [], began }) => [...dates.map(({ at }) => at), began ?? []].flat());
-  const needed = 14 + Math.max(7 * (meetings.length - 1), (Math.max(...times) - Math.min(...times)) / DAY_MS);
-  if (chosen !== null || needed <= over) return null;
-  const longer = KEEP_DAYS.filter((days) => days > over && days <= most);
-  return longer.find((days) => days >= needed) ?? longer.at(-1) ?? null;
 }
 
 /** Counts the assigned students who have begun and finished a homework. `book` must have the whole class. */

@@ -98,7 +98,8 @@ export const INSTRUCTOR_HANDLERS = {
     return lesson === undefined ? refused('unknown-lesson') : { ok: true, lesson };
   }),
 
-  meeting: asInstructor(async ({ protocols, meetings, state, team, names, archive }, { meeting }, caller) => {
+  meeting: asInstructor(async (classroom, { meeting }, caller) => {
+    const { protocols, meetings, state, team, names, archive } = classroom;
     const teacher = team.find(caller.class?.subscriber.teacher);
     if (teacher === null) return refused('not-instructor');
     const found = findMeeting(meetings, meeting);
@@ -106,7 +107,9 @@ export const INSTRUCTOR_HANDLERS = {
     const view = meetingView(state, found, teacher.sections);
     if (found.number === null) return { ok: true, meeting: view };
     const everyone = attendanceAt(protocols, await archive.recallAll({ meeting: found.number }), names, found.number);
-    return { ok: true, meeting: { ...view, students: everyone.filter(({ record }) => team.sees(teacher, record)) } };
+    const students = everyone.filter(({ record }) => team.sees(teacher, record));
+    const votes = classroom.reasons.addTo(view.votes, (student) => team.sees(teacher, student), names.of);
+    return { ok: true, meeting: { ...view, students, votes } };
   }),
 
   draft: asInstructor(({ state }, { draft }) => {

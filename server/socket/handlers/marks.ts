@@ -26,7 +26,7 @@ import { refused } from '../../../shared/wire/refusal.ts';
 import { hashToken } from '../../system/random-ids.ts';
 import type { Handlers } from '../caller.ts';
 import { asInstructor, asStudent, withClassCode } from './preconditions.ts';
-import { sittingOf, storedScopes } from '../../../shared/class/state/sittings.ts';
+import { schemeOf, sittingOf, storedScopes } from '../../../shared/class/state/sittings.ts';
 import { countedScopes } from '../../../shared/class/marks/sitting-marks.ts';
 import { diagnosisOf } from '../../../shared/class/marks/missed-concepts.ts';
 import { sheetViews } from '../../../shared/class/parts/sheets.ts';
@@ -64,7 +64,8 @@ export const MARKS_HANDLERS = {
       protocols,
       counted.map(([record, who]) => [record, workOf(who)]),
     );
-    return { ok: true, marks, counted: Object.fromEntries(counted), ...own, legacy, ...grades, sessions, diagnosis };
+    const rules = { legacy, ...schemeOf(state, stored[0] ?? scope) };
+    return { ok: true, marks, counted: Object.fromEntries(counted), ...own, ...rules, ...grades, sessions, diagnosis };
   }),
 
   sheets: asInstructor(({ state, names }) => ({ ok: true, sheets: sheetViews(state, (who) => names.of(who)) })),

@@ -353,9 +353,9 @@ function homeworkColumns(
       // Without a deadline, a lesson counts once it is begun, and so does the homework of earlier releases.
       const waitsForEnd =
         'uniform' in assignment || (!isLegacy && (extension ?? deadlineFor(assignment, section)) !== null);
-      return (
-        isAcceptingWork(assignment, now, extension, section) && (marks?.participation ?? 0) < (waitsForEnd ? 100 : 1)
-      );
+      const isLapsed = assignment.lapsed?.includes(Math.max(extension ?? 0, deadlineFor(assignment, section) ?? 0));
+      const isAwaited = isLapsed === true || isAcceptingWork(assignment, now, extension, section);
+      return isAwaited && (marks?.participation ?? 0) < (waitsForEnd ? 100 : 1);
     };
     const heading: HomeworkColumn = {
       kind: 'homework',

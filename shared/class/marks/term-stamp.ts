@@ -64,10 +64,11 @@ function homeworkInputs(
   assignment: Assignment,
   number: number,
 ): readonly unknown[] {
-  const { title, open, until, deadlines, gone } = assignment;
+  const { title, open, until, deadlines, lapsed, gone } = assignment;
   const hasWork =
     workIn(state.portfolio, { assignment: number }).size > 0 || Boolean(state.worksheets.get(number)?.size);
-  const inputs = [title, open, until, deadlines, gone, hasWork || hasEnteredMark(records, homeworkColumnId(number))];
+  const counts = hasWork || hasEnteredMark(records, homeworkColumnId(number));
+  const inputs = [title, open, until, deadlines, lapsed, gone, counts];
   if (!('task' in assignment) || assignment.task.kind !== 'own') return inputs;
   // Sealed marks are withheld from everyone until the last extension ends.
   const extensions = assignment.task.sealed ? records.map((record) => extensionOf(record, number) ?? 0) : [];

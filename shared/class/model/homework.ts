@@ -123,6 +123,10 @@ export interface AssignmentTerms extends SchemeField, GeneratorField {
   /** The deadline for starting an attempt or working on a worksheet, in milliseconds since 1970. */
   readonly until: number | null;
   readonly deadlines?: readonly SectionDeadline[];
+  /** The deadlines, of the class, a section or a student, that are where they are because of an outage. */
+  readonly moved?: readonly number[];
+  /** Those of them that passed in another outage. Unfinished work then counts only once the instructor has set the terms. */
+  readonly lapsed?: readonly number[];
   readonly open: boolean;
   /** The meeting that it follows, which may since have been removed. It affects no mark. */
   readonly meeting?: MeetingKey | null;

@@ -10,10 +10,20 @@ export const MARK_KINDS = ['understanding', 'participation'] as const;
 export type MarkKind = (typeof MARK_KINDS)[number];
 
 /**
- * The marking scheme that today's pages ask for. Under it, a blank answer costs nothing, a latecomer has missed what came
- * earlier, and only those who are connected at the start are present. Wherever it is missing, the first scheme applies.
+ * The marking scheme of new work. Under it, a blank answer costs nothing, a latecomer has missed what came
+ * earlier, and only those who are connected at the start are present. Wherever stored work lacks it, the first scheme
+ * applies.
  */
 export const MARKING_SCHEME = 2;
+
+/** A command may name the first scheme, which is how a script can mark a whole term by the same rules. */
+export interface SchemeChoice {
+  readonly scheme?: 1 | typeof MARKING_SCHEME;
+}
+
+export function chosenScheme({ scheme = MARKING_SCHEME }: SchemeChoice): SchemeField {
+  return scheme === MARKING_SCHEME ? { scheme } : {};
+}
 
 export interface SchemeField {
   readonly scheme?: typeof MARKING_SCHEME;

@@ -15,10 +15,19 @@ export interface StoredReason {
   readonly discussion: number;
   readonly student: Student;
   readonly text: string;
+  /** The student's vote, which a snapshot forgets after the sitting. Missing if an earlier release stored the reason. */
+  readonly option?: string;
   /** When it was first written, in milliseconds since 1970. */
   readonly at: number;
   /** The line as the instructor picked it, so that its student can't change the projector afterwards. */
   readonly shown?: ReasonLine | undefined;
+}
+
+/** A reason as the teaching team reads it beside a meeting's votes. */
+export interface PastReason extends ReasonLine {
+  readonly student: Student;
+  /** Null once it is deleted. */
+  readonly name: string | null;
 }
 
 /** An entry of the instructor's list. */

@@ -6,7 +6,7 @@ import type { ClassPart, Deciding } from '../model/class-part.ts';
 import type { ClassEvent, ClassState, CommandOf, EventOf } from '../model/class.ts';
 import { done, eventsOf, refuse, type ClassDecision } from '../model/decision.ts';
 import { workIn } from '../model/evidence.ts';
-import type { SchemeField } from '../model/marks.ts';
+import { chosenScheme, type SchemeChoice, type SchemeField } from '../model/marks.ts';
 import type { MeetingKey } from '../model/meetings.ts';
 import {
   FALLBACK_STEPS,
@@ -52,7 +52,7 @@ interface Planning {
      * Does nothing unless the class is at `from`, so a repeated request takes one step. Going to the same step starts its
      * next games. Only the step that begins a meeting sets its `scheme`.
      */
-    | (SchemeField & {
+    | (SchemeChoice & {
         readonly type: 'go';
         /** If the step is a march, each room shows its first night's picture before it starts. */
         readonly preview?: true;
@@ -253,7 +253,7 @@ export function stepChangeFor(state: ClassState, go: CommandOf<'go'>, context: D
     // Students may have come, or lost their seats, while the games were paused.
     seats: (now) => (effect === 'start' || effect === 'resume') && games?.seats(outline, now) === true,
     startsGames: effect === 'start',
-    ...(go.scheme && { scheme: go.scheme }),
+    ...chosenScheme(go),
     stepped: {
       step: go.to,
       slide: go.to < plan.at ? Math.max(0, slidesOf(step) - 1) : 0,

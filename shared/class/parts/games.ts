@@ -19,7 +19,7 @@ interface Games {
     readonly played: readonly ClassGameEntry[];
     /** The rooms of deleted games that are too old to be listed in `played`, by session. */
     readonly expired: ReadonlyMap<string, string>;
-    /** Days to keep finished games. Null: the server's setting applies. */
+    /** The instructor's choice of how many days to keep games. `gameDays` says what it means. */
     readonly keepDays: number | null;
   };
   commands: { readonly type: 'keep'; readonly days: number | null };

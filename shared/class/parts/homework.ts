@@ -26,7 +26,7 @@ import {
   type SavedHomeworkDraft,
   type TaskInput,
 } from '../model/homework.ts';
-import type { SchemeField } from '../model/marks.ts';
+import { chosenScheme, type SchemeChoice, type SchemeField } from '../model/marks.ts';
 import type { MeetingKey } from '../model/meetings.ts';
 import { keyOwnQuestion } from '../model/questions.ts';
 import { meetingProtocol, type ClassProtocols } from '../protocol.ts';
@@ -104,7 +104,7 @@ interface Assignments {
     | { readonly type: 'assignment-dropped'; readonly assignment: number };
 }
 
-interface Assigning extends SchemeField {
+interface Assigning extends SchemeChoice {
   readonly type: 'assign';
   readonly title: string | null;
   readonly until: number | null;
@@ -147,7 +147,7 @@ export const homeworkPart: ClassPart<Assignments> = {
     'drop-draft': (state, command) =>
       draftIn(state, command.draft) ? done({ ...command, type: 'draft-dropped' }) : refuse('changed-meanwhile'),
     assign(state, command, { protocols }) {
-      const { title, until, practice, leftOut = false, draft, scheme } = command;
+      const { title, until, practice, leftOut = false, draft } = command;
       const records = practice ? [...new Set(practice.flatMap((one) => one.records))] : command.records;
       const overtaken = ifOvertaken(state, command);
       if (overtaken !== null) return overtaken;
@@ -171,7 +171,7 @@ export const homeworkPart: ClassPart<Assignments> = {
           ...(practice && { practice }),
           ...(meeting !== null && { meeting }),
           required: true,
-          ...(scheme && { scheme }),
+          ...chosenScheme(command),
           ...(protocol !== null && generatorField(NEWEST_GENERATOR)),
           ...(protocol !== null && isFirstMeetingOn(state, protocol, meeting) && { introductory: true }),
         },
@@ -185,7 +185,7 @@ export const homeworkPart: ClassPart<Assignments> = {
       const { open } = command.open === seen.open ? current : command;
       const { until } = command.until === seen.until ? current : command;
       if (current.until !== seen.until && current.until !== until) return refuse('changed-meanwhile');
-      if (current.open === open && current.until === until) return done();
+      if (current.open === open && current.until === until && !current.lapsed?.length) return done();
       return done({ type: 'assignment-set', assignment, open, until });
     },
     'move-assignment'(state, { assignment, meeting }) {
@@ -241,7 +241,11 @@ export const homeworkPart: ClassPart<Assignments> = {
       };
       return { assignments: [...state.assignments, { ...homework, ...terms }] };
     },
-    'assignment-set': (state, { assignment, open, until }) => withTerms(state, assignment, { open, until }),
+    /** This also settles what an outage has done to the deadlines. */
+    'assignment-set'(state, { assignment, open, until }) {
+      const settled = state.assignments[assignment - 1]?.moved && { moved: [], lapsed: [] };
+      return withTerms(state, assignment, { open, until, ...settled });
+    },
     'assignment-moved': (state, { assignment, meeting }) => withTerms(state, assignment, { meeting }),
     'assignment-dropped': (state, { assignment }) => withTerms(state, assignment, { open: false, gone: true }),
   },

@@ -26,6 +26,8 @@ interface MeetingList {
     readonly name?: string | undefined;
     /** The latest agenda of each meeting that the class has left. For the current meeting, `plan` applies instead. */
     readonly plans?: ReadonlyMap<number, Agenda['steps']>;
+    /** The agenda with which each sitting ended, by its number. No later edit changes it. */
+    readonly taught?: ReadonlyMap<number, Agenda['steps']>;
     /** By number, each meeting's topic and the id under which it was prepared. */
     readonly labels?: ReadonlyMap<number, { readonly id?: string; readonly topic: string | null }>;
     /** The meetings that the class has yet to reach, in order. */
@@ -140,10 +142,12 @@ export const meetingListPart: ClassPart<MeetingList> = {
     'meeting-ended'(state, event) {
       const { upcoming = [], labels } = state;
       const plans = withEntry(state.plans, sittingOf(state).meeting, state.plan.steps);
+      const taught = withEntry(state.taught, state.meeting, state.plan.steps);
       const prepared = upcoming.find(({ id }) => id === event.prepared);
-      if (prepared === undefined) return { plans };
+      if (prepared === undefined) return { plans, taught };
       return {
         plans,
+        taught,
         upcoming: upcoming.filter((one) => one !== prepared),
         labels: withEntry(labels, event.next?.meeting ?? event.meeting + 1, { id: prepared.id, topic: prepared.topic }),
       };

@@ -3,7 +3,6 @@ import type { ClassState } from '../model/class.ts';
 import type { Discussion } from '../model/discussion.ts';
 import type { ListedReason, ReasonLine, StoredReason } from '../model/reasons.ts';
 import { currentDiscussion } from '../state/discussion.ts';
-import { isStudent } from '../state/students.ts';
 
 /** The open question, if it takes reasons. The instructor's choice for that question overrides the step's. */
 export function discussionWithReasons(state: ClassState): Discussion | null {
@@ -12,10 +11,14 @@ export function discussionWithReasons(state: ClassState): Discussion | null {
   return (discussion?.takesReasons ?? (step !== undefined && 'reasons' in step)) ? discussion : null;
 }
 
-/** No page can show a reason once its sitting is over or its student has gone, so it is erased then. */
-export function isReasonKept(state: ClassState, { discussion, student }: StoredReason): boolean {
-  const asked = state.discussions[discussion - 1];
-  return asked?.meeting === state.meeting && asked.second.has(student) && isStudent(state, student);
+/** A reason stays with its vote until its student is deleted. */
+export function isReasonKept({ discussions, deleted }: ClassState, { discussion, student }: StoredReason): boolean {
+  return discussion <= discussions.length && !deleted.has(student);
+}
+
+/** The option that goes with a reason: its student's latest vote. */
+export function optionOf({ discussions }: ClassState, { discussion, student, option = '' }: StoredReason): string {
+  return discussions[discussion - 1]?.second.get(student) ?? option;
 }
 
 export function isSameLine(one: ReasonLine, other: ReasonLine | undefined): boolean {

@@ -6,9 +6,12 @@ import { campaignOutline, type Outlined, type Outline } from '../../engine/game/
 import { protocolIn } from '../../engine/game/protocol-id.ts';
 import { gameKindIn } from '../steps/traits.ts';
 
-export const KEEP_DAYS = [7, 30, 90, 365] as const;
-
-export type KeepDays = (typeof KEEP_DAYS)[number];
+/** The periods after which an instructor can have games deleted. */
+export const DELETING_DAYS = [7, 30] as const;
+/** The period that a view gives for what is kept until somebody deletes it, because JSON has no Infinity. */
+export const FOR_GOOD = 36_500;
+/** The values of `keep`. */
+export const KEEP_DAYS = [...DELETING_DAYS, 90, 365] as const;
 
 export interface ClassGameEntry {
   readonly round: number;

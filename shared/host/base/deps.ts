@@ -50,11 +50,11 @@ export interface HostLimits {
   readonly tailEvents: number;
   /** A room or class is evicted after this long without subscribers. */
   readonly idleMinutes: number;
-  /** Retention in days: for an unfinished game, for a finished game, and the most that an instructor may choose. */
+  /** Retention in days outside a class: for an unfinished game, and for a finished game or a room. */
   readonly unfinishedDays: number;
   readonly finishedDays: number;
+  /** The most days that a class keeps a game, and that a class is kept after its last use. Either may be Infinity. */
   readonly longestDays: number;
-  /** Days that a class is kept after its last use. */
   readonly classDays: number;
   /** The longest that a start date or a deadline can keep an unused class. */
   readonly scheduledDays: number;

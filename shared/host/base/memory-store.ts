@@ -1,5 +1,13 @@
 /** A store that keeps nothing beyond the process: for tests, and for trying things out. */
-import { checkAppends, appendInGroups, type Append, type AppendResult, type Store, type StoredChunk } from './store.ts';
+import {
+  checkAppends,
+  appendInGroups,
+  type Append,
+  type AppendResult,
+  type ServerStore,
+  type StoredChunk,
+} from './store.ts';
+import { isClassLog } from './stream-names.ts';
 
 interface Stream {
   length: number;
@@ -8,9 +16,10 @@ interface Stream {
 }
 
 /** `now`: milliseconds since 1970. */
-export function memoryStore(now: () => number): Store {
+export function memoryStore(now: () => number): ServerStore {
   const streams = new Map<string, Stream>();
   const names = new Map<string, Map<string, string>>();
+  const due = new Map<string, number>();
 
   function append({ stream: name, after, lines, commands, quiet = false }: Append): AppendResult {
     const stream = streams.get(name) ?? { length: 0, at: 0, chunks: [] };
@@ -19,6 +28,7 @@ export function memoryStore(now: () => number): Store {
     stream.length += lines.length;
     if (!quiet || after === 0) stream.at = now();
     streams.set(name, stream);
+    if (after === 0 || isClassLog(name)) due.set(name, 0);
     return 'kept';
   }
 
@@ -35,6 +45,14 @@ export function memoryStore(now: () => number): Store {
       return Promise.resolve(chunks.slice(earlier + 1));
     },
     idleSince: (moment) => Promise.resolve([...streams].filter(([, { at }]) => at < moment).map(([name]) => name)),
+    dueBy: (moment) => Promise.resolve([...due].filter(([, at]) => at <= moment).map(([name]) => name)),
+    setDue: (wanted, moment) => {
+      for (const name of wanted) {
+        if (moment === Infinity) due.delete(name);
+        else due.set(name, moment);
+      }
+      return Promise.resolve();
+    },
     lengths: (wanted) =>
       Promise.resolve(
         new Map(
@@ -48,6 +66,7 @@ export function memoryStore(now: () => number): Store {
     remove: (name) => {
       streams.delete(name);
       names.delete(name);
+      due.delete(name);
       return Promise.resolve();
     },
     setName: (stream, member, name) => {

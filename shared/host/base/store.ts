@@ -68,13 +68,32 @@ export interface Store {
   /** Leaves out the rows that are damaged beyond repair. */
   names: (stream: string) => Promise<ReadonlyMap<string, string>>;
   forgetName: (stream: string, member: string) => Promise<void>;
-  /** The readable parts of the rows that `names` leaves out. Only stores with checksums have this and `scrub`. */
+  /** The readable parts of the rows that `names` leaves out. Only stores with checksums have this. */
   damagedNames?: (stream: string) => Promise<ReadonlyMap<string, string>>;
-  /** Looks for damage in the names of all streams, and corrects what it can. */
-  scrub?: () => Promise<void>;
-  /** Only stores on a server's disk have this. */
-  diskUse?: () => Promise<DiskUse>;
   close: () => Promise<void>;
+}
+
+/** When a server last showed that it was running, in milliseconds since 1970. It isn't part of a backup. */
+export interface Heartbeat {
+  /** Null if no server has left one. `restored` if the data has been replaced with a backup since. */
+  readonly last: () => Promise<number | 'restored' | null>;
+  readonly beat: (now: number) => Promise<void>;
+}
+
+/**
+ * A server's store also knows when each stream is next due for a review, so that a sweep never visits what is kept for good.
+ * A new stream is due at once, and so is a class's log after every append.
+ */
+export interface ServerStore extends Store {
+  /** The streams that are due by `moment`, in milliseconds since 1970. */
+  dueBy: (moment: number) => Promise<readonly string[]>;
+  /** Infinity: never. */
+  setDue: (streams: readonly string[], moment: number) => Promise<void>;
+  /** Looks for damage in the next share of the names, and corrects what it can. */
+  scrub?: () => Promise<void>;
+  /** Only stores on a server's disk have these. */
+  diskUse?: () => Promise<DiskUse>;
+  heartbeat?: Heartbeat;
 }
 
 /** Checks the preconditions of an append. A failure means a bug in the caller, and nothing is stored. */

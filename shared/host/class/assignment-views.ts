@@ -66,7 +66,7 @@ function assignmentView(
   assignment: Assignment,
   number: number,
 ): AssignmentView {
-  const { title, until, open, records, deadlines, meeting = null } = assignment;
+  const { title, until, open, records, deadlines, moved = [], lapsed = [], meeting = null } = assignment;
   const terms = {
     assignment: number,
     title,
@@ -74,6 +74,8 @@ function assignmentView(
     open,
     ...(records && { records }),
     ...(deadlines && { deadlines }),
+    ...(moved.length > 0 && { movedTo: Math.max(...moved) }),
+    ...(lapsed.length > 0 && { lapsed: true as const }),
     ...(meeting !== null && { meeting }),
   };
   if ('task' in assignment) {

@@ -8,6 +8,7 @@ import {
   isReasonKept,
   isSameLine,
   listReasons,
+  optionOf,
   shownReasons,
 } from '../../class/questions/reasons.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
@@ -17,12 +18,20 @@ import { takeTokens, type TokenBucket } from '../base/token-bucket.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassPresence } from './class-presence.ts';
 import type { ClassDeps } from './deps.ts';
+import { isStudent } from '../../class/state/students.ts';
+import { grouped } from '../../class/collections.ts';
+import type { NameOf } from '../../class/students/records.ts';
+import type { PastVote } from '../../wire/meeting-view.ts';
 
 /** How often a student may change their reasons. A class's writes are queued, so a flood would hold up the others. */
 const PACE = { atOnce: 10, everySeconds: 2 };
 
-/** Reasons aren't in the log, so they need a limit of their own. It has room for ten questions in the largest class. */
-const MOST_REASONS = 4000;
+/** Reasons aren't in the log, so they need a limit of their own, in characters. It is enough for a year in the largest class. */
+const MOST_CHARACTERS = 16_000_000;
+/** What a row takes besides its text. */
+const ROW_CHARACTERS = 100;
+
+const sizeOf = (reason?: StoredReason | null): number => (reason ? reason.text.length + ROW_CHARACTERS : 0);
 
 const keyOf = (discussion: number, student: Student): string => `${discussion} ${student}`;
 
@@ -40,11 +49,12 @@ export class ClassReasons {
   readonly #deps: ClassDeps;
   readonly #stream: string;
   /** The rows as they are in the store. */
-  readonly #stored: Map<string, StoredReason>;
+  #stored: Map<string, StoredReason>;
   readonly #paces = new Map<Student, TokenBucket>();
   readonly #inTurn = oneAtATime();
   /** Differs whenever a reason may have changed, even across a restart. */
   #changes: number;
+  #size: number;
 
   constructor(log: ClassLog, presence: ClassPresence, deps: ClassDeps, stored: readonly StoredReason[]) {
     this.#log = log;
@@ -53,8 +63,9 @@ export class ClassReasons {
     this.#stream = reasonsStream(log.code);
     this.#stored = new Map(stored.map((one) => [keyOf(one.discussion, one.student), one]));
     this.#changes = deps.wallTime();
+    this.#size = stored.reduce((sum, one) => sum + sizeOf(one), 0);
     // The server may have stopped between logging a deletion and erasing the reasons.
-    this.eraseExpired();
+    this.reconcile();
   }
 
   fieldFor(student: Student): Pick<StudentDiscussion, 'reason'> {
@@ -74,22 +85,41 @@ export class ClassReasons {
     return open && listReasons(open, this.#on(open));
   }
 
-  /** Replaces the student's reason. An empty `text` withdraws it, also from the projector. */
+  /** Gives each vote the reasons of the students whom the reader `sees`, in the order of writing. */
+  addTo(votes: readonly PastVote[], sees: (student: Student) => boolean, nameOf: NameOf): readonly PastVote[] {
+    const { state } = this.#log;
+    const byVote = grouped([...this.#stored.values()], ({ discussion }) => [discussion]);
+    return votes.map((vote) => {
+      const reasons = (byVote.get(vote.number) ?? [])
+        .filter((one) => isReasonKept(state, one) && sees(one.student))
+        .sort((a, b) => a.at - b.at)
+        .map((one) => ({
+          student: one.student,
+          name: nameOf(one.student),
+          option: optionOf(state, one),
+          text: one.text,
+        }));
+      return reasons.length === 0 ? vote : { ...vote, reasons };
+    });
+  }
+
+  /** Replaces the student's reason. An empty `text` withdraws it, also from the projector, and is allowed at any time. */
   async write(student: Student, discussion: number, text: string): Promise<Refused | null> {
     const { state } = this.#log;
     const key = keyOf(discussion, student);
     const open = discussionWithReasons(state);
-    if (open?.number !== discussion || open.stage !== 'second-vote') {
-      // A page repeats a request whose answer was lost.
-      return text !== '' && this.#stored.get(key)?.text === text ? null : refused('reasons-closed');
-    }
-    if (!open.second.has(student)) return refused('not-voted');
+    const option = open?.second.get(student);
+    // A page repeats a request whose answer was lost.
+    if (text !== '' && (open?.number !== discussion || open.stage !== 'second-vote'))
+      return this.#stored.get(key)?.text === text ? null : refused('reasons-closed');
+    if (text !== '' && option === undefined) return refused('not-voted');
     if (!this.#keepsPace(student)) return refused('too-fast', { seconds: PACE.everySeconds });
     return this.#change(async () => {
       const before = this.#stored.get(key);
       if (text === (before?.text ?? '')) return null;
-      if (before === undefined && this.#stored.size >= MOST_REASONS) return refused('reasons-closed');
-      await this.#store(key, text === '' ? null : { discussion, student, at: this.#deps.wallTime(), ...before, text });
+      if (text !== '' && this.#size >= MOST_CHARACTERS) return refused('reasons-closed');
+      const reason = { discussion, student, at: this.#deps.wallTime(), ...before, text, ...(option && { option }) };
+      await this.#store(key, text === '' ? null : reason);
       return null;
     });
   }
@@ -115,14 +145,22 @@ export class ClassReasons {
   }
 
   async forget(student: Student): Promise<void> {
-    await this.#erase((reason) => reason.student === student);
+    await this.#rewrite((reason) => (reason.student === student ? null : reason));
   }
 
-  /** Erases the reasons of past sittings, and of students who have gone. After a failure, the next call tries again. */
-  eraseExpired(): void {
-    this.#erase((reason) => !isReasonKept(this.#log.state, reason)).catch((error: unknown) => {
-      this.#deps.log.error({ error, class: this.#log.code }, 'failed to erase reasons');
-    });
+  /** Erases deleted students' reasons, and gives those of past sittings their last votes. After a failure, the next call tries again. */
+  reconcile(): void {
+    const { state } = this.#log;
+    const withVote = (reason: StoredReason): StoredReason => {
+      const option = optionOf(state, reason);
+      const isFinal = state.discussions[reason.discussion - 1]?.meeting !== state.meeting;
+      return isFinal && option !== reason.option ? { ...reason, option } : reason;
+    };
+    this.#rewrite((reason) => (isReasonKept(this.#log.state, reason) ? withVote(reason) : null)).catch(
+      (error: unknown) => {
+        this.#deps.log.error({ error, class: this.#log.code }, 'failed to update the stored reasons');
+      },
+    );
   }
 
   /** Resolves once the pending writes are done. A closed class makes no more, so none can outlive its deletion. */
@@ -130,8 +168,11 @@ export class ClassReasons {
     return this.#inTurn(() => Promise.resolve());
   }
 
-  #on({ number }: Discussion): readonly StoredReason[] {
-    return [...this.#stored.values()].filter((one) => one.discussion === number && isReasonKept(this.#log.state, one));
+  #on({ number, second }: Discussion): readonly StoredReason[] {
+    const { state } = this.#log;
+    return [...second.keys()]
+      .filter((student) => isStudent(state, student))
+      .flatMap((student) => this.#stored.get(keyOf(number, student)) ?? []);
   }
 
   #keepsPace(student: Student): boolean {
@@ -147,6 +188,7 @@ export class ClassReasons {
 
   async #store(key: string, reason: StoredReason | null): Promise<void> {
     const { store } = this.#deps;
+    const before = this.#stored.get(key);
     if (reason === null) {
       await store.forgetName(this.#stream, key);
       this.#stored.delete(key);
@@ -154,18 +196,20 @@ export class ClassReasons {
       await store.setName(this.#stream, key, JSON.stringify(reason));
       this.#stored.set(key, reason);
     }
+    this.#size += sizeOf(reason) - sizeOf(before);
     this.#changed();
   }
 
-  /** A sitting's end erases hundreds of rows, so they all go in one write. */
-  #erase(isDue: (reason: StoredReason) => boolean): Promise<Refused | null> {
+  /** Changes any number of reasons in one write. Null erases one. */
+  #rewrite(edit: (reason: StoredReason) => StoredReason | null): Promise<Refused | null> {
     return this.#change(async () => {
-      const due = [...this.#stored].filter(([, reason]) => isDue(reason));
-      if (due.length === 0) return null;
-      const rows = new Map([...this.#stored].map(([key, reason]) => [key, JSON.stringify(reason)]));
-      for (const [key] of due) rows.delete(key);
+      const edited = [...this.#stored].map(([key, reason]) => [key, edit(reason)] as const);
+      if (edited.every(([key, reason]) => reason === this.#stored.get(key))) return null;
+      const kept = edited.flatMap(([key, reason]) => (reason === null ? [] : [[key, reason] as const]));
+      const rows = new Map(kept.map(([key, reason]) => [key, JSON.stringify(reason)]));
       await this.#deps.store.setNames(this.#stream, rows);
-      for (const [key] of due) this.#stored.delete(key);
+      this.#stored = new Map(kept);
+      this.#size = kept.reduce((sum, [, reason]) => sum + sizeOf(reason), 0);
       this.#changed();
       return null;
     });

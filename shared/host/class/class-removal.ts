@@ -3,8 +3,7 @@ import type { Scope } from '../../class/model/evidence.ts';
 import type { Store } from '../base/store.ts';
 import { classStream, reasonsStream, roomStream, rosterStream, sessionStream } from '../base/stream-names.ts';
 import { inSteps } from '../base/time-slicing.ts';
-import type { ClassDeps } from './deps.ts';
-import { removeCaches } from './snapshots.ts';
+import { removeCaches, type ReadingDeps } from './snapshots.ts';
 import { releasePictures } from './class-pictures.ts';
 import { removeAccountTies } from './team-accounts.ts';
 
@@ -20,7 +19,7 @@ export async function removeClass(store: Store, code: string, scopes: readonly S
 }
 
 /** The games and rooms of a class. Only its log knows them all, because the state forgets closed rooms. */
-export async function streamsUsedBy({ store, clock }: ClassDeps, code: string): Promise<readonly string[]> {
+export async function streamsUsedBy({ store, clock }: ReadingDeps, code: string): Promise<readonly string[]> {
   const linesOf = async (stream: string) => (await store.read(stream)).flatMap(({ lines }) => lines);
   const streams: string[] = [];
   const rooms: string[] = [];
@@ -30,9 +29,9 @@ export async function streamsUsedBy({ store, clock }: ClassDeps, code: string): 
     if (event.type === 'roomed' || event.type === 'attempted') rooms.push(roomStream(event.room));
   });
   for (const room of rooms) {
-    // The code of a deleted room may be somebody else's by now. An unreadable room is left to expire.
-    const [opened = '{}'] = await linesOf(room).catch(() => []);
-    if ((JSON.parse(opened) as { readonly class?: string }).class === code) streams.push(room);
+    // The code of a deleted room may be somebody else's by now. An unreadable room is of no use to anybody, and may have names.
+    const [opened] = await linesOf(room).catch(() => []);
+    if (opened === undefined || (JSON.parse(opened) as { readonly class?: string }).class === code) streams.push(room);
   }
   return streams;
 }

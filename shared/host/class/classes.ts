@@ -173,7 +173,7 @@ export class Classes extends Registry<Classroom> {
     if (stored === null) return null;
     const names = await readNames(this.#deps, code, stored.state);
     const classroom = this.#build(code, { ...stored, ...names, reasons: await readReasons(this.#deps, code) });
-    classroom.term.resume();
+    await classroom.downtime.catchUp();
     // Without its snapshot, a class may count as full. Its first request then waits until a new snapshot frees the space.
     const isShort = classroom.size() > limits.classLog / 2;
     const saving = classroom.archive.save('pause');

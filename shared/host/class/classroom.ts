@@ -62,6 +62,7 @@ import { prepareCommand } from '../../class/instruction.ts';
 import { shownAgenda, shownSteps } from '../../class/state/shown-agenda.ts';
 import { upgradeAgenda } from '../../class/state/agenda-upgrade.ts';
 import { isAnswerSecret } from '../../class/state/discussion.ts';
+import { ClassDowntime } from './downtime.ts';
 
 export type LoadedClass = StoredLog & StoredNames & { readonly reasons: readonly StoredReason[] };
 
@@ -82,6 +83,7 @@ export class Classroom implements RegistryItem {
   readonly studentAccounts: StudentAccounts;
   readonly pictures: ClassPictures;
   readonly term: TermTracker;
+  readonly downtime: ClassDowntime;
   readonly claims: ClassClaims;
   readonly admission: Admission;
   readonly pairing: Pairing;
@@ -130,6 +132,7 @@ export class Classroom implements RegistryItem {
     this.pictures = new ClassPictures(log, deps);
     this.marker = new GameMarker(log, presence.history, deps);
     this.term = new TermTracker(log, presence, this.marker, this.names, deps);
+    this.downtime = new ClassDowntime(log, this.names, deps);
     const { names, term, marker } = this;
     this.#teaching = new TeachingCommands({ log, rooms: this.#rooms, presence, names, term, marker }, deps);
     this.claims = new ClassClaims({ log, names, presence, enrolment: this.enrolment });
@@ -157,7 +160,8 @@ export class Classroom implements RegistryItem {
   }
 
   get keeping(): RetentionDays {
-    return retentionAt(this.state, this.#deps.wallTime(), this.#deps.limits);
+    const hasRecords = this.names.register.stored.size > 0;
+    return retentionAt(this.state, hasRecords, this.#deps.wallTime(), this.#deps.limits);
   }
 
   get warnings(): readonly LimitWarning[] {
@@ -231,7 +235,7 @@ export class Classroom implements RegistryItem {
   }
 
   afterStandstill(standstill: HostDowntime): void {
-    this.term.noteStandstill(standstill);
+    this.downtime.noteStandstill(standstill);
   }
 
   /** Runs an instructor's command. With `step`, it is refused at any other step. */
@@ -351,7 +355,8 @@ export class Classroom implements RegistryItem {
       // A student who has left can be back, under a new token, before the next views are sent.
       if (now === undefined) this.presence.dismiss('removed', ({ who }) => who === student);
     }
-    if (!isSamePeople || state.meeting !== before.meeting) this.reasons.eraseExpired();
+    const hasLostVotes = state.deleted !== before.deleted || state.discussions.length < before.discussions.length;
+    if (hasLostVotes || state.meeting !== before.meeting) this.reasons.reconcile();
     this.#forgetGone(before).catch((error: unknown) => {
       this.#deps.log.error({ error, class: this.code }, 'failed to delete a name');
     });

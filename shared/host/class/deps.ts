@@ -4,6 +4,7 @@ import type { Rooms } from '../room/rooms.ts';
 import type { GroupCommit } from '../base/group-commit.ts';
 import type { VerdictCache } from '../room/verdict-cache.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
+import type { Outages } from '../base/outages.ts';
 
 export type ActivityDeps = Pick<ClassDeps, 'store' | 'clock' | 'verdicts'> & { readonly protocols: Outlined };
 
@@ -11,6 +12,7 @@ export interface ClassDeps extends Omit<HostDeps, 'protocols'> {
   readonly protocols: ClassProtocols;
   readonly commit: GroupCommit;
   readonly rooms: Rooms;
+  readonly outages: Pick<Outages, 'known'>;
   readonly verdicts: VerdictCache;
   /** A code that neither a room nor a class has. */
   readonly freeCode: () => Promise<string>;

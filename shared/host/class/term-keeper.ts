@@ -16,9 +16,6 @@ import { DAY_MS } from './retention-policy.ts';
 import { isGuest, sittingOf } from '../../class/state/sittings.ts';
 import { homeworkGrade, legacyGradesOf } from './single-grades.ts';
 
-/** A class that has been at one step for longer than this is assumed to have gone home. */
-const LONGEST_STEP_MS = 3 * 60 * 60_000;
-
 export class TermTracker {
   readonly #log: ClassLog;
   readonly #presence: ClassPresence;
@@ -80,19 +77,6 @@ export class TermTracker {
       place === null && this.#presence.whereabouts(student).is !== 'here' && !work.has(student) ? [student] : [],
     );
     if (students.length > 0) void this.record({ type: 'went-home', students });
-  }
-
-  /** Logs a time in which the server didn't run, if a step was in progress. Without `to`, it lasts until the class is next loaded. */
-  noteStandstill({ from, to }: { readonly from: number; readonly to?: number }): void {
-    const { since } = this.#log.decided.plan;
-    if (since === null || from - since > LONGEST_STEP_MS) return;
-    const resumed = to === undefined ? [] : [{ type: 'server-resumed', at: to } as const];
-    this.#log.append(null, () => [{ type: 'server-stopped', at: from }, ...resumed]);
-  }
-
-  resume(): void {
-    if (this.#log.decided.standstills?.at(-1)?.to !== null) return;
-    this.#log.append(null, () => [{ type: 'server-resumed', at: this.#deps.wallTime() }]);
   }
 
   /** Logs the instructor's visit, unless the class has changed within the last day anyway. */

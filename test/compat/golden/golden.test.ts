@@ -60,7 +60,14 @@ test.each(EARLY_CLASSES)('the log of a class still loads: %s', async (name) => {
   // Today's fold keeps more of the past than these files record.
   expect([...(state.plans?.values() ?? [])]).toEqual(state.plan.previous ? [state.plan.previous] : []);
   const played = state.played.map((game) => ({ ...game, roomNumber: undefined, night: undefined }));
-  await expectClass(name, { ...state, played, plans: undefined, planEdits: undefined, tallies: undefined });
+  await expectClass(name, {
+    ...state,
+    played,
+    plans: undefined,
+    taught: undefined,
+    planEdits: undefined,
+    tallies: undefined,
+  });
 });
 
 test.each(CLASSES)('the log of a class with newer features still loads: %s', async (name) => {

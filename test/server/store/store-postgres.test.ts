@@ -10,10 +10,12 @@ import { PATIENCE_MS } from '../../support/patience.ts';
 import { newCluster, newDatabase, sql } from '../../support/postgres.ts';
 import { append, lineAt, linesOf, storeContract } from '../../support/store-contract.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { serverStoreContract } from '../../support/server-store-contract.ts';
 
-const EMPTY = 'DELETE FROM three_armies.heads; DELETE FROM three_armies.log; DELETE FROM three_armies.names';
+const EMPTY = ['heads', 'log', 'names', 'reviews'].map((table) => `DELETE FROM three_armies.${table}`).join(';');
 
-const TO_VERSION_4 = `ALTER TABLE three_armies.names DROP COLUMN sum CASCADE; DROP FUNCTION three_armies.replace_name;
+const TO_VERSION_4 = `DROP TABLE three_armies.reviews, three_armies.heartbeat; DROP FUNCTION three_armies.make_due CASCADE;
+  ALTER TABLE three_armies.names DROP COLUMN sum CASCADE; DROP FUNCTION three_armies.replace_name;
   UPDATE three_armies.version SET number = 4`;
 
 const tryToOpen = (address: string) => openPostgres(address, { warn: () => undefined }, { databaseMs: PATIENCE_MS });
@@ -34,9 +36,23 @@ describe.runIf(isInstalled('PostgreSQL'))('the store in PostgreSQL', () => {
   afterAll(() => store.close());
 
   // To connect takes longer than most of the tests.
-  storeContract(async () => {
+  async function emptied() {
     await sql(address, EMPTY);
     return { ...store, close: () => Promise.resolve() };
+  }
+  storeContract(emptied);
+  serverStoreContract(emptied);
+
+  test('the heartbeat says when a server last ran, unless its row has come back from a dump', async () => {
+    const { heartbeat } = store;
+    expect(await heartbeat.last()).toBeNull();
+    for (const at of [1000, 2000]) await heartbeat.beat(at);
+    expect(await heartbeat.last()).toBe(2000);
+    await sql(
+      address,
+      'WITH dumped AS (DELETE FROM three_armies.heartbeat RETURNING *) INSERT INTO three_armies.heartbeat SELECT * FROM dumped',
+    );
+    expect(await heartbeat.last()).toBe('restored');
   });
 
   describe('two servers', () => {

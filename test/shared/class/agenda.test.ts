@@ -93,6 +93,7 @@ describe('moving to a step', () => {
     const events = taken(state, go(0), around(['R1']));
     expect(types(events)).toEqual([
       'tickets-graded',
+      'scheme-set',
       'counting-begun',
       'settled',
       'roomed',
@@ -106,7 +107,13 @@ describe('moving to a step', () => {
   });
 
   test('works even if nobody has joined', () => {
-    expect(types(taken(given(), go(0)))).toEqual(['tickets-graded', 'counting-begun', 'settled', 'stepped']);
+    expect(types(taken(given(), go(0)))).toEqual([
+      'tickets-graded',
+      'scheme-set',
+      'counting-begun',
+      'settled',
+      'stepped',
+    ]);
   });
 
   test('advances only one step if the same command is sent twice', () => {

@@ -45,7 +45,9 @@ describe('handing out a lesson', () => {
     const lesson = oneOfficer;
     expect(decided).toEqual({
       ok: true,
-      events: [{ type: 'assigned', assignment: 2, lesson, own: false, required: true, title: 'Week 3', until: 100 }],
+      events: [
+        { type: 'assigned', assignment: 2, lesson, own: false, required: true, scheme: 2, title: 'Week 3', until: 100 },
+      ],
     });
   });
 

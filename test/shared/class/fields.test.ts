@@ -9,7 +9,7 @@ const sorted = (words) => words.trim().split(/\s+/).sort();
 
 const STATE = `
   code name link linkFromPassphrase addedLinks team keyCorrections ticketKeys passphrase settings locked rehearsal trialEnds listedOnly linksOnly
-  sections meeting sittings confirmedSitting plans labels upcoming schedule planEdits term students absent left deleted
+  sections meeting sittings confirmedSitting plans taught labels upcoming schedule planEdits term students absent left deleted
   arrived rooms members round played expired missions battles scores tracksRules turnout closed lessons assignments drafts lastDraft start attempts
   attemptRooms unscored worksheets earlierWork quizzes warmUp namedWarmUps people portfolio shelves marking
   keepDays discussions tallies highlight plan standstills asks sheets`;

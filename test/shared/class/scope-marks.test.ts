@@ -21,7 +21,7 @@ const STEPS = (['arrive', 'missions', 'ticket', 'end'] as const).map((kind) => (
 const OPENING = { code: 'K7Q4MX', link: 'link', passphrase: '', settings: CLASS_DEFAULTS };
 const scope = { meeting: 1 };
 
-/** A class of three without a server. `earlier`: the log of an earlier release, instead of a new class. */
+/** A class of three without a server, under the first marking scheme. `earlier`: the log of an earlier release, instead of a new class. */
 class Course {
   state = NO_CLASS;
   now = 0;
@@ -48,6 +48,7 @@ class Course {
   step(kind: string): void {
     this.teach({
       type: 'go',
+      scheme: 1,
       from: this.state.plan.at,
       to: this.state.plan.steps.findIndex((one) => one.kind === kind),
     });
@@ -83,7 +84,7 @@ class Course {
   }
 
   assign(concepts: readonly Concept[], count: number): void {
-    this.teach({ type: 'assign', task: { kind: 'questions', concepts, count }, title: null, until: null });
+    this.teach({ type: 'assign', task: { kind: 'questions', concepts, count }, title: null, until: null, scheme: 1 });
   }
 
   #take(decision) {

@@ -126,7 +126,8 @@ async function classOf(size: number) {
     await world.settle();
   };
   const step = async (to: number): Promise<void> => {
-    await classroom().teach(world.id(), { type: 'go', from: to - 1, to }, nothing);
+    // These students have no connections, and under today's scheme would be absent.
+    await classroom().teach(world.id(), { type: 'go', from: to - 1, to, scheme: 1 }, nothing);
     await world.pass(1);
   };
   for (let i = 0; i < size; i += 1) await arrive();

@@ -1,19 +1,20 @@
-import { beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { foldClassLog } from '../../../shared/host/class/snapshots.ts';
 import { LIMITS, limitsFrom } from '../../../server/limits/limits.ts';
 import { systemClock } from '../../../server/system/system-clock.ts';
-import { deleteExpired, type RetentionOptions } from '../../../shared/host/retention.ts';
+import { deleteExpired } from '../../../shared/host/retention/sweep.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
-import type { Store } from '../../../shared/host/base/store.ts';
+import type { ServerStore } from '../../../shared/host/base/store.ts';
 import type { ClassEvent } from '../../../shared/class/model/class.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
 import { retentionAt } from '../../../shared/host/class/retention-policy.ts';
+import { FOR_GOOD } from '../../../shared/class/state/games.ts';
 
 const DAY = 86_400_000;
 
 let now: number;
-let store: Store;
+let store: ServerStore;
 
 beforeEach(() => {
   now = 0;
@@ -31,6 +32,7 @@ async function append(stream: string, ...events: readonly object[]): Promise<voi
 async function teach(...events: readonly ClassEvent[]): Promise<void> {
   const opened = { type: 'opened', code: 'C', link: '', passphrase: '', settings: CLASS_DEFAULTS } as const;
   await append('class/C', opened, { type: 'roomed', room: 'R' }, ...events);
+  await append('room/R', { type: 'opened', class: 'C' });
   for (const event of events) if (event.type === 'played') await append(`session/${event.session}`, {});
 }
 
@@ -42,7 +44,7 @@ const classNow = async () =>
   );
 
 /** Games whose name begins with "over" are. */
-async function deletedOn(day: number, rest: Partial<RetentionOptions> = {}): Promise<readonly string[]> {
+async function deletedOn(day: number, rest = {}): Promise<readonly string[]> {
   now = day * DAY + 1;
   const deleted = await deleteExpired({
     protocols: PROTOCOLS,
@@ -50,6 +52,8 @@ async function deletedOn(day: number, rest: Partial<RetentionOptions> = {}): Pro
     clock: { soon: setImmediate },
     limits: LIMITS,
     now,
+    restoredAt: 0,
+    loaded: () => null,
     isOver: (session) => Promise.resolve(session.startsWith('over')),
     inUse: () => new Set(),
     expire: () => Promise.resolve(false),
@@ -59,25 +63,24 @@ async function deletedOn(day: number, rest: Partial<RetentionOptions> = {}): Pro
   return [...deleted].sort();
 }
 
-describe('retention', () => {
-  test('unfinished games go after 7 days, finished ones after 30, and a class after 180 with its names; what is in use stays', async () => {
-    for (const stream of ['session/open', 'session/over', 'session/used', 'room/R', 'room/free'])
-      await append(stream, {});
-    await teach();
-    await store.setName('room/R', 'm1', 'Ann');
-    await store.setName('roster/C', 'r1', 'Bo');
-    await store.setName('reasons/C', '1 s1', 'Because');
+const failingOn = (damaged) => ({
+  ...store,
+  read: (stream, after) => (stream === damaged ? Promise.reject(new Error('damaged')) : store.read(stream, after)),
+});
+const CLASS_DAYS = limitsFrom('{"classDays":180}');
+
+describe('outside a class', () => {
+  test('unfinished games go after 7 days, finished ones and rooms after 30, and what is in use stays', async () => {
+    for (const stream of ['session/open', 'session/over', 'session/used', 'room/free']) await append(stream, {});
+    await store.setName('room/free', 'm1', 'Ann');
     const inUse = () => new Set(['session/used']);
     expect(await deletedOn(6, { inUse })).toEqual([]);
     expect(await deletedOn(7, { inUse })).toEqual(['session/open']);
     expect(await store.read('session/open')).toEqual([]);
     expect(await deletedOn(29, { inUse })).toEqual([]);
     expect(await deletedOn(30, { inUse })).toEqual(['room/free', 'session/over']);
-    expect(await deletedOn(179, { inUse })).toEqual([]);
-    expect(await deletedOn(180, { inUse })).toEqual(['class/C', 'room/R']);
-    expect([...(await store.names('room/R')), ...(await store.names('roster/C'))]).toEqual([]);
-    expect([...(await store.names('reasons/C'))]).toEqual([]);
-    expect(await store.read('session/used')).toHaveLength(1);
+    expect([...(await store.names('room/free'))]).toEqual([]);
+    expect(await deletedOn(31)).toEqual(['session/used']);
   });
 
   test('the signing key of replay links is never deleted', async () => {
@@ -85,159 +88,195 @@ describe('retention', () => {
     expect(await deletedOn(400)).toEqual(['session/over']);
   });
 
-  test('the room of a homework attempt is kept as long as its class, even if its game never began', async () => {
-    await append('room/X', {});
-    const attempt = {
-      type: 'attempted',
-      assignment: 1,
-      person: 'p1',
-      token: 't',
-      room: 'X',
-      role: 'P1',
-      at: 0,
-    } as const;
-    await teach({ type: 'kept', days: 365 }, attempt);
-    expect(await deletedOn(364)).toEqual([]);
-    expect(await deletedOn(366)).toEqual(['class/C', 'room/X']);
-  });
-
   test('an append restarts a stream’s retention period', async () => {
-    await append('room/R', {});
-    now = 20 * DAY;
-    await append('room/R', {});
+    await append('room/free', {});
+    expect(await deletedOn(20)).toEqual([]);
+    await append('room/free', {});
     expect(await deletedOn(40)).toEqual([]);
-    expect(await deletedOn(50)).toEqual(['room/R']);
+    expect(await deletedOn(51)).toEqual(['room/free']);
   });
 
   test('an unreadable game is kept as long as a finished one, and does not stop the cleanup', async () => {
     for (const stream of ['session/bad', 'session/open']) await append(stream, {});
-    const isOver = (session: string) =>
-      session === 'bad' ? Promise.reject(new Error('damaged')) : Promise.resolve(false);
+    const isOver = (session) => (session === 'bad' ? Promise.reject(new Error('damaged')) : Promise.resolve(false));
     expect(await deletedOn(8, { isOver })).toEqual(['session/open']);
     expect(await deletedOn(31, { isOver })).toEqual(['session/bad']);
   });
 
-  test('while a class cannot be read, finished games that might belong to it are kept', async () => {
-    await teach(played('over'));
-    await append('session/open', {});
-    const read = (stream: string, after?: number) =>
-      stream === 'class/C' ? Promise.reject(new Error('damaged')) : store.read(stream, after);
-    expect(await deletedOn(31, { store: { ...store, read } })).toEqual(['session/open']);
-    expect(await deletedOn(31)).toEqual(['session/over']);
-  });
-
-  test('a class that cannot be read keeps no game that was never in a class', async () => {
-    const begin = async (room: string, session: string, of: string | null) => {
-      await append(`room/${room}`, { type: 'opened', code: room, class: of }, { type: 'begun', session });
-      await append(`session/${session}`, {});
-    };
-    await teach();
-    await begin('R', 'over-in-class', 'C');
-    await begin('S', 'over-elsewhere', null);
-    const read = (stream: string, after?: number) =>
-      stream === 'class/C' ? Promise.reject(new Error('damaged')) : store.read(stream, after);
-    expect(await deletedOn(31, { store: { ...store, read } })).toEqual(['room/S', 'session/over-elsewhere']);
+  test('while a class can’t be read, only games that were never in a class are deleted', async () => {
+    await teach(played('open'), played('over'));
+    await append('room/S', { type: 'opened' }, { type: 'begun', session: 'over-elsewhere' });
+    await append('session/over-elsewhere', {});
+    expect(await deletedOn(400, { store: failingOn('class/C') })).toEqual(['room/S', 'session/over-elsewhere']);
+    expect(await deletedOn(401)).toEqual([]);
   });
 });
 
-describe('retention as the instructor has chosen it', () => {
-  test.each([
-    [7, 7],
-    [90, 90],
-    [365, 365],
-  ])(
-    'with %i days chosen, finished games are deleted after that period, and unfinished ones after 7 days',
-    async (days, last) => {
-      await teach({ type: 'kept', days }, played('over'), played('open'));
-      await append('session/over-elsewhere', {});
-      expect(await deletedOn(6)).toEqual([]);
-      const first = await deletedOn(7);
-      expect(first).toContain('session/open');
-      if (last > 30) expect(await deletedOn(31)).toEqual(['session/over-elsewhere']);
-      if (last > 7) expect(await deletedOn(last - 1)).toEqual([]);
-      const then = last > 7 ? await deletedOn(last) : first;
-      expect(then).toContain('session/over');
-      expect(await store.read('class/C')).toHaveLength(last > 180 ? 0 : last > 7 ? 3 : 2);
-    },
-  );
-
-  test('the server’s longestDays caps the period', async () => {
-    await teach({ type: 'kept', days: 365 }, played('over'));
-    const limits = limitsFrom('{"longestDays":60}');
-    expect(await deletedOn(59, { limits })).toEqual([]);
-    expect(await deletedOn(60, { limits })).toEqual(['class/C', 'session/over']);
-  });
-
-  test('a class is kept past its retention period while one of its games is kept, but its rooms are not', async () => {
-    await teach(played('over'));
-    await append('room/R', {});
-    now = 155 * DAY;
-    await append('session/over', {});
-    expect(await deletedOn(180)).toEqual(['room/R']);
-    expect(await deletedOn(185)).toEqual(['class/C', 'session/over']);
-  });
-
-  test('an unloaded class logs its expired games without restarting its own retention period', async () => {
-    await teach(played('open'), played('over'));
-    await deletedOn(7);
-    expect((await classNow()).played).toMatchObject([
-      { session: 'open', gone: true },
-      { session: 'over', gone: false },
-    ]);
-    const length = await lengthOf('class/C');
-    await deletedOn(8);
-    expect(await lengthOf('class/C')).toBe(length);
-    expect(await deletedOn(30)).toEqual(['session/over']);
-    expect(await deletedOn(180)).toEqual(['class/C']);
-  });
+describe('by default', () => {
+  const steps = (fields) => ({ type: 'planned', steps: [{ kind: 'arrive', minutes: 1, ...fields }] });
+  const draft = { type: 'draft-saved', id: 1, homework: { title: null, until: null, lesson: 'crossing', own: false } };
 
   test.each([
-    ['{"students":50}', 180],
-    ['{"finishedDays":14}', 14],
-    ['{"finishedDays":14,"classDays":100}', 100],
-  ])('with the limits %s, an unused class is deleted after %i days', async (given, days) => {
+    ['a game', [played('open'), played('over')]],
+    ['a student', [{ type: 'arrived', student: 's1', token: 't' }]],
+    ['notes in its agenda', [steps({ notes: 'Mine' })]],
+    ['slides', [steps({ kind: 'slides', slides: ['# Mine'] })]],
+    ['draft homework', [draft]],
+    ['a prepared meeting', [{ type: 'meeting-prepared', id: 'two', topic: null, protocol: 'paxos', steps: [] }]],
+    ['a stored choice of 90 days', [{ type: 'kept', days: 90 }, played('over')]],
+    ['a stored choice of 365 days', [{ type: 'kept', days: 365 }, played('open')]],
+  ])('a class with %s is kept whole for good, as its dashboard says', async (_, events) => {
+    await teach(...events);
+    for (const day of [1, 8, 31, 4000]) expect(await deletedOn(day)).toEqual([]);
+    expect(retentionAt(await classNow(), false, 0, LIMITS)).toMatchObject({ over: FOR_GOOD, whole: FOR_GOOD });
+  });
+
+  test('a class with only a roster is kept, also where finishedDays and longestDays are set', async () => {
     await teach();
+    await store.setName('roster/C', 'r1', 'Bo');
+    expect(await deletedOn(4000, { limits: limitsFrom('{"finishedDays":14,"longestDays":60}') })).toEqual([]);
+  });
+
+  test.each([
+    ['an empty class', [steps({})]],
+    ['a rehearsal', [{ type: 'rehearsal-set', status: 'on' }, steps({ notes: 'Mine' })]],
+  ])('%s is deleted after 180 days without use', async (_, events) => {
+    await teach(...events);
+    expect(await deletedOn(179)).toEqual([]);
+    expect(await deletedOn(180)).toEqual(['class/C', 'room/R']);
+  });
+
+  test('a game that a class begins after a sweep is kept too', async () => {
+    await teach(played('over'));
+    await deletedOn(40);
+    await append('session/open', {});
+    await deletedOn(41);
+    await append('class/C', played('open'));
+    expect(await deletedOn(400)).toEqual([]);
+  });
+
+  test('a game that another server begins while its class is being reviewed is kept too', async () => {
+    await teach(played('over'));
+    async function setDue(streams, moment) {
+      if (streams.includes('class/C') && moment === Infinity) {
+        await append('session/open', {});
+        await append('class/C', played('open'));
+      }
+      await store.setDue(streams, moment);
+    }
+    await deletedOn(1, { store: { ...store, setDue } });
+    expect(await deletedOn(400)).toEqual([]);
+  });
+
+  test('a sweep with nothing due reads no stream, and lists none that is kept', async () => {
+    await teach(played('over'), played('open'));
+    await deletedOn(40);
+    const { dueBy, names } = store;
+    expect(await deletedOn(400, { store: { dueBy, names } })).toEqual([]);
+    expect(await dueBy(Infinity)).toEqual([]);
+  });
+
+  test('a game that one of the first releases deleted is marked as gone', async () => {
+    await teach({ type: 'played', room: 'R', session: 'over' });
+    await store.remove('session/over');
+    await deletedOn(1);
+    expect((await classNow()).played).toMatchObject([{ session: 'over', gone: true }]);
+  });
+});
+
+describe('with a period for a class’s games', () => {
+  test.each([
+    [7, [{ type: 'kept', days: 7 }], '{}'],
+    [30, [{ type: 'kept', days: 30 }], '{}'],
+    [60, [{ type: 'kept', days: 365 }], '{"longestDays":60}'],
+  ])('of %i days, the games go and the class stays', async (days, events, given) => {
+    await teach(...events, played('over'), played('open'));
     const limits = limitsFrom(given);
     expect(await deletedOn(days - 1, { limits })).toEqual([]);
-    expect(await deletedOn(days, { limits })).toEqual(['class/C']);
+    expect(await deletedOn(days, { limits })).toEqual(['session/open', 'session/over']);
+    expect((await classNow()).played).toMatchObject([{ gone: true }, { gone: true }]);
+    expect(await deletedOn(4000, { limits })).toEqual([]);
+  });
+
+  test('that the instructor chooses later, older games go at the next sweep', async () => {
+    await teach(played('over'));
+    await deletedOn(40);
+    await append('class/C', { type: 'kept', days: 30 });
+    expect(await deletedOn(40)).toEqual(['session/over']);
+  });
+
+  test('a loaded class is notified of expired games, and writes its log itself', async () => {
+    await teach({ type: 'kept', days: 7 }, played('open'));
+    const expire = vi.fn(() => Promise.resolve(true));
+    const length = await lengthOf('class/C');
+    await deletedOn(7, { expire });
+    expect(expire.mock.calls).toEqual([['C', ['open']]]);
+    expect(await lengthOf('class/C')).toBe(length);
+  });
+});
+
+describe('with classDays', () => {
+  const limits = CLASS_DAYS;
+
+  test('an unused class is deleted with its rooms, games, names and reasons, unless it is open', async () => {
+    await teach(played('over'));
+    const named = ['room/R', 'roster/C', 'reasons/C', 'class/C'];
+    for (const stream of named) await store.setName(stream, 'm1', 'Ann');
+    expect(await deletedOn(179, { limits })).toEqual([]);
+    expect(await deletedOn(180, { limits, inUse: () => new Set(['class/C']) })).toEqual([]);
+    expect(await deletedOn(180, { limits })).toEqual(['class/C', 'room/R', 'session/over']);
+    for (const stream of named) expect([...(await store.names(stream))]).toEqual([]);
+  });
+
+  test('that the operator sets later, classes that were kept for good expire', async () => {
+    await teach(played('over'));
+    await deletedOn(200);
+    expect(await deletedOn(200, { limits })).toContain('class/C');
+  });
+
+  test('restoring a backup counts as use, of classes and of rooms', async () => {
+    await teach(played('over'));
+    await append('room/free', {});
+    const restoredAt = 200 * DAY;
+    expect(await deletedOn(200, { limits, restoredAt })).toEqual([]);
+    expect(await deletedOn(379, { limits, restoredAt })).toEqual(['room/free']);
+    expect(await deletedOn(380, { limits, restoredAt })).toContain('class/C');
+  });
+
+  test('logging expired games doesn’t restart the class’s own period', async () => {
+    await teach({ type: 'kept', days: 30 }, played('over'));
+    expect(await deletedOn(30, { limits })).toEqual(['session/over']);
+    expect(await deletedOn(180, { limits })).toContain('class/C');
+  });
+
+  test('an unreadable class goes once no date could have kept it, and its games follow', async () => {
+    await teach(played('over'));
+    await deletedOn(1, { limits });
+    const damaged = { limits, store: failingOn('class/C') };
+    expect(await deletedOn(729, damaged)).toEqual([]);
+    expect([...(await deletedOn(730, damaged)), ...(await deletedOn(731, damaged))].sort()).toEqual([
+      'class/C',
+      'room/R',
+      'session/over',
+    ]);
   });
 
   const homework = { title: null, until: 400 * DAY, lesson: 'crossing', own: false };
-  const assigned = { type: 'assigned', ...homework };
   const startOn = (day) => ({ type: 'start-set', at: day * DAY });
   test.each([
     ['a start date', 580, [startOn(400)]],
     ['a draft’s deadline', 580, [startOn(300), { type: 'draft-saved', id: 1, homework }]],
-    ['only assigned homework', 180, [assigned]],
+    ['only assigned homework', 180, [{ type: 'assigned', ...homework }]],
+    ['a stored choice of 365 days', 365, [{ type: 'kept', days: 365 }]],
     ['a date in the far future', 730, [startOn(9000)]],
-    ['a date beyond the operator’s limit', 200, [startOn(400)], '{"longestDays":200}'],
-  ])('a class with %s is kept for %i days, as its dashboard says', async (_, days, events, given = '{}') => {
+    ['a date beyond the operator’s limit', 200, [startOn(400)], '{"classDays":180,"scheduledDays":200}'],
+  ])('a class with %s is kept for %i days, as its dashboard says', async (_, days, events, given = undefined) => {
     await teach(...events);
-    const limits = limitsFrom(given);
+    const own = given === undefined ? limits : limitsFrom(given);
     const state = await classNow();
-    const { whole, scheduled = whole, endsBeforeStart = false } = retentionAt(state, 0, limits);
+    const { whole, scheduled = whole, endsBeforeStart = false } = retentionAt(state, false, 0, own);
     expect([scheduled, endsBeforeStart]).toEqual([days, state.start > days * DAY]);
-    expect(await deletedOn(days - 1, { limits })).toEqual([]);
-    expect(await deletedOn(days, { limits })).toEqual(['class/C']);
-  });
-
-  test('a loaded class is notified of expired games, and writes its log itself', async () => {
-    await teach(played('open'));
-    const told: (readonly [string, readonly string[]])[] = [];
-    const expire = (code: string, sessions: readonly string[]) => {
-      told.push([code, sessions]);
-      return Promise.resolve(true);
-    };
-    const length = await lengthOf('class/C');
-    await deletedOn(7, { expire });
-    expect(told).toEqual([['C', ['open']]]);
-    expect(await lengthOf('class/C')).toBe(length);
-  });
-
-  test('a game that is already missing from the store is marked as gone', async () => {
-    await teach(played('over'));
-    await store.remove('session/over');
-    await deletedOn(1);
-    expect((await classNow()).played).toMatchObject([{ session: 'over', gone: true }]);
+    expect(await deletedOn(days - 1, { limits: own })).toEqual([]);
+    expect(await deletedOn(days, { limits: own })).toContain('class/C');
   });
 });

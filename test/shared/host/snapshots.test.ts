@@ -20,7 +20,7 @@ import { ClassPresence } from '../../../shared/host/class/class-presence.ts';
 import type { ClassDeps } from '../../../shared/host/class/deps.ts';
 import { packToLines, unpackFromLines } from '../../../shared/host/class/packed-text.ts';
 import { NO_LOG, readClass } from '../../../shared/host/class/snapshots.ts';
-import { deleteExpired } from '../../../shared/host/retention.ts';
+import { deleteExpired } from '../../../shared/host/retention/sweep.ts';
 import { LIMITS } from '../../../server/limits/limits.ts';
 import { systemClock } from '../../../server/system/system-clock.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
@@ -208,8 +208,10 @@ describe('a snapshot', () => {
       protocols: PROTOCOLS,
       store,
       clock: systemClock,
-      limits: LIMITS,
+      limits: { ...LIMITS, classDays: 180 },
       now: 1e12,
+      restoredAt: 0,
+      loaded: () => null,
       inUse: () => new Set(),
       isOver: () => Promise.resolve(true),
       expire: () => Promise.resolve(false),

@@ -49,8 +49,11 @@ export async function fetchDetailColumns(
   desk: Desk,
   column: WorkColumn,
 ): Promise<(DetailColumns & { readonly ok: true }) | Failure> {
-  const view = await withRetry(() => request('marks', { scope: columnTraits(column).scope }));
+  const { scope } = columnTraits(column);
+  const view = await withRetry(() => request('marks', { scope }));
   if (!view.ok) return view;
+  const grid = view.scheme && (await withRetry(() => request('standings', { scope })));
+  if (grid?.ok === false) return grid;
   const grade = await fetchGradeColumns(request, desk, column, view);
   if (!grade.ok) return grade;
   const concepts = conceptsIn(protocols, view);
@@ -61,8 +64,9 @@ export async function fetchDetailColumns(
     cellsOf: (row) => {
       const marks = countedMarksOf(view, row);
       const shares = concepts.map((concept) => {
-        const count = marks?.byConcept[concept];
-        return [concept, count === undefined ? '' : Math.round((100 * count.right) / count.asked)] as const;
+        const own = grid?.standings[row.record]?.[concept];
+        const count = grid ? own && { right: own.right, asked: own.right + own.missed } : marks?.byConcept[concept];
+        return [concept, count?.asked ? Math.round((100 * count.right) / count.asked) : ''] as const;
       });
       return {
         ...grade.cellsOf(row),

@@ -1,7 +1,10 @@
-/** The columns of the single grade that earlier releases gave. The spreadsheet of a meeting or homework still has them. */
+/**
+ * The breakdown in the spreadsheet of a meeting or homework. Its columns are the parts of the single grade that the first releases
+ * gave. Under today's marking scheme, each is true of the student's marks, or blank.
+ */
 import { assignmentGrade, classGrade, type GradedGame } from '../../../../shared/class/marks/single-grade.ts';
 import type { WorkColumn } from '../../../../shared/class/marks/gradebook.ts';
-import type { Grade, GradePart } from '../../../../shared/class/model/marks.ts';
+import type { Grade, GradePart, Marks } from '../../../../shared/class/model/marks.ts';
 import { SESSIONS_AT_ONCE } from '../../../../shared/class/marks/activity-by-person.ts';
 import { contentsOf } from '../../../../shared/class/model/homework.ts';
 import type { DashboardView } from '../../../../shared/wire/class-view.ts';
@@ -20,6 +23,8 @@ interface Breakdown {
   readonly parts: readonly GradePart['what'][];
   /** `own`: the student's pseudonyms, beginning with the one whose work counts. */
   readonly gradeOf: (own: readonly string[]) => Grade;
+  /** The cells that differ under today's scheme. */
+  readonly todays: (marks: Marks | undefined) => Readonly<Record<string, number | ''>>;
 }
 
 /** The names of each part's columns after its points: the count and the total. */
@@ -29,6 +34,18 @@ const PARTS: Readonly<Record<GradePart['what'], readonly string[]>> = {
   answers: ['answers_right', 'answers'],
   rules: ['rules_broken'],
 };
+
+const namesOf = (what: GradePart['what']): readonly string[] => [`${what}_points`, ...PARTS[what]];
+const blank = (...columns: readonly string[]) => Object.fromEntries(columns.map((name) => [name, '' as const]));
+
+/** Only the exit ticket earns points in a meeting. */
+function ticketCells(marks: Marks | undefined): ReturnType<Breakdown['todays']> {
+  const { size = 0, right = 0 } = marks?.graded ?? {};
+  return {
+    ...blank(...namesOf('part'), ...namesOf('answers'), ...namesOf('rules')),
+    ...(marks && size > 0 && { answers_points: marks.understanding, answers_right: right, answers: size }),
+  };
+}
 
 export async function fetchGradeColumns(
   request: Request,
@@ -40,7 +57,6 @@ export async function fetchGradeColumns(
     ? homeworkBreakdown(request, desk, column.assignment)
     : meetingBreakdown(request, desk, column.meeting, view));
   if (!breakdown.ok) return breakdown;
-  const namesOf = (what: GradePart['what']) => [`${what}_points`, ...PARTS[what]];
   return {
     ok: true,
     columns: ['state', ...breakdown.parts.flatMap(namesOf), 'seconds'],
@@ -50,7 +66,8 @@ export async function fetchGradeColumns(
       const points = parts.flatMap(({ what, points: earned, count, all }) =>
         namesOf(what).map((name, i) => [name, [earned, count, all][i] ?? ''] as const),
       );
-      return { state: standing, seconds: lasted / 1000, ...Object.fromEntries(points) };
+      const cells = { state: standing, seconds: lasted / 1000, ...Object.fromEntries(points) };
+      return view.scheme ? { ...cells, ...breakdown.todays(view.marks[own[0] ?? '']) } : cells;
     },
   };
 }
@@ -79,6 +96,7 @@ async function meetingBreakdown(
       const who = own.find(hasCome) ?? null;
       return grades[who ?? ''] ?? classGrade(who, played, asks);
     },
+    todays: ticketCells,
   };
 }
 
@@ -96,7 +114,7 @@ async function homeworkBreakdown(request: Request, desk: Desk, number: number): 
       const parts = [{ what, count: right, all: size, points: grade }] as const;
       return { standing: sheet === undefined ? 'absent' : 'idle', grade, parts, lasted: 0 };
     };
-    return { ok: true, parts: [what], gradeOf };
+    return { ok: true, parts: [what], gradeOf, todays: () => ({}) };
   }
   const { questions } = assignment.lesson;
   const gradeOf = (own: readonly string[]): Grade => {
@@ -105,5 +123,7 @@ async function homeworkBreakdown(request: Request, desk: Desk, number: number): 
     const lasted = attempts.reduce((sum, { result }) => sum + (result?.lasted ?? 0), 0);
     return assignmentGrade(attempts.length, best?.result ?? null, questions, lasted);
   };
-  return { ok: true, parts: questions > 0 ? ['goals', 'answers'] : ['goals'], gradeOf };
+  // A lesson is marked on first attempts, so the best attempt earns no points of its own.
+  const todays = () => blank('goals_points', 'answers_points');
+  return { ok: true, parts: questions > 0 ? ['goals', 'answers'] : ['goals'], gradeOf, todays };
 }

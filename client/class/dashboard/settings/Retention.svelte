@@ -1,8 +1,9 @@
 <script lang="ts">
-  import { KEEP_DAYS } from '../../../../shared/class/state/games.ts';
+  import { DELETING_DAYS, FOR_GOOD } from '../../../../shared/class/state/games.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Choice from '../../../ui/parts/Choice.svelte';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
+  import { expiryWords } from '../../model/expiry-words.ts';
 
   let { model, view }: DashboardProps = $props();
 
@@ -11,10 +12,12 @@
   let saved = $state(false);
 
   const { keeping } = $derived(view);
-  const period = $derived(wanted === undefined ? keeping.chosen : wanted);
-  const days = $derived(period === null ? keeping.byItself : Math.min(period, keeping.most));
+  const current = $derived(DELETING_DAYS.find((days) => days === keeping.chosen) ?? null);
+  const period = $derived(wanted === undefined ? current : wanted);
+  const days = $derived(Math.min(period ?? FOR_GOOD, keeping.most));
+
   function choosePeriod(chosen: number | null): void {
-    wanted = chosen === keeping.chosen ? undefined : chosen;
+    wanted = chosen === current ? undefined : chosen;
     saved = false;
   }
 
@@ -26,23 +29,26 @@
   }
 </script>
 
+<p>{expiryWords(keeping)}</p>
 <Choice
   legend={m.keep_long_legend()}
   options={[
-    [null, m.keep_long_default({ days: keeping.byItself })],
-    ...KEEP_DAYS.filter((days) => days <= keeping.most).map((days) => [days, m.keep_long_days({ days })] as const),
+    [null, keeping.byItself === FOR_GOOD ? m.keep_long_always() : m.keep_long_default({ days: keeping.byItself })],
+    ...DELETING_DAYS.filter((days) => days < keeping.most || days === current).map(
+      (days) => [days, m.keep_long_days({ days })] as const,
+    ),
   ]}
   value={period}
   onchange={choosePeriod}
 />
-{#if wanted !== undefined}<p><b>{m.keep_long_pending()}</b></p>{/if}
-<ul class="small quiet">
-  <li>{m.keep_long_over({ days })}</li>
-  <li>{m.keep_long_unfinished({ days: Math.min(keeping.unfinished, days) })}</li>
-  <li>{m.keep_long_whole({ days: Math.max(keeping.scheduled ?? keeping.whole, days) })}</li>
-</ul>
 {#if wanted !== undefined}
   {#if days < keeping.over}<p class="fault-text">{m.keep_long_less({ days })}</p>{/if}
-  <p><button class="button" onclick={() => void savePeriod()}>{m.keep_long_save({ days })}</button></p>
+  <p>
+    <button class="button" onclick={() => void savePeriod()}>
+      {days === FOR_GOOD ? m.keep_long_save_always() : m.keep_long_save({ days })}
+    </button>
+  </p>
 {/if}
-<p role="status">{saved ? m.keep_long_saved({ days: keeping.over }) : ''}</p>
+<p role="status">
+  {#if saved}{keeping.over === FOR_GOOD ? m.keep_long_saved_always() : m.keep_long_saved({ days: keeping.over })}{/if}
+</p>

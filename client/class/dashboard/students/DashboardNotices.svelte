@@ -7,9 +7,10 @@
   import NamesSwitch from '../../rooms/NamesSwitch.svelte';
   import ApprovalOffer from '../devices/ApprovalOffer.svelte';
   import ClaimsNotice from '../devices/ClaimsNotice.svelte';
+  import OutageNotices from '../term/OutageNotices.svelte';
   import MatchAccounts from './MatchAccounts.svelte';
 
-  /** What awaits the instructor on every tab: limits that are near, devices to settle, and campus accounts to match. */
+  /** What awaits the instructor on every tab: limits that are near, moved deadlines, devices to settle, and campus accounts to match. */
   let { model, view }: DashboardProps = $props();
   const SENTENCES = {
     size: m.near_limit_size,
@@ -32,6 +33,7 @@
       {SENTENCES[warning.limit]({ assignment: 0, ...warning })}
     </Notice>
   {/each}
+  <OutageNotices {model} {view} />
   <!-- The notice names nobody, because students may see the screen. -->
   {#if view.waitingAccounts !== undefined}
     <Notice icon="person">

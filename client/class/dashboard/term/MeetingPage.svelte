@@ -34,6 +34,7 @@
   import PastAttendance from './PastAttendance.svelte';
   import PastSittings from './PastSittings.svelte';
   import PastPuzzle from './PastPuzzle.svelte';
+  import TaughtAgendas from './TaughtAgendas.svelte';
   import { byName } from '../../model/by-name.ts';
   import LastMeeting from '../../results/LastMeeting.svelte';
 
@@ -96,7 +97,7 @@
   {@const { number, steps } = meeting}
   {@const { lecture, cast, outline } = loadedProtocolOf(protocols, meeting)}
   {@const sequel = lecture?.sequel}
-  {@const { votes = [], unlistedGames = 0 } = answer?.meeting ?? {}}
+  {@const { votes = [], sittings = [], unlistedGames = 0 } = answer?.meeting ?? {}}
   <h2 class="heading-6 breaks no-outline" tabindex="-1" {@attach (heading: HTMLElement) => heading.focus()}>
     {meetingTitle(view, meeting)}
   </h2>
@@ -124,6 +125,7 @@
       </p>
       {#if storedEdits(view.code, meeting.key).value !== null}<p class="small bold">{m.plan_edit_unsaved()}</p>{/if}
       {#if number !== null}<AgendaOutline view={watched.view} />{/if}
+      <TaughtAgendas view={watched.view} {sittings} />
       {#if meeting.began === null}<RehearseButton view={watched.view} offersDemo={false} />{/if}
       {#if mayEdit}
         <p class="wrap-2">

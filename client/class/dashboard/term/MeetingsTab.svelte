@@ -21,7 +21,6 @@
   import SessionsBoard from '../games/SessionsBoard.svelte';
   import { isAgendaUntouched } from '../agenda/just-play.ts';
   import DatesDialog from './DatesDialog.svelte';
-  import KeepGames from './KeepGames.svelte';
   import MeetingPage from './MeetingPage.svelte';
   import TermTable from './TermTable.svelte';
 
@@ -73,7 +72,7 @@
     {/if}
   </div>
   <TermTable {model} {view} id={uid} {onopen} {onteach} {onresults} ondates={() => (editsDates = true)} />
-  {#if mayEdit}<AddUnit {model} {view} {isSpare} /><KeepGames {model} {view} />{/if}
+  {#if mayEdit}<AddUnit {model} {view} {isSpare} />{/if}
   <Fold
     level={2}
     heading={m.keep_heading()}

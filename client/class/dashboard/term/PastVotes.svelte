@@ -8,17 +8,19 @@
   import VoteOptions from '../../../learning/questions/VoteOptions.svelte';
   import { questionSummary, questionWords } from '../../../learning/questions/words.ts';
   import AnswerText from '../../../learning/questions/AnswerText.svelte';
+  import PastReasons from './PastReasons.svelte';
 
   let { votes, protocol }: { votes: readonly PastVote[]; protocol: string } = $props();
 
   const protocols = offeredProtocols();
 
-  function resultOf({ section, question, first, second }: PastVote): string {
+  function resultOf({ section, question, first, second, reasons }: PastVote): string {
     const rounds = [first, second].flatMap((tally) => {
       const all = Object.values(tally).reduce((sum, count) => sum + count, 0);
       return all === 0 ? [] : m.meetings_right({ count: tally[question.key] ?? 0, all });
     });
-    return [section, rounds.join(' → ')].filter(Boolean).join(' · ');
+    const written = reasons && m.reasons_heading({ count: reasons.length });
+    return [section, rounds.join(' → '), written].filter(Boolean).join(' · ');
   }
 </script>
 
@@ -38,6 +40,7 @@
         <VoteOptions
           discussion={{ number, question, stage: 'revealed', played: false, outcome: { ...vote, origin: null } }}
         />
+        {#if vote.reasons}<PastReasons {question} reasons={vote.reasons} />{/if}
       </div>
     </Fold>
   {/each}

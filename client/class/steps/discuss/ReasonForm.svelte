@@ -44,10 +44,19 @@
     refusal = null;
   }
 
-  async function send(event: SubmitEvent): Promise<void> {
+  function submit(event: SubmitEvent): void {
     event.preventDefault();
-    if (text === null || fault !== null || isSending) return;
-    const request = { discussion, text };
+    if (text !== null && fault === null) void send(text);
+  }
+
+  function withdraw(): void {
+    draft = null;
+    void send('');
+  }
+
+  async function send(line: string): Promise<void> {
+    if (isSending) return;
+    const request = { discussion, text: line };
     isSending = true;
     refusal = null;
     const reply = await withRetry(() => model.request('reason', request));
@@ -68,7 +77,7 @@
 </script>
 
 {#if isOpen}
-  <form class="stack-2 one-column" onsubmit={send} {@attach bringIntoView}>
+  <form class="stack-2 one-column" onsubmit={submit} {@attach bringIntoView}>
     <LimitedField label={m.reason_label()} rows={2} value={typed} {fault} oninput={type} />
     <div class="line-2">
       <button class="button">{text === '' && saved !== '' ? m.reason_withdraw() : m.reason_send()}</button>
@@ -78,6 +87,8 @@
   </form>
 {:else if receipt !== ''}
   <p class="muted" role="status">{receipt}</p>
+  {#if saved !== ''}<p><button class="button plain" onclick={withdraw}>{m.reason_withdraw()}</button></p>{/if}
+  <Fault of={refusal} />
 {/if}
 
 <style>

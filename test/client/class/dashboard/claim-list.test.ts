@@ -23,7 +23,7 @@ async function compare(claims, rest = {}) {
   render(DashboardNotices, { view, model });
   await fireEvent.click(screen.getByRole('button', { name: 'Compare them' }));
   const card = within(await screen.findByRole('group', { name: 'Ann' }));
-  return { card, sent: () => request.mock.calls.filter(([name]) => name !== 'gradebook') };
+  return { card, sent: () => request.mock.calls.filter(([name]) => name !== 'gradebook' && name !== 'records') };
 }
 
 const REPEATED = { doubt: 'repeated', repeated: ['homework_1'] };

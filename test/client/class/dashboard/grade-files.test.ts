@@ -228,6 +228,19 @@ describe('as a spreadsheet', () => {
     return records(fileOf('spreadsheet', book, { columns: [book.columns[0]?.id], details }).text);
   }
 
+  test('under today’s scheme, a meeting’s breakdown has the exit ticket’s figures and the grid’s, and no other points', async () => {
+    const byConcept = { choosing: { asked: 9, right: 8, wrong: 1, helped: 0, routine: 7 } };
+    const graded = { size: 5, answered: 4, right: 3 };
+    const s1 = { ...marksOf(PROTOCOLS), activities: { done: 1, offered: 1 }, byConcept, graded, understanding: 53 };
+    const [zoe, ann] = await detailed(TERM, {
+      marks: { scheme: 2, marks: { s1 }, counted: { 'r-Ann': 's1' }, sessions: [] },
+      standings: { standings: { 'r-Ann': { choosing: { right: 1, missed: 1 }, chosen: { right: 0, missed: 0 } } } },
+    });
+    const blanks = { part_points: '', rounds: '', rounds_acted: '', rules_points: '', rules_broken: '', chosen: '' };
+    expect(ann).toMatchObject({ ...blanks, answers_points: '53', answers_right: '3', answers: '5', choosing: '50' });
+    expect(zoe).toMatchObject({ ...blanks, answers_points: '', answers_right: '', answers: '', choosing: '' });
+  });
+
   test('a meeting’s export has the gradebook’s marks, scores by concept, and the old marking scheme’s points', async () => {
     const byConcept = { choosing: { asked: 4, right: 3, wrong: 1, helped: 0 } };
     const marks = {

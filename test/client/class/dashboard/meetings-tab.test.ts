@@ -317,14 +317,6 @@ test('a later meeting that is started from its menu becomes the next one', async
   await soon(() => expect([stored('b').number, stored('a').number]).toEqual([2, null]));
 });
 
-test('longer retention is offered when games would expire before the term ends', async () => {
-  const { state, teach } = await open(null, [add('a'), add('b')]);
-  expect(screen.queryByText(/gone before the term is over/)).toBeNull();
-  await teach(add('c'));
-  await press('Store games for 90 days');
-  expect(state().keepDays).toBe(90);
-});
-
 test('a homework that follows no meeting has a row of its own, from which it is closed', async () => {
   const task = { kind: 'questions', concepts: ['promising'], count: 3 };
   const terms = { title: 'Week 3', until: null, task, records: ['r1'] };

@@ -1,5 +1,5 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '../../support/render.ts';
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import Retention from '../../../../client/class/dashboard/settings/Retention.svelte';
 import { deskView, fakeModel } from '../../support/dashboard.ts';
 import { KEEPING } from '../../support/retention.ts';
@@ -15,26 +15,29 @@ function open(keeping = KEEPING) {
 
 const choose = (label: string) => fireEvent.click(screen.getByLabelText(label));
 
-test('the setting says when games are deleted, and offers no period beyond the server’s limit', () => {
-  open({ ...KEEPING, most: 100 });
-  expect(screen.getByText(/^A finished game is deleted 30 days after it ends/)).toBeTruthy();
-  expect(screen.getByText('An unfinished game is deleted after 7 days without a move.')).toBeTruthy();
-  expect(screen.queryByLabelText('365 days')).toBeNull();
-  expect(screen.queryByRole('button', { name: /^Store games for/ })).toBeNull();
+test('by default, the setting says that the class and its games are kept', () => {
+  open();
+  expect(screen.getByText('This class and its marks are kept until you delete it.')).toBeTruthy();
+  expect(screen.getByRole('radio', { checked: true }).labels[0].textContent).toMatch(/As long as the class/);
 });
 
-test('choosing another retention period previews what will be deleted, and applies only after a confirmation', async () => {
+test('where the operator has set periods, the setting gives the day of deletion and offers no longer period', () => {
+  vi.setSystemTime('2027-01-05T12:00');
+  onTestFinished(() => vi.useRealTimers());
+  open({ ...KEEPING, over: 20, byItself: 20, most: 20, whole: 100 });
+  expect(screen.getByText(/^This class is deleted.* after 100 days without use.*April 14, 2027/)).toBeTruthy();
+  expect(screen.getAllByRole('radio').map(({ labels }) => labels[0].textContent.trim())).toEqual([
+    '20 days (the server’s limit)',
+    '7 days',
+  ]);
+});
+
+test('choosing a period for games says what will be deleted, and applies only after a confirmation', async () => {
   const taught = open();
-  await choose('90 days');
-  expect(screen.getByText(/^Nothing has changed yet/)).toBeTruthy();
-  expect(screen.getByText(/^A finished game is deleted 90 days after it ends/)).toBeTruthy();
-  expect(screen.queryByText(/within an hour/)).toBeNull();
   await choose('7 days');
-  expect(
-    screen.getByText(/^Games that are already more than 7 days old will be permanently deleted within an hour/),
-  ).toBeTruthy();
+  expect(screen.getByText(/^Games that are more than 7 days old will be permanently deleted/)).toBeTruthy();
   expect(taught).toEqual([]);
-  await fireEvent.click(screen.getByRole('button', { name: 'Store games for 7 days' }));
+  await fireEvent.click(screen.getByRole('button', { name: 'Keep games for 7 days' }));
   expect(taught).toEqual([{ type: 'keep', days: 7 }]);
-  await waitFor(() => expect(screen.queryByRole('button', { name: /^Store games for/ })).toBeNull());
+  await waitFor(() => expect(screen.queryByRole('button', { name: /^Keep games for/ })).toBeNull());
 });

@@ -290,13 +290,10 @@ describe('sending commands to the class', () => {
     expect(done).toHaveBeenCalledExactlyOnceWith(null);
   });
 
-  test.each([
-    [{ type: 'go', from: 0, to: 1 }, { tracksRules: true }],
-    [{ type: 'assign', lesson: 'first-battle', own: false, title: null, until: null }, {}],
-  ])('the command %j is sent with the current marking scheme, 2', async (command, more) => {
+  test('a step asks the server to track the rules that each student keeps', async () => {
     await enterClass(deskView([]));
-    void model.teach(command);
-    expect(line.take('teach').request.command).toEqual({ ...command, ...more, scheme: 2 });
+    void model.teach({ type: 'go', from: 0, to: 1 });
+    expect(line.take('teach').request.command).toEqual({ type: 'go', from: 0, to: 1, tracksRules: true });
   });
 
   test('a refusal is returned to the caller, and shown until the next command', async () => {

@@ -90,6 +90,7 @@ test('each meeting has its own marks, an absent student gets none, and they outl
   ];
   expect(await participation()).toEqual(marks);
 
+  await instructor.rule({ type: 'keep', days: 30 });
   await comeBackOn(60);
   await instructor.until(() => instructor.desk.played.every(({ gone }) => gone), 'the games to expire');
   expect(await participation()).toEqual(marks);

@@ -111,7 +111,7 @@ test('the instructor can count or exclude a brief exit ticket in the wrap-up, an
   expect((await term.desk()).counting).toMatchObject({ counts: false, marksFinishers: true, isPast: true });
   expect([await uncounted(), await grades()]).toEqual(['unfinished', [100, 'ungraded', 'pending']]);
   await term.teach({ type: 'count-activity', activity: 'ticket', on: true });
-  expect([await uncounted(), await grades()]).toEqual([undefined, [100, 73, 'incomplete']]);
+  expect([await uncounted(), await grades()]).toEqual([undefined, [100, 80, 'incomplete']]);
   await term.teach({ type: 'count-activity', activity: 'ticket', on: false });
   expect(await uncounted()).toBe('unticked');
 });

@@ -119,15 +119,17 @@ test.each(seedsFrom(1, 20))(
 
 test('offline students add nothing to a dashboard patch, and the passing of time alone sends no patch', async () => {
   const { server, code, whole, thin, pass } = await watchedClass('away');
+  const lines = [];
   for (let i = 0; i < 20; i += 1) {
     const line = server.connect();
     const token = newToken();
     await line.ask('attend', { code, name: `Student ${i}`, token });
     await line.ask('enterClass', { code, token });
     await pass(330);
-    line.close();
+    lines.push(line);
   }
   await whole.line.ask('teach', { id: 'command-step', command: { type: 'go', from: 0, to: 1 } });
+  for (const line of lines) line.close();
   await pass(5000);
   await whole.line.ask('teach', { id: 'command-slide', command: { type: 'slide', slide: 1 } });
   await pass(7500);

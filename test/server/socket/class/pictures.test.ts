@@ -10,7 +10,7 @@ import { inspectPicture } from '../../../../shared/files/picture.ts';
 import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
 import { pictureListStream, classStream } from '../../../../shared/host/base/stream-names.ts';
 import { DAY_MS } from '../../../../shared/host/class/retention-policy.ts';
-import { deleteExpired } from '../../../../shared/host/retention.ts';
+import { deleteExpired } from '../../../../shared/host/retention/sweep.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { isInstalled } from '../../../../tools/programs.ts';
 import { instructorAt, studentsAt } from '../../../support/live-class.ts';
@@ -134,6 +134,8 @@ test('pictures expire with their class, and not before', async () => {
     clock: systemClock,
     limits: LIMITS,
     now: Date.now() + 999 * DAY_MS,
+    restoredAt: 0,
+    loaded: () => null,
   };
   await deleteExpired({ ...later, inUse: () => new Set([classStream(code)]) });
   expect(await has(1)).toEqual([true]);

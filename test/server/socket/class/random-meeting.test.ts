@@ -116,7 +116,7 @@ async function walk(seed: number, script?: readonly string[]): Promise<readonly 
     for (const [who, marks] of Object.entries((await ask('marks', { scope: { meeting } })).marks)) {
       keeps(done, `${meeting} ${who} activities`, marks.activities.done);
       keeps(done, `${meeting} ${who} answers`, marks.graded.answered);
-      keeps(done, `${meeting} ${who} understanding`, marks.understanding);
+      keeps(done, `${meeting} ${who} right answers`, marks.graded.right);
     }
   }
   expect([...errors, ...watched.flatMap(({ leaks }) => leaks)]).toEqual([]);

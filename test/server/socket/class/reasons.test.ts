@@ -65,6 +65,50 @@ async function withReasons(options) {
   return live;
 }
 
+const pastReasons = async (term, by = term.instructor) =>
+  accepted(await by.request('meeting', { meeting: 1 })).meeting.votes[0]?.reasons;
+
+describe('after its vote, a reason', () => {
+  test('can be read with the meeting’s votes, under its student’s last option, even from a snapshot', async () => {
+    const { term, tokens, vote, advance } = await withReasons();
+    await vote(tokens[1], 'b');
+    await advance('revealed');
+    await term.teach({ type: 'go', from: 1, to: 2 });
+    const expected = [
+      { name: 'Ada', option: 'a', text: ADA },
+      { name: 'Bo', option: 'b', text: BO },
+    ];
+    expect(await pastReasons(term)).toMatchObject(expected);
+    await term.teach({ type: 'next-meeting', from: 1 });
+    await term.teach({
+      type: 'set-steps',
+      steps: Array(11)
+        .fill({ kind: 'arrive', minutes: 1, notes: 'x'.repeat(3000) })
+        .map((step, i) => ({ ...step, kind: i ? 'brief' : 'arrive' })),
+    });
+    await term.desk();
+    await term.restart();
+    expect((await term.store.names(`snapshot/${term.code}`)).size).toBeGreaterThan(0);
+    expect(await pastReasons(term)).toMatchObject(expected);
+  });
+
+  test('can still be withdrawn, even after the meeting', async () => {
+    const { term, tokens, say, stored } = await withReasons();
+    await term.teach({ type: 'next-meeting', from: 1 });
+    accepted(await say(tokens[0], ''));
+    expect(await stored()).not.toContain(ADA);
+    expect(await pastReasons(term)).toMatchObject([{ text: BO }]);
+  });
+
+  test('stays when its student leaves the class, but is taken off the projector', async () => {
+    const { term, tokens, shown } = await withReasons();
+    await term.study(tokens[0], { type: 'leave' });
+    expect(await shown()).toEqual([]);
+    await term.teach({ type: 'next-meeting', from: 1 });
+    expect(await pastReasons(term)).toHaveLength(2);
+  });
+});
+
 describe('writing a reason', () => {
   test('is off by default, and can be turned on for one question', async () => {
     const { term, tokens, say, list } = await secondVote({ fields: {} });
@@ -213,8 +257,6 @@ test('an assistant reads and picks only the reasons of their own sections', asyn
 describe('a reason is erased, and leaves the projector, when its student', () => {
   test.each([
     ['is removed', ({ term }) => term.teach({ type: 'remove', student: 's1' })],
-    ['is dismissed', ({ term }) => term.teach({ type: 'dismiss', student: 's1' })],
-    ['leaves', ({ term, tokens }) => term.study(tokens[0], { type: 'leave' })],
     ['has their name deleted', ({ term }) => term.instructor.request('nameStudent', { student: 's1', name: null })],
     [
       'is merged into a record that is then deleted',
@@ -261,7 +303,7 @@ const DATABASES = {
 
 for (const [kind, create] of Object.entries(DATABASES))
   describe.runIf(kind !== 'PostgreSQL' || isInstalled(kind))(`reasons in ${kind}`, () => {
-    test('outlast a restart with their picks, and are erased with a student and then with the sitting', async () => {
+    test('outlast a restart with their picks, and are erased with a student, but not with the sitting', async () => {
       const open = await create();
       const { term, tokens, shown, stored } = await withReasons({ store: await open() });
       await term.restart(open);
@@ -271,7 +313,8 @@ for (const [kind, create] of Object.entries(DATABASES))
       await eventually(async () => !(await stored()).includes(ADA), 'the student’s reason to go');
       expect(await stored()).toContain(BO);
       await term.teach({ type: 'next-meeting', from: 1 });
-      await eventually(async () => (await stored()) === '', 'the sitting’s reasons to go');
+      await term.restart(open);
+      expect(await pastReasons(term)).toEqual([{ student: 's2', name: 'Bo', option: 'a', text: BO }]);
     });
 
     test('are erased with their class', async () => {

@@ -11,6 +11,7 @@ import { Dice } from '../../../../shared/engine/game/dice.ts';
 import { LiveInstructor } from '../../../support/live-class.ts';
 import { isLong, seedsFrom } from '../../../support/seeds.ts';
 import { accepted, DAY, entry, STEPS, TermClass, type Said } from '../../../support/term-class.ts';
+import { questionSetSum } from '../../../../shared/class/marks/marks.ts';
 
 const NAMES = ['王伟', '王伟', "Sean O'Dell", 'Sean O’Dell', 'Ann Wu', '=Bo Lee', 'Points Possible'];
 const SECTIONS = ['A', 'B'];
@@ -286,7 +287,10 @@ class Model {
 
   async #note(column: string, scope: { meeting: number } | { assignment: number }, who: string): Promise<void> {
     const { marks } = accepted(await this.term.instructor.request('marks', { scope }));
-    this.earned.set(column, new Map(this.earned.get(column)).set(who, marks[who]?.understanding ?? NaN));
+    const { understanding = NaN, graded } = marks[who] ?? {};
+    // An unfinished ticket gets its mark only once the ticket counts for everybody, which it may never do.
+    const later = graded?.size === 0 ? [questionSetSum({ ...graded, size: 5 }, { scheme: 2 }).mark] : [];
+    this.earned.set(column, new Map(this.earned.get(column)).set(who, [understanding, ...later]));
   }
 
   #answers(most: number): boolean[] {

@@ -334,13 +334,13 @@ describe('overrides, excusals and extensions', () => {
     await term.restart();
     const book = await term.book();
     const cells = book.rows.map((row) => cellOf(book, row, 0, 'understanding'));
-    expect(cells[1]).toEqual({ state: 'overridden', grade: 72.5, computed: 0, adjustment });
+    expect(cells[1]).toEqual({ state: 'overridden', grade: 72.5, computed: 60, adjustment });
     await term.records({ type: 'adjust', record, columns: ['meeting_1'], adjustment: {} });
-    expect((await term.table())[1]).toEqual(['Ann Wu', 'incomplete', 'pending']);
+    expect((await term.table())[1]).toEqual(['Ann Wu', 60, 'pending']);
   });
 
   test('an excused cell and a column that is left out are not averaged', async () => {
-    expect(await averages()).toEqual([50, 0]);
+    expect(await averages()).toEqual([50, 60]);
     await term.records({ type: 'adjust', record, columns: ['meeting_1'], adjustment: { excused: true } });
     expect(await averages()).toEqual([50, null]);
     await term.teach({ type: 'count-column', column: 'meeting_1', on: false });

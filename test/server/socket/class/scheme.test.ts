@@ -1,11 +1,11 @@
-/** What the marking scheme of today's pages changes, and that nothing changes without it. */
+/** What today's marking scheme changes, and that a script can still name the earlier one. */
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { cellOf } from '../../../../shared/class/marks/gradebook.ts';
 import { BattleClass } from '../../../support/battle-class.ts';
 import { accepted, DAY, entry, TermClass } from '../../../support/term-class.ts';
 
 const TODAY = { scheme: 2 };
-const EARLIER = {};
+const EARLIER = { scheme: 1 };
 const answers = (right, wrong = 0) => [...Array(right).fill(true), ...Array(wrong).fill(false)];
 const question = { text: 'Is it chosen?', options: ['Yes', 'No'], answer: 0 };
 const step = (kind) => ({ kind, minutes: 6, ...(kind === 'vote' && { question }) });
@@ -38,7 +38,7 @@ async function participation(term) {
 
 describe('blank answers', () => {
   test.each([
-    [TODAY, [38, 17, 46, 'incomplete']],
+    [{}, [38, 17, 46, 'incomplete']],
     [EARLIER, ['incomplete', 17, 33, 'incomplete']],
   ])(
     'under the marking scheme %j, partly answered exit tickets of eight questions get the marks %j',
@@ -54,6 +54,7 @@ describe('blank answers', () => {
   );
 
   test.each([
+    [{}, 28],
     [TODAY, 28],
     [EARLIER, 4],
   ])(

@@ -7,7 +7,7 @@ import { seedsFrom } from '../../../support/seeds.ts';
 import { accepted, DAY, pick, TermClass } from '../../../support/term-class.ts';
 
 const own = (text) => ({ text, options: ['Wrong', 'Right'], answer: 1 });
-const SCHEMES = { 'the first scheme': {}, 'the second scheme': { scheme: 2 } };
+const SCHEMES = { 'the first scheme': { scheme: 1 }, 'the second scheme': { scheme: 2 } };
 
 async function openClass() {
   const term = await TermClass.open();

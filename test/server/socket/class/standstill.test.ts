@@ -1,4 +1,4 @@
-/** A server that sleeps or is stopped for two minutes during a meeting, in simulated time. */
+/** A server that sleeps, is stopped or crashes for two minutes during a meeting, in simulated time. */
 import { describe, expect, test } from 'vitest';
 import { BattleClass } from '../../../support/battle-class.ts';
 
@@ -7,6 +7,11 @@ const STANDSTILLS = {
   'a sleep in which the clock runs on': ({ server }, ms) => server.sleep(ms, true),
   'a sleep in which the clock stands still': ({ server }, ms) => server.sleep(ms, false),
   'a stop and a later start': ({ server }, ms) => server.restart(ms),
+  'a crash and a later start': async ({ server }, ms) => {
+    await server.settle();
+    server.store.crash();
+    await server.restart(ms);
+  },
 };
 
 /** The phones come back one after another, within twenty seconds. */

@@ -62,7 +62,7 @@ test('unfinished homework stays out of the average until it is finished or close
   };
   expect(await averages()).toEqual([null, 100]);
   await term.teach({ type: 'set-assignment', assignment: 1, open: false, until: null });
-  expect(await averages()).toEqual([56, 100]);
+  expect(await averages()).toEqual([67, 100]);
 });
 
 test('students are told that a practice homework is left out of the average, until the instructor counts it', async () => {

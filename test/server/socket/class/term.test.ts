@@ -210,8 +210,8 @@ test('a sitting held for the wrong section is pointed out, and can be corrected 
   await term.upload(Object.entries(sections).map(([name, section]) => ({ ...entry(name), section })));
   await term.hold(1, 'Thu');
   const tokens = [await term.attend('Ann'), await term.attend('Bo')];
-  for (const token of tokens) accepted(await term.phone.request('enterClass', { code: term.code, token, sitIn: true }));
   await term.step('ticket');
+  for (const token of tokens) accepted(await term.phone.request('enterClass', { code: term.code, token, sitIn: true }));
   for (const token of tokens) await term.ticket(token, [true, true, true, true, true]);
   expect((await term.desk()).sittings.at(-1).mostlyFrom).toBe('Mon');
   term.now += SHORTEST_ACTIVITY_MS;
@@ -312,8 +312,8 @@ test('a student counts as present at a meeting that gave no marks', async () => 
 test('attendance counts omit a student who was removed from the roster, but include one who was never on it', async () => {
   const term = await threeWeeks();
   await term.upload([entry('Ann', '1'), entry('Bo', '2')]);
-  for (const name of ['Ann', 'Bo', 'Visitor']) await term.attend(name);
   await term.step('end');
+  for (const name of ['Ann', 'Bo', 'Visitor']) await term.attend(name);
   await term.hold(2, null);
   await term.upload([entry('Ann', '1')]);
   const book = await term.book();
@@ -332,4 +332,25 @@ test('flags a section whose absentees are ungraded while another section’s get
       sparesAbsentees({ columns, rows: some, gradeBy: 'understanding' }, { meeting: 1, section }),
     );
   expect([spared(rows), spared(rows.slice(0, 1))]).toEqual([['Mon'], []]);
+});
+
+test('a sitting keeps the agenda that it had, when the meeting is edited for the next section', async () => {
+  const term = await threeWeeks();
+  await term.upload([
+    { ...entry('Ann'), section: 'Mon' },
+    { ...entry('Bo'), section: 'Thu' },
+  ]);
+  const agendaWith = (title) => STEPS.map((step) => ({ ...step, id: step.kind, title }));
+  for (const section of ['Mon', 'Thu']) {
+    await term.hold(1, section);
+    await term.teach({ type: 'set-steps', steps: agendaWith(section) });
+    await term.step('end');
+  }
+  await term.hold(2, 'Mon');
+  await term.teach({ type: 'set-steps', meeting: 1, steps: agendaWith('Next year') });
+  await term.restart();
+  expect(accepted(await term.instructor.request('meeting', { meeting: 1 })).meeting).toMatchObject({
+    steps: agendaWith('Next year'),
+    sittings: ['Mon', 'Thu'].map((section) => ({ section, steps: agendaWith(section) })),
+  });
 });

@@ -13,7 +13,7 @@ const step = (kind, more = {}) => ({ kind, minutes: null, ...more });
 async function marksOfMeeting(seed, decidesLater) {
   const dice = new Dice(`${seed} counts`);
   const live = await BattleClass.open(`${seed}`);
-  const scheme = dice.pick([{}, { scheme: 2 }]);
+  const scheme = dice.pick([{ scheme: 1 }, { scheme: 2 }]);
   const middle = dice.shuffled([
     step('warm-up'),
     step('battles', dice.pick([{}, { optional: true }])),
