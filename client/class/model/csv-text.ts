@@ -1,6 +1,6 @@
 /** Writes CSV text for spreadsheets. Column names are part of the file format, so they are not translated. */
 import Papa from 'papaparse';
-import { BYTE_ORDER_MARK, FORMULA } from '../../../shared/files/csv.ts';
+import { BYTE_ORDER_MARK, escapeFormulas, needsQuotes } from '../../../shared/files/csv.ts';
 
 /** `language`: the language of the user who opens the file. */
 export function csvText<Column extends string>(
@@ -10,9 +10,12 @@ export function csvText<Column extends string>(
 ): string {
   // Locales with a decimal comma (1,5) do not use the comma as the column separator.
   const isComma = new Intl.NumberFormat(language).format(1.5) === '1,5';
-  const cell = (value: string | number): string | number =>
-    isComma && typeof value === 'number' ? String(value).replace('.', ',') : value;
+  const delimiter = isComma ? ';' : ',';
+  const cell = (value: string | number): string | number => {
+    if (typeof value === 'string') return escapeFormulas(value, delimiter);
+    return isComma ? String(value).replace('.', ',') : value;
+  };
   const data = rows.map((row) => columns.map((column) => cell(row[column])));
-  const options = { escapeFormulae: FORMULA, delimiter: isComma ? ';' : ',' };
-  return BYTE_ORDER_MARK + Papa.unparse({ fields: [...columns], data }, options);
+  const fields = columns.map((column) => escapeFormulas(column, delimiter));
+  return BYTE_ORDER_MARK + Papa.unparse({ fields, data }, { delimiter, quotes: needsQuotes });
 }

@@ -1,5 +1,5 @@
 /** The table that `grade` writes. docs/reference/lab-submissions.md describes the columns. */
-import { FORMULA } from '../../../shared/files/csv.ts';
+import { escapeFormulas } from '../../../shared/files/csv.ts';
 import { areasOf, type Role } from '../../../shared/learning/lab/role.ts';
 import type { ProgramMark } from './grade-submission.ts';
 import type { Submission } from './layouts.ts';
@@ -89,7 +89,7 @@ export function gradeRowsOf(result: GradeRecord, seed: string, pathOf: (file: st
       ]),
     ),
   };
-  const cellOf = (value: string | number): string => oneLine(String(value)).replace(FORMULA, "'$&");
+  const cellOf = (value: string | number): string => escapeFormulas(oneLine(String(value)));
   return submission.students.map((student) =>
     Object.fromEntries(Object.entries({ ...shared, ...student }).map(([column, value]) => [column, cellOf(value)])),
   );

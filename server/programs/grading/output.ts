@@ -14,7 +14,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { makePrivate, PRIVATE_FILE, PRIVATE_FOLDER } from '../../system/private-files.ts';
 import Papa from 'papaparse';
-import { BYTE_ORDER_MARK } from '../../../shared/files/csv.ts';
+import { BYTE_ORDER_MARK, needsQuotes } from '../../../shared/files/csv.ts';
 import { decodeFile } from '../../../shared/files/text-file.ts';
 import type { Lab, Role } from '../../../shared/learning/lab/role.ts';
 import { LABS } from '../../../shared/protocols/labs.ts';
@@ -34,7 +34,7 @@ const hashOf = (content: string | Buffer): string => createHash('sha256').update
 
 /** An LMS expects commas, whatever the language of the machine. */
 const csvOf = ({ columns, rows }: GradesTable): string =>
-  BYTE_ORDER_MARK + Papa.unparse({ fields: [...columns], data: [...rows] });
+  BYTE_ORDER_MARK + Papa.unparse({ fields: [...columns], data: [...rows] }, { quotes: needsQuotes });
 
 function losesTotals(earlier: GradesTable, later: GradesTable): boolean {
   const markedIn = ({ rows }: GradesTable): string[] =>

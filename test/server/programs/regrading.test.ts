@@ -51,6 +51,19 @@ test('regrading replaces unedited files without making backups', () => {
   expect(totalsIn(file)).toEqual(["'=Bo 5", 'Mara 2', '李娜 2']);
 });
 
+test.each([
+  [' =1+1', "' =1+1"],
+  ['Ed;=1+10;', "Ed;'=1+10;"],
+  ['Lee; Bo', 'Lee; Bo'],
+])('the name %j stays one cell of text, and its edits survive a second run', (name, cell) => {
+  const file = path.join(temporaryFolder(), 'grades.csv');
+  grade(file, { [name]: 1 });
+  expect(read(file)).toContain(`\r\n"${cell}",1,`);
+  edit(file, (rows) => rows.map((row) => ({ ...row, total: '4' })));
+  grade(file, { [name]: 2 });
+  expect(rowsIn(file)).toMatchObject([{ submission: cell, total: '4', computed_total: '2' }]);
+});
+
 test('a run that blanks earlier totals first makes a backup of the grades file', () => {
   const file = graded();
   const before = read(file);

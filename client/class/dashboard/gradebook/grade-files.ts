@@ -14,7 +14,7 @@ import {
 import { MARK_KINDS, type MarkKind } from '../../../../shared/class/model/marks.ts';
 import { identifierKey } from '../../../../shared/class/students/roster.ts';
 import { plainKey, withoutNumber } from '../../../../shared/engine/room/names.ts';
-import { FORMULA } from '../../../../shared/files/csv.ts';
+import { escapeFormulas, hasFormula, needsQuotes } from '../../../../shared/files/csv.ts';
 import { csvText } from '../../model/csv-text.ts';
 import { identifierCells } from './students.ts';
 import { inSection } from '../../meetings/sections.ts';
@@ -182,7 +182,7 @@ function flawAmong(values: readonly (string | null | undefined)[]) {
   for (const key of values.map((value) => identifierKey(value ?? ''))) counts.set(key, (counts.get(key) ?? 0) + 1);
   return (value: string | null = null): Flaw | null => {
     if (value === null) return 'missing';
-    if (FORMULA.test(value)) return 'unsafe';
+    if (hasFormula(value)) return 'unsafe';
     return counts.get(identifierKey(value)) === 1 ? null : 'shared';
   };
 }
@@ -240,7 +240,7 @@ function canvasFile(book: Gradebook, rows: readonly GradebookRow[], items: reado
   const lines = rows.flatMap((row) => {
     const given = canvasIds(row);
     const ids = given.map((id, i) => (isUsable(id, i) ? id : null));
-    const isNameless = row.name === null || FORMULA.test(row.name) || row.name.includes(POINTS_POSSIBLE);
+    const isNameless = row.name === null || hasFormula(row.name) || row.name.includes(POINTS_POSSIBLE);
     if (isNameless && ids.every((id) => id === null)) {
       omissions.push({ row, why: row.name === null ? 'missing' : 'unsafe' });
       return [];
@@ -250,7 +250,7 @@ function canvasFile(book: Gradebook, rows: readonly GradebookRow[], items: reado
     if (isAmbiguous) omissions.push({ row, why: 'namesake' });
     const name = isAmbiguous ? `${row.name} (?)` : row.name;
     const listed = row.rosterSection ?? row.section;
-    const section = FORMULA.test(listed ?? '') ? null : listed;
+    const section = hasFormula(listed ?? '') ? null : listed;
     const who = [isNameless ? null : name, ...ids, section].map((cell) => cell ?? '');
     return [[...who, ...gradesOf(row, items, 'EX')]];
   });
@@ -279,5 +279,6 @@ function gradesOf(row: GradebookRow, items: readonly GradeItem[], excused: strin
 
 /** Writes no byte order mark, because it would become part of the first column's name. */
 function importText(lines: (string | number)[][]): string {
-  return Papa.unparse(lines, { escapeFormulae: FORMULA });
+  const escaped = lines.map((cells) => cells.map((cell) => (typeof cell === 'string' ? escapeFormulas(cell) : cell)));
+  return Papa.unparse(escaped, { quotes: needsQuotes });
 }

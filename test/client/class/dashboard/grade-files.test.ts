@@ -128,7 +128,7 @@ describe('for Canvas', () => {
     expect(exported('canvas', ...rows).lines).toEqual(rows.map(() => 'Li (?),,,,,50'));
   });
 
-  test.each(['Points Possible', 'Mr Points Possible Jr', '=1+1'])(
+  test.each(['Points Possible', 'Mr Points Possible Jr', '=1+1', 'Ed;=1+10;'])(
     'the unsafe name %j is left blank, and its row is omitted if it has no Canvas ID',
     (name) => {
       expect(exported('canvas', row(name))).toEqual({ lines: [], omitted: [`${name}: unsafe`] });

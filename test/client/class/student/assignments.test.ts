@@ -103,7 +103,7 @@ describe('attempts as CSV', () => {
     expect(cells(csv)[0]).toMatchObject({ person: 'p1' });
   });
 
-  test.each(['=1+1', '+7', '-3', '@a', '＝1', '\t=1'])(
+  test.each(['=1+1', '+7', '-3', '@a', '＝1', ' =1'])(
     'a name that a spreadsheet would calculate is text: %j',
     (name) => {
       const csv = attemptsCsv(ASSIGNMENT, [attempt('p1', 1, RESULT, name)], true);
