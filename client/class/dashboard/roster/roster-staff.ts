@@ -7,7 +7,7 @@ import { NO, YES, type Flagger, type StatusFlag } from './roster-status.ts';
 type Member = 'student' | 'staff' | 'helper' | 'unclear' | 'other';
 
 const ROLE_HEADING =
-  /^(course|class|user|member(ship)?|participant|enrol+ment|canvas|moodle|lms|site)?roles?(name|shortname|type|id|code|in(course|class)|1)?$|^(user|member|participant|account|enrol+ment)type$|^(rollen?|rol|ruolo)$|^(课程|課程|用户|用戶|使用者|成员|成員|班级)?(角色|身[份分])(名称|类型|roles?)?$|^(用户|成员|人员|账号)类[型别]$/;
+  /^(course|class|user|member(ship)?|participant|enrol+ment|canvas|moodle|lms|site)?roles?(name|shortname|type|id|code|in(course|class)|1)?$|^(user|member|participant|account|enrol+ment|registration)type$|^(rollen?|rol|ruolo)$|^(课程|課程|用户|用戶|使用者|成员|成員|班级)?(角色|身[份分])(名称|类型|roles?)?$|^(用户|成员|人员|账号)类[型别]$/;
 /** Headings that are known to hold roles only if some cell says "Student". */
 const POSSIBLE_HEADING =
   /^((base|user)?(role|type|status|category|position|permission|access|note|remark|comment)(s|type|level)?|类[型别]|類[型別]|职务|職務|权限|[备備][注註])$/;

@@ -28,6 +28,7 @@ import { isId, isScientific, plainNumber } from './roster-numbers.ts';
 import { IDENTIFIER_FIELDS, isIdentified, mergeStudentRows, rowsByStudent, withoutRepeats } from './roster-repeats.ts';
 import { isRoleHeading, isStudentRole, staffFlagBesideName, staffFlaggerFor } from './roster-staff.ts';
 import { statusFlaggerFor, isStatusColumn, mentionsLeaving, type Flagger, type StatusFlag } from './roster-status.ts';
+import { groupFlaggerFor, nullSectionFlag } from './roster-submitty.ts';
 import { MAX_SHEET_ROWS, splitIntoRows, type SheetRow, type RosterSheet } from './roster-table.ts';
 
 type Skip = 'blank' | 'no-student' | 'test-student' | 'nameless' | 'unreadable' | 'too-long' | 'duplicate' | 'unclear';
@@ -110,10 +111,10 @@ export function parseRoster(text: string, options: RosterOptions = {}): Roster {
   const readers = roles.map((role, i) => {
     if (role !== 'status') return null;
     const cells = typical.map((row) => row[i] ?? '');
-    return flaggerFor(head?.[i] ?? '', cells, chosen.has(i));
+    return groupFlaggerFor(head, i, filledCellsIn(typical, i)) ?? flaggerFor(head?.[i] ?? '', cells, chosen.has(i));
   });
   const { listed, skipped } = screened(
-    body.map((row) => flaggedLine(row, layout, readers)),
+    body.map((row) => flaggedLine(row, head, layout, readers)),
     head,
   );
   const { flagged, out } = flaggedAmong(listed, options);
@@ -184,13 +185,15 @@ export function likeliestSheet(sheets: readonly RosterSheet[]): number {
 /** Finds the columns of statuses and of staff roles first, or they could be taken for names. A spare column that mentions leaving counts too. */
 function rolesWithStatuses(head: Cells | null, grid: readonly Cells[], isSheet: boolean): readonly ColumnRole[] {
   const width = Math.max(0, ...grid.map(({ length }) => length));
-  const columnsWhere = (holds: (heading: string, cells: Cells) => boolean): readonly boolean[] =>
+  const columnsWhere = (holds: (heading: string, cells: Cells, column: number) => boolean): readonly boolean[] =>
     Array.from({ length: width }, (_, i) => {
       const heading = head?.[i] ?? '';
-      return width > 1 && countHeadings([heading]) === 0 && holds(heading, filledCellsIn(grid, i));
+      return width > 1 && countHeadings([heading]) === 0 && holds(heading, filledCellsIn(grid, i), i);
     });
   const isStatus = columnsWhere(isStatusColumn);
-  const hasStaff = columnsWhere((heading, cells) => staffFlaggerFor(heading, cells) !== null);
+  const hasStaff = columnsWhere(
+    (heading, cells, i) => (groupFlaggerFor(head, i, cells) ?? staffFlaggerFor(heading, cells)) !== null,
+  );
   const rest = grid.map((cells) => cells.map((cell, i) => (isStatus[i] || hasStaff[i] ? '' : cell)));
   return guessRoles(head, head === null ? withoutRepeats(rest) : rest, isSheet).map((role, i) =>
     hasStaff[i] || (role === 'none' && (isStatus[i] || filledCellsIn(grid, i).some(mentionsLeaving))) ? 'status' : role,
@@ -241,6 +244,8 @@ export interface RosterLine extends SheetRow {
 
 /** What people write for "none". Two students who have it must not count as one. */
 const PLACEHOLDER = /^([-–—.?/]+|0|#?n\/?a|<na>|none|null|nan|tb[ad]|unknown|pending|#[a-z/0]+[!?]|#+|无|無|暂无)$/i;
+/** What systems write for a student without a section. "0" and "NA" may be real ones. */
+const NO_SECTION = /^(null|none|nan|#?n\/a|<na>)$/i;
 
 export function rosterLineOf({ line, cells }: SheetRow, { roles, cellFor }: ColumnLayout): RosterLine {
   const cell = (role: ColumnRole): string => cellFor(cells, role);
@@ -261,7 +266,7 @@ export function rosterLineOf({ line, cells }: SheetRow, { roles, cellFor }: Colu
   const parts = roles.includes('name') ? partsOf(before ?? label ?? cell('name')) : [cell('first'), cell('last')];
   const hasNames = roles.some((role) => role === 'name' || role === 'first' || role === 'last');
   const canvasId = identifier('canvasId');
-  const section = cell('section');
+  const section = NO_SECTION.test(cell('section')) ? '' : cell('section');
   const name = hasNames ? joined(parts) : username || email || id || canvasId;
   return { line, cells, name, family: parts[1] ?? '', id, email, username, canvasId, section };
 }
@@ -271,8 +276,11 @@ interface FlaggedLine extends RosterLine {
 }
 
 /** A status or a role may also follow the name, as in "Bo Lee (dropped)". `readers` flag the cells of each column of statuses. */
-function flaggedLine(row: SheetRow, layout: ColumnLayout, readers: readonly (Flagger | null)[]): FlaggedLine {
+function flaggedLine(row: SheetRow, head: Cells | null, layout: ColumnLayout, readers: readonly (Flagger | null)[]): FlaggedLine {
   const flags = readers.flatMap((read, i) => read?.(row.cells[i] ?? '') ?? []);
+  // Staff are in no section either, but haven't dropped the course.
+  const dropped = flags.some(({ standing }) => standing === 'staff') ? null : nullSectionFlag(head, row.cells);
+  if (dropped !== null) flags.push(dropped);
   const cells = row.cells.map((cell, i) => {
     if (!['name', 'first', 'last'].includes(layout.roles[i] ?? '')) return cell;
     const [, name = '', note = ''] = /^(.+?) ?[(（[]([^()（）]+)[)）\]]$/.exec(cell) ?? [];
