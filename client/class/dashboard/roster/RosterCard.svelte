@@ -12,6 +12,7 @@
   import { groupingOf, NO_GROUP_CHOICES } from './roster-groups.ts';
   import RosterGroups from './RosterGroups.svelte';
   import { leaversOn, withoutLeavers } from './roster-leavers.ts';
+  import { matchedWith, type Lookalike } from './roster-matches.ts';
   import { parseRoster, type FlaggedRows } from './roster.ts';
   import RowsChoice from './RowsChoice.svelte';
   import { withIdentifier } from '../../../ui/words/identities.ts';
@@ -39,6 +40,7 @@
   let leavesOut = $state.raw<ReadonlyMap<FlaggedRows['status'], boolean>>(new Map());
   /** Off by default, because a student who has dropped out of this list's section may be in another section. */
   let removesLeavers = $state(false);
+  let mergesLookalikes = $state(true);
   let isSending = $state(false);
   let input = $state<SheetInput>();
   /** A separate derived value, or the `only` checkbox would be reset whenever the view is replaced. */
@@ -56,10 +58,14 @@
   /** The view is replaced far more often than these change, and reading the groups takes a while. */
   const stored = $derived(JSON.stringify({ roster: view.roster, sections: view.sections }));
   const before = $derived(JSON.parse(stored) as Pick<DashboardView, 'roster' | 'sections'>);
-  const corrections = $derived(roster.tooMany ? [] : correctionsTo(before.roster, roster));
+  /** A list that is too long to upload isn't compared with the roster. */
+  const usable = $derived(roster.tooMany ? parseRoster('') : roster);
+  const reread = $derived(correctionsTo(before.roster, usable));
+  const matched = $derived(matchedWith(correctedRoster(before.roster, reread), usable, { mode, mergesLookalikes }));
+  const corrections = $derived([...reread, ...matched.corrections]);
   const current = $derived({ ...before, roster: correctedRoster(before.roster, corrections) });
-  const grouping = $derived(groupingOf(roster.tooMany ? { students: [], groupCells: [] } : roster, current, choices));
-  const leavers = $derived(mode === 'add' && !roster.tooMany ? leaversOn(current.roster, roster) : []);
+  const grouping = $derived(groupingOf(matched, current, choices));
+  const leavers = $derived(mode === 'add' ? leaversOn(current.roster, matched) : []);
   const list = $derived(
     removesLeavers && leavers.length > 0 && grouping.students !== null
       ? { students: [...withoutLeavers(current.roster, grouping.students, leavers)], mode: 'replace' as const }
@@ -128,10 +134,13 @@
       byName = false;
       leavesOut = new Map();
       removesLeavers = false;
+      mergesLookalikes = true;
     }
   }
 
   const labelOf = (entry: RosterEntry): string => withIdentifier(entry.name, entry);
+  const lookalikeLabel = ({ entry, stored: alike }: Lookalike): string =>
+    `${labelOf(entry)} → ${alike.map(labelOf).join(' / ')}`;
 
   async function handIn(event: SubmitEvent): Promise<void> {
     event.preventDefault();
@@ -239,6 +248,14 @@
           onchange={(checked: boolean) => (leavesOut = new Map([...leavesOut, [status, checked]]))}
         />
       {/each}
+      {#if matched.lookalikes.length > 0}
+        <RowsChoice
+          label={m.roster_lookalikes({ count: matched.lookalikes.length })}
+          names={matched.lookalikes.map(lookalikeLabel)}
+          checked={mergesLookalikes}
+          onchange={(checked: boolean) => (mergesLookalikes = checked)}
+        />
+      {/if}
       {#if leavers.length > 0}
         <RowsChoice
           label={m.roster_remove_leavers({ count: leavers.length })}

@@ -1,4 +1,5 @@
 /** Finds a roster's heading row, and guesses the role of each column from its heading or its content. */
+import { tidyName } from '../../../../shared/engine/room/names.ts';
 import { isId, isScientific, plainNumber } from './roster-numbers.ts';
 
 export const COLUMN_ROLES = [
@@ -431,6 +432,8 @@ const LMS_HEADINGS = ['ID number', 'Email address', 'Username', 'SIS User ID', '
 export interface ColumnLayout {
   readonly roles: readonly ColumnRole[];
   readonly cellFor: (cells: Cells, role: ColumnRole) => string;
+  /** Null unless the list is from GitHub Classroom. */
+  readonly github: GithubColumns | null;
 }
 
 /**
@@ -455,19 +458,34 @@ export function layoutOf(
   };
   const github = githubColumnsIn(head);
   const isMixed = github !== null && !chosen.has(github.identifier) && roles[github.identifier] !== 'none';
-  const cellFor = (cells: Cells, role: ColumnRole): string =>
-    isMixed ? githubCell(cells, role, columnFor(role), github) : (cells[columnFor(role)] ?? '');
-  return { roles, cellFor };
+  const cellFor = (cells: Cells, role: ColumnRole): string => {
+    const column = columnFor(role);
+    if (isMixed) return githubCell(cells, role, column, github);
+    const isProfile = role === 'name' && column !== -1 && column === github?.profile;
+    return isProfile ? profileOrIdentifier(cells, github) : (cells[column] ?? '');
+  };
+  return { roles, cellFor, github };
 }
 
-/** Reads each row's identifier as what it is. It also stands in for the name of a student whose profile has none. */
+/** Reads each row's identifier as what it is. */
 function githubCell(cells: Cells, role: ColumnRole, column: number, github: GithubColumns): string {
-  const identifier = cells[github.identifier] ?? '';
+  const identifier = identifierIn(cells, github);
   const fitting = identifierRole(identifier) === role ? identifier : '';
   const own = column === github.identifier || column === github.profile ? '' : (cells[column] ?? '');
   if (role !== 'name' || identifier === '') return own || fitting;
-  return own || fitting || cells[github.profile] || plainNumber(identifier);
+  return own || fitting || profileOrIdentifier(cells, github);
 }
+
+/** The identifier stands in for a profile name that is missing or unusable, such as "." or "N/A". */
+function profileOrIdentifier(cells: Cells, github: GithubColumns): string {
+  const profile = cells[github.profile] ?? '';
+  const isName = /\p{L}/u.test(tidyName(profile) ?? '') && !/^(n\/a|none|null|undefined)$/i.test(profile);
+  return isName ? profile : plainNumber(identifierIn(cells, github));
+}
+
+/** GitHub appends "-1" to an identifier that is listed twice. Only after an address is that surely no part of it. */
+const identifierIn = (cells: Cells, github: GithubColumns): string =>
+  (cells[github.identifier] ?? '').replace(/(@\S+\.[a-z]+)-\d+$/i, '$1');
 
 /** Whether a cell may be only part of a name. A CJK cell must look like a Chinese, Korean or Japanese family name. */
 const isNamePart = (cell: string): boolean =>

@@ -12,7 +12,7 @@ import {
   type RosterEntry,
 } from '../../../../shared/class/students/roster.ts';
 import { nameKey } from '../../../../shared/engine/room/names.ts';
-import { githubColumnsIn, type Cells } from './roster-columns.ts';
+import { githubColumnsIn } from './roster-columns.ts';
 import { plainNumber } from './roster-numbers.ts';
 import { nameInCell, type Roster } from './roster.ts';
 
@@ -23,8 +23,11 @@ export function correctionsTo(
   { head, listed }: Pick<Roster, 'head' | 'listed'>,
 ): readonly RosterCorrection[] {
   const github = githubColumnsIn(head);
-  const profileIn = (cells: Cells): string => nameInCell(cells[github?.profile ?? -1] ?? '');
-  const rowsByName = grouped(listed, ({ entry, cells }) => [...new Set([entry.name, profileIn(cells)].map(nameKey))]);
+  const rowsByName = grouped(listed, ({ entry, cells, isProfileName }) => {
+    const columns = isProfileName ? [github?.profile] : [github?.profile, github?.identifier];
+    const names = columns.map((column = -1) => nameInCell(cells[column] ?? ''));
+    return [...new Set([entry.name, ...names].map(nameKey))];
+  });
   const known = recognise(
     stored,
     listed.map(({ entry }) => entry),
@@ -43,12 +46,13 @@ export function correctionsTo(
     const [row] = rows;
     const students = new Set(rows.map(({ entry }) => JSON.stringify([entry.name, entry.id, entry.email])));
     if (row === undefined || students.size > 1) return [];
-    const { entry, cells } = row;
+    const { entry, cells, isProfileName } = row;
     const isGithubs = old.id !== null && keyOf(old.id) === keyOf(cells[github?.number ?? -1] ?? '');
     if (known.has(old) && !(isGithubs && entry.id === null)) return [];
     const id = entry.id ?? (isGithubs ? null : old.id);
+    const { name } = isProfileName ? old : entry;
     return [
-      { entry, correction: { key: keys[i] ?? '', name: entry.name, id, username: entry.username ?? old.username } },
+      { entry, correction: { key: keys[i] ?? '', name, id, username: entry.username ?? old.username } },
     ];
   });
   // A row that fits several stored entries corrects none of them.

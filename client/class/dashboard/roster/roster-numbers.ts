@@ -1,4 +1,5 @@
 /** Recognises ids, also where a spreadsheet or a script has treated them as numbers. */
+import { identifierKey } from '../../../../shared/class/students/roster.ts';
 
 /** A number in scientific notation, such as 2.02401E+11. Without a point or a sign, as in 20E401, it may be a real id. */
 export const isScientific = (cell: string): boolean => /^\d([.,]\d+E\+?|E\+)\d+$/i.test(cell);
@@ -16,6 +17,9 @@ export function plainNumber(cell: string): string {
   const whole = GROUPED.test(cell) ? cell : cell.replace(/[.,]0*$/, '');
   return GROUPED.test(whole) || /^\d+$/.test(whole) ? whole.replaceAll(/\D/g, '') : cell;
 }
+
+/** Spreadsheets drop the zeros in front of a number, and a roster may have been stored with their decimals. */
+export const unpadded = (identifier: string): string => identifierKey(plainNumber(identifier)).replace(/^0+(?=\d+$)/, '');
 
 /** Grades and row numbers are shorter, or have a fraction. Dates and phone numbers are grouped unlike 123-456-789. */
 export function isId(cell: string): boolean {

@@ -1,6 +1,5 @@
 /** Reads the students from a pasted or exported roster. Every row is a student or a heading, or has a remark. */
 import {
-  identifierKey,
   LONGEST_EMAIL,
   LONGEST_ID,
   type RosterEntry,
@@ -12,6 +11,7 @@ import { familyName } from '../../model/by-name.ts';
 import {
   filledCellsIn,
   findHeadingRow,
+  githubColumnsIn,
   guessRoles,
   hasHalfNames,
   countHeadings,
@@ -24,7 +24,7 @@ import {
   type ColumnRole,
 } from './roster-columns.ts';
 import { areGroupsReadable } from './roster-groups.ts';
-import { isId, isScientific, plainNumber } from './roster-numbers.ts';
+import { isId, isScientific, plainNumber, unpadded } from './roster-numbers.ts';
 import { IDENTIFIER_FIELDS, isIdentified, mergeStudentRows, rowsByStudent, withoutRepeats } from './roster-repeats.ts';
 import { isRoleHeading, isStudentRole, staffFlagBesideName, staffFlaggerFor } from './roster-staff.ts';
 import { statusFlaggerFor, isStatusColumn, mentionsLeaving, type Flagger, type StatusFlag } from './roster-status.ts';
@@ -80,6 +80,8 @@ export interface Roster {
   readonly students: readonly RosterEntry[];
   /** For each of them, the different cells that their rows have in the column of sections. */
   readonly groupCells: readonly Cells[];
+  /** The students who are called by the name on their GitHub profile. */
+  readonly namedByProfile: ReadonlySet<RosterEntry>;
   readonly flagged: readonly FlaggedRows[];
   /** The students of the flagged rows that are left out. Another row may still put one of them in `students`. */
   readonly leftOut: readonly RosterEntry[];
@@ -91,7 +93,7 @@ export interface Roster {
   readonly head: Cells | null;
   readonly rows: readonly Cells[];
   /** Every row that names somebody, whether or not it is left out. */
-  readonly listed: readonly { readonly entry: RosterEntry; readonly cells: Cells }[];
+  readonly listed: readonly Pick<Listed, 'entry' | 'cells' | 'isProfileName'>[];
 }
 
 const ROWS_SHOWN = 3;
@@ -133,6 +135,7 @@ export function parseRoster(text: string, options: RosterOptions = {}): Roster {
   return {
     students: kept.map(({ entry }) => entry),
     groupCells: kept.map(({ groupCells }) => groupCells),
+    namedByProfile: new Set(kept.filter(({ isProfileName }) => isProfileName).map(({ entry }) => entry)),
     flagged,
     leftOut: rowsByStudent([...out], byName).students.map((rows) => mergeStudentRows(rows).entry),
     remarks: [...titles, ...skipped, ...remarks, ...gapsIn(body)].toSorted((a, b) => a.line - b.line),
@@ -235,6 +238,8 @@ export interface RosterLine extends SheetRow {
   readonly name: string;
   /** The family name. Empty unless the row gives it separately. */
   readonly family: string;
+  /** The name is the one on a GitHub profile, where a student may write anything. */
+  readonly isProfileName: boolean;
   readonly id: string;
   readonly email: string;
   readonly username: string;
@@ -247,28 +252,43 @@ const PLACEHOLDER = /^([-–—.?/]+|0|#?n\/?a|<na>|none|null|nan|tb[ad]|unknown
 /** What systems write for a student without a section. "0" and "NA" may be real ones. */
 const NO_SECTION = /^(null|none|nan|#?n\/a|<na>)$/i;
 
-export function rosterLineOf({ line, cells }: SheetRow, { roles, cellFor }: ColumnLayout): RosterLine {
+export function rosterLineOf({ line, cells }: SheetRow, { roles, cellFor, github }: ColumnLayout): RosterLine {
   const cell = (role: ColumnRole): string => cellFor(cells, role);
   // Brightspace puts a # before ids and usernames.
   const identifier = (role: ColumnRole): string => {
     const text = plainNumber(cell(role).normalize('NFKC'));
     return PLACEHOLDER.test(text) ? '' : text.replace(/^(#|mailto:)/i, '');
   };
+  const isProfileName =
+    github !== null && cell('name') === cells[github.profile] && cell('name') !== cells[github.identifier] && cell('name') !== '';
+  const written = isProfileName ? '' : cell('name');
   // The format of email programs: Bo Lee <bo@x.edu>.
-  const [, before, address] = /^"?(.+?)"? ?<(\S+@\S+)>$/.exec(cell('name')) ?? [];
+  const [, before, address] = /^"?(.+?)"? ?<(\S+@\S+)>$/.exec(written) ?? [];
   // An id beside the name, in the same cell: Bo Lee (20240041).
   const [, label, number] = roles.includes('id')
     ? []
-    : (/^(\D+\p{L}\p{L}|\p{Script=Han}{2}) ?[(（]?(\d{6,})[)）]?$/u.exec(cell('name')) ?? []);
+    : (/^(\D+\p{L}\p{L}|\p{Script=Han}{2}) ?[(（]?(\d{6,})[)）]?$/u.exec(written) ?? []);
   const id = number ?? identifier('id');
   const email = address ?? identifier('email');
   const username = identifier('username');
-  const parts = roles.includes('name') ? partsOf(before ?? label ?? cell('name')) : [cell('first'), cell('last')];
+  const [bare, suffix] = splitSuffix(before ?? label ?? written, github !== null);
+  const parts = roles.includes('name') ? partsOf(bare) : [cell('first'), cell('last')];
   const hasNames = roles.some((role) => role === 'name' || role === 'first' || role === 'last');
   const canvasId = identifier('canvasId');
   const section = NO_SECTION.test(cell('section')) ? '' : cell('section');
-  const name = hasNames ? joined(parts) : username || email || id || canvasId;
-  return { line, cells, name, family: parts[1] ?? '', id, email, username, canvasId, section };
+  const listedName = hasNames ? joined(parts) + suffix : username || email || id || canvasId;
+  const name = isProfileName ? cell('name') : listedName;
+  return { line, cells, name, family: parts[1] ?? '', isProfileName, id, email, username, canvasId, section };
+}
+
+/**
+ * Splits off what follows a whole name, as in "Paz, Hugo-1" and "Paz, Hugo (03)". Words in brackets count only if
+ * `takesWords`, because in "Lee, Robert (Bob)" they belong to the given name.
+ */
+export function splitSuffix(name: string, takesWords: boolean): readonly [bare: string, suffix: string] {
+  const [suffix = ''] = /( ?[(（[][^()（）[\]]+[)）\]]){0,2}(-\d{1,3}){0,2}$/.exec(name) ?? [];
+  const bare = name.slice(0, name.length - suffix.length);
+  return /\p{L}/u.test(bare) && (takesWords || /\d/.test(suffix)) ? [bare, suffix] : [name, ''];
 }
 
 interface FlaggedLine extends RosterLine {
@@ -282,7 +302,7 @@ function flaggedLine(row: SheetRow, head: Cells | null, layout: ColumnLayout, re
   const dropped = flags.some(({ standing }) => standing === 'staff') ? null : nullSectionFlag(head, row.cells);
   if (dropped !== null) flags.push(dropped);
   const cells = row.cells.map((cell, i) => {
-    if (!['name', 'first', 'last'].includes(layout.roles[i] ?? '')) return cell;
+    if (!['name', 'first', 'last'].includes(layout.roles[i] ?? '') || i === layout.github?.profile) return cell;
     const [, name = '', note = ''] = /^(.+?) ?[(（[]([^()（）]+)[)）\]]$/.exec(cell) ?? [];
     const flag = statusFlaggerFor('', [], false)(note);
     const any = flag ?? staffFlagBesideName(note);
@@ -328,12 +348,13 @@ export const TEST_STUDENT = /^(test student|(zz)?demo (zz)?student|测试学生|
 
 /** `notesStandOut`: most names have no digits or colons, so a text that has some is a note. */
 function isNoStudent(
-  { cells, name, id, email, username }: RosterLine,
+  { cells, name, isProfileName, id, email, username }: RosterLine,
   head: Cells | null,
   notesStandOut: boolean,
 ): boolean {
   const texts = cells.filter((cell) => cell !== '');
   if (isMail(email)) return false;
+  if (isProfileName) return head !== null && textOf(cells) === textOf(head);
   if (isSummary(name) || name.startsWith('```') || (head !== null && COMMENT.test(texts[0] ?? ''))) return true;
   if (countHeadings(cells) > 1 || (head !== null && textOf(cells) === textOf(head))) return true;
   if (isId(id) && id.length > 3) return false;
@@ -359,8 +380,8 @@ function screened(
 ): { listed: readonly Listed[]; skipped: Roster['remarks'] } {
   const listed: Listed[] = [];
   const remarks: RosterRemark<Skip>[] = [];
-  // If most names have digits, such as "Player 101", a digit does not make a note.
-  const notesStandOut = !mostly(lines, ({ name }) => /\d/.test(name) || NOTE.test(name));
+  // If most names have digits, such as "Player 101", a digit does not make a note. GitHub's export has no notes.
+  const notesStandOut = githubColumnsIn(head) === null && !mostly(lines, ({ name }) => /\d/.test(name) || NOTE.test(name));
   for (const one of lines) {
     const { line, cells } = one;
     const name = tidyName(one.name);
@@ -368,7 +389,7 @@ function screened(
     else if (one.name === '') remarks.push(remark(line, 'nameless', textOf(cells)));
     else if (name === null)
       remarks.push(remark(line, [...one.name].length > LONGEST_NAME ? 'too-long' : 'unreadable', one.name));
-    else if (head !== null && (TEST_STUDENT.test(name) || TEST_STUDENT.test(one.username)))
+    else if (head !== null && !one.isProfileName && (TEST_STUDENT.test(name) || TEST_STUDENT.test(one.username)))
       remarks.push(remark(line, 'test-student', name));
     else listed.push({ ...one, entry: entryOf(one, name), position: listed.length });
   }
@@ -438,7 +459,7 @@ function entryOf({ family: written, id, email, username, ...ofCanvas }: RosterLi
   const family = tidyName(written);
   return {
     name,
-    ...(family !== null && name.endsWith(` ${family}`) && family !== familyName({ name }) && { family }),
+    ...(family !== null && name.includes(` ${family}`) && family !== familyName({ name }) && { family }),
     id: isScientific(id) ? null : tidyText(id, LONGEST_ID),
     email: isMail(email) ? tidyText(email, LONGEST_EMAIL) : null,
     username: isScientific(username) ? null : tidyText(username, LONGEST_EMAIL),
@@ -452,7 +473,7 @@ const GARBLED = /[?\uFFFD]|[ÃÂ][\u0080-\u00BF]|<\/\w+>|&#?\w+;|\*\*|\[\d+m/;
 function doubtsAbout(kept: readonly Kept[], head: Cells | null): readonly RosterRemark<Doubt>[] {
   const mostAreIdentified = mostly(kept, ({ entry }) => isIdentified(entry));
   const keys = kept.map(({ entry }) => nameKey(entry.name));
-  const identifiers = kept.map(({ entry }) => IDENTIFIER_FIELDS.map((field) => identifierKey(entry[field] ?? '')));
+  const identifiers = kept.map(({ entry }) => IDENTIFIER_FIELDS.map((field) => unpadded(entry[field] ?? '')));
   return kept.flatMap((one, i) => {
     const { line, cells, id, email, username, canvasId, entry } = one;
     const namesake = kept.find(

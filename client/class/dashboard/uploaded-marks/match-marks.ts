@@ -5,7 +5,7 @@ import { looseKeys } from '../../../../shared/class/students/identify.ts';
 import type { RecordView } from '../../../../shared/class/students/records.ts';
 import { identifierKey, IDENTIFIERS, identifiersOf } from '../../../../shared/class/students/roster.ts';
 import { nameKey, withoutNumber } from '../../../../shared/engine/room/names.ts';
-import { plainNumber } from '../roster/roster-numbers.ts';
+import { unpadded } from '../roster/roster-numbers.ts';
 import { TEST_STUDENT, type RosterLine } from '../roster/roster.ts';
 import { isColumnInfoRow, isUsableMark, type MarkFault, type MarkLine } from './marks-sheet.ts';
 
@@ -62,8 +62,6 @@ type Students = readonly RecordView[];
 const firstOf = (...tries: readonly (Students | undefined)[]): Students => tries.find((found) => found?.length) ?? [];
 const common = (sets: readonly Students[]): Students =>
   sets.reduce((all, set) => all.filter((one) => set.includes(one)));
-/** Spreadsheets drop the zeros in front of a number, and a roster may have been stored with their decimals. */
-const unpadded = (identifier: string): string => identifierKey(plainNumber(identifier)).replace(/^0+(?=\d+$)/, '');
 
 function finderOf(students: Students): (line: RosterLine) => RecordView | Unmatched {
   const exact = grouped(students, (one) => identifiersOf(one).map(identifierKey));

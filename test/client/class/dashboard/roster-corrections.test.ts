@@ -20,6 +20,7 @@ test.each([
   ['GitHub’s number in place of the ID', ['Ida Moss', '4812'], `${GITHUB}7001,im,4812,Ida Moss`, 'Ida Moss 7001'],
   ['a login as the ID', ['Ida Moss', 'im'], '# Fields: student_id,name,user_id\n7001,Ida Moss,im', 'Ida Moss 7001'],
   ['an ID with decimals', ['Ida Moss', '7001.000'], 'Name,ID\nIda Moss,7001.000', 'Ida Moss 7001'],
+  ['a suffix inside the name', ['Hugo-1 Paz'], `${GITHUB}"Paz, Hugo-1",,,`, 'Hugo Paz-1'],
   ['no ID', ['Ida Moss'], 'Name,Ref\nIda Moss,7001.0', 'Ida Moss 7001'],
 ])('a student who was stored with %s is corrected, and not added again', (_, stored, text, expected) => {
   expect(afterAdding([stored], text)).toBe(expected);
@@ -35,4 +36,9 @@ test('an entry that fits two rows is not corrected', () => {
 
 test('a list from GitHub leaves the school’s IDs alone', () => {
   expect(afterAdding([['Ida Moss', '7001']], `${GITHUB}Ida Moss,im,4812,ida`)).toBe('Ida Moss 7001');
+});
+
+test('a correction doesn’t give a student the spelling of their profile', () => {
+  const list = parseRoster(`${GITHUB}7001,im,4812,IDA MOSS`);
+  expect(correctionsTo([entry(['Ida Moss', 'im'])], list)).toMatchObject([{ name: 'Ida Moss', id: '7001' }]);
 });
