@@ -51,9 +51,7 @@ export function correctionsTo(
     if (known.has(old) && !(isGithubs && entry.id === null)) return [];
     const id = entry.id ?? (isGithubs ? null : old.id);
     const { name } = isProfileName ? old : entry;
-    return [
-      { entry, correction: { key: keys[i] ?? '', name, id, username: entry.username ?? old.username } },
-    ];
+    return [{ entry, correction: { key: keys[i] ?? '', name, id, username: entry.username ?? old.username } }];
   });
   // A row that fits several stored entries corrects none of them.
   const byRow = grouped(pairs, ({ entry }) => [entry]);

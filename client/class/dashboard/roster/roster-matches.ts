@@ -71,12 +71,14 @@ export function matchedWith(
 }
 
 /** In a list without names, an identifier stands in for the name. */
-const hasName = (entry: RosterEntry): boolean => !identifiersOf(entry).some((one) => unpadded(one) === unpadded(entry.name));
+const hasName = (entry: RosterEntry): boolean =>
+  !identifiersOf(entry).some((one) => unpadded(one) === unpadded(entry.name));
 
 function withNameOf(old: RosterEntry, entry: RosterEntry): RosterEntry {
   if (!hasName(old) && hasName(entry)) return entry;
-  const { family: _, ...rest } = entry;
-  return { ...rest, name: old.name, ...(old.family !== undefined && { family: old.family }) };
+  const { family, ...rest } = entry;
+  const kept = old.family ?? (old.name === entry.name ? family : undefined);
+  return { ...rest, name: old.name, ...(kept !== undefined && { family: kept }) };
 }
 
 function asStored(entry: RosterEntry, old: RosterEntry): RosterEntry {
@@ -109,7 +111,8 @@ const isSameKey = (a: string, b: string): boolean => a === b || a === truncated(
 /** The uploaded identifier, unless it is the stored one with something lost. */
 function fuller(uploaded: string | null, stored: string | null): string | null {
   if (uploaded === null || stored === null) return uploaded;
-  const [key, storedKey] = [numberKey(uploaded), numberKey(stored)];
+  const key = numberKey(uploaded);
+  const storedKey = numberKey(stored);
   const hasLost = key === storedKey ? uploaded.length < stored.length : key === truncated(storedKey);
   return hasLost ? stored : uploaded;
 }

@@ -19,7 +19,8 @@ export function plainNumber(cell: string): string {
 }
 
 /** Spreadsheets drop the zeros in front of a number, and a roster may have been stored with their decimals. */
-export const unpadded = (identifier: string): string => identifierKey(plainNumber(identifier)).replace(/^0+(?=\d+$)/, '');
+export const unpadded = (identifier: string): string =>
+  identifierKey(plainNumber(identifier)).replace(/^0+(?=\d+$)/, '');
 
 /** Grades and row numbers are shorter, or have a fraction. Dates and phone numbers are grouped unlike 123-456-789. */
 export function isId(cell: string): boolean {

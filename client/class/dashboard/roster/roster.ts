@@ -1,9 +1,5 @@
 /** Reads the students from a pasted or exported roster. Every row is a student or a heading, or has a remark. */
-import {
-  LONGEST_EMAIL,
-  LONGEST_ID,
-  type RosterEntry,
-} from '../../../../shared/class/students/roster.ts';
+import { LONGEST_EMAIL, LONGEST_ID, type RosterEntry } from '../../../../shared/class/students/roster.ts';
 import { grouped } from '../../../../shared/class/collections.ts';
 import { LONGEST_SECTION } from '../../../../shared/class/model/sections.ts';
 import { LONGEST_NAME, MOST_NAMES, nameKey, tidyName, tidyText } from '../../../../shared/engine/room/names.ts';
@@ -260,7 +256,10 @@ export function rosterLineOf({ line, cells }: SheetRow, { roles, cellFor, github
     return PLACEHOLDER.test(text) ? '' : text.replace(/^(#|mailto:)/i, '');
   };
   const isProfileName =
-    github !== null && cell('name') === cells[github.profile] && cell('name') !== cells[github.identifier] && cell('name') !== '';
+    github !== null &&
+    cell('name') === cells[github.profile] &&
+    cell('name') !== cells[github.identifier] &&
+    cell('name') !== '';
   const written = isProfileName ? '' : cell('name');
   // The format of email programs: Bo Lee <bo@x.edu>.
   const [, before, address] = /^"?(.+?)"? ?<(\S+@\S+)>$/.exec(written) ?? [];
@@ -296,7 +295,12 @@ interface FlaggedLine extends RosterLine {
 }
 
 /** A status or a role may also follow the name, as in "Bo Lee (dropped)". `readers` flag the cells of each column of statuses. */
-function flaggedLine(row: SheetRow, head: Cells | null, layout: ColumnLayout, readers: readonly (Flagger | null)[]): FlaggedLine {
+function flaggedLine(
+  row: SheetRow,
+  head: Cells | null,
+  layout: ColumnLayout,
+  readers: readonly (Flagger | null)[],
+): FlaggedLine {
   const flags = readers.flatMap((read, i) => read?.(row.cells[i] ?? '') ?? []);
   // Staff are in no section either, but haven't dropped the course.
   const dropped = flags.some(({ standing }) => standing === 'staff') ? null : nullSectionFlag(head, row.cells);
@@ -381,7 +385,8 @@ function screened(
   const listed: Listed[] = [];
   const remarks: RosterRemark<Skip>[] = [];
   // If most names have digits, such as "Player 101", a digit does not make a note. GitHub's export has no notes.
-  const notesStandOut = githubColumnsIn(head) === null && !mostly(lines, ({ name }) => /\d/.test(name) || NOTE.test(name));
+  const notesStandOut =
+    githubColumnsIn(head) === null && !mostly(lines, ({ name }) => /\d/.test(name) || NOTE.test(name));
   for (const one of lines) {
     const { line, cells } = one;
     const name = tidyName(one.name);

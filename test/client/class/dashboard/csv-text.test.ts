@@ -14,16 +14,25 @@ test.each([
   expect(csvText(['name', 'seconds'], ROWS, language)).toBe(`\uFEFF${text}`);
 });
 
-test.each(['Ed;=1+10;', 'Ed,=1+10,', 'Ed\t@SUM(1)', 'Ed; +1', 'Ed;"=1', 'Ed\r\n-1+2', ' =1', '\t=1', '\r=1', '\n=1', '\u3000＝1'])(
-  'no part of %j becomes a formula, whichever separator the spreadsheet uses',
-  (text) => {
-    for (const language of ['en-US', 'de-DE']) {
-      const csv = csvText(['id', text], [{ id: 1, [text]: text }], language);
-      const cells = [',', ';', '\t'].flatMap((delimiter) => Papa.parse<string[]>(csv, { delimiter }).data.flat());
-      expect(cells.filter((cell) => /^[\s"]*[=+\-@＝]/.test(cell))).toEqual([]);
-    }
-  },
-);
+test.each([
+  'Ed;=1+10;',
+  'Ed,=1+10,',
+  'Ed\t@SUM(1)',
+  'Ed; +1',
+  'Ed;"=1',
+  'Ed\r\n-1+2',
+  ' =1',
+  '\t=1',
+  '\r=1',
+  '\n=1',
+  '\u3000＝1',
+])('no part of %j becomes a formula, whichever separator the spreadsheet uses', (text) => {
+  for (const language of ['en-US', 'de-DE']) {
+    const csv = csvText(['id', text], [{ id: 1, [text]: text }], language);
+    const cells = [',', ';', '\t'].flatMap((delimiter) => Papa.parse<string[]>(csv, { delimiter }).data.flat());
+    expect(cells.filter((cell) => /^[\s"]*[=+\-@＝]/.test(cell))).toEqual([]);
+  }
+});
 
 test.each([
   ['en-US', 'Lee; Bo', '"Lee; Bo",-1.5'],

@@ -170,13 +170,11 @@ describe('parsing GitHub Classroom’s exports', () => {
       'assignment_name,github_username,roster_identifier,student_repository_name / lab,im,Ida Moss,lab-im / lab,rr,Raj Rao,lab-rr',
       NAMES,
     ],
-    ...['.', '-', '...', '🦊', 'N/A', '\u3164', 'Raj '.repeat(20)].map(
-      (profile): Case => [
-        `the identifier stands in for the profile name “${profile}”`,
-        `${HEAD} / 7001,im,48120773,Ida Moss / 7002,rr,48120774,${profile}`,
-        'Ida Moss 7001; 7002 7002',
-      ],
-    ),
+    ...['.', '-', '...', '🦊', 'N/A', '\u3164', 'Raj '.repeat(20)].map((profile): Case => [
+      `the identifier stands in for the profile name “${profile}”`,
+      `${HEAD} / 7001,im,48120773,Ida Moss / 7002,rr,48120774,${profile}`,
+      'Ida Moss 7001; 7002 7002',
+    ]),
     ...['Dev | Coffee, Cats', 'Total', 'Test Student', 'raj2004', 'Raj (on leave)', 'Raj <r@x.io>', 'Raj 20040101'].map(
       (profile): Case => [
         `the profile name “${profile}” is taken as it is`,
@@ -191,20 +189,22 @@ describe('parsing GitHub Classroom’s exports', () => {
       ['Vega, Marta [101]', 'Marta Vega [101]'],
       ['Paz, Hugo, Jr.-1', 'Hugo Paz Jr.-1'],
       ['陈, 静-1', '陈静-1'],
-    ].map(
-      ([identifier, name]): Case => [
-        `the suffix of “${identifier}” stays at the end`,
-        `${HEAD} / "Paz, Hugo",,, / Ida Moss,,, / "${identifier}",,,`,
-        `Hugo Paz; Ida Moss; ${name}`,
-      ],
-    ),
+    ].map(([identifier, name]): Case => [
+      `the suffix of “${identifier}” stays at the end`,
+      `${HEAD} / "Paz, Hugo",,, / Ida Moss,,, / "${identifier}",,,`,
+      `Hugo Paz; Ida Moss; ${name}`,
+    ]),
     [
       'an address that was listed twice',
       `${HEAD} / ida@x.edu,im,48120773,Ida Moss / ida@x.edu-1,im,48120773,Ida Moss`,
       'Ida Moss ida@x.edu',
       '3 duplicate',
     ],
-    ['a number after a name in another list', 'Name,ID / "Moss, Ida (2)",7001 / "Rao, Raj (Roy)",7002', 'Ida Moss (2) 7001; Raj (Roy) Rao 7002'],
+    [
+      'a number after a name in another list',
+      'Name,ID / "Moss, Ida (2)",7001 / "Rao, Raj (Roy)",7002',
+      'Ida Moss (2) 7001; Raj (Roy) Rao 7002',
+    ],
     ['GitHub’s number in another list', 'Name,GitHub ID / Ida Moss,48120773 / Raj Rao,48120774', NAMES],
   ]);
 

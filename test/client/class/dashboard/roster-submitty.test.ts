@@ -7,10 +7,17 @@ const PEOPLE = ['awu,Ann,Wu', 'blee,Bo,Lee', 'cray,Cy,Ray', 'dma,Di,Ma', 'eng,Ed
 /** `ends` has the last cells of each person's row. */
 function read(headings: string, ends: readonly string[], options = {}) {
   const rows = ends.map((end, i) => `${PEOPLE[i]},${end}`);
-  const { students, flagged } = parseRoster([`User ID,Given Name,Family Name,${headings}`, ...rows].join('\n'), options);
+  const { students, flagged } = parseRoster(
+    [`User ID,Given Name,Family Name,${headings}`, ...rows].join('\n'),
+    options,
+  );
   return {
     students: students.map(({ name, section }) => [name, section].filter(Boolean).join(' §')).join(),
-    flagged: flagged.map(({ status, entries, isLeftOut }) => [status, entries.map(({ name }) => name).join(), isLeftOut]),
+    flagged: flagged.map(({ status, entries, isLeftOut }) => [
+      status,
+      entries.map(({ name }) => name).join(),
+      isLeftOut,
+    ]),
   };
 }
 
