@@ -41,8 +41,9 @@
   let refusal = $state.raw<RosterRefusal | null>(null);
   let hidden = $state.raw<readonly number[]>([]);
   let skipsHidden = $state(false);
-  /** The menu of encodings is folded unless the encoding is a guess, or doesn't fit every character. */
   let showsEncoding = $state(false);
+  /** The file isn't read as Unicode, or has bytes that don't fit, so its names may be wrong. */
+  const isEncodingInDoubt = $derived(file?.encoding?.startsWith('utf') === false || text.includes('\uFFFD'));
   /** Counts changes of the source, so that a slow file doesn't replace a later one. */
   let changes = 0;
 
@@ -53,7 +54,7 @@
     clear();
     if ('refused' in opened) refusal = opened;
     else show({ blob, ...opened, sheet: likeliestSheet(opened.sheets) });
-    showsEncoding = encoding !== undefined || !file?.encoding?.startsWith('utf') || text.includes('\uFFFD');
+    showsEncoding = encoding !== undefined || isEncodingInDoubt;
   }
 
   function show(opened: OpenFile): void {
@@ -138,12 +139,13 @@
   {#if file !== null}
     {@const shown = file}
     {#if shown.encoding !== null}
+      {#if isEncodingInDoubt}
+        <p class="bold small" role="status">{m.roster_encoding_read({ encoding: ENCODING_NAMES[shown.encoding] })}</p>
+      {/if}
       <details bind:open={showsEncoding}>
         <summary class="unfolds muted small">{m.roster_encoding_change()}</summary>
         <div class="stack-2 one-column">
-          <label class="muted small" for="{uid}-encoding">
-            {shown.encoding.startsWith('utf') ? m.roster_encoding() : m.roster_encoding_guessed()}
-          </label>
+          <label class="muted small" for="{uid}-encoding">{m.roster_encoding()}</label>
           <select
             class="select"
             id="{uid}-encoding"

@@ -1,5 +1,5 @@
 /** Opens a roster file by its content, because the name says little: an ".xls" is often text or a web page. */
-import { sizeFault } from '../../../../shared/files/text-file.ts';
+import { sizeFault, unicodeOf } from '../../../../shared/files/text-file.ts';
 import { decodeText, guessEncoding, type Encoding } from './roster-encoding.ts';
 import {
   checkedSheet,
@@ -29,14 +29,13 @@ export async function openRoster(file: Blob, chosen?: Encoding): Promise<RosterF
   }
   if (start.startsWith('\xD0\xCF\x11\xE0')) return compoundFile(bytes);
   if (start.startsWith('%PDF')) return { refused: 'format', format: 'PDF' };
-  const guessed = guessEncoding(bytes);
-  // Detect binary files with the guessed encoding, not the chosen one, so that a wrong choice can still be corrected.
-  const sample = decodeText(bytes.subarray(0, 4096), guessed);
+  // These checks look only at ASCII, which the older encodings share with UTF-8.
+  const sample = decodeText(bytes.subarray(0, 4096), unicodeOf(bytes));
   // eslint-disable-next-line no-control-regex -- text has hardly any of these
   if ((sample.match(/[\0-\x08\x0E-\x19]/g) ?? []).length > 1 + sample.length / 50) return { refused: 'binary' };
   const [format] = TEXT_FORMATS.find(([, sign]) => sign.test(sample)) ?? [];
   if (format !== undefined) return { refused: 'format', format };
-  const encoding = chosen ?? guessed;
+  const encoding = chosen ?? (await guessEncoding(bytes));
   const text = decodeText(bytes, encoding);
   const isPage = /^\s*<[!?a-z]/i.test(text) && /<(html|table)\b/i.test(text);
   if (isPage && text.split(/<tr\b/i, MAX_SHEET_LINES + 1).length > MAX_SHEET_LINES) return { refused: 'too-long' };

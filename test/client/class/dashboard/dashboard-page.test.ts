@@ -204,13 +204,14 @@ test('staff are listed as left out, and an entry that was misread earlier is cor
 test('a roster file’s columns show their detected roles, which the instructor can change', async () => {
   const { model, request } = previewing(deskView());
   render(RosterCard, { view: deskView(), model });
-  // In GBK.
+  // In GBK, and too short for the guess to be right.
   const bytes = [0xd0, 0xd5, 0xc3, 0xfb, 44, 65, 10, 0xc0, 0xee, 0xc4, 0xc8, 44, 49, 50, 51, 52];
   const input = screen.getByLabelText<HTMLInputElement>(/^Choose a file/);
   Object.defineProperty(input, 'files', { value: [new File([new Uint8Array(bytes)], 'list.csv')] });
   await fireEvent.change(input);
-  const column = await screen.findByRole<HTMLSelectElement>('combobox', { name: 'Column 2: A' });
-  expect(screen.getByRole<HTMLSelectElement>('combobox', { name: 'Column 1: 姓名' }).value).toBe('name');
+  await fireEvent.change(await screen.findByLabelText(/another encoding/), { target: { value: 'gb18030' } });
+  expect((await screen.findByRole<HTMLSelectElement>('combobox', { name: 'Column 1: 姓名' })).value).toBe('name');
+  const column = screen.getByRole<HTMLSelectElement>('combobox', { name: 'Column 2: A' });
   expect(column.value).toBe('id');
   await fireEvent.change(column, { target: { value: 'none' } });
   await upload();

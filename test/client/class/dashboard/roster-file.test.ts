@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { strToU8, zipSync } from 'fflate';
 import { describe, expect, test, vi } from 'vitest';
-import type { Encoding } from '../../../../client/class/dashboard/roster/roster-encoding.ts';
+import { ENCODINGS, type Encoding } from '../../../../client/class/dashboard/roster/roster-encoding.ts';
 import { openRoster } from '../../../../client/class/dashboard/roster/roster-file.ts';
 import { likeliestSheet, parseRoster } from '../../../../client/class/dashboard/roster/roster.ts';
 import { relationship, workbook, workbookOf } from '../../../support/workbook.ts';
@@ -179,6 +179,18 @@ describe('text', () => {
     ['windows-1256', 'محمد علي', 'e3cde3cf20dae1ed'],
     ['windows-1257', 'Jānis Bērziņš', '4ae26e69732042e7727a69f2f0'],
     ['macintosh', 'Jörg Müller', '4a9a7267204d9f6c6c6572'],
+  ])('with the encoding %s chosen, reads the name %s', async (encoding, name, hex) => {
+    const bytes = Buffer.concat([Buffer.from(hex, 'hex'), Buffer.from(',7001\r\n')]);
+    expect(await read(bytes, encoding)).toMatchObject({ encoding, students: [`${name} 7001`] });
+    // One name is too little to guess from, but the menu must be able to show the guess.
+    expect(ENCODINGS).toContain((await read(bytes)).encoding);
+  });
+
+  test.each([
+    ['koi8-r', 'Анна Иванова', 'e1cecec120e9d7c1cecfd7c1'],
+    ['windows-1251', 'Анна Иванова', 'c0edede020c8e2e0edeee2e0'],
+    ['iso-8859-7', 'Νίκος Παππάς', 'cddfeaeff220d0e1f0f0dcf2'],
+    ['windows-1252', 'José Muñoz', '4a6f73e9204d75f16f7a'],
   ])('detects the encoding %s and reads the name %s', async (encoding, name, hex) => {
     const bytes = Buffer.concat([Buffer.from(hex, 'hex'), Buffer.from(',7001\r\n')]);
     expect(await read(bytes)).toMatchObject({ encoding, students: [`${name} 7001`] });

@@ -199,17 +199,17 @@ describe('files', () => {
         ['Bo Lee', 'u13', null],
       ],
     ],
-  ] as const)('a roster saved by a spreadsheet keeps its names: %s is read as %s', (name, encoding, found) => {
+  ] as const)('a roster saved by a spreadsheet keeps its names: %s is read as %s', async (name, encoding, found) => {
     const bytes = read(name);
-    expect(guessEncoding(bytes)).toBe(encoding);
+    expect(await guessEncoding(bytes)).toBe(encoding);
     expect(entries(decodeText(bytes, encoding))).toEqual(found);
   });
 
-  test('UTF-16 is detected without a byte order mark, in either byte order', () => {
+  test('UTF-16 is detected without a byte order mark, in either byte order', async () => {
     const bytes = read('utf-16.txt').slice(2);
-    expect(guessEncoding(bytes)).toBe('utf-16le');
+    expect(await guessEncoding(bytes)).toBe('utf-16le');
     const turned = bytes.map((_, i) => bytes[i % 2 === 0 ? i + 1 : i - 1] ?? 0);
-    expect(guessEncoding(turned)).toBe('utf-16be');
+    expect(await guessEncoding(turned)).toBe('utf-16be');
     expect(decodeText(turned, 'utf-16be')).toBe(decodeText(bytes, 'utf-16le'));
   });
 

@@ -57,13 +57,15 @@ test.each([
   ['a guessed encoding', Buffer.from('Jürgen Müller', 'latin1'), true],
   ['damaged UTF-8', Buffer.from('\xEF\xBB\xBFJürgen Müller', 'latin1'), true],
 ])(
-  'the encoding menu starts collapsed for a cleanly decoded file, and open otherwise: %s',
+  'the encoding menu is folded for clean Unicode, and otherwise open below a line that names the encoding: %s',
   async (_, bytes, isOpen) => {
     show();
     const input = screen.getByLabelText(/^Choose a file/);
     Object.defineProperty(input, 'files', { value: [new File([bytes], 'list.csv')] });
     await fireEvent.change(input);
-    expect((await screen.findByLabelText(/another encoding|encoding is a guess/)).closest('details').open).toBe(isOpen);
+    expect((await screen.findByLabelText(/another encoding/)).closest('details').open).toBe(isOpen);
+    const name = screen.getByRole<HTMLSelectElement>('combobox').selectedOptions[0].textContent;
+    expect(screen.queryByRole('status')?.textContent.includes(`was read as “${name}”`) ?? false).toBe(isOpen);
   },
 );
 
