@@ -7,8 +7,8 @@ export const runAsScript = (script: string, command: CliCommand): Promise<void> 
   runCommand(command, {
     name: script === 'start' ? 'npm start --' : `npm run ${script} --`,
     args: process.argv.slice(2),
-    // npm runs scripts in the package's folder, and says here where the user is.
-    cwd: process.env['INIT_CWD'] ?? process.cwd(),
+    // Scripts run in the package's folder. The first variable says where the user is, except under Bun, which uses the second.
+    cwd: process.env['INIT_CWD'] ?? process.env['npm_config_local_prefix'] ?? process.cwd(),
     defaultData: path.join(ROOT, 'data'),
     defaultSite: path.join(ROOT, 'dist', 'site'),
   });

@@ -25,5 +25,6 @@ await install();
 await import('./typescript-loader.mjs');
 
 const file = path.resolve(script);
-process.argv = [process.execPath, file, ...rest];
+// npm, Yarn and Bun drop the `--` in `npm start -- --port 8080`, but pnpm passes it on.
+process.argv = [process.execPath, file, ...(rest[0] === '--' ? rest.slice(1) : rest)];
 await import(pathToFileURL(file).href);

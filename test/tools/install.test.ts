@@ -12,7 +12,7 @@ const ROOT = path.join(import.meta.dirname, '../..');
 const REPORTING_NPM = 'console.log(`CFLAGS="${process.env.CFLAGS}" npm`, ...process.argv.slice(2));';
 
 /** The clone has exactly the locked packages, or none if it is fresh. */
-function runOn(version: string, env: NodeJS.ProcessEnv = {}, { isFresh = false, npm = REPORTING_NPM } = {}) {
+function runOn(version: string, env: NodeJS.ProcessEnv = {}, { isFresh = false, npm = REPORTING_NPM, args = [] } = {}) {
   const clone = temporaryFolder();
   for (const file of [
     'tools/run.mjs',
@@ -27,10 +27,10 @@ function runOn(version: string, env: NodeJS.ProcessEnv = {}, { isFresh = false, 
     'version.cjs': `Object.defineProperty(process.versions, 'node', { value: '${version}' });`,
     'npm-cli.js': npm,
     'tools/typescript-loader.mjs': '',
-    'script.mjs': 'console.log("started");',
+    'script.mjs': 'console.log("started", ...process.argv.slice(2));',
   };
   for (const [file, text] of Object.entries(standIns)) writeFileSync(path.join(clone, file), text);
-  return spawnSync(process.execPath, ['--require=./version.cjs', 'tools/run.mjs', 'script.mjs'], {
+  return spawnSync(process.execPath, ['--require=./version.cjs', 'tools/run.mjs', 'script.mjs', ...args], {
     cwd: clone,
     env: { npm_execpath: path.join(clone, 'npm-cli.js'), ...env },
     encoding: 'utf8',
@@ -93,6 +93,18 @@ test('pnpm leaves the packages to npm, and Yarn 2 or later says to use npm', () 
   expect(settingsIn('pnpm-workspace.yaml').verifyDepsBeforeRun).toBe(false);
   const plugin = spawnSync(process.execPath, settingsIn('.yarnrc.yml').plugins, { cwd: ROOT, encoding: 'utf8' });
   expect(plugin).toMatchObject({ status: 1, stderr: expect.stringContaining('run: npm start') });
+});
+
+test.each([
+  ['-- --port 8080', '--port 8080'],
+  ['-- acceptor -- python3 a.py', 'acceptor -- python3 a.py'],
+  ['acceptor -- python3 a.py', 'acceptor -- python3 a.py'],
+])('a script that pnpm starts with "%s" gets "%s"', (typed, passed) => {
+  expect(runOn('24.0.0', {}, { args: typed.split(' ') }).stdout).toBe(`started ${passed}\n`);
+});
+
+test('Bun is told to use the system’s shell, because its own can’t read the start script', () => {
+  expect(readFileSync(path.join(ROOT, 'bunfig.toml'), 'utf8')).toContain('[run]\nshell = "system"\n');
 });
 
 const COMPILE = `npm error command sh -c prebuild-install || node-gyp rebuild --release
