@@ -18,5 +18,5 @@ ENV DATA=/home/node/games
 ENV THREE_ARMIES_IMAGE=1
 VOLUME /home/node/games
 EXPOSE 3000
-HEALTHCHECK CMD ["node", "-e", "fetch('http://localhost:' + (process.env.PORT ?? 3000) + '/healthz').then(({ ok }) => process.exit(ok ? 0 : 1))"]
+HEALTHCHECK CMD ["node", "-e", "fetch('http://localhost:' + (process.env.PORT || 3000) + '/healthz').then(({ ok }) => process.exit(ok ? 0 : 1))"]
 CMD ["node", "--max-semi-space-size=32", "--v8-pool-size=1", "app/node_modules/three-armies/dist/server/three-armies.js"]

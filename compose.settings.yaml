@@ -1,4 +1,4 @@
-# The settings that the other Compose files pass from .env to the server. Each stays unset unless it has a value there.
+# The settings that the other Compose files pass from .env to the server. The server treats an empty one as unset.
 # PORT, HOST and DATA are left out, because the published port and the volume depend on them.
 services:
   server:

@@ -33,36 +33,39 @@ const LEVELS = ['silent', 'fatal', 'error', 'warn', 'info', 'debug', 'trace'];
 const METRICS = ['off', 'local', 'all'] as const;
 
 export function configFrom(env: NodeJS.ProcessEnv, root: string): Config {
-  const port = Number(env['PORT'] ?? 3000);
+  // Compose passes the line `NAME=` in .env on as an empty string.
+  const read = (name: string): string | undefined => env[name]?.trim() || undefined;
+  const port = Number(read('PORT') ?? 3000);
   if (!Number.isInteger(port) || port < 0 || port > 65535) {
     throw new Error(`The port must be a number from 0 to 65535, not "${env['PORT']}".`);
   }
-  const logLevel = env['LOG_LEVEL'] ?? 'warn';
+  const logLevel = read('LOG_LEVEL') ?? 'warn';
   if (!LEVELS.includes(logLevel)) throw new Error(`LOG_LEVEL must be one of ${LEVELS.join(', ')}, not "${logLevel}".`);
   const site = siteAddressFrom(env);
   // Through a raw TCP forward, anyone can make a request look as if it came from this machine.
-  const metrics = METRICS.find((choice) => choice === (env['METRICS'] ?? (site.publicUrl === null ? 'local' : 'off')));
+  const metrics = METRICS.find((choice) => choice === (read('METRICS') ?? (site.publicUrl === null ? 'local' : 'off')));
   if (!metrics) throw new Error(`METRICS must be one of ${METRICS.join(', ')}, not "${env['METRICS']}".`);
+  // An empty DATA is refused, because the default folder would start the server without its games.
   const data = env['DATA'] ?? path.join(root, 'data');
   if (data.trim() === '') {
     throw new Error('DATA is empty. Set it to a folder, or unset it to use the default.');
   }
-  const database = env['DATABASE_URL'] || null;
+  const database = read('DATABASE_URL') ?? null;
   // The error message omits the URL, because it may contain a password.
   if (database !== null && !(/^postgres(ql)?:/.test(database) && URL.canParse(database))) {
     throw new Error('DATABASE_URL must be a URL such as postgresql://user:password@host:5432/name.');
   }
   return {
     port,
-    host: env['HOST'] === '' ? undefined : env['HOST'],
+    host: read('HOST'),
     ...site,
     data,
     database,
     origins: (env['ORIGINS'] ?? '').split(/[\s,]+/).filter((origin) => origin !== ''),
-    trustsProxy: trustedProxies(env['TRUST_PROXY'] || 'loopback'),
+    trustsProxy: trustedProxies(read('TRUST_PROXY') ?? 'loopback'),
     metrics,
     logLevel,
-    limits: limitsFrom(env['LIMITS']),
+    limits: limitsFrom(read('LIMITS')),
     classPassword: env['CLASS_PASSWORD'] === '' ? null : (env['CLASS_PASSWORD'] ?? null),
     inImage: env['THREE_ARMIES_IMAGE'] !== undefined,
     signIn: signInSettingsFrom(env, site),

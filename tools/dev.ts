@@ -6,11 +6,11 @@ import path from 'node:path';
 import { createServer } from 'vite';
 import { ROOT } from './command.ts';
 
-const rooms = `http://127.0.0.1:${process.env['SERVER_PORT'] ?? 3000}`;
+const rooms = `http://127.0.0.1:${process.env['SERVER_PORT'] || 3000}`;
 const server = await createServer({
   configFile: path.join(ROOT, 'vite.config.ts'),
   server: {
-    port: Number(process.env['PORT'] ?? 5173),
+    port: Number(process.env['PORT'] || 5173),
     // The proxy passes on the page's origin, because the server requires it.
     proxy: {
       '/socket.io': { target: rooms, ws: true },

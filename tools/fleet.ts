@@ -21,7 +21,7 @@ if (!isInstalled('PostgreSQL') || !isInstalled('nginx')) {
 }
 await buildIfStale();
 
-const port = Number(process.env['PORT'] ?? 3000);
+const port = Number(process.env['PORT'] || 3000);
 const folder = mkdtempSync(path.join(tmpdir(), 'three-armies-fleet-'));
 const database = await freePort();
 const DATABASE_URL = `postgresql://postgres@127.0.0.1:${database}/postgres`;

@@ -18,6 +18,7 @@ test.each([
   [{}, null, ''],
   [{ PUBLIC_URL: ' ', BASE: '/paxos' }, null, '/paxos'],
   [{ PUBLIC_URL: ' HTTPS://Paxos.Example.org:443/ ' }, PUBLIC_URL, ''],
+  [{ PUBLIC_URL: 'http://http:8080' }, 'http://http:8080', ''],
   [{ PUBLIC_URL: 'http://10.0.0.7:8080' }, 'http://10.0.0.7:8080', ''],
   [{ PUBLIC_URL: 'http://[fd00::5]:8080/' }, 'http://[fd00::5]:8080', ''],
   [{ PUBLIC_URL: 'https://三军.example' }, 'https://三军.example', ''],
@@ -47,6 +48,17 @@ test.each([
   'https://example.org//x',
 ])('%s is refused with an example or advice', (text) => {
   expect(() => config({ PUBLIC_URL: text })).toThrow(`PUBLIC_URL can't be "${text}". Give`);
+});
+
+test.each([
+  'https://paxos.example.org',
+  'http://paxos.example.org/',
+  'HTTPS://paxos.example.org',
+  'https:/paxos.example.org',
+  'https//paxos.example.org',
+  'https://https://paxos.example.org',
+])('the address that Compose makes of DOMAIN=%s is refused for its doubled scheme', (domain) => {
+  expect(() => config({ PUBLIC_URL: `https://${domain}` })).toThrow(/more than once.* DOMAIN=paxos\.example\.org\.$/);
 });
 
 test('an address with a password is refused without repeating it', () => {
