@@ -3,6 +3,7 @@
  * uses a part defines its interface. docs/contributors/adding-a-protocol.md is the guide.
  */
 import * as v from 'valibot';
+import { checkFields, type FieldPath } from './engine/game/schemas.ts';
 import type { TeachingPart } from './class/part.ts';
 import { CALM_VALLEY } from './engine/game/network.ts';
 import type { Outline } from './engine/game/outline.ts';
@@ -14,7 +15,7 @@ import type { Model } from './learning/puzzles/part.ts';
 import type { Workshop } from './learning/puzzles/workshop.ts';
 import type { QuestionGenerator } from './learning/questions/part.ts';
 import type { DealtNight, ForkSupport, Hosting, HostingDefinition, NightSetup } from './engine/room/hosting.ts';
-import { isValidBattle } from './engine/room/battle.ts';
+import { wrongBattleField } from './engine/room/battle.ts';
 import { settingSchemas, withFirstNight } from './engine/room/settings-schema.ts';
 import type { RoomSettings } from './engine/room/settings.ts';
 
@@ -89,22 +90,30 @@ function defaultSettingsSchema(
     ...settingSchemas(outline, networkSchemas(record.letterKinds).valley, plot),
   });
 
-  function hasBuiltInScene({ lesson, scene, armies }: RoomSettings): boolean {
-    if (lesson === undefined) return scene === undefined;
+  /** These protocols play only their built-in lessons, unchanged. */
+  function wrongLessonField({ lesson, scene, armies }: RoomSettings): FieldPath | null {
+    if (lesson === undefined) return scene === undefined ? null : ['scene'];
     const builtIn = lessons?.builtIn.find(({ id }) => id === lesson.id);
-    return builtIn?.armies === armies && JSON.stringify(builtIn.scene) === JSON.stringify(scene);
+    if (builtIn === undefined) return ['lesson', 'id'];
+    if (builtIn.armies !== armies) return ['armies'];
+    return JSON.stringify(builtIn.scene) === JSON.stringify(scene) ? null : ['scene'];
   }
 
   return v.pipe(
     shape,
-    v.check((settings) => hasBuiltInScene(settings)),
-    v.check((settings) => isValidBattle(outline, settings)),
+    checkFields((settings) => wrongLessonField(settings)),
+    checkFields((settings) => wrongBattleField(outline, settings)),
     // Missions are played only within a campaign, which generates its own plot.
     v.forward(
       v.check(({ campaign, mission }) => campaign !== undefined || mission === undefined),
       ['mission'],
     ),
-    v.check(({ campaign, lesson }) => campaign === undefined || (lesson === undefined && outline.nights !== undefined)),
+    v.forward(
+      v.check(
+        ({ campaign, lesson }) => campaign === undefined || (lesson === undefined && outline.nights !== undefined),
+      ),
+      ['campaign'],
+    ),
     v.forward(
       v.check(({ campaign }) => campaign !== undefined || outline.campaignOf === undefined),
       ['campaign'],

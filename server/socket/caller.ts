@@ -48,6 +48,9 @@ const WRITES: ReadonlySet<RequestName> = new Set(['act', 'arrange', 'teach', 'st
 /** Multiplies an instructor's rate limit. An instructor enters all rooms of a class at once, and acts in all. */
 const INSTRUCTOR_FACTOR = 10;
 
+/** Longer than the path of any field. An unknown key, which a refusal repeats, may have any length. */
+const LONGEST_FIELD_PATH = 160;
+
 type Acknowledge = (answer: HandlerReply<RequestName>) => void;
 
 /**
@@ -239,7 +242,7 @@ export class Caller implements SubscribingClient {
     const parsed = v.safeParse(schema, args[0], FIRST_FAULT);
     if (parsed.success && args.length === 2) return { ok: true, payload: parsed.output };
     const at = parsed.issues ? (v.getDotPath(parsed.issues[0]) ?? '') : '';
-    return refused('bad-request', { request: name, at: at.slice(0, 60) });
+    return refused('bad-request', { request: name, at: at.slice(0, LONGEST_FIELD_PATH) });
   }
 
   #serve<Name extends RequestName>(name: Name, args: readonly unknown[], acknowledge: Acknowledge): void {

@@ -1,5 +1,6 @@
 /** A day of the calendar, such as `2027-09-14`, which is the same in every time zone. */
 import * as v from 'valibot';
+import { checkFields } from '../engine/game/schemas.ts';
 
 const HOUR_MS = 3_600_000;
 
@@ -15,8 +16,17 @@ export function midnightOf(text: string): number | null {
 
 export const calendarDay = v.custom<string>((value) => typeof value === 'string' && midnightOf(value) !== null);
 
+interface DayAndTime {
+  readonly at: unknown;
+  readonly day?: string;
+}
+
+/** Refuses a `day` on which the time beside it can't fall. */
+export const checkDay = <Given extends DayAndTime>(): v.RawCheckAction<Given> =>
+  checkFields((given) => (isOnItsDay(given) ? null : ['day']));
+
 /** Whether `at` falls on `day` in some time zone. Also true if `day` is missing or `at` is not a number. */
-export function isOnItsDay({ at, day }: { readonly at: unknown; readonly day?: string }): boolean {
+function isOnItsDay({ at, day }: DayAndTime): boolean {
   if (day === undefined || typeof at !== 'number') return true;
   const hours = (at - (midnightOf(day) ?? NaN)) / HOUR_MS;
   return hours >= -14 && hours < 24 + 12;

@@ -1,6 +1,6 @@
 /** Schemas for homework and the lessons that it may play, in a request or in a file. */
 import * as v from 'valibot';
-import { number } from '../engine/game/schemas.ts';
+import { checkFields, firstRepeat, number } from '../engine/game/schemas.ts';
 import { isPlayable, type BaseProtocols } from '../full-protocol.ts';
 import { customLessonIn } from '../learning/lessons/built-in.ts';
 import type { Lesson } from '../learning/lessons/lesson.ts';
@@ -19,7 +19,7 @@ export const homeworkTitleSchema = tidyLine(LONGEST_TITLE);
 const subsetOf = <Item extends string>(items: readonly Item[]) =>
   v.pipe(
     v.array(v.picklist(items)),
-    v.check((chosen) => new Set(chosen).size === chosen.length),
+    checkFields((chosen) => firstRepeat(chosen)),
   );
 
 const choiceOf = <Item extends string>(items: readonly Item[]) => v.pipe(subsetOf(items), v.minLength(1));
@@ -52,7 +52,7 @@ export function homeworkSchemas<Time>(
         items: subsetOf(solvableItems(protocols)),
         concepts: subsetOf(allConcepts(protocols)),
       }),
-      v.check(({ items, concepts }) => items.length + concepts.length > 0),
+      checkFields(({ items, concepts }) => (items.length + concepts.length > 0 ? null : ['items'])),
     ),
   ]);
 

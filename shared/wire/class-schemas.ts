@@ -1,7 +1,8 @@
 import * as v from 'valibot';
-import { calendarDay, isOnItsDay } from '../class/calendar-day.ts';
+import { calendarDay, checkDay } from '../class/calendar-day.ts';
 import { homeworkSchemas, homeworkTitleSchema } from '../class/homework-schemas.ts';
 import { materialSchema } from '../class/material/schema.ts';
+import type { ClassCommand } from '../class/model/class.ts';
 import { PINNED_SCREENS } from '../class/model/agenda.ts';
 import { number, wholeNumber, seat } from '../engine/game/schemas.ts';
 import { lessonId } from '../learning/lessons/schema.ts';
@@ -95,6 +96,14 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
     }),
   ] as const;
 
+  const correctHomeworkKey = v.strictObject({ ...correction, assignment: number });
+  const assignTask = v.strictObject({
+    type: v.literal('assign'),
+    task,
+    practice: v.exactOptional(practice),
+    ...assignmentTerms,
+  });
+
   const classCommands = [
     v.strictObject({ type: v.literal('settle'), settings: classSettings }),
     v.strictObject({ type: v.literal('next-meeting'), from: number, recess: v.exactOptional(v.literal(true)) }),
@@ -112,15 +121,17 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
       type: v.literal('set-dates'),
       dates: v.pipe(
         v.array(
-          v.strictObject({
-            meeting: meetingKeySchema,
-            section: v.nullable(section),
-            at: v.nullable(moment),
-            day: v.exactOptional(calendarDay),
-          }),
+          v.pipe(
+            v.strictObject({
+              meeting: meetingKeySchema,
+              section: v.nullable(section),
+              at: v.nullable(moment),
+              day: v.exactOptional(calendarDay),
+            }),
+            checkDay(),
+          ),
         ),
         v.maxLength(MOST_DATES),
-        v.everyItem((one) => isOnItsDay(one)),
       ),
     }),
     v.strictObject({
@@ -169,7 +180,7 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
     v.strictObject({ type: v.literal('close'), room: code }),
     v.strictObject({ type: v.literal('grade-by'), mark: v.picklist(MARK_KINDS) }),
     v.strictObject({ ...correction, meeting: number }),
-    v.strictObject({ ...correction, assignment: number }),
+    correctHomeworkKey,
     v.strictObject({ type: v.literal('release-keys'), meeting: number }),
     v.strictObject({ type: v.literal('keep-lesson'), lesson: soundLesson }),
     v.strictObject({ type: v.literal('drop-lesson'), lesson: lessonId }),
@@ -179,7 +190,7 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
       own: v.boolean(),
       ...assignmentTerms,
     }),
-    v.strictObject({ type: v.literal('assign'), task, practice: v.exactOptional(practice), ...assignmentTerms }),
+    assignTask,
     v.strictObject({
       type: v.literal('show-attempt'),
       puzzle: puzzleMoves.puzzle,
@@ -245,6 +256,14 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
     v.strictObject({ type: v.literal('show-shot'), discussion: number, shot: v.nullable(wholeNumber) }),
   ] as const;
 
+  const anyClassCommand = v.variant('type', classCommands);
+  // Two types have two forms each, and the variant would always report what is wrong with the first.
+  const classCommand: v.GenericSchema<unknown, ClassCommand> = v.lazy((input) => {
+    const given = Object(input) as Readonly<Record<string, unknown>>;
+    if (given['type'] === 'assign' && 'task' in given) return assignTask;
+    return given['type'] === 'correct-key' && 'assignment' in given ? correctHomeworkKey : anyClassCommand;
+  });
+
   const studentCommands = [
     v.strictObject({ type: v.literal('leave'), keep: v.exactOptional(v.literal(true)) }),
     ...workCommands,
@@ -257,5 +276,5 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
     }),
   ] as const;
 
-  return { classSettings, classCommands, studentCommands, worksheetCommands, puzzleMoves };
+  return { classSettings, classCommand, classCommands, studentCommands, worksheetCommands, puzzleMoves };
 }

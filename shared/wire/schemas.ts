@@ -1,9 +1,9 @@
 /** Schemas for all client requests. One unknown key or wrong value refuses the whole request. */
 import * as v from 'valibot';
-import type { ClassCommand, StudentCommand } from '../class/model/class.ts';
+import type { StudentCommand } from '../class/model/class.ts';
 import type { RoomCommand } from '../engine/room/commands.ts';
 import { isEngineCommand, type Move } from '../engine/game/commands.ts';
-import { letterId, durationSchema, number, wholeNumber, seat } from '../engine/game/schemas.ts';
+import { checkFields, letterId, durationSchema, number, wholeNumber, seat } from '../engine/game/schemas.ts';
 import { lessonId, MOST_QUESTIONS } from '../learning/lessons/schema.ts';
 import { MAX_ARMIES } from '../engine/game/seats.ts';
 import { MOST_NAMES } from '../engine/room/names.ts';
@@ -72,6 +72,13 @@ export const ENGINE_COMMANDS = v.variant('type', [
 /** Only the room knows its protocol, so the room validates the rest of a move. */
 const move = v.custom<Move>((input) => typeof (input as Partial<Move> | null | undefined)?.type === 'string');
 
+/** The second schema always fails, and says that the type is at fault. */
+const stoppedMove = v.lazy((input) =>
+  move.check(input) ? move : v.looseObject({ type: v.string() }),
+) as v.GenericSchema<unknown, Move>;
+
+const seats = v.pipe(v.array(seat), v.maxLength(2 * MAX_ARMIES));
+
 const gameCommand: v.GenericSchema<unknown, WireCommand> = v.lazy((input) =>
   move.check(input) && !isEngineCommand(input as Move) ? move : ENGINE_COMMANDS,
 );
@@ -105,17 +112,20 @@ const roomCommand = (settings: SettingsSchema): v.GenericSchema<unknown, RoomCom
     v.strictObject({ type: v.literal('bot'), seat, on: v.boolean() }),
     v.strictObject({ type: v.literal('remove'), member }),
     v.strictObject({ type: v.literal('settle'), settings }),
-    v.strictObject({ type: v.literal('stopped'), command: move }),
+    v.strictObject({ type: v.literal('stopped'), command: stoppedMove }),
     v.strictObject({ type: v.literal('helped'), re: v.nullable(letterId) }),
     v.strictObject({ type: v.literal('speed'), speed: v.picklist(SPEEDS) }),
     v.strictObject({
       type: v.literal('reply'),
       question: v.pipe(wholeNumber, v.maxValue(MOST_QUESTIONS - 1)),
-      answer: v.nullable(v.union([v.boolean(), v.pipe(v.array(seat), v.maxLength(2 * MAX_ARMIES))])),
+      answer: v.nullable(v.lazy((input) => (Array.isArray(input) ? seats : v.boolean()))),
     }),
   ]);
 
-const scope = v.union([v.strictObject({ meeting: number }), v.strictObject({ assignment: number })]);
+const meetingScope = v.strictObject({ meeting: number });
+const assignmentScope = v.strictObject({ assignment: number });
+// Unlike a union, this reports which field is wrong.
+const scope = v.lazy((input) => ('assignment' in Object(input) ? assignmentScope : meetingScope));
 const seatOrNone = v.nullable(seat);
 const cursor: v.GenericSchema<unknown, DebriefCursor> = v.strictObject({
   session: sessionIdSchema,
@@ -174,7 +184,9 @@ const teamCommand = v.pipe(
     v.strictObject({ type: v.picklist(['revoke', 'forget']), colleague }),
   ]),
   // Only an assistant can be limited to sections.
-  v.check((command) => !('role' in command) || command.role !== 'co-instructor' || command.sections === null),
+  checkFields((command) =>
+    'role' in command && command.role === 'co-instructor' && command.sections !== null ? ['sections'] : null,
+  ),
 );
 
 /** A flow or a proof of campus sign-in, which only the server can read. */
@@ -194,11 +206,10 @@ export const FIRST_FAULT = { abortEarly: true } as const;
 /** Build these once for each server. */
 export function requestSchemas(protocols: BaseProtocols) {
   const settings = anySettingsSchema(protocols.filter(isPlayable));
-  const { classSettings, classCommands, studentCommands, worksheetCommands, puzzleMoves } = classSchemas(
+  const { classSettings, classCommand, studentCommands, worksheetCommands, puzzleMoves } = classSchemas(
     protocols,
     code,
   );
-  const classCommand: v.GenericSchema<unknown, ClassCommand> = v.variant('type', classCommands);
   const studentCommand: v.GenericSchema<unknown, StudentCommand> = v.variant('type', studentCommands);
   const rules = protocols.flatMap(({ outline }) => outline.rules.map(({ id }) => id));
   return {

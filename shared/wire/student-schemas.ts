@@ -6,7 +6,7 @@ import { LONGEST_NOTE } from '../class/students/adjustments.ts';
 import type { RecordCommand } from '../class/students/records.ts';
 import type { RosterCorrection, RosterEntry } from '../class/students/roster.ts';
 import type { UploadCommand } from '../class/students/uploaded-marks.ts';
-import { number } from '../engine/game/schemas.ts';
+import { checkFields, firstRepeat, number } from '../engine/game/schemas.ts';
 import { MOST_NAMES, tidyText } from '../engine/room/names.ts';
 import { tidyLine } from '../class/tidy-line.ts';
 
@@ -68,7 +68,10 @@ export const rosterSchema = v.pipe(
     /** The `digest` of a preview. The upload is refused if it would now have another effect. */
     seen: v.exactOptional(rawName),
   }),
-  v.check(({ students, names }) => (students === undefined) !== (names === undefined)),
+  checkFields(({ students, names }) => {
+    if (students === undefined) return names === undefined ? ['students'] : null;
+    return names === undefined ? null : ['names'];
+  }),
 );
 
 export const markSchema = v.pipe(v.number(), v.minValue(0), v.maxValue(100));
@@ -105,7 +108,12 @@ export const markListSchema = <Given extends { readonly record: string }>(given:
   v.pipe(
     v.array(given),
     v.maxLength(5 * MOST_NAMES),
-    v.check((all) => new Set(all.map((one) => one.record)).size === all.length),
+    checkFields((all) =>
+      firstRepeat(
+        all.map((one) => one.record),
+        'record',
+      ),
+    ),
   );
 const marks = markListSchema(
   v.strictObject({
@@ -135,12 +143,11 @@ export const uploadShapes = v.variant('type', [
 
 export const uploadCommand: v.GenericSchema<unknown, UploadCommand> = v.pipe(
   uploadShapes,
-  v.check(
-    (one) =>
-      !('marks' in one) ||
-      one.bonus === 'keep' ||
-      !one.marks.some((given) => Number(given.mark) > 100 && given.mark !== given.seen),
-  ),
+  checkFields((one) => {
+    if (!('marks' in one) || one.bonus === 'keep') return null;
+    const at = one.marks.findIndex((given) => Number(given.mark) > 100 && given.mark !== given.seen);
+    return at === -1 ? null : ['marks', at, 'mark'];
+  }),
 );
 
 /** Checks only the id's form. An activity that the student hasn't missed is refused later, so no list of kinds is needed. */

@@ -1,9 +1,9 @@
 import * as v from 'valibot';
 import { selectableProtocols } from '../../engine/game/outline.ts';
-import { number } from '../../engine/game/schemas.ts';
+import { checkFields, number } from '../../engine/game/schemas.ts';
 import { sameName } from '../../engine/room/names.ts';
 import type { BaseProtocols } from '../../full-protocol.ts';
-import { calendarDay, isOnItsDay } from '../calendar-day.ts';
+import { calendarDay, checkDay } from '../calendar-day.ts';
 import { homeworkSchemas } from '../homework-schemas.ts';
 import { MOST_ASSIGNMENTS, MOST_LESSONS } from '../model/homework.ts';
 import { HIGHEST_WEIGHT, LONGEST_COLUMN_TITLE, MARK_KINDS, MOST_UPLOADS } from '../model/marks.ts';
@@ -32,7 +32,10 @@ const weights = v.strictObject({
   leftOutMeetings: list(v.pipe(number, v.maxValue(MOST_MEETINGS)), MOST_MEETINGS),
   columns: v.pipe(
     list(column, MOST_UPLOADS),
-    v.checkItems(({ title }, at, all) => !all.slice(0, at).some((other) => sameName(other.title, title))),
+    checkFields((all) => {
+      const repeated = all.findIndex(({ title }, at) => all.slice(0, at).some((other) => sameName(other.title, title)));
+      return repeated === -1 ? null : [repeated, 'title'];
+    }),
   ),
 });
 
@@ -40,7 +43,7 @@ export function materialSchema<Time>(protocols: BaseProtocols, time: v.GenericSc
   const { soundLesson, draft } = homeworkSchemas(protocols, time, number);
   const date = v.pipe(
     v.strictObject({ section: v.nullable(tidyLine(LONGEST_SECTION)), at: time, day: v.exactOptional(calendarDay) }),
-    v.check((one) => isOnItsDay(one)),
+    checkDay(),
   );
   const meeting = v.strictObject({
     topic: v.nullable(tidyLine(LONGEST_TOPIC)),

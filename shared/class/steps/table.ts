@@ -1,5 +1,6 @@
 /** The rules of every kind of step. To add a kind, list it in `MeetingStep`; the compiler then asks for its traits, rules and views. */
 import * as v from 'valibot';
+import { checkFields, firstRepeat } from '../../engine/game/schemas.ts';
 import { hasSeats, type Outline } from '../../engine/game/outline.ts';
 import { classPuzzlesOf } from '../../learning/puzzles/puzzles.ts';
 import { conceptsOf } from '../../learning/questions/concepts.ts';
@@ -93,7 +94,12 @@ export function agendaSchema(protocols: SettingsSources) {
     v.array(step as v.GenericSchema<unknown, MeetingStep>),
     v.minLength(1),
     v.maxLength(AGENDA_LIMITS.steps),
-    v.check((steps) => new Set(steps.map((_, at) => stepId({ steps, at }))).size === steps.length, 'ids'),
+    checkFields((steps) =>
+      firstRepeat(
+        steps.map((_, at) => stepId({ steps, at })),
+        'id',
+      ),
+    ),
     v.check((steps) => JSON.stringify(steps).length <= AGENDA_LIMITS.size, 'size'),
   );
 }

@@ -68,3 +68,22 @@ export function networkSchemas(kinds: readonly string[]) {
   });
   return { match, happening, until, valley };
 }
+
+/** The keys that lead from a value to one of its fields. */
+export type FieldPath = readonly (string | number)[];
+
+/** Like `v.check`, for a rule that spans several fields. `wrongField` names the one to correct, or is null if the rule holds. */
+export const checkFields = <Input>(wrongField: (input: Input) => FieldPath | null): v.RawCheckAction<Input> =>
+  v.rawCheck(({ dataset, addIssue }) => {
+    const keys = dataset.typed ? wrongField(dataset.value) : null;
+    if (keys === null) return;
+    const path = keys.map((key) => ({ type: 'unknown', origin: 'value', input: dataset.value, key, value: undefined }));
+    addIssue({ path: path as [v.UnknownPathItem, ...v.UnknownPathItem[]] });
+  });
+
+/** For `checkFields`: the first item whose key an earlier item has, followed by `field`. */
+export function firstRepeat(keys: readonly unknown[], ...field: FieldPath): FieldPath | null {
+  const seen = new Set<unknown>();
+  const at = keys.findIndex((key) => seen.size === seen.add(key).size);
+  return at === -1 ? null : [at, ...field];
+}

@@ -2,6 +2,7 @@
  * A battle is a single game that needs no managing. Bots take the empty seats, it ends by itself, and everyone who was there
  * may replay it. A scene of the story is a battle that follows a script.
  */
+import type { FieldPath } from '../game/schemas.ts';
 import { CALM_VALLEY, type NetworkSettings } from '../game/network.ts';
 import type { Outline } from '../game/outline.ts';
 import { defaultSettings, type RoomSettings } from './settings.ts';
@@ -44,9 +45,9 @@ export const storySettings = (outline: Outline, story: string): RoomSettings => 
 });
 
 /** A battle generates its own plot, so it can't also be a mission or a lesson. A story scene needs the default army count. */
-export function isValidBattle(outline: Outline, settings: RoomSettings): boolean {
+export function wrongBattleField(outline: Outline, settings: RoomSettings): FieldPath | null {
   const { battle, story, armies, mission, campaign, lesson, scene } = settings;
-  if (battle === undefined) return story === undefined;
-  const fitsStory = story === undefined || armies === defaultSettings(outline).armies;
-  return fitsStory && (mission ?? campaign ?? lesson ?? scene) === undefined;
+  if (battle === undefined) return story === undefined ? null : ['story'];
+  if (story !== undefined && armies !== defaultSettings(outline).armies) return ['armies'];
+  return (mission ?? campaign ?? lesson ?? scene) === undefined ? null : ['battle'];
 }

@@ -368,7 +368,7 @@ describe('in a class', () => {
       dismiss: () => teach({ type: 'dismiss', student: 's1' }),
       remove: (i) => teach({ type: 'remove', student: `s${(i % 7) + 1}` }),
     };
-    await expectBounded(commands, REQUESTS.teach.entries.command, INSTRUCTOR);
+    await expectBounded(commands, REQUESTS.teach.entries.command.getter(), INSTRUCTOR);
   });
 
   test('no request makes a log grow without bound', async () => {

@@ -5,8 +5,9 @@ import { ROOM_LESSON_SCHEMAS, SCENE_SCHEMA } from '../lessons/files/schema.ts';
 import { outline } from '../outline.ts';
 import { valley } from '../play/command-schemas.ts';
 import type { RoomSettings } from './settings.ts';
-import { isValidBattle } from '../../../engine/room/battle.ts';
+import { wrongBattleField } from '../../../engine/room/battle.ts';
 import { settingSchemas, withFirstNight } from '../../../engine/room/settings-schema.ts';
+import { checkFields, type FieldPath } from '../../../engine/game/schemas.ts';
 import { armyOf, type Seat } from '../../../engine/game/seats.ts';
 import type { SeatInstructions } from '../play/stage.ts';
 import { isRuleForSeat, isValidScript } from '../lessons/scripts/faults.ts';
@@ -14,20 +15,33 @@ import { LESSON_SCRIPT_SCHEMA, ROOM_LESSON_V1_SCHEMA } from '../lessons/scripts/
 import type { LessonScript } from '../lessons/scripts/script.ts';
 
 /** A campaign or a battle generates its own plot, so it can't be combined with a lesson, scene, stage or `letters`. */
-const isOneGame = ({ campaign, battle, lesson, scene, stage, letters }: RoomSettings): boolean =>
-  (campaign ?? battle) === undefined || (lesson ?? scene ?? stage ?? letters) === undefined;
-
-/** The parts of a lesson that a room uses must pass the same checks as a lesson file. Their shape is valid already. */
-export function hasValidLessonParts({ armies, letters, lesson, scene, stage = {} }: RoomSettings): boolean {
-  if (isTooBig({ lesson, scene, stage })) return false;
-  const valid = (): boolean => true;
-  const faults = scene === undefined ? [] : sceneFaults(scene, { armies, letters: letters ?? 'paxos' }, valid, valid);
-  const fits = ([one, { breaks }]: [string, SeatInstructions]): boolean =>
-    armyOf(one as Seat) <= armies && (breaks === undefined || isRuleForSeat(one as Seat, breaks));
-  return faults.length === 0 && Object.entries<SeatInstructions>(stage).every(fits);
+function secondPlot({ campaign, battle, lesson, scene, stage, letters }: RoomSettings): FieldPath | null {
+  if ((campaign ?? battle) === undefined || (lesson ?? scene ?? stage ?? letters) === undefined) return null;
+  return [campaign === undefined ? 'battle' : 'campaign'];
 }
 
-const plot = { lesson: v.union([...ROOM_LESSON_SCHEMAS, ROOM_LESSON_V1_SCHEMA]), scene: SCENE_SCHEMA };
+/** The parts of a lesson that a room uses must pass the same checks as a lesson file. Their shape is valid already. */
+export function wrongLessonPart({ armies, letters, lesson, scene, stage = {} }: RoomSettings): FieldPath | null {
+  if (isTooBig({ lesson, scene, stage })) return ['lesson'];
+  const valid = (): boolean => true;
+  const [fault] = scene === undefined ? [] : sceneFaults(scene, { armies, letters: letters ?? 'paxos' }, valid, valid);
+  if (fault !== undefined) return fault.path.split('.');
+  const fits = ([one, { breaks }]: [string, SeatInstructions]): boolean =>
+    armyOf(one as Seat) <= armies && (breaks === undefined || isRuleForSeat(one as Seat, breaks));
+  const [seat] = Object.entries<SeatInstructions>(stage).find((entry) => !fits(entry)) ?? [];
+  return seat === undefined ? null : ['stage', seat];
+}
+
+const [BUILT_IN_LESSON, OWN_LESSON] = ROOM_LESSON_SCHEMAS;
+
+// Unlike a union, this reports which field is wrong.
+const roomLesson = v.lazy((input) => {
+  const fields = Object.keys(Object(input) as object);
+  if (fields.includes('questions')) return ROOM_LESSON_V1_SCHEMA;
+  return fields.length > 1 ? OWN_LESSON : BUILT_IN_LESSON;
+});
+
+const plot = { lesson: roomLesson, scene: SCENE_SCHEMA };
 
 export const settingsSchema = v.pipe(
   v.strictObject({
@@ -37,8 +51,8 @@ export const settingsSchema = v.pipe(
   }),
   // A client may name Paxos, but logs never do.
   v.transform(({ protocol: _, ...settings }): RoomSettings => withFirstNight(settings)),
-  v.check(isOneGame),
-  v.check((settings) => isValidBattle(outline, settings)),
-  v.check(hasValidLessonParts),
-  v.check(({ stage = {}, armies }) => isValidScript(stage as LessonScript, armies)),
+  checkFields(secondPlot),
+  checkFields((settings) => wrongBattleField(outline, settings)),
+  checkFields(wrongLessonPart),
+  checkFields(({ stage = {}, armies }) => (isValidScript(stage as LessonScript, armies) ? null : ['stage'])),
 );

@@ -191,7 +191,9 @@ test('the cases cover every request, and every command of the teaching team', ()
   const labels = Object.values(requests({})).flatMap((group) => Object.keys(group));
   const commands = ['teach', 'records', 'uploads', 'team', 'waitingAccounts'].flatMap((name) => {
     const { command } = schemas[name].entries;
-    const types = (command.wrapped ?? command).options.flatMap(({ entries: { type } }) => type.options ?? type.literal);
+    const types = (command.getter?.() ?? command.wrapped ?? command).options.flatMap(
+      ({ entries: { type } }) => type.options ?? type.literal,
+    );
     return types.map((type) => `${name} ${type}`);
   });
   const covered = new Set([...labels, ...labels.map((label) => label.split(' ')[0])]);
