@@ -4,7 +4,7 @@ import { availableParallelism, tmpdir } from 'node:os';
 import path from 'node:path';
 import type { Lab, Role } from '../../shared/learning/lab/role.ts';
 import { labOf, LABS, LAB_ROLES } from '../../shared/protocols/labs.ts';
-import { ArchiveError } from '../programs/grading/archives.ts';
+import { ArchiveError } from '../programs/grading/archive-members.ts';
 import { withSlashes } from '../programs/grading/command-words.ts';
 import { openDownload, type Entry } from '../programs/grading/download.ts';
 import type { Merged } from '../programs/grading/edits.ts';

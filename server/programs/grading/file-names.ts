@@ -1,4 +1,5 @@
 /** What the name of a file in a submission says about it, and how to undo what happened to it on the way. */
+import { createHash } from 'node:crypto';
 import path from 'node:path';
 import { decodeStrictly } from '../../../shared/files/text-file.ts';
 
@@ -36,6 +37,28 @@ export const safePathSegments = (name: string): string[] =>
     .split(/[/\\]/)
     .filter((segment) => !/^\.{0,2} *$/.test(segment));
 
+/** In bytes. File systems allow 255 for a name, and macOS 1,024 for a path. The rest is for a copy's number and the root. */
+const LONGEST = { name: 240, folders: 600 };
+/** How many characters a shortened name keeps at each end. Each may take four bytes. */
+const KEPT_END = 28;
+
+/** A name that a file system takes. A longer one loses its middle, and a hash keeps it apart from similar names. */
+export function fittingName(name: string): string {
+  if (Buffer.byteLength(name) <= LONGEST.name) return name;
+  const characters = Array.from(name);
+  const hash = createHash('sha256').update(name).digest('hex').slice(0, 8);
+  return `${characters.slice(0, KEPT_END).join('')}~${hash}~${characters.slice(-KEPT_END).join('')}`;
+}
+
+/** Where a file with this name, from an archive or an LMS, goes below `root`. Folders that nest too deeply become a part of its name. */
+export function pathWithin(root: string, name: string): string {
+  const segments = safePathSegments(name).map(fittingName);
+  let bytes = 0;
+  const deepest = segments.findIndex((segment) => (bytes += Buffer.byteLength(segment) + 1) > LONGEST.folders);
+  if (deepest === -1) return path.join(root, ...segments);
+  return path.join(root, ...segments.slice(0, deepest), fittingName(segments.slice(deepest).join('_')));
+}
+
 /** Whether the file is the folder itself or lies below it, going by their paths alone. */
 export const isWithin = (folder: string, file: string): boolean =>
   path.join(file, path.sep).startsWith(path.join(folder, path.sep));
@@ -50,11 +73,22 @@ export function originalName(file: string): string {
   return original === file ? file : originalName(original);
 }
 
-/** `file` itself if it isn't taken, or else the first free one of `name (2).ext`, `name (3).ext`, … */
-export function unusedName(file: string, isTaken: (file: string) => boolean): string {
+/**
+ * `file` itself if it isn't taken, or else the first free one of `name (2).ext`, `name (3).ext`, …
+ * `lastNumbers` lets a caller with many files of one name continue where the last search ended.
+ */
+export function unusedName(
+  file: string,
+  isTaken: (file: string) => boolean,
+  lastNumbers = new Map<string, number>(),
+): string {
   const { dir, name, ext } = path.parse(file);
   let free = file;
-  for (let number = 2; isTaken(free); number += 1) free = path.join(dir, `${name} (${number})${ext}`);
+  while (isTaken(free)) {
+    const number = (lastNumbers.get(file) ?? 1) + 1;
+    lastNumbers.set(file, number);
+    free = path.join(dir, `${name} (${number})${ext}`);
+  }
   return free;
 }
 

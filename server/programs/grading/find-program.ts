@@ -6,7 +6,7 @@ import { labOf } from '../../../shared/protocols/labs.ts';
 import { packageRoot } from '../../system/package-root.ts';
 import { filesNamedBy, manifestsReadBy, commandTokens } from './command-words.ts';
 import { ARCHIVE, CODE, DOCUMENT_PATTERN, mentionsRole, originalName } from './file-names.ts';
-import { isMentioned, readSourceText, type WorkingCopy } from './working-copy.ts';
+import { mentionedFiles, readSourceText, type WorkingCopy } from './working-copy.ts';
 
 const INTERPRETERS = new Map([
   ['.py', [process.platform === 'win32' ? 'python' : 'python3']],
@@ -127,8 +127,8 @@ function choose(
   }
 
   // Depth says nothing about files in different archives.
-  const level = levels.find((files) => files.includes(outermost)) ?? [];
-  const peers = current.filter((one) => !fits(one) || level.includes(one) || !one.startsWith(archiveOf(outermost)));
+  const level = new Set(levels.find((files) => files.includes(outermost)));
+  const peers = current.filter((one) => !fits(one) || level.has(one) || !one.startsWith(archiveOf(outermost)));
   const [file = outermost, ...equals] = preferring(peers, (one) => isExact(names.uploaded(one)));
   const differs = (other: string): boolean => !starters.includes(other) && !contentOf(other).equals(contentOf(file));
   if (equals.some(differs)) {
@@ -136,8 +136,9 @@ function choose(
     return { status: 'unclear', reason };
   }
 
+  const imported = mentionedFiles(root, [file], related);
   const isUnused = (other: string): boolean =>
-    isFor(role, file) && !/test/i.test(path.basename(other)) && !isMentioned(root, [file], other);
+    isFor(role, file) && !/test/i.test(path.basename(other)) && !imported.has(other);
   const passedOver = related.filter((other) => differs(other) && (fits(other) || isUnused(other)));
   const used = `Used ${names.downloaded(file)}`;
   if (passedOver.length > 0) return { file, note: `${used}, and passed over ${namesOf(copy, passedOver)}.` };
@@ -183,10 +184,11 @@ export function notFound(copy: WorkingCopy, role: Role, wanted: string, ignored:
   if (copy.unopened.length > 0) return { status: 'unopened', reason: copy.unopened.join(' ') };
   if (files.length === 0) return { status: 'missing', reason: 'The submission has no files.' };
 
+  const imported = mentionedFiles(copy.root, files, files);
   const isUnexplained = (file: string): boolean =>
     ![DOCUMENT_PATTERN, SETTINGS].some((kind) => kind.test(originalName(path.basename(file)))) &&
     (mentionsRole(path.dirname(file), role) ||
-      (!labOf(role).roles.some((one) => isFor(one, file)) && !isMentioned(copy.root, files, file)));
+      (!labOf(role).roles.some((one) => isFor(one, file)) && !imported.has(file)));
   // Beside a starter, only code counts: the output of its check is no program.
   const isCandidate = (file: string): boolean => isFor(role, file) && (ignored.length === 0 || CODE.test(file));
   const named = files.filter((file) => isCandidate(file) && !file.endsWith('.jsonl'));

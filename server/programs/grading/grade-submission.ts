@@ -90,6 +90,11 @@ export async function gradeSubmission(
 ): Promise<ProgramMark[]> {
   const roles = [...plan.commands.keys()];
   if (parts.length === 0) return roles.map((role) => ungraded(role, 'The download lists it, but lacks its folder.'));
+  const damage = parts.find(({ entry }) => entry.damage !== undefined)?.entry.damage;
+  if (damage !== undefined) {
+    const reason = `${damage}. Download this submission again, or unpack it yourself.`;
+    return roles.map((role) => obstructed(role, { status: 'unopened', reason }));
+  }
   const marks: ProgramMark[] = [];
   let folder: string | undefined;
   try {

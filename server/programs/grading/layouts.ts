@@ -12,6 +12,12 @@ export interface Submitter {
   readonly email: string;
 }
 
+/** An entry with its path in the submission, which is empty for a folder that holds the submission's files. */
+interface Part<Entry> {
+  readonly entry: Entry;
+  readonly path: string;
+}
+
 export interface Submission<Entry> {
   /** Unique in its download. */
   readonly name: string;
@@ -20,8 +26,7 @@ export interface Submission<Entry> {
   readonly isLate: boolean;
   /** Canvas and Moodle put a group's name where a student's would be, and don't list its members. */
   readonly seemsGroup?: boolean;
-  /** Each entry with its path in the submission, which is empty for a folder that holds the submission's files. */
-  readonly parts: readonly { readonly entry: Entry; readonly path: string }[];
+  readonly parts: readonly Part<Entry>[];
 }
 
 export interface ExportLayout<Entry> {
@@ -138,7 +143,7 @@ export function downloadLayoutOf<Entry extends NamedEntry>(
   const system = submitters !== null ? 'Gradescope' : isMoodle ? 'Moodle' : isCanvas(tops, stems) ? 'Canvas' : null;
   const folders = new Set(tops.filter(({ isFolder }) => isFolder).map(({ name }) => name));
 
-  const byOwner = new Map<string, Submission<Entry>>();
+  const byOwner = new Map<string, Submission<Entry> & { readonly parts: Part<Entry>[] }>();
   const strays: Entry[] = [];
   for (const top of tops) {
     const { entry, name, below } = top;
@@ -151,12 +156,14 @@ export function downloadLayoutOf<Entry extends NamedEntry>(
     }
     const key = `${known === null ? 'plain' : system} ${claim.owner}`;
     const earlier = byOwner.get(key);
+    const parts: Part<Entry>[] = earlier?.parts ?? [];
+    parts.push({ entry, path: [claim.path, ...below].filter(Boolean).join('/') });
     byOwner.set(key, {
       name: earlier?.name ?? claim.submission,
       students: submitters?.get(claim.owner) ?? [claim.student],
       isLate: earlier?.isLate === true || claim.isLate === true,
       seemsGroup: known !== null && GROUP.test(known.student.name),
-      parts: [...(earlier?.parts ?? []), { entry, path: [claim.path, ...below].filter(Boolean).join('/') }],
+      parts,
     });
   }
 

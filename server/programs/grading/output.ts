@@ -20,7 +20,7 @@ import type { Lab, Role } from '../../../shared/learning/lab/role.ts';
 import { LABS } from '../../../shared/protocols/labs.ts';
 import { FEEDBACK_MARK } from './download.ts';
 import { readGradesTable, scoredRolesWords, withEdits, type Merged, type GradesTable } from './edits.ts';
-import { unusedName } from './file-names.ts';
+import { fittingName, unusedName } from './file-names.ts';
 import { columnsFor, gradeRowsOf, type GradeRecord, type GradeRow } from './grades-csv.ts';
 
 /** What earlier runs have written, which shows what people have changed. It is stored in the `FEEDBACK_MARK` file. */
@@ -107,7 +107,7 @@ export class GradesWriter {
 
   /** Other files in the submission's folder stay. */
   saveFeedback({ submission, marks }: GradeRecord): void {
-    const folder = path.join(this.feedback, submission.name);
+    const folder = path.join(this.feedback, fittingName(submission.name));
     for (const role of this.#lab.roles) {
       const { feedback, record } = marks.find((mark) => mark.role === role) ?? {};
       const text = path.join(folder, `${role.name}.txt`);
@@ -120,7 +120,8 @@ export class GradesWriter {
   }
 
   #tableOf(results: readonly GradeRecord[]): GradesTable {
-    const pathIn = (name: string) => (file: string) => this.#relative(path.join(this.feedback, name, file));
+    const pathIn = (name: string) => (file: string) =>
+      this.#relative(path.join(this.feedback, fittingName(name), file));
     const rows = results.flatMap((result) => gradeRowsOf(result, this.#seed, pathIn(result.submission.name)));
     return { columns: columnsFor(this.#roles), rows };
   }

@@ -3,7 +3,8 @@ import { existsSync, lstatSync, readdirSync, readFileSync, renameSync, statSync,
 import { chmod, copyFile, mkdir, readlink, rename, rm, stat, symlink } from 'node:fs/promises';
 import path from 'node:path';
 import { decodeStrictly, MEGABYTE, unicodeOf } from '../../../shared/files/text-file.ts';
-import { ArchiveError, Budget, unpack } from './archives.ts';
+import { ArchiveError } from './archive-members.ts';
+import { Budget, unpack } from './archives.ts';
 import { joinPathBytes, type Entry } from './download.ts';
 import {
   ARCHIVE,
@@ -13,7 +14,7 @@ import {
   DOCUMENT_PATTERN,
   isWithin,
   originalName,
-  safePathSegments,
+  pathWithin,
   unusedName,
   wordPattern,
 } from './file-names.ts';
@@ -48,17 +49,19 @@ export async function makeWorkingCopy(
   await mkdir(root);
   const names = new FormerNames(root);
   const links: Link[] = [];
+  const lastNumbers = new Map<string, number>();
   const copy = async (source: Buffer, name: string, isFolder: boolean, listed?: string): Promise<void> => {
     stop.throwIfAborted();
-    const target = path.join(root, ...safePathSegments(name));
-    if (!isFolder && !name.endsWith('\\')) return names.add(await copyExecutable(source, target), target, listed);
+    const target = pathWithin(root, name);
+    if (!isFolder && !name.endsWith('\\'))
+      return names.add(await copyExecutable(source, target, lastNumbers), target, listed);
     if (name !== '') names.add(target, target, listed);
     await mkdir(target, { recursive: true });
     for (const entry of isFolder ? readdirSync(source, { withFileTypes: true, encoding: 'buffer' }) : []) {
       const from = joinPathBytes(source, entry.name);
       const own = decodeName(entry.name);
       if (entry.isDirectory() || entry.isFile()) await copy(from, `${name}/${own}`, entry.isDirectory());
-      else if (entry.isSymbolicLink()) links.push({ destination: await readlink(from), file: path.join(target, own) });
+      else if (entry.isSymbolicLink()) links.push({ destination: await readlink(from), file: pathWithin(target, own) });
     }
   };
   for (const { entry, path: name } of parts) await copy(entry.location, name, entry.isFolder, entry.name);
@@ -75,9 +78,9 @@ export async function makeWorkingCopy(
 }
 
 /** Unpacking often loses the permission to execute. Returns the copy's path, which is numbered if `target` is taken. */
-async function copyExecutable(source: Buffer, target: string): Promise<string> {
+async function copyExecutable(source: Buffer, target: string, lastNumbers: Map<string, number>): Promise<string> {
   await mkdir(path.dirname(target), { recursive: true });
-  const file = unusedName(target, existsSync);
+  const file = unusedName(target, existsSync, lastNumbers);
   await copyFile(source, file);
   await chmod(file, (await stat(source)).mode | 0o700);
   return file;
@@ -122,6 +125,7 @@ async function unpackArchives(root: string, names: FormerNames, stop: AbortSigna
       try {
         if (depth === DEEPEST_NESTING) throw new ArchiveError('is inside too many other archives');
         const unpacked = await unpack(moved, file, budget, stop);
+        if (unpacked.failed[0] !== undefined) throw unpacked.failed[0].error;
         for (const [numbered, wanted] of unpacked.numbered) names.add(numbered, wanted);
         unopened.push(...lostLinkWords(root, unpacked.links, names, 'archive'));
       } catch (error) {
@@ -169,25 +173,42 @@ export function readSourceText(file: string): string {
   return text.includes('\0') ? '' : text;
 }
 
-/** Whether another of the files refers to this one by its name, as an import does. */
-export function isMentioned(root: string, files: readonly string[], file: string): boolean {
-  const word = new RegExp(wordPattern(path.parse(file).name));
-  return files.some(
-    (other) => other !== file && !DOCUMENT_PATTERN.test(other) && word.test(readSourceText(path.join(root, other))),
-  );
+const wordsIn = (text: string): readonly string[] => text.match(/[\w-]+/g) ?? [];
+
+/** Those of the files that one of the other sources refers to by name, as an import does. Each source is read once. */
+export function mentionedFiles(root: string, sources: readonly string[], files: readonly string[]): Set<string> {
+  const byLastWord = new Map<string | undefined, { file: string; pattern: RegExp }[]>();
+  for (const file of files) {
+    const { name } = path.parse(file);
+    const word = wordsIn(name).at(-1);
+    const namesakes = byLastWord.get(word) ?? [];
+    namesakes.push({ file, pattern: new RegExp(wordPattern(name)) });
+    byLastWord.set(word, namesakes);
+  }
+  const mentioned = new Set<string>();
+  for (const source of files.length === 0 ? [] : sources.filter((one) => !DOCUMENT_PATTERN.test(one))) {
+    const text = readSourceText(path.join(root, source));
+    const candidates = [...new Set(wordsIn(text))].flatMap((word) => byLastWord.get(word) ?? []);
+    for (const { file, pattern } of candidates) {
+      if (file !== source && !mentioned.has(file) && pattern.test(text)) mentioned.add(file);
+    }
+  }
+  return mentioned;
 }
 
 /** Renames `helper-1.py` to `helper.py`, so that it can be imported, unless the student has chosen that name. */
 function restoreNames(root: string, names: FormerNames, files: readonly string[], commands: string): void {
   const originalOf = (file: string): string => path.join(path.dirname(file), originalName(path.basename(file)));
-  const originals = files.map(originalOf);
+  const copies = new Map<string, number>();
+  for (const original of files.map(originalOf)) copies.set(original, (copies.get(original) ?? 0) + 1);
   const sources = files.filter((file) => !DOCUMENT_PATTERN.test(originalOf(file)) && !ARCHIVE.test(file));
-  for (const file of sources) {
+  const renamed = sources.filter((file) => originalOf(file) !== file && copies.get(originalOf(file)) === 1);
+  const mentioned = mentionedFiles(root, sources, renamed);
+  for (const file of renamed) {
     const original = originalOf(file);
-    if (original === file || originals.indexOf(original) !== originals.lastIndexOf(original)) continue;
     const { name, base } = path.parse(file);
     const hasMark = !path.basename(original).startsWith(name);
-    if (commands.includes(hasMark ? name : base) || (hasMark && isMentioned(root, sources, file))) continue;
+    if (commands.includes(hasMark ? name : base) || (hasMark && mentioned.has(file))) continue;
     const target = path.join(root, original);
     if (statSync(target, { throwIfNoEntry: false })?.isDirectory() === true) continue;
     renameSync(path.join(root, file), target);
