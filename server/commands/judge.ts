@@ -7,7 +7,8 @@ import compile from 'icu-minify/compile';
 import messages from '../../messages/ui/words/errors/en.json' with { type: 'json' };
 import { formatMessage, type Params } from '../../messages/format.ts';
 import { inVocabulary } from '../../messages/marks.ts';
-import { decodeFile, FILE_LIMITS, sizeFault, type FileText } from '../../shared/files/text-file.ts';
+import { decodeJsonFile } from '../../shared/files/file-kind.ts';
+import { FILE_LIMITS, sizeFault, type FileText } from '../../shared/files/text-file.ts';
 import type { SessionRecord } from '../../shared/engine/game/record.ts';
 import type { RecordError } from '../../shared/engine/game/record-error.ts';
 import { readRecordFile } from '../../shared/engine/judge/judge.ts';
@@ -91,7 +92,7 @@ async function textOfStream(stream: AsyncIterable<Buffer>): Promise<FileText> {
     if (flaw !== null) return { ok: false, flaw };
     chunks.push(chunk);
   }
-  return decodeFile(Buffer.concat(chunks));
+  return decodeJsonFile(Buffer.concat(chunks));
 }
 
 function reasonFor({ code, params }: RecordError): string {

@@ -1,7 +1,6 @@
 /** An agenda as a file, for next term or for a colleague. docs/reference/plan-files.md describes the format. */
 import * as v from 'valibot';
-import { faultInJson } from '../files/json-fault.ts';
-import { decodeFile, sizeFault, unicodeOf, type FileFault } from '../files/text-file.ts';
+import type { FileFault } from '../files/text-file.ts';
 import { customLessonIn, findBuiltInLesson } from '../learning/lessons/built-in.ts';
 import type { Lesson } from '../learning/lessons/lesson.ts';
 import type { FullProtocol } from '../full-protocol.ts';
@@ -13,7 +12,7 @@ import { picturesIn } from '../files/picture.ts';
 import { readPicture } from './pictures.ts';
 import type { RichTextFlag } from './model/questions.ts';
 
-const FORMAT = 'three-armies-plan';
+export const AGENDA_FORMAT = 'three-armies-plan';
 export const CLASS_FORMAT = 'three-armies-class';
 const VERSION = 2;
 
@@ -33,7 +32,7 @@ export interface AgendaFault {
   readonly code:
     | 'empty'
     | 'not-plan'
-    | 'whole-class'
+    | 'too-complex'
     | 'cut-short'
     | 'not-json'
     | 'newer'
@@ -94,45 +93,11 @@ function withDefaultMarkup(step: MeetingStep, isRich: boolean): MeetingStep {
 
 export function writeAgendaFile({ protocol, steps, lessons }: AgendaFile, pictures: Pictures = {}): string {
   const bare = steps.map((step) => withoutId(withDefaultMarkup(step, true)));
-  return JSON.stringify({ format: FORMAT, version: VERSION, protocol, steps: bare, lessons, pictures }, null, 2);
+  return JSON.stringify({ format: AGENDA_FORMAT, version: VERSION, protocol, steps: bare, lessons, pictures }, null, 2);
 }
 
-export function readAgendaFile(protocols: AgendaProtocols, bytes: Uint8Array): AgendaReadResult {
-  const read = readJson('plan', bytes);
-  return read.ok ? parseAgenda(protocols, read.file) : read;
-}
-
-export function readJson(kind: 'plan' | 'class', bytes: Uint8Array) {
-  const tooLarge = sizeFault(kind, bytes.length);
-  if (tooLarge !== null) return refuseFile(tooLarge);
-  // A truncated download can end in the middle of a character. Don't report that as an encoding error.
-  const isSplit = unicodeOf(bytes) === 'utf-8' && (bytes.at(-1) ?? 0) >= 0x80;
-  const decoded = decodeFile(
-    isSplit ? bytes.subarray(0, bytes.findLastIndex((byte) => byte < 0x80) + 1 || undefined) : bytes,
-  );
-  // Report an encoding error only if the file looks like JSON. Saving a PDF or a spreadsheet as UTF-8 wouldn't help.
-  if (!decoded.ok)
-    return refuseFile(bytes.subarray(0, 12).includes('{'.charCodeAt(0)) ? decoded.flaw : fault('not-plan'));
-  let value: unknown;
-  try {
-    value = JSON.parse(decoded.text);
-  } catch {
-    return refuseFile(syntaxFault(decoded.text.trimEnd()));
-  }
-  return isObject(value) ? ({ ok: true, file: value } as const) : refuseFile(fault('not-plan'));
-}
-
-function syntaxFault(text: string): AgendaFault {
-  if (text === '') return fault('empty');
-  if (!text.includes(FORMAT) && !text.includes(CLASS_FORMAT)) return fault('not-plan');
-  const { line = 1, column = 1 } = faultInJson(text) ?? {};
-  const lines = text.split('\n');
-  const isAtEnd = line === lines.length && (!text.endsWith('}') || column > (lines.at(-1)?.length ?? 0));
-  return fault(isAtEnd ? 'cut-short' : 'not-json', line);
-}
-
+/** Takes a file whose format has been checked. */
 export function parseAgenda(protocols: AgendaProtocols, file: Readonly<Record<string, unknown>>): AgendaReadResult {
-  if (file['format'] !== FORMAT) return refuseFile(fault(file['format'] === CLASS_FORMAT ? 'whole-class' : 'not-plan'));
   const { version, protocol = protocolIdOf({}), steps: given, lessons: included = [], pictures = {} } = file;
   if (typeof version === 'number' && version > VERSION) return refuseFile(fault('newer'));
   if (version !== 1 && version !== VERSION)

@@ -15,10 +15,16 @@ export const FILE_LIMITS = {
 } as const;
 export type FileKind = keyof typeof FILE_LIMITS;
 
+/** Our formats nest about ten levels deep. Parsing and writing JSON recurse, so thousands of levels would overflow the stack. */
+export const DEEPEST_JSON = 64;
+
 /** `line` counts from 1, and is 0 for the file as a whole. `params.limit` is in megabytes. */
 export type FileFault =
   | { readonly code: 'file-too-large'; readonly line: 0; readonly params: { readonly limit: number } }
-  | { readonly code: 'not-utf8'; readonly line: number; readonly params: Readonly<Record<string, never>> };
+  | { readonly code: 'not-utf8'; readonly line: number; readonly params: Readonly<Record<string, never>> }
+  /** It is another kind of our files, or none of them. */
+  | { readonly code: 'other-file'; readonly line: 1; readonly params: { readonly kind: string } }
+  | { readonly code: 'unknown-file'; readonly line: 1; readonly params: Readonly<Record<string, never>> };
 
 export type FileText = { readonly ok: true; readonly text: string } | { readonly ok: false; readonly flaw: FileFault };
 
@@ -67,11 +73,21 @@ export function decodeFile(bytes: Uint8Array): FileText {
 
 const LINE_FEED = 0x0a;
 
+/** Decoding a file of millions of lines one line at a time would take minutes, so blocks of this size are tried first. */
+const BLOCK = 16_384;
+
 function firstInvalidLine(bytes: Uint8Array): number {
+  const start = firstInvalidPart(bytes, firstInvalidPart(bytes, 0, BLOCK), 0);
   let line = 1;
-  for (let start = 0; ; line += 1) {
-    const end = bytes.indexOf(LINE_FEED, start);
-    if (end === -1 || (end > start && decodeStrictly(bytes.subarray(start, end), 'utf-8') === null)) return line;
+  for (let i = 0; i < start; i += 1) if (bytes[i] === LINE_FEED) line += 1;
+  return line;
+}
+
+/** Divides the bytes after `from` into parts of whole lines and at least this length, and finds where the invalid one starts. */
+function firstInvalidPart(bytes: Uint8Array, from: number, length: number): number {
+  for (let start = from; ;) {
+    const end = bytes.indexOf(LINE_FEED, start + length);
+    if (end === -1 || decodeStrictly(bytes.subarray(start, end), 'utf-8') === null) return start;
     start = end + 1;
   }
 }

@@ -72,9 +72,12 @@ test('a file of ten megabytes is judged while the page stays alive', async ({ pa
   await expect(page.getByRole('listitem')).toContainText(/long.jsonl.*未结束/s);
 });
 
-test('a binary file gets an error about its encoding', async ({ page }) => {
+test('a picture is refused as no record, and a progress file is sent to the course page', async ({ page }) => {
   await page.goto('/judge');
   const bytes = Buffer.from([0xff, 0xfe, 0x00, 0x80, 0x81]);
   await page.setInputFiles('input[type=file]', { name: 'photo.jpg', mimeType: 'image/jpeg', buffer: bytes });
-  await expect(page.getByRole('alert')).toContainText('isn’t encoded in UTF-8');
+  await expect(page.getByRole('alert')).toContainText('This isn’t a game record.');
+  const buffer = Buffer.from('{"format":"three-armies.progress/1"}');
+  await page.setInputFiles('input[type=file]', { name: 'progress.json', mimeType: 'application/json', buffer });
+  await expect(page.getByRole('alert')).toHaveText(/^progress.json\s+This is a progress file.*“Your progress”.\s*$/);
 });

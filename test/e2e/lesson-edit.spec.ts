@@ -8,7 +8,7 @@ import { expect, test } from './fixtures.ts';
 import { planOneGame } from './table/class.ts';
 import { lookAround, NARROW } from './table/look.ts';
 import { laptopPicture } from './table/picture.ts';
-import { parseLesson } from '../../shared/protocols/paxos/lessons/files/check.ts';
+import { parseLesson } from '../../shared/protocols/paxos/lessons/files/parse.ts';
 
 const OWN: Lesson = { ...oneOfficer, id: 'our-own', title: { en: 'Our own lesson', zh: '我们自己的一课' } };
 const FAULTY = { ...OWN, minutes: 0, armies: 12, level: 'easy', pace: [5, 1], mood: 'good' };

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { ScriptLesson } from '../../shared/protocols/paxos/lessons/scripts/format.ts';
-import { parseLesson } from '../../shared/protocols/paxos/lessons/files/check.ts';
+import { parseLesson } from '../../shared/protocols/paxos/lessons/files/parse.ts';
 
 export function scriptLesson(id: 'one-after-another' | 'lost-notebook'): ScriptLesson {
   const read = parseLesson(

@@ -54,8 +54,11 @@ const LESSON_ERRORS = 'shared/learning/lessons/fault.ts';
 const FLAWS: Readonly<Record<RecordErrorCode, readonly string[]>> = {
   'empty-file': [],
   'file-too-large': ['limit'],
+  'other-file': ['kind'],
+  'unknown-file': [],
   'too-many-objects': ['limit'],
   'line-too-long': ['limit'],
+  'too-deep': ['limit'],
   'not-utf8': [],
   'not-json': [],
   'not-an-object': [],
@@ -83,6 +86,7 @@ const FLAWS: Readonly<Record<RecordErrorCode, readonly string[]>> = {
 /** What each sentence about a lesson uses. */
 const LESSON_FAULTS: Readonly<Record<LessonFaultCode, readonly string[]>> = {
   'not-json': ['column', 'line'],
+  'too-deep': ['most'],
   'unknown-format': ['got', 'older', 'want'],
   'too-big': ['got', 'most'],
   missing: [],

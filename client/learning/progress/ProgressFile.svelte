@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { wrongKindFault } from '../../../shared/files/file-kind.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { readText } from '../../platform/browser/read-file.ts';
   import Icon from '../../ui/parts/Icon.svelte';
@@ -18,11 +19,14 @@
     input.value = '';
     if (!file?.ok) {
       wrong = true;
-      said = fileFaultWords(file?.flaw ?? null);
+      said = fileFaultWords(file?.flaw ?? null, m.progress_bad);
       return;
     }
     wrong = !progress.add(file.text);
-    said = wrong ? m.progress_bad() : progress.isSaved ? m.progress_added() : m.progress_unsaved();
+    if (wrong) {
+      const fault = wrongKindFault(file.text, ['progress']);
+      said = fault === null ? m.progress_bad() : fileFaultWords(fault, m.progress_bad);
+    } else said = progress.isSaved ? m.progress_added() : m.progress_unsaved();
   }
 </script>
 

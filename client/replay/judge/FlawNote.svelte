@@ -4,9 +4,11 @@
   import { recordErrorWords } from '../../ui/words/by-id.ts';
 
   let { flaw }: { flaw: RecordError } = $props();
+
+  const isWrongFile = $derived(flaw.code === 'other-file' || flaw.code === 'unknown-file');
 </script>
 
-{#if flaw.line === 0}
+{#if flaw.line === 0 || isWrongFile}
   <p><b>{recordErrorWords(flaw)}</b></p>
 {:else}
   <p><b>{m.flaw_heading()}</b></p>
@@ -14,7 +16,7 @@
     <span class="chip">{m.flaw_line({ line: flaw.line })}</span><span>{recordErrorWords(flaw)}</span>
   </p>
 {/if}
-<p class="quiet">{m.flaw_what_now()}</p>
+{#if !isWrongFile}<p class="quiet">{m.flaw_what_now()}</p>{/if}
 
 <style>
   .reason {

@@ -26,7 +26,7 @@ const ENTRIES = new Map<unknown, (params: { number: number }) => string>([
 const LONGEST_FIELD = 40;
 
 export function agendaFaultWords(fault: AgendaFault | FileFault): string {
-  if (!('path' in fault)) return fileFaultWords(fault);
+  if (!('path' in fault)) return fileFaultWords(fault, m.plan_fault_not_plan);
   return placed(fault.path, sentenceOf(fault));
 }
 

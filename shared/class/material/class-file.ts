@@ -11,11 +11,11 @@ import {
   schemaFaultOf,
   picturesFor,
   parseAgenda,
-  readJson,
   refuseFile,
   type Pictures,
   type AgendaFault,
 } from '../agenda-file.ts';
+import { readJson } from '../read-agenda-file.ts';
 import { stepRefusal } from '../steps/table.ts';
 import { materialSchema } from './schema.ts';
 

@@ -11,8 +11,11 @@ export type ProtocolCode<Kind extends keyof ProtocolCodes['none']> = ProtocolCod
 export type RecordErrorCode =
   | 'empty-file'
   | 'file-too-large'
+  | 'other-file'
+  | 'unknown-file'
   | 'too-many-objects'
   | 'line-too-long'
+  | 'too-deep'
   | 'not-utf8'
   | 'not-json'
   | 'not-an-object'

@@ -1,5 +1,6 @@
 /** Reads and judges a record of any protocol (SPEC.md, "The judge"). */
-import type { FileText } from '../../files/text-file.ts';
+import { wrongKindFault } from '../../files/file-kind.ts';
+import { DEEPEST_JSON, type FileText } from '../../files/text-file.ts';
 import type { Outlined } from '../game/outline.ts';
 import type { RecordError } from '../game/record-error.ts';
 import { parseRecord, type FormatOf, type ReadResult } from '../game/record.ts';
@@ -54,8 +55,21 @@ const MOST_OBJECTS = 1_000_000;
 /** Reads a user's file with extra checks. Unlike the server's own records, it may have any size and shape. */
 export function readRecordFile(protocols: readonly Protocol[], file: FileText): ReadResult {
   if (!file.ok) return file;
-  if (!hasTooManyObjects(file.text)) return readRecord(protocols, file.text);
-  return { ok: false, flaw: { line: 0, code: 'too-many-objects', params: { limit: MOST_OBJECTS } } };
+  const read: ReadResult = hasTooManyObjects(file.text)
+    ? { ok: false, flaw: { line: 0, code: 'too-many-objects', params: { limit: MOST_OBJECTS } } }
+    : readRecord(protocols, file.text);
+  if (!read.ok)
+    return read.flaw.line > 1 ? read : { ok: false, flaw: wrongKindFault(file.text, ['record']) ?? read.flaw };
+  // Unknown fields are kept, so a replay that is downloaded or shared would have to write them.
+  const deep = [read.record.header, ...read.record.events].findIndex((line) => nestsDeeper(line, DEEPEST_JSON));
+  return deep === -1
+    ? read
+    : { ok: false, flaw: { line: deep + 1, code: 'too-deep', params: { limit: DEEPEST_JSON } } };
+}
+
+function nestsDeeper(value: unknown, levels: number): boolean {
+  if (typeof value !== 'object' || value === null) return false;
+  return levels === 0 || Object.values(value).some((member) => nestsDeeper(member, levels - 1));
 }
 
 function hasTooManyObjects(text: string): boolean {

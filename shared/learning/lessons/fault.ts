@@ -10,6 +10,7 @@ export interface LessonFault {
 export type LessonFaultCode =
   /** Faults of the text as a whole. */
   | 'not-json'
+  | 'too-deep'
   | 'unknown-format'
   | 'too-big'
   /** Schema faults. `bad-field` names the expected kind of value, a `LessonExpectedType`. */

@@ -21,7 +21,7 @@ import { paxos } from '../../../shared/protocols/paxos/index.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { withEvent } from '../../support/class-state.ts';
 import { unionMembers } from '../../support/union-members.ts';
-import { parseLesson } from '../../../shared/protocols/paxos/lessons/files/check.ts';
+import { parseLesson } from '../../../shared/protocols/paxos/lessons/files/parse.ts';
 
 const ROOMS = ['room', 'attempt', 'campaign', 'mission', 'aided', 'series', 'match', 'versions'];
 const EARLY_CLASSES = ['class', 'term'];

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { readAgendaFile, writeAgendaFile, type AgendaFile } from '../../../shared/class/agenda-file.ts';
+import { writeAgendaFile, type AgendaFile } from '../../../shared/class/agenda-file.ts';
+import { readAgendaFile } from '../../../shared/class/read-agenda-file.ts';
 import { AGENDAS, type MeetingStep } from '../../../shared/class/model/agenda.ts';
 import { oneOfficer } from '../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
@@ -86,6 +87,7 @@ describe('pictures and formulas in an agenda file', () => {
 });
 
 describe('a file is refused', () => {
+  const OPENING = '{ "format": "three-armies-plan", "version": 2, "steps": ';
   const slides: MeetingStep = {
     kind: 'slides',
     minutes: 1,
@@ -94,7 +96,8 @@ describe('a file is refused', () => {
 
   test.each([
     ['empty', ' \r\n'],
-    ['not-plan', JSON.stringify(lesson)],
+    ['other-file', JSON.stringify(lesson)],
+    ['other-file', '{"format":"three-armies.record/1"}\n{"seq":1}'],
     ['not-plan', 'name,id\nAnn,1'],
     ['not-plan', '{"format":"three-armies"}\n{"seq":1}'],
     ['not-plan', 'null'],
@@ -102,6 +105,16 @@ describe('a file is refused', () => {
     ['not-utf8', Buffer.from(TEXT.replace('Raft', 'é'), 'latin1')],
     ['file-too-large', TEXT + ' '.repeat(50_000_000)],
     ['not-json', TEXT.replace('"paxos",', '"paxos"')],
+    ['not-json', TEXT.replace(/\}$/, ',}')],
+    ['not-json', `${TEXT}}`],
+    ['not-json', TEXT.replace('{', '{ // Week 1')],
+    ['too-complex', OPENING + '['.repeat(4_000_000)],
+    ['too-complex', `${OPENING}${'['.repeat(20_000)}${']'.repeat(20_000)}}`],
+    ['too-complex', `${OPENING}[${'{},'.repeat(1_000_000)}{}]}`],
+    ['too-complex', `${OPENING}"${'\\n'.repeat(1_000_000)}`],
+    ['too-complex', OPENING + ' '.repeat(2_000_000) + '?'],
+    ['cut-short', `${OPENING}"${'x'.repeat(20_000_000)}`],
+    ['cut-short', `${OPENING}"${'x'.repeat(20_000_000)}", `],
     ['newer', changed({ version: 3, steps: [{ kind: 'poll' }] })],
     ['unknown-protocol', changed({ protocol: 'raft' })],
     ['no-steps', changed({ steps: [] })],
@@ -110,6 +123,13 @@ describe('a file is refused', () => {
     ['bad-lesson', changed({ lessons: [{ id: 'mine' }] })],
   ])('with the error code %s (%#)', (code, content) => {
     expect(read(content)).toMatchObject({ ok: false, fault: { code } });
+  });
+
+  test.each([
+    ['JSON', TEXT.replace('"paxos",', '"paxos"'), { number: 5 }],
+    ['UTF-8', Buffer.from(`${OPENING}${'1\n'.repeat(100_000)}\xE9\n}`, 'latin1'), { line: 100_001 }],
+  ])('with the line that isn’t valid %s', (_, content, fault) => {
+    expect(read(content)).toMatchObject({ fault });
   });
 
   test('with the error code cut-short, wherever it is truncated', () => {

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { readClassFile } from '../../../shared/class/material/class-file.ts';
-import { readAgendaFile } from '../../../shared/class/agenda-file.ts';
+import { readAgendaFile } from '../../../shared/class/read-agenda-file.ts';
 import { FILE_LIMITS, MEGABYTE } from '../../../shared/files/text-file.ts';
 import { ALL_PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { testPicture } from '../../support/pictures.ts';
@@ -25,13 +25,18 @@ test.each([
 
 test('a plan file opens as one meeting, and the agenda editor recognises a class file', () => {
   expect(read(exampleIn('plan-files')).material.meetings).toMatchObject([{ steps: [{}, { rich: true }] }]);
-  expect(readAgendaFile(ALL_PROTOCOLS, Buffer.from(TEXT)).fault.code).toBe('whole-class');
+  expect(readAgendaFile(ALL_PROTOCOLS, Buffer.from(TEXT)).fault).toMatchObject({
+    code: 'other-file',
+    params: { kind: 'class' },
+  });
 });
 
 test.each([
   ['empty', [], ''],
   ['not-plan', [], gzipSync(TEXT)],
   ['not-json', [], TEXT.replace('1,', '1')],
+  ['too-complex', [], TEXT.replace('[', '['.repeat(20_000))],
+  ['too-complex', [], changed({ homework: Array(4_000_000).fill(0) })],
   ['newer', [], changed({ version: 2 })],
   ['unknown-field', ['students'], changed({ students: [] })],
   ['too-few', ['meetings'], changed({ meetings: [] })],

@@ -1,7 +1,8 @@
 /** A `discuss` step that names a concept. */
 import { describe, expect, test } from 'vitest';
 import { digestOf } from '../../../shared/class/agenda-edits.ts';
-import { readAgendaFile, writeAgendaFile } from '../../../shared/class/agenda-file.ts';
+import { writeAgendaFile } from '../../../shared/class/agenda-file.ts';
+import { readAgendaFile } from '../../../shared/class/read-agenda-file.ts';
 import { decideClass, evolveClass, NO_CLASS } from '../../../shared/class/class.ts';
 import { isTeachable } from '../../../shared/class/protocol.ts';
 import { questionOnConcept } from '../../../shared/class/questions/concept-question.ts';

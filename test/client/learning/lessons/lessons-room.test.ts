@@ -17,7 +17,7 @@ import LessonQuestion from '../../../../client/protocols/paxos/lessons/scripts/L
 import RoomPages from '../../../../client/pages/RoomPages.svelte';
 import released from '../../../shared/learning/lessons/version-1/one-after-another.json' with { type: 'json' };
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
-import { parseLesson } from '../../../../shared/protocols/paxos/lessons/files/check.ts';
+import { parseLesson } from '../../../../shared/protocols/paxos/lessons/files/parse.ts';
 
 beforeEach(() => {
   localStorage.clear();

@@ -13,7 +13,8 @@ import { render, cleanup, fireEvent, screen, within } from '../../support/render
 import { LESSONS } from '../../../support/built-in-lessons.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import LessonEditor from '../../../../client/protocols/paxos/lessons/edit/LessonEditor.svelte';
-import { checkLesson, parseLesson } from '../../../../shared/protocols/paxos/lessons/files/check.ts';
+import { checkLesson } from '../../../../shared/protocols/paxos/lessons/files/check.ts';
+import { parseLesson } from '../../../../shared/protocols/paxos/lessons/files/parse.ts';
 
 afterEach(cleanup);
 
@@ -144,6 +145,24 @@ describe('importing lessons', () => {
     if (fourth) intake.replace(fourth);
     expect(own.withId('our-own')?.text).toBe(other);
     expect(intake.brought.map(({ fate }) => fate.state)).toEqual(['kept', 'kept', 'kept', 'kept']);
+  });
+
+  test('a file of another kind is named as such, but a lesson without its format can be mended', async () => {
+    const intake = new LessonImporter(shelf());
+    const picture = new Blob([Buffer.from('\x89PNG\r\n', 'latin1')]);
+    const files = ['{"format":"three-armies-plan"}', 'Dear diary', picture, '{"id":"mine"}'];
+    await intake.take(files.map((content) => ({ name: 'a', content })));
+    expect(intake.brought.map(({ fate }) => fate)).toMatchObject([
+      { fault: { code: 'other-file', params: { kind: 'plan' } } },
+      { fault: { code: 'unknown-file' } },
+      { fault: { code: 'unknown-file' } },
+      { state: 'faulty' },
+    ]);
+  });
+
+  test('a text that nests too deeply is edited as text, and not in the form', () => {
+    const text = `{"id":${'['.repeat(50_000)}${']'.repeat(50_000)}}`;
+    expect(new EditedLesson(() => text, vi.fn()).isForm).toBe(false);
   });
 
   test('UTF-16 is decoded, and a legacy encoding is refused instead of stored garbled', async () => {

@@ -1,6 +1,6 @@
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
-import { decodeFile } from '../../../../shared/files/text-file.ts';
+import { decodeJsonFile } from '../../../../shared/files/file-kind.ts';
 import type { RecordErrorCode } from '../../../../shared/engine/game/record-error.ts';
 import { MAX_LINE, writeRecord } from '../../../../shared/engine/game/record.ts';
 import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
@@ -90,7 +90,7 @@ describe('a record is read', () => {
 });
 
 describe('bytes', () => {
-  const readBytes = (bytes: Uint8Array) => readRecordFile(PROTOCOLS, decodeFile(bytes));
+  const readBytes = (bytes: Uint8Array) => readRecordFile(PROTOCOLS, decodeJsonFile(bytes));
   const noted = text({ type: 'noted', words: '\uFFFD 三军' }, { type: 'ended' });
 
   test('of UTF-8 are read, whatever characters they hold', () => {
@@ -114,6 +114,38 @@ describe('bytes', () => {
     });
   });
 
+  test.each([
+    ['progress', '{"format":"three-armies.progress/1","lessons":{}}'],
+    ['lesson', '{\n  "id": "mine",\n  "format": "three-armies.lesson/2"\n}'],
+    ['plan', '{\n  "format": "three-armies-plan"\n}'],
+    ['class', '{\n  "format": "three-armies-class"\n}'],
+    ['raft', '{"format":"three-armies-raft-lab/1"}\n{}'],
+  ])('other-file: a file of the kind %s is recognised', (kind, content) => {
+    expect(readBytes(Buffer.from(content)).flaw).toEqual({ line: 1, code: 'other-file', params: { kind } });
+  });
+
+  test.each([
+    ['plain text', 'Dear diary'],
+    ['a picture', '\x89PNG\r\n\x1A\n\0\0\0\rIHDR'],
+    ['a zip file with a record in it', `PK\x03\x04\xFF{${HEADER}`],
+    ['a spreadsheet in an older encoding', 'name\nJos\xE9'],
+    ['another program’s JSON', '{\n  "name": "lab"\n}'],
+    ['a long line', 'x'.repeat(2 * MAX_LINE)],
+    ['brackets', '['.repeat(2_000_000)],
+  ])('unknown-file: %s is no record at all', (_, content) => {
+    expect(readBytes(Buffer.from(content, 'latin1')).flaw).toEqual({ line: 1, code: 'unknown-file', params: {} });
+  });
+
+  test('a record with a damaged header is told from another file', () => {
+    expect(readBytes(Buffer.from(HEADER.slice(0, -2))).flaw.code).toBe('not-json');
+    expect(readBytes(Buffer.from(HEADER.replace('record/1', 'record/9'))).flaw.code).toBe('unknown-format');
+  });
+
+  test('too-deep: a record that could be judged but not written again is refused', () => {
+    const deep = `${HEADER}\n{"seq":1,"at":0,"type":"x","deep":${'['.repeat(50_000)}${']'.repeat(50_000)}}`;
+    expect(readBytes(Buffer.from(deep)).flaw).toEqual({ line: 2, code: 'too-deep', params: { limit: 64 } });
+  });
+
   test('too-many-objects: a small file that would fill the memory is refused', () => {
     expect(readBytes(Buffer.from(`${HEADER}\n${'[{},{},{}]\n'.repeat(250_000)}`))).toEqual({
       ok: false,
@@ -125,7 +157,7 @@ describe('bytes', () => {
     const bytes = Buffer.from(noted);
     bytes[bytes.length - 5] = 0xe9;
     expect(readBytes(bytes)).toEqual({ ok: false, flaw: { line: 3, code: 'not-utf8', params: {} } });
-    expect(readBytes(Buffer.from([0xff]))).toMatchObject({ flaw: { line: 1 } });
+    expect(readBytes(Buffer.from([0x7b, 0xff]))).toMatchObject({ flaw: { line: 1 } });
   });
 });
 

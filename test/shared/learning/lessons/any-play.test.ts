@@ -25,7 +25,7 @@ import { playLesson, type PlayedLesson } from '../../../support/lesson-play.ts';
 import { act, viewOf } from '../../../support/play.ts';
 import { prngOf } from '../../../support/prng.ts';
 import { isLong } from '../../../support/seeds.ts';
-import { parseLesson } from '../../../../shared/protocols/paxos/lessons/files/check.ts';
+import { parseLesson } from '../../../../shared/protocols/paxos/lessons/files/parse.ts';
 
 const protocolOf = (lesson: Lesson) => protocolIn(PROTOCOLS, lesson);
 

@@ -9,13 +9,14 @@ import { LESSONS } from '../../../support/built-in-lessons.ts';
 import { crossingLesson } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { oneOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { twoArmies } from '../../../../shared/protocols/paxos/lessons/ladder/two-armies.ts';
-import { hasValidLessonParts } from '../../../../shared/protocols/paxos/room/settings-schema.ts';
+import { wrongLessonPart } from '../../../../shared/protocols/paxos/room/settings-schema.ts';
 import { LESSON_FORMAT, type Lesson } from '../../../../shared/learning/lessons/lesson.ts';
 import { SCRIPT_FORMAT } from '../../../../shared/protocols/paxos/lessons/scripts/format.ts';
 import { lessonRoomSettings } from '../../../../shared/learning/lessons/settings-of.ts';
 import { paxos } from '../../../../shared/protocols/paxos/index.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
-import { checkLesson, parseLesson } from '../../../../shared/protocols/paxos/lessons/files/check.ts';
+import { checkLesson } from '../../../../shared/protocols/paxos/lessons/files/check.ts';
+import { parseLesson } from '../../../../shared/protocols/paxos/lessons/files/parse.ts';
 
 type Loose = Record<string, unknown>;
 
@@ -434,14 +435,14 @@ describe('checking a lesson’s scene', () => {
 
   const roomOf = (change: Loose) => lessonRoomSettings(paxos, { ...base, ...change } as unknown as Lesson, false);
   test.each(unplayable)('a room refuses %s', (_, change) => {
-    expect(hasValidLessonParts(roomOf(change))).toBe(false);
+    expect(wrongLessonPart(roomOf(change))).not.toBeNull();
   });
 
   test('a room takes every built-in lesson with its texts, but no scene that is too big', () => {
-    expect(LESSONS.filter((lesson) => !hasValidLessonParts(lessonRoomSettings(paxos, lesson, true)))).toEqual([]);
+    expect(LESSONS.filter((lesson) => wrongLessonPart(lessonRoomSettings(paxos, lesson, true)))).toEqual([]);
     const talkative = { ...prepare, say: { P1: { zh: '字'.repeat(200) } } };
     const sizes = [2, 24].map((length) => roomOf(steps(...Array.from({ length }, () => talkative))));
-    expect(sizes.map(hasValidLessonParts)).toEqual([true, false]);
+    expect(sizes.map(wrongLessonPart)).toEqual([null, ['lesson']]);
   });
 
   test('rejects a general’s seat as idle in a lesson whose only letters are announcements', () => {
@@ -456,6 +457,7 @@ describe('a text that is not a lesson', () => {
     ['a comma too many', '{\n  "a": 1,\n}', 3, 1],
     ['a single quote', "{'a': 1}", 1, 2],
     ['a word that is none', '{"a": yes}', 1, 7],
+    ['a comment', '{\r\n  // Mine\r\n}', 2, 3],
     ['a second value', '{} {}', 1, 4],
     ['a colon that is missing', '{"a" 1}', 1, 6],
     ['a bracket of the other kind', '{"a": [1}', 1, 9],
@@ -466,6 +468,13 @@ describe('a text that is not a lesson', () => {
       faults: [{ path: '', code: 'not-json', params: { line, column } }],
     });
   });
+
+  test.each(['['.repeat(50_000), '['.repeat(20_000) + ']'.repeat(20_000), '{"a":'.repeat(10_000)])(
+    'a text that nests thousands of levels deep is refused as such (%#)',
+    (text) => {
+      expect(parseLesson(text)).toMatchObject({ faults: [{ code: 'too-deep' }] });
+    },
+  );
 
   test('a text of megabytes is not even read', () => {
     const checked = parseLesson('['.repeat(2_000_000));

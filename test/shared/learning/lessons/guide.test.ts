@@ -15,7 +15,7 @@ import { TURN_GOALS } from '../../../../shared/protocols/paxos/play/scene/scene.
 import { BOT_FLAWS } from '../../../../shared/protocols/paxos/lessons/scripts/script.ts';
 import { playLesson } from '../../../support/lesson-play.ts';
 import { paxos } from '../../../../shared/protocols/paxos/index.ts';
-import { parseLesson } from '../../../../shared/protocols/paxos/lessons/files/check.ts';
+import { parseLesson } from '../../../../shared/protocols/paxos/lessons/files/parse.ts';
 
 const root = path.join(import.meta.dirname, '../../../..');
 const guide = readFileSync(path.join(root, 'docs/instructors/lessons.md'), 'utf8');

@@ -49,7 +49,7 @@
             </button>
           </span>
         {:else}
-          <span class="row-2"><Icon name="warn" />{fileFaultWords(fate.fault)}</span>
+          <span class="row-2"><Icon name="warn" />{fileFaultWords(fate.fault, m.own_lesson_not_lesson)}</span>
         {/if}
       </li>
     {/each}

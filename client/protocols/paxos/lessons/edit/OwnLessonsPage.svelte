@@ -16,7 +16,7 @@
   import { nameOf, newLessonText } from './new-lesson.ts';
   import { exportLesson, ownLessons, type OwnLesson } from '../../../../learning/lessons/own-lessons.svelte.ts';
   import SelectField from '../../../../learning/lessons/form/SelectField.svelte';
-  import { parseLesson } from '../../../../../shared/protocols/paxos/lessons/files/check.ts';
+  import { parseLesson } from '../../../../../shared/protocols/paxos/lessons/files/parse.ts';
 
   const own = ownLessons;
   own.look();

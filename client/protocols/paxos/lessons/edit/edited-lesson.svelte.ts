@@ -1,7 +1,7 @@
 /** A lesson being edited. Its JSON text is the source of truth, and the form edits that text. */
 import * as v from 'valibot';
 import { offsetOf, rangeOfPath, valueAtPath, withAt, type TextRange } from '../../../../learning/lessons/json-text.ts';
-import { jsonIn } from '../../../../learning/lessons/own-lessons.svelte.ts';
+import { parseJson } from '../../../../../shared/files/parse-json.ts';
 import type { EditableSettings } from '../../../../game/room/settings/settings-editor.svelte.ts';
 import { CALM_VALLEY } from '../../../../../shared/engine/game/network.ts';
 import { armies, span } from '../../../../../shared/engine/game/schemas.ts';
@@ -12,13 +12,16 @@ import { time, valley } from '../../../../../shared/protocols/paxos/play/command
 import { ROOM_DEFAULTS, type RoomSettings } from '../../../../../shared/protocols/paxos/room/settings.ts';
 import type { SceneLesson } from '../../../../../shared/protocols/paxos/lessons/lesson.ts';
 import { lessonFaultWords } from '../../../../ui/words/by-id.ts';
-import { parseLesson } from '../../../../../shared/protocols/paxos/lessons/files/check.ts';
+import { parseLesson } from '../../../../../shared/protocols/paxos/lessons/files/parse.ts';
 
 export class EditedLesson implements EditableSettings {
   readonly #text: () => string;
   readonly #write: (text: string) => void;
   readonly #checked = $derived.by(() => parseLesson(this.#text()));
-  readonly #value = $derived.by(() => jsonIn(this.#text()));
+  readonly #value = $derived.by(() => {
+    const parsed = parseJson(this.#text());
+    return parsed.ok ? parsed.value : null;
+  });
   readonly #faults = $derived.by(() => {
     const checked = this.#checked;
     if (!checked.ok) return checked.faults;

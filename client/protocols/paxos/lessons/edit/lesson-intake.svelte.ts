@@ -1,6 +1,7 @@
 /** Imports lesson files. A file with faults is not imported. If the id already exists, the user decides what to do. */
+import { wrongKindFault } from '../../../../../shared/files/file-kind.ts';
 import type { FileFault } from '../../../../../shared/files/text-file.ts';
-import { parseLesson } from '../../../../../shared/protocols/paxos/lessons/files/check.ts';
+import { parseLesson } from '../../../../../shared/protocols/paxos/lessons/files/parse.ts';
 import type { LessonFault } from '../../../../../shared/learning/lessons/fault.ts';
 import { readText } from '../../../../platform/browser/read-file.ts';
 import { withFreeId } from './new-lesson.ts';
@@ -67,7 +68,12 @@ export class LessonImporter {
 
   #fateOf(text: string): ImportOutcome {
     const checked = parseLesson(text);
-    if (!checked.ok) return { state: 'faulty', text, faults: checked.faults };
+    if (!checked.ok) {
+      const fault = wrongKindFault(text, ['lesson']);
+      // A lesson that was written by hand may lack its format, and can be mended in the editor.
+      const isDraft = fault === null || (fault.code === 'unknown-file' && text.trimStart().startsWith('{'));
+      return isDraft ? { state: 'faulty', text, faults: checked.faults } : { state: 'failed', fault };
+    }
     const { id } = checked.lesson;
     const here = this.#own.withId(id);
     if (here === null) return { state: 'kept', key: this.#own.add(text) };

@@ -1,7 +1,6 @@
 /** Validates a lesson and reports all its faults, each once. */
 import { utf8ToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
-import { faultInJson } from '../../../../files/json-fault.ts';
 import type { LessonFault } from '../../../../learning/lessons/fault.ts';
 import type { Lesson } from '../lesson.ts';
 import { SCENE_LESSON_SCHEMA } from './schema.ts';
@@ -18,8 +17,6 @@ export type CheckedLesson =
 
 /** The maximum size of a lesson as JSON without spaces, in bytes. A lesson is sent with its room. */
 export const LARGEST_LESSON = 12 * 1024;
-/** A text longer than this, not counting whitespace, isn't parsed. The factor allows for JSON's six-byte escapes. */
-const LONGEST_TEXT = 6 * LARGEST_LESSON;
 
 interface LessonFormat {
   readonly schema: v.GenericSchema<unknown, Lesson>;
@@ -29,14 +26,6 @@ interface LessonFormat {
 const SCENES: LessonFormat = { schema: SCENE_LESSON_SCHEMA, plotFaults: sceneLessonFaults };
 const SCRIPTS: LessonFormat = { schema: LESSON_V1_SCHEMA, plotFaults: scriptLessonFaults };
 const formatOf = (file: unknown): LessonFormat => (isVersion1(file) ? SCRIPTS : SCENES);
-
-export function parseLesson(text: string): CheckedLesson {
-  const dense = text.replaceAll(/[ \t\n\r]+/g, '');
-  if (dense.length > LONGEST_TEXT) return { ok: false, faults: [tooBig(utf8ToBytes(dense).length)] };
-  const wrong = faultInJson(text);
-  if (wrong !== null) return { ok: false, faults: [{ path: '', code: 'not-json', params: { ...wrong } }] };
-  return checkLesson(JSON.parse(text));
-}
 
 export function checkLesson(value: unknown): CheckedLesson {
   const { schema, plotFaults } = formatOf(value);
@@ -66,7 +55,7 @@ function bytesOf(lesson: object): number {
   return utf8ToBytes(JSON.stringify(lesson)).length;
 }
 
-function tooBig(got: number): LessonFault {
+export function tooBig(got: number): LessonFault {
   return { path: '', code: 'too-big', params: { got, most: LARGEST_LESSON } };
 }
 
