@@ -11,8 +11,10 @@ export interface NamesTable {
   readonly set: (stream: string, member: string, name: string) => void;
   readonly forget: (stream: string, member: string) => void;
   readonly clear: (stream: string) => void;
-  /** Checks the next share of the rows. It goes on where the last call ended, even after a restart. */
+  /** Checks the next share of the rows. It goes on where the last call ended. */
   readonly scrub: () => void;
+  /** Stores how far the scrubs have come, so that a server which runs for only an hour a day still gets through. */
+  readonly saveScrub: () => void;
 }
 
 /** About a millisecond's work. A scrub goes on to the end of the stream that it has reached. */
@@ -109,11 +111,13 @@ export function namesTable(db: Database.Database, onDamage: OnDamage): NamesTabl
     return cache === null ? '' : scrubFrom(cache.replace(/\/.*/, '0'), left);
   }
 
+  const savedScrub = (): string => String(own.get(serverStream('scrub'))?.name ?? '');
+  let nextScrub: string | undefined;
+
   function scrub(): void {
-    const first = own.get(serverStream('scrub'))?.name ?? '';
-    const next = scrubFrom(String(first));
+    const next = scrubFrom(nextScrub ?? savedScrub());
     if (next === null) repair();
-    else if (next !== first) set(serverStream('scrub'), 'next', next);
+    else nextScrub = next;
   }
 
   return {
@@ -131,5 +135,8 @@ export function namesTable(db: Database.Database, onDamage: OnDamage): NamesTabl
       clear.run(stream);
     },
     scrub,
+    saveScrub: () => {
+      if (nextScrub !== undefined && nextScrub !== savedScrub()) set(serverStream('scrub'), 'next', nextScrub);
+    },
   };
 }

@@ -210,6 +210,11 @@ export function sqliteStore(
     close: () =>
       asPromise(() => {
         eraser.stop();
+        try {
+          names.saveScrub();
+        } catch {
+          // The disk may be full. The next scrub then only repeats some rows.
+        }
         db.close();
       }),
   };

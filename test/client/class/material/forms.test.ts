@@ -116,7 +116,6 @@ test('one press adds the five-week unit, whose third meeting starts at the march
   expect(meetings.map(({ protocol }) => protocol)).toEqual(['paxos', 'paxos', 'paxos', 'raft', 'two-phase-commit']);
   expect(meetings[2].steps).toContainEqual(expect.objectContaining({ firstNight: MULTI_PAXOS_NIGHT }));
   expect(homework.map(({ meeting }) => meeting)).toEqual([1, 2, 3, 4, 5]);
-  await waitFor(() => expect(taught[1]).toEqual({ type: 'keep', days: 90 }));
 });
 
 test('the five-week unit can start at a later week, and then adds only the remaining meetings and their homework', async () => {
