@@ -5,7 +5,7 @@ import type { MatchView, RoomView } from '../../../shared/wire/room-view.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { formatGameTime } from '../../ui/words/events.ts';
 import type { Headline } from '../../ui/words/protocol-words.ts';
-import { listed } from '../../ui/words/text.ts';
+import { capitalised, listed } from '../../ui/words/text.ts';
 
 export const timeWords = (seconds: number): string => formatGameTime(seconds * 1000);
 
@@ -37,7 +37,8 @@ export function ladderHeadline(view: RoomView, { ladder, isOver }: MatchView): H
   const isOwn = leaders.some(({ member }) => member === view.you.member);
   const names = listed(leaders.map(({ member }) => nameIn(view, member)));
   const words = isOwn && leaders.length === 1 ? m.match_won_you() : m.match_won({ names, count: leaders.length });
-  return { words, won: isOwn ? true : null };
+  // A person's own name keeps its case.
+  return { words: words.startsWith(m.match_gone()) ? capitalised(words) : words, won: isOwn ? true : null };
 }
 
 /** Says why the last turn is played again, or why its time is shorter than the game was. Empty if neither needs saying. */

@@ -49,6 +49,8 @@ export interface Match {
   readonly turns: readonly Turn[];
   readonly guesses: Readonly<Record<Member, Guesses>>;
   readonly isOver: boolean;
+  /** The commanders and guessers who have left the room since the match ended. They keep their places. */
+  readonly leftAfterEnd?: readonly Member[];
 }
 
 export const NEW_MATCH: Match = { turns: [], guesses: {}, isOver: false };
@@ -87,6 +89,15 @@ export function withTurn(
   return { turns: [...earlier, { ...played, counts }], guesses, isOver: false };
 }
 
+/** Leaving a running match forfeits it, but nobody's leaving changes a final result. */
+export function withLeaver(match: Match, member: Member): Match {
+  const hasResult = turnOf(match, member) !== undefined || member in match.guesses;
+  return match.isOver && hasResult ? { ...match, leftAfterEnd: [...(match.leftAfterEnd ?? []), member] } : match;
+}
+
+const isRanked = (match: Match, member: Member, isInRoom: (member: Member) => boolean): boolean =>
+  isInRoom(member) || match.leftAfterEnd?.includes(member) === true;
+
 export interface Rung extends Pick<Turn, 'session' | 'seconds' | 'movesLeft'> {
   readonly member: Member;
   /** From 1. Those who tie share a place. */
@@ -101,10 +112,12 @@ type Mark = Pick<Rung, 'seconds' | 'movesLeft' | 'below'>;
 const byMark = (a: Mark, b: Mark): number =>
   b.seconds - a.seconds || b.movesLeft - a.movesLeft || Number('below' in a) - Number('below' in b);
 
-/** Ranks the commanders who are still in the room, the best first. */
+/** Ranks the commanders, the best first, without those who left before the match ended. */
 export function ladderOf(match: Match, isInRoom: (member: Member) => boolean): readonly Rung[] {
   const turns = match.turns.flatMap(({ commander, counts, session, seconds, movesLeft }) =>
-    counts && commander !== null && isInRoom(commander) ? [{ member: commander, session, seconds, movesLeft }] : [],
+    counts && commander !== null && isRanked(match, commander, isInRoom)
+      ? [{ member: commander, session, seconds, movesLeft }]
+      : [],
   );
   const marked = turns.map((turn) => {
     const wronged = turns.filter(({ member }) =>
@@ -125,11 +138,11 @@ export function ladderOf(match: Match, isInRoom: (member: Member) => boolean): r
 
 /** The members with the most right guesses, and of those the fewest wrong ones. Null unless somebody guessed right. */
 export function bestGuessers(
-  { guesses }: Match,
+  match: Match,
   isInRoom: (member: Member) => boolean,
 ): (Guesses & { readonly members: readonly Member[] }) | null {
-  const ranked = Object.entries(guesses)
-    .filter(([member, { right }]) => right > 0 && isInRoom(member))
+  const ranked = Object.entries(match.guesses)
+    .filter(([member, { right }]) => right > 0 && isRanked(match, member, isInRoom))
     .sort(([, a], [, b]) => b.right - a.right || a.made - b.made);
   const best = ranked[0]?.[1];
   if (best === undefined) return null;

@@ -11,7 +11,7 @@ import type {
   Reaction,
   Score,
 } from './events.ts';
-import { runningMatch, stillToCommand, withTurn, type Match, type TurnResult } from './match.ts';
+import { runningMatch, stillToCommand, withLeaver, withTurn, type Match, type TurnResult } from './match.ts';
 import { COMMON_DEFAULTS, type RoomSettings } from './settings.ts';
 import type { Outlined } from '../game/outline.ts';
 import { protocolIn } from '../game/protocol-id.ts';
@@ -239,7 +239,8 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
       members.delete(event.member);
       const ready = room.ready.filter((member) => member !== event.member);
       const guarded = room.guarded || event.removed === true;
-      return withMatchDecided({ ...withoutSeat(room, event.member), members, ready, guarded });
+      const match = room.match && withLeaver(room.match, event.member);
+      return withMatchDecided({ ...withoutSeat(room, event.member), members, ready, guarded, ...(match && { match }) });
     }
     case 'took-over': {
       const next = { ...room, host: event.member, again: undefined };

@@ -134,6 +134,28 @@ describe('a match', () => {
     expect([room.ladder(), room.versus().match.waiting]).toEqual([[], ['m4', 'm1']]);
   });
 
+  it('keeps its result when the winner and the best guesser leave afterwards, also through a restart', async () => {
+    const room = await open(3, { m3: 'captures' });
+    for (let turn = 0; turn < 3; turn += 1) await room.play();
+    const result = room.versus().match;
+    expect([result.ladder[0].member, result.guessers]).toEqual(['m3', expect.any(Object)]);
+    for (const guest of room.friends.slice(1)) await room.settled(() => guest.arrange({ type: 'leave' }));
+    expect(room.versus().match).toEqual(result);
+    await room.table.world.restart();
+    const restarted = await room.table.world.host.rooms.find(room.table.room.code);
+    await room.settled(() => room.host.enter(restarted));
+    expect(room.versus().match).toEqual(result);
+  });
+
+  it('doesn’t bring back a commander who left before its end', async () => {
+    const room = await open(3, { m2: 'captures' });
+    await room.play();
+    await room.settled(() => room.friends[1].arrange({ type: 'leave' }));
+    await room.play();
+    await room.play();
+    expect([room.versus().match.isOver, room.ladder().toSorted()]).toEqual([true, ['m1', 'm3']]);
+  });
+
   it('lets somebody who is away go last, and lets only the host end it without them', async () => {
     const room = await open(3);
     await room.settled(() => room.friends[1].leave());
