@@ -1,4 +1,4 @@
-/** The type scale and the breakpoints, as CONTRIBUTING.md lists them under Look. */
+/** The type scale and the breakpoints, as CONTRIBUTING.md lists them under Look, and the CSS that older browsers lack. */
 import { readFileSync } from 'node:fs';
 import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
@@ -31,5 +31,18 @@ test('every screen uses only the type scale and the four breakpoints', () => {
       ...otherBreakpoints(text).filter((condition) => !OWN_BREAKPOINTS[file]?.includes(condition)),
     ].map((fault) => `${file}: ${fault}`);
   });
+  expect(faults).toEqual([]);
+});
+
+/** A block ends at the first closing brace with its own indentation. */
+const CONTAINER_GUARD = /^( *)@supports \(width: 1cqi\) \{$[^]*?^\1\}/gm;
+
+test.each([
+  ['a container unit outside @supports', (text) => found(text.replaceAll(CONTAINER_GUARD, ''), /.*\dcq[a-z]+\b.*/g)],
+  ['subgrid in a shorthand, which is then dropped whole', (text) => found(text, /grid(?:-template)?:.*subgrid.*/g)],
+])('no style has %s, for the sake of Safari 15', (_, faultsIn) => {
+  const faults = globSync('client/**/*.{css,svelte}').flatMap((file) =>
+    faultsIn(readFileSync(file, 'utf8')).map((fault) => `${file}: ${fault}`),
+  );
   expect(faults).toEqual([]);
 });

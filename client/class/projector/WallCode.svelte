@@ -63,16 +63,22 @@
   .label {
     max-width: 100%;
     font: 600 2vw / 1.3 var(--font-body);
-    font-size: min(4vh, 5.4cqi);
     overflow-wrap: anywhere;
   }
   h1 {
     font: 700 6vw / 1.1 var(--font-display);
-    font-size: min(16vh, 17cqi);
     font-variant-numeric: lining-nums;
     letter-spacing: 0.04em;
     color: var(--lantern);
     white-space: nowrap;
+  }
+  @supports (width: 1cqi) {
+    .label {
+      font-size: min(4vh, 5.4cqi);
+    }
+    h1 {
+      font-size: min(16vh, 17cqi);
+    }
   }
   .qr {
     width: min(70%, 48vh);

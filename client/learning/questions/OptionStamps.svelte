@@ -86,7 +86,8 @@
     position: relative;
     display: grid;
     grid-row: span 2;
-    grid-template: subgrid / minmax(0, 1fr);
+    grid-template-columns: minmax(0, 1fr);
+    grid-template-rows: subgrid;
     gap: 0;
   }
   li > :global(button.stamp) {

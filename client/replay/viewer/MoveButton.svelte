@@ -139,7 +139,12 @@
   }
   /* The arrow says that the result came later than this move. */
   .outcome::before {
-    content: '→ ' / '';
+    content: '→ ';
+  }
+  @supports (content: '' / '') {
+    .outcome::before {
+      content: '→ ' / '';
+    }
   }
   .chosen,
   .conflict {

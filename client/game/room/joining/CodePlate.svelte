@@ -146,8 +146,10 @@
     .share {
       padding: var(--s-2) var(--s-2) var(--s-2) var(--s-3);
     }
-    .share .room-code {
-      font-size: min(3em, 10cqi);
+    @supports (width: 1cqi) {
+      .share .room-code {
+        font-size: min(3em, 10cqi);
+      }
     }
     .plate > .qr {
       width: 6.25rem;

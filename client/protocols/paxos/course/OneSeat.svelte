@@ -161,7 +161,12 @@
     container-type: size;
   }
   .picture > :global(*) {
-    width: min(100cqw - 2rem, 108cqh);
+    width: min(100% - 2rem, 50vh);
+  }
+  @supports (width: 1cqi) {
+    .picture > :global(*) {
+      width: min(100cqw - 2rem, 108cqh);
+    }
   }
   .onward {
     flex: 1;

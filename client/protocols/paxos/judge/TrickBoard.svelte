@@ -67,8 +67,13 @@
     display: grid;
     justify-items: center;
     justify-self: center;
-    width: min(3.5rem + 8cqw, 80cqw / var(--armies));
+    width: min(5.5rem, 80vw / var(--armies));
     margin: 0;
+  }
+  @supports (width: 1cqi) {
+    figure {
+      width: min(3.5rem + 8cqw, 80cqw / var(--armies));
+    }
   }
   /* Leaves the officer's flag in view. */
   .near {
