@@ -38,8 +38,9 @@ export interface ListedReason extends ReasonLine {
   readonly isOutdated?: true;
 }
 
-/** A flag, or a character with its marks, skin tone and joined emoji. Not every supported browser has `Intl.Segmenter`. */
-const CHARACTER = /\p{RI}\p{RI}|.(?:[\p{M}\p{Emoji_Modifier}]|\u200C|\u200D\p{Extended_Pictographic}?)*/gu;
+/** A flag, or a character with its marks, skin tone, tags and joined emoji. Not every supported browser has `Intl.Segmenter`. */
+const CHARACTER =
+  /\p{RI}\p{RI}|.(?:[\p{M}\p{Emoji_Modifier}\u{E0020}-\u{E007F}]|\u200C|\u200D\p{Extended_Pictographic}?)*/gu;
 
 /** The reason as it is stored: one line, without invisible characters. Null if it isn't blank, but has nothing readable. */
 export function tidyReason(raw: string): string | null {

@@ -18,9 +18,12 @@ export function tidyText(raw: string, longest: number): string | null {
     .replaceAll(/((?:[\u0300-\u036F]|[\u1AB0-\u1AFF]|[\u1DC0-\u1DFF]|[\u20D0-\u20FF]){2})\p{M}+/gu, '$1')
     .replaceAll(/(\p{M}{6})\p{M}+/gu, '$1')
     .trim();
-  if (!/[\p{L}\p{N}\p{S}]/u.test(name)) return null;
+  if (!READABLE.test(name)) return null;
   return [...name].length > longest ? null : name;
 }
+
+/** A letter, a digit, a symbol, or a punctuation mark that is drawn as an emoji. */
+const READABLE = /[\p{L}\p{N}\p{S}]|\p{P}\uFE0F/u;
 
 /** Matches control and other invisible characters, including some letters and the empty Braille pattern. */
 const INVISIBLE = /[\p{Cc}\p{Cf}\p{Co}\p{Cs}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}\u2800]/u;
@@ -40,13 +43,24 @@ const SHAPERS: readonly { readonly shaper: RegExp; readonly after: RegExp }[] = 
   { shaper: /[\u{E0100}-\u{E01EF}]/u, after: /\p{Script=Han}/u },
 ];
 
+/** Emoji that are spelt with invisible characters. Other runs of tags are left out, because they could hide any text. */
+const SPELT_EMOJI = [
+  // A picture with the selector that draws it as text or in colour.
+  /\p{Extended_Pictographic}[\uFE0E\uFE0F]/u,
+  // A keycap.
+  /[\d#*]\uFE0F\u20E3/u,
+  // The flags of England, Scotland and Wales.
+  /\u{1F3F4}\u{E0067}\u{E0062}(?:\u{E0065}\u{E006E}\u{E0067}|\u{E0073}\u{E0063}\u{E0074}|\u{E0077}\u{E006C}\u{E0073})\u{E007F}/u,
+];
+const EMOJI_OR_CHARACTER = new RegExp(`(${SPELT_EMOJI.map(({ source }) => source).join('|')})|.`, 'gsu');
+
 function withoutInvisible(text: string): string {
   if (!INVISIBLE.test(text)) return text;
   let kept = '';
   let before = '';
-  for (const one of text) {
+  for (const [one, emoji] of text.matchAll(EMOJI_OR_CHARACTER)) {
     const shapes = (): boolean => SHAPERS.some(({ shaper, after }) => shaper.test(one) && after.test(before));
-    if (INVISIBLE.test(one) && !shapes()) continue;
+    if (emoji === undefined && INVISIBLE.test(one) && !shapes()) continue;
     kept += one;
     before = one;
   }

@@ -11,6 +11,9 @@ test.each([
   ['an emoji with a skin tone', '👍🏽'],
   ['a family of emoji', '👨‍👩‍👧‍👦'],
   ['a flag', '🇳🇿'],
+  ['the flag of Wales', '\u{1F3F4}\u{E0067}\u{E0062}\u{E0077}\u{E006C}\u{E0073}\u{E007F}'],
+  ['a keycap', '1\uFE0F\u20E3'],
+  ['a heart on fire', '❤\uFE0F\u200D🔥'],
 ])('a reason may have %s 200 times, but not 201', (_, character) => {
   expect([200, 201].map((count) => v.is(reasonText, character.repeat(count)))).toEqual([true, false]);
 });

@@ -47,6 +47,30 @@ test.each(Object.entries(NAMES))(
   },
 );
 
+test.each([
+  ['a red heart', '❤\uFE0F'],
+  ['a warning sign drawn as text', '⚠\uFE0E'],
+  ['a keycap digit', '1\uFE0F\u20E3'],
+  ['a keycap that is no digit', '#\uFE0F\u20E3'],
+  ['a double exclamation mark', '‼\uFE0F'],
+  ['the rainbow flag', '🏳\uFE0F\u200D🌈'],
+  ['a woman who shrugs', '🤷🏽\u200D♀\uFE0F'],
+  ['the flag of Wales', '\u{1F3F4}\u{E0067}\u{E0062}\u{E0077}\u{E006C}\u{E0073}\u{E007F}'],
+  ['the flag of Scotland', '\u{1F3F4}\u{E0067}\u{E0062}\u{E0073}\u{E0063}\u{E0074}\u{E007F}'],
+])('%s is kept as typed, alone or in a text', (_, emoji) => {
+  for (const text of [emoji, `Ann ${emoji}${emoji}`]) expect(tidyName(text)).toBe(text);
+});
+
+test.each([
+  ['a selector after a letter', 'Ann\uFE0F', 'Ann'],
+  ['a selector after a digit', 'P1\uFE0F', 'P1'],
+  ['a second selector', '❤\uFE0F\uFE0E\uFE0F', '❤\uFE0F'],
+  ['tags after a letter', 'Ann\u{E0067}\u{E0062}\u{E007F}', 'Ann'],
+  ['tags that spell no flag', '\u{1F3F4}\u{E0068}\u{E0069}\u{E007F}', '\u{1F3F4}'],
+])('an invisible character that is no part of an emoji is removed: %s', (_, typed, stored) => {
+  expect(tidyName(typed)).toBe(stored);
+});
+
 test('long runs of combining marks are truncated in every script', () => {
   for (const pile of ['A\u0301\u0302', 'ก\u0E49\u0E4A', 'ا\u064B\u064C', 'ༀ\u0F71\u0F72']) {
     const [letter = '', ...marks] = [...pile];
@@ -65,6 +89,7 @@ describe('names that look alike', () => {
     ['Ann', 'Ａｎｎ', 'width'],
     ['علی\u200Cرضا', 'علیرضا', 'a joiner'],
     ['葛\u{E0100}城', '葛城', 'a selector'],
+    ['Ann ❤\uFE0F', 'Ann ❤', 'an emoji’s selector'],
     ["O'Dell", 'O’Dell', 'a phone’s apostrophe'],
     ["O'Dell", 'O´Dell', 'an accent for an apostrophe'],
     ["O'Dell", 'Ｏ｀Ｄｅｌｌ', 'a full-width grave accent'],
