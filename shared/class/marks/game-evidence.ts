@@ -6,7 +6,7 @@ import type { GameHeader } from '../../engine/game/header.ts';
 import type { SessionRecord } from '../../engine/game/record.ts';
 import type { Seat } from '../../engine/game/seats.ts';
 import type { PlayerView } from '../../engine/game/view.ts';
-import { cuedQuestionSeed } from '../../learning/lessons/scene-questions.ts';
+import { cuedQuestion, cuedQuestionSeed } from '../../learning/lessons/scene-questions.ts';
 import { conceptOfRule, type Topic } from '../../learning/questions/concepts.ts';
 import type { Question } from '../../learning/questions/question.ts';
 import type { HelpReceived, Member } from '../../engine/room/events.ts';
@@ -128,9 +128,8 @@ class SeatAttempts {
   after(event: GameEvent, aids: readonly HelpReceived[]): void {
     if (event.type === 'cued' && event.seat === this.view.seat) {
       const topic = this.#protocol.outline.syllabus?.topics.find((one) => one === event.cue.topic);
-      this.#asked = topic
-        ? { topic, question: this.#protocol.questions.generate(topic, cuedQuestionSeed(this.view), this.view) }
-        : null;
+      const question = cuedQuestion(this.#protocol, this.view);
+      this.#asked = topic && question ? { topic, question } : null;
       this.#answer(null);
     }
     for (const { member, aid, seq } of aids) {
@@ -153,7 +152,8 @@ class SeatAttempts {
 
   #answer(option: string | null): void {
     if (this.#asked === null) return;
-    this.#add(answerEvidence(this.#asked.question, this.#asked.topic, cuedQuestionSeed(this.view), option));
+    const { question, topic } = this.#asked;
+    this.#add(answerEvidence(question, topic, cuedQuestionSeed(this.#protocol, this.view), option));
   }
 
   #attempt(command: Move, seq: number, stopped: boolean): void {

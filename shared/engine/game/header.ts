@@ -65,6 +65,8 @@ export interface GameHeader extends BaseHeader {
   readonly level: HelpLevel;
   readonly lesson?: string;
   readonly scene?: Scene;
+  /** The version of the generator that the scene's questions come from. Without it, that is version 1. */
+  readonly generator?: number;
   /** When dawn is called automatically, and how long after it the game ends. Both in milliseconds of game time. */
   readonly night?: { readonly at: number; readonly within: number };
   /** The number of the room's mission, from 1. Such a game ends by itself. */
@@ -81,7 +83,7 @@ export interface GameHeader extends BaseHeader {
 }
 
 /** The header as one player gets it: with the rules and its own secrets, but without the seed and the network. */
-export interface PlayerHeader extends Setting, Pick<GameHeader, 'battle' | 'story' | 'redLimits'> {
+export interface PlayerHeader extends Setting, Pick<GameHeader, 'battle' | 'story' | 'redLimits' | 'generator'> {
   readonly format: BaseHeader['format'];
   readonly id: string;
   readonly level: HelpLevel;
@@ -97,7 +99,7 @@ export const isWarnedOf = ({ level, learnt }: Pick<PlayerHeader, 'level' | 'lear
 
 /** What every player may see of a header, with the protocol's `own` fields for this player. */
 export function playerHeaderWith<Own extends object>(header: GameHeader, own: Own): PlayerHeader & Own {
-  const { format, id, armies, level, mission, campaign, battle, story, redLimits } = header;
+  const { format, id, armies, level, mission, campaign, battle, story, redLimits, generator } = header;
   return {
     format,
     ...protocolField(header),
@@ -110,5 +112,6 @@ export function playerHeaderWith<Own extends object>(header: GameHeader, own: Ow
     ...(battle && { battle }),
     ...(story !== undefined && { story }),
     ...(redLimits && { redLimits }),
+    ...(generator !== undefined && { generator }),
   };
 }

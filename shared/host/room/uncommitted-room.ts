@@ -2,6 +2,7 @@
  * A room's decided state, which runs ahead of the durable state: its members and their game. The room log and the game
  * log have one owner, so all commands are decided in one order.
  */
+import { NEWEST_GENERATOR } from '../../learning/questions/question.ts';
 import { roomStream } from '../base/stream-names.ts';
 import type { Move } from '../../engine/game/commands.ts';
 import { Dice } from '../../engine/game/dice.ts';
@@ -243,7 +244,9 @@ function singleHeader(room: UncommittedRoom, session: string, seed: string): Gam
     isLossless: needsLossless(state),
   };
   const plot = settings.battle && hosting.dealBattle?.({ ...table, ...playHistoryOf(state) }, new Dice(`${seed} plot`));
-  return gameHeader(outline, { ...settings, ...plot }, session, seed);
+  const header = gameHeader(outline, { ...settings, ...plot }, session, seed);
+  // A story's scenes ask no questions.
+  return header.scene === undefined || header.battle ? header : { ...header, generator: NEWEST_GENERATOR };
 }
 
 /** How long the armies get for their last orders in a campaign, in milliseconds of game time. */

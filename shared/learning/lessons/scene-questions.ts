@@ -6,7 +6,7 @@ import type { Scene } from '../../engine/game/scene/scene.ts';
 import type { Seat } from '../../engine/game/seats.ts';
 import type { GameState } from '../../engine/game/state.ts';
 import type { PlayerView } from '../../engine/game/view.ts';
-import type { Question } from '../questions/question.ts';
+import { generateQuestion, versionedSeed, type Question } from '../questions/question.ts';
 import type { LessonRole } from './goals.ts';
 import type { AnswerMark } from './result.ts';
 import type { Outline } from '../../engine/game/outline.ts';
@@ -18,14 +18,24 @@ interface WithQuestions {
   readonly questions?: QuestionGenerator;
 }
 
+const asksAboutOwnGame = ({ syllabus }: Outline, topic: string | undefined): boolean =>
+  syllabus?.ownGameTopics.some((one) => one === topic) === true;
+
 /** The question that the player's cue asks. It differs from game to game. Null if the cue asks none. */
-export function cuedQuestion({ outline, questions }: WithQuestions, view: PlayerView): Question | null {
+export function cuedQuestion(protocol: WithQuestions, view: PlayerView): Question | null {
+  const { outline, questions } = protocol;
   const topic = outline.syllabus?.topics.find((one) => one === view.cue?.topic);
-  return topic === undefined ? null : (questions?.generate(topic, cuedQuestionSeed(view), view) ?? null);
+  if (topic === undefined || questions === undefined) return null;
+  const seed = cuedQuestionSeed(protocol, view);
+  return asksAboutOwnGame(outline, topic)
+    ? questions.generate(topic, seed, view)
+    : generateQuestion([protocol], topic, seed);
 }
 
-export function cuedQuestionSeed({ header, cue }: PlayerView): string {
-  return `${header.id} ${cue?.step ?? 0}`;
+/** The seed names the game's generator. A question about the player's own game has only version 1. */
+export function cuedQuestionSeed(protocol: WithQuestions, { header, cue }: PlayerView): string {
+  const generator = asksAboutOwnGame(protocol.outline, cue?.topic) ? 1 : (header.generator ?? 1);
+  return versionedSeed(protocol, `${header.id} ${cue?.step ?? 0}`, generator);
 }
 
 export function questionStepIndexes({ prologue = [], steps }: Scene): readonly number[] {
@@ -33,11 +43,12 @@ export function questionStepIndexes({ prologue = [], steps }: Scene): readonly n
 }
 
 /** Whether this seat has only questions about other games left, so that showing the result gives no answer away. */
-export function isAtClosingQuestions({ syllabus }: Outline, { scene }: GameState, seat: Seat): boolean {
+export function isAtClosingQuestions(outline: Outline, { scene }: GameState, seat: Seat): boolean {
   if (scene?.views.get(seat)?.cue?.task !== 'ask') return false;
   const { prologue = [], steps } = scene.scene;
-  const isAboutOwnGame = (topic: string): boolean => syllabus?.ownGameTopics.includes(topic) === true;
-  return [...prologue, ...steps].slice(scene.index).every((step) => 'topic' in step && !isAboutOwnGame(step.topic));
+  return [...prologue, ...steps]
+    .slice(scene.index)
+    .every((step) => 'topic' in step && !asksAboutOwnGame(outline, step.topic));
 }
 
 /** One mark for each question of the scene. The record must be that of a game played here. */

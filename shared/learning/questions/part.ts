@@ -36,7 +36,7 @@ export interface QuestionGenerator {
   readonly generate: (topic: string, seed: string, view?: PlayerView) => Keyed;
   /** For simulated students: works out the id of the right option from what the page is sent, without the key. */
   readonly solve: (question: QuestionFront<string>) => string | undefined;
-  /** Version 2 and later. New questions come from the last one, except in scenes. It must cover every concept. */
+  /** Version 2 and later. New questions come from the last one. It must cover every topic that needs no view. */
   readonly revisions?: readonly ((topic: string, seed: string) => Keyed)[];
   /** Whether a question of a revision may stand at this place in a ticket or homework. If not, another seed is tried. */
   readonly suits?: (question: Keyed, place: PlaceInQuiz) => boolean;

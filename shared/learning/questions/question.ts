@@ -11,7 +11,7 @@ export type QuestionSources = readonly { readonly outline: Outline; readonly que
 /** A seed without this prefix belongs to version 1. */
 const VERSIONED = /^v(\d+):/;
 
-/** The highest version that any protocol's generator has. A class stores it with the work that today's clients set. */
+/** The highest version that any protocol's generator has. It is stored with a class's new work, and with a new scene. */
 export const NEWEST_GENERATOR = 2;
 
 /** Which generator a meeting's step or a homework draws from. Without it, that is version 1. */

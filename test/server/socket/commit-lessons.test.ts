@@ -4,6 +4,7 @@ import { fakeClock, type FakeClock } from '../../../bench/support/fake-clock.ts'
 import { newToken } from '../../../server/system/random-ids.ts';
 import { cuedQuestion } from '../../../shared/learning/lessons/scene-questions.ts';
 import { lessonRoomSettings } from '../../../shared/learning/lessons/settings-of.ts';
+import { NEWEST_GENERATOR } from '../../../shared/learning/questions/question.ts';
 import { lessons } from '../../../shared/protocols/two-phase-commit/lessons/lessons.ts';
 import { oneRaid } from '../../../shared/protocols/two-phase-commit/lessons/one-raid.ts';
 import { promptOf } from '../../support/any-committer.ts';
@@ -49,7 +50,7 @@ async function finish(player: LivePlayer): Promise<void> {
   await player.until(() => player.verdict !== null, 'the verdict');
 }
 
-test('a room plays a built-in lesson, and refuses any other scene', async () => {
+test('a room plays a built-in lesson with the newest questions, and refuses any other scene', async () => {
   const player = arrive('Ada');
   const settings = lessonRoomSettings(twoPhaseCommit, oneRaid, false);
   await player.open(settings);
@@ -60,6 +61,7 @@ test('a room plays a built-in lesson, and refuses any other scene', async () => 
     expect(await player.arrange(command)).toMatchObject({ ok: true });
   }
   await finish(player);
+  expect(player.view.header.generator).toBe(NEWEST_GENERATOR);
   expect(player.verdict?.verdict).toMatchObject({ outcome: 'blocked', violations: [] });
 });
 

@@ -69,10 +69,12 @@ export function questionForPlayer(topic: Topic, seed: string, view: PlayerView):
   return questionOf('knowing', OWN_POSITION[topic](positionFromView(view)), new Dice(`${topic} ${seed}`));
 }
 
-export function standaloneQuestion(topic: Exclude<Topic, keyof typeof OWN_POSITION>, seed: string): Question {
-  if (topic !== 'counting' && topic !== 'memory') return generateQuestion(topic, seed);
+type StandaloneTopic = Exclude<Topic, keyof typeof OWN_POSITION>;
+
+export function standaloneQuestion(topic: StandaloneTopic, seed: string, version = 1): Question {
+  if (topic !== 'counting' && topic !== 'memory') return generateQuestion(topic, seed, version);
   const dice = new Dice(`${topic} ${seed}`);
-  return questionOf('unreliable', HALVES[topic](dice, 1), dice);
+  return questionOf('unreliable', HALVES[topic](dice, version), dice);
 }
 
 export const questions: QuestionGenerator = {
@@ -81,7 +83,7 @@ export const questions: QuestionGenerator = {
     return questionForPlayer(topic as Topic, seed, view as PlayerView);
   },
   solve: (question) => solve(question as PosedQuestion)?.id,
-  revisions: [(concept, seed) => generateQuestion(concept as Concept, seed, 2)],
+  revisions: [(topic, seed) => standaloneQuestion(topic as StandaloneTopic, seed, 2)],
   suits: (question, place) => suits(question as Question, place),
 };
 

@@ -15,7 +15,7 @@ const NEW_VERSION = `To ask different questions:
 3. Increment LOG_VERSION, because an older server can't generate its questions.
 4. Run this test again, and commit the files that it writes.`;
 const NEW_TOPIC =
-  'Scenes always use version 1. To ask a different question, add a topic to the syllabus, and name it in the scene.';
+  'A question about the player’s own game has only version 1. To ask a different one, add a topic to the syllabus, and name it in the scene.';
 
 /** Bots play these games once. They are stored, so that a change to the bots doesn't count as one to the questions. */
 function gamesOf({ outline: { id } }) {
@@ -51,7 +51,8 @@ const ASKING = selectableProtocols(PROTOCOLS).filter(({ questions }) => question
 
 function pinsOf(protocol) {
   const { id, syllabus } = protocol.outline;
-  const versions = [syllabus.topics, ...(protocol.questions.revisions ?? []).map(() => syllabus.concepts)];
+  const revised = syllabus.topics.filter((topic) => !syllabus.ownGameTopics.includes(topic));
+  const versions = [syllabus.topics, ...(protocol.questions.revisions ?? []).map(() => revised)];
   return versions.flatMap((topics, i) =>
     topics.map((topic) => ({ name: `${id}/${topic}.v${i + 1}`, topic, prefix: i === 0 ? '' : `v${i + 1}:` })),
   );
