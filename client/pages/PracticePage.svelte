@@ -1,11 +1,18 @@
 <script lang="ts">
-  import { tick } from 'svelte';
+  import { tick, untrack } from 'svelte';
   import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
   import { protocolOfTopic, allConcepts, type Concept } from '../../shared/learning/questions/concepts.ts';
-  import { newQuestion, type Question } from '../../shared/learning/questions/question.ts';
+  import {
+    generateQuestion,
+    NEWEST_GENERATOR,
+    versionedSeed,
+    type Question,
+    type QuestionSources,
+  } from '../../shared/learning/questions/question.ts';
   import { withBase } from '../platform/browser/base.ts';
   import { queryParam } from '../platform/browser/navigation.ts';
   import { m } from '../platform/i18n/generated/messages.js';
+  import { keepPageState } from '../learning/course/keep-place.svelte.ts';
   import { progress } from '../learning/progress/progress.svelte.ts';
   import Icon from '../ui/parts/Icon.svelte';
   import Page from '../ui/parts/Page.svelte';
@@ -31,40 +38,82 @@
   const first = taught.find(({ outline }) => outline.id === queryParam('track')) ?? protocolIn(taught, {});
   const protocols = [first, ...taught.filter((protocol) => protocol !== first)];
 
-  /** The protocol of the latest set. A set never mixes protocols. */
-  let latest = $state.raw(first);
+  /** A set and how far the student has got in it. The tab stores it, so that it survives a reload. */
+  interface SetInProgress {
+    /** The query of the address at which it began. A link with another query asks for other questions. */
+    readonly search: string;
+    /** A set never mixes protocols. */
+    readonly protocol: string;
+    readonly drawn: readonly { readonly concept: Concept; readonly seed: string }[];
+    readonly answers: readonly string[];
+    readonly index: number;
+    readonly isOver: boolean;
+  }
+
+  let set = $state.raw<SetInProgress | null>(null);
+  /** Empty until the set's protocol has loaded. */
+  let questions = $state.raw<readonly Question[]>([]);
   let failed = $state(false);
-  let questions = $state.raw<readonly Question[] | null>(null);
-  let answers = $state.raw<readonly string[]>([]);
-  let results = $state.raw<readonly boolean[]>([]);
   let summary = $state<HTMLElement>();
 
-  async function start(offered: Offered, only?: Concept): Promise<void> {
+  const latest = $derived(protocols.find(({ outline }) => outline.id === set?.protocol) ?? first);
+  const results = $derived(questions.slice(0, set?.answers.length).map(({ key }, at) => key === set?.answers[at]));
+
+  async function load(offered: Offered): Promise<QuestionSources[number] | null> {
     failed = false;
     const protocol = await offered.full.load().catch(() => null);
     failed = protocol === null;
-    if (protocol === null) return scrollTo(0, 0);
-    const concepts = nextSet(masteryByConcept(offered.outline, progress.kept)).map((concept) => only ?? concept);
-    questions = concepts.map((concept) => newQuestion([protocol], concept, String(Math.random())));
-    latest = offered;
-    answers = [];
+    if (failed) scrollTo(0, 0);
+    return protocol;
+  }
+
+  const questionsOf = (protocol: QuestionSources[number], { drawn }: SetInProgress): readonly Question[] =>
+    drawn.map(({ concept, seed }) => generateQuestion([protocol], concept, seed));
+
+  async function start(offered: Offered, only?: Concept): Promise<void> {
+    const protocol = await load(offered);
+    if (protocol === null) return;
+    const drawn = nextSet(masteryByConcept(offered.outline, progress.kept)).map((concept) => ({
+      concept: only ?? concept,
+      seed: versionedSeed(protocol, String(Math.random()), NEWEST_GENERATOR),
+    }));
+    set = { search: location.search, protocol: offered.outline.id, drawn, answers: [], index: 0, isOver: false };
+    questions = questionsOf(protocol, set);
+  }
+
+  async function resume(): Promise<void> {
+    const protocol = await load(latest);
+    if (protocol !== null && set !== null) questions = questionsOf(protocol, set);
   }
 
   function answer(id: string, { concept, key }: Question): void {
-    answers = [...answers, id];
+    set &&= { ...set, answers: [...set.answers, id] };
     progress.answered(concept, id === key);
   }
 
+  function next(): void {
+    set &&= { ...set, index: set.index + 1 };
+  }
+
   async function end(): Promise<void> {
-    results = answers.map((id, at) => id === questions?.[at]?.key);
-    questions = null;
+    set &&= { ...set, isOver: true };
     await tick();
     summary?.focus({ preventScroll: true });
     scrollTo(0, 0);
   }
 
+  keepPageState('practice', {
+    read: () => ({ set }),
+    restore: ({ set: stored }) => {
+      if (stored?.search === location.search && Array.isArray(stored.answers)) set = stored;
+    },
+    isAtEnd: () => set?.isOver !== false,
+  });
+
   const linked = allConcepts(protocols).find((concept) => concept === queryParam('concept'));
-  if (linked !== undefined) void start(protocolOfTopic(protocols, linked), linked);
+  // A stored set that today's generators can't draw is dropped.
+  if (untrack(() => set) !== null) resume().catch(() => (set = null));
+  else if (linked !== undefined) void start(protocolOfTopic(protocols, linked), linked);
 </script>
 
 <Page title={m.practice_title()}>
@@ -72,8 +121,16 @@
       {m.course_title()}
     </a>{/snippet}
   <div class="page-body readable stack-5">
-    {#if questions !== null}
-      <PracticeSet {questions} {answers} about={({ concept }) => conceptWords(concept)} onanswer={answer} onend={end}>
+    {#if set?.isOver === false && questions.length > 0}
+      <PracticeSet
+        {questions}
+        answers={set.answers}
+        index={set.index}
+        about={({ concept }) => conceptWords(concept)}
+        onanswer={answer}
+        onnext={next}
+        onend={end}
+      >
         {#snippet aside()}<button class="button plain" onclick={end}>{m.practice_stop()}</button>{/snippet}
       </PracticeSet>
     {:else}

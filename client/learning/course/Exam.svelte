@@ -17,7 +17,8 @@
   let attempt = $derived(opened);
   const { seed, short } = $derived(opened);
   const entries = $derived(draw(seed, short));
-  let isOver = $derived(opened.answers.length === entries.length);
+  /** The question on screen. The result follows the last one. */
+  let index = $derived(opened.answers.length - Number(opened.isExplaining === true));
 
   onMount(() => {
     save(opened);
@@ -40,6 +41,11 @@
     remember(KEY, JSON.stringify(attempt));
   }
 
+  function goOn(): void {
+    index += 1;
+    save({ ...attempt, isExplaining: false });
+  }
+
   function restart(): void {
     opened = newExamAttempt();
     save(opened);
@@ -47,16 +53,18 @@
 </script>
 
 <div class="page-body readable stack-3 one-column">
-  {#if isOver}
+  {#if index === entries.length}
     <ExamResult {entries} answers={attempt.answers} onagain={restart} />
   {:else}
     {#key opened}
       <PracticeSet
         questions={entries.map(({ question }) => question)}
         answers={attempt.answers}
+        {index}
         about={() => m.course_item_exam()}
-        onanswer={(id) => save({ ...attempt, answers: [...attempt.answers, id] })}
-        onend={() => (isOver = true)}
+        onanswer={(id) => save({ ...attempt, answers: [...attempt.answers, id], isExplaining: true })}
+        onnext={goOn}
+        onend={goOn}
       />
     {/key}
   {/if}

@@ -18,6 +18,8 @@ export interface ExamAttempt {
   /** The ids of the picked options, in the order of the questions. */
   readonly answers: readonly string[];
   readonly submitted: boolean;
+  /** The last answer's explanation is on screen, so a reload returns to it. */
+  readonly isExplaining?: boolean;
 }
 
 export function newExamAttempt(): ExamAttempt {
@@ -27,7 +29,10 @@ export function newExamAttempt(): ExamAttempt {
 /** Null if the text is not an attempt, or if its answers don't fit the questions that its seed gives today. */
 export function parseExamAttempt(draw: DrawExam, text: string | null): ExamAttempt | null {
   try {
-    const { seed, short, answers, submitted } = JSON.parse(text ?? '') as Record<keyof ExamAttempt, unknown>;
+    const { seed, short, answers, submitted, isExplaining } = JSON.parse(text ?? '') as Record<
+      keyof ExamAttempt,
+      unknown
+    >;
     if (typeof seed !== 'string' || !Array.isArray(answers)) return null;
     const questions = draw(seed, short === true).map(({ question }) => question);
     if (
@@ -35,7 +40,13 @@ export function parseExamAttempt(draw: DrawExam, text: string | null): ExamAttem
     )
       return null;
     const isComplete = answers.length === questions.length;
-    return { seed, short: short === true, answers, submitted: submitted === true && isComplete };
+    return {
+      seed,
+      short: short === true,
+      answers,
+      submitted: submitted === true && isComplete,
+      ...(isExplaining === true && answers.length > 0 && { isExplaining }),
+    };
   } catch {
     return null;
   }

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { untrack, type Snippet } from 'svelte';
+  import type { Snippet } from 'svelte';
   import type { Question } from '../../../shared/learning/questions/question.ts';
   import { focusScreenHeading } from '../../platform/browser/keep-focus.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
@@ -12,16 +12,18 @@
     questions: readonly Question[];
     /** The ids of the picked options, in the order of the questions. */
     answers: readonly string[];
+    /** The question on screen, which stays there for a while after it is answered. */
+    index: number;
     /** Stands beside the question's number. */
     about: (question: Question) => string;
     aside?: Snippet;
     onanswer: (id: string, question: Question) => void;
+    onnext: () => void;
     onend: () => void;
   }
-  let { questions, answers, about, aside, onanswer, onend }: Props = $props();
+  let { questions, answers, index, about, aside, onanswer, onnext, onend }: Props = $props();
 
   const protocols = offeredProtocols();
-  let index = $state(untrack(() => answers.length));
 
   const question = $derived(questions[index]);
   const answer = $derived(answers[index] ?? null);
@@ -49,7 +51,7 @@
         <QuestionCard {question} {answer} fillsPage onanswer={(id) => onanswer(id, question)} />
       </AnswersInView>
       {#if answer !== null}
-        <button class="button primary pinned-next" onclick={isLast ? onend : () => (index += 1)}>
+        <button class="button primary pinned-next" onclick={isLast ? onend : onnext}>
           {isLast ? m.practice_finish() : m.practice_next()}
         </button>
       {/if}

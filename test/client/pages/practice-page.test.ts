@@ -15,6 +15,7 @@ import { ALL_PROTOCOLS as PROTOCOLS } from '../../../shared/protocols/registry.t
 
 beforeEach(() => {
   localStorage.clear();
+  sessionStorage.clear();
   progress.clear();
 });
 afterEach(() => {
@@ -111,6 +112,60 @@ describe('the Practice page', () => {
       `${right} of the last 5`,
     );
   });
+
+  /** A reload destroys no component, so the tab's storage stays as it was. */
+  function reload(): void {
+    const stored = Object.entries(sessionStorage);
+    cleanup();
+    for (const [key, value] of stored) sessionStorage.setItem(key, value);
+    render(PracticePage);
+  }
+
+  test.each(['/practice', '/practice?concept=chosen', '/practice?track=raft'])(
+    'at %s, a reload keeps the question, its answer and the score, and counts no answer twice',
+    async (address) => {
+      const shown = async (): Promise<unknown> => {
+        await screen.findByRole('list', { name: 'Answers' });
+        const position = screen.getByText(/^Question \d of 5/);
+        const next = screen.queryByRole('button', { name: /^(Next question|See results)$/ });
+        return [position, ...options(), next].map((element) => element?.textContent);
+      };
+      open(address);
+      if (!address.includes('concept')) await press('Start 5 questions');
+      for (const number of [1, 2, 3, 4, 5]) {
+        const asked = await shown();
+        reload();
+        expect(await shown()).toEqual(asked);
+        await fireEvent.click(options()[0]);
+        const answered = await shown();
+        reload();
+        expect(await shown()).toEqual(answered);
+        await press(number < 5 ? 'Next question' : 'See results');
+      }
+      const { textContent: score } = screen.getByText(/^You got \d of 5 right/);
+      reload();
+      await screen.findByText(score);
+      expect(Object.values(progress.kept.concepts).reduce((sum, { asked }) => sum + asked, 0)).toBe(5);
+    },
+  );
+
+  test('a link to another concept begins a new set, although one is unfinished', async () => {
+    open('/practice?concept=chosen');
+    await screen.findByRole('list', { name: 'Answers' });
+    cleanup();
+    open('/practice?concept=promising');
+    await screen.findByText('Question 1 of 5 · Promising');
+  });
+
+  test.each(['{', '{"set":7}', '{"set":{"search":"","protocol":"paxos","drawn":[{"concept":"gone"}]}}'])(
+    'opens as usual if the stored set is damaged: %s',
+    async (stored) => {
+      sessionStorage.setItem('place:practice', stored);
+      open('/practice');
+      await press('Start 5 questions');
+      await screen.findByText(/^Question 1 of 5/);
+    },
+  );
 
   test('names the track that the address asks for, and lists it first', () => {
     open('/practice?track=raft');

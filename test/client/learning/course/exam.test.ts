@@ -189,6 +189,18 @@ describe('the page', () => {
     expect(stored().answers).toHaveLength(1);
   });
 
+  test('a reload returns to an answer’s explanation, also the last one’s', async () => {
+    await open();
+    for (const question of examQuestions(stored().seed)) {
+      await pick(wrongIn(question));
+      await open();
+      expect(screen.getByRole('status').textContent).toContain(explanationWords(question));
+      await press(/Next question|See results/);
+    }
+    await open();
+    expect(text()).toContain('You got 0 of 6 right.');
+  });
+
   test('uses the puzzles’ terms, and “Take a new exam” starts again with a new seed', async () => {
     await open();
     const seed = stored()?.seed ?? '';
