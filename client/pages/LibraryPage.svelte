@@ -6,6 +6,7 @@
   import { withBase } from '../platform/browser/base.ts';
   import { m } from '../platform/i18n/generated/messages.js';
   import Page from '../ui/parts/Page.svelte';
+  import { deleteGames } from '../replay/library/delete-games.ts';
   import { library } from '../replay/library/library.ts';
   import SessionCard from '../replay/viewer/SessionCard.svelte';
   import { listClassGames } from '../replay/library/class-games.ts';
@@ -101,9 +102,9 @@
   }
 
   async function remove(doomed: readonly PastGame[], done: () => string): Promise<void> {
-    const gone = await Promise.all(idsOf(doomed).map((id) => library.remove(id)));
+    const areGone = await deleteGames(idsOf(doomed));
     await load();
-    said = gone.every(Boolean) ? done : m.library_not_deleted;
+    said = areGone ? done : m.library_not_deleted;
     await tick();
     // The button that was pressed is gone.
     heading?.focus({ preventScroll: true });

@@ -12,3 +12,8 @@ export function saveLines(game: string, packed: string): void {
   if (packed !== '') games.push([game, packed]);
   remember(KEY, new URLSearchParams(games).toString());
 }
+
+/** `isDeleted` is given the id in each game's header, which its key has before the number of armies. */
+export function forgetLines(isDeleted: (id: string) => boolean): void {
+  for (const game of saved().keys()) if (isDeleted(game.replace(/ \d+$/, ''))) saveLines(game, '');
+}

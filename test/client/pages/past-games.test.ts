@@ -1,9 +1,11 @@
 /** Past games: what it lists, how it groups it, and how little it judges. */
 import { cleanup, fireEvent, OFFERED_PROTOCOLS, render, screen, waitFor, within } from '../support/render.ts';
+import { IDBFactory, IDBKeyRange } from 'fake-indexeddb';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import LibraryPage from '../../../client/pages/LibraryPage.svelte';
 import * as http from '../../../client/platform/net/http.ts';
 import { rememberOwnClass } from '../../../client/platform/net/instructor-credentials.ts';
+import { browserStore } from '../../../client/platform/net/solo/indexeddb-store.ts';
 import { classCredentials } from '../../../client/platform/net/student-credentials.ts';
 import * as worker from '../../../client/replay/judge/judge-in-worker.ts';
 import { library } from '../../../client/replay/library/library.ts';
@@ -218,5 +220,74 @@ describe('a class’s games', () => {
     await open();
     expect([links(), headings(2)[0]]).toEqual([['/replay/g2'], 'Today, Class CLA SS2']);
     expect(screen.queryByText(/can’t be reached/) !== null).toBe(isTold);
+  });
+});
+
+describe('deleting a game', () => {
+  /** What a browser stores about these games, apart from the games themselves. */
+  function notesOn(...ids: readonly string[]) {
+    const notes = JSON.stringify(ids.map((id) => [id, [{ index: 0, right: true }]]));
+    const own = ids.flatMap((id) => [
+      [`drafts/${id}/A1`, '{"notes":{"text":"Ann lied"}}'],
+      [`retry/${id}.A1`, '[1]'],
+      [`retry/${id}.A1.2`, '[1]'],
+      [`raid:lesson-of-${id}`, recordOf(id)],
+    ]);
+    return {
+      ...Object.fromEntries(own),
+      'side-lines': ids.map((id) => `${id}+3=packed&${id}.2+3=packed`).join('&'),
+      drafts: ids.map((id) => `drafts/${id}/A1`).join(' '),
+      unsent: JSON.stringify(ids.map((id) => ({ seat: `${id} A1`, moment: '', values: {} }))),
+      questions: notes,
+      choices: notes,
+      asked: notes,
+    };
+  }
+
+  async function deleteNewest(): Promise<void> {
+    await open();
+    const before = links().length;
+    await fireEvent.click(screen.getAllByRole('button', { name: /^Delete(?! all)/ })[0]);
+    await fireEvent.click(screen.getByText('Yes, delete permanently'));
+    await screen.findByText(/deleted/i);
+    expect(links()).toHaveLength(before - 1);
+  }
+
+  beforeEach(() => {
+    sessionStorage.clear();
+    for (const [key, value] of Object.entries(notesOn('game', 'game2'))) localStorage.setItem(key, value);
+  });
+  afterEach(() => vi.unstubAllGlobals());
+
+  test.each([
+    ['a whole record', () => keep(recordOf('game'))],
+    ['one seat’s view', () => keepSeat('game', 'A1')],
+  ])('of which the browser has %s deletes all that is stored about it, and nothing about another', async (_, store) => {
+    await keep(recordOf('game2'), { ...ROOM, savedAt: Date.now() - 1000 });
+    await store();
+    sessionStorage.setItem('stopped-moves', '{"game":"game","seat":"A1","moves":[]}');
+    sessionStorage.setItem('battles/slips', 'game G4');
+    sessionStorage.setItem('battles/met-before', 'game2 promise');
+    await deleteNewest();
+    expect({ ...localStorage }).toEqual(notesOn('game2'));
+    expect({ ...sessionStorage }).toEqual({ 'battles/met-before': 'game2 promise' });
+  });
+
+  test('keeps the side lines and notes that another stored game with the same id shares', async () => {
+    await keep(recordOf('game'), { ...ROOM, savedAt: Date.now() - 1000 });
+    await keep(recordOf('game', { level: 'exam', other: true }), { origin: 'file', name: 'copy.jsonl', codes: [] });
+    await deleteNewest();
+    expect({ ...localStorage }).toEqual(notesOn('game', 'game2'));
+  });
+
+  test('that was played alone deletes its log too, so that its room can’t bring it back', async () => {
+    vi.stubGlobal('indexedDB', new IDBFactory());
+    vi.stubGlobal('IDBKeyRange', IDBKeyRange);
+    const logs = browserStore(Date.now);
+    const streams = ['session/game', 'session/game2'];
+    await logs.commit(streams.map((stream) => ({ stream, after: 0, lines: ['{}'], commands: [] })));
+    await keep(recordOf('game'), { ...ROOM, name: '0SOLO22', codes: ['0SOLO22'] });
+    await deleteNewest();
+    expect([...(await logs.lengths(streams)).keys()]).toEqual(['session/game2']);
   });
 });
