@@ -138,6 +138,7 @@ test('four friends all see the ending of each battle in a set, and then one of t
     await ann.button('See everyone’s times').click();
     await expect(ann.page.getByText('The game was stopped, so Cat goes again.')).toBeVisible();
     await ann.button('End the match now').click();
+    await ann.button('Yes, end it now').click();
     await expect(ann.page.getByRole('heading', { name: 'Ben is the best commander' })).toBeVisible();
     await ann.button('Back to sets of four').click();
     for (const { page } of friends) await expect(page.locator('.seat')).toBeVisible();

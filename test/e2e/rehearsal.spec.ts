@@ -38,6 +38,8 @@ test('a rehearsal has simulated students and a Rehearsal badge, and the projecto
   await instructor.button('Your notes').click();
   await instructor.button('Edit notes').click();
   await page.getByRole('textbox', { name: /^Notes/ }).fill('Open the windows.');
+  await instructor.button('Discard changes').click();
+  await expect(instructor.button('Discard what you typed?')).toBeVisible();
   await instructor.button('Save notes').click();
   await expect(instructor.button('Edit notes')).toBeVisible();
   await expect(instructor.plan.getByText('Open the windows.')).toBeVisible();

@@ -3,6 +3,7 @@
   import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
+  import SureButton from '../../ui/parts/SureButton.svelte';
   import type { RoomProps } from '../model/room-model.svelte.ts';
   import { hostName } from '../model/room-view.ts';
   import { playableProtocols } from '../../protocol.ts';
@@ -31,6 +32,7 @@
   const isRed = $derived(view.you.role === 'red');
   const match = $derived(view.versus?.match);
   const isMidMatch = $derived(match?.last !== undefined && !match.isOver);
+  const mayEndMatch = $derived(isMidMatch && match?.ladder.length !== 0);
   /** The red army's next commander. After a finished set, friends play against each other and take turns to command it. */
   const commander = $derived.by(() => {
     const isDue = nextScene === undefined && (endsSet || view.red !== null || match?.last !== undefined);
@@ -70,10 +72,7 @@
   const choices = $derived.by(() => {
     const together = { words: togetherWords, start: playTogether };
     const against = { words: redWords, start: playAgainstRed };
-    if (isMidMatch && match?.ladder.length !== 0) {
-      const finish = { words: m.match_end(), start: () => void model.arrange({ type: 'end-match' }) };
-      return commander === undefined ? [finish] : [against, finish];
-    }
+    if (mayEndMatch) return commander === undefined ? [] : [against];
     if (commander !== undefined || isRed) return [against, together];
     return endsSet && view.red === null ? [together, against] : [together];
   });
@@ -90,6 +89,15 @@
         {#if i === 0}<Icon name={nextScene === undefined ? 'duel' : 'forward'} />{/if}{words}
       </button>
     {/each}
+    {#if mayEndMatch}
+      <SureButton
+        sure={m.host_end_sure()}
+        disabled={nextIn !== null}
+        onsure={() => void model.arrange({ type: 'end-match' })}
+      >
+        {m.match_end()}
+      </SureButton>
+    {/if}
   {:else}<ReadyButton {model} isReady={ready.includes(view.you.member)} />{/if}
   <div class="status small">
     {#if view.set?.next}<SetScore set={view.set} />

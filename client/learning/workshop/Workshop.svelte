@@ -3,6 +3,7 @@
   import type { Types } from '../../../shared/learning/puzzles/part.ts';
   import { changedLines, writeDesign, type Design } from '../../../shared/learning/puzzles/workshop.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
+  import SureButton from '../../ui/parts/SureButton.svelte';
   import NextInCourse from '../lessons/NextInCourse.svelte';
   import { progress } from '../progress/progress.svelte.ts';
   import { keepSolution } from '../progress/solutions.ts';
@@ -101,9 +102,13 @@
 
 {#snippet stars()}<Stars earned={bench.stars} labels={{ par: m.workshop_star_par({ par: task.par }) }} />{/snippet}
 
+{#snippet startOver()}<SureButton sure={m.workshop_again_sure()} onsure={again}>
+    {m.workshop_again()}
+  </SureButton>{/snippet}
+
 {#snippet notes()}
   {#each task.notes(bench.design) as note (note)}<p>{note}</p>{/each}
-  <p><button class="button" onclick={again}>{m.workshop_again()}</button></p>
+  <p>{@render startOver()}</p>
 {/snippet}
 
 {#snippet body()}
@@ -156,7 +161,7 @@
           onpick={write}
         />
         {#if Object.keys(draft).length > 0}<p>
-            <button class="button plain" onclick={again}>{m.workshop_again()}</button>
+            {@render startOver()}
           </p>{/if}
         {#snippet actions()}
           <button class="button" onclick={hint}>{m.puzzle_hint()}</button>

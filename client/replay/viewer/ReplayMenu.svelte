@@ -1,6 +1,5 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { isFramed } from '../../platform/browser/base.ts';
   import { pressedKey } from '../../platform/browser/keyboard.ts';
   import { pseudocode } from '../../platform/browser/pseudocode.svelte.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
@@ -104,10 +103,10 @@
         <Icon name="screen" />{m.diagram_export()}
       </button>{/if}
     {@render actions?.()}
-    {#if game.side !== null && !isFramed()}
-      <button class="button" onclick={closing(() => analysis.remove([game]))}>
+    {#if game.side !== null}
+      <SureButton deletes sure={m.keep_delete_sure()} onsure={closing(() => analysis.remove([game]))}>
         <Icon name="bin" />{isEmptyBoard && lines.length === 1 ? m.line_clear() : m.line_delete()}
-      </button>
+      </SureButton>
     {/if}
     {#if isEmptyBoard && lines.length > 1}
       <SureButton

@@ -7,6 +7,7 @@
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import type { Lecture } from '../../model/protocol-parts.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
+  import SureButton from '../../../ui/parts/SureButton.svelte';
   import { builtInNotesText, type StepNotes } from '../../steps/step-notes.ts';
   import NoteList from './NoteList.svelte';
   import NotesField from './NotesField.svelte';
@@ -77,7 +78,11 @@
       {#if isTooBig}<p class="fault-text" role="alert">{m.plan_fault_too_big({ number: AGENDA_LIMITS.size })}</p>{/if}
       <p class="wrap-2">
         <button class="button" type="submit" aria-disabled={saving}>{m.notes_save()}</button>
-        <button class="button plain" type="button" onclick={() => void edit(null)}>{m.plan_edit_discard()}</button>
+        {#if draft.text === draft.was}
+          <button class="button plain" type="button" onclick={() => void edit(null)}>{m.plan_edit_discard()}</button>
+        {:else}
+          <SureButton sure={m.notes_discard_sure()} onsure={() => void edit(null)}>{m.plan_edit_discard()}</SureButton>
+        {/if}
       </p>
     </form>
   {/if}

@@ -1,5 +1,6 @@
 /** What a room shows during and after a battle. */
 import { afterEach, expect, test, vi } from 'vitest';
+import { ladderHeadline } from '../../../../client/game/model/match-words.ts';
 import AfterBattle from '../../../../client/game/room/AfterBattle.svelte';
 import OtherGames from '../../../../client/game/room/OtherGames.svelte';
 import { settled } from '../../support/desk.ts';
@@ -107,6 +108,25 @@ test.each([
     ]);
   },
 );
+
+const MID_MATCH = { ladder: [{ member: 'Eve', place: 1, seconds: 90 }], last: {}, isOver: false };
+
+test.each([
+  ['a friend is owed a turn', 'Bo'],
+  ['everyone who is owed a turn is away', null],
+])('the host is asked before a match ends while %s', async (_, next) => {
+  const { model, view, played } = afterBattle('Ada');
+  render(AfterBattle, { model, played, view: { ...view, versus: { next, match: MID_MATCH } } });
+  await press('End the match now');
+  expect(model.arrange).not.toHaveBeenCalled();
+  await press('Yes, end it now');
+  expect(model.arrange).toHaveBeenCalledExactlyOnceWith({ type: 'end-match' });
+});
+
+test('a winner who has left is still the headline of a finished match', () => {
+  const { words } = ladderHeadline(afterBattle('Ada').view, { ...MID_MATCH, isOver: true });
+  expect(words).toBe('Someone who left is the best commander');
+});
 
 test('after a game against a human red army, a guest sees the running score and who plays the red army next', () => {
   const { model, view, played } = afterBattle('Cy');

@@ -76,6 +76,7 @@ describe('the rules of the last seat', () => {
     winWorkshop();
     await tap(screen.getByRole('button', { name: 'Your plan' }));
     await tap(screen.getByRole('button', { name: 'Start over' }));
+    await tap(screen.getByRole('button', { name: 'Erase your plan?' }));
     expect(await answerToUnpreparedAccept()).toBe('Replica 3 refuses #1.');
   });
 

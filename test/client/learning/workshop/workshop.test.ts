@@ -292,6 +292,7 @@ describe('the workshop page', () => {
     await tap(button('Your plan'));
     screen.getByText(/Lamport’s paper “Paxos Made Simple”.*highest-numbered acceptance/);
     await tap(button('Start over'));
+    await tap(button('Erase your plan?'));
     expect([blanks().length, progress.isDone('workshop')]).toEqual([7, true]);
   });
 

@@ -96,6 +96,7 @@ test('moving, undoing and deleting leave another tab’s saved what-if branches 
   await press('Undo');
   await eventually(saved, [MINE, THIRD, THEIRS]);
   await press('Delete this line');
+  await press('Yes, delete permanently');
   await eventually(saved, [THIRD, THEIRS]);
 });
 

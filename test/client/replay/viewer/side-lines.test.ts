@@ -72,7 +72,8 @@ describe('a what-if branch of a replay', () => {
     expect(branches()).toEqual(['As played', expect.stringContaining('twice')]);
     await press('Previous move');
     expect(screen.queryByRole('button', { name: 'Undo' })).toBeNull();
-    for (const name of ['Delete this line', /twice\? No result/, 'Delete this line']) await press(name);
+    const deletion = ['Delete this line', 'Yes, delete permanently'];
+    for (const name of [...deletion, /twice\? No result/, ...deletion]) await press(name);
     expect([result(), branches()]).toEqual(['Consensus reached: 07:00', []]);
   });
 
