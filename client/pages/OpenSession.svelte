@@ -95,7 +95,7 @@
       </a>
     {/if}
     <p class="name" class:quiet={name === ''}>
-      <b class="one-line" data-cuts>{title}</b>
+      <b class="one-line" data-cuts><bdi>{title}</bdi></b>
       {#if session.kind === 'own' || session.index.events.length > 0}<span class="quiet">{m.replay_title()}</span>{/if}
     </p>
   {/snippet}

@@ -30,7 +30,7 @@
       <li>
         <QrCode text={link} label={m.desk_qr({ address: link })} />
         <!-- The title may be truncated, because the page that the QR code opens shows all of it. -->
-        <p class="few-lines bold breaks" style:--lines="4" data-cuts>{homeworkTitle(one)}</p>
+        <p class="few-lines bold breaks" style:--lines="4" data-cuts><bdi>{homeworkTitle(one)}</bdi></p>
         {#if one.until !== null}<p class="until">{m.assign_until_time({ time: deadlineWords(one.until) })}</p>{/if}
       </li>
     {/each}

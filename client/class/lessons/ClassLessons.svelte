@@ -66,7 +66,7 @@
       {@const title = localized(lesson.title)}
       {@const label = m.own_lesson_about({ what: m.keep_delete(), name: title })}
       <li class="line-2 ruled">
-        <b class="stretched breaks">{title}</b>
+        <b class="stretched breaks"><bdi>{title}</bdi></b>
         {@render action(m.desk_lesson_edit(), title, () => withWhole(lesson.id, edit))}
         {@render action(m.own_lesson_export(), title, () => withWhole(lesson.id, exportLesson))}
         <SureButton sure={m.keep_delete_sure()} {label} onsure={() => void drop(lesson)}>
@@ -77,7 +77,7 @@
     {#each drafts as lesson, i (i)}
       {@const title = localized(lesson.title)}
       <li class="line-2 ruled">
-        <b class="stretched breaks">{title} <span class="chip">{m.desk_lesson_browser()}</span></b>
+        <b class="stretched breaks"><bdi>{title}</bdi> <span class="chip">{m.desk_lesson_browser()}</span></b>
         {@render action(m.desk_lesson_save(), title, () => save(lesson))}
       </li>
     {/each}

@@ -45,7 +45,7 @@
   <Dialog title={m.sitting_who()} low onclose={() => model.resume?.(false)}>
     <div class="wrap-2 breaks" role="group" aria-label={m.section_heading()} aria-describedby="{uid}-section">
       {#each ownSections(view) as section (section)}
-        <button class="button" translate="no" onclick={() => void choose(section)}>{section}</button>
+        <button class="button" translate="no" onclick={() => void choose(section)}><bdi>{section}</bdi></button>
       {/each}
     </div>
     <p class="small muted" id="{uid}-section">{m.sitting_section_words()}</p>

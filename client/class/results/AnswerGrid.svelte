@@ -36,7 +36,7 @@
 {#snippet sorter(name: string, needFirst: boolean)}
   <th scope="col" class={needFirst ? 'total' : 'name'} aria-sort={isByNeed === needFirst ? 'ascending' : undefined}>
     <button class="bare-button" tabindex="-1" onclick={() => (isByNeed = needFirst)}>
-      <span class="title">{name}</span><Icon name="down" />
+      <span class="title"><bdi>{name}</bdi></span><Icon name="down" />
     </button>
   </th>
 {/snippet}

@@ -52,7 +52,7 @@
       <div>
         {#if open}
           <button class="opener" tabindex="-1" title={detail} data-column={id} onclick={open}>
-            <u class="one-line" data-cuts>{name}</u>
+            <u class="one-line" data-cuts><bdi>{name}</bdi></u>
             {#each linesOf(detail) as line, i (i)}<span class="one-line" data-cuts>{line}</span>{/each}
             <i>{status}</i>
           </button>
@@ -63,7 +63,7 @@
   {/each}
 </tr>
 <tr class="means">
-  <th scope="row">{cohort.label}</th>
+  <th scope="row"><bdi>{cohort.label}</bdi></th>
   {#each columns as column (column.id)}<td>{meanWords(column)}</td>{/each}
 </tr>
 

@@ -105,6 +105,7 @@
   <label class="stack-1">
     <b>{m.people_ask()}</b>
     <textarea
+      dir="auto"
       class="framed"
       rows="3"
       maxlength={HINT_NOTE_LENGTH}

@@ -141,7 +141,7 @@
 {#snippet heading()}
   <div class="stack-1">
     <p class="eyebrow">{m.assignment_of({ code: formatCode(code) })}</p>
-    <h1 class="heading-6 breaks">{title}</h1>
+    <h1 class="heading-6 breaks"><bdi>{title}</bdi></h1>
     {#if card.title !== null}<p class="line-2"><Icon name="slip" />{homeworkWords(card)}</p>{/if}
     {#if card.leftOut}<p>{m.homework_left_out()}</p>{/if}
     {#if until !== null}

@@ -28,7 +28,7 @@
             href={withBase(`/class/${view.code}/assignment/${one.assignment}`)}
             onclick={() => name.trim() !== '' && carryNameToHomework(view.code, name.trim())}
           >
-            {homeworkTitle(one)}
+            <bdi>{homeworkTitle(one)}</bdi>
           </a>
           {#if one.finished}
             <span class="chip soft-good"><Icon name="check" />{m.homework_finished()}</span>

@@ -157,7 +157,7 @@
 {:else}
   {@const { quiz, solved } = sheet}
   <div class="page-body narrow one-column stack-3">
-    <h1 class="eyebrow breaks">{title}</h1>
+    <h1 class="eyebrow breaks"><bdi>{title}</bdi></h1>
     {#if isClosed}{@render closed()}{/if}
     {#if quiz !== null && (isInExam || items.length === 0)}
       {#key isClosed}<Quiz {quiz} {send} {isWithheld} {isClosed}><p>{m.assignment_told()}</p></Quiz>{/key}

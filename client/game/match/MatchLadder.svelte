@@ -15,7 +15,7 @@
 </script>
 
 {#snippet name(member: string)}
-  <span class="name one-line" data-cuts>{nameIn(view, member)}</span>
+  <span class="name one-line" data-cuts><bdi>{nameIn(view, member)}</bdi></span>
 {/snippet}
 
 <ol aria-label={m.match_ladder()}>

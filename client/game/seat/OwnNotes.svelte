@@ -35,6 +35,7 @@
 
 <Fold heading={m.table_notes()}>
   <textarea
+    dir="auto"
     class="code-text"
     rows="4"
     maxlength="8000"

@@ -7,12 +7,12 @@
 
 {#if isOwn(of) && of.rich}
   {#await import('../../ui/parts/markdown/Markdown.svelte')}
-    {text}
+    <bdi>{text}</bdi>
   {:then { default: Markdown }}
     <Markdown {text} rich inline={!text.includes('\n')} />
   {:catch}
-    {text}
+    <bdi>{text}</bdi>
   {/await}
 {:else}
-  {text}
+  <bdi>{text}</bdi>
 {/if}

@@ -99,6 +99,7 @@
             <input
               class="code-text"
               type="text"
+              dir="auto"
               value={option}
               aria-label={m.own_question_option({ letter })}
               aria-invalid={optionFault !== null}

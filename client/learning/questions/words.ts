@@ -14,6 +14,7 @@ import {
 } from '../../../shared/learning/questions/concepts.ts';
 import type { Question } from '../../../shared/learning/questions/question.ts';
 import type { Lazy } from '../../platform/browser/lazy.svelte.ts';
+import { isolated } from '../../platform/i18n/direction.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { sentences } from '../../ui/words/text.ts';
 import { optionLetter } from '../../ui/words/discussion.ts';
@@ -46,7 +47,7 @@ export function splitText({ text, rich = false }: PosedOwnQuestion): { readonly 
 
 /** The question itself, for a heading. `PositionView` shows whatever else belongs to it. */
 export function questionWords(protocols: QuestionProtocols, question: PosedClassQuestion): string {
-  if (isOwn(question)) return splitText(question).lead || m.own_question_heading();
+  if (isOwn(question)) return isolated(splitText(question).lead) || m.own_question_heading();
   return presenterOf(protocols, question.concept)?.questionWords(question) ?? '';
 }
 

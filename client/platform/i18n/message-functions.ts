@@ -1,17 +1,23 @@
 /** A function per message: `m.hill({ army: 2 })` formats `Hill {army}`. generated/messages.js exports it with types. */
 import { formatMessage, type Params } from '../../../messages/format.ts';
 import { catalogues } from './catalogues.ts';
+import { isolated } from './direction.ts';
 import { language } from './language.svelte.ts';
 import { terms } from './terms.svelte.ts';
 
 type Message = (params?: Params) => string | undefined;
+
+const withIsolatedTexts = (params: Params): Params =>
+  Object.fromEntries(
+    Object.entries(params).map(([name, value]) => [name, typeof value === 'string' ? isolated(value) : value]),
+  );
 
 const message =
   (key: string): Message =>
   (params) => {
     const { locale } = language;
     const compiled = terms.wording(locale)?.messages[key] ?? catalogues[locale]?.[key];
-    if (compiled !== undefined) return formatMessage(compiled, locale, params);
+    if (compiled !== undefined) return formatMessage(compiled, locale, params && withIsolatedTexts(params));
     console.error(`No message ${key} in ${locale}`);
     return undefined;
   };

@@ -89,7 +89,7 @@
     {:else if game.protocol !== undefined}<p>{cast.title()}</p>{/if}
   </div>
   <div class="words stretched breaks">
-    <h3 class="heading-4">{title}</h3>
+    <h3 class="heading-4"><bdi>{title}</bdi></h3>
     {#if result}<p class:fault-text={story?.headline.tone === 'broken'}>{result}</p>{/if}
     <p class="small quiet">
       {#if game.night?.stars && !game.night.replaced}<NightStars stars={game.night.stars} />{/if}

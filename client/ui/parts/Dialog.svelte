@@ -40,7 +40,7 @@
   onkeydown={stayOpenWhileComposing}
 >
   <header class="row-2">
-    <h2 class="heading-5" id="{uid}-title">{title}</h2>
+    <h2 class="heading-5" id="{uid}-title"><bdi>{title}</bdi></h2>
     <button class="button plain square" aria-label={m.dialog_close()} onclick={() => mayClose() && dialog?.close()}>
       <Icon name="close" />
     </button>

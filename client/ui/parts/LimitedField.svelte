@@ -33,6 +33,7 @@
   const attributes = $derived({
     id,
     placeholder,
+    dir: 'auto' as const,
     class: ['code-text', { prose: !code }],
     'aria-invalid': error !== null,
     'aria-describedby': error === null ? null : `${id}-error`,

@@ -12,7 +12,7 @@
     note?: string | null;
   }
   const KINDS = {
-    text: { type: 'text' },
+    text: { type: 'text', dir: 'auto' },
     name: { type: 'text', maxlength: 100, autocomplete: 'nickname', dir: 'auto' },
     code: { type: 'text', class: 'code', autocapitalize: 'characters', spellcheck: false },
     password: { type: 'password', maxlength: 200 },

@@ -112,9 +112,9 @@
         showsNotes = false;
       }}
     >
-      <b class="one-line" data-cuts>{title}</b>{@render timer()}<span class="more small">{m.plan_title()}</span><Icon
-        name={unfolded ? 'down' : 'up'}
-      />
+      <b class="one-line" data-cuts><bdi>{title}</bdi></b>{@render timer()}<span class="more small">
+        {m.plan_title()}
+      </span><Icon name={unfolded ? 'down' : 'up'} />
     </button>
     <div class="tools folds">
       <button

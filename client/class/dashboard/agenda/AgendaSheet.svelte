@@ -31,7 +31,7 @@
       {#each steps as step, i (step.id)}
         {@const from = minutesOf(steps.slice(0, i))}
         <li>
-          <b>{titleOf(step)}</b>
+          <b><bdi>{titleOf(step)}</bdi></b>
           {#if step.minutes !== null}{m.notes_span({ from, to: from + step.minutes })}{/if}
         </li>
       {/each}

@@ -14,4 +14,4 @@
   );
 </script>
 
-{#if isRich}<Markdown {text} rich inline />{:else}{text}{/if}
+{#if isRich}<Markdown {text} rich inline />{:else}<bdi>{text}</bdi>{/if}

@@ -211,7 +211,9 @@
       {@const title = hasOneMark ? m.upload_mark() : markKindWords(kind)}
       <div class="stack-1">
         <p id="{uid}-{kind}-computed">
-          <b>{title}</b><br />{(hasOneMark ? m.upload_computed : m.book_computed)({ mark: computedWords(kind) })}
+          <b><bdi>{title}</bdi></b><br />{(hasOneMark ? m.upload_computed : m.book_computed)({
+            mark: computedWords(kind),
+          })}
         </p>
         <TextField
           id="{uid}-{kind}"

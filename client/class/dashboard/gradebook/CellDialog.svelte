@@ -159,7 +159,7 @@
     <p role="status">{m.book_merged({ former: opened.name ?? m.room_nameless(), name })}</p>
   {/if}
   <div aria-live="polite"><CellMarks {book} {row} {column} work={work.answer} /></div>
-  {#if adjustment?.note !== undefined}<p class="breaks">{adjustment.note}</p>{/if}
+  {#if adjustment?.note !== undefined}<p class="breaks"><bdi>{adjustment.note}</bdi></p>{/if}
   {#each claims as claim (claim.claim)}<ClaimCard {model} {claim} {book} {row} />{/each}
   {#if concept !== undefined}{@render evidence()}{/if}
   {#if model.may('marker')}

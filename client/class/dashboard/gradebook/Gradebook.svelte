@@ -167,7 +167,14 @@
     </h2>
     {#if opened}<span class="muted breaks">{columnDetail(opened)}</span>{/if}
     {#if book !== null && hasMarks}
-      <input class="select" type="search" aria-label={m.book_find()} placeholder={m.book_find()} bind:value={filter} />
+      <input
+        class="select"
+        type="search"
+        dir="auto"
+        aria-label={m.book_find()}
+        placeholder={m.book_find()}
+        bind:value={filter}
+      />
       <SectionFilter {view} bind:section />
       {#if showsBehind || (behind.length > 0 && !opened)}<TickBox
           label={m.book_behind({ count: behind.length })}

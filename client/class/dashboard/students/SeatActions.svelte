@@ -53,7 +53,7 @@
   />
 {/if}
 {#if model.may('co-instructor')}<form class="field-row" onsubmit={rename}>
-    <TextField label={m.desk_rename()} bind:value={name} maxlength={100} dir="auto" />
+    <TextField label={m.desk_rename()} bind:value={name} maxlength={100} />
     <button class="button" aria-disabled={name.trim() === ''}>{m.desk_rename_button()}</button>
   </form>{/if}
 <div class="wrap-2">

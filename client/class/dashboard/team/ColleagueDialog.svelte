@@ -61,7 +61,7 @@
     <CopyLink {link} label={m.team_link()} copied={m.share_copied()} />
   {:else}
     <form class="stack-3" onsubmit={save}>
-      <TextField label={m.team_name()} bind:value={name} maxlength={60} dir="auto" />
+      <TextField label={m.team_name()} bind:value={name} maxlength={60} />
       <Choice
         legend={m.team_role()}
         options={[

@@ -151,7 +151,7 @@
         {@const { locked, rehearsal } = looked.class}
         <!-- Read out letter by letter, not as a word. -->
         <h1 class="heading-6" aria-label={m.class_title({ code: [...code].join(' ') })}>{m.class_title(shown)}</h1>
-        {#if looked.class.name}<p class="heading-4 breaks">{looked.class.name}</p>{/if}
+        {#if looked.class.name}<p class="heading-4 breaks"><bdi>{looked.class.name}</bdi></p>{/if}
         {#if leadsWithHomework}{@render offer()}{/if}
         {#if rehearsal !== undefined}<p class="heading-4">{m.rehearsal_join()}</p>{/if}
         {#if locked || rehearsal === undefined}<p class="heading-4">{locked ? lockedWords() : m.class_open()}</p>{/if}

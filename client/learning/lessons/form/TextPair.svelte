@@ -34,6 +34,7 @@
     <div class="stack-1">
       <label class="muted small" for="{uid}-{language}">{words({ what: label })}</label>
       <textarea
+        dir="auto"
         id="{uid}-{language}"
         data-path={at}
         {lang}

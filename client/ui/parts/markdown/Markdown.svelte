@@ -43,7 +43,7 @@
   {/each}
 {/snippet}
 
-<svelte:element this={inline ? 'span' : 'div'} class="markdown">
+<svelte:element this={inline ? 'span' : 'div'} class="markdown" dir="auto">
   {@render show(readMarkdown(text, { rich, inline, reflows }))}
 </svelte:element>
 
@@ -57,6 +57,14 @@
   .markdown :global {
     :is(h2, h3, p, ul, ol, pre, blockquote, table, hr) {
       margin: 0;
+    }
+    /* Each paragraph has the direction of its own first word, as in the field where it was typed. */
+    :is(h2, h3, p, li, th, td) {
+      unicode-bidi: plaintext;
+    }
+    :is(code, pre, .katex) {
+      direction: ltr;
+      unicode-bidi: isolate;
     }
     * + :is(h2, h3, p, ul, ol, blockquote, hr, .wide) {
       margin-top: 0.6em;
@@ -75,19 +83,19 @@
       font: 600 1.15em / 1.2 var(--font-display);
     }
     ul {
-      padding-left: 1.2em;
+      padding-inline-start: 1.2em;
       list-style: disc;
     }
     ol {
-      padding-left: 1.8em;
+      padding-inline-start: 1.8em;
       list-style: decimal;
     }
     li + li {
       margin-top: 0.25em;
     }
     blockquote {
-      padding-left: 0.7em;
-      border-left: 0.2em solid var(--line);
+      padding-inline-start: 0.7em;
+      border-inline-start: 0.2em solid var(--line);
     }
     code,
     pre {
