@@ -10,7 +10,7 @@ interface Place<State> {
 }
 
 /** Keeps a page's state through reloads and navigation, unless it is left at its end. Call it during initialisation. */
-export function keepPageState<State>(id: Item['id'] | 'practice', { read, restore, isAtEnd }: Place<State>): void {
+export function keepPageState<State>(id: Item['id'], { read, restore, isAtEnd }: Place<State>): void {
   const key = `place:${id}`;
   const kept = tabStorage.recall(key);
   try {
