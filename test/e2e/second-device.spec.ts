@@ -86,9 +86,9 @@ test('a second device does homework at once, and the instructor settles whose it
   await expect(page.getByRole('button', { name: /second device/ }).first()).toBeVisible();
   await look(page, 'device-gradebook', 'laptop');
   await press(page, 'Compare them');
-  await expect(page.getByRole('dialog')).toContainText('Both devices have done the same work.');
+  await expect(page.getByRole('dialog')).toContainText('Each device has made its own try at this work.');
   await look(page, 'device-claims', 'laptop');
-  await press(page, 'Only the second is Ana');
+  await press(page, 'Two students: the second is Ana');
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await expect(page.getByRole('button', { name: /second device/ })).toHaveCount(0);
   await other.reload();

@@ -30,8 +30,8 @@ const REPEATED = { doubt: 'repeated', repeated: ['homework_1'] };
 
 test.each([
   ['Same student', {}, { admit: true }],
-  ['Only the first is Ann', {}, { admit: false }],
-  ['Only the second is Ann', {}, { admit: true, instead: 'device' }],
+  ['Two students: the first is Ann', {}, { admit: false }],
+  ['Two students: the second is Ann', {}, { admit: true, instead: 'device' }],
   ['Same student: count the first try', REPEATED, { admit: true }],
   ['Same student: count the second try', REPEATED, { admit: true, instead: 'work' }],
   ['Count the first try', { ...REPEATED, joined: true }, { admit: false }],
@@ -47,7 +47,7 @@ test('a first device that has shown proof can’t be called an impostor’s', as
   const { card } = await compare([{ doubt: 'personal', proven: true }]);
   expect(card.getAllByRole('button').map(({ textContent }) => textContent.trim())).toEqual([
     'Same student',
-    'Only the first is Ann',
+    'Two students: the first is Ann',
   ]);
 });
 
