@@ -38,7 +38,10 @@ test('four friends all see the ending of each battle in a set, and then one of t
 
   await test.step('a general guesses in secret, and the first dawn plays on every phone without a tap', async () => {
     await ann.button('Start the battle').click();
-    await ben.page.addLocatorHandler(ben.stamp('I can’t know'), (answer) => answer.click());
+    await ben.page.addLocatorHandler(ben.stamp('I can’t know'), (answer) =>
+      // The question may close before the tap lands.
+      answer.click({ timeout: 2000 }).catch(() => undefined),
+    );
     await ben.button('It will').click({ timeout: BATTLE_MS });
     await expect(ben.page.getByText('Your secret guess')).toBeVisible();
     await look(ben.page, 'friends-guess', 'phone');
