@@ -7,7 +7,7 @@
   import NamesSwitch from '../../rooms/NamesSwitch.svelte';
   import ApprovalOffer from '../devices/ApprovalOffer.svelte';
   import ClaimsNotice from '../devices/ClaimsNotice.svelte';
-  import OutageNotices from '../term/OutageNotices.svelte';
+  import OutageNotices from '../../homework/OutageNotices.svelte';
   import MatchAccounts from './MatchAccounts.svelte';
 
   /** What awaits the instructor on every tab: limits that are near, moved deadlines, devices to settle, and campus accounts to match. */

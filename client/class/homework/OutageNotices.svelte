@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { AssignmentView } from '../../../../shared/wire/class-view.ts';
-  import Notice from '../../../game/room/notices/Notice.svelte';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { deadlineWords } from '../../../ui/words/dates.ts';
-  import { homeworkTitle } from '../../../ui/words/homework.ts';
-  import type { DashboardProps } from '../../model/class-model.svelte.ts';
+  import type { AssignmentView } from '../../../shared/wire/class-view.ts';
+  import Notice from '../../game/room/notices/Notice.svelte';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { deadlineWords } from '../../ui/words/dates.ts';
+  import { homeworkTitle } from '../../ui/words/homework.ts';
+  import type { DashboardProps } from '../model/class-model.svelte.ts';
 
   /** Tells the instructor of deadlines that passed while the server was off. */
   let { model, view }: DashboardProps = $props();
