@@ -201,7 +201,7 @@ test('homework assigned from two dashboards is created once, and opens by class 
     await expect(phone.getByRole('link', { name: /questions$/ })).toHaveCount(1);
     await look(phone, 'term-second-device', 'phone');
     await phone.getByRole('link', { name: /questions$/ }).click();
-    await expect(phone.getByLabel(/name/)).toHaveValue('Ada');
+    await expect(phone.getByText('Continue as Ada')).toBeVisible();
     await phone.getByRole('button', { name: 'Open homework' }).click();
     await answer(phone);
   });

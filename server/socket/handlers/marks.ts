@@ -34,6 +34,7 @@ import { ownTermOf } from '../../../shared/class/marks/own-term.ts';
 import { isOverridden, shownIdOf } from '../../../shared/class/students/devices.ts';
 import type { Requests } from '../../../shared/wire/schemas.ts';
 import type { Answer } from '../../../shared/wire/wire.ts';
+import { unversionedSeed } from '../../../shared/learning/questions/question.ts';
 
 export const MARKS_HANDLERS = {
   marks: asInstructor(async (classroom, { scope }, { sees }) => {
@@ -110,7 +111,9 @@ export const MARKS_HANDLERS = {
     const work = workIn(state.portfolio, { assignment }).get(person) ?? NO_WORK;
     // An attempt's token isn't a device, so it shows only the marks that this attempt earned.
     const isOwn = work.evidence.every(({ source }) =>
-      source.kind === 'move' ? source.session === session : 'seed' in source && source.seed.startsWith(`${session} `),
+      source.kind === 'move'
+        ? source.session === session
+        : 'seed' in source && unversionedSeed(source.seed).startsWith(`${session} `),
     );
     const isShown = isOwn && record !== null && !isOverridden({ hasProof, record }, homeworkColumnId(assignment));
     return { ok: true, work: isShown ? studentMarksView(classroom.protocols, state, { assignment }, person) : null };

@@ -29,6 +29,10 @@ export function versionedSeed({ questions }: QuestionSources[number], seed: stri
   return version === 1 ? seed : `v${version}:${seed}`;
 }
 
+export function unversionedSeed(seed: string): string {
+  return seed.replace(VERSIONED, '');
+}
+
 export function versionOfSeed(seed: string): number {
   return Number(VERSIONED.exec(seed)?.[1] ?? 1);
 }

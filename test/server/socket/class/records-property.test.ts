@@ -56,7 +56,10 @@ class Model {
       const who = (await term.enter(student.token)).student;
       this.#claim(who, student);
       await term.ticket(student.token, this.#answers(5));
-      await this.#note(`meeting_${this.meeting}`, { meeting: this.meeting }, who);
+      // A second device continues the ticket that the first began.
+      const row = (await term.book()).rows.find(({ aliases }) => aliases.some((alias) => alias.who === who));
+      for (const alias of row.aliases)
+        await this.#note(`meeting_${this.meeting}`, { meeting: this.meeting }, alias.who);
     },
     homework: async (student: Student) => {
       const { term } = this;
@@ -65,7 +68,7 @@ class Model {
       const before = await results();
       const said = await this.#introduction(student);
       if (said.as !== undefined) await this.#signIn(student, said.as);
-      await term.homework(assignment, said, this.#answers(3));
+      await term.homework(assignment, said.identifier ? { ...said, returning: true } : said, this.#answers(3));
       await this.#admitClaims();
       for (const sheet of await results()) {
         if (before.some(({ person, done }) => person === sheet.person && done === sheet.done)) continue;
@@ -319,7 +322,10 @@ class Model {
     const { code, phone } = this.term;
     const { as: link, name = '', ...said } = await this.#introduction(student);
     if (link !== undefined) return this.#signIn(student, link);
-    const { token } = accepted(await phone.request('attend', { code, name, token: newToken(), ...said }));
+    const request = { code, name, token: newToken(), ...said };
+    const reply = await phone.request('attend', request);
+    if (reply.code === 'name-taken') accepted(await phone.request('claim', { ...request, again: false }));
+    const { token } = reply.code === 'name-taken' ? request : accepted(reply);
     await this.#admitClaims();
     return token;
   }
