@@ -102,6 +102,6 @@ describe('three years after a term', () => {
     const enter = async (one) =>
       (await serverOn(one)).connect().ask('enterClass', { code: live.code, token: live.token });
     expect(await enter(await restoredCopyOf(folder))).toMatchObject({ ok: true });
-    expect(await enter(folder)).toMatchObject({ code: 'unknown-class' });
+    expect(await enter(folder)).toMatchObject({ code: 'bad-token' });
   });
 });

@@ -15,7 +15,7 @@ import { startServer, type LiveServer } from '../support/live-server.ts';
 import { seatTable } from '../support/live-table.ts';
 import { startBalancer } from '../support/nginx.ts';
 import { PATIENCE_MS } from '../support/patience.ts';
-import { playingClass } from '../support/playing-class.ts';
+import { CLASS_PASSWORD, playingClass } from '../support/playing-class.ts';
 import { newDatabase } from '../support/postgres.ts';
 import { measureSlowness } from '../support/slowness.ts';
 import { StubbornPlayer } from '../support/stubborn-player.ts';
@@ -27,7 +27,7 @@ const log = pino({ level: 'silent' });
 async function serverOn(address: string, newer: number, port = 0): Promise<LiveServer> {
   const store = await openPostgres(address, log, { version: LOG_VERSION + newer, databaseMs: PATIENCE_MS });
   if (typeof store === 'string') throw new Error(store);
-  return startServer({ store, shared: true, wireVersion: WIRE_VERSION + newer, port });
+  return startServer({ store, shared: true, wireVersion: WIRE_VERSION + newer, port, classPassword: CLASS_PASSWORD });
 }
 
 test.runIf(isInstalled('nginx') && isInstalled('PostgreSQL'))(

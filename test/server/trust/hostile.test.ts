@@ -24,7 +24,8 @@ const EVERYTHING = [...Object.keys(REQUESTS), ...Object.keys(SHARES), 'largest f
 async function classOnSmallServer() {
   const data = temporaryFolder();
   // With less than it needs, the process would end.
-  const server = await startProcess(data, { ...LIMITS, pongMs: PATIENCE_MS }, [`--max-old-space-size=${HEAP_MB}`]);
+  const defaults = Object.fromEntries(Object.entries(LIMITS).filter(([, limit]) => limit !== Infinity));
+  const server = await startProcess(data, { ...defaults, pongMs: PATIENCE_MS }, [`--max-old-space-size=${HEAP_MB}`]);
   onTestFinished(() => void server.end('SIGKILL'));
   const port = Number(new URL(server.origin).port);
   return { data, port, pid: server.pid, playing: await PlayingClass.begin(port, STUDENTS) };
