@@ -1,6 +1,5 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
-  import { homeworkColumnId } from '../../shared/class/marks/gradebook.ts';
   import type { DebriefPosition } from '../../shared/wire/debrief.ts';
   import { keepFocusNear } from '../platform/browser/keep-focus.ts';
   import { ClassModel } from '../class/model/class-model.svelte.ts';
@@ -240,11 +239,8 @@
           <MeetingsTab
             {model}
             {view}
-            opened={address.meeting}
-            onopen={(key) => address.openMeeting(key)}
+            {address}
             onlead={(session: string, from?: DebriefPosition) => lead(session, null, from)}
-            onteach={() => address.showStep()}
-            onresults={(assignment: number) => (address.column = homeworkColumnId(assignment))}
           />
         {:else if tab === 'students'}
           <StudentsTab {model} {view} bind:filter>

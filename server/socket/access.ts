@@ -164,7 +164,8 @@ const REQUESTS: Table<Requests> = {
   discussion: RUN_MEETING_ACCESS,
   showReason: ({ student }) => ({ ...RUN_MEETING_ACCESS, students: [student] }),
   ticketAnswers: ({ cell }) => ({ ...RUN_MEETING_ACCESS, students: cell ? [cell.student] : [] }),
-  shortlist: RUN_MEETING_ACCESS,
+  shortlist: ({ moment }) => (moment === undefined ? RUN_MEETING_ACCESS : { ...READ, game: moment.session }),
+  recap: READ,
   answerClaim({ room, claim, instead }, sender) {
     const found = sender?.classroom.claims.find(claim);
     const changesMarks = instead !== undefined || found?.waiting === null;

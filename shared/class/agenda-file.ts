@@ -11,6 +11,7 @@ import { stepRefusal, agendaSchema, rulesOf } from './steps/table.ts';
 import { picturesIn } from '../files/picture.ts';
 import { readPicture } from './pictures.ts';
 import type { RichTextFlag } from './model/questions.ts';
+import { withoutDebriefs } from './model/agenda.ts';
 
 export const AGENDA_FORMAT = 'three-armies-plan';
 export const CLASS_FORMAT = 'three-armies-class';
@@ -92,7 +93,7 @@ function withDefaultMarkup(step: MeetingStep, isRich: boolean): MeetingStep {
 }
 
 export function writeAgendaFile({ protocol, steps, lessons }: AgendaFile, pictures: Pictures = {}): string {
-  const bare = steps.map((step) => withoutId(withDefaultMarkup(step, true)));
+  const bare = withoutDebriefs(steps).map((step) => withoutId(withDefaultMarkup(step, true)));
   return JSON.stringify({ format: AGENDA_FORMAT, version: VERSION, protocol, steps: bare, lessons, pictures }, null, 2);
 }
 

@@ -30,6 +30,7 @@ import { termPart } from './parts/term.ts';
 import { meetingProtocol, type ClassProtocols } from './protocol.ts';
 import { isStudent } from './state/students.ts';
 import { STEP_PARTS } from './steps/table.ts';
+import { chroniclesPart } from './parts/chronicle.ts';
 
 /** Each handler is only ever given its own type of event or command. */
 interface AnyPart {
@@ -53,6 +54,7 @@ const PARTS = Object.values({
   plan: agendaPart,
   homework: homeworkPart,
   deadlines: deadlinesPart,
+  chronicles: chroniclesPart,
   attempts: attemptsPart,
   marks: marksPart,
   answerKeys: answerKeysPart,

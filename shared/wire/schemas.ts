@@ -33,6 +33,7 @@ import { classSchemas, meetingKeySchema } from './class-schemas.ts';
 import { isPlayable, type BaseProtocols } from '../full-protocol.ts';
 import { COLLEAGUE_ID, COLLEAGUE_ROLES } from '../class/model/team.ts';
 import { HINT_NOTE_LENGTH } from './class-view.ts';
+import { momentSchema } from '../class/steps/step-rules.ts';
 
 const member = v.pipe(v.string(), v.regex(/^m[1-9]\d{0,8}$/));
 
@@ -408,8 +409,10 @@ export function requestSchemas(protocols: BaseProtocols) {
     ticketAnswers: v.strictObject({
       cell: v.exactOptional(v.strictObject({ student, column: v.pipe(v.number(), v.safeInteger(), v.minValue(0)) })),
     }),
-    /** The moments that the current discussion could be about. */
-    shortlist: v.strictObject({}),
+    /** The moments that the current discussion could be about, or else the question that a debrief would ask on `moment`. */
+    shortlist: v.strictObject({ moment: v.exactOptional(momentSchema) }),
+    /** The recap of one of a meeting's sittings: by default, the latest. */
+    recap: v.strictObject({ meeting: number, sitting: v.exactOptional(number) }),
     deleteSession: v.strictObject({ session: sessionIdSchema }),
     /** The presenter's position in the debrief, for the whole class or for this room. Null: nobody presents any more. */
     lead: v.strictObject({ cursor: v.nullable(cursor), room: v.exactOptional(code) }),

@@ -42,6 +42,7 @@ import type { ColumnId } from '../class/model/marks.ts';
 import type { MeetingView } from './meeting-view.ts';
 import type { Standings } from '../class/marks/standing.ts';
 import type { SheetView } from '../class/parts/sheets.ts';
+import type { RecapView } from './recap-view.ts';
 
 /**
  * Sent in the handshake as `auth.version`. A server refuses a version outside its range with `old-version`. Keep every change
@@ -226,6 +227,7 @@ interface Data {
   readonly reason: object;
   readonly showReason: object;
   readonly ticketAnswers: TicketGrid & { readonly asked?: AskedQuestion | null };
+  readonly recap: { readonly recap: RecapView };
   readonly shortlist: { readonly moments: readonly ShortlistEntry[] };
   /** `worksheets` is present for puzzles and generated questions, which have no attempts. */
   readonly results: { readonly attempts: readonly AttemptView[]; readonly worksheets?: readonly WorksheetResult[] };

@@ -67,6 +67,29 @@ export class DashboardAddress {
     return setTabQuery(this.#code, { tab: 'meetings', ...meetingField(key) }, false);
   }
 
+  /** The sitting whose recap is open. Null for the meeting's latest. */
+  get sitting(): number | null {
+    return Number(/^\d{1,9}$/.exec(queryParam('sitting') ?? '')?.[0]) || null;
+  }
+
+  openSitting(sitting: number): void {
+    this.#show('meetings', null, true, { ...meetingField(this.meeting), sitting: String(sitting) });
+  }
+
+  /** The open meeting shows its agenda and results instead of its recap. */
+  get showsDetails(): boolean {
+    return queryParam('details') !== null;
+  }
+
+  set showsDetails(on: boolean) {
+    this.#show('meetings', null, true, { ...this.#openMeeting, ...(on && { details: '1' }) });
+  }
+
+  get #openMeeting(): Readonly<Record<string, string>> {
+    const { meeting, sitting } = this;
+    return { ...meetingField(meeting), ...(sitting !== null && { sitting: String(sitting) }) };
+  }
+
   /** The id of the gradebook's column that is open on the Marks tab. */
   get column(): string | null {
     return queryParam('column');
@@ -89,11 +112,11 @@ export class DashboardAddress {
   }
 
   lead(session: string): void {
-    this.#show(this.tab, this.room, false, { ...meetingField(this.meeting), debrief: session });
+    this.#show(this.tab, this.room, false, { ...this.#openMeeting, debrief: session });
   }
 
   leadNoMore(): void {
-    this.#show(this.tab, this.room, true, meetingField(this.meeting));
+    this.#show(this.tab, this.room, true, this.#openMeeting);
   }
 
   #enter(): void {
@@ -101,12 +124,7 @@ export class DashboardAddress {
     addEventListener('popstate', () => (this.#entered = false), { once: true });
   }
 
-  #show(
-    tab: DashboardTab,
-    room: string | null,
-    replace = true,
-    more: { readonly debrief?: string; readonly meeting?: string } = {},
-  ): void {
+  #show(tab: DashboardTab, room: string | null, replace = true, more: Readonly<Record<string, string>> = {}): void {
     void setTabQuery(this.#code, { ...(tab !== TABS[0] && { tab }), ...(room !== null && { room }), ...more }, replace);
   }
 }

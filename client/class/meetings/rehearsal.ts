@@ -17,6 +17,7 @@ import { openSocket } from '../../platform/net/open-socket.ts';
 import type { Reply } from '../../platform/net/response.ts';
 import { currentKey } from './meeting-list.ts';
 import { traitsOf } from '../../../shared/class/steps/traits.ts';
+import { withoutDebriefs } from '../../../shared/class/model/agenda.ts';
 
 const RENEW_MS = 2000;
 /** A silent tab counts as crashed after this long. A background tab may run its timers only once a minute. */
@@ -48,13 +49,14 @@ export async function openRehearsal(
   password: string,
 ): Promise<Reply<'openClass'>> {
   const { code: real, agenda, settings } = view;
-  const reply = await openClass(password, agenda.steps, {
+  const steps = withoutDebriefs(agenda.steps);
+  const reply = await openClass(password, steps, {
     settings: { ...settings, room: defaultSettings(outline) },
     rehearsal: true,
   });
   if (!reply.ok) return reply;
   remember(`rehearsal/${reply.code}`, real);
-  rehearsedSteps(reply.code).value = agenda.steps;
+  rehearsedSteps(reply.code).value = steps;
   rehearsedMeeting(reply.code).value = currentKey(view);
   forgetOwnClass(reply.code);
   const named = view.lessons.filter(({ id }) => agenda.steps.some((step) => 'lesson' in step && step.lesson === id));

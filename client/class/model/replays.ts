@@ -28,7 +28,7 @@ export function provideClassReplays(model: ClassModel): void {
     const { view } = model;
     const game = view?.role === 'instructor' && view.played.find((one) => one.session === session && !one.gone);
     return view && game
-      ? (seq) => openClassGame(model, view.code, game, (kept) => goToReplay(kept, seq, instance ?? undefined))
+      ? (seq) => storeAndOpen(model, view.code, game, (kept) => goToReplay(kept, seq, instance ?? undefined))
       : null;
   });
 }
@@ -58,7 +58,7 @@ export function fetchSession(request: ClassModel['request'], session: string): P
 }
 
 /** Fetches one of the class's games, stores it in this browser and opens it. Returns an error message, or null. */
-async function openClassGame(
+async function storeAndOpen(
   model: Pick<ClassModel, 'request'>,
   code: string,
   { session, room }: { readonly session: string; readonly room: string },

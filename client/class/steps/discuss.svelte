@@ -7,9 +7,9 @@
   import StepLayout from '../rooms/StepLayout.svelte';
   import FlagBox from './FlagBox.svelte';
   import Finale from './discuss/Finale.svelte';
-  import NightFilm from './discuss/NightFilm.svelte';
+  import GameFilm from './discuss/GameFilm.svelte';
   import Shortlist from './discuss/Shortlist.svelte';
-  import { firstPictureIndex } from './discuss/shots.ts';
+  import { firstPictureIndex, isPutRight } from './discuss/shots.ts';
   import VoteResults from './discuss/VoteResults.svelte';
   import VoteWall from './discuss/VoteWall.svelte';
   import type { EditorProps, StepContext, StepAction, StepInfo, StepPanelProps } from './step-views.ts';
@@ -17,7 +17,7 @@
 
   /** Turns to a neighbouring picture of the film, or out of it at either end. Null unless the film is showing. */
   function turning({ number, film, stage }: DashboardDiscussion, by: 1 | -1): StepAction | null {
-    if (film === null || film.shot === null) return null;
+    if (film === null || film.shot === null || (isPutRight(film) && by === 1)) return null;
     const shot = film.shot + by;
     const command = { type: 'show-shot', discussion: number, shot } as const;
     if (shot >= firstPictureIndex(film) && shot in film.shots)
@@ -33,7 +33,14 @@
     const { discussion } = at.view;
     const name = at.step.concept === undefined ? m.discuss_open() : m.plan_next_discuss();
     if (discussion === null) return { name, command: { type: 'open-moment', ask: true } };
-    return turning(discussion, 1) ?? votingActions.next(at);
+    return turning(discussion, 1) ?? votingActions.next(at) ?? afterAnswer(discussion);
+  }
+
+  /** In a debrief, the answer is followed by the game put right, and then by the next moment. */
+  function afterAnswer({ number, film, hasMore }: DashboardDiscussion): StepAction | null {
+    if (film?.shot === null && isPutRight(film))
+      return { name: m.discuss_play_on(), command: { type: 'show-shot', discussion: number, shot: 0 } };
+    return hasMore ? { name: m.discuss_next_moment(), command: { type: 'discuss', after: number } } : null;
   }
 
   function back(at: StepContext<'discuss'>): StepAction | null {
@@ -44,13 +51,15 @@
     return turning(discussion, -1) ?? votingActions.back(at) ?? shortlist;
   }
 
-  function nameOf({ concept }: DiscussStep): string | undefined {
+  function nameOf({ concept, moments }: DiscussStep): string | undefined {
+    if (moments !== undefined) return m.plan_debrief();
     return concept === undefined ? undefined : m.plan_discuss_on({ concept: conceptWords(concept) });
   }
 
   export const info: StepInfo<'discuss'> = {
     about: m.plan_about_discuss,
-    summary: () => m.plan_discuss_words(),
+    summary: ({ moments }) =>
+      moments ? m.plan_debrief_words({ count: moments.length }) : m.plan_discuss_words(),
     name: nameOf,
     blank: () => ({ kind: 'discuss', minutes: 5 }),
     notes: () => ({ goal: m.notes_discuss_goal, say: m.notes_discuss_say, tip: m.notes_discuss_tip }),
@@ -78,26 +87,27 @@
 
 {#snippet editor({ protocol, step, onchange }: EditorProps<'discuss'>)}
   {@const { concept, ...plain } = step}
-  <label class="stack-1">
-    <span class="muted small">{m.plan_discuss_question()}</span>
-    <select
-      class="select wide-select"
-      value={concept ?? ''}
-      onchange={({ currentTarget: { value } }) => onchange(value === '' ? plain : { ...step, concept: value })}
-    >
-      <option value="">{m.plan_discuss_moment()}</option>
-      <optgroup label={m.plan_discuss_generated()}>
-        {#each conceptsOf(protocol.outline) as id (id)}<option value={id}>{conceptWords(id)}</option>{/each}
-      </optgroup>
-    </select>
-  </label>
+  {#if step.moments !== undefined}<p class="muted">{m.plan_debrief_words({ count: step.moments.length })}</p>
+  {:else}<label class="stack-1">
+      <span class="muted small">{m.plan_discuss_question()}</span>
+      <select
+        class="select wide-select"
+        value={concept ?? ''}
+        onchange={({ currentTarget: { value } }) => onchange(value === '' ? plain : { ...step, concept: value })}
+      >
+        <option value="">{m.plan_discuss_moment()}</option>
+        <optgroup label={m.plan_discuss_generated()}>
+          {#each conceptsOf(protocol.outline) as id (id)}<option value={id}>{conceptWords(id)}</option>{/each}
+        </optgroup>
+      </select>
+    </label>{/if}
   <FlagBox {step} flag="reasons" label={m.reasons_switch()} {onchange} />
 {/snippet}
 
 {#snippet projector({ model, view }: StepContext<'discuss'>)}
   {@const film = view.discussion?.film ?? null}
   {#if film !== null && film.shot !== null}
-    {#key film.session}<NightFilm {model} {film} origin={view.discussion?.outcome?.origin ?? null} />{/key}
+    <GameFilm {model} {film} origin={view.discussion?.outcome?.origin ?? null} />
   {:else if view.discussion === null}
     <Finale {...view.battles} />
   {:else}

@@ -31,6 +31,7 @@ const REPEATABLE: ReadonlySet<string> = new Set<RequestName | 'sheets'>([
   'deeds',
   'discussion',
   'shortlist',
+  'recap',
   'puzzleAttempts',
   'marks',
   'evidence',

@@ -19,9 +19,11 @@
     controls?: boolean;
     /** Shown in place of the board. */
     picture?: Snippet | undefined;
+    /** Shown in place of the caption. */
+    caption?: Snippet | undefined;
     children?: Snippet;
   }
-  let { game, as = 'all', led = false, controls = true, picture, children }: Props = $props();
+  let { game, as = 'all', led = false, controls = true, picture, caption, children }: Props = $props();
 
   const cast = useCast();
   const position = new ReplayPosition(() => ({ game, as, cast }));
@@ -33,7 +35,9 @@
     {:else}<PositionBoard {position} still={!controls} />{/if}
   </div>
   <div class="helm">
-    <div class="told"><Caption {position} quiet={led} /></div>
+    <div class="told">
+      {#if caption}{@render caption()}{:else}<Caption {position} quiet={led} />{/if}
+    </div>
     {#if controls}<Controls {position} veiled={led} {children} />{/if}
   </div>
 </div>

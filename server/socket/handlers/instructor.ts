@@ -22,6 +22,7 @@ import type { Subject } from '../../../shared/class/model/discussion.ts';
 import { findMeeting } from '../../../shared/class/state/meeting-list.ts';
 import { meetingView } from '../../../shared/wire/meeting-view.ts';
 import { attendanceAt } from '../../../shared/class/marks/attendance.ts';
+import { recapView } from '../../../shared/host/class/recap-views.ts';
 
 /** In characters. This many can arrive over a slow link before the request times out. */
 const PART_SIZE = 250_000;
@@ -57,6 +58,7 @@ export const INSTRUCTOR_HANDLERS = {
     if (!state.students.has(student)) return refused('unknown-student');
     presence.hints.send(state, student, { note, noteOnly: noteOnly === true && note !== '' }, classroom.now());
     presence.changed();
+    classroom.runInternal({ type: 'hint-sent', student, at: classroom.now() }, () => undefined);
     return { ok: true };
   }),
 
@@ -112,6 +114,13 @@ export const INSTRUCTOR_HANDLERS = {
     return { ok: true, meeting: { ...view, students, votes } };
   }),
 
+  recap: asInstructor(async (classroom, { meeting, sitting }, caller) => {
+    const teacher = classroom.team.find(caller.class?.subscriber.teacher);
+    if (teacher === null) return refused('not-instructor');
+    const recap = await recapView(classroom, teacher, meeting, sitting);
+    return recap === null ? refused('unknown-meeting') : { ok: true, recap };
+  }),
+
   draft: asInstructor(({ state }, { draft }) => {
     const homework = draftIn(state, draft);
     return homework === undefined ? refused('changed-meanwhile') : { ok: true, homework };
@@ -158,8 +167,11 @@ export const INSTRUCTOR_HANDLERS = {
     return { ok: true, revision, attempts: attempts.filter(({ student }) => sees(student)) };
   }),
 
-  shortlist: asInstructor(async (classroom, _, { sees }) => {
-    const answer = await classroom.shortlist();
+  shortlist: asInstructor(async (classroom, { moment }, { sees }) => {
+    const answer =
+      moment === undefined
+        ? await classroom.shortlist()
+        : ({ ok: true, moments: await classroom.preview(moment) } as const);
     return answer.ok ? { ok: true, moments: answer.moments.map((moment) => narrowed(moment, sees)) } : answer;
   }),
 

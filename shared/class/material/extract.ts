@@ -10,6 +10,7 @@ import type { ClassState } from '../model/class.ts';
 import { withoutId } from '../agenda-file.ts';
 import type { ClassProtocols } from '../protocol.ts';
 import { positionIn } from '../state/meeting-list.ts';
+import { withoutDebriefs } from '../model/agenda.ts';
 
 /** `meetings`: the past ones, the current one and those to come. One that had no date gets the day on which it was held. */
 export function materialOf(
@@ -38,7 +39,7 @@ export function materialOf(
       ({ topic, protocol, steps, began, dates = began === null ? undefined : [{ section: null, at: began }] }) => ({
         topic,
         protocol,
-        steps: steps.map(withoutId),
+        steps: withoutDebriefs(steps).map(withoutId),
         ...(dates && { dates }),
       }),
     ),

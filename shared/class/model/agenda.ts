@@ -5,6 +5,7 @@ import type { Concept } from '../../learning/questions/concepts.ts';
 import type { RichTextFlag, OwnQuestion } from './questions.ts';
 import type { CAMPAIGN_PACES } from '../../engine/room/campaign.ts';
 import type { GeneratorField } from '../../learning/questions/question.ts';
+import type { Seat } from '../../engine/game/seats.ts';
 
 export interface StepBase<Kind extends string> {
   readonly kind: Kind;
@@ -64,9 +65,20 @@ interface MayTakeReasons {
   readonly reasons?: true;
 }
 
+/** A move in one of the class's games. */
+export interface GameMoment {
+  /** The game, or one of its instances. */
+  readonly session: string;
+  /** The last event before the move. */
+  readonly seq: number;
+  readonly seat: Seat;
+}
+
 export interface DiscussStep extends StepBase<'discuss'>, MayTakeReasons {
   /** The step opens a generated question on this concept. Without it, the instructor picks a moment from the games. */
   readonly concept?: Concept;
+  /** The step is a debrief, whose shortlist is these moments. */
+  readonly moments?: readonly GameMoment[];
 }
 
 export interface VoteStep extends StepBase<'vote'>, MayTakeReasons {
@@ -107,7 +119,15 @@ export const SLIDES = ['problem', 'roles', 'phase-1', 'phase-2', 'failure', 'pur
 export type Slide = (typeof SLIDES)[number];
 
 /** Lengths are in characters. `size` is that of the whole agenda as JSON, which has to fit into one request. */
-export const AGENDA_LIMITS = { steps: 40, minutes: 180, id: 40, title: 80, notes: 3000, size: 48_000 } as const;
+export const AGENDA_LIMITS = {
+  steps: 40,
+  moments: 10,
+  minutes: 180,
+  id: 40,
+  title: 80,
+  notes: 3000,
+  size: 48_000,
+} as const;
 
 /** The slides in one step, and the characters on one slide. */
 export const SLIDE_LIMITS = { slides: 30, text: 2000 } as const;
@@ -313,6 +333,15 @@ export function namedPuzzle({ steps, at }: Pick<Agenda, 'steps' | 'at'>): string
 
 export function namedConcept(step: StoredStep | undefined): Concept | undefined {
   return step && 'concept' in step ? step.concept : undefined;
+}
+
+export function momentsOfStep(step: StoredStep | undefined): readonly GameMoment[] {
+  return (step && 'moments' in step && step.moments) || [];
+}
+
+/** A debrief is about one class's games in one week, so it stays out of files and copies. */
+export function withoutDebriefs<One extends StoredStep>(steps: readonly One[]): readonly One[] {
+  return steps.filter((step) => momentsOfStep(step).length === 0);
 }
 
 export function withIds(steps: readonly StoredStep[]): readonly StoredStep[] {

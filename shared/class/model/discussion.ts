@@ -1,6 +1,6 @@
 /** A discussion by peer instruction: students vote alone, talk to a neighbour, vote again, and then see the answer. */
-import type { Seat } from '../../engine/game/seats.ts';
 import type { RuleId } from '../../engine/game/verdict.ts';
+import type { GameMoment } from './agenda.ts';
 import type { Student } from './people.ts';
 import type { ClassQuestion } from './questions.ts';
 
@@ -8,12 +8,9 @@ export const STAGES = ['first-vote', 'talk', 'second-vote', 'revealed'] as const
 export type DiscussionStage = (typeof STAGES)[number];
 
 /** The moment of a game that a question is about. */
-export interface Origin {
-  readonly session: string;
-  /** The last event before the move, and its game time. */
-  readonly seq: number;
+export interface Origin extends GameMoment {
+  /** The game time of the last event before the move. */
   readonly at: number;
-  readonly seat: Seat;
   /** `alone`: the army attacked alone. `staged`: a bot broke the rule, or the lesson asked a student to. */
   readonly what: 'broken' | 'stopped' | 'alone' | 'staged' | 'correct';
   readonly rule: RuleId | null;
@@ -35,8 +32,11 @@ export type Votes = ReadonlyMap<Student, string>;
 export type VoteTally = Readonly<Record<string, number>>;
 export type Tallies = Readonly<Record<'first' | 'second', VoteTally>>;
 
-/** One frame of a `GameFilm`. A number is the index of a turning point in the game's story. `pause` is just before the move. */
-export type FilmShot = 'opening' | 'pause' | 'move' | 'charge' | number;
+/**
+ * One frame of a `GameFilm`. A number is the index of a turning point in the game's story. `pause` is just before the move, and
+ * `put-right` has the whole game beside its correction.
+ */
+export type FilmShot = 'opening' | 'pause' | 'move' | 'charge' | 'put-right' | number;
 
 /** A game's ending as a slide show: `before` leads up to the discussed move, and `after` follows the answer, up to the charge. */
 export interface GameFilm {

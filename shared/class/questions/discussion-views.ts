@@ -23,6 +23,7 @@ import {
   tallyVotes,
 } from '../state/discussion.ts';
 import type { RankedSubject } from './instructive-moments.ts';
+import { momentsToCome } from '../state/debrief.ts';
 
 /** What phones and the projector get. */
 export interface DiscussionView {
@@ -59,6 +60,8 @@ export interface DashboardDiscussion extends DiscussionView {
   readonly seen: boolean;
   /** The part of the film that belongs to this stage. Null if there is none, or the game has been deleted. */
   readonly film: FilmView | null;
+  /** The step is a debrief, and has moments that haven't been opened. */
+  readonly hasMore?: true;
   readonly voted: { readonly first: number; readonly second: number };
   /** Present if the question takes reasons: those on the projector, and a number that differs whenever any has changed. */
   readonly reasons?: { readonly shown: readonly ReasonLine[]; readonly changes: number };
@@ -119,6 +122,7 @@ export function dashboardDiscussion(state: ClassState): DashboardDiscussion | nu
     previous: stageBefore(discussion),
     seen: discussion.seen === true,
     film: filmView(state, discussion),
+    ...(momentsToCome(state).length > 0 && { hasMore: true }),
   };
 }
 

@@ -228,6 +228,16 @@ export function* momentQuestions(
   }
 }
 
+/** The question on a move that the instructor has chosen, which is a generated one if the position makes no fair question. */
+export function subjectOfMove(protocol: PlayedProtocol, candidate: CandidateMoment, seedFor: Seeds): RankedSubject {
+  const [fallback] = protocol.teaching.discussing.fallbacks;
+  const subject = subjectOf(protocol, candidate, seedFor, () => []) ?? {
+    question: generateQuestion([protocol], fallback, seedFor(fallback)),
+    origin: originOf(candidate, true),
+  };
+  return { ...subject, upset: candidate.upset ?? null, erring: 0 };
+}
+
 /** A mistake or an upset whose own position makes no fair question gets the nearest one that is fair. */
 function subjectOf(
   protocol: PlayedProtocol,

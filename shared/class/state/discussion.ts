@@ -10,7 +10,7 @@ import {
   type Votes,
   type VoteTally,
 } from '../model/discussion.ts';
-import { stepId } from '../model/agenda.ts';
+import { stepId, type GameMoment } from '../model/agenda.ts';
 import type { ClassState } from '../model/class.ts';
 import { splitInstanceId } from '../../engine/judge/instances.ts';
 import { currentTraits } from '../steps/traits.ts';
@@ -107,6 +107,9 @@ export function highlightedMoment({ highlight, meeting, plan }: ClassState): str
 export function votingRoundOf(stage: DiscussionStage): 'first' | 'second' | null {
   return stage === 'first-vote' ? 'first' : stage === 'second-vote' ? 'second' : null;
 }
+
+export const isSameMoment = (one: GameMoment, other: GameMoment): boolean =>
+  one.session === other.session && one.seq === other.seq && one.seat === other.seat;
 
 /** Identifies a moment. The id stays the same when the shortlist is computed again. */
 export function momentId({ question, origin }: Subject): string {

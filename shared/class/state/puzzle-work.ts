@@ -4,7 +4,7 @@ import { protocolIdOf, protocolIn } from '../../engine/game/protocol-id.ts';
 import { classPuzzlesOf, type PuzzleId } from '../../learning/puzzles/puzzles.ts';
 import type { ClassState } from '../model/class.ts';
 import { namedPuzzle } from '../model/agenda.ts';
-import { sittingOf } from './sittings.ts';
+import { protocolOfSitting, sittingOf } from './sittings.ts';
 
 /** Unless a step names one, each meeting on a protocol has that protocol's next puzzle. */
 export function defaultPuzzle(outline: Outline, state: ClassState, sitting = state.meeting): PuzzleId | undefined {
@@ -32,6 +32,6 @@ export function activityPuzzleOf(
 ): PuzzleId | undefined {
   const [kind, named] = activity.split(' ');
   if (kind !== 'warm-up') return undefined;
-  const { outline } = protocolIn(protocols, state.term.ended[sitting - 1] ?? state.settings.room);
+  const { outline } = protocolIn(protocols, protocolOfSitting(state, sitting));
   return named ?? defaultPuzzle(outline, state, sitting);
 }

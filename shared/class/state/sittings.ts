@@ -8,6 +8,7 @@ import type { Section, Sitting } from '../model/sections.ts';
 import type { ClassState } from '../model/class.ts';
 import type { Scope } from '../model/evidence.ts';
 import { traitsOf } from '../steps/traits.ts';
+import type { Named } from '../../engine/game/protocol-id.ts';
 
 type Held = Pick<ClassState, 'meeting' | 'sittings'>;
 
@@ -21,6 +22,10 @@ export function sittingsIn(state: Held): readonly Sitting[] {
 
 export function sittingsOf(state: Held, meeting: number): readonly number[] {
   return sittingsIn(state).flatMap((one, i) => (one.meeting === meeting ? [i + 1] : []));
+}
+
+export function protocolOfSitting({ term, settings }: ClassState, sitting: number): Named {
+  return term.ended[sitting - 1] ?? settings.room;
 }
 
 export function lastMeeting(state: Held): number {

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import type { Outline, Outlined } from '../../engine/game/outline.ts';
 import type { Named } from '../../engine/game/protocol-id.ts';
-import { number, wholeNumber } from '../../engine/game/schemas.ts';
+import { number, seat, wholeNumber } from '../../engine/game/schemas.ts';
 import { allConcepts } from '../../learning/questions/concepts.ts';
 import type { ClassEvent, ClassState, StudentCommand, ClassCommand } from '../model/class.ts';
 import { AGENDA_LIMITS, type SlidePlace, type StepView, type StoredStep } from '../model/agenda.ts';
@@ -84,6 +84,8 @@ export function stepSchema<const Kind extends string, const Fields extends v.Obj
     ...fields,
   });
 }
+
+export const momentSchema = v.strictObject({ session: v.pipe(v.string(), v.maxLength(40)), seq: wholeNumber, seat });
 
 const filled = (most: number) => v.pipe(v.string(), v.maxLength(most), v.regex(/\S/, 'blank'));
 

@@ -1,7 +1,14 @@
 /** A vote on the instructor's own question, and a discussion of moments from the games or of a concept. */
 import * as v from 'valibot';
 import { allConcepts, type Concept } from '../../learning/questions/concepts.ts';
-import { namedConcept, stepId, type DiscussStep, type VoteStep } from '../model/agenda.ts';
+import {
+  AGENDA_LIMITS,
+  momentsOfStep,
+  namedConcept,
+  stepId,
+  type DiscussStep,
+  type VoteStep,
+} from '../model/agenda.ts';
 import { questionOnConcept } from '../questions/concept-question.ts';
 import { discussionWithReasons } from '../questions/reasons.ts';
 import { keyOwnQuestion, withoutKey, type ClassQuestion } from '../model/questions.ts';
@@ -20,7 +27,14 @@ import {
   talliesIn,
   wasRevealed,
 } from '../state/discussion.ts';
-import { ownQuestionSchema, stepSchema, type ActivityRules, type StepRules, type SubjectSource } from './step-rules.ts';
+import {
+  momentSchema,
+  ownQuestionSchema,
+  stepSchema,
+  type ActivityRules,
+  type StepRules,
+  type SubjectSource,
+} from './step-rules.ts';
 import { expectedVoters, isVoteInMarks, leaveVote, voteActivityOf, revealVote } from '../marks/vote-marks.ts';
 import { withEntry, without } from '../collections.ts';
 import type { ClassPart, Deciding } from '../model/class-part.ts';
@@ -222,7 +236,8 @@ function openQuestion(
   const concept = command.type === 'open-moment' ? namedConcept(step) : undefined;
   if (concept !== undefined) return done(...openConcept(state, concept, context));
   const opened = openDiscussion(context);
-  const asked = 'ask' in command ? [{ type: 'shot-shown', shot: null } as const] : [];
+  const skipsFilm = 'ask' in command || (command.type === 'discuss' && momentsOfStep(step).length > 0);
+  const asked = skipsFilm ? [{ type: 'shot-shown', shot: null } as const] : [];
   return opened.length === 0 ? done() : done(...leaveVote(state, context.now), ...opened, ...asked);
 }
 
@@ -277,14 +292,18 @@ const reasons = v.exactOptional(v.literal(true));
 
 export const discussStepRules: StepRules<DiscussStep> = {
   schema: (protocols) =>
-    stepSchema('discuss', { concept: v.exactOptional(v.picklist(allConcepts(protocols))), reasons }),
+    stepSchema('discuss', {
+      concept: v.exactOptional(v.picklist(allConcepts(protocols))),
+      moments: v.exactOptional(v.pipe(v.array(momentSchema), v.minLength(1), v.maxLength(AGENDA_LIMITS.moments))),
+      reasons,
+    }),
   // As a meeting's first step, it waits for `open-moment`, because the agenda may still be in preparation.
   enter: (state, { concept }, context) =>
     concept === undefined || state.plan.since === null ? [] : openConcept(state, concept, context),
   activity: voting,
   subject: subjectSource,
-  // A concept was chosen for what the class needed that week.
-  repeat: (step) => (step.concept === undefined ? step : null),
+  // A concept or a debrief was chosen for what the class needed that week.
+  repeat: (step) => ((step.concept ?? step.moments) === undefined ? step : null),
 };
 
 export const voteStepRules: StepRules<VoteStep> = {

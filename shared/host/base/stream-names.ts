@@ -14,10 +14,11 @@ export const pictureListStream = (code: string): string => `album/${code}`;
 /** The caches of a class. They are stored like names too, and have no lines. */
 export const snapshotStream = (code: string): string => `snapshot/${code}`;
 export const shelfStream = (code: string, scope: string): string => `shelf/${code}/${scope}`;
+export const digestsStream = (code: string, sitting: number): string => `digests/${code}/${sitting}`;
 /** What a server remembers about itself, by topic. These store only names, and no lines. */
 export const serverStream = (topic: 'outages' | 'retention' | 'scrub'): string => `server/${topic}`;
 export const isClassLog = (stream: string): boolean => stream.startsWith(classStream(''));
-export const CACHE_KINDS = ['snapshot', 'shelf'];
+export const CACHE_KINDS = ['snapshot', 'shelf', 'digests'];
 export const isCache = (stream: string): boolean => CACHE_KINDS.some((kind) => stream.startsWith(`${kind}/`));
 /** Whether the stream holds one of the server's own keys, as a single line. */
 export const isKey = (stream: string): boolean => stream.startsWith('key/');

@@ -113,7 +113,7 @@ export class Classes extends Registry<Classroom> {
   /** Deletes a class with its rooms, games and names. Its log goes last, so the owner can try again after a failure. */
   async delete(classroom: Classroom, answer: OnCommit): Promise<void> {
     const { store, rooms } = this.#deps;
-    const { code, archive, names, reasons, presence } = classroom;
+    const { code, archive, recaps, names, reasons, presence } = classroom;
     // This write fails if another server has taken the class over.
     const refusal = await classroom.term.record({ type: 'visited' });
     if (refusal !== null) return answer(refusal);
@@ -122,6 +122,7 @@ export class Classes extends Registry<Classroom> {
     for (const one of running) one.close(null);
     try {
       await Promise.all(running.map((one) => one.settled()));
+      await recaps.settled();
       await Promise.all([archive.settled(), names.close(), reasons.settled(), classroom.teamAccounts.prune()]);
       for (const stream of new Set([...games, ...(await streamsUsedBy(this.#deps, code))])) await store.remove(stream);
       await removeClass(store, code, scopesOf(classroom.state));

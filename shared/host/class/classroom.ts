@@ -3,7 +3,7 @@
  * reconciled. They are reconciled again whenever the class or a room is loaded. So no change is lost between the two
  * logs.
  */
-import { stepId, type ShownAgenda } from '../../class/model/agenda.ts';
+import { stepId, type GameMoment, type ShownAgenda } from '../../class/model/agenda.ts';
 import type { ClassProtocols } from '../../class/protocol.ts';
 import { sessionStream } from '../base/stream-names.ts';
 import type { CheckedCommand, Worksheet } from '../../class/model/homework.ts';
@@ -63,6 +63,7 @@ import { shownAgenda, shownSteps } from '../../class/state/shown-agenda.ts';
 import { upgradeAgenda } from '../../class/state/agenda-upgrade.ts';
 import { isAnswerSecret } from '../../class/state/discussion.ts';
 import { ClassDowntime } from './downtime.ts';
+import { Recaps } from './recaps.ts';
 
 export type LoadedClass = StoredLog & StoredNames & { readonly reasons: readonly StoredReason[] };
 
@@ -73,6 +74,7 @@ export class Classroom implements RegistryItem {
   readonly attempts: Attempts;
   readonly puzzle: PuzzleProgress;
   readonly marker: GameMarker;
+  readonly recaps: Recaps;
   readonly names: ClassNames;
   readonly reasons: ClassReasons;
   readonly enrolment: Enrolment;
@@ -131,6 +133,7 @@ export class Classroom implements RegistryItem {
     this.studentAccounts = new StudentAccounts(log, this.names, this.enrolment, this.admission, deps);
     this.pictures = new ClassPictures(log, deps);
     this.marker = new GameMarker(log, presence.history, deps);
+    this.recaps = new Recaps(log, this.marker, deps);
     this.term = new TermTracker(log, presence, this.marker, this.names, deps);
     this.downtime = new ClassDowntime(log, this.names, deps);
     const { names, term, marker } = this;
@@ -251,6 +254,10 @@ export class Classroom implements RegistryItem {
     return this.#teaching.shortlist();
   }
 
+  preview(moment: GameMoment): ReturnType<TeachingCommands['preview']> {
+    return this.#teaching.preview(moment);
+  }
+
   study(student: Student, device: Device, id: string, command: StudentCommand, answer: OnCommit): void {
     const isForTicket = command.type === 'pose' || command.type === 'pick' || command.type === 'skip';
     if (isForTicket && hasTicketElsewhere(this.decided, device, student)) {
@@ -357,6 +364,7 @@ export class Classroom implements RegistryItem {
     }
     const hasLostVotes = state.deleted !== before.deleted || state.discussions.length < before.discussions.length;
     if (hasLostVotes || state.meeting !== before.meeting) this.reasons.reconcile();
+    if (state.meeting > before.meeting) this.recaps.prepare(before.meeting);
     this.#forgetGone(before).catch((error: unknown) => {
       this.#deps.log.error({ error, class: this.code }, 'failed to delete a name');
     });

@@ -1,9 +1,10 @@
-/** Reads the games of the current meeting, and draws up the shortlist of a discussion. */
-import { isPlayed, playedIn, markingProtocolOf, type PlayedProtocol, meetingProtocol } from '../../class/protocol.ts';
+/** Draws up the shortlist of a discussion, from the current meeting's games or a debrief's moments. */
+import { isPlayed, type PlayedProtocol, meetingProtocol } from '../../class/protocol.ts';
 import { discussionsOfMeeting, discussionsOfStep, highlightedMoment, momentId } from '../../class/state/discussion.ts';
 import type { SubjectToOpen, Subject } from '../../class/model/discussion.ts';
 import { battlesResult } from '../../class/marks/battles-result.ts';
-import { workIn } from '../../class/model/evidence.ts';
+import type { GameMoment } from '../../class/model/agenda.ts';
+import { debriefMoments, momentsToCome, sittingOfGame } from '../../class/state/debrief.ts';
 import {
   filmAround,
   candidateMomentsIn,
@@ -11,35 +12,35 @@ import {
   pickBestMoments,
   momentQuestions,
   type CandidateMoment,
-  type FinishedGame,
+  subjectOfMove,
   type MomentQuestion,
   type RankedSubject,
 } from '../../class/questions/instructive-moments.ts';
 import { conceptsToCome, questionAgainst, refutedBefore } from '../../class/questions/follow-up.ts';
-import { findClassGame, sessionsIn, type ClassGameEntry } from '../../class/state/games.ts';
+import { sessionsIn } from '../../class/state/games.ts';
 import { memo } from '../../class/collections.ts';
 import type { AgreementFailure } from '../../class/part.ts';
 import { highlightedIn, type ShortlistEntry } from '../../class/questions/discussion-views.ts';
 import type { ClassState } from '../../class/model/class.ts';
-import type { GameEvent } from '../../engine/game/events.ts';
-import type { GameHeader } from '../../engine/game/header.ts';
 import { protocolIdOf } from '../../engine/game/protocol-id.ts';
 import { sightsIn } from '../../engine/room/state.ts';
-import { versionedSeed } from '../../learning/questions/question.ts';
-import { inSteps } from '../base/time-slicing.ts';
+import { NEWEST_GENERATOR, versionedSeed } from '../../learning/questions/question.ts';
 import { roomAsOfGame } from '../room/room-as-of-game.ts';
-import type { ClassDeps } from './deps.ts';
+import type { ClassArchive } from './class-archive.ts';
+import { logUnreadable, readGame, readParts, stopsIn, type ReadGame, type ReadingGames } from './finished-games.ts';
 import { splitInstanceId } from '../../engine/judge/instances.ts';
 
-type Deps = Pick<ClassDeps, 'protocols' | 'store' | 'clock' | 'log' | 'verdicts'>;
+type Deps = ReadingGames & { readonly archive: Pick<ClassArchive, 'recall'> };
 
 type Ranking = ReturnType<typeof pickBestMoments>;
 
 /** The search holds games in memory, so it reads about this many events of failed games, and as many of the latest others. */
 const MAX_EVENTS = 100_000;
 
-/** The best moment that the meeting hasn't discussed, for a client that has no shortlist. */
-export async function bestSubject(deps: Deps, state: ClassState): Promise<Subject> {
+/** The best moment that the meeting hasn't discussed, for a client that has no shortlist. In a debrief, that is the next. */
+export async function bestSubject(deps: Deps, state: ClassState): Promise<SubjectToOpen> {
+  const [next] = await subjectsAt(deps, state, momentsToCome(state));
+  if (next !== undefined) return withFootage(deps, state, next);
   const seed = seedOf(deps, state, state.discussions.length);
   const found = await search(deps, state, discussionsOfMeeting(state), () => seed);
   // If the protocol has games, API clients rely on `discuss` to ask about them, whichever step came before.
@@ -49,8 +50,19 @@ export async function bestSubject(deps: Deps, state: ClassState): Promise<Subjec
 }
 
 export async function shortlistOf(deps: Deps, state: ClassState): Promise<readonly ShortlistEntry[]> {
+  return withGames(deps, state, await entriesOf(deps, state));
+}
+
+/** The entry that a debrief would have for this moment. Empty if the game is gone, or has no such move. */
+export async function previewOf(deps: Deps, state: ClassState, moment: GameMoment): Promise<readonly ShortlistEntry[]> {
+  const subjects = await subjectsAt(deps, state, [moment]);
+  const entries = subjects.map((subject) => ({ ...subject, id: momentId(subject), game: null, asked: null }));
+  return withGames(deps, state, entries);
+}
+
+function withGames(deps: Deps, state: ClassState, entries: readonly ShortlistEntry[]): Promise<ShortlistEntry[]> {
   return Promise.all(
-    (await entriesOf(deps, state)).map(async (entry) => {
+    entries.map(async (entry) => {
       const game = await readGame(deps, state, entry.origin?.session);
       return {
         ...(await withPartners(deps, state, entry)),
@@ -60,19 +72,41 @@ export async function shortlistOf(deps: Deps, state: ClassState): Promise<readon
   );
 }
 
-/** The shortlist's highlighted entry, with the frames of its game's replay and its table of rounds. */
+/** The shortlist's highlighted entry, with the frames of its game's film and its table of rounds. */
 export async function highlightedSubject(deps: Deps, state: ClassState): Promise<SubjectToOpen> {
   const entry = highlightedIn(await entriesOf(deps, state), highlightedMoment(state));
   if (entry === undefined) return bestSubject(deps, state);
-  if (entry.asked !== null) return { resume: entry.asked.number };
-  const { question, origin } = await withPartners(deps, state, entry);
+  return entry.asked === null ? withFootage(deps, state, entry) : { resume: entry.asked.number };
+}
+
+async function withFootage(deps: Deps, state: ClassState, subject: Subject): Promise<SubjectToOpen> {
+  const { question, origin } = await withPartners(deps, state, subject);
   const game = await readGame(deps, state, origin?.session);
   if (origin === null || game === null) return { question, origin };
   const { header, events, verdict } = game;
   const { pointsIn, tableIn } = game.protocol.teaching.discussing;
   const table = origin.similar ? undefined : tableIn?.({ header, events }, verdict);
-  const film = filmAround(origin, pointsIn({ header, events }, verdict));
-  return { question, origin, film, ...(table && { table }) };
+  const { before, after } = filmAround(origin, pointsIn({ header, events }, verdict));
+  const isDebrief = debriefMoments(state).length > 0;
+  return { question, origin, film: { before, after: isDebrief ? ['put-right'] : after }, ...(table && { table }) };
+}
+
+/** A moment's question is the same in its preview and in every sitting. A moment whose game or move is gone has none. */
+async function subjectsAt(deps: Deps, state: ClassState, moments: readonly GameMoment[]): Promise<RankedSubject[]> {
+  const subjects: RankedSubject[] = [];
+  for (const { session, seq, seat } of moments) {
+    const sitting = sittingOfGame(state, session);
+    const stops = sitting === null ? [] : stopsIn(await deps.archive.recall({ meeting: sitting }), sitting);
+    const game = sitting === null ? null : await readGame(deps, state, session, stops);
+    if (game === null) continue;
+    const { protocol } = game;
+    // A move that was stopped comes last, and is more telling than the correction that followed it.
+    const move = candidateMomentsIn(protocol, game).findLast((one) => one.seq === seq && one.seat === seat);
+    const seedFor = (name: string): string =>
+      versionedSeed(protocol, `${state.link} ${session} ${name}`, NEWEST_GENERATOR);
+    if (move !== undefined) subjects.push(subjectOfMove(protocol, move, seedFor));
+  }
+  return subjects;
 }
 
 /** Caches the ranking, which every dashboard requests and the Next button needs again. It changes only when a game does. */
@@ -88,10 +122,12 @@ async function entriesOf(deps: Deps, state: ClassState): Promise<readonly Shortl
   const belief = refutedBefore(meetingProtocol(deps.protocols, state).outline, state);
   const seedFor = (name: string): string => `${seed} ${name}`;
   const inputs = [state.members, played, marking.games, meeting, settings, seed, fewest, belief] as const;
-  const ranked = await RANKED(
-    [...inputs, earlier.map(momentId).join(), leadingConcepts(deps, state).join()],
-    async () => withFollowUp(deps, state, await search(deps, state, earlier, seedFor, fewest), seedFor),
-  );
+  const rank = (): Promise<readonly RankedSubject[]> =>
+    RANKED([...inputs, earlier.map(momentId).join(), leadingConcepts(deps, state).join()], async () =>
+      withFollowUp(deps, state, await search(deps, state, earlier, seedFor, fewest), seedFor),
+    );
+  const included = await subjectsAt(deps, state, debriefMoments(state));
+  const ranked = included.length > 0 ? included : await rank();
   const unranked = own.map(({ question, origin }) => ({ question, origin, upset: null, erring: 0 }));
   const ids = [...ranked, ...unranked].map(momentId);
   return [...ranked, ...unranked]
@@ -135,13 +171,37 @@ async function search(
   const protocol = meetingProtocol(deps.protocols, state);
   const reserved = conceptsToCome(protocol, state);
   if (!isPlayed(protocol)) return pickBestMoments(protocol, [], earlier, seedFor, fewest, reserved);
+  const tried = await tryMoments(deps, protocol, await candidatesOfMeeting(deps, state, protocol), earlier, seedFor);
+  return pickBestMoments(protocol, tried, earlier, seedFor, fewest, reserved, leadingConcepts(deps, state));
+}
+
+export async function tryMoments(
+  { clock }: ReadingGames,
+  ...search: Parameters<typeof momentQuestions>
+): Promise<readonly MomentQuestion[]> {
   const tried: MomentQuestion[] = [];
-  for (const found of momentQuestions(protocol, await candidatesOfMeeting(deps, state), earlier, seedFor)) {
+  for (const found of momentQuestions(...search)) {
     tried.push(found);
     // Each candidate replays a game, so yield to the event loop in between.
-    await new Promise<void>((resolve) => deps.clock.soon(resolve));
+    await new Promise<void>((resolve) => clock.soon(resolve));
   }
-  return pickBestMoments(protocol, tried, earlier, seedFor, fewest, reserved, leadingConcepts(deps, state));
+  return tried;
+}
+
+/** The moves in those of these games that are about this protocol. */
+export function candidatesIn(
+  deps: ReadingGames,
+  state: ClassState,
+  { outline }: PlayedProtocol,
+  games: readonly ReadGame[],
+): readonly CandidateMoment[] {
+  return games.flatMap((game) => {
+    try {
+      return protocolIdOf(game.header) === outline.id ? candidateMomentsIn(game.protocol, game) : [];
+    } catch (error) {
+      return logUnreadable(deps, state, game.session)(error) ?? [];
+    }
+  });
 }
 
 /** The concepts that need the most work, which the projector shows after the battles. */
@@ -149,86 +209,32 @@ function leadingConcepts({ protocols }: Deps, state: ClassState): readonly strin
   return state.tracksRules ? (battlesResult(protocols, state)?.needWork.map(({ concept }) => concept) ?? []) : [];
 }
 
-async function candidatesOfMeeting(deps: Deps, state: ClassState): Promise<readonly CandidateMoment[]> {
-  const { meeting, portfolio, members, settings } = state;
+async function candidatesOfMeeting(
+  deps: Deps,
+  state: ClassState,
+  protocol: PlayedProtocol,
+): Promise<readonly CandidateMoment[]> {
+  const { meeting } = state;
   const sessions = sessionsIn(state, { meeting })
     .filter((one) => state.marking.games.has(one))
     .toReversed();
   const upsets = new Map<string, AgreementFailure['kind'] | null>();
   for (const session of sessions) {
-    const summary = await deps.verdicts.summary(session).catch(logged(deps, state, session));
+    const summary = await deps.verdicts.summary(session).catch(logUnreadable(deps, state, session));
     if (summary !== null) upsets.set(session, summary.upset);
   }
-  const stops = [...workIn(portfolio, { meeting })].flatMap(([student, { evidence }]) =>
-    evidence.flatMap(({ source }) => (source.kind === 'move' && source.stopped ? [{ student, source }] : [])),
-  );
+  const stops = stopsIn(state, meeting);
   const candidates = new Map<string, readonly CandidateMoment[]>();
   for (const kinds of [['split', 'alone'], [null]]) {
     let size = 0;
     for (const session of kinds.flatMap((kind) => sessions.filter((one) => upsets.get(one) === kind))) {
       if (size > MAX_EVENTS) break;
-      for (const game of await gamesIn(deps, state, session)) {
-        if (protocolIdOf(game.header) !== protocolIdOf(settings.room)) continue;
-        const students = members.get(game.room) ?? new Map<string, string>();
-        const stopped = stops.filter(({ source }) => source.session === game.session);
-        try {
-          const found = candidateMomentsIn(game.protocol, { ...game, students, stopped });
-          candidates.set(session, [...(candidates.get(session) ?? []), ...found]);
-        } catch (error) {
-          logged(deps, state, session)(error);
-        }
-        size += game.events.length;
-      }
+      const games = await readParts(deps, state, session, stops);
+      candidates.set(session, candidatesIn(deps, state, protocol, games));
+      size += games.reduce((sum, { events }) => sum + events.length, 0);
     }
   }
   return sessions.flatMap((session) => candidates.get(session) ?? []);
-}
-
-/** One damaged game must not hide the others. */
-function logged({ log }: Deps, { code }: ClassState, session: string) {
-  return (error: unknown): null => {
-    log.error({ error, class: code, session }, 'failed to read a game for a discussion');
-    return null;
-  };
-}
-
-interface Game extends Omit<FinishedGame, 'students' | 'stopped'> {
-  readonly protocol: PlayedProtocol;
-  /** Null outside missions. */
-  readonly night: number | null;
-}
-
-/** `id` names a session, or one of its instances. */
-async function readGame(deps: Deps, state: ClassState, id: string | undefined): Promise<Game | null> {
-  const games = id === undefined ? [] : await gamesIn(deps, state, splitInstanceId(id).game);
-  return games.find(({ session }) => session === id) ?? null;
-}
-
-/** A session's game, or each of its instances. Empty if it is gone, or still running, because its letters are still secret. */
-async function gamesIn(deps: Deps, state: ClassState, session: string): Promise<readonly Game[]> {
-  const played = findClassGame(state, session);
-  return (played && (await finishedGames(deps, played).catch(logged(deps, state, session)))) ?? [];
-}
-
-async function finishedGames(
-  { protocols, clock, verdicts }: Deps,
-  { session, room }: ClassGameEntry,
-): Promise<readonly Game[]> {
-  if (!(await verdicts.isOver(session))) return [];
-  const [top = '', ...lines] = (await verdicts.finishedRecord(session)).trimEnd().split('\n');
-  const events: GameEvent[] = [];
-  await inSteps(lines, clock, (line) => events.push(JSON.parse(line) as GameEvent));
-  const verdict = (await verdicts.on(session))?.verdict;
-  if (verdict === undefined) return [];
-  const header = JSON.parse(top) as GameHeader;
-  const protocol = markingProtocolOf(protocols, header);
-  const whole = { session, room, header, events, verdict, protocol, night: header.mission ?? null };
-  const { splitting } = protocol.teaching;
-  if (splitting === undefined) return [whole];
-  const own = splitting.verdictsIn(verdict);
-  return playedIn(protocols, header)
-    .instances(whole)
-    .map((record, i) => ({ ...whole, ...record, session: record.header.id, verdict: own[i] }) as Game);
 }
 
 /** A record names one player for each seat, but a partner on that seat made the move too. */

@@ -12,12 +12,13 @@ import type { Outlined } from '../../engine/game/outline.ts';
 import type { AssignmentView } from '../../wire/class-view.ts';
 import type { Clock } from '../base/clock.ts';
 import { chunksSize, type Store, type StoredChunk } from '../base/store.ts';
-import { classStream, shelfStream, snapshotStream } from '../base/stream-names.ts';
+import { classStream, digestsStream, shelfStream, snapshotStream } from '../base/stream-names.ts';
 import { inSteps } from '../base/time-slicing.ts';
 import { assignmentViews } from './assignment-views.ts';
 import { packToLines, unpackFromLines } from './packed-text.ts';
+import type { GameDigest } from '../../class/recap/game-digest.ts';
 
-/** Raise this whenever the same log would give another state, other shelves or another digest. A golden test says when. */
+/** Raise this whenever the same log would give another state, other shelves or other digests. A golden test says when. */
 export const SNAPSHOT_VERSION = 8;
 const VERSION = `${SNAPSHOT_VERSION} ${Object.keys(NO_CLASS).join(' ')}`;
 /** Characters in one stored row. SQLite reads a whole row of names to compare its key, so a huge row slows every search. */
@@ -135,9 +136,24 @@ export async function writeShelf(store: Store, code: string, scope: Scope, shelf
   await writeCache(store, shelfStream(code, scopeKey(scope)), shelf);
 }
 
+/** By session. */
+export type Digests = ReadonlyMap<string, GameDigest>;
+
+export async function readDigests(store: Store, code: string, sitting: number): Promise<Digests | null> {
+  return (await readCache<{ digests: Digests }>(store, digestsStream(code, sitting)))?.value.digests ?? null;
+}
+
+export async function writeDigests(store: Store, code: string, sitting: number, digests: Digests): Promise<void> {
+  const value = { length: digests.size, digests };
+  await writeCache(store, digestsStream(code, sitting), value);
+}
+
 export async function removeCaches(store: Store, code: string, scopes: readonly Scope[]): Promise<void> {
   await store.remove(snapshotStream(code));
-  for (const scope of scopes) await store.remove(shelfStream(code, scopeKey(scope)));
+  for (const scope of scopes) {
+    await store.remove(shelfStream(code, scopeKey(scope)));
+    if ('meeting' in scope) await store.remove(digestsStream(code, scope.meeting));
+  }
 }
 
 /** A cache is stored in the name rows of an empty stream, because every store can replace those atomically. */

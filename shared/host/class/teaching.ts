@@ -4,7 +4,7 @@ import { gameStepId } from '../../class/parts/agenda.ts';
 import type { DecisionContext } from '../../class/model/decision.ts';
 import type { SubjectToOpen } from '../../class/model/discussion.ts';
 import type { ClassEvent, ClassState } from '../../class/model/class.ts';
-import { areGamesPaused, stepId } from '../../class/model/agenda.ts';
+import { areGamesPaused, stepId, type GameMoment } from '../../class/model/agenda.ts';
 import { meetingProtocol } from '../../class/protocol.ts';
 import type { ShortlistEntry } from '../../class/questions/discussion-views.ts';
 import { isDiscussStep } from '../../class/state/discussion.ts';
@@ -18,7 +18,7 @@ import type { ClassNames } from './class-names.ts';
 import type { ClassPresence } from './class-presence.ts';
 import { settingsFor, type ClassRooms } from './class-rooms.ts';
 import type { ClassDeps } from './deps.ts';
-import { bestSubject, highlightedSubject, shortlistOf } from './discussion-subject.ts';
+import { bestSubject, highlightedSubject, previewOf, shortlistOf } from './discussion-subject.ts';
 import type { GameMarker } from './game-marker.ts';
 import type { TermTracker } from './term-keeper.ts';
 import type { SubjectSource } from '../../class/steps/step-rules.ts';
@@ -116,8 +116,16 @@ export class TeachingCommands {
     await this.#markGames(await this.#rooms.all());
     const state = { ...this.#log.decided, plan: shownAgenda(this.#log.decided.plan) };
     return isDiscussStep(state)
-      ? { ok: true, moments: await shortlistOf(this.#deps, state) }
+      ? { ok: true, moments: await shortlistOf(this.#reading, state) }
       : refused('no-discussion');
+  }
+
+  preview(moment: GameMoment): Promise<readonly ShortlistEntry[]> {
+    return previewOf(this.#reading, this.#log.state, moment);
+  }
+
+  get #reading(): ClassDeps & Pick<ClassLog, 'archive'> {
+    return { ...this.#deps, archive: this.#log.archive };
   }
 
   /** A sitting's marks are final, so its games are ended and marked first. If storing that fails, the sitting continues. */
@@ -172,7 +180,7 @@ export class TeachingCommands {
     // End the games: a question without a shortlist fills every phone, so nobody could give last orders.
     if (source === 'best' && !areGamesPaused(this.#log.decided.plan)) endGames(rooms);
     await this.#markGames(rooms);
-    return (source === 'best' ? bestSubject : highlightedSubject)(this.#deps, this.#log.decided);
+    return (source === 'best' ? bestSubject : highlightedSubject)(this.#reading, this.#log.decided);
   }
 
   /** Games that have just been ended can be discussed too. The moves that the referee stopped are known from the marks. */

@@ -23,6 +23,7 @@ import type { ClassPresence, ClassViewer } from './class-presence.ts';
 import type { ClassDeps } from './deps.ts';
 import { isMeetingOn, sittingOf, sittingsAttended } from '../../class/state/sittings.ts';
 import type { Sitting } from '../../class/model/sections.ts';
+import { debriefMoments } from '../../class/state/debrief.ts';
 
 type TeamCommand = Requests['team']['command'];
 
@@ -56,8 +57,12 @@ export class Team {
       .some((sitting) => sections.includes(sitting.section ?? ''));
   }
 
+  /** Whoever runs a debrief may see its games too. */
   seesGame(teacher: Teacher, session: string): boolean {
-    return this.seesGamesIn(teacher, findClassGame(this.#log.state, splitInstanceId(session).game)?.room ?? '');
+    if (teacher.sections === null) return true;
+    const { state } = this.#log;
+    const isDebriefed = this.runsMeeting(teacher) && debriefMoments(state).some((one) => one.session === session);
+    return isDebriefed || this.seesGamesIn(teacher, findClassGame(state, splitInstanceId(session).game)?.room ?? '');
   }
 
   /** A game's record has no names, so a teacher may see it if they host its room, or one of their students was in it. */

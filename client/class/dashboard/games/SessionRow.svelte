@@ -3,21 +3,18 @@
   import type { DashboardView, PlayedGame } from '../../../../shared/wire/class-view.ts';
   import type { DebriefPosition } from '../../../../shared/wire/debrief.ts';
   import type { StudentsByMember } from '../../../../shared/wire/wire.ts';
-  import { FILE_TYPES, saveFile } from '../../../platform/browser/save-file.ts';
   import { dashboardProtocols } from '../../model/class-protocols.ts';
   import { providedReplays } from '../../model/replays.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import SureButton from '../../../ui/parts/SureButton.svelte';
   import { dateWords } from '../../../ui/words/dates.ts';
   import { allStudents } from '../../../ui/words/identities.ts';
   import { capitalised, sentences } from '../../../ui/words/text.ts';
   import type { StudentsByAlias } from '../gradebook/students.ts';
   import { lessonTitleById } from '../../lessons/lesson-choices.ts';
   import GoalMark from '../../rooms/GoalMark.svelte';
-  import { actsCsv, gameFileName } from './exports.ts';
   import type { fetchGame } from './fetch-game.ts';
   import { gameWords } from './session-words.ts';
-  import Icon from '../../../ui/parts/Icon.svelte';
+  import GameMenu from './GameMenu.svelte';
   import Fault from '../../../ui/parts/Fault.svelte';
 
   interface Props {
@@ -92,28 +89,7 @@
         {#if !view.otherSection}{@render action(m.debrief_lead(), () => onlead(game.session, review?.from))}{/if}
       {/if}
     {/await}
-    <details>
-      <summary class="button plain" aria-label={m.keep_named({ what: m.keep_actions(), game: name })}>
-        {m.keep_actions()}<Icon name="down" />
-      </summary>
-      <div class="line-1-2">
-        {#await coming then found}{#if !found.error}
-            {@render action(m.keep_record(), () =>
-              saveFile(`${gameFileName(game)}.jsonl`, found.text, FILE_TYPES.record),
-            )}
-            {@render action(m.keep_csv(), () =>
-              saveFile(`${gameFileName(game)}.csv`, actsCsv(protocols, [found], students), FILE_TYPES.csv),
-            )}
-          {/if}{/await}
-        {#if ondelete !== null}<SureButton
-            sure={m.keep_delete_sure()}
-            label={m.keep_named({ what: m.keep_delete(), game: name })}
-            onsure={ondelete}
-          >
-            {m.keep_delete()}
-          </SureButton>{/if}
-      </div>
-    </details>
+    <GameMenu {name} {students} fetch={() => coming} {ondelete} />
   </div>
   <Fault of={error} />
 </li>

@@ -7,13 +7,12 @@
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { dashboardProtocols } from '../../model/class-protocols.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { withRetry } from '../../../platform/net/retry-when-busy.ts';
   import SureButton from '../../../ui/parts/SureButton.svelte';
   import { refusalWords } from '../../../ui/words/refusals.ts';
   import { indexByAlias } from '../gradebook/students.ts';
   import { watchRecords } from '../../model/records.svelte.ts';
   import { actsCsv, gamesZip, type ExportedGame } from './exports.ts';
-  import { fetchGame, fetchBlockedCount } from './fetch-game.ts';
+  import { deleteGame, fetchGame, fetchBlockedCount } from './fetch-game.ts';
   import { gameWords, occasionWords } from './session-words.ts';
   import SessionRow from './SessionRow.svelte';
   import SectionFilter from '../sections/SectionFilter.svelte';
@@ -23,11 +22,8 @@
 
   interface Props extends DashboardProps {
     onlead: (session: string, from?: DebriefPosition) => void;
-    meeting?: number;
-    /** The number of expired games that the view doesn't list. */
-    unlisted?: number;
   }
-  let { model, view, onlead, meeting, unlisted = 0 }: Props = $props();
+  let { model, view, onlead }: Props = $props();
 
   const protocols = dashboardProtocols();
 
@@ -44,9 +40,8 @@
   let said = $state.raw<() => string>(() => '');
   let failed = $state.raw<(() => string) | null>(null);
 
-  const played = $derived(view.played.filter((game) => meeting === undefined || game.meeting === meeting));
-  const expired = $derived(played.filter(({ gone }) => gone).toReversed());
-  const stored = $derived(played.filter(({ gone }) => !gone));
+  const expired = $derived(view.played.filter(({ gone }) => gone));
+  const stored = $derived(view.played.filter(({ gone }) => !gone));
   const finished = $derived(stored.filter((game) => !isOn(game)).toReversed());
   const occasions = $derived([...new Set(finished.map(occasionWords))]);
   const occasion = $derived(occasions.includes(chosen) ? chosen : '');
@@ -102,17 +97,15 @@
   }
 
   async function remove(some: readonly PlayedGame[]): Promise<void> {
-    const erase = async ({ session }: PlayedGame) =>
-      (await withRetry(() => model.request('deleteSession', { session }))).ok;
-    const count = await each(some, erase, m.keep_not_deleted);
+    const count = await each(some, (game) => deleteGame(model.request, game), m.keep_not_deleted);
     said = () => (count === 0 ? '' : m.keep_deleted({ count }));
   }
 </script>
 
 <div class="stack-2">
   {#if finished.length === 0}
-    {#if expired.length + unlisted === 0}<p class="quiet">{m.keep_none()}</p>{/if}
-  {:else if meeting === undefined}
+    {#if expired.length === 0}<p class="quiet">{m.keep_none()}</p>{/if}
+  {:else}
     <div class="line-2">
       <select
         class="select"
@@ -151,7 +144,7 @@
         {records.refusal ? refusalWords(records.refusal) : m.keep_names_words()}
       </p>{/if}
   {/if}
-  {#if meeting === undefined && expired.length > 0}<p class="small quiet">
+  {#if expired.length > 0}<p class="small quiet">
       {m.keep_gone_out({ count: expired.length })}
     </p>{/if}
   {#if finished.length < stored.length}<p class="small quiet">{m.keep_on_out()}</p>{/if}
@@ -174,13 +167,5 @@
     <p>
       <button class="button" onclick={() => (shown += PAGE)}>{m.keep_more({ count: games.length - shown })}</button>
     </p>
-  {/if}
-  {#if meeting !== undefined}
-    {#each expired as game (game.session)}<p class="line-2 ruled muted">
-        {gameWords(game, view)} <span class="chip">{m.keep_expired()}</span>
-      </p>{/each}
-    {#if expired.length + unlisted > 0}<p class="small muted">
-        {m.keep_expired_words({ count: expired.length + unlisted })}
-      </p>{/if}
   {/if}
 </div>

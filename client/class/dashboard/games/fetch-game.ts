@@ -31,3 +31,11 @@ export async function fetchBlockedCount(request: Connection['request'], { sessio
   const byStudent = new Map(activity.map(({ student, stopped = 0 }) => [student, stopped]));
   return [...byStudent.values()].reduce((sum, count) => sum + count, 0);
 }
+
+/** Resolves to whether the game was deleted. */
+export async function deleteGame(
+  request: Connection['request'],
+  { session }: Pick<PlayedGame, 'session'>,
+): Promise<boolean> {
+  return (await withRetry(() => request('deleteSession', { session }))).ok;
+}

@@ -23,15 +23,17 @@
   import DatesDialog from './DatesDialog.svelte';
   import MeetingPage from './MeetingPage.svelte';
   import TermTable from './TermTable.svelte';
+  import { homeworkColumnId } from '../../../../shared/class/marks/gradebook.ts';
+  import type { DashboardAddress } from '../dashboard-address.ts';
 
   interface Props extends DashboardProps {
-    opened: MeetingKey | null;
-    onopen: (key: MeetingKey | null) => Promise<unknown>;
+    address: DashboardAddress;
     onlead: (session: string, from?: DebriefPosition) => void;
-    onteach: () => void;
-    onresults: (assignment: number) => void;
   }
-  let { model, view, opened, onopen, onlead, onteach, onresults }: Props = $props();
+  let { model, view, address, onlead }: Props = $props();
+
+  const opened = $derived(address.meeting);
+  const onopen = (key: MeetingKey | null): Promise<unknown> => address.openMeeting(key);
 
   const uid = $props.id();
   const protocols = classProtocols();
@@ -61,7 +63,7 @@
 </script>
 
 {#if opened !== null}
-  {#key opened}<MeetingPage {model} {view} key={opened} {onlead} onback={() => void showList()} />{/key}
+  {#key opened}<MeetingPage {model} {view} key={opened} {address} {onlead} onback={() => void showList()} />{/key}
 {:else}
   <div class="line-2">
     <h2 class="heading-5" style:margin-right="auto" id={uid}>{m.meetings_heading()}</h2>
@@ -71,7 +73,15 @@
       <button class="button primary" onclick={({ detail }) => detail > 1 || add()}>{m.meetings_add()}</button>
     {/if}
   </div>
-  <TermTable {model} {view} id={uid} {onopen} {onteach} {onresults} ondates={() => (editsDates = true)} />
+  <TermTable
+    {model}
+    {view}
+    id={uid}
+    {onopen}
+    onteach={() => address.showStep()}
+    onresults={(assignment: number) => (address.column = homeworkColumnId(assignment))}
+    ondates={() => (editsDates = true)}
+  />
   {#if mayEdit}<AddUnit {model} {view} {isSpare} />{/if}
   <Fold
     level={2}

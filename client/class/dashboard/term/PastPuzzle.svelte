@@ -12,7 +12,7 @@
   import AttemptPlayer from '../../steps/warm-up/AttemptPlayer.svelte';
   import AttemptTile from '../../steps/warm-up/AttemptTile.svelte';
 
-  let { puzzle, students }: { puzzle: string; students: readonly Attendee[] } = $props();
+  let { puzzle, students, open = false }: { puzzle: string; students: readonly Attendee[]; open?: boolean } = $props();
 
   const protocols = classProtocols();
   const owner = $derived(protocols.find(({ outline }) => classPuzzlesOf(outline).includes(puzzle)));
@@ -26,7 +26,7 @@
   let opened = $state.raw<{ readonly name: string; readonly attempt: ShownAttempt } | null>(null);
 </script>
 
-<Fold heading={puzzleTitle(puzzle)} beside={m.quiz_solved({ count: solved.length, all: rows.length })}>
+<Fold heading={puzzleTitle(puzzle)} beside={m.quiz_solved({ count: solved.length, all: rows.length })} {open}>
   <div class="stack-2">
     <NameList label={m.activity_tried()} students={rows.filter(({ tried, moves }) => tried && moves === undefined)} />
     <NameList label={m.attempts_not_begun()} students={rows.filter(({ tried }) => !tried)} />

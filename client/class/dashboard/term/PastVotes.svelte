@@ -10,7 +10,7 @@
   import AnswerText from '../../../learning/questions/AnswerText.svelte';
   import PastReasons from './PastReasons.svelte';
 
-  let { votes, protocol }: { votes: readonly PastVote[]; protocol: string } = $props();
+  let { votes, protocol, open = false }: { votes: readonly PastVote[]; protocol: string; open?: boolean } = $props();
 
   const protocols = offeredProtocols();
 
@@ -24,13 +24,12 @@
   }
 </script>
 
-<h2 class="heading-5">{m.meetings_votes()}</h2>
 <WithAnyProtocol of={{ protocol }}>
   {#each votes as vote (vote.number)}
     {@const { number, question } = vote}
     {@const summary = questionSummary(protocols, question)}
     {@const words = questionWords(protocols, question)}
-    <Fold beside={resultOf(vote)}>
+    <Fold beside={resultOf(vote)} {open}>
       {#snippet heading()}
         {#if vote.title}<bdi>{vote.title}</bdi>{:else}<AnswerText of={question} text={summary || words} />{/if}
       {/snippet}

@@ -19,7 +19,7 @@
   import VoteBars from './VoteBars.svelte';
   import VoteGrid from './VoteGrid.svelte';
   import { watchVotes } from './watch-votes.svelte.ts';
-  import NightFilm from './NightFilm.svelte';
+  import GameFilm from './GameFilm.svelte';
   import { firstPictureIndex } from './shots.ts';
   import WholeGame from './WholeGame.svelte';
   import AnswerSwitches from '../../results/AnswerSwitches.svelte';
@@ -103,7 +103,7 @@
   <Fault of={votes.refusal} />
   {#if film !== null && shot !== null}
     <div class="film" inert>
-      {#key film.session}<NightFilm {model} {film} origin={outcome?.origin ?? null} />{/key}
+      <GameFilm {model} {film} origin={outcome?.origin ?? null} />
     </div>
     <p>{@render press(m.discuss_stop_film(), { type: 'show-shot', discussion: number, shot: null })}</p>
   {:else}

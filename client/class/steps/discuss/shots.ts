@@ -12,6 +12,8 @@ import { listed, sentences } from '../../../ui/words/text.ts';
 /** The first picture of a film played on request. It skips the opening, in which nothing happens. */
 export const firstPictureIndex = ({ shots }: FilmView): number => Number(shots[0] === 'opening');
 
+export const isPutRight = ({ shots }: FilmView): boolean => shots[0] === 'put-right';
+
 /**
  * The story, cut down to this part of the film. `origin` is null while the answer is hidden. The story's own captions
  * name broken rules and say what was chosen or known, so until then a caption says only which letters were sent.

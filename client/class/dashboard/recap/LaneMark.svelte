@@ -1,0 +1,38 @@
+<script lang="ts">
+  import type { RuleMark } from '../../../../shared/class/recap/game-digest.ts';
+
+  /** A mark on a bar. A bar is light in both themes, so these colours are fixed. */
+  let { kind }: { kind: RuleMark['kind'] | 'hint' | 'moment' } = $props();
+</script>
+
+<svg class={kind} viewBox="-10 -10 20 20" aria-hidden="true">
+  {#if kind === 'moment'}<circle r="8.5" />
+  {:else if kind === 'hint'}<path d="M-5 -5H5V2H0L-3 6V2H-5Z" />
+  {:else}<path d="M0 -6L5.5 4H-5.5Z" />{/if}
+</svg>
+
+<style>
+  svg {
+    display: block;
+    width: 1.25rem;
+    height: 1.25rem;
+    fill: #8f0d17;
+    stroke: #8f0d17;
+    stroke-linejoin: round;
+    forced-color-adjust: none;
+  }
+  .stopped {
+    fill: #fdf9f0;
+    stroke-width: 1.5;
+  }
+  .hint {
+    fill: #fdf9f0;
+    stroke: #17213a;
+    stroke-width: 1.5;
+  }
+  .moment {
+    fill: none;
+    stroke: #17213a;
+    stroke-width: 2;
+  }
+</style>

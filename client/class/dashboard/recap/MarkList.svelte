@@ -1,0 +1,57 @@
+<script lang="ts">
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { useCast } from '../../../ui/parts/cast.ts';
+  import { conceptWords, ruleWords } from '../../../ui/words/by-id.ts';
+  import { timeWords } from '../../../ui/words/dates.ts';
+  import { listed, sentences } from '../../../ui/words/text.ts';
+  import MomentRow from './MomentRow.svelte';
+  import { placeOfMark, type Place } from './place.ts';
+  import type { RecapState } from './recap-state.svelte.ts';
+  import { gameWords } from './words.ts';
+
+  /** The mistakes that the filter lets through, in the order of their games. */
+  let { shown, ongo }: { shown: RecapState; ongo: (place: Place) => void } = $props();
+
+  const uid = $props.id();
+  const cast = useCast();
+  const { recap, student, concept, hints } = $derived(shown);
+  const found = $derived(recap.games.flatMap((game) => shown.marksOf(game).map((mark) => ({ game, mark }))));
+  const subject = $derived([shown.nameOf(student), concept && conceptWords(concept)].filter(Boolean).join(' · '));
+  const NOTES = { made: () => '', decisive: m.recap_was_decisive, stopped: m.recap_was_stopped };
+</script>
+
+<section class="card" aria-labelledby={uid}>
+  <h3 class="heading-3 breaks" id={uid} aria-live="polite">{m.recap_mistakes_of({ subject, count: found.length })}</h3>
+  <ol>
+    {#each found as { game, mark } (mark)}
+      {@const place = placeOfMark(game, mark)}
+      {@const who = shown.nameOf(mark.student) ?? cast.sentence(cast.seat(mark.seat))}
+      <MomentRow
+        title={student === null ? who : conceptWords(shown.conceptOf(mark))}
+        words={sentences([ruleWords(mark.rule, 'done'), NOTES[mark.kind]()])}
+        where={gameWords(recap, game, place.session)}
+        isCurrent={shown.place?.session === place.session && shown.place.seq === place.seq}
+        onopen={() => ongo(place)}
+      />
+    {/each}
+  </ol>
+  {#if student !== null && hints.length > 0}
+    <p class="small muted">{m.recap_hints_at({ times: listed(hints.map(({ at }) => timeWords(at))) })}</p>
+  {/if}
+</section>
+
+<style>
+  section {
+    height: 100%;
+    overflow: auto;
+  }
+  h3,
+  p {
+    padding: var(--s-2) var(--s-3);
+  }
+  @media not all and (min-width: 62rem) {
+    section {
+      max-height: 28rem;
+    }
+  }
+</style>

@@ -1,0 +1,97 @@
+<script lang="ts">
+  import { untrack, type Snippet } from 'svelte';
+  import type { DebriefPosition } from '../../../../shared/wire/debrief.ts';
+  import type { RecapView } from '../../../../shared/wire/recap-view.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { offeredProtocols } from '../../../protocol.ts';
+  import { provideCast } from '../../../ui/parts/cast.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
+  import { hidden } from '../../model/hidden.svelte.ts';
+  import { Debrief } from './debrief.svelte.ts';
+  import MarkFilter from './MarkFilter.svelte';
+  import MarkList from './MarkList.svelte';
+  import type { Place } from './place.ts';
+  import { RecapState } from './recap-state.svelte.ts';
+  import RecapGame from './RecapGame.svelte';
+  import RecapTimeline from './RecapTimeline.svelte';
+  import { headlineWords } from './words.ts';
+  import WorthShowing from './WorthShowing.svelte';
+
+  /** The replay of a whole sitting. Another sitting creates a new component. */
+  interface Props extends DashboardProps {
+    meeting: number;
+    recap: RecapView;
+    onlead: (session: string, from?: DebriefPosition) => void;
+    onteach: () => void;
+    /** What stands in place of the game, if the sitting has none. */
+    children: Snippet;
+  }
+  let { model, view, meeting, recap, onlead, onteach, children }: Props = $props();
+
+  const protocols = offeredProtocols();
+  const shown = untrack(() => new RecapState(protocols, view.code, () => recap));
+  const debrief = untrack(() => new Debrief(model, () => view, { meeting, section: recap.sitting.section }));
+  provideCast(() => view.meetings[meeting - 1] ?? {});
+
+  const { place, game } = $derived(shown);
+  let stage = $state<HTMLElement>();
+
+  function go(to: Place): void {
+    shown.place = to;
+    stage?.scrollIntoView({ block: 'nearest' });
+  }
+</script>
+
+{#if place === null || game === undefined}
+  <RecapTimeline {model} {view} {meeting} {shown} ongo={go} />
+  {@render children()}
+{:else}
+  <div class="recap">
+    <header class="spread wrap-2">
+      <h3 class="heading-4">{headlineWords(recap, hidden.outcomes)}</h3>
+      {#if !hidden.outcomes}<MarkFilter {shown} ongo={(to: Place) => (shown.place = to)} />{/if}
+    </header>
+    <div class="stage" bind:this={stage}><RecapGame {model} {view} {shown} {debrief} {place} {game} {onlead} /></div>
+    <div class="side">
+      {#if shown.isFiltered && !hidden.outcomes}<MarkList {shown} ongo={go} />
+      {:else}<WorthShowing {model} {view} {shown} {debrief} ongo={go} {onteach} />{/if}
+    </div>
+    <div class="time"><RecapTimeline {model} {view} {meeting} {shown} ongo={go} /></div>
+  </div>
+{/if}
+{#if recap.missing > 0}<p class="small muted">{m.recap_missing({ count: recap.missing })}</p>{/if}
+
+<style>
+  .recap {
+    display: grid;
+    grid-template: 'head' auto 'time' auto 'stage' auto 'side' auto / minmax(0, 1fr);
+    gap: var(--s-2) var(--s-3);
+  }
+  header {
+    grid-area: head;
+  }
+  .stage {
+    grid-area: stage;
+    height: 34rem;
+    scroll-margin-top: var(--pinned, 0);
+  }
+  .side {
+    grid-area: side;
+  }
+  .time {
+    grid-area: time;
+  }
+  @media (min-width: 62rem) {
+    .recap {
+      flex: 1;
+      grid-template: 'head head' auto 'stage side' minmax(25rem, 1fr) 'time time' auto / minmax(0, 1fr) 23rem;
+    }
+    .stage {
+      height: auto;
+    }
+    .stage,
+    .side {
+      contain: size;
+    }
+  }
+</style>

@@ -1,0 +1,130 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { EMPTY_FILTER } from '../../../../shared/engine/diagram/filter.ts';
+  import type { GameEvent } from '../../../../shared/engine/game/events.ts';
+  import type { GameHeader } from '../../../../shared/engine/game/header.ts';
+  import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
+  import { splitInstanceId } from '../../../../shared/engine/judge/instances.ts';
+  import { DEBRIEF_START, type DebriefPosition } from '../../../../shared/wire/debrief.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import type { ReplayedGame } from '../../../replay/viewer/game.svelte.ts';
+  import type { FullSession } from '../../../replay/viewer/open-session.ts';
+  import Player from '../../../replay/viewer/Player.svelte';
+  import { ReplayPosition } from '../../../replay/viewer/position.svelte.ts';
+  import OverviewDiagram from '../../../ui/diagram/OverviewDiagram.svelte';
+  import { provideCast, useCast } from '../../../ui/parts/cast.ts';
+  import { ruleWords } from '../../../ui/words/by-id.ts';
+  import type { Names } from '../../../ui/words/named-cast.ts';
+  import { dashboardProtocols } from '../../model/class-protocols.ts';
+  import { hidden } from '../../model/hidden.svelte.ts';
+  import type { Debrief } from './debrief.svelte.ts';
+  import IncludeBox from './IncludeBox.svelte';
+  import { placeAfter, type Place } from './place.ts';
+  import type { RecapState } from './recap-state.svelte.ts';
+
+  /** Plays one game of a recap, with nothing drawn beyond the playhead. Another game creates a new component. */
+  interface Props {
+    shown: RecapState;
+    debrief: Debrief;
+    place: Place;
+    game: ReplayedGame<FullSession>;
+    names: Names;
+  }
+  let { shown, debrief, place, game, names }: Props = $props();
+
+  /** How long a game's ending stays on screen before the next game plays, in milliseconds. */
+  const LINGER_MS = 3000;
+
+  const { head, session } = untrack(() => game);
+  const { header, events } = session.record as unknown as { header: GameHeader; events: readonly GameEvent[] };
+  provideCast(
+    () => header,
+    () => names,
+  );
+  const cast = useCast();
+  const position = new ReplayPosition(() => ({ game, as: 'all', cast }));
+
+  const protocols = dashboardProtocols();
+  const isInstance = splitInstanceId(header.id).instance !== null;
+  const protocol = protocolIn(protocols, header);
+  const { teaching } =
+    protocols.find(({ outline }) => isInstance && outline.campaignOf === protocol.outline.id) ?? protocol;
+  const turns = teaching.discussing.turnsIn(header, events);
+
+  const stopped = $derived(head.seq === place.seq && !hidden.outcomes ? place.stopped : undefined);
+  /** The move on screen, if a class can be asked about it. */
+  const moment = $derived.by(() => {
+    const { first = 0, last = 0 } = position.line ?? {};
+    const turn = stopped ? { ...stopped, seq: head.seq } : turns.find(({ seq }) => seq + 1 >= first && seq < last);
+    return turn && { session: header.id, seq: turn.seq, seat: turn.seat };
+  });
+
+  const positionAt = (seq: number): DebriefPosition =>
+    seq > 0 ? { seq, at: events[seq - 1]?.at ?? 0 } : DEBRIEF_START;
+
+  /** The playhead, and the moment before the move on screen, at which a debrief begins. */
+  export function here(): Record<'at' | 'before', DebriefPosition> {
+    return { at: positionAt(head.seq), before: positionAt(moment?.seq ?? 0) };
+  }
+
+  function seqOf({ seq, at, stopped: isStopped }: Place): number {
+    // Unless it is at a move, the game could show how it ended.
+    if (hidden.outcomes) return Math.max(0, (seq ?? 0) - 1);
+    if (seq !== undefined) return isStopped ? seq : position.seqOfMoveAt(seq);
+    return events.findLast((event) => event.at <= (at ?? Infinity))?.seq ?? 0;
+  }
+
+  $effect.pre(() => {
+    const to = { ...place };
+    untrack(() => {
+      head.go(seqOf(to));
+      if (to.plays) head.play(position.halts);
+    });
+  });
+
+  $effect(() => {
+    shown.moment = head.moment;
+  });
+
+  let wasPlaying = false;
+  $effect(() => {
+    const hasPlayedOut = wasPlaying && !head.playing && head.seq >= head.last;
+    wasPlaying = head.playing;
+    const next = hasPlayedOut ? untrack(() => placeAfter(shown.recap, header.id)) : null;
+    if (next === null) return undefined;
+    const timer = setTimeout(() => (shown.place = next), LINGER_MS);
+    return () => clearTimeout(timer);
+  });
+</script>
+
+{#snippet stop()}
+  {#if stopped}
+    <p class="heading-3-tight">{m.recap_stopped_here({ who: cast.label(stopped.seat) })}</p>
+    <p class="small muted">{ruleWords(stopped.rule, 'done')}</p>
+  {/if}
+{/snippet}
+
+<Player {game} led={hidden.outcomes} caption={stopped && stop}>
+  {#snippet picture()}
+    <OverviewDiagram
+      index={session.index}
+      seq={head.seq}
+      moment={head.moment}
+      veiled
+      filter={EMPTY_FILTER}
+      onpick={(seq: number) => head.go(seq)}
+    />
+  {/snippet}
+  {#if debrief.isOffered}
+    <div class="include" style:visibility={moment && !head.playing ? null : 'hidden'}>
+      <IncludeBox {debrief} moment={moment ?? { session: header.id, seq: 0, seat: 'A1' }} name={m.recap_this_move()} />
+    </div>
+  {/if}
+</Player>
+
+<style>
+  .include {
+    margin-left: auto;
+    padding-right: var(--s-1);
+  }
+</style>

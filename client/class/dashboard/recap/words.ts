@@ -1,0 +1,48 @@
+import type { GameResult } from '../../../../shared/class/recap/game-digest.ts';
+import type { Share, StepResult, TaughtStep } from '../../../../shared/class/recap/taught-steps.ts';
+import { splitInstanceId } from '../../../../shared/engine/judge/instances.ts';
+import type { RecapGame, RecapView } from '../../../../shared/wire/recap-view.ts';
+import { m } from '../../../platform/i18n/generated/messages.js';
+import { agendaStepName } from '../../../ui/words/by-id.ts';
+import { roomsOf } from './timeline.ts';
+
+function kindOf(games: readonly RecapGame[]): 'battles' | 'nights' | 'games' {
+  if (games.every(({ battle }) => battle !== undefined)) return 'battles';
+  return games.every(({ night }) => night !== undefined) ? 'nights' : 'games';
+}
+
+export function headlineWords({ games }: Pick<RecapView, 'games'>, hidesOutcomes: boolean): string {
+  if (games.length === 0) return m.recap_no_games();
+  const all = m.recap_count({ count: games.length, kind: kindOf(games) });
+  if (hidesOutcomes) return m.recap_played({ all, rooms: roomsOf(games).length });
+  const count = games.filter(({ result }) => result === 'broken').length;
+  return count === 0 ? m.recap_held({ all, count: games.length }) : m.recap_broke({ count, all });
+}
+
+/** "Room 4, battle 1". With `id`, it names the instance too. */
+export function gameWords({ games }: Pick<RecapView, 'games'>, game: RecapGame, id = game.session): string {
+  const room = m.board_room({ number: game.room });
+  const { battle, night } = game;
+  const { instance: fort } = splitInstanceId(id);
+  if (battle !== undefined) return m.discuss_battle({ room, battle });
+  if (night !== undefined)
+    return fort === null ? m.discuss_night({ room, night }) : m.discuss_fort({ room, night, fort });
+  return m.recap_game({ room, game: games.filter((one) => one.room === game.room).indexOf(game) + 1 });
+}
+
+export const resultWords = (result: GameResult): string => m.recap_result({ result });
+
+export const stepWords = (step: TaughtStep | null): string => step?.title ?? agendaStepName(step?.kind ?? 'play');
+
+export function lengthWords(step: TaughtStep | null): string {
+  return step?.lasted ? m.recap_minutes({ minutes: Math.max(1, Math.round(step.lasted / 60_000)) }) : '';
+}
+
+/** A step's result as a figure and what it counts. A percentage of a few students would mislead, so they get counts. */
+export function stepResultWords(result: StepResult, isSmall: boolean): readonly [figure: string, what: string] {
+  const share = ({ count, all }: Share): string =>
+    isSmall ? `${count}/${all}` : m.meetings_mean({ mean: Math.round((100 * count) / all) });
+  if (result.of === 'puzzle') return [`${result.solved.count}/${result.solved.all}`, m.recap_solved()];
+  if (result.of === 'votes') return [result.rounds.map(share).join(' → '), m.recap_right()];
+  return [m.meetings_mean({ mean: Math.round(result.mean) }), m.recap_mean()];
+}

@@ -1,0 +1,27 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { Origin } from '../../../../shared/class/model/discussion.ts';
+  import { playableProtocols } from '../../../protocol.ts';
+  import type { ReplayedGame } from '../../../replay/viewer/game.svelte.ts';
+  import PutRight from '../../../replay/viewer/PutRight.svelte';
+  import Later from '../../../ui/parts/Later.svelte';
+  import WithViewer from '../../../ui/parts/WithViewer.svelte';
+  import { originWords } from '../../../ui/words/discussion.ts';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import { openClassGame } from '../../model/open-class-game.ts';
+
+  /** The game that a debrief's question came from, without names. It fills its container. Another game creates a new component. */
+  let { model, origin }: { model: ClassModel; origin: Omit<Origin, 'students'> } = $props();
+
+  const protocols = playableProtocols();
+  const { session, seq, what, rule } = untrack(() => origin);
+  const isInRecord = rule !== null && what !== 'stopped';
+</script>
+
+<Later part={async () => ({ default: await openClassGame(protocols, model, session) })}>
+  {#snippet children(game: ReplayedGame)}
+    <WithViewer of={game.setting}>
+      <PutRight {game} mistake={isInRecord ? seq + 1 : null} words={originWords({ what, rule, similar: false })} />
+    </WithViewer>
+  {/snippet}
+</Later>

@@ -1,0 +1,82 @@
+<script lang="ts">
+  import { EMPTY_FILTER } from '../../../shared/engine/diagram/filter.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import OverviewDiagram from '../../ui/diagram/OverviewDiagram.svelte';
+  import { provideCast, useCast } from '../../ui/parts/cast.ts';
+  import type { ReplayedGame } from './game.svelte.ts';
+  import { sideLineQuestion } from './questions.ts';
+
+  /** A game as it was played, beside the same game with a mistake corrected. It names nobody, and fills its container. */
+  interface Props {
+    game: ReplayedGame;
+    /** The mistake's event. Null if the record has none to correct, and the game then stands alone. */
+    mistake: number | null;
+    /** What happened in the game as played. */
+    words: string;
+  }
+  let { game, mistake, words }: Props = $props();
+
+  provideCast(() => game.setting);
+  const cast = useCast();
+  const correction = $derived(mistake === null ? null : game.correctionOf(mistake));
+  const corrected = $derived(correction && game.along(correction));
+</script>
+
+{#snippet side(heading: string, shown: ReplayedGame, about: string)}
+  {@const { session } = shown}
+  <section>
+    <header class="breaks">
+      <h2>
+        {heading}
+        <span class:fault-text={shown.story(cast)?.upset === 'broken'}>{shown.result(cast)}</span>
+      </h2>
+      <p class="muted">{about}</p>
+    </header>
+    {#if session.kind === 'record'}
+      {@const { index } = session}
+      <div inert>
+        <OverviewDiagram
+          {index}
+          seq={shown.head.last}
+          moment={index.drawing.at}
+          veiled
+          filter={EMPTY_FILTER}
+          onpick={() => undefined}
+        />
+      </div>
+    {/if}
+  </section>
+{/snippet}
+
+<div class="sides">
+  {@render side(m.replay_as_played(), game, words)}
+  {#if corrected?.side}{@render side(m.replay_put_right(), corrected, sideLineQuestion(corrected.side, cast))}{/if}
+</div>
+
+<style>
+  /* One above the other, so that the same moment is at the same place in both. */
+  .sides {
+    display: grid;
+    grid-auto-rows: minmax(0, 1fr);
+    gap: 0.4em;
+    height: 100%;
+  }
+  section {
+    display: grid;
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    background: var(--raised);
+  }
+  header {
+    padding: 0.3em 0.6em 0;
+  }
+  h2 {
+    font: 400 1.1em / 1.2 var(--font-body);
+  }
+  span {
+    font: 600 1.1em / 1.2 var(--font-display);
+  }
+  p {
+    font-size: 0.9em;
+    line-height: 1.25;
+  }
+</style>

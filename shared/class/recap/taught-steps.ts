@@ -1,0 +1,93 @@
+/** A sitting's steps as they really went, each with its result. */
+import type { Outlined } from '../../engine/game/outline.ts';
+import { currentMarks } from '../marks/scope-marks.ts';
+import type { MeetingStep } from '../model/agenda.ts';
+import type { ClassState } from '../model/class.ts';
+import type { VoteTally } from '../model/discussion.ts';
+import { workIn } from '../model/evidence.ts';
+import { chronicleOf } from '../parts/chronicle.ts';
+import { talliesIn, wasRevealed } from '../state/discussion.ts';
+import { activityPuzzleOf } from '../state/puzzle-work.ts';
+import { shownSteps } from '../state/shown-agenda.ts';
+import { fullPortfolio } from '../steps/table.ts';
+import { traitsOf } from '../steps/traits.ts';
+
+export interface Share {
+  readonly count: number;
+  readonly all: number;
+}
+
+export type StepResult =
+  | { readonly of: 'puzzle'; readonly puzzle: string; readonly solved: Share }
+  /** The right votes on the questions with these numbers, in each round that had any votes. */
+  | { readonly of: 'votes'; readonly numbers: readonly number[]; readonly rounds: readonly Share[] }
+  | { readonly of: 'ticket'; readonly mean: number };
+
+export interface TaughtStep extends Pick<MeetingStep, 'kind' | 'title'> {
+  /** In milliseconds since 1970. */
+  readonly at: number;
+  /** In milliseconds. Null for the last step, whose end isn't logged. */
+  readonly lasted: number | null;
+  /** A step to which the class returned has its result only the first time. */
+  readonly result?: StepResult;
+}
+
+/** `state` must include the sitting's shelved work. */
+export function taughtSteps(protocols: Outlined, state: ClassState, sitting: number): readonly TaughtStep[] {
+  const steps = shownSteps(state.taught?.get(sitting) ?? state.plan.steps);
+  const visits = chronicleOf(state, sitting).visits.filter(({ id }, i, all) => id !== all[i - 1]?.id);
+  return visits.map(({ id, kind, at }, i) => {
+    const step = steps.find((one) => one.id === id && one.kind === kind);
+    const next = visits[i + 1];
+    const isFirst = visits.findIndex((one) => one.id === id) === i;
+    const result = isFirst ? resultOf(protocols, state, sitting, { kind, ...step, id }) : undefined;
+    const title = step?.title?.trim();
+    return { kind, ...(title && { title }), at, lasted: next ? next.at - at : null, ...(result && { result }) };
+  });
+}
+
+function resultOf(
+  protocols: Outlined,
+  state: ClassState,
+  sitting: number,
+  step: Pick<MeetingStep, 'kind'> & { readonly id: string; readonly puzzle?: string },
+): StepResult | undefined {
+  const { hasPuzzle, votes, ticket } = traitsOf(step);
+  if (hasPuzzle) return puzzleResult(protocols, state, sitting, step.puzzle);
+  if (votes !== null) return votesResult(state, sitting, step.id);
+  return ticket === 'open' ? ticketResult(protocols, state, sitting) : undefined;
+}
+
+function puzzleResult(protocols: Outlined, state: ClassState, sitting: number, named?: string): StepResult | undefined {
+  const activity = named === undefined ? 'warm-up' : `warm-up ${named}`;
+  const puzzle = activityPuzzleOf(protocols, state, sitting, activity);
+  const everyone = [...workIn(fullPortfolio(state), { meeting: sitting }).values()];
+  const offered = everyone.filter(({ activities }) => activity in activities);
+  if (puzzle === undefined || offered.length === 0) return undefined;
+  const count = offered.filter(({ solutions = {} }) => activity in solutions).length;
+  return { of: 'puzzle', puzzle, solved: { count, all: offered.length } };
+}
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0);
+
+function votesResult(state: ClassState, sitting: number, id: string): StepResult | undefined {
+  const tallies = talliesIn(state);
+  const asked = state.discussions.filter(
+    (one) => one.meeting === sitting && one.step === id && (sitting < state.meeting || wasRevealed(one)),
+  );
+  const rounds = (['first', 'second'] as const).map((round): Share => {
+    const tallyOf = (number: number): VoteTally => tallies.get(number)?.[round] ?? {};
+    return {
+      count: sum(asked.map(({ number, question }) => tallyOf(number)[question.key] ?? 0)),
+      all: sum(asked.flatMap(({ number }) => Object.values(tallyOf(number)))),
+    };
+  });
+  const held = rounds.filter(({ all }) => all > 0);
+  return held.length === 0 ? undefined : { of: 'votes', numbers: asked.map(({ number }) => number), rounds: held };
+}
+
+function ticketResult(protocols: Outlined, state: ClassState, sitting: number): StepResult | undefined {
+  const marks = Object.values(state.term.ended[sitting - 1]?.marks ?? currentMarks(protocols, state));
+  const given = marks.flatMap(({ understanding, ungraded }) => (ungraded ? [] : (understanding ?? [])));
+  return given.length === 0 ? undefined : { of: 'ticket', mean: sum(given) / given.length };
+}

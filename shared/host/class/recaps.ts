@@ -1,0 +1,117 @@
+/**
+ * Gathers the recap of a sitting. Judging hundreds of games takes seconds, so their digests are stored when the sitting ends,
+ * or else when its recap is first opened.
+ */
+import { classNeeds, standingsOf } from '../../class/marks/standing.ts';
+import type { ClassState } from '../../class/model/class.ts';
+import { workIn } from '../../class/model/evidence.ts';
+import { isPlayed, playedIn } from '../../class/protocol.ts';
+import { digestOfGame, type GameDigest } from '../../class/recap/game-digest.ts';
+import { conceptsToShow, gamesToSearch, pickWorthShowing, type WorthShowing } from '../../class/recap/worth-showing.ts';
+import { sessionsIn } from '../../class/state/games.ts';
+import { protocolOfSitting } from '../../class/state/sittings.ts';
+import { protocolIn } from '../../engine/game/protocol-id.ts';
+import { oneAtATime } from '../base/one-at-a-time.ts';
+import type { ClassLog } from './class-log.ts';
+import type { ClassDeps } from './deps.ts';
+import { candidatesIn, tryMoments } from './discussion-subject.ts';
+import { logUnreadable, partsOf, readParts, readWholeGame, stopsIn, type Stops } from './finished-games.ts';
+import type { GameMarker } from './game-marker.ts';
+import { readDigests, writeDigests, type Digests } from './snapshots.ts';
+
+/** So that the judge has the next game while the last is digested. */
+const READ_AT_ONCE = 4;
+
+export interface GatheredRecap {
+  /** With the sitting's shelved work. */
+  readonly state: ClassState;
+  readonly digests: Digests;
+  readonly moments: readonly WorthShowing[];
+}
+
+export class Recaps {
+  readonly #log: ClassLog;
+  readonly #marker: GameMarker;
+  readonly #deps: ClassDeps;
+  /** A second reader waits for the first, and then finds the digests stored. */
+  readonly #inTurn = oneAtATime();
+  /** The current sitting's digests, which aren't stored while games are added to them. */
+  #current: Digests = new Map();
+
+  constructor(log: ClassLog, marker: GameMarker, deps: ClassDeps) {
+    this.#log = log;
+    this.#marker = marker;
+    this.#deps = deps;
+  }
+
+  /** `seesGame`: whether the reader may see this game. */
+  async gather(sitting: number, seesGame: (session: string) => boolean): Promise<GatheredRecap> {
+    const all = await this.#digestsOf(sitting);
+    const digests = new Map([...all].filter(([session]) => seesGame(session)));
+    const state = await this.#log.archive.recall({ meeting: sitting });
+    return { state, digests, moments: await this.#momentsIn(state, sitting, digests) };
+  }
+
+  /** Stores the digests of a sitting that has just ended, while its verdicts are still in memory. */
+  prepare(sitting: number): void {
+    if (sessionsIn(this.#log.state, { meeting: sitting }).length === 0) return;
+    this.#digestsOf(sitting).catch((error: unknown) => {
+      this.#deps.log.warn({ error, class: this.#log.code }, 'failed to store the digests of a sitting');
+    });
+  }
+
+  /** Resolves once nothing is being written. */
+  settled(): Promise<void> {
+    return this.#inTurn(() => Promise.resolve());
+  }
+
+  #digestsOf(sitting: number): Promise<Digests> {
+    return this.#inTurn(async () => {
+      const { store } = this.#deps;
+      const { code, archive, writer } = this.#log;
+      const isOver = sitting < this.#log.state.meeting;
+      const sessions = sessionsIn(this.#log.state, { meeting: sitting });
+      const stored = isOver ? await readDigests(store, code, sitting) : null;
+      const known = new Map(stored ?? this.#current);
+      const due = sessions.filter((session) => !known.has(session));
+      // The moves that the referee stopped are known from the marks.
+      if (due.length > 0) await this.#marker.catchUp(({ session }) => due.includes(session));
+      const stops = due.length === 0 ? [] : stopsIn(await archive.recall({ meeting: sitting }), sitting);
+      while (due.length > 0 && !writer.closed) {
+        const read = due.splice(0, READ_AT_ONCE).map(async (session) => {
+          const digest = await this.#digestOf(session, stops).catch(
+            logUnreadable(this.#deps, this.#log.state, session),
+          );
+          if (digest !== null) known.set(session, digest);
+        });
+        await Promise.all(read);
+      }
+      const digests = new Map([...known].filter(([session]) => sessions.includes(session)));
+      const isChanged = digests.size !== (stored?.size ?? 0) || digests.size !== known.size;
+      if (isOver && isChanged && !writer.closed) await writeDigests(store, code, sitting, digests);
+      if (!isOver) this.#current = digests;
+      return digests;
+    });
+  }
+
+  async #digestOf(session: string, stops: Stops): Promise<GameDigest | null> {
+    const whole = await readWholeGame(this.#deps, this.#log.state, session);
+    if (whole === null) return null;
+    const played = playedIn(this.#deps.protocols, whole.header);
+    return digestOfGame(played, whole.protocol, whole, partsOf(this.#deps, whole, stops));
+  }
+
+  async #momentsIn(state: ClassState, sitting: number, digests: Digests): Promise<readonly WorthShowing[]> {
+    const deps = this.#deps;
+    const protocol = protocolIn(deps.protocols, protocolOfSitting(state, sitting));
+    if (!isPlayed(protocol)) return [];
+    const standings = [...workIn(state.portfolio, { meeting: sitting }).values()].map((work) => standingsOf([work]));
+    const needed = classNeeds(deps.protocols, standings).map(({ concept }) => concept);
+    const concepts = conceptsToShow(deps.protocols, [...digests.values()], needed);
+    const stops = stopsIn(state, sitting);
+    const candidates = [];
+    for (const session of gamesToSearch(deps.protocols, digests, concepts))
+      candidates.push(...candidatesIn(deps, state, protocol, await readParts(deps, state, session, stops)));
+    return pickWorthShowing(protocol, await tryMoments(deps, protocol, candidates, [], String), concepts);
+  }
+}
