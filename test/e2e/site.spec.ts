@@ -83,6 +83,8 @@ test('practice questions need no network after the first visit, and answers surv
   expect(await violations(page)).toEqual([]);
 
   await page.reload();
+  await expect(page.getByRole('button', { name: 'Next question' })).toBeVisible();
+  await page.getByRole('button', { name: 'Stop' }).click();
   await expect(page.getByRole('button', { name: /Majorities overlap/ })).toContainText('of the last 1 right');
   await page.goto(`${home}practice?concept=knowing`);
   await expect(page.getByText('Question 1 of 5 · What you can know')).toBeVisible();

@@ -7,7 +7,7 @@
   {#each GLOSSARY_TERMS as { army, paxos, symbol, meaning } (meaning)}
     <div class="ruled">
       <dt>
-        <b class="heading-3 capital">{army()}</b>
+        <b class="heading-3 capital breaks">{army()}</b>
         <span class="bold"><span class="hidden">{m.glossary_paxos()} </span>{paxos()}</span>
         <code class="muted small breaks"><span class="hidden">{m.glossary_symbol()} </span>{symbol}</code>
       </dt>
