@@ -9,7 +9,7 @@ export interface StoredClass {
   readonly copyTo: (store: Store, number: number) => Promise<void>;
 }
 
-const COPIED = /^(class|roster|reasons|snapshot|shelf|room|session)\//;
+const COPIED = /^(class|roster|reasons|snapshot|shelf|digests|room|session)\//;
 /** A copy's id is as long as the original. It has the copy's number, and then its own, in characters that codes may have. */
 const DIGITS = 3;
 const digitsOf = (number: number): string =>

@@ -187,7 +187,11 @@
       <SittingDialog {model} {view} />
       {#if rehearsalOf(view) !== undefined}
         <Later part={() => import('../class/dashboard/rehearsal/Rehearsal.svelte')}>
-          {#snippet children(Rehearsal)}<Rehearsal {model} {view} />{/snippet}
+          {#snippet children(Rehearsal)}<Rehearsal
+              {model}
+              {view}
+              onrecap={(meeting: number) => address.openMeeting(meeting)}
+            />{/snippet}
         </Later>
       {/if}
       <DamagedRecords {model} damaged={view.damaged ?? []} />

@@ -10,7 +10,14 @@
   import { library } from '../replay/library/library.ts';
   import SessionCard from '../replay/viewer/SessionCard.svelte';
   import { listClassGames } from '../replay/library/class-games.ts';
-  import { hasMistakes, idsOf, groupGames, mergeClassGames, type PastGame } from '../replay/library/games.ts';
+  import {
+    hasMistakes,
+    idsOf,
+    groupGames,
+    mergeClassGames,
+    type GameGroup,
+    type PastGame,
+  } from '../replay/library/games.ts';
   import { gameGroupTitle, searchGames, campaignStars, storedGames } from '../replay/library/past-games.ts';
   import { returnTargetOf } from '../replay/library/way-back.ts';
   import { awaitedGames } from '../replay/library/awaited-games.ts';
@@ -24,6 +31,8 @@
   import ImportGames from './ImportGames.svelte';
   import { hidden } from '../class/model/hidden.svelte.ts';
   import FileButton from '../class/material/FileButton.svelte';
+  import { recapPath } from '../class/meetings/recap-path.ts';
+  import { recallOwnClass } from '../platform/net/instructor-credentials.ts';
 
   const protocols = playableProtocols();
 
@@ -62,6 +71,12 @@
     own.some((card) => hasMistakes(protocols, card) && protocolIn(protocols, card).outline.canRetry),
   );
   const back = $derived(returnTargetOf(games));
+
+  /** Only the teaching team can replay a whole meeting. */
+  function recapOf([{ listed }]: GameGroup): string | null {
+    if (listed?.meeting === undefined || recallOwnClass(listed.code) === null) return null;
+    return recapPath(listed.code, { meeting: listed.meeting, section: listed.section ?? null });
+  }
 
   async function load(): Promise<void> {
     stored = await storedGames(protocols);
@@ -146,11 +161,13 @@
       {#if isSearching}<p class="quiet" role="status">{m.library_searching()}</p>{/if}
       {#each occasions as { key, all, found } (key)}
         {@const stars = campaignStars(all)}
+        {@const recap = recapOf(all)}
         {@const count = shown[key] ?? FIRST}
         <section class="stack-2">
-          <header class="spread">
+          <header class="spread wrap-2">
             <h2 class="heading-4 breaks">{gameGroupTitle(all)}</h2>
             {#if stars}<b role="img" aria-label={m.library_stars(stars)}>★&nbsp;{stars.stars}/{stars.most}</b>{/if}
+            {#if recap !== null}<a class="button" href={recap}>{m.recap_open()}</a>{/if}
           </header>
           <ul class="stack-2">
             {#each found.slice(0, count) as card (card.id)}

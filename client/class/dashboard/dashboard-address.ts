@@ -16,6 +16,8 @@ const FORMER_TABS = new Map<string | null, DashboardTab>([
 const meetingField = (key: MeetingKey | null): { readonly meeting?: string } =>
   key === null ? {} : { meeting: String(key) };
 
+const detailsField = (on: boolean): { readonly details?: string } => (on ? { details: '1' } : {});
+
 export interface DebriefTarget {
   readonly session: string;
   /** Null for the whole class. */
@@ -63,13 +65,18 @@ export class DashboardAddress {
   }
 
   /** Null shows the list. */
-  openMeeting(key: MeetingKey | null): Promise<unknown> {
-    return setTabQuery(this.#code, { tab: 'meetings', ...meetingField(key) }, false);
+  openMeeting(key: MeetingKey | null, atDetails = false): Promise<unknown> {
+    return setTabQuery(this.#code, { tab: 'meetings', ...meetingField(key), ...detailsField(atDetails) }, false);
   }
 
   /** The sitting whose recap is open. Null for the meeting's latest. */
   get sitting(): number | null {
     return Number(/^\d{1,9}$/.exec(queryParam('sitting') ?? '')?.[0]) || null;
+  }
+
+  /** The section whose sitting a link asks for. */
+  get section(): string | null {
+    return queryParam('section');
   }
 
   openSitting(sitting: number): void {
@@ -82,12 +89,16 @@ export class DashboardAddress {
   }
 
   set showsDetails(on: boolean) {
-    this.#show('meetings', null, true, { ...this.#openMeeting, ...(on && { details: '1' }) });
+    this.#show('meetings', null, true, { ...this.#openMeeting, ...detailsField(on) });
   }
 
   get #openMeeting(): Readonly<Record<string, string>> {
-    const { meeting, sitting } = this;
-    return { ...meetingField(meeting), ...(sitting !== null && { sitting: String(sitting) }) };
+    const { meeting, sitting, section } = this;
+    return {
+      ...meetingField(meeting),
+      ...(section !== null && { section }),
+      ...(sitting !== null && { sitting: String(sitting) }),
+    };
   }
 
   /** The id of the gradebook's column that is open on the Marks tab. */

@@ -58,8 +58,7 @@
 
   export const info: StepInfo<'discuss'> = {
     about: m.plan_about_discuss,
-    summary: ({ moments }) =>
-      moments ? m.plan_debrief_words({ count: moments.length }) : m.plan_discuss_words(),
+    summary: ({ moments }) => (moments ? m.plan_debrief_words({ count: moments.length }) : m.plan_discuss_words()),
     name: nameOf,
     blank: () => ({ kind: 'discuss', minutes: 5 }),
     notes: () => ({ goal: m.notes_discuss_goal, say: m.notes_discuss_say, tip: m.notes_discuss_tip }),

@@ -3,6 +3,7 @@
   import HomeworkOffer from '../homework/HomeworkOffer.svelte';
   import WallHomework, { projectedHomework } from '../homework/WallHomework.svelte';
   import { lectureFor } from '../meetings/meeting-list.ts';
+  import RecapLink from '../meetings/RecapLink.svelte';
   import StepLayout from '../rooms/StepLayout.svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Said from '../../ui/parts/Said.svelte';
@@ -37,6 +38,7 @@
 </script>
 
 <StepLayout {model} {view} {onroom}>
+  {#snippet actions()}<RecapLink {view} />{/snippet}
   {#if finishing(view) > 0}
     {@const { finished, students } = view.ticket}
     <p class="bold" role="status">{m.end_finishing({ finished, all: students, count: finishing(view) })}</p>

@@ -1,11 +1,6 @@
 /** The debrief that a recap's moments go into: the next step if a sitting is on, or else the start of the next meeting. */
 import { digestOf } from '../../../../shared/class/agenda-edits.ts';
-import {
-  AGENDA_LIMITS,
-  minutesOf,
-  momentsOfStep,
-  type GameMoment,
-} from '../../../../shared/class/model/agenda.ts';
+import { AGENDA_LIMITS, minutesOf, momentsOfStep, type GameMoment } from '../../../../shared/class/model/agenda.ts';
 import type { MeetingSummary } from '../../../../shared/class/model/meetings.ts';
 import type { Sitting } from '../../../../shared/class/model/sections.ts';
 import { isSameMoment } from '../../../../shared/class/state/discussion.ts';

@@ -26,7 +26,7 @@
   import { currentTraits } from '../../../../shared/class/steps/traits.ts';
 
   /** Plays the students of a rehearsal for as long as its dashboard is open. */
-  let { model, view }: DashboardProps = $props();
+  let { model, view, onrecap }: DashboardProps & { onrecap: (meeting: number) => Promise<unknown> } = $props();
 
   const played = dashboardProtocols();
   const protocols = classProtocols();
@@ -68,9 +68,19 @@
     if (model.status.state === 'online') await ended;
   }
 
+  /** A demonstration ends on the replay of its games. */
+  const endsOnRecap = $derived(
+    demo && isOn && real === null && view.played.some(({ meeting }) => meeting === view.meeting),
+  );
+
   async function leave(): Promise<void> {
+    const { meeting } = view;
+    const showsRecap = endsOnRecap && model.status.state === 'online';
+    // Only finished games can be replayed.
+    if (showsRecap) await model.teach({ type: 'next-meeting', from: meeting, recess: true });
     await end();
-    await (real === null ? goHome() : goToDashboard(real));
+    if (showsRecap) await onrecap(meeting);
+    else await (real === null ? goHome() : goToDashboard(real));
   }
 
   // Reruns if the instructor changes the protocol, and the same simulated students then rejoin.
@@ -129,7 +139,11 @@
   </p>
   {#if demo && real === null}<OpenClass inDemo onopened={end} />{/if}
   <button class="button" onclick={() => void leave()}>
-    {real !== null && (demo || !isOn) ? m.rehearsal_back() : isOn ? m.rehearsal_end() : m.lost_home()}
+    {#if endsOnRecap}{m.rehearsal_end_and_replay()}{:else}{real !== null && (demo || !isOn)
+        ? m.rehearsal_back()
+        : isOn
+          ? m.rehearsal_end()
+          : m.lost_home()}{/if}
   </button>
 </aside>
 

@@ -36,14 +36,19 @@
   const isTaught = $derived(games > 0 || (summary?.began ?? null) !== null);
   const showsRecap = $derived(isTaught && !address.showsDetails);
 
+  const ofSection = $derived(
+    view.sittings?.findLastIndex((one) => one.meeting === meeting && one.section === address.section),
+  );
+  const asked = $derived(address.sitting ?? (address.section === null ? 0 : (ofSection ?? -1) + 1));
+
   function changes(): string | null {
     if (!showsRecap || model.status.state !== 'online') return null;
     const playing = [...model.rooms.values()].filter((room) => room.view?.phase === 'playing').length;
     const progress = meeting === view.meeting && [view.agenda.at, view.discussion?.stage, playing];
-    return [address.sitting, games, view.sittings?.length, progress].join();
+    return [asked, games, view.sittings?.length, progress].join();
   }
   const fetched = new LiveQuery(
-    () => model.request('recap', { meeting, ...(address.sitting !== null && { sitting: address.sitting }) }),
+    () => model.request('recap', { meeting, ...(asked > 0 && { sitting: asked }) }),
     changes,
     // While the meeting is on, a large class ends a game every second.
     { pause: () => (meeting === view.meeting && view.agenda.games === 'on' ? 10_000 : 0) },

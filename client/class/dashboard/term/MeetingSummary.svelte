@@ -13,6 +13,7 @@
   import ReleaseKeys from '../../results/ReleaseKeys.svelte';
   import { watchGradebook } from '../../results/watch-gradebook.svelte.ts';
   import { sittingAttendance, understandingAt } from './results.ts';
+  import { recapPath } from '../../meetings/recap-path.ts';
 
   /** The Teach tab between two meetings: how the last one went, its homework, and the way to start the next. */
   let { model, view, sitting, access }: DashboardProps & { sitting: Sitting; access: Snippet } = $props();
@@ -34,15 +35,21 @@
       .toSorted((a, b) => a.meeting - b.meeting),
   );
 
+  const tabPath = (tab: string): string => withBase(`/desk/${view.code}?tab=${tab}`);
+
   /** Focuses the heading, because the button that ended the meeting disappeared with the agenda bar. */
   function takeFocus(heading: HTMLElement): void {
     if (!document.activeElement?.closest('[role=tablist]')) heading.focus();
   }
 </script>
 
-{#snippet total(figure: string | number, words: string, tab: string)}
+{#snippet total(figure: string | number, words: string, href: string, action?: string)}
   <li>
-    <a class="card pad-4" href={withBase(`/desk/${view.code}?tab=${tab}`)}><b class="heading-6">{figure}</b> {words}</a>
+    <a class="card pad-4" {href}>
+      <b class="heading-6">{figure}</b>
+      {words}
+      {#if action}<u class="bold">{action}</u>{/if}
+    </a>
   </li>
 {/snippet}
 
@@ -67,12 +74,21 @@
     </p>
   </header>
   <ul class="side-by-side">
-    {@render total(came ? `${came.count} / ${came.all}` : '…', m.summary_came(), `meetings&meeting=${meeting}`)}
+    {@render total(
+      came ? `${came.count} / ${came.all}` : '…',
+      m.summary_came(),
+      tabPath(`meetings&meeting=${meeting}&details=1`),
+    )}
     {#if games.length > 0}
-      {@render total(games.length, m.summary_games({ count: games.length }), `meetings&meeting=${meeting}`)}
+      {@render total(
+        games.length,
+        m.summary_games({ count: games.length }),
+        recapPath(view.code, sitting),
+        m.recap_open(),
+      )}
     {/if}
     {#if understanding !== null}
-      {@render total(m.meetings_mean(understanding), m.summary_understanding(understanding), 'marks')}
+      {@render total(m.meetings_mean(understanding), m.summary_understanding(understanding), tabPath('marks'))}
     {/if}
   </ul>
   {#key meeting}<HomeworkOffer {model} {view} {meeting} leads={hasJustEnded} />{/key}

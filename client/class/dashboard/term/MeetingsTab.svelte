@@ -33,7 +33,7 @@
   let { model, view, address, onlead }: Props = $props();
 
   const opened = $derived(address.meeting);
-  const onopen = (key: MeetingKey | null): Promise<unknown> => address.openMeeting(key);
+  const onopen = (key: MeetingKey | null, atDetails = false): Promise<unknown> => address.openMeeting(key, atDetails);
 
   const uid = $props.id();
   const protocols = classProtocols();

@@ -26,7 +26,7 @@
   interface Props extends DashboardProps {
     /** The id of its heading. The button that opens a meeting has this id, a hyphen and the meeting's key. */
     id: string;
-    onopen: (key: MeetingKey) => unknown;
+    onopen: (key: MeetingKey, atDetails?: boolean) => unknown;
     onteach: () => void;
     onresults: (assignment: number) => void;
     ondates: () => void;
@@ -167,7 +167,7 @@
     </td>
     <td class="more">
       <MoreMenu label={m.meetings_more({ meeting })}>
-        {@render action(m.meetings_open(), () => onopen(key))}
+        {@render action(m.meetings_open(), () => onopen(key, true))}
         {#if mayEdit || number !== null || one === upcoming[0]}
           {@render action(
             hasBegun ? m.meetings_start_again() : m.meetings_start_now(),
@@ -175,7 +175,7 @@
           )}
         {/if}
         {#if mayEdit}
-          {#if hasBegun && groups.length > 1}{@render action(m.meetings_wrong_section(), () => onopen(key))}{/if}
+          {#if hasBegun && groups.length > 1}{@render action(m.meetings_wrong_section(), () => onopen(key, true))}{/if}
           {@render action(m.dates_set(), ondates)}
           {@render action(m.homework_add(), () => forms?.add(key))}
           {#if number === null && one !== upcoming[0]}{@render action(m.meetings_earlier(), () => move(one, -1))}{/if}

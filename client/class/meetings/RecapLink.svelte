@@ -1,0 +1,14 @@
+<script lang="ts">
+  import type { DashboardView } from '../../../shared/wire/class-view.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { recapPath } from './recap-path.ts';
+
+  /** Leads to the recap of the current meeting, once it has games. */
+  let { view }: { view: DashboardView } = $props();
+
+  const { meeting } = $derived(view);
+</script>
+
+{#if view.played.some((game) => game.meeting === meeting && !game.gone)}
+  <a class="button" href={recapPath(view.code, { meeting, section: null })}>{m.recap_open()}</a>
+{/if}
