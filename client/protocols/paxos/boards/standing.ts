@@ -51,10 +51,9 @@ export function generalStanding({ promised, accepted }: Notebook, owed: Notebook
     : { title, label: m.puzzle_vote(), detail: pairSign(accepted), look: chosenLookOf(accepted, chosen), note };
 }
 
-/** Gold marks the latest majority for the time that was chosen first. A majority for another time is a conflict. */
+/** Gold marks every majority for the time that was chosen first, because a choice never lapses. A majority for another time is a conflict. */
 export function chosenLookOf(pair: Pair, chosen: readonly Pair[]): 'chosen' | 'conflict' | undefined {
-  const latest = chosen.findLast(({ value }) => value === pair.value);
-  if (latest?.n !== pair.n) return undefined;
+  if (!chosen.some((one) => samePair(one, pair))) return undefined;
   return pair.value === chosen[0]?.value ? 'chosen' : 'conflict';
 }
 
