@@ -11,6 +11,7 @@
   import GameBoard from './GameBoard.svelte';
   import LetterList from './LetterList.svelte';
   import { roadLetterKey, lettersOnRoads, type RoadLetter } from './letters-on-roads.ts';
+  import { lineIndexAt } from './moves.ts';
   import { useOccasion } from './occasion.ts';
   import type { ReplayPosition } from './position.svelte.ts';
   import SeatList from './SeatList.svelte';
@@ -36,6 +37,9 @@
   /** Advances to the end of the move, because a player sends its letters together and never sees only some of them sent. */
   const shown = $derived(Math.max(seq, position.line?.last ?? 0));
   const moment = $derived(index === null ? seq : endOfMove(index, shown));
+
+  const nextMove = $derived(lines[lineIndexAt(lines, shown) + 1]);
+  const answersNext = $derived(nextMove?.events.find((event) => event.type === 'answered')?.re);
 
   const underWay = $derived(battle === null ? (letters?.(moment, lines[position.move]?.first ?? seq) ?? []) : []);
 
@@ -82,7 +86,13 @@
 {#if track.log !== null}
   {#key track.log}
     <WithProtocol of={game.setting}>
-      <SeatTable log={track.log} seq={shown} occasion={occasion()} rounds={only === 'table' ? seatRounds : undefined} />
+      <SeatTable
+        log={track.log}
+        seq={shown}
+        {answersNext}
+        occasion={occasion()}
+        rounds={only === 'table' ? seatRounds : undefined}
+      />
     </WithProtocol>
   {/key}
 {:else if only === 'table'}

@@ -11,11 +11,13 @@
   interface Props {
     log: Perspective;
     seq: number;
+    /** The id of the letter that the player's next move answers. It lies open, whichever letter arrived last. */
+    answersNext: string | undefined;
     occasion: Occasion;
     /** Loads a table of rounds, to be shown in place of the whole desk. */
     rounds: ReplayPanels['seatRounds'];
   }
-  let { log, seq, occasion, rounds }: Props = $props();
+  let { log, seq, answersNext, occasion, rounds }: Props = $props();
 
   const protocol = liveProtocol();
   const count = $derived(countUpTo(log.seqs, seq));
@@ -42,6 +44,7 @@
   };
 
   const letter = $derived.by(() => {
+    if (answersNext !== undefined) return answersNext;
     const event = events[count - 1];
     if (event?.type === 'delivered') return event.letter.id;
     return event?.type === 'answered' ? event.re : null;

@@ -3,10 +3,12 @@ import { flushSync } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { Session } from '../../../../client/replay/viewer/open-session.ts';
 import type { Viewpoint } from '../../../../client/replay/viewer/track.ts';
+import { playBattle } from '../../../../bench/support/battle-table.ts';
+import { writeRecord } from '../../../../shared/engine/game/record.ts';
 import { seatsOf } from '../../../../shared/engine/game/seats.ts';
 import { notebook, stamps } from '../../support/desk.ts';
 import { castOf } from '../../support/render.ts';
-import { exampleSession, gameOf, openDesk, ownSession } from '../../support/replays.ts';
+import { exampleSession, gameOf, openDesk, ownSession, sessionOf } from '../../support/replays.ts';
 import { isLong } from '../../../support/seeds.ts';
 
 const crossing = exampleSession('story-crossing');
@@ -57,6 +59,28 @@ describe('as one player saw it', () => {
     head.seek(12);
     flushSync();
     expect(notebook()).not.toContain('07:00');
+  });
+
+  test('the step before each of a general’s answers shows the letter that it answered', async () => {
+    let overtaken = 0;
+    for (const seed of ['first', 'second', 'third']) {
+      const session = sessionOf(writeRecord(await playBattle({ seed, seats: ['P1', 'P2', 'A1', 'A2'], sets: true })));
+      const game = gameOf(session);
+      const lines = game.lines('A2');
+      const head = open(session, 0, 'A2');
+      for (const [i, { events }] of lines.entries()) {
+        const letter = events[0]?.type === 'answered' ? game.track('A2').find(events[0].re) : null;
+        const before = lines[i - 1];
+        if (letter === null || letter.kind === 'announce') continue;
+        if (before.events[0].letter !== letter.id) overtaken += 1;
+        head.seek(before.last);
+        flushSync();
+        const name = `${letter.kind}, from officer ${letter.from.slice(1)}`;
+        expect(screen.getByRole('article', { name }).textContent).toContain(`#${letter.n}`);
+      }
+      cleanup();
+    }
+    expect(overtaken).toBeGreaterThan(0);
   });
 
   test('an officer sees only the replies that had arrived by then', () => {
