@@ -3,6 +3,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import type { IconName } from '../../ui/parts/drawings.ts';
   import Icon from '../../ui/parts/Icon.svelte';
+  import { repeatWhileHeld } from './hold.ts';
   import type { ReplayPosition } from './position.svelte.ts';
   import Timeline from './Timeline.svelte';
 
@@ -28,6 +29,7 @@
     aria-label={label}
     title={label}
     onclick={() => position.step(by)}
+    {@attach Number.isFinite(by) && repeatWhileHeld(() => position.step(by))}
   >
     <Icon name={icon} />
   </button>
@@ -57,6 +59,7 @@
   }
   button {
     flex: none;
+    user-select: none;
   }
   [aria-disabled='true'] {
     opacity: 0.4;

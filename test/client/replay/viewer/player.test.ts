@@ -1,9 +1,10 @@
 /** The player: one board, one caption, and controls that step through a game's moves. */
 import { cleanup, fireEvent, screen } from '@testing-library/svelte';
 import { flushSync } from 'svelte';
-import { afterEach, describe, expect, test } from 'vitest';
+import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { playBattle } from '../../../../bench/support/battle-table.ts';
 import { writeRecord } from '../../../../shared/engine/game/record.ts';
+import { generalStanding } from '../../../../client/protocols/paxos/boards/standing.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import { campText, caption, exampleSession, openDesk, sessionOf, showDiagram } from '../../support/replays.ts';
 
@@ -34,6 +35,28 @@ describe('the controls', () => {
     for (let i = 0; i < 15; i += 1) await press('Next move');
     expect(head.seq).toBe(57);
     expect(screen.getByRole('button', { name: 'Next move' }).getAttribute('aria-disabled')).toBe('true');
+  });
+
+  test.each([
+    ['Next move', 1],
+    ['Previous move', -1],
+  ])('repeat “%s” while it is held, and go no further when it is let go', async (name, by) => {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    onTestFinished(() => vi.useRealTimers());
+    openDesk(crossing, { at: 32 });
+    const button = screen.getByRole('button', { name });
+    const moved = () => by * (Number(screen.getByRole('slider').value) - 14);
+    async function hold(milliseconds: number) {
+      await fireEvent.pointerDown(button, { button: 0 });
+      await vi.advanceTimersByTimeAsync(milliseconds);
+      await fireEvent.pointerUp(button);
+      await fireEvent.click(button, { detail: 1 });
+      await vi.advanceTimersByTimeAsync(1000);
+    }
+    await hold(1000);
+    expect(moved()).toBe(4);
+    await hold(100);
+    expect(moved()).toBe(5);
   });
 
   test('step through every move of the list, and show each one there, even if it was folded', async () => {
@@ -148,6 +171,15 @@ describe('the board', () => {
     expect(at(31)).toEqual([[], []]);
     expect(at(32)).toEqual([['A2', 'A3'], []]);
     expect(at(57)).toEqual([['A3'], ['A1', 'A2']]);
+  });
+
+  test('keeps an acceptance marked when a later round chooses the same time again', () => {
+    const chosen = ['06:00', '06:00', '07:00', '07:00'].map((value, i) => ({ n: i + 1, value }));
+    const looks = chosen.map((accepted) => {
+      const notebook = { promised: accepted.n, accepted };
+      return generalStanding(notebook, notebook, chosen).look;
+    });
+    expect(looks).toEqual(['chosen', 'chosen', 'conflict', 'conflict']);
   });
 
   test('doesn’t mark a time as chosen when a majority holds it under different numbers', () => {
