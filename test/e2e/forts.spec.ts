@@ -55,7 +55,7 @@ test('the record of a night of the march lists its forts (log slots), and each o
   await expect(page.getByText(move)).toBeVisible();
 
   await page.goto('/replay');
-  await expect(page.getByRole('heading', { name: 'night.jsonl' })).toHaveCount(1);
+  await expect(page.getByText('night.jsonl')).toHaveCount(1);
 
   await page.goto('/replay/night?fort=13');
   await expect(page.getByText('This night has no such fort.')).toBeVisible();

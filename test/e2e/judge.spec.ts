@@ -11,14 +11,14 @@ test('a record dropped on the page gets one card with its verdict @ci', async ({
     return data;
   }, FATAL);
   await page.dispatchEvent('h1', 'drop', { dataTransfer: carried });
-  await expect(page.getByRole('listitem')).toContainText(/fatal.jsonl.*Agreement broken: .* were both chosen/s);
-  await expect(page.getByRole('link', { name: 'Replay: fatal.jsonl' })).toBeFocused();
+  await expect(page.getByRole('listitem')).toContainText(/Agreement broken: .* were both chosen.*fatal.jsonl/s);
+  await expect(page.getByRole('link', { name: 'Replay: Paxos, 3 armies' })).toBeFocused();
 });
 
 test('of two files chosen at once, the valid one is judged and the damaged one gets an error', async ({ page }) => {
   await page.goto('/judge');
   await page.setInputFiles('input[type=file]', [file('good.jsonl', SOUND), file('cut.jsonl', DAMAGED)]);
-  await expect(page.getByRole('listitem')).toContainText(/good.jsonl.*Consensus reached/s);
+  await expect(page.getByRole('listitem')).toContainText(/Consensus reached.*good.jsonl/s);
   await expect(page.getByRole('alert')).toContainText(/cut.jsonl.*Line 3.*isn’t a complete JSON object/s);
 });
 

@@ -25,7 +25,7 @@ test('an uploaded record is still listed after a reload, and a damaged one gets 
   ]);
   await expect(page.getByText('line 3').first()).toBeVisible();
   await page.reload();
-  await expect(page.getByRole('link', { name: /crossing/ }).first()).toBeVisible();
+  await expect(page.getByText('crossing.jsonl')).toBeVisible();
   await expect(page.getByText('cut.jsonl')).toHaveCount(0);
 });
 

@@ -26,7 +26,8 @@ export async function withLessonTitle(
   library: Library,
   card: SessionSummary,
 ): Promise<SessionSummary> {
-  if (card.lesson !== undefined || card.about?.codes.includes(card.name) !== true) return card;
+  const mayHaveLesson = card.origin === 'file' || card.about?.codes.includes(card.name) === true;
+  if (card.lesson !== undefined || !mayHaveLesson) return card;
   const record = await library.find(card.seat === null ? card.id : sessionOf(card));
   const kept = card.seat === null || record === null ? record : await library.find(card.id);
   if (record?.body.kind !== 'record' || kept === null) return card;

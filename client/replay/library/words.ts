@@ -18,11 +18,14 @@ export function gameSubjectWords(protocols: readonly Offered[], card: SessionSum
   return trick === undefined ? null : battleTitle(trick);
 }
 
-/** A game's display name. An imported game uses its file's name, which the reader will recognise. */
+/** A game's display name. An imported game has no room, so it is named after what was played. */
 export function sessionDisplayName(protocols: readonly Offered[], card: SessionSummary): string {
   const { origin, name, about } = card;
   if (origin === 'example') return examples.find((one) => one.name === name)?.title() ?? name;
-  if (origin === 'file') return name;
+  if (origin === 'file') {
+    const protocol = protocolIn(protocols, card).cast.title();
+    return gameSubjectWords(protocols, card) ?? protocol + m.library_comma() + m.armies_count({ armies: card.armies });
+  }
   const room = isSoloCode(name) ? m.library_solo() : m.room_title({ code: formatCode(name) });
   return gameSubjectWords(protocols, card) ?? (about?.codes.includes(name) === true ? room : name);
 }

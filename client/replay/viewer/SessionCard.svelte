@@ -46,6 +46,7 @@
     const as = seat === null ? m.library_as : m.library_as_only;
     const students = card.listed?.students?.map(({ name }) => name) ?? [];
     return [
+      card.origin === 'file' && card.name,
       students.length > 0 && listed(students),
       night?.progress && m.fort_progress(night.progress),
       night?.replaced && m.campaign_replaced(),

@@ -116,7 +116,8 @@ describe('an imported game', () => {
     await open();
     await bring(['a.jsonl', recordOf('g1')], ['b.jsonl', recordOf('g1').replaceAll('\n', '\r\n')]);
     await waitFor(() => expect(document.activeElement?.getAttribute('href')).toBe('/replay/g1'));
-    expect(headings(3)).toEqual(['a.jsonl']);
+    expect(headings(3)).toEqual(['Paxos, 3 armies']);
+    screen.getByText(/a\.jsonl/);
   });
 
   test('is merged with this browser’s full or one-seat copy, but not with a game that only shares its id', async () => {
@@ -125,7 +126,7 @@ describe('an imported game', () => {
     await open();
     await bring(['1', recordOf('g1')], ['2', recordOf('g2')], ['3', recordOf('g3', {}, 'duel')]);
     await waitFor(() => expect(links().sort()).toEqual(['/replay/g1', '/replay/g2', '/replay/g3', '/replay/g3.A1']));
-    expect(headings(3).sort()).toEqual(['3', 'Room K7Q 4MX', 'Room K7Q 4MX', 'Room K7Q 4MX']);
+    expect(headings(3).sort()).toEqual(['Paxos, 3 armies', 'Room K7Q 4MX', 'Room K7Q 4MX', 'Room K7Q 4MX']);
   });
 
   test('that is damaged or has no move shows an error, and doesn’t stop other files from being imported', async () => {

@@ -132,7 +132,7 @@ test('a stored game opens at its replay address, and plays to the end', async ()
   await model.rule({ type: 'end' });
   await screen.findAllByText('1 mistake');
   const { text } = await model.record();
-  const card = { id: 'stored', origin: 'file', name: 'Game.jsonl', seat: null, protocol: outline.id };
+  const card = { id: 'stored', origin: 'file', name: 'Game.jsonl', armies: 2, seat: null, protocol: outline.id };
   vi.spyOn(library, 'find').mockResolvedValue({ card, body: { kind: 'record', text } } as never);
   cleanup();
   render(ReplayPage, { context: rootContext(offered) });

@@ -51,13 +51,14 @@ describe('storing games', () => {
     expect(await shelf.list()).toEqual([]);
   });
 
-  test('a game that was stored under its room’s code is renamed after the lesson in its record', async () => {
+  test('a game that was stored under its room’s code or its file’s name is renamed after the lesson in its record', async () => {
     const shelf = browserLibrary();
     const room = { origin: 'room', name: 'ABC234', codes: ['ABC234'] } as const;
     await keepText(shelf, record({ lesson: 'duel' }, ASKED), room);
     await storeOwnLog(shelf, ownLog('s1', { at: 9, type: 'ended' }), null, [], room);
     await keepText(shelf, record({ id: 's2' }, ASKED), room);
     await keepText(shelf, record({ id: 's3', lesson: 'duel' }, ASKED));
+    await keepText(shelf, record({ id: 's4' }, ASKED));
     for (const card of await shelf.list()) await withLessonTitle(OFFERED_PROTOCOLS, shelf, card);
     const title = findBuiltInLesson(PROTOCOLS, 'duel')?.title.en;
     expect(
@@ -66,7 +67,8 @@ describe('storing games', () => {
       s1: title,
       's1.P1': `${title}, as officer 1`,
       s2: 'Room ABC 234',
-      s3: 'a.jsonl',
+      s3: title,
+      s4: 'Paxos, 3 armies',
     });
   });
 

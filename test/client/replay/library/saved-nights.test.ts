@@ -307,7 +307,8 @@ describe('Past games', () => {
       await storeRecord(library, recordOf(id), judgeText(PROTOCOLS, recordOf(id)), from);
     }
     render(LibraryPage);
-    await fireEvent.click(await screen.findByRole('button', { name: /^Delete: .*g1/ }));
+    const card = (await screen.findByText(/g1\.jsonl/)).closest('li');
+    await fireEvent.click(within(card).getByRole('button', { name: /^Delete: / }));
     await fireEvent.click(screen.getByRole('button', { name: 'Yes, delete permanently' }));
     await waitFor(async () => expect(await games()).toMatchObject([{ id: 'g2' }]));
   });
@@ -332,7 +333,8 @@ describe('Past games', () => {
     for (const card of old) await library.keep({ card, body: { kind: 'record', text: recordOf(card.id) } });
     render(LibraryPage);
     const titles = await screen.findAllByRole('heading', { level: 3 });
-    expect(titles.map((title) => title.textContent).sort()).toEqual(['Room ABC 234', 'The duel', 'a.jsonl']);
+    expect(titles.map((title) => title.textContent).sort()).toEqual(['Paxos, 3 armies', 'Room ABC 234', 'The duel']);
+    expect(document.body.textContent).toContain('a.jsonl');
     expect(document.body.textContent).not.toContain('G2');
     expect(document.querySelector('a[href="/retry"]')).not.toBeNull();
   });

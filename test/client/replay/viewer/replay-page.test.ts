@@ -14,7 +14,9 @@ fakeWays({ id: 'some' });
 let body: StoredBody | null;
 beforeEach(() => {
   vi.spyOn(library, 'find').mockImplementation(() =>
-    Promise.resolve(body && { card: { id: 'some', origin: 'file', name: 'My game.jsonl', seat: null } as never, body }),
+    Promise.resolve(
+      body && { card: { id: 'some', origin: 'file', name: 'My game.jsonl', armies: 3, seat: null } as never, body },
+    ),
   );
 });
 
@@ -28,7 +30,7 @@ test('a game that this browser has stored opens with its result', async () => {
   render(ReplayPage);
   expect(screen.getByRole('status').textContent).toBe('Opening the game…');
   expect(await screen.findByRole('slider')).toBeTruthy();
-  expect(screen.getByText('My game.jsonl')).toBeTruthy();
+  expect(screen.getByText('Paxos, 3 armies')).toBeTruthy();
   expect(await screen.findByRole('heading', { name: /07:00/ })).toBeTruthy();
 });
 

@@ -210,7 +210,7 @@ test('a lecturer can hide what comes next', async () => {
 
 test('Download saves the what-if game while it is on screen, and otherwise the game as played', async () => {
   const saved = vi.spyOn(files, 'saveFile').mockReturnValue();
-  const card = { id: 'some', origin: 'file', name: 'game', seat: null };
+  const card = { id: 'some', origin: 'file', name: 'game', armies: 3, seat: null };
   vi.spyOn(library, 'find').mockResolvedValue({ card, body: { kind: 'record', text: stubborn.text } });
   render(ReplayPage);
   for (const name of [/^What if officer 1 had proposed/, 'Download', 'Back to the game as played', 'Download'])
