@@ -206,7 +206,7 @@
         role="tabpanel"
         tabindex="-1"
         aria-labelledby="{uid}-panel-{tab}"
-        style:--foot="{planHeight}px"
+        style:--foot="{isPresenting ? 0 : planHeight}px"
       >
         {#if presented !== null && debrief !== undefined}
           {#key debrief}
@@ -256,12 +256,11 @@
           {#if model.may('co-instructor')}<StoredSheets {model} {view} />{/if}
         {:else}<SettingsTab {model} {view} {place} {onplace} />{/if}
       </div>
-      {#if !view.otherSection}
+      {#if !view.otherSection && !isPresenting}
         <AgendaBar
           {model}
           {view}
-          isHidden={!isPresenting &&
-            (tab !== 'teach' || view.recess !== undefined || offersPlayOrTeach({ model, view, protocol }))}
+          isHidden={tab !== 'teach' || view.recess !== undefined || offersPlayOrTeach({ model, view, protocol })}
           bind:height={planHeight}
           onnext={() => address.showStep()}
           onedit={editPlan}

@@ -20,7 +20,7 @@
   import RoomNote from '../ui/parts/RoomNote.svelte';
   import { StepNavigator } from '../class/dashboard/agenda/step-navigator.svelte.ts';
   import { stepTimeLeft } from '../class/model/step-times.ts';
-  import { roomWords } from '../class/rooms/seat-options.ts';
+  import { shortGameWords } from '../class/dashboard/games/session-words.ts';
   import WallCode from '../class/projector/WallCode.svelte';
   import RehearsalBadge from '../class/student/RehearsalBadge.svelte';
   import { rehearsalOf } from '../class/meetings/rehearsal.ts';
@@ -83,7 +83,7 @@
 
   function nameOf(session: string): string {
     const game = view?.played.find((one) => one.session === session);
-    return view === null || game === undefined ? '' : roomWords(view, game.room);
+    return view === null || game === undefined ? '' : shortGameWords(game, view);
   }
 
   /** A debrief led with the clicker ends when the agenda's step changes. */

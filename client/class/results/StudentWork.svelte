@@ -40,7 +40,9 @@
   function gameWords(session: string): string {
     const game = view.played.findLast((one) => one.session === session);
     if (game === undefined) return m.concepts_questions();
-    const room = m.desk_room({ number: game.roomNumber ?? 0 });
+    const { roomNumber, assignment } = game;
+    const elsewhere = assignment === undefined ? m.discuss_closed_room() : m.term_homework({ number: assignment });
+    const room = roomNumber ? m.desk_room({ number: roomNumber }) : elsewhere;
     const { battle, night } = game;
     if (battle !== undefined) return m.discuss_battle({ room, battle });
     return night === undefined ? room : m.discuss_night({ room, night });

@@ -78,7 +78,10 @@
 
   let width = $state(0);
   let tableHeight = $state(0);
-  const gutter = $derived(table && (grand ? 104 : 68));
+  /** One rem in pixels. A projector and a very wide window enlarge it, as the reader's own settings may. */
+  const rem = $derived(width === 0 ? 16 : Number.parseFloat(getComputedStyle(document.documentElement).fontSize));
+  /** The table's first column, which must fit a time. */
+  const gutter = $derived(table && Math.round((grand ? 6.5 : 4.25) * rem));
   const ridge = $derived(hillDepthOf({ height: height || 240, grand, gutter }));
   // Compare the seats as a string, because callers rebuild equal lists, and a new layout would redraw the scenery. Svelte
   // also reruns a computation that gave the same result whenever any of its sources is written, as a clock is on every
