@@ -12,7 +12,7 @@ import { anySettingsSchema, type SettingsSchema } from '../engine/room/settings-
 import { SPEEDS } from '../engine/room/settings.ts';
 import { agendaSchema } from '../class/steps/table.ts';
 import { SESSIONS_AT_ONCE } from '../class/marks/activity-by-person.ts';
-import { FOLLOWER_STATES, type DebriefCursor } from './debrief.ts';
+import { FOLLOWER_STATES, LONGEST_PACKED_LINE, PICTURE_MODES, type DebriefCursor } from './debrief.ts';
 import {
   columnIdSchema,
   identifier,
@@ -133,6 +133,15 @@ const cursor: v.GenericSchema<unknown, DebriefCursor> = v.strictObject({
   seq: wholeNumber,
   at: wholeNumber,
   eyes: v.union([v.literal('all'), seat]),
+  picture: v.exactOptional(v.picklist(PICTURE_MODES)),
+  line: v.exactOptional(
+    v.strictObject({
+      packed: v.pipe(v.string(), v.maxLength(LONGEST_PACKED_LINE), v.regex(/^[\w-]+$/)),
+      seq: wholeNumber,
+      at: wholeNumber,
+      hidesFuture: v.exactOptional(v.literal(true)),
+    }),
+  ),
 });
 
 const secretWords = v.pipe(v.string(), v.minLength(1), v.maxLength(200));

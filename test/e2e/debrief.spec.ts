@@ -3,7 +3,7 @@ import { expect, test } from './fixtures.ts';
 import { skipDawn } from './table/dawn.ts';
 import { look } from './table/look.ts';
 import { Person } from './table/person.ts';
-import { attend, instructorAt, type Instructor } from './table/class.ts';
+import { attend, instructorAt, setSpeed, useClicker, type Instructor } from './table/class.ts';
 import { fromMenu } from './table/replay.ts';
 
 const PHONE = { viewport: { width: 360, height: 780 }, hasTouch: true } as const;
@@ -126,6 +126,60 @@ test('three students follow an instructor’s debrief; one explores and returns,
     await board.waitForElementState('visible');
     await expect(page.getByText('0 following, 0 exploring on their own')).toBeVisible();
   });
+});
+
+test('the projector and a phone show the presenter’s side line, picture and viewpoint', async ({ browser, page }) => {
+  const instructor = await instructorAt(page);
+  const ann = await attend(browser, instructor.code, 'Ann', { ...PHONE, viewport: { width: 375, height: 548 } });
+  await instructor.startGames();
+  await ann.atTable('P1');
+  await setSpeed(page, 8);
+  await expect(instructor.card(1).locator('use[href="#lozenge"]').first()).toBeAttached({ timeout: 60_000 });
+  await instructor.endGames();
+  await expect(ann.page.getByRole('heading', { name: 'Verdict' })).toBeVisible();
+  await instructor.pastGames();
+  await instructor.button(/^Lead the debrief: Meeting 1/).click();
+  const wall = await page.context().newPage();
+  await wall.goto(`/desk/${instructor.code}/wall`);
+  await expect(page.getByText('1 following')).toBeVisible();
+  await expect(instructor.plan).toBeHidden();
+
+  async function expectSame(state: string): Promise<void> {
+    for (const theirs of [wall, ann.page]) {
+      await expect(theirs.locator('.caption .words')).toHaveText(await page.locator('.caption .words').textContent());
+      await expect(
+        theirs
+          .getByText(/^What if/)
+          .filter({ visible: true })
+          .first(),
+      ).toBeVisible();
+    }
+    await expect(ann.page.locator('.tabs')).toBeInViewport({ ratio: 0.99 });
+    await look(wall, `debrief-${state}`, 'projector');
+    await look(ann.page, `debrief-${state}`, 'phone');
+  }
+
+  await instructor.button('First move').click();
+  await instructor.button('Next move').click();
+  await page.locator('.lanes .slip').first().click();
+  await page.locator('.question').nth(1).click();
+  await expect(instructor.button('Back to the game as played')).toBeVisible();
+  await moveTo(instructor, '6');
+  await expectSame('line');
+  await look(page, 'debrief-line', 'presenter');
+  await instructor.button(/^Diagram$/).click();
+  for (const theirs of [wall, ann.page]) await expect(theirs.locator('.diagram')).toBeVisible();
+  await expectSame('diagram');
+  await instructor.button(/^Both$/).click();
+  await useClicker(wall);
+  await expect(bar(page)).toContainText('another screen');
+  await expectSame('both');
+  await page.getByLabel('View as').selectOption('A2');
+  await expect(wall.getByRole('heading', { name: /^Room 1.*as general 2 saw it/ })).toBeVisible();
+  await expectSame('seat');
+  for (const time of await wall.locator('[data-round] th b').all())
+    expect(await time.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
+  await expect(wall.getByRole('main')).not.toContainText('Ann');
 });
 
 test('the host of a room outside any class can lead a debrief, which the guest follows @ci', async ({

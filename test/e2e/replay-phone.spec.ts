@@ -94,6 +94,32 @@ test('on a phone, the table stays above the moves, the questions and the letters
   await expect(page.locator('.rounds')).toBeInViewport();
 });
 
+test('on a short phone, the question, the controls and the tabs fit the screen', async ({ page }) => {
+  await page.goto('/replay/story-stubborn');
+  for (const size of [
+    { width: 375, height: 548 },
+    { width: 320, height: 568 },
+  ]) {
+    await page.setViewportSize(size);
+    for (const [state, button] of [
+      ['question', '.question'],
+      ['answer', '.choices button'],
+    ]) {
+      for (const part of [button, '.result', '.caption', '.notebooks', '.controls', '.tabs'])
+        await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+      const { y, height } = await page.locator(button).boundingBox();
+      expect(y + height).toBeLessThanOrEqual((await page.locator('.side').first().boundingBox()).y + 1);
+      await look(page, `replay-short-${state}`, `${size.width}`);
+      await page.locator(button).tap();
+    }
+    await tab(page, 'What if?').tap();
+    for (const part of ['.question >> nth=2', '.tabs'])
+      await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+    await look(page, 'replay-short-questions', `${size.width}`);
+    await tab(page, 'Moves').tap();
+  }
+});
+
 test('once the page is zoomed in, a sideways drag pans it and leaves the move alone @ci', async ({ browser }) => {
   const context = await browser.newContext({ viewport: PHONE, locale: 'en-US', hasTouch: true, isMobile: true });
   const page = await context.newPage();

@@ -20,14 +20,22 @@ import { sleepMs } from '../browser/reachable.ts';
 const GAP_MS = 100;
 const NOBODY: FollowerCounts = { follow: 0, wander: 0 };
 
+/** The turning points of a game, or of one of its side lines, in ascending order. */
+interface Halts {
+  readonly session: string;
+  /** The packed side line. */
+  readonly line?: string | undefined;
+  readonly places: readonly DebriefPosition[];
+}
+
 export class DebriefFollower {
   /** The cursor as the server last sent it. Null while nobody leads. */
   cursor = $state.raw<DebriefCursor | null>(null);
   leading = $state(false);
   followers = $state.raw<FollowerCounts>(NOBODY);
   refusal = $state.raw<Refused | null>(null);
-  /** The turning points, in ascending order. They are known once this page has judged the game. */
-  halts = $state.raw<{ readonly session: string; readonly places: readonly DebriefPosition[] } | null>(null);
+  /** They are known once this page has judged the game. */
+  halts = $state.raw<Halts | null>(null);
   readonly #request: Requester;
   /** The room's code, or null for the class's debrief. */
   readonly #room: string | null;
@@ -92,21 +100,25 @@ export class DebriefFollower {
     void this.#pump();
   }
 
-  /** True if a debrief is running and is not known to be at its last turning point. */
+  /** True if a debrief is running and is not known to be at the last turning point of the game as played. */
   get goesOn(): boolean {
     const { cursor, halts } = this;
-    return cursor !== null && (halts?.session !== cursor.session || halts.places.some(({ seq }) => seq > cursor.seq));
+    if (cursor === null) return false;
+    return halts?.session !== cursor.session || this.#cursorAfter(cursor, 1) !== null;
+  }
+
+  /** True if a debrief is running and is known to have an earlier position. */
+  get goesBack(): boolean {
+    return this.cursor !== null && this.#cursorAfter(this.cursor, -1) !== null;
   }
 
   /** Moves to the next or previous turning point. This page then leads. */
   step(by: 1 | -1): void {
     const from = this.#wanted ?? this.cursor;
-    if (from === null || this.halts?.session !== from.session) return;
-    const { places } = this.halts;
-    const place = by === 1 ? places.find(({ seq }) => seq > from.seq) : places.findLast(({ seq }) => seq < from.seq);
-    if (place === undefined) return;
-    if (this.leading) this.move({ ...from, ...place });
-    else this.begin({ ...from, ...place });
+    const to = from && this.#cursorAfter(from, by);
+    if (to === null) return;
+    if (this.leading) this.move(to);
+    else this.begin(to);
   }
 
   stop(): void {
@@ -129,9 +141,23 @@ export class DebriefFollower {
     return this.#request('debrief', this.#named);
   }
 
+  /** The cursor one turning point away, if any is known. A step beyond either end of a side line returns to the game as played. */
+  #cursorAfter(from: DebriefCursor, by: 1 | -1): DebriefCursor | null {
+    const { halts } = this;
+    const { line, ...played } = from;
+    if (halts?.session !== from.session) return null;
+    // The page is about to draw another line, and then knows its turning points.
+    if (halts.line !== line?.packed) return from;
+    const here = (line ?? played).seq;
+    const { places } = halts;
+    const place = by === 1 ? places.find(({ seq }) => seq > here) : places.findLast(({ seq }) => seq < here);
+    if (line === undefined) return place === undefined ? null : { ...played, ...place };
+    return place === undefined ? played : { ...played, line: { ...line, ...place } };
+  }
+
   /** Whether this page sent the cursor. If so, drops the page's earlier moves from the list. */
   #isOwn(cursor: DebriefCursor): boolean {
-    const index = this.#own.findIndex((one) => isSame(one, cursor));
+    const index = this.#own.findIndex((one) => isSameCursor(one, cursor));
     if (index !== -1) this.#own = this.#own.slice(index);
     return index !== -1;
   }
@@ -179,9 +205,12 @@ export class DebriefFollower {
   }
 }
 
-function isSame(one: DebriefCursor, other: DebriefCursor): boolean {
-  return one.session === other.session && one.seq === other.seq && one.at === other.at && one.eyes === other.eyes;
+/** A cursor as text, whatever the order of its fields. */
+function keyOf({ session, seq, at, eyes, picture, line }: DebriefCursor): string {
+  return [session, seq, at, eyes, picture, line?.packed, line?.seq, line?.at, line?.hidesFuture].join(' ');
 }
+
+export const isSameCursor = (one: DebriefCursor, other: DebriefCursor): boolean => keyOf(one) === keyOf(other);
 
 export function firstDebriefCursor(session: string, { seq, at } = DEBRIEF_START): DebriefCursor {
   return { session, seq, at, eyes: 'all' };

@@ -1,17 +1,16 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
-  import type { DebriefCursor } from '../../../shared/wire/debrief.ts';
+  import type { DebriefCursor, PictureMode } from '../../../shared/wire/debrief.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { lineIndexAt } from '../viewer/moves.ts';
-  import ReplayScreen from '../viewer/ReplayScreen.svelte';
+  import ReplayScreen, { firstPicture } from '../viewer/ReplayScreen.svelte';
   import type { FullSession } from '../viewer/open-session.ts';
   import type { Viewpoint } from '../viewer/track.ts';
-  import { ReplayedGame } from '../viewer/game.svelte.ts';
   import { storedNames } from '../library/stored-names.ts';
   import type { Names } from '../../ui/words/named-cast.ts';
   import DebriefBar from './DebriefBar.svelte';
   import type { DebriefFollower } from '../../platform/net/debrief-follow.svelte.ts';
-  import { movePlayhead } from './presented.svelte.ts';
+  import { PresentedReplay } from './presented.svelte.ts';
 
   /** Follows the presenter, until the viewer moves the replay. A button returns to the presenter. */
   interface Props {
@@ -24,25 +23,31 @@
   let { debrief, session, name, onsay, onleave }: Props = $props();
 
   // svelte-ignore state_referenced_locally (another session is another page)
-  const game = new ReplayedGame(session);
-  const { head } = game;
+  const replay = new PresentedReplay(session, firstPicture());
+  const { analysis } = replay;
+  const game = analysis.played;
   let names = $state.raw<Names>(new Map());
-  void storedNames(game.session.index.header.id).then((stored) => (names = stored));
-  // svelte-ignore state_referenced_locally
-  let as = $state<Viewpoint>(movePlayhead(game, debrief.cursor));
-  const lines = $derived(game.lines(as));
   let wanders = $state(false);
   /** The position that the presenter's cursor set. Any other position means that the viewer moved the replay. */
-  let followed = { seq: head.seq, moment: head.moment };
+  let followed = { head: game.head, seq: 0, moment: 0 };
+  untrack(() => {
+    void storedNames(session.index.header.id).then((stored) => (names = stored));
+    moveTo(debrief.cursor);
+  });
+
+  const whereOthersAre = $derived.by(() => {
+    const { seq = 0, line } = debrief.cursor ?? {};
+    return line ? m.debrief_others_line() : m.debrief_others({ move: lineIndexAt(game.lines(replay.as), seq) });
+  });
 
   $effect(() => {
     const { cursor } = debrief;
-    if (wanders || cursor === null) return;
-    untrack(() => moveTo(cursor));
+    if (!wanders) untrack(() => moveTo(cursor));
   });
   $effect(() => {
-    const moved = head.playing || head.seq !== followed.seq || head.moment !== followed.moment;
-    if (moved) untrack(wander);
+    const { head } = analysis;
+    const { playing, seq, moment } = head;
+    if (playing || head !== followed.head || seq !== followed.seq || moment !== followed.moment) untrack(wander);
   });
   $effect(() => {
     const stance = wanders ? 'wanders' : 'follows';
@@ -50,9 +55,10 @@
   });
   onDestroy(() => debrief.follow('away'));
 
-  function moveTo(cursor: DebriefCursor): void {
-    as = movePlayhead(game, cursor);
-    followed = { seq: head.seq, moment: head.moment };
+  function moveTo(cursor: DebriefCursor | null): void {
+    replay.show(cursor);
+    const { head } = analysis;
+    followed = { head, seq: head.seq, moment: head.moment };
   }
 
   function wander(): void {
@@ -68,8 +74,14 @@
   }
 
   function choose(chosen: Viewpoint): void {
-    if (chosen === as) return;
-    as = chosen;
+    if (chosen === replay.as) return;
+    replay.as = chosen;
+    wander();
+  }
+
+  function choosePicture(chosen: PictureMode): void {
+    if (chosen === replay.picture) return;
+    replay.picture = chosen;
     wander();
   }
 </script>
@@ -77,9 +89,7 @@
 <DebriefBar
   icon={wanders ? 'fork' : 'eye'}
   words={wanders ? m.debrief_wandering() : m.debrief_following()}
-  after={wanders
-    ? m.debrief_others({ move: lineIndexAt(lines, debrief.cursor?.seq ?? 0) })
-    : (game.part.fortName?.(game.setting) ?? '')}
+  after={wanders ? whereOthersAre : (game.part.fortName?.(game.setting) ?? '')}
 >
   {#snippet acts()}
     {#if wanders}
@@ -92,7 +102,15 @@
 </DebriefBar>
 <div>
   <h1 class="hidden">{m.replay_page({ name })}</h1>
-  <ReplayScreen {game} {name} bind:as={() => as, choose} {names} presenter={{ follows: !wanders, onrejoin: rejoin }} />
+  <ReplayScreen
+    {game}
+    {analysis}
+    {name}
+    bind:as={() => replay.as, choose}
+    bind:picture={() => replay.picture, choosePicture}
+    {names}
+    presenter={{ follows: !wanders, onrejoin: rejoin }}
+  />
 </div>
 
 <style>

@@ -1,13 +1,12 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import ReplayScreen from '../viewer/ReplayScreen.svelte';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import ReplayScreen, { firstPicture } from '../viewer/ReplayScreen.svelte';
   import type { FullSession } from '../viewer/open-session.ts';
-  import type { Viewpoint } from '../viewer/track.ts';
-  import { ReplayedGame } from '../viewer/game.svelte.ts';
   import { storedNames } from '../library/stored-names.ts';
   import type { Names } from '../../ui/words/named-cast.ts';
-  import type { DebriefFollower } from '../../platform/net/debrief-follow.svelte.ts';
-  import { movePlayhead, setDebriefPauses } from './presented.svelte.ts';
+  import { isSameCursor, type DebriefFollower } from '../../platform/net/debrief-follow.svelte.ts';
+  import { PresentedReplay } from './presented.svelte.ts';
 
   /** The presenter's replay: everyone who follows sees the same. */
   interface Props {
@@ -20,33 +19,42 @@
   let { debrief, session, name, isNameless }: Props = $props();
 
   // svelte-ignore state_referenced_locally (another session is another page)
-  const game = new ReplayedGame(session);
-  const { head } = game;
+  const replay = new PresentedReplay(session, firstPicture());
+  const { analysis } = replay;
   let names = $state.raw<Names>(new Map());
-  void storedNames(game.session.index.header.id).then((stored) => (names = stored));
-  // svelte-ignore state_referenced_locally
-  setDebriefPauses(debrief, game);
-  // After a reload, the presenter continues at the shared position.
-  // svelte-ignore state_referenced_locally
-  let as = $state<Viewpoint>(movePlayhead(game, debrief.cursor));
-  const place = (): string => [head.seq, head.moment, as].join(' ');
-  /** The position that another page set, such as the wall with a clicker. Moving from there takes the lead back. */
-  let adopted = place();
+  untrack(() => {
+    void storedNames(session.index.header.id).then((stored) => (names = stored));
+    replay.reportHalts(debrief);
+    // After a reload, the presenter continues at the shared position.
+    replay.show(debrief.cursor);
+  });
+  /** What another page made this one show, such as the wall with a clicker. Moving from there takes the lead back. */
+  let adopted = replay.cursor;
 
   $effect(() => {
     if (debrief.leading || debrief.cursor === null) return;
     untrack(() => {
-      as = movePlayhead(game, debrief.cursor);
-      adopted = place();
+      replay.show(debrief.cursor);
+      adopted = replay.cursor;
     });
   });
   $effect(() => {
-    const cursor = { session: session.record.header.id, seq: head.seq, at: Math.round(head.moment), eyes: as };
+    const { cursor } = replay;
     untrack(() => {
       if (debrief.leading) debrief.move(cursor);
-      else if (place() !== adopted) debrief.begin(cursor);
+      else if (!isSameCursor(cursor, adopted)) debrief.begin(cursor);
     });
+  });
+  $effect(() => {
+    if (replay.isLineTooLong) analysis.error ??= m.debrief_line_too_long;
   });
 </script>
 
-<ReplayScreen {game} {name} bind:as names={isNameless ? new Map() : names} presents />
+<ReplayScreen
+  game={analysis.played}
+  {analysis}
+  {name}
+  bind:as={replay.as}
+  bind:picture={replay.picture}
+  names={isNameless ? new Map() : names}
+/>

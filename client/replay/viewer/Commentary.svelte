@@ -18,6 +18,8 @@
   const { game } = $derived(position);
   const { letter, isEmptyBoard } = $derived(analysis);
 
+  const changesLine = $derived(game.side !== null && !led);
+
   let root: HTMLElement;
 
   /** Runs a button's action. The button disappears, so the caption takes the focus. */
@@ -36,9 +38,9 @@
 <div class="commentary no-outline" role="group" aria-label={m.why_comment()} tabindex="-1" bind:this={root}>
   {#if analysis.error}<p class="small fault-text" role="alert">{analysis.error()}</p>{/if}
   <Caption {position} quiet={led} />
-  {#if children || game.side !== null}
+  {#if children || changesLine}
     <div class="choices screen-only" role="group" aria-label={m.line_ask()}>
-      {#if game.side !== null && (letter === null || !children)}
+      {#if changesLine && (letter === null || !children)}
         {#if game.isOpen && canMove}
           <button class="button" onclick={() => run(() => analysis.finish())}>{m.line_finish()}</button>
         {/if}

@@ -2,13 +2,14 @@
   import type { Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { replayPlaceIn, searchWith } from './address.ts';
+  import type { PictureMode } from '../../../shared/wire/debrief.ts';
   import { GameAnalysis } from './analysis.svelte.ts';
   import LinePicker from './LinePicker.svelte';
   import type { ReplayedGame } from './game.svelte.ts';
   import { runShortcut, shortcutOf } from './keys.ts';
   import Player from './Player.svelte';
   import { ReplayPosition } from './position.svelte.ts';
-  import Picture, { SIDE_BY_SIDE_QUERY, type PictureMode } from './Picture.svelte';
+  import Picture, { SIDE_BY_SIDE_QUERY } from './Picture.svelte';
   import PicturePicker from './PicturePicker.svelte';
   import ResultLine from './ResultLine.svelte';
   import { useCast, provideCast } from '../../ui/parts/cast.ts';

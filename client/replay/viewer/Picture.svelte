@@ -1,12 +1,11 @@
 <script lang="ts" module>
-  export const PICTURE_MODES = ['board', 'diagram', 'both'] as const;
-  export type PictureMode = (typeof PICTURE_MODES)[number];
   /** The media query of a screen on which both pictures fit side by side. */
   export const SIDE_BY_SIDE_QUERY = '(min-width: 78rem)';
 </script>
 
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
+  import type { PictureMode } from '../../../shared/wire/debrief.ts';
   import Later from '../../ui/parts/Later.svelte';
   import type { GameAnalysis } from './analysis.svelte.ts';
   import type { ReplayPosition } from './position.svelte.ts';

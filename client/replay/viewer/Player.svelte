@@ -67,7 +67,7 @@
   }
   /* Most captions fit this height, so the board seldom changes its size. */
   .told {
-    min-height: 5em;
+    min-height: var(--caption-height, 5em);
     padding: 0.3em 0.8em 0;
     font-size: var(--caption, var(--text-3));
   }

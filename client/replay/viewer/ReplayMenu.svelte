@@ -103,7 +103,7 @@
         <Icon name="screen" />{m.diagram_export()}
       </button>{/if}
     {@render actions?.()}
-    {#if game.side !== null}
+    {#if game.side !== null && !led}
       <SureButton deletes sure={m.keep_delete_sure()} onsure={closing(() => analysis.remove([game]))}>
         <Icon name="bin" />{isEmptyBoard && lines.length === 1 ? m.line_clear() : m.line_delete()}
       </SureButton>

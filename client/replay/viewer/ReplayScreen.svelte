@@ -1,9 +1,21 @@
+<script lang="ts" module>
+  import { MediaQuery } from 'svelte/reactivity';
+  import { PICTURE_MODES, type PictureMode } from '../../../shared/wire/debrief.ts';
+  import { recall, remember } from '../../platform/browser/storage.ts';
+
+  const WIDE_QUERY = '(min-width: 62rem)';
+
+  /** The picture that the reader last chose. A screen with tabs opens on its first tab instead. */
+  export function firstPicture(): PictureMode {
+    const last = matchMedia(WIDE_QUERY).matches ? recall('replay-picture') : null;
+    return PICTURE_MODES.find((one) => one === last) ?? 'board';
+  }
+</script>
+
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import { MediaQuery } from 'svelte/reactivity';
   import { measureTop } from '../../platform/browser/page-top.ts';
   import { pseudocode } from '../../platform/browser/pseudocode.svelte.ts';
-  import { recall, remember } from '../../platform/browser/storage.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { useCast, provideCast } from '../../ui/parts/cast.ts';
   import { provideEventNamer, provideGoToEvent } from '../../ui/parts/event-target.ts';
@@ -22,7 +34,7 @@
   import MoveList from './MoveList.svelte';
   import type { BlockedMove } from '../../../shared/class/marks/blocked-moves.ts';
   import { syncOwnLines, sideLinesOf } from './own-lines.ts';
-  import Picture, { PICTURE_MODES, SIDE_BY_SIDE_QUERY, type PictureMode } from './Picture.svelte';
+  import Picture, { SIDE_BY_SIDE_QUERY } from './Picture.svelte';
   import PicturePicker from './PicturePicker.svelte';
   import { ReplayPosition } from './position.svelte.ts';
   import PositionBoard from './PositionBoard.svelte';
@@ -42,7 +54,10 @@
   interface Props {
     /** The game as played. It never changes: another game gets a new instance of this component. */
     game: ReplayedGame;
+    /** The game's analysis, from a caller that moves or watches the screen. It never changes either. */
+    analysis?: GameAnalysis;
     as?: Viewpoint;
+    picture?: PictureMode;
     /** The players' names, if the viewer may know them. */
     names?: Names;
     /** The moves that the referee blocked. Only the teaching team sees them. */
@@ -55,8 +70,6 @@
     addressed?: boolean;
     /** For a viewer who can follow a presenter. A follower sees the events up to this moment, and no later ones. */
     presenter?: { readonly follows: boolean; readonly onrejoin: () => void };
-    /** Others follow this viewer's playhead, always in the game as played. */
-    presents?: boolean;
     /** Buttons that leave the replay. A phone shows only their icons. */
     exits?: Snippet;
     /** The share button and the menu's actions. A debrief has neither: its class may not have released the game. */
@@ -65,21 +78,22 @@
   }
   let {
     game: played,
+    analysis: given,
     as = $bindable('all'),
+    picture = $bindable(firstPicture()),
     names = new Map(),
     blocked = [],
     name = '',
     stored = null,
     addressed = false,
     presenter,
-    presents = false,
     exits,
     share,
     actions,
   }: Props = $props();
 
   const { replay } = viewerProtocol();
-  const analysis = untrack(() => new GameAnalysis(played, replay?.analyser?.(played.setting)));
+  const analysis = untrack(() => given ?? new GameAnalysis(played, replay?.analyser?.(played.setting)));
   const { game, head } = $derived(analysis);
   untrack(() => syncOwnLines(analysis, !addressed));
   // svelte-ignore state_referenced_locally
@@ -110,7 +124,7 @@
     };
   });
   const cast = useCast();
-  const wide = new MediaQuery('(min-width: 62rem)');
+  const wide = new MediaQuery(WIDE_QUERY);
   const roomy = new MediaQuery(SIDE_BY_SIDE_QUERY);
   const narrow = new MediaQuery('(max-width: 36rem)');
   const low = new MediaQuery('(max-height: 500px)');
@@ -128,12 +142,7 @@
   const analyser = $derived(led || whole === null ? undefined : analysis.analyser);
   const asking = $derived(analyser !== undefined && analysis.isAsking);
 
-  $effect.pre(() => {
-    if (led) untrack(() => analysis.leave());
-  });
-
-  let wanted = $state<PictureMode>(PICTURE_MODES.find((one) => one === recall('replay-picture')) ?? 'board');
-  const shown = $derived(wanted === 'both' && !roomy.current && !printed.current ? 'board' : wanted);
+  const shown = $derived(picture === 'both' && !roomy.current && !printed.current ? 'board' : picture);
   const facts = $derived(whole === null || game.followsPlan || game.isPlain(cast) ? undefined : replay?.facts);
   const isJudged = $derived(whole !== null && !withheld && game.verdict !== null);
   let dialog = $state<'keys' | 'verdict' | null>(null);
@@ -152,14 +161,16 @@
     const all = [!keepsPicture && 'board', 'moves', asks && 'questions', isTable && 'letters', 'diagram'] as const;
     return all.filter((one) => one !== false);
   });
-  /** The open tab. Switching lines resets it to the first, where the change shows, unless the reader is making moves. */
+  /** The open tab, unless the picture is the diagram. Switching lines resets it to the first, where the change shows, unless the reader is making moves. */
   let tab = $derived.by((): View | undefined => {
     const makesMoves = game.side === null ? game.isOpen : untrack(() => keepsPicture && analysis.isAsking);
     return makesMoves ? 'questions' : undefined;
   });
-  const view = $derived(
-    (analysis.letter ?? analysis.seat) ? 'questions' : (views.find((one) => one === tab) ?? views[0] ?? 'board'),
-  );
+  const view = $derived.by((): View => {
+    if (analysis.letter ?? analysis.seat) return 'questions';
+    const wanted = picture === 'diagram' ? picture : tab;
+    return views.find((one) => one === wanted) ?? views[0] ?? 'board';
+  });
   const hasPanel = $derived(isTabbed && view !== 'board' && view !== 'diagram');
   /** On the first tab, a mistake's correction is one press away. */
   const offersCorrection = $derived(
@@ -174,12 +185,18 @@
   const swiped = swipe((by) => position.step(by));
 
   function show(one: PictureMode): void {
-    wanted = one;
+    picture = one;
     remember('replay-picture', one);
   }
 
-  function openTab(to: View): void {
+  function leaveDiagramFor(to: View): void {
     tab = to;
+    if (isTabbed && picture === 'diagram') picture = 'board';
+  }
+
+  function openTab(to: View): void {
+    if (to === 'diagram') picture = to;
+    else leaveDiagramFor(to);
     analysis.letter = null;
     analysis.seat = null;
     // A side line has no questions of its own, so it goes straight to the moves that can be made.
@@ -188,14 +205,14 @@
 
   function openExport(): void {
     if (isTabbed) openTab('diagram');
-    else if (shown === 'board') wanted = 'diagram';
+    else if (shown === 'board') picture = 'diagram';
     head.pause();
     exports = true;
   }
 
   function ask(): void {
     analysis.isAsking = !asking || analysis.letter !== null;
-    tab = 'questions';
+    leaveDiagramFor('questions');
     analysis.letter = null;
   }
 
@@ -279,6 +296,7 @@
         split: hasPanel && keepsPicture,
         replaced: hasPanel && !keepsPicture,
         dense: isSmall,
+        questioned: view === 'questions',
         working: hasPanel && (asking || (view === 'moves' && facts !== undefined && pseudocode.shown)),
       },
     ]}
@@ -287,8 +305,7 @@
     {@attach measureTop}
   >
     <div class="result row-2">
-      <ResultLine {position} {withheld} isEmptyBoard={analysis.isEmptyBoard} />
-      {#if presents && game.side !== null}<p class="private">{m.why_only_you()}</p>{/if}
+      <ResultLine {position} {withheld} tellsAnswer={!analysis.hidesFuture} isEmptyBoard={analysis.isEmptyBoard} />
       {@render exits?.()}
       {@render share?.()}
       <ReplayMenu
@@ -353,11 +370,6 @@
     background: var(--sunk);
     box-shadow: inset 4px 0 var(--action);
   }
-  .private {
-    max-width: 30%;
-    font-size: var(--text-1);
-    line-height: 1.2;
-  }
   .picture {
     grid-area: picture;
     background: var(--raised);
@@ -400,21 +412,32 @@
       --screen: calc(100svh - var(--top, 0px) - var(--foot, 0px));
       display: grid;
       grid-template:
-        'result' minmax(3rem, auto) 'picture' minmax(14rem, 1fr) 'comment' minmax(4.75rem, auto)
+        'result' minmax(3rem, auto) 'picture' minmax(12rem, 1fr) 'comment' minmax(4.75rem, auto)
         'helm' auto / minmax(0, 1fr);
       min-height: var(--screen);
     }
-    /* The picture's height is the same at every move, so that the list doesn't shift under a finger. */
+    /* The picture keeps its height, so that the list doesn't shift under a finger. A short phone shrinks it for a long caption. */
     .split {
       --picture: calc(0.5 * var(--screen));
       grid-template:
-        'result' minmax(3rem, auto) 'picture' minmax(10rem, var(--picture)) 'comment' minmax(4.5rem, auto)
-        'side' minmax(5.5rem, 1fr)
+        'result' max-content 'picture' minmax(8.5rem, var(--picture)) 'comment' max-content
+        'side' minmax(clamp(1.5rem, 0.6 * var(--screen) - 14.5rem, 5.5rem), 1fr)
         'helm' auto / minmax(0, 1fr);
-      height: max(33rem, var(--screen));
+      height: max(27rem, var(--screen));
+    }
+    .split .result {
+      min-height: 3rem;
+    }
+    .split .comment {
+      display: grid;
+      min-height: 4.5rem;
     }
     .split.dense {
       --picture: max(14.75rem, 0.39 * var(--screen));
+    }
+    /* On a short phone, the questions matter more than the table's older rows. */
+    .split.dense.questioned {
+      --picture: min(max(14.75rem, 0.39 * var(--screen)), var(--screen) - 23rem);
     }
     .split.dense.working {
       --picture: max(10rem, 0.28 * var(--screen));

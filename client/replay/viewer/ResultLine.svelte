@@ -5,9 +5,16 @@
   import type { ReplayPosition } from './position.svelte.ts';
   import { sideLineQuestion } from './questions.ts';
 
-  /** How the game ended, or a side line's question and its answer. `withheld`: the reader mustn't know the result yet. */
-  let { position, withheld, isEmptyBoard }: { position: ReplayPosition; withheld: boolean; isEmptyBoard: boolean } =
-    $props();
+  /** How the game ended, or a side line's question and its answer. */
+  interface Props {
+    position: ReplayPosition;
+    /** The reader mustn't know the result yet. */
+    withheld: boolean;
+    /** A side line's own result is told even so, as a presenter's audience sees it. */
+    tellsAnswer?: boolean;
+    isEmptyBoard?: boolean;
+  }
+  let { position, withheld, tellsAnswer = false, isEmptyBoard = false }: Props = $props();
 
   const cast = useCast();
   const { game, story, track } = $derived(position);
@@ -27,7 +34,7 @@
     return mends ? m.line_mends() : '';
   });
   const comparison = $derived.by(() => {
-    if (side === null || game.isOpen) return '';
+    if (side === null || game.isOpen || withheld) return '';
     const result = side.played.result(cast);
     return result === game.result(cast) ? m.why_same_result() : m.why_played_result({ result });
   });
@@ -39,7 +46,7 @@
     {#if side !== null}<p>{sideLineQuestion(side, cast)}</p>{/if}
   {:else if side !== null}
     <h2>{sideLineQuestion(side, cast)}</h2>
-    {#if !withheld && story !== null}
+    {#if (tellsAnswer || !withheld) && story !== null}
       <p>
         <b class:fault-text={isBroken}>
           {m.dawn_sentence({ words: game.result(cast) })}

@@ -22,7 +22,7 @@ const keyOf = ({ session, setting }: ReplayedGame): string =>
 const continues = (line: SideLine, start: SideLine): boolean =>
   line.from === start.from && sharedBy(start.events, line.events) === start.events.length;
 
-const isSame = (one: SideLine, other: SideLine): boolean =>
+export const isSameLine = (one: SideLine, other: SideLine): boolean =>
   one.events.length === other.events.length && continues(one, other);
 
 /** Each line is packed on its own, so any number of them fit. Release 0.7.0 saved one pack with all of them. */
@@ -43,20 +43,22 @@ export const hasOwnLines = (played: ReplayedGame): boolean => savedLines(keyOf(p
  */
 export function loadSavedSideLines(played: ReplayedGame, shown: readonly ReplayedGame[]): readonly ReplayedGame[] {
   const known = sideLinesOf(shown);
-  return saved(played).flatMap((line) => (known.some((one) => isSame(one, line)) ? [] : (played.along(line) ?? [])));
+  return saved(played).flatMap((line) =>
+    known.some((one) => isSameLine(one, line)) ? [] : (played.along(line) ?? []),
+  );
 }
 
 /** Applies a change to the saved side lines, keeping their order. An embedded page may add moves, but not delete any. */
 function withChange(lines: readonly SideLine[], before: readonly SideLine[], after: readonly SideLine[]): SideLine[] {
   const kept = lines.flatMap((line) => {
-    const was = before.find((one) => isSame(one, line));
+    const was = before.find((one) => isSameLine(one, line));
     if (was === undefined || after.includes(was)) return line;
     const now = after.length === before.length ? after[before.indexOf(was)] : undefined;
     return isFramed() && !(now && continues(now, line)) ? line : (now ?? []);
   });
   // Another tab may have saved a longer version of a line that this tab shows.
   const isKept = (line: SideLine): boolean =>
-    kept.some((one) => (before.includes(line) ? continues : isSame)(one, line));
+    kept.some((one) => (before.includes(line) ? continues : isSameLine)(one, line));
   return [...kept, ...after.filter((line) => !isKept(line))];
 }
 

@@ -41,9 +41,7 @@ export function backAction(meeting: MeetingContext): StepAction | null {
   const step = steps[at];
   if (step === undefined) return null;
   const { debrief } = meeting.model;
-  const { cursor, halts } = debrief;
-  if (cursor !== null && halts?.session === cursor.session && halts.places.some(({ seq }) => seq < cursor.seq))
-    return { name: m.plan_back_stop(), command: () => debrief.step(-1) };
+  if (debrief.goesBack) return { name: m.plan_back_stop(), command: () => debrief.step(-1) };
   return endDebrief(meeting.model) ?? stepViewsOf(step).back?.({ ...meeting, step }) ?? goToStepAction(meeting, at - 1);
 }
 

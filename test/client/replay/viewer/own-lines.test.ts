@@ -164,12 +164,12 @@ test('clearing a board that has several what-if branches asks for confirmation',
   await open(location.search);
 });
 
-test('what-if branches that are made while leading a debrief are saved too', async () => {
-  openDesk(exampleSession('story-stubborn'), { at: 48, presents: true });
+test('what-if branches that are made on a page that keeps none in its URL, such as a debrief, are saved too', async () => {
+  openDesk(exampleSession('story-stubborn'), { at: 48 });
   await press(/^What if officer 1 had proposed/);
   await eventually(() => linesOf(savedLines('story-stubborn 3')).length, 1);
   cleanup();
-  openDesk(exampleSession('story-stubborn'), { presents: true });
+  openDesk(exampleSession('story-stubborn'));
   await screen.findByRole('option', { name: /^What if officer 1/ });
 });
 

@@ -86,6 +86,17 @@ describe('leading a class through a debrief', () => {
     for (const each of [back, other, late]) await isLedTo(each, { ...at(session, 5), eyes: 'A2' });
   });
 
+  test('the presenter’s picture and side line reach the class and a latecomer, up to the longest line', async () => {
+    const { instructor, code, session, one } = await finished();
+    const line = { packed: '1_-a'.repeat(4096), seq: 9, at: 9000, hidesFuture: true } as const;
+    const cursor = { ...at(session, 3), picture: 'diagram', line } as const;
+    expect(await instructor.request('lead', { cursor })).toMatchObject({ ok: true });
+    await isLedTo(one, cursor);
+    const late = new LiveStudent(server.origin, 'late');
+    await late.attend(code, 'Late');
+    expect(await late.enterClass(code, late.token)).toMatchObject({ led: cursor });
+  });
+
   test('students can fetch the record only while the debrief is running', async () => {
     const { instructor, session, one } = await finished();
     expect(await one.request('debrief', {})).toMatchObject({ ok: false, code: 'not-led' });
@@ -240,6 +251,10 @@ describe('debrief permissions', () => {
     ['a cursor with more to it', { cursor: { ...at('s', 1), speed: 2 } }],
     ['a seq that is none', { cursor: { ...at('s', 1), seq: 1.5 } }],
     ['nobody’s eyes', { cursor: { ...at('s', 1), eyes: 'X1' } }],
+    ['an unknown picture', { cursor: { ...at('s', 1), picture: 'film' } }],
+    ['a side line without a position', { cursor: { ...at('s', 1), line: { packed: '1a' } } }],
+    ['a side line that isn’t packed', { cursor: { ...at('s', 1), line: { packed: '{}', seq: 1, at: 0 } } }],
+    ['too long a side line', { cursor: { ...at('s', 1), line: { packed: 'a'.repeat(16_385), seq: 1, at: 0 } } }],
     ['no cursor', {}],
   ])('a malformed request to lead is refused: %s', async (_what, payload) => {
     const { instructor } = await finished();
