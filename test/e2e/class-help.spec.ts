@@ -20,7 +20,7 @@ test('the dashboard tells idle students from offline ones, and one press excuses
   const origin = baseURL ?? '';
   const instructor = new LiveInstructor(origin, 'instructor');
   const code = await instructor.openClass(CLASS_DEFAULTS);
-  for (const student of await studentsAt({ origin }, code, 1)) student.close();
+  const [gone] = await studentsAt({ origin }, code, 1);
   await instructor.rule({ type: 'set-steps', steps });
   await openInstructorLink(page, `/desk/${code}#${instructor.token}`);
   const late = await Person.arrive(browser, 'Lee', { viewport: { width: 390, height: 664 } });
@@ -28,6 +28,7 @@ test('the dashboard tells idle students from offline ones, and one press excuses
   await late.page.getByLabel('Room or class code').fill(code);
   await late.page.getByLabel('Your name').fill(late.name);
   await instructor.rule({ type: 'go', from: 0, to: 1 });
+  gone.close();
   await expect(page.getByRole('listitem', { name: 'Room 1' })).toContainText('Night 2');
   await instructor.rule({ type: 'hold-nights', on: true });
   await late.button('Join').click();

@@ -7,10 +7,14 @@ import { terms } from './terms.svelte.ts';
 
 type Message = (params?: Params) => string | undefined;
 
-const withIsolatedTexts = (params: Params): Params =>
-  Object.fromEntries(
-    Object.entries(params).map(([name, value]) => [name, typeof value === 'string' ? isolated(value) : value]),
-  );
+/** Parameters may be a model's getters, which a copy would lose. */
+function withIsolatedTexts(params: Params): Params {
+  function get(_: Params, name: string): Params[string] | undefined {
+    const value = params[name];
+    return typeof value === 'string' ? isolated(value) : value;
+  }
+  return new Proxy<Params>({}, { has: (_, name) => name in params, get });
+}
 
 const message =
   (key: string): Message =>
