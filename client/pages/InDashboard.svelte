@@ -52,6 +52,7 @@
   import type { MeetingWithSteps } from '../../shared/wire/meeting-view.ts';
   import DashboardNotices from '../class/dashboard/students/DashboardNotices.svelte';
   import { FOR_GOOD } from '../../shared/class/state/games.ts';
+  import { splitInstanceId } from '../../shared/engine/judge/instances.ts';
 
   interface Props {
     place: Credential;
@@ -94,7 +95,7 @@
   }
 
   function nameOf(session: string): string {
-    const game = view?.played.find((one) => one.session === session);
+    const game = view?.played.find((one) => one.session === splitInstanceId(session).game);
     return view && game ? gameWords(game, view) : '';
   }
 

@@ -33,6 +33,7 @@ import { differences, drive, replay } from './replay.ts';
 import { folderWith, openCopy, openFolder, useEnglishBrowser } from './stored-data.ts';
 import * as todaysPage from './todays-page.ts';
 import { readReleases, readVisit, type Action, type Step } from './transcript.ts';
+import { columnsOf } from '../../client/class/dashboard/recap/timeline.ts';
 
 /** Files of grades, whose rows are compared student by student. marks.test.ts checks their order. */
 const GRADES = /grade|moodle|canvas|^course/i;
@@ -121,6 +122,22 @@ describe.each(RELEASES.map((one) => [one.number, one] as const))('release %s', (
       }
     });
   }
+
+  test('its meetings can be replayed, with every finished game that is kept', async () => {
+    const server = await startServer({ store: await openCopy(release.database), wallTime: () => RETURN_VISIT });
+    onTestFinished(server.close);
+    const { code, token } = instructorsEntry(returnVisit);
+    const instructor = Object.assign(instructorAt(server), { code });
+    await instructor.enterClass(token);
+    const finished = [];
+    for (const { session } of instructor.desk.played.filter(({ meeting, gone }) => meeting === 1 && !gone))
+      if ((await instructor.request('session', { session })).verdict !== null) finished.push(session);
+    const { recap } = await instructor.request('recap', { meeting: 1, sitting: 1 });
+    const bars = columnsOf(recap).flatMap((column) => column.bars);
+    expect(finished).not.toEqual([]);
+    expect(bars.map(({ game }) => game.session).sort()).toEqual(finished.sort());
+    expect(Object.keys(recap.names)).not.toEqual([]);
+  });
 
   test('its class goes on to a new “missions” step, and starts the march’s first night', async () => {
     const store = await openCopy(release.database);

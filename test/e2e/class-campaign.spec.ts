@@ -149,21 +149,14 @@ test('a rehearsal plays the march at the chosen pace, and its nights can be disc
     .getByRole('main')
     .getByRole('button', { name: /^Meeting 1/ })
     .click();
-  await expect(page.getByRole('heading', { name: 'Meeting 1, room 1, night 1' })).toBeVisible();
-  await expect(page.getByText(/of 4 forts/).first()).toBeVisible();
-  await look(page, 'march', 'games');
-  await instructor
-    .button(/^Lead the debrief/)
-    .first()
-    .click();
-  await page.locator('[data-fort="1"]').click();
-  await instructor.button('Replay Ash').click();
+  const game = page.getByRole('region', { name: /^Room \d, night \d/ });
+  await game.getByRole('combobox', { name: 'Fort' }).selectOption({ index: 0 });
+  await expect(game.locator('.space-time')).toBeVisible();
+  await look(page, 'march', 'recap');
+  await instructor.button('Lead the debrief').click();
   await expect(wall.getByRole('heading', { name: /· Room \d/ })).toBeVisible();
   await page.goBack();
-  await instructor
-    .button(/^Replay:/)
-    .first()
-    .click();
+  await instructor.button('Full replay').click();
   await expect(page).toHaveURL(/\/replay\//);
-  await expect(page.locator('[data-fort="1"]')).toBeVisible();
+  await expect(page.getByRole('combobox', { name: 'Fort' })).toBeVisible();
 });

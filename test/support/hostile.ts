@@ -57,6 +57,7 @@ export const WELL_FORMED: readonly (readonly [RequestName, object])[] = [
   ['reason', { discussion: 1, text: 'Because' }],
   ['showReason', { discussion: 1, student: 's1', line: { option: 'yes', text: 'Because' } }],
   ['shortlist', {}],
+  ['recap', { meeting: 1 }],
   ['ticketAnswers', { cell: { student: 's1', column: 0 } }],
   ['teach', { id: ID, command: { type: 'show-shortlist', after: 0 } }],
   ['teach', { id: ID, command: { type: 'open-moment' } }],

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { EMPTY_FILTER } from '../../../shared/engine/diagram/filter.ts';
+  import type { Focus } from '../../../shared/engine/diagram/picture-labels.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import OverviewDiagram from '../../ui/diagram/OverviewDiagram.svelte';
   import { provideCast, useCast } from '../../ui/parts/cast.ts';
@@ -9,16 +9,17 @@
   /** A game as it was played, beside the same game with a mistake corrected. It names nobody, and fills its container. */
   interface Props {
     game: ReplayedGame;
-    /** The mistake's event. Null if the record has none to correct, and the game then stands alone. */
-    mistake: number | null;
+    focus: Focus;
+    /** False if the record has nothing to correct at that move, and the game then stands alone. */
+    isMistake: boolean;
     /** What happened in the game as played. */
     words: string;
   }
-  let { game, mistake, words }: Props = $props();
+  let { game, focus, isMistake, words }: Props = $props();
 
   provideCast(() => game.setting);
   const cast = useCast();
-  const correction = $derived(mistake === null ? null : game.correctionOf(mistake));
+  const correction = $derived(isMistake ? game.correctionOf(focus.seq) : null);
   const corrected = $derived(correction && game.along(correction));
 </script>
 
@@ -40,7 +41,8 @@
           seq={shown.head.last}
           moment={index.drawing.at}
           veiled
-          filter={EMPTY_FILTER}
+          {focus}
+          isSparse
           onpick={() => undefined}
         />
       </div>

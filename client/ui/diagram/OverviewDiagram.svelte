@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Filter } from '../../../shared/engine/diagram/filter.ts';
+  import { EMPTY_FILTER, type Filter } from '../../../shared/engine/diagram/filter.ts';
   import { positionOnAxis } from '../../../shared/engine/diagram/geometry.ts';
   import { overviewOf } from '../../../shared/engine/diagram/overview.ts';
   import { pictureOf } from '../../../shared/engine/diagram/picture.ts';
@@ -13,6 +13,7 @@
   import PictureShapes from './PictureShapes.svelte';
   import { pictureWords, summaryWords } from './picture-words.ts';
   import Spots from './Spots.svelte';
+  import type { Focus } from '../../../shared/engine/diagram/picture-labels.ts';
 
   /** A whole game at once, with a cursor at the playhead. It fills its container, and never scrolls. */
   interface Props {
@@ -22,10 +23,14 @@
     moment: number;
     /** Nothing after the playhead is drawn. */
     veiled: boolean;
-    filter: Filter;
+    filter?: Filter;
+    /** A move to explain, instead of a filter. The other seats' letters are pale. */
+    focus?: Focus | undefined;
+    /** Marks have no numbers, even if there is room for them. */
+    isSparse?: boolean;
     onpick: (seq: number) => void;
   }
-  let { index, seq, moment, veiled, filter, onpick }: Props = $props();
+  let { index, seq, moment, veiled, filter = EMPTY_FILTER, focus, isSparse = false, onpick }: Props = $props();
 
   const id = $props.id();
   const protocol = viewerProtocol();
@@ -36,7 +41,10 @@
   const part = $derived(diagramPartOf(protocol, here.names));
   const seen = $derived(veiled ? index.seen.filter(({ event }) => event.seq <= seq) : index.seen);
   const { rows, options } = $derived(overviewOf(index.drawing, index.header, seen, { width: width ?? 0, height }));
-  const picture = $derived(pictureOf(rows, { ...options, filter }, pictureWords(part)));
+  const passed = $derived(focus ? { n: null, seat: focus.seat } : filter);
+  const picture = $derived(
+    pictureOf(rows, { ...options, ...(isSparse && { detail: 'least' }), filter: passed, focus }, pictureWords(part)),
+  );
   const items = $derived(diagramItemsOf(part, picture));
   const place = $derived(positionOnAxis(picture.frame, playheadTime(rows, seq, moment)));
 </script>

@@ -13,6 +13,10 @@ import { sentences } from '../words/text.ts';
 export function pictureWords(part: DiagramWithWords): PictureWords {
   return {
     letter: (letter) => part.letterLines?.(letter) ?? [part.words.letter(letter)],
+    inFull(letter) {
+      const { title, detail } = part.words.face(letter);
+      return detail === undefined ? [title] : [title, detail];
+    },
     captured: m.diagram_captured(),
     doubt: m.diagram_doubt(),
     mark: (mark) => part.label(mark),

@@ -61,21 +61,24 @@ export function pickWorthShowing(
   tried: readonly MomentQuestion[],
   concepts: readonly Concept[],
 ): readonly WorthShowing[] {
-  const bestOf = (fits: (one: MomentQuestion) => boolean): readonly WorthShowing[] => {
-    const [{ origin, upset, question }] = pickBestMoments(protocol, tried.filter(fits), [], String, 1);
-    if (origin === null) return [];
-    return [
-      { origin, upset, concept: origin.rule === null ? question.concept : conceptOfRule([protocol], origin.rule) },
-    ];
-  };
-  const mistakes = concepts.flatMap((concept) =>
-    bestOf(({ origin, upset }) => {
-      const isTelling = upset !== null || origin?.what !== 'staged';
-      return isTelling && Boolean(origin?.rule) && conceptOfRule([protocol], origin?.rule ?? '') === concept;
-    }),
-  );
-  const doneWell = bestOf(
-    ({ origin, upset }) => upset === null && origin?.what === 'correct' && origin.students.length > 0,
-  );
-  return [...mistakes.toSorted((a, b) => Number(b.upset !== null) - Number(a.upset !== null)), ...doneWell];
+  const picked: WorthShowing[] = [];
+  const conceptOf = ({ origin, question }: RankedSubject): Concept | null =>
+    origin?.rule ? conceptOfRule([protocol], origin.rule) : question.concept;
+  const bestOf = (some: readonly MomentQuestion[]): RankedSubject => pickBestMoments(protocol, some, [], String, 1)[0];
+
+  /** Of two moments that are equally grave, the one from a game that isn't shown yet is better. */
+  function pick(fitting: readonly MomentQuestion[]): void {
+    const best = bestOf(fitting);
+    const fresh = bestOf(fitting.filter((one) => picked.every(({ origin }) => origin.session !== one.origin?.session)));
+    const isAsGrave = fresh.origin?.what === best.origin?.what && fresh.upset === best.upset;
+    const subject = isAsGrave ? fresh : best;
+    if (subject.origin !== null)
+      picked.push({ origin: subject.origin, upset: subject.upset, concept: conceptOf(subject) });
+  }
+
+  const mistakes = tried.filter(({ origin, upset }) => origin?.rule && (upset !== null || origin.what !== 'staged'));
+  for (const concept of concepts) pick(mistakes.filter((one) => conceptOf(one) === concept));
+  picked.sort((a, b) => Number(b.upset !== null) - Number(a.upset !== null));
+  pick(tried.filter(({ origin, upset }) => upset === null && origin?.what === 'correct' && origin.students.length > 0));
+  return picked;
 }

@@ -14,7 +14,7 @@ import {
   type LabelPosition,
   type LabelToPlace,
 } from './labels.ts';
-import type { Mark, Mishap, Period, ProtocolMark } from './space-time.ts';
+import { ballotNumberOf, type Mark, type Mishap, type Period, type ProtocolMark } from './space-time.ts';
 import { at, markBox, TRIANGLE_LIFT, type DrawnFlight, type View } from './view.ts';
 
 type LabelKind = 'letter' | 'captured' | 'knows' | 'order' | 'mishap' | 'chosen' | 'doubt' | 'breach';
@@ -28,6 +28,8 @@ export interface PictureLabel extends Label {
 
 export interface PictureWords {
   readonly letter: (letter: Letter) => readonly string[];
+  /** Also says what a letter leaves out, which may be the mistake. */
+  readonly inFull: (letter: Letter) => readonly string[];
   readonly captured: string;
   readonly doubt: string;
   /** The label of a diamond, an eye or a pennant, and the text on a page. */
@@ -43,6 +45,12 @@ interface LabelRequest extends LabelToPlace {
   readonly rank?: (typeof RANKS)[number];
   readonly kind: LabelKind;
   readonly army: number | null;
+  readonly seq: number;
+}
+
+/** A seat, and the event of its move. */
+export interface Focus {
+  readonly seat: Seat;
   readonly seq: number;
 }
 
@@ -72,6 +80,7 @@ export function labelsIn(
   marks: readonly (PlacedMark & { readonly pale: boolean })[],
   periods: readonly Period[],
   words: PictureWords,
+  focus?: Focus,
 ): readonly PictureLabel[] {
   const least = view.detail === 'least';
   const isOverview = view.layout === 'overview';
@@ -79,10 +88,11 @@ export function labelsIn(
   const brightMarks = marks.filter(({ pale }) => !pale);
   const bright = flights.filter(({ pale }) => !pale);
   const requests = [
-    ...newlyChosen(view, brightMarks).flatMap((each) => chosenLabel(view, each, words)),
+    ...newlyChosen(view, focus ? marks : brightMarks).flatMap((each) => chosenLabel(view, each, words)),
     ...brightMarks.flatMap((each) => mishapLabel(view, each, words)),
     ...(least ? [] : periods.flatMap((each) => doubtLabel(view, each, words))),
-    ...(isOverview ? requestLabels(view, bright, words) : []),
+    ...(focus ? focusLabels(view, bright, brightMarks, words, focus) : []),
+    ...(isOverview && !focus ? requestLabels(view, bright, words) : []),
     ...(isBare ? [] : letterLabels(view, bright, brightMarks, words)),
     ...(isBare ? [] : ruleLabels(view, brightMarks, words)),
     ...(isOverview ? [] : brightMarks.flatMap((each) => markLabel(view, each, words))),
@@ -91,8 +101,8 @@ export function labelsIn(
   const obstacles = {
     within: view.within,
     // At the least detail, labels have a halo and may cover the marks.
-    lines: least ? [] : flights.map(({ line }) => line),
-    lanes: least ? [] : laneBoxes(view, marks),
+    lines: least && !focus ? [] : (focus ? bright : flights).map(({ line }) => line),
+    lanes: least && !focus ? [] : laneBoxes(view, marks),
     losses: least
       ? []
       : flights.flatMap(({ flight, line: { end } }) =>
@@ -293,6 +303,39 @@ function letterLabels(
       if (rank === 'routine' && before !== undefined && Math.abs(start - before) <= FAN_MS) return taken;
       return [...taken, { ...shared, places: fanPlaces(view, letter.from, line) }];
     });
+}
+
+/**
+ * The letter that a move sent, and the replies that it had to respect: of each kind that the seat had sent or been sent, the one
+ * with the highest number. For an officer, only crucial replies count.
+ */
+function focusLabels(
+  view: View,
+  flights: readonly DrawnFlight[],
+  marks: readonly PlacedMark[],
+  words: PictureWords,
+  { seat, seq }: Focus,
+): readonly LabelRequest[] {
+  const { notation, outline } = view.state;
+  const isGround = ({ letter, sent, ended, fate, style }: DrawnFlight['flight']): boolean =>
+    isProposer(seat)
+      ? letter.to === seat && fate === 'arrived' && (ended ?? seq) <= seq && notation.isCrucial?.(letter) === true
+      : letter.from === seat && sent < seq && style !== 'dashed';
+  const numberOf = ({ flight }: DrawnFlight): number => ballotNumberOf(flight.letter) ?? 0;
+  const ascending = flights.filter(({ flight }) => isGround(flight)).sort((a, b) => numberOf(a) - numberOf(b));
+  const grounds = new Map(ascending.map((one) => [one.flight.letter.kind, one]));
+  const move = flights.find(({ flight }) => flight.sent === seq && flight.letter.from === seat);
+  const isOffence = marks.some(
+    ({ mark }) => mark.seq === seq && mark.shape === 'triangle' && mark.rules.some((id) => isMistakeIn(outline, id)),
+  );
+  return [...(move ? [move] : []), ...grounds.values()].map((one): LabelRequest => {
+    const { letter, nth, army, sent } = one.flight;
+    const look =
+      one === move && isOffence ? ({ kind: 'breach', army: null } as const) : ({ kind: 'letter', army } as const);
+    const lines = words.inFull(letter);
+    const places = isProposer(letter.from) ? fanPlaces(view, letter.from, one.line) : [];
+    return { key: `letter ${nth}`, lines, places, targets: [one.line.start], rank: 'offence', seq: sent, ...look };
+  });
 }
 
 /** In an overview: a label for each different request, where it first leaves its officer. Of many, only proposals have one. */

@@ -6,7 +6,7 @@ import { timeOfSeq, drawnTimeOf } from './time-scale.ts';
 import { letterPassesFilter, markPassesFilter, EMPTY_FILTER, type Filter } from './filter.ts';
 import { positionOnAxis, polygonPath, linePath, type TimeAxis, type Point } from './geometry.ts';
 import { lanesOf, type Lane, type Spacing } from './lanes.ts';
-import { labelsIn, type PictureLabel, type PictureWords, type PlacedMark } from './picture-labels.ts';
+import { labelsIn, type Focus, type PictureLabel, type PictureWords, type PlacedMark } from './picture-labels.ts';
 import { binarySearch } from './binary-search.ts';
 import { smallShapes, type SmallShape } from './compact.ts';
 import { VIEWPORT_MS, type Viewport } from './viewport.ts';
@@ -92,6 +92,8 @@ export interface PictureOptions {
   readonly units?: number;
   readonly breadth?: number;
   readonly filter?: Filter;
+  /** A move to explain. Its letter and its grounds get labels. */
+  readonly focus?: Focus | undefined;
   /** By default, the detail depends on how crowded the picture is. */
   readonly detail?: DetailLevel;
   /** By default, the picture is to the scale of game time. */
@@ -174,7 +176,7 @@ export function pictureOf(state: SpaceTime, look: PictureOptions, words: Picture
     knows: since(state.knowing),
     ...(state.prelude !== undefined && { prelude: positionOnAxis(frame, timeOfSeq(state, state.prelude)) }),
     folds: foldsIn(view, to),
-    ...contents(view, to, filter, words, across),
+    ...contents(view, to, { filter, focus: look.focus }, words, across),
   };
 }
 
@@ -239,7 +241,7 @@ type Contents = Pick<Picture, 'letters' | 'marks' | 'periods' | 'waits' | 'threa
 function contents(
   view: View,
   to: number,
-  filter: Filter,
+  { filter, focus }: { readonly filter: Filter; readonly focus: Focus | undefined },
   words: PictureWords,
   [first, last]: Picture['across'],
 ): Contents {
@@ -303,7 +305,7 @@ function contents(
             rule: positionOnAxis(frame, mark.time),
           })),
     small,
-    labels: labelsIn(view, flights, marks, periods, words),
+    labels: labelsIn(view, flights, marks, periods, words, focus),
   };
 }
 

@@ -106,6 +106,12 @@
             </span>
           {/each}
           {#each momentsIn(lane, bar) as moment (moment)}
+            {@const { what, rule } = moment.origin}
+            {#if what === 'stopped' || rule === null}
+              <span style:left={within(bar, timeOf(bar, moment))}>
+                <LaneMark kind={rule === null ? 'right' : 'stopped'} />
+              </span>
+            {/if}
             <span style:left={within(bar, timeOf(bar, moment))}><LaneMark kind="moment" /></span>
           {/each}
           {#if bar === current}<i class="playhead" style:left={within(bar, shown.moment)}></i>{/if}

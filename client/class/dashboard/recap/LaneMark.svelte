@@ -2,11 +2,12 @@
   import type { RuleMark } from '../../../../shared/class/recap/game-digest.ts';
 
   /** A mark on a bar. A bar is light in both themes, so these colours are fixed. */
-  let { kind }: { kind: RuleMark['kind'] | 'hint' | 'moment' } = $props();
+  let { kind }: { kind: RuleMark['kind'] | 'right' | 'hint' | 'moment' } = $props();
 </script>
 
 <svg class={kind} viewBox="-10 -10 20 20" aria-hidden="true">
   {#if kind === 'moment'}<circle r="8.5" />
+  {:else if kind === 'right'}<path d="M-4 0L-1 3.5L4.5 -3.5" />
   {:else if kind === 'hint'}<path d="M-5 -5H5V2H0L-3 6V2H-5Z" />
   {:else}<path d="M0 -6L5.5 4H-5.5Z" />{/if}
 </svg>
@@ -30,7 +31,8 @@
     stroke: #17213a;
     stroke-width: 1.5;
   }
-  .moment {
+  .moment,
+  .right {
     fill: none;
     stroke: #17213a;
     stroke-width: 2;

@@ -49,7 +49,6 @@
 <style>
   p {
     gap: var(--s-2);
-    width: min(100%, 23rem);
   }
   select {
     min-width: 0;

@@ -42,7 +42,7 @@
 
 <style>
   section {
-    height: 100%;
+    flex: 1;
     overflow: auto;
   }
   h3,

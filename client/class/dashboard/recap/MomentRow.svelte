@@ -36,7 +36,7 @@
     display: grid;
     flex: 1;
     min-width: 0;
-    padding: var(--s-2) var(--s-1) var(--s-2) var(--s-3);
+    padding: 0.375rem var(--s-1) 0.375rem var(--s-3);
     color: inherit;
     font-size: var(--text-2);
     line-height: 1.25;

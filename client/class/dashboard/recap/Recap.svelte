@@ -14,7 +14,6 @@
   import { RecapState } from './recap-state.svelte.ts';
   import RecapGame from './RecapGame.svelte';
   import RecapTimeline from './RecapTimeline.svelte';
-  import { headlineWords } from './words.ts';
   import WorthShowing from './WorthShowing.svelte';
 
   /** The replay of a whole sitting. Another sitting creates a new component. */
@@ -47,12 +46,9 @@
   {@render children()}
 {:else}
   <div class="recap">
-    <header class="spread wrap-2">
-      <h3 class="heading-4">{headlineWords(recap, hidden.outcomes)}</h3>
-      {#if !hidden.outcomes}<MarkFilter {shown} ongo={(to: Place) => (shown.place = to)} />{/if}
-    </header>
     <div class="stage" bind:this={stage}><RecapGame {model} {view} {shown} {debrief} {place} {game} {onlead} /></div>
     <div class="side">
+      {#if !hidden.outcomes}<MarkFilter {shown} ongo={(to: Place) => (shown.place = to)} />{/if}
       {#if shown.isFiltered && !hidden.outcomes}<MarkList {shown} ongo={go} />
       {:else}<WorthShowing {model} {view} {shown} {debrief} ongo={go} {onteach} />{/if}
     </div>
@@ -64,11 +60,8 @@
 <style>
   .recap {
     display: grid;
-    grid-template: 'head' auto 'time' auto 'stage' auto 'side' auto / minmax(0, 1fr);
+    grid-template: 'time' auto 'stage' auto 'side' auto / minmax(0, 1fr);
     gap: var(--s-2) var(--s-3);
-  }
-  header {
-    grid-area: head;
   }
   .stage {
     grid-area: stage;
@@ -76,7 +69,10 @@
     scroll-margin-top: var(--pinned, 0);
   }
   .side {
+    display: flex;
+    flex-direction: column;
     grid-area: side;
+    gap: var(--s-2);
   }
   .time {
     grid-area: time;
@@ -84,7 +80,7 @@
   @media (min-width: 62rem) {
     .recap {
       flex: 1;
-      grid-template: 'head head' auto 'stage side' minmax(25rem, 1fr) 'time time' auto / minmax(0, 1fr) 23rem;
+      grid-template: 'stage side' minmax(28rem, 1fr) 'time time' auto / minmax(0, 1fr) 23rem;
     }
     .stage {
       height: auto;

@@ -106,6 +106,8 @@
     display: grid;
     grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
     height: 100%;
+    /* The player's controls stick to this card, not to the window. */
+    overflow: auto;
   }
   header {
     --touch: 2.25rem;

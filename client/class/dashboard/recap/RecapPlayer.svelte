@@ -1,6 +1,5 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { EMPTY_FILTER } from '../../../../shared/engine/diagram/filter.ts';
   import type { GameEvent } from '../../../../shared/engine/game/events.ts';
   import type { GameHeader } from '../../../../shared/engine/game/header.ts';
   import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
@@ -59,6 +58,13 @@
     return turn && { session: header.id, seq: turn.seq, seat: turn.seat };
   });
 
+  /** A mistake, or a move that the reader has picked from a list, stands out from the other letters. */
+  const focus = $derived.by(() => {
+    const isPicked = place.seq !== undefined && moment?.seq === place.seq - (stopped ? 0 : 1);
+    const standsOut = !head.playing && !hidden.outcomes && (isPicked || position.line?.fault !== undefined);
+    return moment && standsOut ? { seat: moment.seat, seq: moment.seq + 1 } : undefined;
+  });
+
   const positionAt = (seq: number): DebriefPosition =>
     seq > 0 ? { seq, at: events[seq - 1]?.at ?? 0 } : DEBRIEF_START;
 
@@ -111,7 +117,7 @@
       seq={head.seq}
       moment={head.moment}
       veiled
-      filter={EMPTY_FILTER}
+      {focus}
       onpick={(seq: number) => head.go(seq)}
     />
   {/snippet}

@@ -5,7 +5,7 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { useCast } from '../../../ui/parts/cast.ts';
   import { conceptWords, ruleWords } from '../../../ui/words/by-id.ts';
-  import { listed, sentences } from '../../../ui/words/text.ts';
+  import { listed } from '../../../ui/words/text.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
   import { MINUTES_FOR_EACH } from './debrief-steps.ts';
@@ -45,8 +45,8 @@
 
   function wordsOf({ origin: { rule, what }, upset }: RecapMoment): string {
     if (hidden.outcomes || rule === null) return '';
-    const stopped = what === 'stopped' && m.recap_was_stopped();
-    return sentences([ruleWords(rule, 'done'), stopped, upset === 'split' && m.recap_was_decisive()]);
+    const kind = what === 'stopped' ? what : upset === null ? 'made' : 'decisive';
+    return m.recap_mistake({ kind, rule: ruleWords(rule) });
   }
 
   function whereOf({ session, seat }: GameMoment, students?: readonly string[]): string {
@@ -111,11 +111,12 @@
   section {
     display: grid;
     grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
-    height: 100%;
+    flex: 1;
+    min-height: 0;
   }
   h3,
   footer {
-    padding: var(--s-2) var(--s-3);
+    padding: var(--s-1) var(--s-3);
   }
   h3 {
     border-bottom: 1px solid var(--edge);

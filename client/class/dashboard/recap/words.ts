@@ -12,11 +12,10 @@ function kindOf(games: readonly RecapGame[]): 'battles' | 'nights' | 'games' {
 }
 
 export function headlineWords({ games }: Pick<RecapView, 'games'>, hidesOutcomes: boolean): string {
-  if (games.length === 0) return m.recap_no_games();
   const all = m.recap_count({ count: games.length, kind: kindOf(games) });
   if (hidesOutcomes) return m.recap_played({ all, rooms: roomsOf(games).length });
   const count = games.filter(({ result }) => result === 'broken').length;
-  return count === 0 ? m.recap_held({ all, count: games.length }) : m.recap_broke({ count, all });
+  return count === 0 ? m.recap_held({ all, count: games.length, kind: kindOf(games) }) : m.recap_broke({ count, all });
 }
 
 /** "Room 4, battle 1". With `id`, it names the instance too. */

@@ -15,6 +15,8 @@
   import OutcomesSwitch from '../../rooms/OutcomesSwitch.svelte';
   import type { DashboardAddress } from '../dashboard-address.ts';
   import MeetingDetails from './MeetingDetails.svelte';
+  import { headlineWords } from '../recap/words.ts';
+  import { hidden } from '../../model/hidden.svelte.ts';
 
   /** A meeting that has been taught opens on its recap, and any other on its agenda. Another meeting creates a new component. */
   interface Props extends DashboardProps {
@@ -80,7 +82,8 @@
       </select>
     {/if}
     {@const about = sittings.length > 1 ? [] : [sitting.section, sitting.began && dayWords(sitting.began)]}
-    <p class="muted"><bdi>{[...about, m.recap_came({ count: came })].filter(Boolean).join(' · ')}</bdi></p>
+    <p class="small muted"><bdi>{[...about, m.recap_came({ count: came })].filter(Boolean).join(' · ')}</bdi></p>
+    {#if hasGames}<p class="headline heading-4">{headlineWords(recap, hidden.outcomes)}</p>{/if}
   {/if}
   {#if isTaught && hasGames}
     <p class="acts wrap-2">
@@ -108,6 +111,9 @@
 <style>
   header {
     margin-block: calc(-1 * var(--s-1)) calc(-1 * var(--s-2));
+  }
+  .headline {
+    margin-left: var(--s-2);
   }
   .acts {
     margin-left: auto;

@@ -14,14 +14,19 @@
   let { model, origin }: { model: ClassModel; origin: Omit<Origin, 'students'> } = $props();
 
   const protocols = playableProtocols();
-  const { session, seq, what, rule } = untrack(() => origin);
+  const { session, seq, seat, what, rule } = untrack(() => origin);
   const isInRecord = rule !== null && what !== 'stopped';
 </script>
 
 <Later part={async () => ({ default: await openClassGame(protocols, model, session) })}>
   {#snippet children(game: ReplayedGame)}
     <WithViewer of={game.setting}>
-      <PutRight {game} mistake={isInRecord ? seq + 1 : null} words={originWords({ what, rule, similar: false })} />
+      <PutRight
+        {game}
+        focus={{ seat, seq: seq + 1 }}
+        isMistake={isInRecord}
+        words={originWords({ what, rule, similar: false })}
+      />
     </WithViewer>
   {/snippet}
 </Later>

@@ -74,10 +74,15 @@ async function open(opened, commands, rest = {}) {
   page = render(MeetingsTab, {
     model: { ...model, teach },
     view: view(),
-    opened,
-    onopen: vi.fn(),
+    address: {
+      meeting: opened,
+      showsDetails: true,
+      sitting: null,
+      section: null,
+      openMeeting: vi.fn(),
+      showStep: vi.fn(),
+    },
     onlead: vi.fn(),
-    onteach: vi.fn(),
   });
   return { teach, stored, state: () => state };
 }
@@ -130,11 +135,9 @@ test('changing a meeting’s protocol keeps its duration, or says how long the c
   expect([stored('a').protocol, minutesOf(stored('a').steps)]).toEqual(['paxos', 90]);
 });
 
-test('a past meeting shows its slides and expired games, and reusing its agenda also sets its protocol', async () => {
-  const played = [{ room: 'MQJFBX', session: 'x', meeting: 1, section: 'Mon', roomNumber: 1, night: 2, gone: true }];
-  const { stored } = await open(1, [next(1), add('a', 'raft', STEPS.slice(0, 1)), next(2)], { played });
+test('a past meeting shows its slides, and reusing its agenda also sets its protocol', async () => {
+  const { stored } = await open(1, [next(1), add('a', 'raft', STEPS.slice(0, 1)), next(2)]);
   await soon(() => screen.getByText('Any two overlap'));
-  expect(screen.getByText('Meeting 1 · Mon, room 1, night 2').textContent).toContain('Expired');
   await press('Use for meeting 3');
   screen.getByText(/will be discarded/);
   await press('Keep my agenda');

@@ -61,6 +61,7 @@ function requests({ code = '', room = '', session = '', claim = 1, n = 1 }) {
       marks: { scope: { meeting: 1 } },
       standings: { scope: { meeting: 1 } },
       results: { assignment: 1 },
+      recap: { meeting: 1 },
       breaches: { sessions: [session] },
       deeds: { sessions: [session] },
       lesson: { lesson: 'ours' },
