@@ -67,13 +67,14 @@ test('a section is shown no other section’s moments, and its assistant can sho
   const { live, moments } = await classWithDebrief('sections');
   const [moment] = moments;
   for (const section of ['A', 'B']) await live.teach({ type: 'add-section', section });
+  const records = live.people.map(({ student }) => live.classroom.names.recordOf(student).id);
+  await live.teach({ type: 'move-to-section', records, section: 'B' });
   const assistant = await assistantOf(live, ['A']);
   await live.teach({ type: 'hold-meeting', from: 2, meeting: 2, section: 'A' });
   expect(await assistant.ask('shortlist', { moment })).toMatchObject({ code: 'other-section' });
-  for (const person of live.people) live.disconnect(person);
   await live.next();
   expect(await assistant.ask('session', { session: moment.session })).toMatchObject({ ok: true });
-  await live.teach({ type: 'label-sitting', sitting: 1, section: 'B' });
+  await live.teach({ type: 'label-sitting', sitting: 1, section: 'B', ended: true });
   expect(await assistant.ask('session', { session: moment.session })).toMatchObject({ code: 'other-section' });
   expect((await shortlistOf(assistant)).filter(({ origin }) => origin !== null)).toEqual([]);
 });

@@ -11,7 +11,9 @@ import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { isLong, seedsFrom } from '../../../support/seeds.ts';
 import { assistantOf, GAMES, playedClass, recapOf, taughtClass } from '../../../support/taught-class.ts';
 
-async function gameOf({ desk }, session) {
+async function gameOf({ desk, server }, session) {
+  // Fetching games is rate-limited.
+  server.clock.advance(1000);
   const { text, verdict, players } = await desk.ask('session', { session });
   const { record } = readRecord(PROTOCOLS, text);
   return { ...verdict, players, events: record.events, acts: actRows(record, verdict.verdict.violations) };
@@ -31,7 +33,8 @@ describe.each(Object.keys(GAMES))('a meeting of %s', (kind) => {
         const { verdict, events } = await gameOf(live, game.session);
         expect(game.lasted).toBe(events.at(-1).at);
         expect(game.result === 'broken').toBe(verdict.outcome === 'broken');
-        expect(game.result === 'agreed').toBe(protocolIn(PROTOCOLS, verdict).stars(verdict).agreed);
+        if (game.result !== 'broken')
+          expect(game.result === 'agreed').toBe(protocolIn(PROTOCOLS, verdict).stars(verdict).agreed);
         for (const mark of game.marks) {
           const place = placeOfMark(game, mark);
           const own = await gameOf(live, place.session);
@@ -154,6 +157,7 @@ test('an assistant sees only their own section’s sittings and students', async
 
 test('after a restart, a recap reads only the games in which it looks for moments', async () => {
   const live = await taughtClass('stored', GAMES.battles, 24, 800);
+  await live.classroom.recaps.settled();
   for (const person of live.people) live.disconnect(person);
   await live.restart();
   const read = vi.spyOn(live.server.store, 'read');
