@@ -8,8 +8,8 @@
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
   import Diagnosis from '../../results/Diagnosis.svelte';
-  import PastPuzzle from '../term/PastPuzzle.svelte';
-  import PastVotes from '../term/PastVotes.svelte';
+  import PastPuzzle from '../past/PastPuzzle.svelte';
+  import PastVotes from '../past/PastVotes.svelte';
 
   /** What lies behind a step's result: the puzzle's solutions, the votes with their reasons, or what to revisit. */
   interface Props extends DashboardProps {

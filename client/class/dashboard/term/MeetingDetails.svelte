@@ -21,10 +21,10 @@
   import RehearseButton from '../rehearsal/RehearseButton.svelte';
   import AgendaOutline from './AgendaOutline.svelte';
   import NameField from './NameField.svelte';
-  import PastVotes from './PastVotes.svelte';
-  import PastAttendance from './PastAttendance.svelte';
+  import PastVotes from '../past/PastVotes.svelte';
+  import PastAttendance from '../past/PastAttendance.svelte';
   import PastSittings from './PastSittings.svelte';
-  import PastPuzzle from './PastPuzzle.svelte';
+  import PastPuzzle from '../past/PastPuzzle.svelte';
   import TaughtAgendas from './TaughtAgendas.svelte';
   import { byName } from '../../model/by-name.ts';
   import LastMeeting from '../../results/LastMeeting.svelte';

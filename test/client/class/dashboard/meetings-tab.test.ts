@@ -20,7 +20,7 @@ import { CLASS_DEFAULTS } from '../../../support/class-state.ts';
 import { PATIENCE_MS } from '../../../support/patience.ts';
 import { deskView, fakeModel } from '../../support/dashboard.ts';
 import { agenda } from '../../support/agenda.ts';
-import PastPuzzle from '../../../../client/class/dashboard/term/PastPuzzle.svelte';
+import PastPuzzle from '../../../../client/class/dashboard/past/PastPuzzle.svelte';
 import { shortestSolution } from '../../../../shared/learning/puzzles/puzzles.ts';
 
 afterEach(() => {
