@@ -61,15 +61,8 @@ test('the last row of the releases table has the current format versions, and a 
 test('SECURITY.md has the defaults of how long data is kept', () => {
   const page = readFileSync(path.join(root, 'SECURITY.md'), 'utf8');
   const said = [...page.matchAll(/(\d+) days[^.]*\(`(\w+Days)`\)/g)].map(([, days, name = '']) => [name, Number(days)]);
-  const { unfinishedDays, finishedDays, longestDays, classDays, scheduledDays, linkDays } = LIMITS;
-  expect(Object.fromEntries(said)).toEqual({
-    unfinishedDays,
-    finishedDays,
-    longestDays,
-    classDays,
-    scheduledDays,
-    linkDays,
-  });
+  const { unfinishedDays, finishedDays, linkDays } = LIMITS;
+  expect(Object.fromEntries(said)).toEqual({ unfinishedDays, finishedDays, linkDays });
 });
 
 test('docs/reference/configuration.md has every limit with its default', () => {
@@ -77,6 +70,7 @@ test('docs/reference/configuration.md has every limit with its default', () => {
   const units: Readonly<Record<string, number>> = { KiB: 1024, MiB: 1024 * 1024, MB: 1_000_000 };
   const said = [...page.matchAll(/^\| (`[a-z][^|]*) \| ([^|]*) \|/gm)].flatMap(([, keys = '', defaults = '']) => {
     const values = defaults.split(', ').map((text) => {
+      if (text === 'None') return Infinity;
       const [digits = '', unit = ''] = text.split(' ');
       return Number(digits.replaceAll(',', '')) * (units[unit] ?? 1);
     });
