@@ -74,14 +74,12 @@
   }
 
   function seqOf({ seq, at, stopped: isStopped }: Place): number {
-    // Unless it is at a move, the game could show how it ended.
-    if (hidden.outcomes) return Math.max(0, (seq ?? 0) - 1);
     if (seq !== undefined) return isStopped ? seq : position.seqOfMoveAt(seq);
     return events.findLast((event) => event.at <= (at ?? Infinity))?.seq ?? 0;
   }
 
   $effect.pre(() => {
-    const to = { ...place };
+    const to = { ...place, ...(hidden.outcomes && { seq: 0 }) };
     untrack(() => {
       head.go(seqOf(to));
       if (to.plays) head.play(position.halts);
