@@ -88,6 +88,6 @@ function votesResult(state: ClassState, sitting: number, id: string): StepResult
 
 function ticketResult(protocols: Outlined, state: ClassState, sitting: number): StepResult | undefined {
   const marks = Object.values(state.term.ended[sitting - 1]?.marks ?? currentMarks(protocols, state));
-  const given = marks.flatMap(({ understanding, ungraded }) => (ungraded ? [] : (understanding ?? [])));
+  const given = marks.flatMap(({ understanding, ungraded }) => (ungraded ? [] : understanding));
   return given.length === 0 ? undefined : { of: 'ticket', mean: sum(given) / given.length };
 }

@@ -199,7 +199,8 @@ export function candidatesIn(
     try {
       return protocolIdOf(game.header) === outline.id ? candidateMomentsIn(game.protocol, game) : [];
     } catch (error) {
-      return logUnreadable(deps, state, game.session)(error) ?? [];
+      logUnreadable(deps, state, game.session)(error);
+      return [];
     }
   });
 }

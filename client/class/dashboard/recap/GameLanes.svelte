@@ -8,6 +8,7 @@
   import LaneMark from './LaneMark.svelte';
   import { placeAtTime, placeOfGame, placeOfMark, placeOfMoment, type Place } from './place.ts';
   import type { RecapState } from './recap-state.svelte.ts';
+  import './results.css';
   import { isInLane, marksOverTime, shareOf, type Bar, type Column, type Lane } from './timeline.ts';
   import { gameWords, resultWords } from './words.ts';
 
@@ -92,7 +93,7 @@
     <div class="lane" role="group" aria-label={label}>
       {#each column.bars.filter(({ game }) => isInLane(lane, game)) as bar (bar.game.session)}
         <button
-          class={['bar', !hidden.outcomes && bar.game.result]}
+          class={['bar recap-result', !hidden.outcomes && bar.game.result]}
           style:left={percent(shareOf(column, bar.from))}
           style:width={percent(shareOf(column, bar.to) - shareOf(column, bar.from))}
           aria-current={bar === current}
@@ -162,16 +163,7 @@
     border: 0;
     border-right: 1px solid var(--valley-deep);
     border-radius: 3px;
-    background: var(--on-valley-2);
     cursor: pointer;
-    forced-color-adjust: none;
-  }
-  .agreed {
-    background: #f8e7b4;
-  }
-  /* The stripes tell a broken game apart without its colour. */
-  .broken {
-    background: repeating-linear-gradient(120deg, var(--red-on-valley) 0 5px, #f8c4c0 5px 8px);
   }
   .bar[aria-current='true'] {
     z-index: 1;

@@ -6,7 +6,7 @@
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
   import GameLanes from './GameLanes.svelte';
-  import type { Place } from './place.ts';
+  import { gameAt, type Place } from './place.ts';
   import type { RecapState } from './recap-state.svelte.ts';
   import StepDetails from './StepDetails.svelte';
   import { columnsOf, lanesOf, MOST_LANES, playerLanesOf, playersOf, roomsOf } from './timeline.ts';
@@ -43,7 +43,9 @@
   const lanes = $derived.by(() => {
     const { games } = recap;
     if (rooms === 1) return playerLanesOf(games);
-    return lanesOf(rooms > MOST_LANES ? games.filter(isFound) : games, shown.marksOf, shown.game?.room);
+    const ofMoments = shown.isFiltered ? [] : recap.moments.map(({ origin }) => gameAt(recap, origin.session));
+    const pinned = [shown.game, ...ofMoments].flatMap((game) => game?.room ?? []);
+    return lanesOf(rooms > MOST_LANES ? games.filter(isFound) : games, shown.marksOf, pinned);
   });
 </script>
 
@@ -73,7 +75,7 @@
     </ol>
     {#if rooms > 0}
       <footer class="spread wrap-0-3">
-        {#if rooms > MOST_LANES}
+        {#if rooms > MOST_LANES && shown.student === null}
           {@const label = hidden.names ? m.recap_find_room({ rooms }) : m.recap_find({ rooms })}
           <input type="search" autocomplete="off" aria-label={label} placeholder={label} bind:value={search} />
         {/if}

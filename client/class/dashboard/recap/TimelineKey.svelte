@@ -1,31 +1,38 @@
 <script lang="ts">
   import { m } from '../../../platform/i18n/generated/messages.js';
   import LaneMark from './LaneMark.svelte';
+  import './results.css';
   import type { RecapState } from './recap-state.svelte.ts';
 
-  /** Names the kinds of mark that the timeline has, and switches the moves that were stopped on and off. */
+  /** Names the kinds of bar and mark that the timeline has, and switches the moves that were stopped on and off. */
   let { shown }: { shown: RecapState } = $props();
 
   const { games, moments } = $derived(shown.recap);
   const marks = $derived(games.flatMap((game) => game.marks));
+  const results = $derived(['agreed', 'broken', 'failed'].filter((one) => games.some(({ result }) => result === one)));
   const stopped = $derived(marks.filter(({ kind }) => kind === 'stopped').length);
 </script>
 
 <div class="line-0">
-  {#if marks.length > stopped}<span><i><LaneMark kind="made" /></i>{m.recap_key_made()}</span>{/if}
-  {#if moments.length > 0}<span><i><LaneMark kind="moment" /></i>{m.recap_worth_showing()}</span>{/if}
-  {#if shown.hints.length > 0}<span><i><LaneMark kind="hint" /></i>{m.recap_key_hint()}</span>{/if}
+  {#each results as result (result)}<span>
+      <i class="recap-result {result}"></i>{m.recap_key_result({ result })}
+    </span>{/each}
+  {#if marks.length > stopped}<span><i class="recap-result"><LaneMark kind="made" /></i>{m.recap_key_made()}</span>{/if}
+  {#if moments.length > 0 && !shown.isFiltered}<span>
+      <i class="recap-result"><LaneMark kind="moment" /></i>{m.recap_worth_showing()}
+    </span>{/if}
+  {#if shown.hints.length > 0}<span><i class="recap-result"><LaneMark kind="hint" /></i>{m.recap_key_hint()}</span>{/if}
   {#if stopped > 0}
     <label>
       <input class="small-tick-box" type="checkbox" disabled={shown.isFiltered} bind:checked={shown.showsStopped} />
-      <i><LaneMark kind="stopped" /></i>{m.recap_key_stopped({ count: stopped })}
+      <i class="recap-result"><LaneMark kind="stopped" /></i>{m.recap_key_stopped({ count: stopped })}
     </label>
   {/if}
 </div>
 
 <style>
   div {
-    column-gap: var(--s-4);
+    column-gap: var(--s-3);
     margin-left: auto;
   }
   span,
@@ -41,6 +48,5 @@
     width: 1.375rem;
     height: 1.25rem;
     border-radius: var(--r-paper);
-    background: var(--on-valley-2);
   }
 </style>

@@ -32,7 +32,7 @@ export interface Lane {
 const SHORTEST_STEP_MS = 5000;
 /** With more rooms, only the best few get a lane. */
 export const MOST_LANES = 8;
-const BEST_LANES = 5;
+const BEST_LANES = 6;
 
 export function columnsOf({ steps, games }: Pick<RecapView, 'steps' | 'games'>): readonly Column[] {
   const withGames = steps.filter((step) => traitsOf(step).games !== null);
@@ -63,11 +63,11 @@ export const roomsOf = (games: readonly RecapGame[]): readonly number[] =>
 
 export const playersOf = ({ seats }: RecapGame): readonly RecordId[] => Object.values(seats).flatMap((all = []) => all);
 
-/** `marksOf` gives the marks that the filter lets through. The room that is on screen always has a lane. */
+/** `marksOf` gives the marks that the filter lets through. The `pinned` rooms come before those with the gravest. */
 export function lanesOf(
   games: readonly RecapGame[],
   marksOf: (game: RecapGame) => readonly RuleMark[],
-  onScreen: number | undefined,
+  pinned: readonly number[],
 ): readonly Lane[] {
   const rooms = roomsOf(games);
   if (rooms.length <= MOST_LANES) return rooms.map((room) => ({ room }));
@@ -75,8 +75,9 @@ export function lanesOf(
   const worthOf = (room: number): number =>
     (byRoom.get(room) ?? []).flatMap(marksOf).reduce((sum, { kind }) => sum + (kind === 'decisive' ? 5 : 1), 0);
   const worths = new Map(rooms.map((room) => [room, worthOf(room)]));
-  const best = rooms.toSorted((a, b) => (worths.get(b) ?? 0) - (worths.get(a) ?? 0)).slice(0, BEST_LANES);
-  return rooms.filter((room) => best.includes(room) || room === onScreen).map((room) => ({ room }));
+  const gravest = rooms.toSorted((a, b) => (worths.get(b) ?? 0) - (worths.get(a) ?? 0));
+  const best = [...new Set([...pinned.filter((room) => worths.has(room)), ...gravest])].slice(0, BEST_LANES);
+  return rooms.filter((room) => best.includes(room)).map((room) => ({ room }));
 }
 
 export function playerLanesOf(games: readonly RecapGame[]): readonly Lane[] {

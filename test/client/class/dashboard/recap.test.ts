@@ -8,7 +8,13 @@ import { headlineWords, stepResultWords } from '../../../../client/class/dashboa
 const MINUTE = 60_000;
 const mark = (at, more = {}) => ({ seq: at, at, seat: 'A1', rule: 'G3', kind: 'made', student: 'r1', ...more });
 const game = (session, room, at, more = {}) => ({
-  ...{ session, room, at, lasted: MINUTE, result: 'agreed', seats: {}, marks: [] },
+  session,
+  room,
+  at,
+  lasted: MINUTE,
+  result: 'agreed',
+  seats: {},
+  marks: [],
   ...more,
 });
 const marksOf = ({ marks }) => marks;
@@ -35,10 +41,12 @@ describe('the timeline', () => {
     expect([column.step, column.bars.map(({ from }) => from), column.to]).toEqual([null, [0, 0, MINUTE], 2 * MINUTE]);
   });
 
-  test('of 67 rooms, those with the gravest mistakes have a lane, and so has the one on screen', () => {
+  test('of 67 rooms, those with the gravest mistakes have a lane, after those that are pinned', () => {
     const marksIn = (room) => (room % 10 === 0 ? [mark(1, { kind: room > 10 ? 'decisive' : 'made' })] : []);
     const games = Array.from({ length: 67 }, (_, i) => game(`g${i}`, i + 1, 0, { marks: marksIn(i + 1) }));
-    expect(lanesOf(games, marksOf, 33).map(({ room }) => room)).toEqual([20, 30, 33, 40, 50, 60]);
+    const roomsWith = (pinned) => lanesOf(games, marksOf, pinned).map(({ room }) => room);
+    expect(roomsWith([33])).toEqual([20, 30, 33, 40, 50, 60]);
+    expect(roomsWith([1, 2, 3, 4])).toEqual([1, 2, 3, 4, 20, 30]);
     expect(marksOverTime(columnsOf({ steps: [], games })[0], marksOf, 3)).toEqual([6, 0, 0]);
   });
 
