@@ -19,6 +19,7 @@ import { longRecord } from './support/long-record.ts';
 
 const WORDS: PictureWords = {
   letter: (letter) => [`${letter.kind} ${ballotNumberOf(letter) ?? ''}`],
+  inFull: () => [],
   captured: 'captured',
   mishap: () => 'mishap',
   doubt: 'in doubt',

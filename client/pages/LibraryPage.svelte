@@ -167,7 +167,7 @@
           <header class="spread wrap-2">
             <h2 class="heading-4 breaks">{gameGroupTitle(all)}</h2>
             {#if stars}<b role="img" aria-label={m.library_stars(stars)}>★&nbsp;{stars.stars}/{stars.most}</b>{/if}
-            {#if recap !== null}<a class="button" href={recap}>{m.recap_open()}</a>{/if}
+            {#if recap !== null}<a class="button" href={withBase(recap)}>{m.recap_open()}</a>{/if}
           </header>
           <ul class="stack-2">
             {#each found.slice(0, count) as card (card.id)}

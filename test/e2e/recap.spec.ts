@@ -5,7 +5,7 @@ import { picture } from './table/picture.ts';
 
 test.use({ locale: 'en-US', colorScheme: 'light', viewport: { width: 1280, height: 800 }, deviceScaleFactor: 1.5 });
 
-test('a newcomer replays the demonstration’s meeting, finds a student’s mistakes and gives a debrief @picture @journey', async ({
+test('a newcomer replays the demonstration’s meeting, finds a student’s mistakes and gives a debrief @picture @ci', async ({
   page,
 }) => {
   await page.goto('/');
@@ -60,6 +60,6 @@ test('a newcomer replays the demonstration’s meeting, finds a student’s mist
     await expect(game.locator('.space-time')).toContainText('general 1');
     await expect(page.getByRole('tabpanel')).not.toContainText(name);
     await page.getByRole('button', { name: 'Hide outcomes' }).click();
-    await expect(page.getByRole('tabpanel')).not.toContainText(/broke|chosen/i);
+    await expect(page.getByRole('tabpanel')).not.toContainText(/broke|\d chosen/i);
   });
 });

@@ -2,6 +2,7 @@
   import type { DashboardView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { recapPath } from './recap-path.ts';
+  import { withBase } from '../../platform/browser/base.ts';
 
   /** Leads to the recap of the current meeting, once it has games. */
   let { view }: { view: DashboardView } = $props();
@@ -10,5 +11,5 @@
 </script>
 
 {#if view.played.some((game) => game.meeting === meeting && !game.gone)}
-  <a class="button" href={recapPath(view.code, { meeting, section: null })}>{m.recap_open()}</a>
+  <a class="button" href={withBase(recapPath(view.code, { meeting, section: null }))}>{m.recap_open()}</a>
 {/if}

@@ -1,8 +1,7 @@
 import type { Sitting } from '../../../shared/class/model/sections.ts';
-import { withBase } from '../../platform/browser/base.ts';
 
-/** The address of a meeting's recap. It opens on this section's latest sitting. */
+/** The path of a meeting's recap. It opens on this section's latest sitting. */
 export function recapPath(code: string, { meeting, section }: Sitting): string {
   const query = new URLSearchParams({ tab: 'meetings', meeting: String(meeting), ...(section && { section }) });
-  return withBase(`/desk/${code}?${query.toString()}`);
+  return `/desk/${code}?${query.toString()}`;
 }

@@ -13,7 +13,7 @@
     type="checkbox"
     aria-label={m.keep_named({ what: m.recap_include(), game: name })}
     disabled={debrief.isFull && !debrief.has(moment)}
-    bind:checked={() => debrief.has(moment), (isIn) => void debrief.include(moment, isIn)}
+    bind:checked={() => debrief.has(moment), (isIn: boolean) => void debrief.include(moment, isIn)}
   />{m.recap_include()}
 </label>
 

@@ -67,7 +67,8 @@
         class="select"
         aria-label={m.fort_label()}
         bind:value={
-          () => splitInstanceId(id).instance, (fort) => (shown.place = { session: instanceId(game.session, fort) })
+          () => splitInstanceId(id).instance,
+          (fort: number | null) => (shown.place = { session: instanceId(game.session, fort) })
         }
       >
         {#each game.instances as [fort] (fort)}<option value={fort}>{m.recap_fort({ fort })}</option>{/each}

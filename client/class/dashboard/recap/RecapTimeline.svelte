@@ -145,7 +145,7 @@
     border-radius: var(--r-control);
     background: var(--valley-deep);
     color: inherit;
-    font-size: max(16px, 1em);
+    font-size: var(--text-3);
   }
   input::placeholder {
     color: var(--on-valley-2);

@@ -2,7 +2,6 @@
 import type { RecordId } from '../../../../shared/class/model/people.ts';
 import type { RuleMark } from '../../../../shared/class/recap/game-digest.ts';
 import type { Outlined } from '../../../../shared/engine/game/outline.ts';
-import type { Seat } from '../../../../shared/engine/game/seats.ts';
 import { conceptOfRule, type Concept } from '../../../../shared/learning/questions/concepts.ts';
 import type { RecapGame, RecapView } from '../../../../shared/wire/recap-view.ts';
 import type { Names } from '../../../ui/words/named-cast.ts';
@@ -108,7 +107,7 @@ export class RecapState {
   namesIn({ seats }: RecapGame): Names {
     const named = Object.entries(seats).flatMap(([seat, students = []]) => {
       const names = students.flatMap((student) => this.nameOf(student) ?? []);
-      return names.length === 0 ? [] : [[seat as Seat, names.join(' / ')] as const];
+      return names.length === 0 ? [] : [[seat, names.join(' / ')] as const];
     });
     // eslint-disable-next-line svelte/prefer-svelte-reactivity -- A result, which never changes.
     return new Map(named);

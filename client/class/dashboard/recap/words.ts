@@ -15,7 +15,8 @@ export function headlineWords({ games }: Pick<RecapView, 'games'>, hidesOutcomes
   const all = m.recap_count({ count: games.length, kind: kindOf(games) });
   if (hidesOutcomes) return m.recap_played({ all, rooms: roomsOf(games).length });
   const count = games.filter(({ result }) => result === 'broken').length;
-  return count === 0 ? m.recap_held({ all, count: games.length, kind: kindOf(games) }) : m.recap_broke({ count, all });
+  if (count > 0) return m.recap_broke({ count, all });
+  return games.length === 1 ? m.recap_held_once() : m.recap_held({ all });
 }
 
 /** "Room 4, battle 1". With `id`, it names the instance too. */

@@ -74,7 +74,7 @@
       <select
         class="select"
         aria-label={m.recap_sitting()}
-        bind:value={() => sitting.number, (number) => address.openSitting(number)}
+        bind:value={() => sitting.number, (number: number) => address.openSitting(number)}
       >
         {#each sittings as { number, section, began } (number)}
           <option value={number}>{[section, began && dayWords(began)].filter(Boolean).join(' · ')}</option>

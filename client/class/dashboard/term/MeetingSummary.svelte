@@ -35,7 +35,7 @@
       .toSorted((a, b) => a.meeting - b.meeting),
   );
 
-  const tabPath = (tab: string): string => withBase(`/desk/${view.code}?tab=${tab}`);
+  const tabPath = (tab: string): string => `/desk/${view.code}?tab=${tab}`;
 
   /** Focuses the heading, because the button that ended the meeting disappeared with the agenda bar. */
   function takeFocus(heading: HTMLElement): void {
@@ -43,9 +43,9 @@
   }
 </script>
 
-{#snippet total(figure: string | number, words: string, href: string, action?: string)}
+{#snippet total(figure: string | number, words: string, path: string, action?: string)}
   <li>
-    <a class="card pad-4" {href}>
+    <a class="card pad-4" href={withBase(path)}>
       <b class="heading-6">{figure}</b>
       {words}
       {#if action}<u class="bold">{action}</u>{/if}

@@ -64,7 +64,7 @@ describe('the timeline', () => {
   test('the headline counts the games that broke agreement, unless outcomes are hidden', () => {
     const games = [game('a', 1, 0, { battle: 1, result: 'broken' }), game('b', 2, 0, { battle: 1 })];
     expect(headlineWords({ games }, false)).toBe('Agreement broke in 1 of 2 battles');
-    expect(headlineWords({ games: games.slice(1) }, false)).toBe('Agreement held in the one battle');
+    expect(headlineWords({ games: games.slice(1) }, false)).toBe('Agreement held in the only game');
     expect(headlineWords({ games }, true)).toBe('2 battles in 2 rooms');
   });
 });
