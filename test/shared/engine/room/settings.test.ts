@@ -85,7 +85,7 @@ test('a player is given every field of PlayerHeader, the optional ones included'
   expect(playerHeader(whole, 'P1')).toEqual(all);
 
   const ambush = { opening: 'another', trick: 'copy' };
-  const inSet = playerHeader({ ...whole, ambush, uncoached: ['P1'], learnt: { P1: ['O3'] } }, 'P1');
+  const inSet = playerHeader({ ...whole, ambush, generator: 2, uncoached: ['P1'], learnt: { P1: ['O3'] } }, 'P1');
   // A game of Paxos leaves its protocol out.
   const declared = fieldsOf('shared/protocols/paxos/play/header.ts', 'PlayerHeader').filter(
     (one) => one !== 'protocol',
