@@ -153,7 +153,7 @@ test('a rehearsal plays the march at the chosen pace, and its nights can be disc
   await game.getByRole('combobox', { name: 'Fort' }).selectOption({ index: 0 });
   await expect(game.locator('.space-time')).toBeVisible();
   await look(page, 'march', 'recap');
-  await instructor.button('Lead the debrief').click();
+  await instructor.button('Present this game').click();
   await expect(wall.getByRole('heading', { name: /· Room \d/ })).toBeVisible();
   await page.goBack();
   await instructor.button('Full replay').click();

@@ -21,6 +21,12 @@
   const cast = useCast();
   const correction = $derived(isMistake ? game.correctionOf(focus.seq) : null);
   const corrected = $derived(correction && game.along(correction));
+
+  const isBroken = (one: ReplayedGame): boolean => one.story(cast)?.upset === 'broken';
+
+  /** A broken game may have been stopped early, so its correction's own ending would say little. */
+  const resultOf = (one: ReplayedGame): string =>
+    isBroken(game) && !isBroken(one) ? m.replay_holds() : one.result(cast);
 </script>
 
 {#snippet side(heading: string, shown: ReplayedGame, about: string)}
@@ -29,7 +35,7 @@
     <header class="breaks">
       <h2>
         {heading}
-        <span class:fault-text={shown.story(cast)?.upset === 'broken'}>{shown.result(cast)}</span>
+        <span class:fault-text={isBroken(shown)}>{resultOf(shown)}</span>
       </h2>
       <p class="muted">{about}</p>
     </header>
@@ -67,6 +73,10 @@
     display: grid;
     grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
     background: var(--raised);
+  }
+  /* The letters that matter can be seen from the back of the room. */
+  section :global(.in-small:not(.pale) :is(.thin, .dashed, .thick)) {
+    stroke-width: 2.2;
   }
   header {
     padding: 0.3em 0.6em 0;

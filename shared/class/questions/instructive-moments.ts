@@ -235,7 +235,11 @@ export function subjectOfMove(protocol: PlayedProtocol, candidate: CandidateMome
     question: generateQuestion([protocol], fallback, seedFor(fallback)),
     origin: originOf(candidate, true),
   };
-  return { ...subject, upset: candidate.upset ?? null, erring: 0 };
+  return {
+    ...subject,
+    upset: candidate.upset ?? null,
+    erring: Number(candidate.rule !== null && candidate.student !== null),
+  };
 }
 
 /** A mistake or an upset whose own position makes no fair question gets the nearest one that is fair. */

@@ -8,6 +8,7 @@ import { actRows } from '../marks/acts-spreadsheet.ts';
 import type { Student } from '../model/people.ts';
 import type { PlayedProtocol } from '../protocol.ts';
 import type { FinishedGame } from '../questions/instructive-moments.ts';
+import { isMistakeIn } from '../../engine/game/outline.ts';
 
 /** `agreed`: the armies won. `broken`: agreement broke. `failed`: it held, but the armies didn't win. */
 export type GameResult = 'agreed' | 'broken' | 'failed';
@@ -40,16 +41,21 @@ export interface GameDigest {
   readonly marks: readonly RuleMark[];
 }
 
+interface MarkedGame extends FinishedGame {
+  /** The wrong moves in the students' evidence. */
+  readonly wrong: FinishedGame['stopped'];
+}
+
 /** `parts` are the game's instances, or else the game itself. `marking` is their protocol. */
 export function digestOfGame(
   played: PlayedProtocol,
   marking: PlayedProtocol,
   whole: FinishedGame,
-  parts: readonly FinishedGame[],
+  parts: readonly MarkedGame[],
 ): GameDigest {
   const { events, verdict } = whole;
   const result = verdict.outcome === 'broken' ? 'broken' : played.stars(verdict).agreed ? 'agreed' : 'failed';
-  const marks = parts.flatMap((part) => [...mistakesIn(marking, part), ...stopsIn(marking, part)]);
+  const marks = parts.flatMap((part) => [...mistakesIn(marking, part), ...otherWrongMoves(marking, part)]);
   return {
     lasted: events.at(-1)?.at ?? 0,
     result,
@@ -104,9 +110,11 @@ function mistakesIn({ teaching }: PlayedProtocol, game: FinishedGame): readonly 
   return [...marks.values()];
 }
 
-function stopsIn({ teaching }: PlayedProtocol, game: FinishedGame): readonly RuleMark[] {
-  return game.stopped.flatMap(({ student, source: { seq, seat, rule } }): RuleMark[] => {
-    if (rule === null || !teaching.discussing.isMistake(rule)) return [];
-    return [{ ...instanceField(game), seq, at: game.events[seq - 1]?.at ?? 0, seat, rule, kind: 'stopped', student }];
+/** The moves that the referee stopped, and those that were safe, but count as wrong, such as a refusal without a reason. */
+function otherWrongMoves({ outline }: PlayedProtocol, game: MarkedGame): readonly RuleMark[] {
+  return game.wrong.flatMap(({ student, source: { seq, seat, rule, stopped } }): RuleMark[] => {
+    if (rule === null || (!stopped && isMistakeIn(outline, rule))) return [];
+    const at = game.events[seq - 1]?.at ?? 0;
+    return [{ ...instanceField(game), seq, at, seat, rule, kind: stopped ? 'stopped' : 'made', student }];
   });
 }

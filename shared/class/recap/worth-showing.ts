@@ -1,5 +1,4 @@
 /** Picks a recap's moments from a discussion's shortlist, for which it searches only a few promising games. */
-import type { Outlined } from '../../engine/game/outline.ts';
 import { conceptOfRule, type Concept } from '../../learning/questions/concepts.ts';
 import { grouped } from '../collections.ts';
 import type { Origin } from '../model/discussion.ts';
@@ -18,14 +17,17 @@ const GAMES_FOR_EACH = 2;
 
 const WEIGHTS = { decisive: 3, made: 2, stopped: 1 } as const;
 
+const isToDiscuss = ({ teaching }: PlayedProtocol, { rule }: Pick<RuleMark, 'rule'>): boolean =>
+  teaching.discussing.isMistake(rule);
+
 /** The concepts of the sitting's mistakes: the `needed` ones first, and then those that the most students got wrong. */
 export function conceptsToShow(
-  protocols: Outlined,
+  protocol: PlayedProtocol,
   digests: readonly GameDigest[],
   needed: readonly Concept[],
 ): readonly Concept[] {
-  const marks = digests.flatMap((digest) => digest.marks);
-  const byConcept = grouped(marks, ({ rule }) => [conceptOfRule(protocols, rule)]);
+  const marks = digests.flatMap((digest) => digest.marks).filter((mark) => isToDiscuss(protocol, mark));
+  const byConcept = grouped(marks, ({ rule }) => [conceptOfRule([protocol], rule)]);
   const erring = (concept: Concept): number => new Set(byConcept.get(concept)?.map(({ student }) => student)).size;
   const commonest = [...byConcept.keys()].sort((a, b) => erring(b) - erring(a));
   return [...new Set([...needed.filter((concept) => byConcept.has(concept)), ...commonest])].slice(0, MOST_MISTAKES);
@@ -33,7 +35,7 @@ export function conceptsToShow(
 
 /** The games with the gravest mistakes on each concept, and the longest that students won without any. */
 export function gamesToSearch(
-  protocols: Outlined,
+  protocol: PlayedProtocol,
   digests: ReadonlyMap<string, GameDigest>,
   concepts: readonly Concept[],
 ): readonly string[] {
@@ -45,7 +47,9 @@ export function gamesToSearch(
       .slice(0, GAMES_FOR_EACH)
       .map(({ session }) => session);
   const weightOn = (concept: Concept, { rule, kind, student }: RuleMark): number =>
-    conceptOfRule(protocols, rule) === concept ? WEIGHTS[kind] + (student === null ? 0 : 0.5) : 0;
+    conceptOfRule([protocol], rule) === concept && isToDiscuss(protocol, { rule })
+      ? WEIGHTS[kind] + (student === null ? 0 : 0.5)
+      : 0;
   const erring = concepts.flatMap((concept) =>
     best(({ marks }) => Math.max(0, ...marks.map((mark) => weightOn(concept, mark)))),
   );

@@ -27,7 +27,14 @@ import { sightsIn } from '../../engine/room/state.ts';
 import { NEWEST_GENERATOR, versionedSeed } from '../../learning/questions/question.ts';
 import { roomAsOfGame } from '../room/room-as-of-game.ts';
 import type { ClassArchive } from './class-archive.ts';
-import { logUnreadable, readGame, readParts, stopsIn, type ReadGame, type ReadingGames } from './finished-games.ts';
+import {
+  logUnreadable,
+  readGame,
+  readParts,
+  wrongMovesIn,
+  type ReadGame,
+  type ReadingGames,
+} from './finished-games.ts';
 import { splitInstanceId } from '../../engine/judge/instances.ts';
 
 type Deps = ReadingGames & { readonly archive: Pick<ClassArchive, 'recall'> };
@@ -96,8 +103,8 @@ async function subjectsAt(deps: Deps, state: ClassState, moments: readonly GameM
   const subjects: RankedSubject[] = [];
   for (const { session, seq, seat } of moments) {
     const sitting = sittingOfGame(state, session);
-    const stops = sitting === null ? [] : stopsIn(await deps.archive.recall({ meeting: sitting }), sitting);
-    const game = sitting === null ? null : await readGame(deps, state, session, stops);
+    const wrong = sitting === null ? [] : wrongMovesIn(await deps.archive.recall({ meeting: sitting }), sitting);
+    const game = sitting === null ? null : await readGame(deps, state, session, wrong);
     if (game === null) continue;
     const { protocol } = game;
     // A move that was stopped comes last, and is more telling than the correction that followed it.
@@ -224,13 +231,13 @@ async function candidatesOfMeeting(
     const summary = await deps.verdicts.summary(session).catch(logUnreadable(deps, state, session));
     if (summary !== null) upsets.set(session, summary.upset);
   }
-  const stops = stopsIn(state, meeting);
+  const wrong = wrongMovesIn(state, meeting);
   const candidates = new Map<string, readonly CandidateMoment[]>();
   for (const kinds of [['split', 'alone'], [null]]) {
     let size = 0;
     for (const session of kinds.flatMap((kind) => sessions.filter((one) => upsets.get(one) === kind))) {
       if (size > MAX_EVENTS) break;
-      const games = await readParts(deps, state, session, stops);
+      const games = await readParts(deps, state, session, wrong);
       candidates.set(session, candidatesIn(deps, state, protocol, games));
       size += games.reduce((sum, { events }) => sum + events.length, 0);
     }

@@ -17,14 +17,15 @@ export interface ReadGame extends FinishedGame {
   readonly protocol: PlayedProtocol;
   /** Null outside missions. */
   readonly night: number | null;
+  readonly wrong: WrongMoves;
 }
 
-export type Stops = FinishedGame['stopped'];
+export type WrongMoves = FinishedGame['stopped'];
 
-/** The moves that the referee stopped in a sitting. `state` must include its shelved work. */
-export function stopsIn({ portfolio }: ClassState, sitting: number): Stops {
+/** The wrong moves in a sitting's evidence, including those that the referee stopped. `state` must include its shelved work. */
+export function wrongMovesIn({ portfolio }: ClassState, sitting: number): WrongMoves {
   return [...workIn(portfolio, { meeting: sitting })].flatMap(([student, { evidence }]) =>
-    evidence.flatMap(({ source }) => (source.kind === 'move' && source.stopped ? [{ student, source }] : [])),
+    evidence.flatMap(({ source }) => (source.kind === 'move' && source.rule !== null ? [{ student, source }] : [])),
   );
 }
 
@@ -50,36 +51,45 @@ export async function readWholeGame(deps: ReadingGames, state: ClassState, sessi
     const header = JSON.parse(top) as GameHeader;
     const protocol = markingProtocolOf(protocols, header);
     const students = state.members.get(room) ?? new Map<string, string>();
-    return { session, room, header, events, verdict, protocol, night: header.mission ?? null, students, stopped: [] };
+    return {
+      session,
+      room,
+      header,
+      events,
+      verdict,
+      protocol,
+      night: header.mission ?? null,
+      students,
+      stopped: [],
+      wrong: [],
+    };
   } catch (error) {
     return logUnreadable(deps, state, session)(error);
   }
 }
 
-/** A game's instances, or else the game itself, each with its own `stops`. */
-export function partsOf({ protocols }: ReadingGames, whole: ReadGame, stops: Stops): readonly ReadGame[] {
-  const withStops = (game: ReadGame): ReadGame => ({
-    ...game,
-    stopped: stops.filter(({ source }) => source.session === game.session),
-  });
+/** A game's instances, or else the game itself, each with its own wrong moves. */
+export function partsOf({ protocols }: ReadingGames, whole: ReadGame, wrong: WrongMoves): readonly ReadGame[] {
+  function withOwn(game: ReadGame): ReadGame {
+    const own = wrong.filter(({ source }) => source.session === game.session);
+    return { ...game, wrong: own, stopped: own.filter(({ source }) => source.stopped) };
+  }
   const { splitting } = whole.protocol.teaching;
-  if (splitting === undefined) return [withStops(whole)];
+  if (splitting === undefined) return [withOwn(whole)];
   const verdicts = splitting.verdictsIn(whole.verdict);
   return playedIn(protocols, whole.header)
     .instances(whole)
-    .map((record, i) =>
-      withStops({ ...whole, ...record, session: record.header.id, verdict: verdicts[i] } as ReadGame),
-    );
+    .map((record, i) => withOwn({ ...whole, ...record, session: record.header.id, verdict: verdicts[i] } as ReadGame));
 }
 
 export async function readParts(
   deps: ReadingGames,
   state: ClassState,
   session: string,
-  stops: Stops = [],
+  wrong: WrongMoves = [],
 ): Promise<readonly ReadGame[]> {
   const whole = await readWholeGame(deps, state, session);
-  return whole === null ? [] : partsOf(deps, whole, stops);
+  return whole === null ? [] : partsOf(deps, whole, wrong);
 }
 
 /** `id` names a session, or one of its instances. */
@@ -87,8 +97,8 @@ export async function readGame(
   deps: ReadingGames,
   state: ClassState,
   id: string | undefined,
-  stops: Stops = [],
+  wrong: WrongMoves = [],
 ): Promise<ReadGame | null> {
-  const parts = id === undefined ? [] : await readParts(deps, state, splitInstanceId(id).game, stops);
+  const parts = id === undefined ? [] : await readParts(deps, state, splitInstanceId(id).game, wrong);
   return parts.find(({ session }) => session === id) ?? null;
 }

@@ -15,7 +15,7 @@ import { oneAtATime } from '../base/one-at-a-time.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassDeps } from './deps.ts';
 import { candidatesIn, tryMoments } from './discussion-subject.ts';
-import { logUnreadable, partsOf, readParts, readWholeGame, stopsIn, type Stops } from './finished-games.ts';
+import { logUnreadable, partsOf, readParts, readWholeGame, wrongMovesIn, type WrongMoves } from './finished-games.ts';
 import type { GameMarker } from './game-marker.ts';
 import { readDigests, writeDigests, type Digests } from './snapshots.ts';
 
@@ -76,10 +76,10 @@ export class Recaps {
       const due = sessions.filter((session) => !known.has(session));
       // The moves that the referee stopped are known from the marks.
       if (due.length > 0) await this.#marker.catchUp(({ session }) => due.includes(session));
-      const stops = due.length === 0 ? [] : stopsIn(await archive.recall({ meeting: sitting }), sitting);
+      const wrong = due.length === 0 ? [] : wrongMovesIn(await archive.recall({ meeting: sitting }), sitting);
       while (due.length > 0 && !writer.closed) {
         const read = due.splice(0, READ_AT_ONCE).map(async (session) => {
-          const digest = await this.#digestOf(session, stops).catch(
+          const digest = await this.#digestOf(session, wrong).catch(
             logUnreadable(this.#deps, this.#log.state, session),
           );
           if (digest !== null) known.set(session, digest);
@@ -94,11 +94,11 @@ export class Recaps {
     });
   }
 
-  async #digestOf(session: string, stops: Stops): Promise<GameDigest | null> {
+  async #digestOf(session: string, wrong: WrongMoves): Promise<GameDigest | null> {
     const whole = await readWholeGame(this.#deps, this.#log.state, session);
     if (whole === null) return null;
     const played = playedIn(this.#deps.protocols, whole.header);
-    return digestOfGame(played, whole.protocol, whole, partsOf(this.#deps, whole, stops));
+    return digestOfGame(played, whole.protocol, whole, partsOf(this.#deps, whole, wrong));
   }
 
   async #momentsIn(state: ClassState, sitting: number, digests: Digests): Promise<readonly WorthShowing[]> {
@@ -107,11 +107,11 @@ export class Recaps {
     if (!isPlayed(protocol)) return [];
     const standings = [...workIn(state.portfolio, { meeting: sitting }).values()].map((work) => standingsOf([work]));
     const needed = classNeeds(deps.protocols, standings).map(({ concept }) => concept);
-    const concepts = conceptsToShow(deps.protocols, [...digests.values()], needed);
-    const stops = stopsIn(state, sitting);
+    const concepts = conceptsToShow(protocol, [...digests.values()], needed);
+    const wrong = wrongMovesIn(state, sitting);
     const candidates = [];
-    for (const session of gamesToSearch(deps.protocols, digests, concepts))
-      candidates.push(...candidatesIn(deps, state, protocol, await readParts(deps, state, session, stops)));
+    for (const session of gamesToSearch(protocol, digests, concepts))
+      candidates.push(...candidatesIn(deps, state, protocol, await readParts(deps, state, session, wrong)));
     return pickWorthShowing(protocol, await tryMoments(deps, protocol, candidates, [], String), concepts);
   }
 }

@@ -158,7 +158,8 @@ export class TeachingCommands {
   #apply(instruction: PreparedCommand, before: ClassState, gathered: Gathered, fresh: readonly Room[]): void {
     const { rooms, endsSitting, subject } = gathered;
     const after = this.#log.decided;
-    if (endsSitting || subject || stepId(after.plan) !== stepId(before.plan)) this.#presence.presenter.stop();
+    const hasMoved = stepId(after.plan) !== stepId(before.plan) || after.plan.recess !== before.plan.recess;
+    if (endsSitting || subject || hasMoved) this.#presence.presenter.stop();
     // The class can't return to games whose step has been removed.
     if (instruction.type === 'set-steps' && ![null, gameStepId(after.plan)].includes(gameStepId(before.plan)))
       endGames(rooms);

@@ -8,16 +8,21 @@
   import { placeOfMark, type Place } from './place.ts';
   import type { RecapState } from './recap-state.svelte.ts';
   import { gameWords } from './words.ts';
+  import type { WrongMoveWords } from './wrong-moves.svelte.ts';
 
   /** The mistakes that the filter lets through, in the order of their games. */
-  let { shown, ongo }: { shown: RecapState; ongo: (place: Place) => void } = $props();
+  interface Props {
+    shown: RecapState;
+    wordsOf: WrongMoveWords;
+    ongo: (place: Place) => void;
+  }
+  let { shown, wordsOf, ongo }: Props = $props();
 
   const uid = $props.id();
   const cast = useCast();
   const { recap, student, concept, hints } = $derived(shown);
   const found = $derived(recap.games.flatMap((game) => shown.marksOf(game).map((mark) => ({ game, mark }))));
   const subject = $derived([shown.nameOf(student), concept && conceptWords(concept)].filter(Boolean).join(' · '));
-  const NOTES = { made: () => '', decisive: m.recap_was_decisive, stopped: m.recap_was_stopped };
 </script>
 
 <section class="card" aria-labelledby={uid}>
@@ -28,7 +33,10 @@
       {@const who = shown.nameOf(mark.student) ?? cast.sentence(cast.seat(mark.seat))}
       <MomentRow
         title={student === null ? who : conceptWords(shown.conceptOf(mark))}
-        words={sentences([ruleWords(mark.rule, 'done'), NOTES[mark.kind]()])}
+        words={sentences([
+          student !== null && wordsOf({ ...mark, session: place.session }),
+          m.dawn_sentence({ words: m.recap_mistake({ kind: mark.kind, rule: ruleWords(mark.rule) }) }),
+        ])}
         where={gameWords(recap, game, place.session)}
         isCurrent={shown.place?.session === place.session && shown.place.seq === place.seq}
         onopen={() => ongo(place)}

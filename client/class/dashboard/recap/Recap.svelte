@@ -15,6 +15,7 @@
   import RecapGame from './RecapGame.svelte';
   import RecapTimeline from './RecapTimeline.svelte';
   import WorthShowing from './WorthShowing.svelte';
+  import { watchWrongMoves } from './wrong-moves.svelte.ts';
 
   /** The replay of a whole sitting. Another sitting creates a new component. */
   interface Props extends DashboardProps {
@@ -32,6 +33,10 @@
   const debrief = untrack(() => new Debrief(model, () => view, { meeting, section: recap.sitting.section }));
   provideCast(() => view.meetings[meeting - 1] ?? {});
 
+  const wordsOf = untrack(() =>
+    watchWrongMoves(model, meeting, () => shown.student ?? shown.place?.stopped?.student ?? null),
+  );
+
   const { place, game } = $derived(shown);
   let stage = $state<HTMLElement>();
 
@@ -46,10 +51,12 @@
   {@render children()}
 {:else}
   <div class="recap">
-    <div class="stage" bind:this={stage}><RecapGame {model} {view} {shown} {debrief} {place} {game} {onlead} /></div>
+    <div class="stage" bind:this={stage}>
+      <RecapGame {model} {view} {shown} {debrief} {place} {game} {wordsOf} {onlead} />
+    </div>
     <div class="side">
       {#if !hidden.outcomes}<MarkFilter {shown} ongo={(to: Place) => (shown.place = to)} />{/if}
-      {#if shown.isFiltered && !hidden.outcomes}<MarkList {shown} ongo={go} />
+      {#if shown.isFiltered && !hidden.outcomes}<MarkList {shown} {wordsOf} ongo={go} />
       {:else}<WorthShowing {model} {view} {shown} {debrief} ongo={go} {onteach} />{/if}
     </div>
     <div class="time"><RecapTimeline {model} {view} {meeting} {shown} ongo={go} /></div>

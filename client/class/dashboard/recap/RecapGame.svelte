@@ -20,6 +20,7 @@
   import type { RecapState } from './recap-state.svelte.ts';
   import RecapPlayer from './RecapPlayer.svelte';
   import { gameWords, resultWords } from './words.ts';
+  import type { WrongMoveWords } from './wrong-moves.svelte.ts';
   import type { FullSession } from '../../../replay/viewer/open-session.ts';
 
   /** The game under a recap's playhead, which is the only one that is fetched. */
@@ -28,9 +29,10 @@
     debrief: Debrief;
     place: Place;
     game: RecapGame;
+    wordsOf: WrongMoveWords;
     onlead: (session: string, from?: DebriefPosition) => void;
   }
-  let { model, view, shown, debrief, place, game, onlead }: Props = $props();
+  let { model, view, shown, debrief, place, game, wordsOf, onlead }: Props = $props();
 
   const uid = $props.id();
   const viewers = playableProtocols();
@@ -79,7 +81,7 @@
       </b>{/if}
     <div class="acts line-0">
       <button class="button plain" onclick={() => void openFull()}>{m.recap_full_replay()}</button>
-      {#if !view.otherSection}<button class="button plain" onclick={lead}>{m.debrief_lead()}</button>{/if}
+      {#if !view.otherSection}<button class="button plain" onclick={lead}>{m.recap_present()}</button>{/if}
       {#if played !== undefined}
         <GameMenu
           {name}
@@ -95,7 +97,15 @@
     <Later part={async () => ({ default: await openClassGame(viewers, model, id) })}>
       {#snippet children(replayed: ReplayedGame<FullSession>)}
         <WithViewer of={replayed.setting}>
-          <RecapPlayer bind:this={player} {shown} {debrief} {place} game={replayed} names={shown.namesIn(game)} />
+          <RecapPlayer
+            bind:this={player}
+            {shown}
+            {debrief}
+            {place}
+            {wordsOf}
+            game={replayed}
+            names={shown.namesIn(game)}
+          />
         </WithViewer>
       {/snippet}
     </Later>

@@ -20,6 +20,8 @@
   import IncludeBox from './IncludeBox.svelte';
   import { placeAfter, type Place } from './place.ts';
   import type { RecapState } from './recap-state.svelte.ts';
+  import type { WrongMoveWords } from './wrong-moves.svelte.ts';
+  import { sentences } from '../../../ui/words/text.ts';
 
   /** Plays one game of a recap, with nothing drawn beyond the playhead. Another game creates a new component. */
   interface Props {
@@ -28,8 +30,9 @@
     place: Place;
     game: ReplayedGame<FullSession>;
     names: Names;
+    wordsOf: WrongMoveWords;
   }
-  let { shown, debrief, place, game, names }: Props = $props();
+  let { shown, debrief, place, game, names, wordsOf }: Props = $props();
 
   /** How long a game's ending stays on screen before the next game plays, in milliseconds. */
   const LINGER_MS = 3000;
@@ -54,14 +57,16 @@
   /** The move on screen, if a class can be asked about it. */
   const moment = $derived.by(() => {
     const { first = 0, last = 0 } = position.line ?? {};
+    if (stopped && !teaching.discussing.isMistake(stopped.rule)) return undefined;
     const turn = stopped ? { ...stopped, seq: head.seq } : turns.find(({ seq }) => seq + 1 >= first && seq < last);
     return turn && { session: header.id, seq: turn.seq, seat: turn.seat };
   });
 
   /** A mistake, or a move that the reader has picked from a list, stands out from the other letters. */
   const focus = $derived.by(() => {
-    const isPicked = place.seq !== undefined && moment?.seq === place.seq - (stopped ? 0 : 1);
+    const isPicked = place.seq !== undefined && moment?.seq === place.seq - 1;
     const standsOut = !head.playing && !hidden.outcomes && (isPicked || position.line?.fault !== undefined);
+    if (stopped) return { seat: stopped.seat, seq: head.seq + 1 };
     return moment && standsOut ? { seat: moment.seat, seq: moment.seq + 1 } : undefined;
   });
 
@@ -104,7 +109,12 @@
 {#snippet stop()}
   {#if stopped}
     <p class="heading-3-tight">{m.recap_stopped_here({ who: cast.label(stopped.seat) })}</p>
-    <p class="small muted">{ruleWords(stopped.rule, 'done')}</p>
+    <p class="small muted">
+      {sentences([
+        wordsOf({ session: header.id, seq: head.seq, seat: stopped.seat }) ?? ruleWords(stopped.rule, 'done'),
+        ruleWords(stopped.rule, 'right'),
+      ])}
+    </p>
   {/if}
 {/snippet}
 

@@ -2,7 +2,7 @@
 import { momentsOfStep, type GameMoment, type MeetingStep } from '../../../../shared/class/model/agenda.ts';
 import { isSameMoment } from '../../../../shared/class/state/discussion.ts';
 
-export const MINUTES_FOR_EACH = 3;
+export const MINUTES_FOR_EACH = 4;
 
 /** The index of the first debrief that the class hasn't left, if it is at step `at`. -1 if there is none. */
 export function debriefIndex(steps: readonly MeetingStep[], at: number): number {

@@ -12,7 +12,7 @@ export interface Place {
   readonly seq?: number;
   readonly at?: number;
   /** The move that the referee stopped here. */
-  readonly stopped?: Pick<RuleMark, 'seat' | 'rule'>;
+  readonly stopped?: Pick<RuleMark, 'seat' | 'rule' | 'student'>;
   readonly plays?: true;
 }
 
@@ -21,17 +21,18 @@ export function gameAt({ games }: Pick<RecapView, 'games'>, id: string): RecapGa
   return games.find(({ session }) => session === game);
 }
 
-export function placeOfMark({ session }: RecapGame, { instance, seq, seat, rule, kind }: RuleMark): Place {
+export function placeOfMark({ session }: RecapGame, { instance, seq, seat, rule, kind, student }: RuleMark): Place {
   return {
     session: instanceId(session, instance ?? null),
     seq,
-    ...(kind === 'stopped' && { stopped: { seat, rule } }),
+    ...(kind === 'stopped' && { stopped: { seat, rule, student } }),
   };
 }
 
 /** Just after the move, which a moment names by the event before it. */
-export function placeOfMoment({ session, seq, seat, what, rule }: GameMoment & Partial<Origin>): Place {
-  return what === 'stopped' && rule ? { session, seq, stopped: { seat, rule } } : { session, seq: seq + 1 };
+export function placeOfMoment({ session, seq, seat, what, rule, students }: GameMoment & Partial<Origin>): Place {
+  const student = students?.[0] ?? null;
+  return what === 'stopped' && rule ? { session, seq, stopped: { seat, rule, student } } : { session, seq: seq + 1 };
 }
 
 /** In a game of many instances, this is in the one that began last. */

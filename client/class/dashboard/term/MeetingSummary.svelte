@@ -14,6 +14,7 @@
   import { watchGradebook } from '../../results/watch-gradebook.svelte.ts';
   import { sittingAttendance, understandingAt } from './results.ts';
   import { recapPath } from '../../meetings/recap-path.ts';
+  import { minutesOf, momentsOfStep } from '../../../../shared/class/model/agenda.ts';
 
   /** The Teach tab between two meetings: how the last one went, its homework, and the way to start the next. */
   let { model, view, sitting, access }: DashboardProps & { sitting: Sitting; access: Snippet } = $props();
@@ -25,6 +26,8 @@
   const understanding = $derived(book && understandingAt({ ...book, rows: inSection(book.rows, section) }, meeting));
   const games = $derived(view.played.filter((one) => one.meeting === meeting && (one.section ?? null) === section));
   const topic = $derived(view.meetings[meeting - 1]?.topic);
+
+  const debrief = $derived(view.agenda.steps.find((step) => momentsOfStep(step).length > 0 && step.minutes !== null));
 
   const sittings = $derived(sittingsSoFar(view));
   const hasJustEnded = $derived(isTodaysSitting(sittings.at(-2)?.began ?? null, Date.now()));
@@ -73,6 +76,15 @@
       {/each}
     </p>
   </header>
+  {#if debrief !== undefined}
+    <p class="bold">
+      {m.recap_included_next({
+        meeting: view.meeting,
+        count: momentsOfStep(debrief).length,
+        minutes: minutesOf([debrief]),
+      })}
+    </p>
+  {/if}
   <ul class="side-by-side">
     {@render total(
       came ? `${came.count} / ${came.all}` : '…',

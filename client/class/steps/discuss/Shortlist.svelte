@@ -21,6 +21,7 @@
   import StepLayout from '../../rooms/StepLayout.svelte';
   import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
   import Fault from '../../../ui/parts/Fault.svelte';
+  import { momentsOfStep } from '../../../../shared/class/model/agenda.ts';
 
   interface Props extends DashboardProps {
     protocol: ClassPageProtocol;
@@ -42,11 +43,13 @@
   const sending = $derived(model.pending.flatMap(({ command }) => (command.type === 'show-shortlist' ? command : [])));
   const chosen = $derived(highlightedIn(moments, sending.at(-1)?.moment ?? view.highlight));
 
+  const isDebrief = $derived(momentsOfStep(view.agenda.steps[view.agenda.at]).length > 0);
+
   function placeWords({ game, origin }: ShortlistEntry): string {
     if (game === null) return m.discuss_game_deleted();
     const { game: session, instance: fort } = splitInstanceId(origin?.session ?? '');
-    const { battle } = view.played.findLast((one) => one.session === session) ?? {};
-    const number = view.rooms.indexOf(game.room) + 1;
+    const { battle, roomNumber } = view.played.findLast((one) => one.session === session) ?? {};
+    const number = roomNumber ?? view.rooms.indexOf(game.room) + 1;
     const room = number === 0 ? m.discuss_closed_room() : m.desk_room({ number });
     if (battle !== undefined) return m.discuss_battle({ room, battle });
     if (game.night === null) return room;
@@ -77,7 +80,7 @@
   {#snippet actions()}<AnswerSwitches bind:showsAnswers />{/snippet}
   <div class="shortlist side-by-side">
     <div class="stack-2">
-      <h3 class="heading-3" id="shortlist">{m.discuss_choose()}</h3>
+      <h3 class="heading-3" id="shortlist">{isDebrief ? m.discuss_included() : m.discuss_choose()}</h3>
       {#if fetched.refusal !== null}
         <Fault of={fetched.refusal} />
         <p><button class="button" onclick={() => void fetched.refresh()}>{m.keep_again()}</button></p>

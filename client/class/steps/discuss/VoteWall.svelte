@@ -17,6 +17,7 @@
   } from '../../../learning/questions/words.ts';
   import Fitted from '../../../ui/parts/Fitted.svelte';
   import AnswerText from '../../../learning/questions/AnswerText.svelte';
+  import { isPutRight } from './shots.ts';
   import WholeGame from './WholeGame.svelte';
 
   /** The question of a discussion. Until the answer is revealed, it shows only how many have voted, and the reasons that the instructor has picked. */
@@ -47,7 +48,8 @@
     {/snippet}
     {#if hasPosition}
       <Fitted reflows>
-        {#if outcome === null}{@render position()}{:else}
+        <!-- In a debrief, the real game follows, and an imagined one would be mistaken for it. -->
+        {#if outcome === null || (discussion.film !== null && isPutRight(discussion.film))}{@render position()}{:else}
           <AnswerOutcome
             question={outcome.question}
             answer={commonestWrongOption(outcome)}

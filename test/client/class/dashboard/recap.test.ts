@@ -103,7 +103,7 @@ describe('including a moment', () => {
 
   test('adds one debrief after the current step, which goes again with its last moment', () => {
     const both = include(include(steps, 1, first), 1, second);
-    expect(both).toEqual(steps.toSpliced(2, 0, { id: 'new', kind: 'discuss', minutes: 6, moments: [first, second] }));
+    expect(both).toEqual(steps.toSpliced(2, 0, { id: 'new', kind: 'discuss', minutes: 8, moments: [first, second] }));
     expect(include(include(both, 1, first, false), 1, second, false)).toEqual(steps);
   });
 

@@ -64,6 +64,21 @@ describe.each(Object.keys(GAMES))('a meeting of %s', (kind) => {
   );
 });
 
+test('a student’s marks are all the wrong moves in their evidence', async () => {
+  const live = await taughtClass('evidence', GAMES.battles, 12);
+  const { games } = await recapOf(live);
+  const rules = new Set();
+  for (const { student } of live.people) {
+    const { evidence } = await live.desk.ask('evidence', { scope: { meeting: 1 }, who: student });
+    const own = games.flatMap((game) => game.marks.filter((mark) => mark.student === recordOf(live, student)));
+    for (const { source } of evidence.filter((one) => one.source.kind === 'move' && one.source.rule !== null)) {
+      expect(own).toContainEqual(expect.objectContaining({ seq: source.seq, seat: source.seat }));
+      rules.add(source.rule);
+    }
+  }
+  expect([...rules]).toEqual(expect.arrayContaining(['G4', 'L1']));
+});
+
 test('the moments are one mistake on each concept, and last a move that was done well', async () => {
   const live = await taughtClass('moments', GAMES.battles, 12);
   const { moments, names } = await recapOf(live);
