@@ -91,7 +91,7 @@ async function open(taught: Taught): Promise<Opening> {
   const { folder, code, token } = taught;
   const { server, version } = await startCheckout('.', { DATA: folder });
   const origin = `http://127.0.0.1:${server.port}`;
-  const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, locale: 'en-US' });
+  const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, locale: 'en-US', bypassCSP: true });
   const traffic = { bytes: 0, games: 0 };
   page.on('websocket', (socket) => {
     socket.on('framereceived', ({ payload }) => (traffic.bytes += Buffer.byteLength(payload)));

@@ -363,7 +363,11 @@ export function requestSchemas(protocols: BaseProtocols) {
       noteOnly: v.exactOptional(v.literal(true)),
     }),
     /** A game that was played in this class: its record and, once it is over, its verdict. */
-    session: v.strictObject({ session: sessionIdSchema, review: v.exactOptional(v.boolean()) }),
+    session: v.strictObject({
+      session: sessionIdSchema,
+      unjudged: v.exactOptional(v.literal(true)),
+      review: v.exactOptional(v.boolean()),
+    }),
     /** Who broke which rule in games that were played in this class. */
     breaches: v.strictObject({ sessions }),
     /** What each student did in games that were played in this class. */

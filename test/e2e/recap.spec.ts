@@ -1,9 +1,9 @@
 /** The replay of a whole meeting, from the demonstration to a debrief on the projector. */
 import { expect, test } from './fixtures.ts';
-import { lookAround } from './table/look.ts';
+import { change, lookAround, LOOKS } from './table/look.ts';
 import { picture } from './table/picture.ts';
 
-test.use({ locale: 'en-US', colorScheme: 'light', viewport: { width: 1280, height: 800 }, deviceScaleFactor: 1.5 });
+test.use({ locale: 'en-US', colorScheme: 'light', viewport: { width: 1280, height: 840 }, deviceScaleFactor: 1.5 });
 
 test('a newcomer replays the demonstration’s meeting, finds a student’s mistakes and gives a debrief @picture @ci', async ({
   page,
@@ -46,8 +46,7 @@ test('a newcomer replays the demonstration’s meeting, finds a student’s mist
   });
 
   await test.step('one student’s mistakes are listed, and hiding names removes theirs', async () => {
-    await page.setViewportSize({ width: 1280, height: 800 });
-    await page.evaluate(() => localStorage.removeItem('language'));
+    await change(page, LOOKS[0]);
     await page.reload();
     const row = await moments.getByRole('listitem').first().innerText();
     const [, name] = /\n(\S+) · Room/.exec(row);

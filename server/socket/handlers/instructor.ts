@@ -62,14 +62,14 @@ export const INSTRUCTOR_HANDLERS = {
     return { ok: true };
   }),
 
-  session: asInstructor(async (classroom, { session, review }, { deps: { verdicts }, sees }) => {
+  session: asInstructor(async (classroom, { session, review, unjudged }, { deps: { verdicts }, sees }) => {
     const played = findClassGame(classroom.state, splitInstanceId(session).game);
     if (played === null || (await verdicts.lacksInstance(session))) return refused('unknown-session');
     const over = await verdicts.isOver(session);
     return {
       ok: true,
       text: await verdicts.record(session),
-      verdict: over ? await verdicts.on(session) : null,
+      verdict: over && !unjudged ? await verdicts.on(session) : null,
       ended: over ? await verdicts.lastAt(session) : null,
       players: Object.fromEntries(playersIn(classroom.state, played.room, sees)),
       ...(review === true && over && { review: await classroom.review(played, sees) }),

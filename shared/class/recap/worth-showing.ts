@@ -33,7 +33,7 @@ export function conceptsToShow(
   return [...new Set([...needed.filter((concept) => byConcept.has(concept)), ...commonest])].slice(0, MOST_MISTAKES);
 }
 
-/** The games with the gravest mistakes on each concept, and the longest that students won without any. */
+/** The games with the gravest mistakes on each concept, and the longest without any, of which won games come first. */
 export function gamesToSearch(
   protocol: PlayedProtocol,
   digests: ReadonlyMap<string, GameDigest>,
@@ -54,7 +54,7 @@ export function gamesToSearch(
     best(({ marks }) => Math.max(0, ...marks.map((mark) => weightOn(concept, mark)))),
   );
   const sound = best(({ result, marks, lasted, seats }) =>
-    result === 'agreed' && marks.length === 0 ? lasted * Object.keys(seats).length : 0,
+    result !== 'broken' && marks.length === 0 ? lasted * Object.keys(seats).length * (result === 'agreed' ? 10 : 1) : 0,
   );
   return [...new Set([...erring, ...sound])];
 }

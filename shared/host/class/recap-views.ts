@@ -38,7 +38,7 @@ export async function recapView(
   const sittings = sittingsFor(viewed, teacher, meeting);
   const sitting = sittings.findLast((one) => one.number === (number ?? one.number));
   if (sitting === undefined) return null;
-  const { state, digests, moments } = await recaps.gather(sitting.number, (one) => team.seesGame(teacher, one));
+  const { state, games: digests, moments } = await recaps.gather(sitting.number, (one) => team.seesGame(teacher, one));
 
   const named: Record<RecordId, string | null> = {};
   const recordOf: RecordOf = (student) => {
@@ -66,12 +66,11 @@ export async function recapView(
       const student = recordOf(hint.student);
       return student === null ? [] : [{ ...hint, student }];
     }),
-    moments: moments.map(({ origin, concept, upset }) => ({
-      origin: { ...origin, students: origin.students.flatMap((student) => recordOf(student) ?? []) },
-      concept,
-      upset,
-      erring: countErring(protocols, games, concept),
-    })),
+    moments: moments.flatMap(({ origin, concept, upset }) => {
+      const students = origin.students.flatMap((student) => recordOf(student) ?? []);
+      if (origin.what === 'stopped' && students.length === 0) return [];
+      return [{ origin: { ...origin, students }, concept, upset, erring: countErring(protocols, games, concept) }];
+    }),
     names: named,
   };
 }

@@ -22,12 +22,7 @@ import { readDigests, writeDigests, type Digests } from './snapshots.ts';
 /** So that the judge has the next game while the last is digested. */
 const READ_AT_ONCE = 4;
 
-export interface GatheredRecap {
-  /** With the sitting's shelved work. */
-  readonly state: ClassState;
-  readonly digests: Digests;
-  readonly moments: readonly WorthShowing[];
-}
+const NO_DIGESTS: Digests = { games: new Map(), moments: [] };
 
 export class Recaps {
   readonly #log: ClassLog;
@@ -36,7 +31,7 @@ export class Recaps {
   /** A second reader waits for the first, and then finds the digests stored. */
   readonly #inTurn = oneAtATime();
   /** The current sitting's digests, which aren't stored while games are added to them. */
-  #current: Digests = new Map();
+  #current = NO_DIGESTS;
 
   constructor(log: ClassLog, marker: GameMarker, deps: ClassDeps) {
     this.#log = log;
@@ -44,12 +39,15 @@ export class Recaps {
     this.#deps = deps;
   }
 
-  /** `seesGame`: whether the reader may see this game. */
-  async gather(sitting: number, seesGame: (session: string) => boolean): Promise<GatheredRecap> {
+  /** `seesGame`: whether the reader may see this game. `state` has the sitting's shelved work. */
+  async gather(
+    sitting: number,
+    seesGame: (session: string) => boolean,
+  ): Promise<Digests & { readonly state: ClassState }> {
     const all = await this.#digestsOf(sitting);
-    const digests = new Map([...all].filter(([session]) => seesGame(session)));
-    const state = await this.#log.archive.recall({ meeting: sitting });
-    return { state, digests, moments: await this.#momentsIn(state, sitting, digests) };
+    const games = new Map([...all.games].filter(([session]) => seesGame(session)));
+    const moments = games.size === all.games.size ? all.moments : await this.#momentsIn(sitting, games);
+    return { state: await this.#log.archive.recall({ meeting: sitting }), games, moments };
   }
 
   /** Stores the digests of a sitting that has just ended, while its verdicts are still in memory. */
@@ -68,30 +66,39 @@ export class Recaps {
   #digestsOf(sitting: number): Promise<Digests> {
     return this.#inTurn(async () => {
       const { store } = this.#deps;
-      const { code, archive, writer } = this.#log;
+      const { code, writer } = this.#log;
       const isOver = sitting < this.#log.state.meeting;
-      const sessions = sessionsIn(this.#log.state, { meeting: sitting });
       const stored = isOver ? await readDigests(store, code, sitting) : null;
-      const known = new Map(stored ?? this.#current);
-      const due = sessions.filter((session) => !known.has(session));
-      // The moves that the referee stopped are known from the marks.
-      if (due.length > 0) await this.#marker.catchUp(({ session }) => due.includes(session));
-      const wrong = due.length === 0 ? [] : wrongMovesIn(await archive.recall({ meeting: sitting }), sitting);
-      while (due.length > 0 && !writer.closed) {
-        const read = due.splice(0, READ_AT_ONCE).map(async (session) => {
-          const digest = await this.#digestOf(session, wrong).catch(
-            logUnreadable(this.#deps, this.#log.state, session),
-          );
-          if (digest !== null) known.set(session, digest);
-        });
-        await Promise.all(read);
-      }
-      const digests = new Map([...known].filter(([session]) => sessions.includes(session)));
-      const isChanged = digests.size !== (stored?.size ?? 0) || digests.size !== known.size;
-      if (isOver && isChanged && !writer.closed) await writeDigests(store, code, sitting, digests);
-      if (!isOver) this.#current = digests;
+      const known = stored ?? this.#current;
+      const games = await this.#gamesOf(sitting, known.games);
+      const isSame = games.size === known.games.size && [...games.keys()].every((one) => known.games.has(one));
+      if (writer.closed || (isSame && (stored !== null || !isOver))) return { ...known, games };
+      const digests = { games, moments: await this.#momentsIn(sitting, games) };
+      if (isOver) await writeDigests(store, code, sitting, digests);
+      else this.#current = digests;
       return digests;
     });
+  }
+
+  /** Digests the sitting's finished games that aren't `known` yet. */
+  async #gamesOf(sitting: number, known: Digests['games']): Promise<Digests['games']> {
+    const { archive, writer, state } = this.#log;
+    const sessions = sessionsIn(state, { meeting: sitting });
+    const games = new Map([...known].filter(([session]) => sessions.includes(session)));
+    const due = sessions.filter((session) => !known.has(session));
+    if (due.length === 0) return games;
+    // The moves that the referee stopped are known from the marks.
+    await this.#marker.catchUp(({ session }) => due.includes(session));
+    const wrong = wrongMovesIn(await archive.recall({ meeting: sitting }), sitting);
+    while (due.length > 0 && !writer.closed) {
+      const read = due.splice(0, READ_AT_ONCE).map(async (session) => {
+        const digest = await this.#digestOf(session, wrong).catch(logUnreadable(this.#deps, state, session));
+        if (digest !== null) games.set(session, digest);
+      });
+      await Promise.all(read);
+    }
+    // In the order of play, so that the same games always give the same moments.
+    return new Map([...games].sort(([a], [b]) => sessions.indexOf(a) - sessions.indexOf(b)));
   }
 
   async #digestOf(session: string, wrong: WrongMoves): Promise<GameDigest | null> {
@@ -101,8 +108,9 @@ export class Recaps {
     return digestOfGame(played, whole.protocol, whole, partsOf(this.#deps, whole, wrong));
   }
 
-  async #momentsIn(state: ClassState, sitting: number, digests: Digests): Promise<readonly WorthShowing[]> {
+  async #momentsIn(sitting: number, digests: Digests['games']): Promise<readonly WorthShowing[]> {
     const deps = this.#deps;
+    const state = await this.#log.archive.recall({ meeting: sitting });
     const protocol = protocolIn(deps.protocols, protocolOfSitting(state, sitting));
     if (!isPlayed(protocol)) return [];
     const standings = [...workIn(state.portfolio, { meeting: sitting }).values()].map((work) => standingsOf([work]));

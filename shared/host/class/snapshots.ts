@@ -17,6 +17,7 @@ import { inSteps } from '../base/time-slicing.ts';
 import { assignmentViews } from './assignment-views.ts';
 import { packToLines, unpackFromLines } from './packed-text.ts';
 import type { GameDigest } from '../../class/recap/game-digest.ts';
+import type { WorthShowing } from '../../class/recap/worth-showing.ts';
 
 /** Raise this whenever the same log would give another state, other shelves or other digests. A golden test says when. */
 export const SNAPSHOT_VERSION = 8;
@@ -136,15 +137,19 @@ export async function writeShelf(store: Store, code: string, scope: Scope, shelf
   await writeCache(store, shelfStream(code, scopeKey(scope)), shelf);
 }
 
-/** By session. */
-export type Digests = ReadonlyMap<string, GameDigest>;
+/** What a sitting's recap needs of its games. */
+export interface Digests {
+  /** By session. */
+  readonly games: ReadonlyMap<string, GameDigest>;
+  readonly moments: readonly WorthShowing[];
+}
 
 export async function readDigests(store: Store, code: string, sitting: number): Promise<Digests | null> {
-  return (await readCache<{ digests: Digests }>(store, digestsStream(code, sitting)))?.value.digests ?? null;
+  return (await readCache<Digests>(store, digestsStream(code, sitting)))?.value ?? null;
 }
 
 export async function writeDigests(store: Store, code: string, sitting: number, digests: Digests): Promise<void> {
-  const value = { length: digests.size, digests };
+  const value = { ...digests, length: digests.games.size };
   await writeCache(store, digestsStream(code, sitting), value);
 }
 

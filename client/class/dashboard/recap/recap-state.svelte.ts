@@ -7,6 +7,7 @@ import type { RecapGame, RecapView } from '../../../../shared/wire/recap-view.ts
 import type { Names } from '../../../ui/words/named-cast.ts';
 import { hidden } from '../../model/hidden.svelte.ts';
 import { firstPlace, gameAt, type Place } from './place.ts';
+import type { Seat } from '../../../../shared/engine/game/seats.ts';
 
 /** Choices outlast the page, so that Back from a full replay or a debrief returns to the same moment. */
 const chosen = $state({
@@ -105,7 +106,7 @@ export class RecapState {
 
   /** A seat that changed hands has every player's name, so that nobody is blamed for another's move. */
   namesIn({ seats }: RecapGame): Names {
-    const named = Object.entries(seats).flatMap(([seat, students = []]) => {
+    const named = (Object.entries(seats) as [Seat, readonly RecordId[]][]).flatMap(([seat, students]) => {
       const names = students.flatMap((student) => this.nameOf(student) ?? []);
       return names.length === 0 ? [] : [[seat, names.join(' / ')] as const];
     });

@@ -56,6 +56,9 @@
     { pause: () => (meeting === view.meeting && view.agenda.games === 'on' ? 10_000 : 0) },
   );
   const recap = $derived(showsRecap ? fetched.answer?.recap : undefined);
+  const loadRecap = () => import('../recap/Recap.svelte');
+  // The code loads while the server answers. `Later` reports a failure.
+  if (untrack(() => showsRecap)) loadRecap().catch(() => undefined);
   /** An assistant may have no sitting of this meeting. */
   const hasNone = $derived(fetched.refusal?.code === 'unknown-meeting');
   const hasGames = $derived(recap === undefined ? games > 0 && !hasNone : recap.games.length > 0);
@@ -96,7 +99,7 @@
 </header>
 {#if !showsRecap || hasNone}{@render details()}
 {:else if recap !== undefined}
-  <Later part={() => import('../recap/Recap.svelte')}>
+  <Later part={loadRecap}>
     {#snippet children(Recap)}
       {#key recap.sitting.number}
         <Recap {model} {view} {meeting} {recap} {onlead} onteach={() => address.showStep()} children={details} />

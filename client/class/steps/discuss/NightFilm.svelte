@@ -32,7 +32,13 @@
 </script>
 
 <Later part={open}>
-  {#snippet children({ session: { protocol, index }, verdict, account, part }: ReplayedGame<FullSession>)}
+  {#snippet children(game: ReplayedGame<FullSession>)}
+    {@const {
+      session: { protocol, index },
+      verdict,
+      account,
+      part,
+    } = game}
     {#if verdict !== null && account !== null}
       {@const whole = part.story(account, { cast })}
       {#snippet board(until: number, battle: DawnBattle | null)}

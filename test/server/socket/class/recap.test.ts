@@ -170,16 +170,16 @@ test('an assistant sees only their own section’s sittings and students', async
   expect(await live.people[0].line.ask('recap', { meeting: 1 })).toMatchObject({ code: 'not-instructor' });
 });
 
-test('after a restart, a recap reads only the games in which it looks for moments', async () => {
-  const live = await taughtClass('stored', GAMES.battles, 24, 800);
+test('after a restart, a recap reads no game, and is the same without its stored digests', async () => {
+  const live = await taughtClass('stored', GAMES.battles, 12, 400);
   await live.classroom.recaps.settled();
   for (const person of live.people) live.disconnect(person);
   await live.restart();
   const read = vi.spyOn(live.server.store, 'read');
   const recap = await recapOf(live);
   const games = new Set(read.mock.calls.map(([stream]) => stream).filter((stream) => stream.startsWith('session/')));
-  expect(recap.games.length).toBeGreaterThan(12);
-  expect(games.size).toBeLessThanOrEqual(10);
+  expect(recap.games.length).toBeGreaterThan(2);
+  expect(games.size).toBe(0);
 
   await live.server.store.remove(digestsStream(live.code, 1));
   await live.restart();
