@@ -51,7 +51,7 @@ test('a newcomer replays the demonstration’s meeting, finds a student’s mist
     const row = await moments.getByRole('listitem').first().innerText();
     const [, name] = /\n(\S+) · Room/.exec(row);
     const students = page.getByRole('combobox', { name: 'Whose mistakes to show' });
-    await students.selectOption({ label: await students.getByText(`${name} (`).innerText() });
+    await students.selectOption({ label: await students.getByText(`${name}: `).innerText() });
     await expect(
       page.getByRole('heading', { name: new RegExp(`^${name}: \\d+ mistakes? in the games$`) }),
     ).toBeVisible();

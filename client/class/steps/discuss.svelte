@@ -103,12 +103,12 @@
   <FlagBox {step} flag="reasons" label={m.reasons_switch()} {onchange} />
 {/snippet}
 
-{#snippet projector({ model, view }: StepContext<'discuss'>)}
+{#snippet projector({ model, view, step }: StepContext<'discuss'>)}
   {@const film = view.discussion?.film ?? null}
   {#if film !== null && film.shot !== null}
     <GameFilm {model} {film} origin={view.discussion?.outcome?.origin ?? null} />
   {:else if view.discussion === null}
-    <Finale {...view.battles} />
+    <Finale {...view.battles} title={nameOf(step)} />
   {:else}
     <VoteWall {view} />
   {/if}

@@ -35,7 +35,12 @@
         title={student === null ? who : conceptWords(shown.conceptOf(mark))}
         words={sentences([
           student !== null && wordsOf({ ...mark, session: place.session }),
-          m.dawn_sentence({ words: m.recap_mistake({ kind: mark.kind, rule: ruleWords(mark.rule) }) }),
+          m.dawn_sentence({
+            words: m.recap_mistake({
+              kind: mark.kind === 'made' && shown.isSafe(mark) ? 'safe' : mark.kind,
+              rule: ruleWords(mark.rule),
+            }),
+          }),
         ])}
         where={gameWords(recap, game, place.session)}
         isCurrent={shown.place?.session === place.session && shown.place.seq === place.seq}

@@ -101,6 +101,7 @@
       </p>
       {#if debrief.isNow && count > 0 && view.agenda.games !== 'on'}
         <button class="button" onclick={() => void showNow()}>{m.recap_show_now()}</button>
+      {:else if count > 0}<button class="button" onclick={onteach}>{m.recap_to_teach()}</button>
       {/if}
     </footer>
   {/if}

@@ -1,8 +1,8 @@
 /** What the reader has chosen in a recap, and what they may therefore see of it. */
 import type { RecordId } from '../../../../shared/class/model/people.ts';
 import type { RuleMark } from '../../../../shared/class/recap/game-digest.ts';
-import type { Outlined } from '../../../../shared/engine/game/outline.ts';
-import { conceptOfRule, type Concept } from '../../../../shared/learning/questions/concepts.ts';
+import { isMistakeIn, type Outlined } from '../../../../shared/engine/game/outline.ts';
+import { conceptOfRule, protocolOfTopic, type Concept } from '../../../../shared/learning/questions/concepts.ts';
 import type { RecapGame, RecapView } from '../../../../shared/wire/recap-view.ts';
 import type { Names } from '../../../ui/words/named-cast.ts';
 import { hidden } from '../../model/hidden.svelte.ts';
@@ -81,6 +81,11 @@ export class RecapState {
 
   conceptOf({ rule }: Pick<RuleMark, 'rule'>): Concept {
     return conceptOfRule(this.#protocols, rule);
+  }
+
+  /** Whether the move only differed from the textbook's. */
+  isSafe({ rule }: Pick<RuleMark, 'rule'>): boolean {
+    return !isMistakeIn(protocolOfTopic(this.#protocols, this.conceptOf({ rule })).outline, rule);
   }
 
   readonly marksOf = ({ marks }: RecapGame): readonly RuleMark[] => {

@@ -4,7 +4,11 @@
   import { conceptWords } from '../../../ui/words/by-id.ts';
 
   /** The projector's view until the first vote. It shows the battles' result, but no rule that gives the vote away. */
-  let { score = null, needWork = [] }: Partial<BattlesResult> = $props();
+  let {
+    score = null,
+    needWork = [],
+    title = m.plan_discuss(),
+  }: Partial<BattlesResult> & { title?: string | undefined } = $props();
 
   const most = $derived(needWork[0]?.students ?? 1);
   const verdict = ({ blue, red }: Record<'blue' | 'red', number>): string =>
@@ -15,7 +19,7 @@
   {#if score && score.blue + score.red > 0}
     <p>{verdict(score)}</p>
     <h1>{m.wall_score_class(score)} <span>{m.wall_score_red(score)}</span></h1>
-  {:else}<h1>{m.plan_discuss()}</h1>{/if}
+  {:else}<h1>{title}</h1>{/if}
   {#if needWork.length > 0}
     <section>
       <h2>{m.finale_missed()}</h2>
