@@ -120,7 +120,7 @@ test('on a short phone, the question, the controls and the tabs fit the screen',
   }
 });
 
-test('once the page is zoomed in, a sideways drag pans it and leaves the move alone @ci', async ({ browser }) => {
+test('once the page is zoomed in, a sideways drag pans it and leaves the move alone', async ({ browser }) => {
   const context = await browser.newContext({ viewport: PHONE, locale: 'en-US', hasTouch: true, isMobile: true });
   const page = await context.newPage();
   await page.goto('/replay/story-stubborn');
@@ -216,15 +216,13 @@ test('an embedded board clips nothing on a phone, or with the projector’s larg
   expect.soft(await clippedAtEachMove(page), 'large type').toEqual([]);
 });
 
-for (const [name, text, tag] of [
-  ['a battle', longBattle, ''],
-  ['a game full of mistakes', () => sloppyGame(3), '@ci'],
-  ['a game of five armies', () => sloppyGame(5), ''],
-  ['two-phase commit', () => exampleText('two-phase-commit/ask-a-neighbour'), ''],
+for (const [name, text] of [
+  ['a battle', longBattle],
+  ['a game full of mistakes', () => sloppyGame(3)],
+  ['a game of five armies', () => sloppyGame(5)],
+  ['two-phase commit', () => exampleText('two-phase-commit/ask-a-neighbour')],
 ] as const)
-  test(`no time, letter or row is clipped or covered at any move of ${name}, from any seat ${tag}`, async ({
-    page,
-  }) => {
+  test(`no time, letter or row is clipped or covered at any move of ${name}, from any seat`, async ({ page }) => {
     test.slow();
     await open(page, await text());
     const seats = await page

@@ -89,7 +89,7 @@ test('the diagram is saved as a drawing, an image and a text @ci', async ({ page
   const svg = await saved(names[0] ?? '');
   const png = await saved(names[1] ?? '');
   const mermaid = await saved(names[2] ?? '');
-  expect(files).toEqual(['story-crossing.svg', 'story-crossing.png', 'story-crossing.mmd']);
+  expect(files).toEqual(['Paxos_3_armies.svg', 'Paxos_3_armies.png', 'Paxos_3_armies.mmd']);
   expect(svg.toString('utf8')).toContain('<svg');
   expect(png.subarray(1, 4).toString('latin1')).toBe('PNG');
   expect(png.length).toBeGreaterThan(20_000);

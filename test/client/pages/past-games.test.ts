@@ -31,7 +31,8 @@ const keep = (text: string, from: object = ROOM) => storeRecord(library, text, j
 const keepSeat = (id: string, seat: string, from: object = ROOM) =>
   storeOwnLog(library, perspectiveOf(sessionOf(recordOf(id)).index, seat), null, [], from);
 
-const links = () => screen.queryAllByRole('link', { name: /^Replay/ }).map((link) => link.getAttribute('href'));
+const links = () =>
+  screen.queryAllByRole('link', { name: /^Replay(?! the meeting)/ }).map((link) => link.getAttribute('href'));
 const headings = (level: number) => screen.getAllByRole('heading', { level }).map(({ textContent }) => textContent);
 const rows = () => [...document.querySelectorAll('[data-round]')].map((row) => row.className.includes('chosen'));
 
