@@ -29,6 +29,10 @@
     gap: 0 var(--s-3);
     align-items: baseline;
   }
+  /* Otherwise a full-width bracket at the end of a line hangs out of its column. */
+  b {
+    text-spacing-trim: space-all;
+  }
   dd {
     line-height: 1.4;
   }
