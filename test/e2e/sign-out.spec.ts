@@ -31,7 +31,7 @@ test('signing out applies to every tab, and deletes past games only if asked to'
   await other.evaluate((key) => sessionStorage.setItem(key, localStorage.getItem(key).split('/')[0]), `class/${code}`);
   await other.goto('/replay');
   await other.setInputFiles('input[type=file]', path.join(import.meta.dirname, '../../examples/story-stubborn.jsonl'));
-  const game = other.getByRole('link', { name: /story-stubborn/ });
+  const game = other.getByRole('link', { name: 'Replay: Paxos, 3 armies' });
   await expect(game).toBeVisible();
 
   const reloaded = other.waitForEvent('load');
