@@ -1,11 +1,11 @@
 /**
  * npm run --silent bench -- teaching [SEEDS]
  *
- * Takes simulated classes of 36 through the 50-minute plan and one generated homework, on the real server in simulated
+ * Takes simulated classes of 42 through the 50-minute plan and one generated homework, on the real server in simulated
  * time. Prints a table, then one line of JSON.
  *
- * Half of the students have a misconception, and err on 80% of its items. Others are correct, slip now and then, guess, leave early
- * or do nothing, and none ever sees a key. `missShown` also counts students who happened to move correctly, so that there was nothing
+ * Eighteen students have a misconception, and err on 80% of its items. Others are correct, slip now and then, guess, always press one
+ * button, leave early or do nothing, and none ever sees a key. `missShown` also counts students who happened to move correctly, so that there was nothing
  * to show. The `listed` figures are the shares who are listed for help after the battles: of those who are lost, have one
  * misconception, or are sound.
  */
@@ -14,7 +14,8 @@ import { outline } from '../shared/protocols/paxos/outline.ts';
 import { practise } from './support/practice.ts';
 import { teachClass, type Behaviour, type StudentResult } from './support/simulated-class.ts';
 import { searchFigures } from './support/consequences.ts';
-import type { ConceptStanding } from '../shared/class/marks/standing.ts';
+import { isOneButton, ONE_BUTTON } from '../shared/simulation/habits.ts';
+import { conceptsNeedingWork, type ConceptStanding } from '../shared/class/marks/standing.ts';
 import { NEWEST_GENERATOR } from '../shared/learning/questions/question.ts';
 import { report, type Targets } from './support/targets.ts';
 
@@ -43,7 +44,20 @@ const TARGETS: Targets = {
     about: 'The first of those after the homework, leaving out students who mastered the concept.',
   },
   'needWork.afterHomework.sound': { most: 0.1, about: 'The second of those after the homework.' },
-  diagnosed: { least: 0.8, about: 'The share whose misconception is their only weakest concept after the homework.' },
+  diagnosed: {
+    least: 0.8,
+    about:
+      'Of those with a misconception that they haven’t mastered, the share who most need work on it after the homework.',
+  },
+  oneButtonUnderstood: {
+    most: 0.02,
+    about:
+      'Of those who always press one button, the share who are ever said to understand what their habit gets wrong.',
+  },
+  understoodIfCorrect: {
+    least: 5.6,
+    about: 'The concepts that a correct student is said to have understood after the meeting, on average.',
+  },
   missShownIfErred: {
     least: 1,
     about: 'Of those whose misconception led to a wrong move, the share for whom the grid shows a miss.',
@@ -69,7 +83,7 @@ const TARGETS: Targets = {
 
 const SEEDS = Number(process.argv[2] ?? 4);
 
-/** Two students with each misconception, and eighteen others. */
+/** Two students with each misconception, two with each habit of pressing one button, and eighteen others. */
 const HABITS: readonly Behaviour[] = [
   ...CONCEPTS,
   ...CONCEPTS,
@@ -78,6 +92,8 @@ const HABITS: readonly Behaviour[] = [
   'correct',
   'correct',
   'correct',
+  ...Object.keys(ONE_BUTTON),
+  ...Object.keys(ONE_BUTTON),
   'idle',
   'guesser',
   'guesser',
@@ -97,6 +113,8 @@ const mean = (numbers: readonly number[]): number => numbers.reduce((sum, one) =
 const median = (numbers: readonly number[]): number => numbers.toSorted((a, b) => a - b)[numbers.length >> 1] ?? NaN;
 const rounded = (number: number, digits: number): number => Number(number.toFixed(digits));
 
+const isUnderstood = (own: ConceptStanding | undefined): boolean => own?.standing === 'understood';
+
 /** Who is said to need work: those with a core misconception that they haven't mastered, and those without any. */
 function standingFigures(students: readonly StudentResult[], when: keyof StudentResult['standings']) {
   const needsWork = (own: ConceptStanding | undefined): boolean => own?.standing === 'needs-work';
@@ -115,8 +133,16 @@ function figuresOf(students: readonly StudentResult[]) {
   const understanding = (habit: Behaviour): number =>
     rounded(mean(students.filter((one) => one.habit === habit).map((one) => one.understanding)), 1);
   const planted = students.filter(({ habit }) => CONCEPTS.some((concept) => concept === habit));
-  const diagnosed = (when: keyof StudentResult['weakest']): number =>
-    rounded(mean(planted.map(({ habit, weakest }) => Number(weakest[when].join() === habit))), 2);
+  const diagnosed = (when: keyof StudentResult['standings']): number => {
+    const unmastered = planted.filter(({ habit, standings }) => standings[when][habit]?.mastered !== true);
+    const found = unmastered.map(({ habit, standings }) => Number(conceptsNeedingWork(standings[when])[0] === habit));
+    return rounded(mean(found), 2);
+  };
+  const pressers = students.flatMap(({ habit, standings: { afterHour, afterHomework } }) => {
+    if (!isOneButton(habit)) return [];
+    const said = ONE_BUTTON[habit].concepts.flatMap((concept) => [afterHour[concept], afterHomework[concept]]);
+    return [Number(said.some(isUnderstood))];
+  });
   const shown = (of: 'wasTempted' | 'erred'): number =>
     rounded(mean(planted.filter((one) => one[of]).map(({ missed, habit }) => Number(missed.includes(habit)))), 2);
   const totals = (habits: readonly Behaviour[]): readonly number[] =>
@@ -146,6 +172,11 @@ function figuresOf(students: readonly StudentResult[]) {
     leaversIncomplete: rounded(mean(leavers.map(({ incomplete }) => Number(incomplete))), 2),
     diagnosed: diagnosed('afterHomework'),
     diagnosedAfterHour: diagnosed('afterHour'),
+    oneButtonUnderstood: rounded(mean(pressers), 2),
+    understoodIfCorrect: rounded(
+      mean(correct.map(({ standings }) => Object.values(standings.afterHour).filter(isUnderstood).length)),
+      2,
+    ),
     missShown: shown('wasTempted'),
     missShownIfErred: shown('erred'),
     missShownIfCorrect: correct.filter(({ missed }) => missed.length > 0).length,

@@ -26,6 +26,7 @@ import { WIRE_VERSION, type Answer } from '../../shared/wire/wire.ts';
 import { fakeClock } from './fake-clock.ts';
 import { ALL_PROTOCOLS, PROTOCOLS } from '../../shared/protocols/registry.ts';
 import type { Standings } from '../../shared/class/marks/standing.ts';
+import { answeredLetterId } from '../../shared/class/model/evidence.ts';
 
 /** The time that a student takes for a move or an answer, in milliseconds. */
 const PACE = [8000, 25_000] as const;
@@ -49,7 +50,6 @@ export interface StudentResult {
   readonly erred: boolean;
   /** The concepts in which the grid then shows a miss. */
   readonly missed: readonly Concept[];
-  readonly weakest: Readonly<Record<'afterHour' | 'afterHomework', readonly Concept[]>>;
   readonly standings: Readonly<Record<'afterHour' | 'afterHomework', Standings>>;
   /** The place in the dashboard's list of who needs help, from 0, as each kind of step ends. -1 if not listed. */
   readonly helpPlace: Readonly<Partial<Record<StepKind, number>>>;
@@ -84,9 +84,10 @@ function noting(notes: MoveNotes): ClassProtocols {
     const variantsOf: typeof playing.variantsOf = (view, move) => {
       const variants = playing.variantsOf(view, move);
       const tested = protocol.teaching.splitting ? undefined : protocol.teaching.marking.testOf(view, move)?.concept;
+      const answered = view.received.get(answeredLetterId(move) ?? '')?.letter.kind;
       const wrong = variants.filter((one) => {
         const rule = playing.warningOn(view, one);
-        return rule !== null && conceptOfRule([protocol], rule) === tested;
+        return rule !== null && conceptOfRule([protocol], rule, answered) === tested;
       });
       notes.wrong = tested === undefined ? null : { concept: tested, moves: wrong.map((one) => JSON.stringify(one)) };
       if (tested !== undefined && wrong.length > 0) notes.tempted.add(tested);
@@ -284,12 +285,7 @@ export async function teachClass(
   await teach({ type: 'assign', task, title: null, until: null });
   await pass(60);
   while (students.some(({ student, habit }) => habit !== 'leaves' && student.doing !== null)) await pass(60);
-  const homework = await ask('marks', { scope: { assignment: 1 } });
   const { worksheets = [] } = await ask('results', { assignment: 1 });
-  const afterHomework = nameIn(
-    homework.marks,
-    worksheets.map(({ person, name }) => [person, name]),
-  );
   const answers = new Map<string | null, readonly EvidenceView[]>();
   for (const { person: who, name } of worksheets)
     answers.set(name, (await ask('evidence', { scope: { assignment: 1 }, who })).evidence);
@@ -311,7 +307,6 @@ export async function teachClass(
     homework: firstMark(answers.get(name)),
     questions: answers.get(name)?.length ?? 0,
     ...(grid.get(name) ?? { wasTempted: false, erred: false, missed: [] }),
-    weakest: { afterHour: afterHour.get(name)?.weakest ?? [], afterHomework: afterHomework.get(name)?.weakest ?? [] },
     standings: {
       afterHour: standingsAfterHour.get(name) ?? {},
       afterHomework: standingsAfterHomework.get(name) ?? {},

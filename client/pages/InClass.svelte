@@ -15,6 +15,7 @@
   import ClassBar from '../class/student/ClassBar.svelte';
   import { ClassModel } from '../class/model/class-model.svelte.ts';
   import ApartNotice from '../class/student/devices/ApartNotice.svelte';
+  import HandButton from '../class/student/HandButton.svelte';
   import OutOfClass from '../class/student/OutOfClass.svelte';
   import NoticeBoard from '../game/room/notices/NoticeBoard.svelte';
   import RehearsalBadge from '../class/student/RehearsalBadge.svelte';
@@ -46,7 +47,10 @@
   }
 </script>
 
-{#snippet seat()}{#if seated !== null}<SeatBar model={seated} />{/if}{/snippet}
+{#snippet hand()}
+  {#if view?.role === 'student' && trouble === null && !view.absent && !view.recess}<HandButton {model} {view} />{/if}
+{/snippet}
+{#snippet seat()}{#if seated !== null}<SeatBar model={seated} />{@render hand()}{/if}{/snippet}
 
 <Page
   title={tabTitle(protocols, seated, m.class_title({ code }))}
@@ -55,7 +59,7 @@
 >
   {#snippet bar()}
     <ClassBar {model} code={place.code} {isLink} onmarks={() => (showsMarks = true)} {onswitch} {onsignout} />
-    {#if seated !== null}<SoundSwitch view={seated.view} />{/if}
+    {#if seated !== null}<SoundSwitch view={seated.view} />{:else}{@render hand()}{/if}
   {/snippet}
   {#if trouble !== null}
     {#if isLink && (trouble === 'removed' || trouble.code === 'bad-token')}

@@ -31,6 +31,7 @@ import { meetingProtocol, type ClassProtocols } from './protocol.ts';
 import { isStudent } from './state/students.ts';
 import { STEP_PARTS } from './steps/table.ts';
 import { chroniclesPart } from './parts/chronicle.ts';
+import { helpPart } from './parts/help.ts';
 
 /** Each handler is only ever given its own type of event or command. */
 interface AnyPart {
@@ -55,6 +56,7 @@ const PARTS = Object.values({
   homework: homeworkPart,
   deadlines: deadlinesPart,
   chronicles: chroniclesPart,
+  help: helpPart,
   attempts: attemptsPart,
   marks: marksPart,
   answerKeys: answerKeysPart,

@@ -5,13 +5,23 @@
 import type { Outlined } from '../engine/game/outline.ts';
 import { withCurrentKeys } from './state/answer-keys.ts';
 import { assignmentIn } from './state/assignments.ts';
-import { firstAttempts, parseQuizId, scopeKey, workIn, type Scope, type Work } from './model/evidence.ts';
+import {
+  firstAttempts,
+  isOwnAnswer,
+  parseQuizId,
+  scopeKey,
+  workIn,
+  type Scope,
+  type ShelvedTrails,
+  type Work,
+} from './model/evidence.ts';
 import { marksOf } from './marks/marks.ts';
-import { withEntry } from './collections.ts';
+import { withEntry, withoutEntry } from './collections.ts';
 import type { Quizzes } from './model/questions.ts';
 import type { ClassState } from './model/class.ts';
 import { worksheetScore } from './marks/scope-marks.ts';
 import { lastMeeting, sittingOf } from './state/sittings.ts';
+import { trailsOf } from './marks/standing.ts';
 
 export interface ArchiveShelf {
   /** By student or person. */
@@ -66,8 +76,11 @@ export function withoutArchived(
   length: number,
 ): ClassState {
   const work = new Map(workIn(state.portfolio, scope));
+  const key = scopeKey(scope);
+  const trails = new Map(state.trails?.get(key));
   for (const [who, own] of work) {
     if (settled.work.get(who) !== own) continue;
+    if (own.evidence.length > 0) trails.set(who, withTrailsOf(own, trails.get(who)));
     if ('meeting' in scope) work.delete(who);
     else
       work.set(who, {
@@ -76,13 +89,26 @@ export function withoutArchived(
         shelved: summaryOf(protocols, state, scope, who, own),
       });
   }
-  const key = scopeKey(scope);
   return {
     ...state,
     portfolio: withEntry(state.portfolio, key, work),
+    trails: withEntry(state.trails, key, trails),
     quizzes: new Map([...state.quizzes].filter(([id]) => !settled.quizzes.has(id))),
     shelves: withEntry(state.shelves, key, length),
   };
+}
+
+function withTrailsOf({ evidence }: Work, earlier: ShelvedTrails | undefined): ShelvedTrails {
+  const own = [...(earlier?.own ?? []), ...evidence.filter((one) => isOwnAnswer(one) && one.concept !== null)];
+  const others = evidence.filter((one) => !isOwnAnswer(one));
+  return { trails: trailsOf(others, earlier?.trails), ...(own.length > 0 && { own }) };
+}
+
+/** The state with all the work on this scope, which then needs no trails. */
+export function withWork(state: ClassState, scope: Scope, work: ReadonlyMap<string, Work>): ClassState {
+  const key = scopeKey(scope);
+  const trails = state.trails && withoutEntry(state.trails, key);
+  return { ...state, portfolio: withEntry(state.portfolio, key, work), ...(trails && { trails }) };
 }
 
 export function withShelfRecalled(state: ClassState, scope: Scope, shelf: ArchiveShelf): ClassState {
@@ -90,7 +116,7 @@ export function withShelfRecalled(state: ClassState, scope: Scope, shelf: Archiv
   const all = addToShelf(state, shelf, { work: own, quizzes: state.quizzes });
   // For homework, keep the order in which the state lists the people.
   const work = 'meeting' in scope ? all.work : new Map([...own].map(([who, one]) => [who, all.work.get(who) ?? one]));
-  const whole = { ...state, portfolio: withEntry(state.portfolio, scopeKey(scope), work), quizzes: all.quizzes };
+  const whole = { ...withWork(state, scope, work), quizzes: all.quizzes };
   return 'meeting' in scope ? withCurrentKeys(whole, scope) : whole;
 }
 

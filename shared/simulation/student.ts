@@ -18,7 +18,7 @@ import type { StuckReport, StudentView } from '../wire/class-view.ts';
 import type { RoomView } from '../wire/room-view.ts';
 import type { RequestName, Requests } from '../wire/schemas.ts';
 import type { Answer, ResponseCallback, LogFrame, ServerToClient } from '../wire/wire.ts';
-import { asksForHelp, firstAttemptAt, optionFor, type Habit } from './habits.ts';
+import { asksForHelp, firstAttemptAt, isOneButton, optionFor, type Habit } from './habits.ts';
 import { newStuckReporter } from '../wire/stumbles.ts';
 import type { RuleId } from '../engine/game/verdict.ts';
 
@@ -281,7 +281,8 @@ export class SimulatedStudent {
     if (objection !== null) {
       this.#stopped = key;
       await this.#arrange({ type: 'stopped', command });
-      if (habit === 'stuck' || level === 'guided' || (habit !== 'stubborn' && this.#dice.below(4) > 0)) return;
+      if (habit === 'stuck' || level === 'guided' || isOneButton(habit)) return;
+      if (habit !== 'stubborn' && this.#dice.below(4) > 0) return;
     }
     if (warning) await this.#ask('stuck', (this.#report = { on: null }));
     await this.#act(command);

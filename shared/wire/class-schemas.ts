@@ -25,6 +25,7 @@ import { allConcepts } from '../learning/questions/concepts.ts';
 
 const section = tidyLine(LONGEST_SECTION);
 const topic = v.nullable(tidyLine(LONGEST_TOPIC));
+const gamePoint = v.strictObject({ session: v.pipe(v.string(), v.maxLength(40)), seq: wholeNumber });
 const scheme = v.exactOptional(v.picklist([1, MARKING_SCHEME]));
 const replaces = v.exactOptional(v.pipe(v.string(), v.maxLength(16)));
 
@@ -165,7 +166,9 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
       seen: v.exactOptional(v.nullable(moment)),
     }),
     v.strictObject({ type: v.literal('count-column'), column: columnIdSchema, on: v.boolean() }),
-    v.strictObject({ type: v.picklist(['lock', 'require-links', 'hold-nights']), on: v.boolean() }),
+    v.strictObject({ type: v.picklist(['lock', 'require-links']), on: v.boolean() }),
+    v.strictObject({ type: v.literal('hold-nights'), on: v.boolean(), room: v.exactOptional(code) }),
+    v.strictObject({ type: v.literal('deal-with'), student, game: v.exactOptional(gamePoint) }),
     v.strictObject({
       type: v.literal('count-activity'),
       activity: v.pipe(v.string(), v.maxLength(100)),
@@ -266,6 +269,7 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
 
   const studentCommands = [
     v.strictObject({ type: v.literal('leave'), keep: v.exactOptional(v.literal(true)) }),
+    v.strictObject({ type: v.literal('raise-hand'), on: v.boolean() }),
     ...workCommands,
     v.strictObject({ type: v.literal('try'), ...puzzleMoves }),
     v.strictObject({

@@ -9,7 +9,7 @@ import type { BattlesResult } from '../class/marks/battles-result.ts';
 import type { Struggle } from '../class/marks/diagnosis.ts';
 import type { WorksheetScore } from '../class/marks/scope-marks.ts';
 import type { DashboardDiscussion, StudentDiscussion } from '../class/questions/discussion-views.ts';
-import type { ColumnId, GradebookState, Marks } from '../class/model/marks.ts';
+import type { ColumnId, DiagnosedMarks, GradebookState } from '../class/model/marks.ts';
 import type { RosterEntry, StudentKey } from '../class/students/roster.ts';
 import type { LessonForPlayers } from '../learning/lessons/for-players.ts';
 import type { LessonRole } from '../learning/lessons/goals.ts';
@@ -23,10 +23,10 @@ import type { Colleague, Teacher } from '../class/model/team.ts';
 import type { Section, SectionDeadline, Sitting } from '../class/model/sections.ts';
 import type { MeetingKey, MeetingSummary } from '../class/model/meetings.ts';
 import type { ClassGameEntry } from '../class/state/games.ts';
-import type { MissedConcepts } from '../class/marks/missed-concepts.ts';
 import type { PollView } from '../class/model/polls.ts';
 import type { SheetsSummary } from '../class/parts/sheets.ts';
 import type { Concept } from '../learning/questions/concepts.ts';
+import type { DealtWith, OpenMistake } from '../class/marks/open-mistake.ts';
 
 /** The information available to anyone who has the class's code. */
 export interface ClassCard {
@@ -85,6 +85,15 @@ export interface StudentOfClass {
   readonly screen?: ScreenReport;
   /** An instructor has sent them a hint in this game or puzzle. */
   readonly hinted?: true;
+  /** The game's last event before that hint, and whether the referee has objected to a move of theirs since. */
+  readonly hintedAfter?: number;
+  readonly warnedSinceHint?: true;
+  /** When they raised their hand, in milliseconds since 1970. */
+  readonly hand?: number;
+  /** From this meeting's finished games: one that they haven't made up for, and that nobody has dealt with. */
+  readonly mistake?: OpenMistake;
+  /** Somebody has dealt with them, and they have missed nothing since in a finished game, a vote or a ticket. */
+  readonly dealtWith?: Pick<DealtWith, 'game'>;
   /** Missing unless their work in this meeting shows that they need help. */
   readonly struggle?: Struggle;
 }
@@ -310,8 +319,8 @@ export interface DashboardView {
   /** The meetings whose exit tickets have keys that students can't see yet. Missing if there are none. */
   readonly sealed?: readonly number[];
   /** During a step of battles, and in the discussion that follows it. */
-  readonly battles?: BattlesResult & { readonly missed: MissedConcepts };
-  /** Before a meeting begins: the concepts that at least a quarter of the class missed in the last one. */
+  readonly battles?: BattlesResult;
+  /** Before a meeting begins: the concepts that the last one has left to revisit. */
   readonly revisit: readonly Concept[];
   /** The polls that an earlier release stored for this meeting. Exports grade them. */
   readonly asks: readonly PollView[];
@@ -391,6 +400,10 @@ export interface StudentView {
   readonly waiting: number;
   /** Names of those on the same seat. */
   readonly partners: readonly string[];
+  /** In the wrap-up of a class that only plays. `began` is in milliseconds since 1970. */
+  readonly ending?: { readonly score: BattlesResult['score']; readonly began: number };
+  /** The student's hand is raised. */
+  readonly hand?: true;
   /** Identifies the last hint that an instructor sent for this game or puzzle. */
   readonly hint?: number;
   /** The instructor's own words, which came with that hint. */
@@ -403,7 +416,7 @@ export interface StudentView {
   readonly quiz: QuizView | null;
   readonly homework: readonly OpenHomework[];
   /** This student's marks in the current meeting. `withheld`: the instructor has replaced them, and this device has no proof. */
-  readonly marks: Marks & { readonly meeting: number; readonly withheld?: true };
+  readonly marks: DiagnosedMarks & { readonly meeting: number; readonly withheld?: true };
   /** By meeting: how often an answer key has been corrected. */
   readonly corrections: Readonly<Record<number, number>>;
   /** The answer to `ownTerm` may have changed whenever this, `marks`, `corrections` or `homework` has. */

@@ -1,7 +1,7 @@
 /** Marks and their evidence as pages see them. No view contains the seed of a question. */
 import { activitiesOf, type ActivityView } from '../class/marks/activities.ts';
 import { attemptOutcomeOf, type AttemptOutcome } from '../class/marks/marks.ts';
-import type { Marks, Grade, SchemeField } from '../class/model/marks.ts';
+import type { DiagnosedMarks, Grade, SchemeField } from '../class/model/marks.ts';
 import { NO_WORK, workIn, type Evidence, type MoveSource, type Scope } from '../class/model/evidence.ts';
 import type { ClassQuestion } from '../class/model/questions.ts';
 import type { ClassState } from '../class/model/class.ts';
@@ -12,11 +12,13 @@ import { sealedMarks } from '../class/marks/sealed-tickets.ts';
 import { ownQuestionsIn } from '../class/state/answer-keys.ts';
 import { isAboutOwnGame, type Concept, type Misconception, type Topic } from '../learning/questions/concepts.ts';
 import { generateQuestion, type QuestionSources } from '../learning/questions/question.ts';
-import type { ConceptDifficulty } from '../class/marks/missed-concepts.ts';
+import type { ClassNeed } from '../class/marks/class-needs.ts';
+import { conceptsNeedingWork, type Standings } from '../class/marks/standing.ts';
+import { isGradedByTicket } from '../class/state/sittings.ts';
 
 export interface MarksView extends SchemeField {
   /** By student or person. Those who were offered nothing are missing. */
-  readonly marks: Readonly<Record<string, Marks>>;
+  readonly marks: Readonly<Record<string, DiagnosedMarks>>;
   /** By record: the pseudonym whose marks count. */
   readonly counted: Readonly<Record<string, string>>;
   /** The instructor's questions in this homework, or in this meeting's exit ticket once somebody has begun it. */
@@ -26,8 +28,15 @@ export interface MarksView extends SchemeField {
   /** Those grades by student, if this is a meeting. They outlive its games. */
   readonly grades?: Readonly<Record<string, Grade>>;
   readonly sessions: readonly string[];
-  /** The concepts that the most students missed, worst first. */
-  readonly diagnosis: readonly ConceptDifficulty[];
+  /** What to revisit, worst first. `students` have met the concept. */
+  readonly diagnosis: readonly (Pick<ClassNeed, 'concept' | 'missedBy' | 'misconception'> & { students: number })[];
+}
+
+/** Where one student stands, with the attempts behind that. */
+export interface StudentWorkView {
+  readonly standings: Standings;
+  /** In the order of time. An earlier week has only the attempts that still count. */
+  readonly work: readonly { readonly scope: Scope; readonly evidence: readonly EvidenceView[] }[];
 }
 
 export interface EvidenceView {
@@ -35,6 +44,8 @@ export interface EvidenceView {
   readonly outcome: AttemptOutcome;
   /** It counts towards the understanding mark. The rest only informs the diagnosis. */
   readonly graded: boolean;
+  /** A right move where nothing could go wrong, which a standing doesn't count. */
+  readonly routine?: true;
   readonly misconception: Misconception | null;
   readonly source:
     | MoveSource
@@ -50,7 +61,9 @@ export interface EvidenceView {
 }
 
 export interface StudentMarksView {
-  readonly marks: Marks;
+  readonly marks: DiagnosedMarks;
+  /** Where the student stands in that week. Missing if the sender may see only this work. */
+  readonly standings?: Standings;
   readonly evidence: readonly EvidenceView[];
   /** What the participation mark counts. */
   readonly activities: readonly ActivityView[];
@@ -65,19 +78,14 @@ export function studentMarksView(
   state: ClassState,
   scope: Scope,
   who: string,
+  standings: Standings,
 ): StudentMarksView {
-  const work = workIn(state.portfolio, scope).get(who) ?? NO_WORK;
-  const marks = studentMarksIn(protocols, state, scope, who);
-  const isTicketOnly = 'meeting' in scope && marks.graded !== undefined;
-  const evidence = withHeld(work.evidence).map((one) => ({
-    concept: one.concept,
-    outcome: attemptOutcomeOf(one),
-    graded: isTicketOnly ? one.ticket === true : one.ungraded !== true,
-    misconception: one.misconception ?? null,
-    source: sourceView(protocols, one, state, scope),
-  }));
-  const activities = activitiesOf(protocols, state, scope, who);
-  return { marks, evidence, activities, sums: understandingSums(protocols, state, scope, who) };
+  return {
+    marks: { ...studentMarksIn(protocols, state, scope, who), weakest: conceptsNeedingWork(standings) },
+    evidence: evidenceViews(protocols, state, scope, who),
+    activities: activitiesOf(protocols, state, scope, who),
+    sums: understandingSums(protocols, state, scope, who),
+  };
 }
 
 /** What a student may see of their work in a sitting whose exit ticket is sealed. */
@@ -86,14 +94,33 @@ export function sealedMarksView(
   state: ClassState,
   sitting: number,
   who: string,
+  standings: Standings,
 ): StudentMarksView {
-  const { evidence, activities } = studentMarksView(protocols, state, { meeting: sitting }, who);
+  const { marks, evidence, activities } = studentMarksView(protocols, state, { meeting: sitting }, who, standings);
   return {
-    marks: sealedMarks(protocols, state, sitting, who),
+    marks: { ...sealedMarks(protocols, state, sitting, who), weakest: marks.weakest },
     evidence: evidence.filter(({ source }) => !('own' in source)),
     activities,
     sums: [],
   };
+}
+
+export function evidenceViews(
+  protocols: QuestionSources,
+  state: ClassState,
+  scope: Scope,
+  who: string,
+): readonly EvidenceView[] {
+  const work = workIn(state.portfolio, scope).get(who) ?? NO_WORK;
+  const isTicketOnly = 'meeting' in scope && isGradedByTicket(state, scope.meeting);
+  return withHeld(work.evidence).map((one) => ({
+    concept: one.concept,
+    outcome: attemptOutcomeOf(one),
+    graded: isTicketOnly ? one.ticket === true : one.ungraded !== true,
+    ...(one.routine && { routine: true }),
+    misconception: one.misconception ?? null,
+    source: sourceView(protocols, one, state, scope),
+  }));
 }
 
 /** Release 0.9.0 stored no `held` in a move's evidence on the rules that it kept. Other evidence of that move may have it. */

@@ -361,6 +361,7 @@ export function requestSchemas(protocols: BaseProtocols) {
       student,
       note: v.exactOptional(v.pipe(v.string(), v.trim(), v.maxLength(HINT_NOTE_LENGTH))),
       noteOnly: v.exactOptional(v.literal(true)),
+      after: v.exactOptional(wholeNumber),
     }),
     /** A game that was played in this class: its record and, once it is over, its verdict. */
     session: v.strictObject({
@@ -375,6 +376,8 @@ export function requestSchemas(protocols: BaseProtocols) {
     marks: v.strictObject({ scope }),
     /** Where each student stands on each concept, after this meeting and its homework. */
     standings: v.strictObject({ scope, section: v.exactOptional(rawName), forPractice: v.exactOptional(v.boolean()) }),
+    /** The same for one student, with the attempts behind it. Without a scope, it is as of the latest meeting. */
+    studentWork: v.strictObject({ record, scope: v.exactOptional(scope) }),
     /** The attempts behind one student's marks. Students may ask only for their own. */
     evidence: v.strictObject({ scope, who: v.union([student, person, record]) }),
     /** The same for a finished attempt at an assigned lesson. `code` is the class's, and `token` the attempt's. */

@@ -32,7 +32,7 @@ import type {
   WorksheetResult,
 } from './class-view.ts';
 import type { FollowerCounts, FollowersFrame, DebriefCursor, DebriefFrame } from './debrief.ts';
-import type { MarksView, StudentMarksView } from './marks-view.ts';
+import type { MarksView, StudentMarksView, StudentWorkView } from './marks-view.ts';
 import type { RoomCard, RoomView } from './room-view.ts';
 import type { RequestName, Requests } from './schemas.ts';
 import type { PatchFrame } from './view-patches.ts';
@@ -202,6 +202,7 @@ interface Data {
   readonly deeds: { readonly games: Readonly<Record<string, readonly StudentActivity[] | null>> };
   readonly marks: MarksView;
   readonly standings: { readonly standings: Readonly<Record<RecordId, Standings>> };
+  readonly studentWork: StudentWorkView;
   readonly evidence: StudentMarksView;
   /** Null if an earlier attempt earned the marks. */
   readonly attemptEvidence: { readonly work: StudentMarksView | null };

@@ -56,6 +56,24 @@ const KEPT_FOR_GOOD: KnownDifference = {
   reason: 'A class and its games are kept until somebody deletes them.',
 };
 
+const ONE_RULE: KnownDifference = {
+  checks: ['stored', 'wire', 'exports'],
+  at: /\.(weakest|diagnosis|revisit(?<!ticket\.revisit)|battles\.missed|struggle\.(concept|rule|misconception))(\.|$)/,
+  reason: 'These follow the rule for where a student stands, instead of rankings of their own.',
+};
+
+const ACCEPT_UNDER_ACCEPTING: KnownDifference = {
+  checks: ['wire'],
+  at: /(views\.Ilya\.\w+|^Ilya \w+: answer\.class|^\w+ (marks|evidence): answer)\.marks\.(s2\.)?byConcept\.promising\.(asked|right)$|^(mentor|Ilya) evidence: answer\.evidence\./,
+  reason: "Ilya's acceptance of another time is no longer also evidence on promising.",
+};
+
+const ONLY_PLAYED: KnownDifference = {
+  checks: ['stored'],
+  at: /^captain teach go: views\.captain\.\w+\.battles$/,
+  reason: 'A class that only plays keeps the result of its battles in the wrap-up.',
+};
+
 /** A class's view, in an answer or in a frame of one of these clients. */
 const viewOf = (who: string, fields: string): RegExp =>
   new RegExp(String.raw`^((${who}) [^:]+: answer\.class|[^:]+: views\.(${who})\.\w+)\.(${fields})$`);
@@ -103,12 +121,12 @@ const SAFE_DEFAULTS: readonly Omit<KnownDifference, 'checks'>[] = [
 
 /** By the release's number. */
 const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
-  '0.10.0': [TRUE_BREAKDOWN, TYPED_NAMES_MARKS, ...SAFE_DEFAULTS.map((one) => ({ ...one, checks: ['wire'] as const }))],
-  '0.9.0': [TRUE_BREAKDOWN, LADDER_ROOM, TYPED_NAMES_MARKS],
-  '0.8.0': [TRUE_BREAKDOWN, LADDER_ROOM, TYPED_NAMES_MARKS],
-  '0.7.0': [LADDER_ROOM, TYPED_NAMES_MARKS],
-  '0.6.0': [LADDER_ROOM, TYPED_NAMES_MARKS],
-  '0.5.0': [
+  '0.10.0': [ONE_RULE, ONLY_PLAYED, ACCEPT_UNDER_ACCEPTING, TRUE_BREAKDOWN, TYPED_NAMES_MARKS, ...SAFE_DEFAULTS.map((one) => ({ ...one, checks: ['wire'] as const }))],
+  '0.9.0': [ONE_RULE, ONLY_PLAYED, TRUE_BREAKDOWN, LADDER_ROOM, TYPED_NAMES_MARKS],
+  '0.8.0': [ONE_RULE, ONLY_PLAYED, TRUE_BREAKDOWN, LADDER_ROOM, TYPED_NAMES_MARKS],
+  '0.7.0': [ONE_RULE, ONLY_PLAYED, LADDER_ROOM, TYPED_NAMES_MARKS],
+  '0.6.0': [ONE_RULE, LADDER_ROOM, TYPED_NAMES_MARKS],
+  '0.5.0': [ONE_RULE, 
     LADDER_ROOM,
     TYPED_NAMES_MARKS,
     {
@@ -117,8 +135,8 @@ const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
       reason: "A running night of the march's first edition ends when its room loads, and is marked at once.",
     },
   ],
-  '0.4.0': [LADDER_ROOM, CANVAS_NAMESAKES],
-  '0.3.0': [
+  '0.4.0': [ONE_RULE, LADDER_ROOM, CANVAS_NAMESAKES],
+  '0.3.0': [ONE_RULE, 
     LADDER_ROOM,
     CANVAS_NAMESAKES,
     NOT_YET_DUE,

@@ -93,6 +93,8 @@ function changes(before: Files, after: Files, todaysWork: readonly string[] = []
         .filter(
           (column) => was[column] !== now[column] && !isSameAbsence(column, was, now) && !isSamePerson(column, now),
         )
+        // The weakest concepts are no mark, and follow today's rule for where a student stands.
+        .filter((column) => column !== 'weakest')
         .filter((column) => !todaysWork.includes(file) || !new RegExp(`^(${BREAKDOWN})$`).test(column))
         .map((column) => `${file}, ${whose(was)}: ${column} was "${was[column]}", is now "${now[column]}"`);
     });

@@ -9,7 +9,14 @@ import { PATIENCE_MS } from '../support/patience.ts';
 import { Driver, SEED } from './driver.ts';
 import { CAMPUS_VARIABLES } from './provider.ts';
 import { kindOf, parseLines, REMOVED, type Step } from './transcript.ts';
-import { PROTOCOLS } from '../../shared/protocols/registry.ts';
+import { ALL_PROTOCOLS, PROTOCOLS } from '../../shared/protocols/registry.ts';
+
+/** A transcript picks the options of the questions that it was asked, so new work must draw them from the same generator. */
+const RECORDED_PROTOCOLS = ALL_PROTOCOLS.map((protocol) =>
+  protocol.questions?.revisions
+    ? { ...protocol, questions: { ...protocol.questions, revisions: protocol.questions.revisions.slice(0, 1) } }
+    : protocol,
+);
 
 export interface Difference {
   /** The client, its request and the path of the field, as in `host enter: answer.room.seats.0.name`. */
@@ -81,6 +88,7 @@ export async function drive({ store, start, wireVersion = WIRE_VERSION }: Visit)
   const driver = new Driver(start, wireVersion);
   await driver.offerSignIn();
   const server = await startServer({
+    protocols: RECORDED_PROTOCOLS,
     store: driver.tracked(store(driver.wallTime)),
     clock: driver.clock,
     wallTime: driver.wallTime,

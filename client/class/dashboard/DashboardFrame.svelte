@@ -29,6 +29,7 @@
   }
   let { title, code, model, view, address, panel, children }: Props = $props();
 
+  const hands = $derived(view?.students.filter(({ hand, is }) => hand !== undefined && is === 'here').length ?? 0);
   let isSigningOut = $state(false);
 </script>
 
@@ -44,7 +45,7 @@
     <p class="name heading-3 one-line" title={view?.name} data-cuts><bdi>{view?.name ?? m.title()}</bdi></p>
   {/if}
   {#if view !== null}
-    <div class="tabs"><DashboardTabs bind:tab={address.tab} {panel} /></div>
+    <div class="tabs"><DashboardTabs bind:tab={address.tab} {panel} {hands} /></div>
     {@const { here, all } = attendanceOf(view)}
     {#if address.tab !== 'teach' && isMeetingLive(view)}
       <button class="live bare-button text-button tap-line" onclick={() => address.showStep()}>

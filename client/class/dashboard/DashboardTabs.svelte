@@ -1,10 +1,17 @@
 <script lang="ts">
   import { pressedKey } from '../../platform/browser/keyboard.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
+  import Icon from '../../ui/parts/Icon.svelte';
   import { TABS, type DashboardTab } from './dashboard-address.ts';
 
-  /** `panel`: the id of the tab panel. Each tab's id begins with it. */
-  let { tab = $bindable(), panel }: { tab: DashboardTab; panel: string } = $props();
+  interface Props {
+    tab: DashboardTab;
+    /** The id of the tab panel. Each tab's id begins with it. */
+    panel: string;
+    /** How many students have a hand up. The list that names them is on the Teach tab. */
+    hands: number;
+  }
+  let { tab = $bindable(), panel, hands }: Props = $props();
 
   const WORDS: Readonly<Record<DashboardTab, () => string>> = {
     teach: m.desk_tab_teach,
@@ -37,6 +44,11 @@
       onkeydown={move}
     >
       {WORDS[one]()}
+      {#if one === 'teach' && hands > 0}
+        <span class="chip hands" role="img" aria-label={m.desk_hands({ count: hands })}>
+          <Icon name="hand" />{hands}
+        </span>
+      {/if}
     </button>
   {/each}
 </div>
@@ -55,6 +67,14 @@
     font-weight: 600;
     white-space: nowrap;
     outline-offset: -3px;
+  }
+  .hands {
+    gap: 2px;
+    min-height: 0;
+    padding: 0 0.4rem;
+    background: var(--focus);
+    color: var(--raised);
+    vertical-align: middle;
   }
   button:hover {
     background: var(--sunk);

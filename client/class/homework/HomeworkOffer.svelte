@@ -16,6 +16,7 @@
   import HomeworkForms from './HomeworkForms.svelte';
   import HomeworkProgress from './HomeworkProgress.svelte';
   import LaptopNote from './LaptopNote.svelte';
+  import { isOnlyPlay } from '../../../shared/class/steps/traits.ts';
 
   /** A meeting's homework. One press assigns its draft, or else questions on its concepts. */
   interface Props extends DashboardProps {
@@ -42,7 +43,7 @@
   );
   const usual = $derived.by(() => {
     const plan = watched.meeting;
-    if (!mayEdit || !hasNone || drafts.length > 0 || plan === null) return null;
+    if (!mayEdit || !hasNone || drafts.length > 0 || plan === null || isOnlyPlay(plan.steps)) return null;
     return masterySet(conceptsTaught(protocolIn(protocols, plan).outline, plan.steps, meeting));
   });
   const toMeet = $derived(sectionsToMeet(view, meeting));

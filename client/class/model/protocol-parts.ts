@@ -16,6 +16,7 @@ import type { MarchProgress } from '../../../shared/engine/game/verdict.ts';
 import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import type { MoveWarning } from '../../game/seat/desk-props.ts';
+import type { Decision } from '../../../shared/class/marks/open-mistake.ts';
 
 type Text = () => string;
 
@@ -150,6 +151,8 @@ export interface GameReader {
   readonly follow: (seen: WatchedGame['seen'][number]) => void;
   /** What the referee would have told this seat about the move behind an event. Call it before `follow` gets that event. */
   readonly warningsOn: (seen: WatchedGame['seen'][number], seat: Seat) => readonly MoveWarning[];
+  /** The decision behind that move. Null if the event begins no move. */
+  readonly decisionOn: (seen: WatchedGame['seen'][number], seat: Seat) => Decision | null;
   /** Null for a seat that should wait. `lastAct`: game time of this seat's last move. */
   readonly taskOf: (seat: Seat, lastAct: number, now: number) => SeatTask | null;
   readonly read: (moment: GameSnapshot) => GameStatus;

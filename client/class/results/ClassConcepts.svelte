@@ -1,7 +1,7 @@
 <script lang="ts">
   import { Dice } from '../../../shared/engine/game/dice.ts';
   import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
-  import { conceptOfRule, conceptsOf, type Concept } from '../../../shared/learning/questions/concepts.ts';
+  import { conceptsOf, type Concept } from '../../../shared/learning/questions/concepts.ts';
   import { takeIdleFocus } from '../../platform/browser/keep-focus.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Fault from '../../ui/parts/Fault.svelte';
@@ -64,7 +64,7 @@
         <ConceptCells
           name={row.name ?? ''}
           standings={standingsOf(row)}
-          slips={mistakes.get(row.record)?.map((rule) => conceptOfRule(protocols, rule))}
+          slips={mistakes.get(row.record)?.map(({ concept }) => concept)}
           {concepts}
           onpress={(concept: Concept) => (opened = { record: row.record, concept })}
         />
@@ -80,6 +80,7 @@
     {student}
     running={mistakes.get(student.record) ?? []}
     concept={opened.concept}
+    scope={{ meeting: view.meeting }}
     onclose={() => (opened = null)}
   />
 {/if}

@@ -1,10 +1,11 @@
 <script lang="ts">
-  import type { Standing, Standings } from '../../../shared/class/marks/standing.ts';
+  import type { Standings } from '../../../shared/class/marks/standing.ts';
   import type { Marks } from '../../../shared/class/model/marks.ts';
   import type { Concept } from '../../../shared/learning/questions/concepts.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
   import { conceptWords } from '../../ui/words/by-id.ts';
+  import { STANDING_WORDS } from './standing-words.ts';
 
   /** A student's cells in a `MarksGrid`: where they stand on each concept. */
   interface Props {
@@ -18,13 +19,6 @@
     onpress: (concept: Concept) => void;
   }
   let { name, standings, concepts, slips = [], marks, onpress }: Props = $props();
-
-  const STANDING_WORDS: Readonly<Record<Standing, () => string>> = {
-    'not-met': m.concepts_standing_not_met,
-    'too-little': m.concepts_standing_too_little,
-    understood: m.concepts_standing_understood,
-    'needs-work': m.concepts_standing_needs_work,
-  };
 
   function countWords(concept: Concept): string {
     const { right = 0, missed = 0, mastered } = standings?.[concept] ?? {};

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { classNeeds } from '../../../shared/class/marks/standing.ts';
+  import { classNeeds } from '../../../shared/class/marks/class-needs.ts';
   import type { Scope } from '../../../shared/class/model/evidence.ts';
   import type { DashboardProps } from '../model/class-model.svelte.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
@@ -15,7 +15,7 @@
   const uid = $props.id();
 
   const fetched = watchStandings(() => ({ model, view, scope }));
-  const needs = $derived(fetched.answer && classNeeds(protocols, Object.values(fetched.answer.standings)));
+  const needs = $derived(fetched.answer && classNeeds(protocols, fetched.answer.standings));
   const title = $derived('meeting' in scope ? m.term_meeting(scope) : m.term_homework({ number: scope.assignment }));
 </script>
 

@@ -22,12 +22,10 @@
     isUngraded?: boolean;
     /** Leaves out the headings that say what is graded. */
     isBare?: boolean;
-    /** The attempts that aren't graded start unfolded. */
-    isUnfolded?: boolean;
     /** Shown below each of the instructor's own ticket questions, with its index among those. */
     belowOwn?: Snippet<[KeyedOwn, number]>;
   }
-  let { evidence, isUngraded = false, isBare = false, isUnfolded = false, belowOwn }: Props = $props();
+  let { evidence, isUngraded = false, isBare = false, belowOwn }: Props = $props();
 
   const protocols = offeredProtocols();
   const graded = $derived(evidence.filter((one) => one.graded && !isUngraded));
@@ -48,12 +46,13 @@
 {/snippet}
 {#snippet list(some: readonly EvidenceView[], isGraded: boolean)}
   <ol class="one-column stack-1">
-    {#each some as { concept, outcome, misconception, source }, i (i)}
+    {#each some as { concept, outcome, routine, misconception, source }, i (i)}
       <li class="stack-1 one-column ruled">
         <p>
           <span class="chip" class:soft-good={outcome === 'right'}>
             <Icon name={ICONS[outcome]} />{attemptOutcomeWords(outcome)}
           </span>
+          {#if routine}<span class="small muted">{m.concepts_routine()}</span>{/if}
         </p>
         {#if source.kind === 'move'}
           {#if concept !== null}<MoveEvidence {source} {concept} />{/if}
@@ -103,7 +102,7 @@
     {@render list(others, false)}
   {:else if others.length > 0}
     {@const right = others.filter(({ outcome }) => outcome === 'right').length}
-    <Fold heading={m.marks_ungraded()} beside={m.marks_right_of({ right, asked: others.length })} open={isUnfolded}>
+    <Fold heading={m.marks_ungraded()} beside={m.marks_right_of({ right, asked: others.length })}>
       {@render list(others, false)}
     </Fold>
   {/if}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { digestOf } from '../../../shared/class/agenda-edits.ts';
-  import { classNeeds } from '../../../shared/class/marks/standing.ts';
+  import { classNeeds } from '../../../shared/class/marks/class-needs.ts';
   import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
   import { conceptsOf } from '../../../shared/learning/questions/concepts.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
@@ -19,7 +19,7 @@
   const protocols = offeredProtocols();
   const uid = $props.id();
   const fetched = watchStandings(() => ({ model, view, scope: { meeting }, section }));
-  const needs = $derived(classNeeds(protocols, Object.values(fetched.answer?.standings ?? {})));
+  const needs = $derived(classNeeds(protocols, fetched.answer?.standings ?? {}));
   const { steps } = $derived(view.agenda);
   const offered = $derived(conceptsOf(protocolIn(protocols, view.settings.room).outline));
   const weakest = $derived(needs.map(({ concept }) => concept).filter((concept) => offered.includes(concept)));

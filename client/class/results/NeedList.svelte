@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ClassNeed } from '../../../shared/class/marks/standing.ts';
+  import type { ClassNeed } from '../../../shared/class/marks/class-needs.ts';
   import { misconceptionWords } from '../../learning/questions/words.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { offeredProtocols } from '../../protocol.ts';
@@ -9,9 +9,9 @@
 
   const protocols = offeredProtocols();
 
-  function countWords(need: ClassNeed): string {
-    if (need.missedOnce === 0) return m.diagnosis_need_work(need);
-    return need.needWork === 0 ? m.diagnosis_missed_once(need) : m.diagnosis_both(need);
+  function countWords({ met, needWork, missedBy: { length: missed } }: ClassNeed): string {
+    if (missed === needWork) return m.diagnosis_need_work({ needWork, met });
+    return needWork === 0 ? m.diagnosis_missed({ missed, met }) : m.diagnosis_both({ missed, needWork, met });
   }
 </script>
 
@@ -19,6 +19,7 @@
   {#each needs as need (need.concept)}
     <li>
       <b>{conceptWords(need.concept)}</b> · {countWords(need)}
+      {#if need.isHarmful}· <span class="fault-text">{m.diagnosis_harm()}</span>{/if}
       {#if need.misconception !== null}
         <p class="small muted">{m.quiz_belief({ belief: misconceptionWords(protocols, need.misconception) })}</p>
       {/if}

@@ -1,66 +1,101 @@
 <script lang="ts">
   import { grouped } from '../../../shared/class/collections.ts';
+  import type { Scope } from '../../../shared/class/model/evidence.ts';
   import { splitInstanceId } from '../../../shared/engine/judge/instances.ts';
-  import { conceptOfRule, type Concept } from '../../../shared/learning/questions/concepts.ts';
-  import type { EvidenceView } from '../../../shared/wire/marks-view.ts';
+  import { allConcepts, type Concept } from '../../../shared/learning/questions/concepts.ts';
+  import type { EvidenceView, StudentWorkView } from '../../../shared/wire/marks-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { LiveQuery } from '../../platform/net/fetched.svelte.ts';
+  import { offeredProtocols } from '../../protocol.ts';
   import Dialog from '../../ui/parts/Dialog.svelte';
   import Fault from '../../ui/parts/Fault.svelte';
   import Fold from '../../ui/parts/Fold.svelte';
   import { conceptWords, ruleWords } from '../../ui/words/by-id.ts';
   import type { DashboardProps } from '../model/class-model.svelte.ts';
+  import type { RunningMistake } from '../rooms/open-mistakes.ts';
   import EvidenceList from './EvidenceList.svelte';
   import type { GridRow } from './row-order.ts';
-  import type { RuleId } from '../../../shared/engine/game/verdict.ts';
-  import { offeredProtocols } from '../../protocol.ts';
+  import { standingSummary } from './standing-words.ts';
+  import { conceptsNeedingWork } from '../../../shared/class/marks/standing.ts';
 
-  /** One student's attempts in the running meeting, game by game. With a concept, it has only the attempts at that. */
+  /** The moves and answers behind where a student stands, on one concept or on all. */
   interface Props extends DashboardProps {
     student: GridRow;
-    concept: Concept | undefined;
-    /** The rules that they have broken in a game that is still on. */
-    running: readonly RuleId[];
+    concept?: Concept | undefined;
+    /** Picks the week. By default, it is the latest. */
+    scope?: Scope | undefined;
+    running?: readonly RunningMistake[];
     onclose: () => void;
   }
-  let { model, view, student, concept, running, onclose }: Props = $props();
+  let { model, view, student, concept, scope, running = [], onclose }: Props = $props();
 
   const protocols = offeredProtocols();
-  const slips = $derived(running.filter((rule) => concept === undefined || conceptOfRule(protocols, rule) === concept));
-  const work = new LiveQuery(
-    () => model.request('evidence', { scope: { meeting: view.meeting }, who: student.record }),
-    () => `${student.record} ${running.length}`,
+  const slips = $derived(running.filter((one) => (concept ?? one.concept) === one.concept));
+  const fetched = new LiveQuery(
+    () => model.request('studentWork', { record: student.record, ...(scope && { scope }) }),
+    () => `${student.record} ${view.marking.changes}`,
+    { pause: () => 2000 },
   );
-  const evidence = $derived(work.answer?.evidence.filter((one) => (concept ?? one.concept) === one.concept) ?? []);
-  const games = $derived([
-    ...grouped(evidence, ({ source }) => ['session' in source ? splitInstanceId(source.session).game : '']),
-  ]);
   const isRight = ({ outcome }: EvidenceView): boolean => outcome === 'right';
 
+  /** Those that need work come first. */
+  function conceptsIn({ standings }: StudentWorkView): readonly Concept[] {
+    const all = new Set([...conceptsNeedingWork(standings), ...allConcepts(protocols)]);
+    return [...all].filter((one) => (concept ?? one) === one && one in standings);
+  }
+
+  /** The attempts at a concept under the heading of their game or questions, with the misses first. */
+  function occasionsOf({ work }: StudentWorkView, wanted: Concept): ReadonlyMap<string, readonly EvidenceView[]> {
+    const all = work.flatMap(({ scope: where, evidence }) =>
+      evidence.filter((one) => one.concept === wanted).map((one) => ({ one, heading: occasionWords(where, one) })),
+    );
+    const ordered = all.toSorted((a, b) => Number(isRight(a.one)) - Number(isRight(b.one)));
+    const groups = [...grouped(ordered, ({ heading }) => [heading])];
+    return new Map(groups.map(([heading, some]) => [heading, some.map(({ one }) => one)]));
+  }
+
+  function occasionWords(where: Scope, { source }: EvidenceView): string {
+    if ('assignment' in where) return m.term_homework({ number: where.assignment });
+    return `${m.term_meeting(where)} · ${source.kind === 'move' ? gameWords(source.session) : m.concepts_questions()}`;
+  }
+
   function gameWords(session: string): string {
-    const game = view.played.findLast((one) => one.session === session);
-    if (game === undefined) return m.concepts_questions();
-    const { roomNumber, assignment } = game;
-    const elsewhere = assignment === undefined ? m.discuss_closed_room() : m.term_homework({ number: assignment });
-    const room = roomNumber ? m.desk_room({ number: roomNumber }) : elsewhere;
-    const { battle, night } = game;
+    const { roomNumber, battle, night } =
+      view.played.findLast((one) => one.session === splitInstanceId(session).game) ?? {};
+    const room = roomNumber ? m.desk_room({ number: roomNumber }) : m.discuss_closed_room();
     if (battle !== undefined) return m.discuss_battle({ room, battle });
     return night === undefined ? room : m.discuss_night({ room, night });
   }
 </script>
 
+{#snippet attempts(answer: StudentWorkView, wanted: Concept)}
+  {#each occasionsOf(answer, wanted) as [heading, some] (heading)}
+    <section class="stack-1 one-column">
+      <h3 class="bold">{heading}</h3>
+      <EvidenceList evidence={some} isBare />
+    </section>
+  {/each}
+{/snippet}
+
 <Dialog
   title={[student.name ?? m.room_nameless(), concept && conceptWords(concept)].filter(Boolean).join(' · ')}
   {onclose}
 >
-  <Fault of={work.refusal} />
-  {#each slips as rule (rule)}<p>{m.concepts_running({ mistake: ruleWords(rule, 'done') })}</p>{/each}
-  {#each games as [session, some] (session)}
-    {@const beside = m.marks_right_of({ right: some.filter(isRight).length, asked: some.length })}
-    <Fold heading={gameWords(session)} {beside} open={!some.every(isRight)}>
-      <EvidenceList evidence={some.toSorted((a, b) => Number(isRight(a)) - Number(isRight(b)))} isBare />
-    </Fold>
-  {:else}
-    {#if work.refusal === null}<p class="quiet">{work.answer === null ? m.keep_coming() : m.concepts_waiting()}</p>{/if}
-  {/each}
+  <Fault of={fetched.refusal} />
+  {#each slips as { rule } (rule)}<p>{m.concepts_running({ mistake: ruleWords(rule, 'done') })}</p>{/each}
+  {#if fetched.answer !== null}
+    {@const { answer } = fetched}
+    {#each conceptsIn(answer) as one (one)}
+      {@const own = answer.standings[one]}
+      {@const summary = own ? standingSummary(own) : ''}
+      {#if concept === undefined}
+        <Fold heading={conceptWords(one)} beside={summary} open={(own?.uncleared ?? 0) > 0}>
+          <div class="stack-3 one-column">{@render attempts(answer, one)}</div>
+        </Fold>
+      {:else}
+        <p>{summary}</p>
+        {@render attempts(answer, one)}
+      {/if}
+    {:else}<p class="quiet">{m.concepts_no_work()}</p>{/each}
+  {:else if fetched.refusal === null}<p class="quiet">{m.keep_coming()}</p>{/if}
 </Dialog>

@@ -7,7 +7,14 @@
   import { listed } from '../../ui/words/text.ts';
   import type { DashboardProps } from '../model/class-model.svelte.ts';
   import { hidden } from '../model/hidden.svelte.ts';
-  import { sortedHelpQueue, studentStatuses, withoutOutcomes, type PersonInRoom } from './people.ts';
+  import {
+    helpNeedOf,
+    needsHelp,
+    sortedHelpQueue,
+    studentStatuses,
+    withoutOutcomes,
+    type PersonInRoom,
+  } from './people.ts';
   import { shownName } from './people-words.ts';
   import PeopleList from './PeopleList.svelte';
   import type { RoomCardModel } from './room-card-model.svelte.ts';
@@ -58,6 +65,7 @@
   });
   const statusesOf = (ids: readonly string[]): readonly PersonInRoom[] =>
     ids.flatMap((id) => everyone.find(({ student }) => student === id) ?? []);
+  const inTrouble = $derived(everyone.filter((one) => needsHelp(one) && helpNeedOf(one) !== 'hinted').length);
   const entries = $derived(statusesOf(students));
   const visited = $derived(everyone.find(({ student }) => student === picked));
   const unlisted = $derived(needy.filter((student) => !students.includes(student)).length);
@@ -89,7 +97,7 @@
 >
   <div class="top line-2">
     <h2 class="heading-5" id={uid}>{m.people_heading()}</h2>
-    {#if needy.length > 0}<span class="chip">{m.people_in_trouble({ count: needy.length })}</span>{/if}
+    {#if inTrouble > 0}<span class="chip">{m.people_in_trouble({ count: inTrouble })}</span>{/if}
   </div>
   {#if entries.length > 0}
     <PeopleList
@@ -121,6 +129,7 @@
 {#if visited !== undefined}
   <VisitDialog
     {model}
+    {view}
     one={visited}
     queue={statusesOf(needy)}
     {cards}

@@ -66,7 +66,7 @@
     if (action === 'bot' || action === 'unbot')
       return card && seat ? card.model.arrange({ type: 'bot', seat, on: action === 'bot' }) : null;
     const reply = await (action === 'hint'
-      ? model.request(action, { student, note, noteOnly: true })
+      ? model.request(action, { student, note, noteOnly: true, ...(card?.summary && { after: card.summary.seq }) })
       : model.request(action, { student }));
     return reply.ok ? null : reply;
   }

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Icon from '../../ui/parts/Icon.svelte';
   import { formatGameTime } from '../../ui/words/events.ts';
   import type { HelpNeed, StudentTrouble } from './people.ts';
   import { NEED_WORDS } from './people-words.ts';
@@ -7,11 +8,11 @@
   let { need, trouble }: { need: HelpNeed; trouble?: StudentTrouble | null | undefined } = $props();
 
   // No duration is shown for a student whom a bot covers, because their time counts only from when the bot took over.
-  const ms = $derived(trouble?.kind === 'covered' ? 0 : (trouble?.ms ?? 0));
+  const ms = $derived(trouble?.kind === 'covered' || need === 'hand' ? 0 : (trouble?.ms ?? 0));
 </script>
 
-<span class={['chip', need === 'mistaken' ? 'soft-bad' : need]}>
-  {NEED_WORDS[need]()}{ms > 0 ? ` ${formatGameTime(ms)}` : ''}
+<span class={['chip', need === 'mistaken' ? 'soft-bad' : need === 'hand' ? 'stuck' : need]}>
+  {#if need === 'hand'}<Icon name="hand" />{/if}{NEED_WORDS[need]()}{ms > 0 ? ` ${formatGameTime(ms)}` : ''}
 </span>
 
 <style>

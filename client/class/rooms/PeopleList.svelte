@@ -4,7 +4,7 @@
   import Badge from '../../ui/parts/Badge.svelte';
   import NeedChip from './NeedChip.svelte';
   import { helpNeedOf, type PersonInRoom } from './people.ts';
-  import { shownName, statusWords } from './people-words.ts';
+  import { hintWords, shownName, statusWords } from './people-words.ts';
   import type { RoomCardModel } from './room-card-model.svelte.ts';
 
   interface Props {
@@ -34,6 +34,7 @@
         </span>
         {#if need !== null}<NeedChip {need} trouble={one.trouble} />{/if}
         <span class="small full-row">{statusWords(protocols, card?.protocol, one)}</span>
+        {#if one.sinceHint !== null}<b class="small full-row">{hintWords(one)}</b>{/if}
       </button>
     </li>
   {/each}
@@ -62,7 +63,7 @@
   button:hover {
     background: var(--sunk);
   }
-  button span {
+  button :is(span, b) {
     line-height: 1.25;
   }
   .name :global(.badge) {

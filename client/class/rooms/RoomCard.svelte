@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
   import { isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
   import { takeIdleFocus } from '../../platform/browser/keep-focus.ts';
@@ -16,9 +17,10 @@
   import GoalMark from './GoalMark.svelte';
   import type { RoomProgress } from './mission-progress.ts';
   import OutcomeChip from './OutcomeChip.svelte';
-  import type { PersonInRoom } from './people.ts';
+  import { helpNeedOf, type PersonInRoom } from './people.ts';
   import type { CardSize, RoomCardModel } from './room-card-model.svelte.ts';
   import RoomStars from './RoomStars.svelte';
+  import { formatGameTime } from '../../ui/words/events.ts';
 
   interface Props {
     card: RoomCardModel;
@@ -28,10 +30,13 @@
     people: readonly PersonInRoom[];
     /** Undefined outside missions. */
     progress: RoomProgress | undefined;
+    /** Given if the room starts its next game by itself. */
+    next: Snippet<[RoomCardModel]> | undefined;
+    isHeld: boolean;
     onopen: () => void;
     onpick: (student: string) => void;
   }
-  let { card, size, isTall, people, progress, onopen, onpick }: Props = $props();
+  let { card, size, isTall, people, progress, next, isHeld, onopen, onpick }: Props = $props();
 
   const uid = $props.id();
   const protocols = offeredProtocols();
@@ -54,17 +59,16 @@
   const seats = $derived(view?.seats ?? []);
   const far = $derived(seats.map(({ seat }) => seat).filter(isAcceptor));
   const near = $derived(seats.map(({ seat }) => seat).filter((seat) => !isAcceptor(seat)));
-  const troubled = $derived(people.filter(({ trouble, breaking }) => trouble !== null || breaking.length > 0).length);
+  const troubled = $derived(people.filter((one) => ![null, 'weak', 'hinted'].includes(helpNeedOf(one))).length);
   /** The red army may hold a dozen letters at once, so they are only counted. */
   const held = $derived(summary?.phase === 'playing' ? card.letters.filter(({ isHeld }) => isHeld).length : 0);
   const isOver = $derived(summary?.phase === 'over');
   const replay = $derived(isOver && review !== null && summary?.session ? replays(summary.session) : null);
   const line = $derived.by(() => {
-    if (!summary?.outcome || view === null) return '';
-    if (!isOver) return card.breachWords ?? lineWords(summary, view.armies, card.now);
-    const all = seats.filter(({ member, here }) => member !== null && here).length;
-    return view.series ? m.board_ready({ ready: view.series.ready.length, all }) : '';
+    if (!summary?.outcome || view === null || isOver || hidden.outcomes) return '';
+    return card.breachWords ?? lineWords(summary, view.armies, card.now);
   });
+  const waits = $derived(next !== undefined && (isHeld ? summary?.phase !== 'paused' : card.nextIn !== null));
 
   function takeFocusBack(button: HTMLElement): void {
     if (card.wasOpen) takeIdleFocus(button);
@@ -106,6 +110,12 @@
       </button>
     </h3>
     {#if isCompact}
+      {#if isHeld}<span class="countdown" role="img" aria-label={m.board_room_held()}><Icon name="pause" /></span>
+      {:else if card.nextIn !== null}
+        <span class="countdown small" role="timer" aria-label={m.board_next_in({ seconds: card.nextIn })}>
+          {formatGameTime(card.nextIn * 1000)}
+        </span>
+      {/if}
       {#if troubled > 0}
         <span class="chip troubled" role="img" aria-label={m.people_in_trouble({ count: troubled })}>
           <Icon name="bell" />{troubled}
@@ -147,14 +157,17 @@
     </CardValley>
   {/if}
   {@render camps(near, 'near')}
-  {#if !isCompact && !hidden.outcomes}
+  {#if !isCompact && (waits || !hidden.outcomes)}
     <footer class="small muted">
+      {#if waits}{@render next?.(card)}{/if}
       <p class="one-line" title={failure ?? line} data-cuts role={failure === null ? undefined : 'alert'}>
         {failure ?? line}
       </p>
-      {#if held > 0}<span class="fault-text">{m.board_held({ count: held })}</span>{/if}
-      <GoalMark isMet={card.isGoalMet} />
-      {#if replay !== null}
+      {#if !hidden.outcomes}
+        {#if held > 0}<span class="fault-text">{m.board_held({ count: held })}</span>{/if}
+        <GoalMark isMet={card.isGoalMet} />
+      {/if}
+      {#if replay !== null && !hidden.outcomes}
         <button
           class="replay bare-button text-button bold"
           aria-label={m.board_replay_room({ number })}
@@ -244,6 +257,17 @@
   }
   .battle {
     font-size: var(--card-text);
+  }
+  .countdown {
+    margin-left: auto;
+  }
+  .countdown :global(.icon) {
+    display: block;
+    width: 1em;
+    height: 1em;
+  }
+  .countdown + .troubled {
+    margin-left: 0;
   }
   .troubled {
     gap: 2px;

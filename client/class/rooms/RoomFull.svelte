@@ -10,6 +10,7 @@
   import WatchRoom from '../../game/room/watching/WatchRoom.svelte';
   import { hidden } from '../model/hidden.svelte.ts';
   import { sortedHelpQueue, studentStatuses, withoutOutcomes } from './people.ts';
+  import NextGame from './NextGame.svelte';
   import PeopleList from './PeopleList.svelte';
   import { watchRooms } from './room-card-model.svelte.ts';
   import RoomMistakes from './RoomMistakes.svelte';
@@ -106,6 +107,11 @@
               {card.protocol.dashboard.rooms.lineWords(summary, room.view.armies, card.now)}
             </span>{/if}
         </p>
+        {#if view.agenda.games === 'on' && (room.view?.series ?? room.view?.mission)}<NextGame
+            {model}
+            {view}
+            {card}
+          />{/if}
         {#key card}<RunControls cards={[card]} />{/key}
       </div>
     </header>
@@ -133,6 +139,7 @@
   </section>
   {#if visited !== undefined}<VisitDialog
       {model}
+      {view}
       one={visited}
       queue={sortedHelpQueue(people)}
       cards={[card]}

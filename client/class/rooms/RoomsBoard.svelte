@@ -8,6 +8,7 @@
   import { dashboardProtocols } from '../model/class-protocols.ts';
   import { hidden } from '../model/hidden.svelte.ts';
   import type { RoomProgress } from './mission-progress.ts';
+  import NextGame from './NextGame.svelte';
   import NamesSwitch from './NamesSwitch.svelte';
   import { studentStatuses, withoutOutcomes } from './people.ts';
   import { shownName } from './people-words.ts';
@@ -17,6 +18,7 @@
   import { waitingStudents } from './seat-options.ts';
   import StepLayout from './StepLayout.svelte';
   import OutcomesSwitch from './OutcomesSwitch.svelte';
+  import { isHeldBack } from '../../../shared/class/model/agenda.ts';
 
   interface Props extends DashboardProps {
     heading?: string | undefined;
@@ -87,6 +89,8 @@
   });
 </script>
 
+{#snippet nextGame(card: RoomCardModel)}<NextGame {model} {view} {card} />{/snippet}
+
 <StepLayout {model} {view} {onroom} {people} {cards} {heading} bind:picked>
   {#snippet status()}
     {#each TALLIES as [kind, words] (kind)}
@@ -146,6 +150,8 @@
           isTall={cards.length <= 2}
           people={byRoom.get(card.code) ?? []}
           progress={progress?.find(({ room }) => room === card.number)}
+          next={goesOn && isOn ? nextGame : undefined}
+          isHeld={goesOn && isHeldBack(view.agenda, card.code)}
           onopen={() => onroom(card.code)}
           onpick={(student: string) => (picked = student)}
         />

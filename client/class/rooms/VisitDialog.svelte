@@ -3,16 +3,19 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { offeredProtocols } from '../../protocol.ts';
   import Dialog from '../../ui/parts/Dialog.svelte';
-  import type { ClassModel } from '../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../model/class-model.svelte.ts';
   import { hidden } from '../model/hidden.svelte.ts';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import StudentWork from '../results/StudentWork.svelte';
   import HelpActions from './HelpActions.svelte';
   import NeedChip from './NeedChip.svelte';
   import NextStudents from './NextStudents.svelte';
-  import { helpNeedOf, type PersonInRoom } from './people.ts';
+  import { awaitsVisit, helpNeedOf, type PersonInRoom } from './people.ts';
   import {
     missedWords,
     mistakeWords,
     hintQuestionWords,
+    hintWords,
     shownName,
     statusWords,
     weakSpotWords,
@@ -20,8 +23,7 @@
   import type { RoomCardModel } from './room-card-model.svelte.ts';
   import SeatMirror from './SeatMirror.svelte';
 
-  interface Props {
-    model: ClassModel;
+  interface Props extends DashboardProps {
     one: PersonInRoom;
     /** Everyone who needs help, the most urgent first. */
     queue: readonly PersonInRoom[];
@@ -34,7 +36,7 @@
     onpick: (student: string) => void;
     onclose: () => void;
   }
-  let { model, one, queue, cards, board, onroom, onpick, onclose }: Props = $props();
+  let { model, view, one, queue, cards, board, onroom, onpick, onclose }: Props = $props();
 
   const protocols = offeredProtocols();
 
@@ -55,6 +57,15 @@
     if (board !== undefined) return m.people_ask_puzzle();
     return card ? hintQuestionWords(card.protocol, one, card.summary?.tasks.find((at) => at.seat === seat)?.todo) : '';
   });
+  /** A running game's moves aren't among a student's work yet. */
+  const hasWork = $derived(one.mistake?.isEarlier === true || (struggle?.attempts.length ?? 0) > 0);
+  let showsWork = $state(false);
+
+  async function finish(): Promise<void> {
+    const { student } = one;
+    const game = session === undefined ? undefined : { session, seq: card?.summary?.seq ?? 0 };
+    if ((await model.teach({ type: 'deal-with', student, ...(game && { game }) })) === null) onclose();
+  }
 </script>
 
 <Dialog title={name} {onclose} roomy={hasScreen}>
@@ -69,11 +80,21 @@
       <p>
         {#if need !== null}<NeedChip {need} {trouble} />{/if}
         {status}
-        {#if one.hasHadHint}<b>{m.people_hinted()}</b>{/if}
+        <b>{hintWords(one)}</b>
       </p>
       {#each details as words (words)}<p class="small muted">{words}</p>{/each}
       {#if card !== undefined || (board !== undefined && !one.hasSolved)}
         {#key one.student}<HelpActions {model} {one} {name} {question} {card} {onroom} />{/key}
+      {/if}
+      {#if hasWork || awaitsVisit(one)}
+        <p class="line-1">
+          {#if awaitsVisit(one)}
+            <button class="button" onclick={() => void finish()}><Icon name="check" />{m.people_done()}</button>
+          {/if}
+          {#if hasWork}
+            <button class="button" aria-haspopup="dialog" onclick={() => (showsWork = true)}>{m.people_work()}</button>
+          {/if}
+        </p>
       {/if}
       <NextStudents current={one.student} {queue} {cards} {onpick} />
     </div>
@@ -93,6 +114,17 @@
     {/if}
   </div>
 </Dialog>
+{#if showsWork}
+  {@const student = { record: one.record, name }}
+  <StudentWork
+    {model}
+    {view}
+    {student}
+   
+    scope={{ meeting: view.meeting }}
+    onclose={() => (showsWork = false)}
+  />
+{/if}
 
 <style>
   @media (min-width: 62rem) {

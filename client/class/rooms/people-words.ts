@@ -3,12 +3,13 @@ import type { Struggle } from '../../../shared/class/marks/diagnosis.ts';
 import { hidden } from '../model/hidden.svelte.ts';
 import type { ClassPageProtocol } from '../model/class-protocols.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
-import { helpNeedOf, type SeatActivity, type HelpNeed, type PersonInRoom, type StudentTrouble } from './people.ts';
+import { type SeatActivity, type HelpNeed, type PersonInRoom, type StudentTrouble } from './people.ts';
 import type { Offered } from '../../protocol.ts';
 import { misconceptionWords } from '../../learning/questions/words.ts';
 import { conceptWords, ruleWords } from '../../ui/words/by-id.ts';
 import { capitalised, listed } from '../../ui/words/text.ts';
 import { wrongMoveWords } from '../../ui/words/wrong-move.ts';
+import type { HintOutcome } from './open-mistakes.ts';
 
 const DOES: Readonly<Record<SeatActivity, () => string>> = {
   reads: m.people_does_reads,
@@ -20,12 +21,27 @@ const DOES: Readonly<Record<SeatActivity, () => string>> = {
 };
 
 export const NEED_WORDS: Readonly<Record<HelpNeed, () => string>> = {
+  hand: m.people_need_hand,
   stuck: m.people_need_stuck,
   idle: m.people_need_idle,
   offline: m.people_need_offline,
   mistaken: m.people_need_mistaken,
   weak: m.people_need_weak,
+  hinted: m.people_need_hinted,
 };
+
+const SINCE_HINT: Readonly<Record<HintOutcome, () => string>> = {
+  'no-move': m.people_hint_no_move,
+  right: m.people_hint_right,
+  wrong: m.people_hint_wrong,
+  warned: m.people_hint_warned,
+};
+
+/** Empty unless the student has had a hint in this game or puzzle. */
+export function hintWords({ hasHadHint, sinceHint }: PersonInRoom): string {
+  if (sinceHint !== null) return SINCE_HINT[sinceHint]();
+  return hasHadHint ? m.people_hinted() : '';
+}
 
 export function shownName({ name }: Pick<PersonInRoom, 'name'>): string {
   return hidden.names ? m.people_anonymous() : (name ?? m.room_nameless());
@@ -81,7 +97,8 @@ export function weakSpotWords(protocols: readonly Offered[], { concept, misconce
 }
 
 /** What the student last did wrong. Empty if their misconception says it already. */
-export function mistakeWords({ trouble, broken, struggle, wrongMove }: PersonInRoom): string {
+export function mistakeWords({ trouble, broken, struggle, wrongMove, mistake: open }: PersonInRoom): string {
+  if (open?.isEarlier && trouble?.kind !== 'errs') return m.people_earlier({ mistake: ruleWords(open.rule, 'done') });
   const phrase = wrongMove && wrongMoveWords(wrongMove);
   if (phrase !== undefined) {
     const mistake = m.dawn_sentence({ words: capitalised(phrase) });
@@ -130,19 +147,22 @@ export function statusWords(
   const { trouble, struggle, isHere } = one;
   if (trouble !== null) return troubleWords(protocol, trouble);
   if (!isHere) return m.people_offline();
-  if (helpNeedOf(one) === 'mistaken') return mistakeWords(one);
+  if (one.mistake !== null) return mistakeWords(one);
   if (struggle !== null) return weakSpotWords(protocols, struggle) || missedWords(struggle);
-  return (protocol && capitalised(studentActivityWords(protocol, one))) || m.people_fine();
+  return (
+    (protocol && capitalised(studentActivityWords(protocol, one))) ||
+    (one.hand === null ? m.people_fine() : m.people_hand())
+  );
 }
 
 /** A question for the student to think about, or empty. An uncorrected mistake comes before their current task. */
 export function hintQuestionWords(
   { dashboard }: ClassPageProtocol,
-  { trouble, broken, hasRecovered }: PersonInRoom,
+  { trouble, mistake }: PersonInRoom,
   todo: string | undefined,
 ): string {
   const topics = [
-    trouble?.kind === 'errs' ? trouble.rule : hasRecovered ? undefined : broken.at(-1),
+    trouble?.kind === 'errs' ? trouble.rule : mistake?.rule,
     trouble?.kind === 'outbids' ? 'again' : todo,
   ];
   return topics.map((topic) => topic && dashboard?.rooms.questions[topic]?.()).find(Boolean) ?? '';

@@ -9,12 +9,23 @@ import type { WrongMove } from '../../ui/words/wrong-move.ts';
 import type { RoomSummary } from './room-summary.ts';
 import type { RoomCardModel } from './room-card-model.svelte.ts';
 import type { RecordId } from '../../../shared/class/model/people.ts';
+import { conceptOfRule } from '../../../shared/learning/questions/concepts.ts';
+import {
+  hintOutcomeOf,
+  listedMistakeOf,
+  mistakesAt,
+  type HintOutcome,
+  type ListedMistake,
+  type RunningMistake,
+  type RunningSeat,
+} from './open-mistakes.ts';
 
 /** A shorter absence may be a reload or a change of access point. */
 const OFFLINE_MS = 15_000;
 
 /** A room's state as this page last read it. */
 export interface RoomSnapshot extends Pick<RoomCardModel, 'number' | 'code' | 'summary' | 'away' | 'now'> {
+  readonly protocol: Pick<RoomCardModel['protocol'], 'outline'>;
   readonly model: { readonly view: Pick<RoomView, 'seats' | 'mission' | 'campaign' | 'series'> | null };
 }
 
@@ -44,6 +55,7 @@ export type StudentTrouble = { readonly ms: number } &
 
 export interface PersonInRoom {
   readonly student: string;
+  readonly record: RecordId;
   readonly name: string | null;
   readonly isHere: boolean;
   /** Null without a seat. */
@@ -62,14 +74,13 @@ export interface PersonInRoom {
   readonly wrongMove?: WrongMove | undefined;
   /** An instructor has sent them a hint in this game or puzzle. */
   readonly hasHadHint: boolean;
+  readonly sinceHint: HintOutcome | null;
+  /** When they raised their hand, in milliseconds since 1970. */
+  readonly hand: number | null;
+  /** Somebody has dealt with them since their last miss, so a `struggle` no longer lists them. */
+  readonly isDealtWith: boolean;
   readonly screen?: ScreenReport;
-  /** They have played correctly since their last mistake. */
-  readonly hasRecovered: boolean;
-  /**
-   * The `broken` rules that still call for help. They stay if agreement broke. Otherwise they are cleared when the
-   * student recovers, or when the game ends and the diagnosis takes over.
-   */
-  readonly breaking: readonly RuleId[];
+  readonly mistake: ListedMistake | null;
   /** They have solved the current puzzle, so they need no hint. */
   readonly hasSolved?: boolean;
 }
@@ -79,46 +90,61 @@ export function studentStatuses(
   rooms: readonly RoomSnapshot[],
 ): readonly PersonInRoom[] {
   return students.map((one) => {
-    const { student, name, place, struggle = null, hinted: hasHadHint = false } = one;
+    const { student, record, name, place, struggle = null, hand = null, hinted: hasHadHint = false } = one;
     const room = rooms.find(({ code }) => code === place?.room) ?? null;
     const seat = place?.seat ?? null;
     const plays = room !== null && seat !== null && place?.role === 'player';
     const trouble = room === null ? null : troubleOf(one, room);
     const broken = plays ? brokenBy(seat, room.summary) : [];
-    const hasRecovered = broken.length > 0 && room?.summary?.recovered.some((other) => other === seat) === true;
-    const isPast = hasRecovered || room?.summary?.phase === 'over';
+    const running = runningSeatOf(one, room);
     return {
       student,
+      record,
       name,
       seat,
       plays,
       trouble,
       struggle,
       broken,
-      hasRecovered,
       hasHadHint,
+      hand,
+      sinceHint: hintOutcomeOf(one, running),
+      mistake: listedMistakeOf(one, running),
+      isDealtWith: one.dealtWith !== undefined,
       ...(one.screen && { screen: one.screen }),
       wrongMove: plays ? wrongMoveOf(one, trouble, room.summary) : undefined,
       isHere: one.is === 'here',
       room: place === null ? null : { code: place.room, number: room?.number ?? 0 },
       doing: plays ? doingAt(seat, room, one.is === 'here') : null,
-      breaking: isPast && room.summary?.outcome?.kind !== 'broken' ? [] : broken,
     };
   });
 }
 
+function runningSeatOf({ place }: StudentOfClass, room: RoomSnapshot | null): RunningSeat | null {
+  const summary = room?.summary;
+  if (!room || !summary || place?.role !== 'player' || place.seat === null) return null;
+  const isOn = summary.phase === 'playing' || summary.phase === 'paused';
+  return isOn ? { protocols: [room.protocol], seat: place.seat, summary } : null;
+}
+
 /** By record: the rules that each student has broken or is stuck on, in a game that is still on. */
 export function runningMistakes(
-  view: Pick<DashboardView, 'students'>,
+  { students }: Pick<DashboardView, 'students'>,
   rooms: readonly RoomSnapshot[],
-): ReadonlyMap<RecordId, readonly RuleId[]> {
-  const running = rooms.filter(({ summary }) => summary?.phase === 'playing' || summary?.phase === 'paused');
-  const statuses = studentStatuses(view, running);
-  const entries = view.students.map(({ record }, i) => {
-    const { broken = [], trouble } = statuses[i] ?? {};
-    return [record, [...new Set(trouble?.kind === 'errs' ? [...broken, trouble.rule] : broken)]] as const;
+): ReadonlyMap<RecordId, readonly RunningMistake[]> {
+  const entries = students.flatMap((one) => {
+    const running = runningSeatOf(one, rooms.find(({ code }) => code === one.place?.room) ?? null);
+    if (running === null) return [];
+    const { stuck } = one;
+    const stuckOn = stuck?.session === running.summary.session ? [stuck.rule] : [];
+    const all = [
+      ...stuckOn.map((rule) => ({ rule, concept: conceptOfRule(running.protocols, rule) })),
+      ...mistakesAt(running),
+    ];
+    const mistakes = [...new Map(all.map(({ rule, concept }) => [rule, { rule, concept }])).values()];
+    return mistakes.length === 0 ? [] : [[one.record, mistakes] as const];
   });
-  return new Map(entries.filter(([, rules]) => rules.length > 0));
+  return new Map(entries);
 }
 
 /** Anybody can be offline, but only a player can be idle or stuck. Between two nights or battles, a room still needs its people. */
@@ -194,10 +220,13 @@ function wrongMoveOf(
   return summary?.slips.findLast(({ seat }) => seat === place?.seat)?.move;
 }
 
-export type HelpNeed = 'stuck' | 'idle' | 'offline' | 'mistaken' | 'weak';
+/** `hinted`: the student is listed only to show how a hint has worked. */
+export type HelpNeed = 'hand' | 'stuck' | 'idle' | 'offline' | 'mistaken' | 'weak' | 'hinted';
 
 /** Null for a student who needs no help. */
-export function helpNeedOf({ trouble, struggle, breaking, isHere }: PersonInRoom): HelpNeed | null {
+export function helpNeedOf(one: PersonInRoom): HelpNeed | null {
+  const { trouble, isHere } = one;
+  if (one.hand !== null && isHere) return 'hand';
   switch (trouble?.kind) {
     case 'task':
       return trouble.hasMoved ? 'stuck' : 'idle';
@@ -213,8 +242,9 @@ export function helpNeedOf({ trouble, struggle, breaking, isHere }: PersonInRoom
     case undefined:
       // A visit can't help somebody who has gone.
       if (!isHere) return null;
-      if (breaking.length > 0) return 'mistaken';
-      return struggle === null ? null : 'weak';
+      if (one.mistake !== null) return 'mistaken';
+      if (one.struggle !== null && !one.isDealtWith) return 'weak';
+      return one.sinceHint === null ? null : 'hinted';
   }
 }
 
@@ -222,18 +252,29 @@ export function needsHelp(one: PersonInRoom): boolean {
   return helpNeedOf(one) !== null;
 }
 
-/** Higher is more urgent. Students whom a visit would help now rank first, and then others for whom a room is waiting. */
-function urgencyOf(one: PersonInRoom): number {
-  const { trouble } = one;
-  const need = helpNeedOf(one);
-  if (need === 'stuck') return 4;
-  if (trouble?.kind === 'task' || (trouble?.kind === 'away' && trouble.seat === 'awaited')) return 3;
-  if (need === 'mistaken') return 2;
-  return trouble === null ? 0 : 1;
+/** Whether an entry stays until somebody deals with it. The others leave once the student moves or reconnects. */
+export function awaitsVisit({ hand, mistake, struggle, isDealtWith, sinceHint }: PersonInRoom): boolean {
+  return hand !== null || mistake !== null || sinceHint !== null || (struggle !== null && !isDealtWith);
 }
 
+/** The kinds of entry, the most urgent first. Those whom a visit would help now lead, and then others for whom a room waits. */
+const URGENT: readonly ((one: PersonInRoom, need: HelpNeed | null) => boolean)[] = [
+  (_, need) => need === 'hand',
+  (_, need) => need === 'stuck',
+  ({ trouble }) => trouble?.kind === 'task' || (trouble?.kind === 'away' && trouble.seat === 'awaited'),
+  ({ sinceHint }) => sinceHint === 'wrong' || sinceHint === 'warned',
+  ({ mistake, sinceHint }, need) => need === 'mistaken' && sinceHint === null && mistake?.isHarmful === true,
+  ({ mistake, sinceHint }, need) => need === 'mistaken' && sinceHint === null && mistake?.isEarlier === false,
+  ({ sinceHint }) => sinceHint !== null,
+  ({ trouble }) => trouble !== null,
+  () => true,
+];
+
+const rankOf = (one: PersonInRoom): number => URGENT.findIndex((fits) => fits(one, helpNeedOf(one)));
+
 /**
- * Sorts by urgency, then weakest first, then by longest wait. Tied students who are listed in `before` keep their order,
+ * Sorts by urgency, then earliest hand or weakest first, then by longest wait.
+ * Tied students who are listed in `before` keep their order,
  * because the rooms' clocks differ slightly.
  */
 export function sortedHelpQueue(
@@ -248,10 +289,14 @@ export function sortedHelpQueue(
     const next = listed.findIndex((other) => wait(other) < wait(one));
     listed.splice(next === -1 ? listed.length : next, 0, one);
   }
-  return listed.sort((a, b) => urgencyOf(b) - urgencyOf(a) || compareStruggles(a.struggle, b.struggle));
+  const ranks = new Map(listed.map((one) => [one, rankOf(one)]));
+  const byRank = (a: PersonInRoom, b: PersonInRoom): number => (ranks.get(a) ?? 0) - (ranks.get(b) ?? 0);
+  return listed.sort(
+    (a, b) => byRank(a, b) || (a.hand ?? 0) - (b.hand ?? 0) || compareStruggles(a.struggle, b.struggle),
+  );
 }
 
 /** Removes a student's mistakes and weaknesses, for a screen that the class can see. */
 export function withoutOutcomes(one: PersonInRoom): PersonInRoom {
-  return { ...one, struggle: null, broken: [], breaking: [], wrongMove: undefined };
+  return { ...one, struggle: null, broken: [], mistake: null, sinceHint: null, wrongMove: undefined };
 }

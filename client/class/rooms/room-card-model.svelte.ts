@@ -64,6 +64,8 @@ export class RoomCardModel {
   away = $state.raw<readonly AwayStudent[]>([]);
   /** Game time. */
   now = $state(0);
+  /** Seconds until the next battle or night. Null without a countdown. */
+  nextIn = $state<number | null>(null);
   /** Set when the room is shown in full, so that its card gets the focus back afterwards. */
   wasOpen = false;
   readonly #protocols: DashboardProtocols;
@@ -164,6 +166,8 @@ export class RoomCardModel {
     if (watched !== null)
       updateSummary(protocolIn(this.#protocols, this.#trace.settings).dashboard.rooms, this.#trace, watched);
     this.now = this.model.now();
+    const { nextAt } = this.model;
+    this.nextIn = nextAt === null ? null : Math.max(0, Math.ceil((nextAt - at) / 1000));
     this.#read = `${view.game?.session} ${this.#trace.read}`;
     const live = roomSummaryOf(view, watched, this.#trace, this.now);
     this.#judge(view, watched, live);
@@ -219,7 +223,7 @@ function slipsIn({ account, isPlain }: InstructorReview, live: readonly SeatMist
   return (isPlain ? [] : account.mistakes).map(({ rule, by, seq }) => {
     const seat = by as Seat;
     const move = live.find((one) => one.rule === rule && one.seat === seat)?.move;
-    return { rule, seat: seatingAt(account, { seat, seq })?.player === null ? null : seat, move };
+    return { rule, seq, seat: seatingAt(account, { seat, seq })?.player === null ? null : seat, move };
   });
 }
 

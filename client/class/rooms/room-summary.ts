@@ -15,12 +15,11 @@ import {
   type SeatTask,
   type RoomCardsPart,
 } from '../model/protocol-parts.ts';
+import type { Decision } from '../../../shared/class/marks/open-mistake.ts';
+import { personSeated } from '../../../shared/engine/game/events.ts';
 
 /** The instructor is told of an overdue move after this long, which is well before a bot takes over. */
 export const MOVE_OVERDUE_MS = 40_000;
-
-/** A student who has made this many right moves since a mistake no longer needs a visit. */
-const MOVES_TO_RECOVER = 2;
 
 export type RoomPhase = 'lobby' | 'playing' | 'paused' | 'over';
 
@@ -28,15 +27,25 @@ export type RoomPhase = 'lobby' | 'playing' | 'paused' | 'over';
 export interface SeatMistake {
   readonly rule: RuleId;
   readonly seat: Seat | null;
+  /** Its latest event. */
+  readonly seq: number;
   /** The move with its numbers. Missing if the player's own letters didn't show that it was wrong. */
   readonly move?: WrongMove | undefined;
+}
+
+export interface SeatDecision extends Decision {
+  readonly seat: Seat;
+  /** The first event of its move. */
+  readonly seq: number;
 }
 
 export interface RoomSummary extends GameStatus, Named {
   readonly phase: RoomPhase;
   readonly session: string | null;
   readonly slips: readonly SeatMistake[];
-  readonly recovered: readonly Seat[];
+  /** The last event that has been read, and the moves of the people who now hold the seats. */
+  readonly seq: number;
+  readonly decisions: readonly SeatDecision[];
   /** The current tasks of human players. Seats that should wait are omitted. They stay through a pause. */
   readonly tasks: readonly SeatTask[];
   /** The tasks that a present player has left undone for too long and should do now. */
@@ -57,8 +66,9 @@ export interface SummaryFold {
   lastAct: number;
   readonly acts: Map<Seat, number>;
   slips: readonly SeatMistake[];
-  /** For each seat that has made a mistake, the right moves that its player has made since the last one. */
-  readonly rightSince: Map<Seat, number>;
+  decisions: readonly SeatDecision[];
+  /** The person who last played each seat. */
+  readonly players: Map<Seat, string>;
   readonly bots: Set<Seat>;
   /** Game time at which each seat last changed hands. */
   readonly takenAt: Map<Seat, number>;
@@ -75,7 +85,8 @@ export function newSummaryFold(settings: Partial<RoomSettings> = {}): SummaryFol
     lastAct: 0,
     acts: new Map(),
     slips: [],
-    rightSince: new Map(),
+    decisions: [],
+    players: new Map(),
     bots: new Set(),
     takenAt: new Map(),
     seatedAt: null,
@@ -92,22 +103,21 @@ export function updateSummary(rooms: RoomCardsPart, trace: SummaryFold, game: Wa
     const by = actingSeatOf(event);
     const [rule] = broken;
     const warnings = by === null || rule === undefined ? [] : trace.reader.warningsOn(seen, by);
+    const decision = by === null || trace.bots.has(by) ? null : trace.reader.decisionOn(seen, by);
     trace.reader.follow(seen);
     if (event.type === 'seated') {
       begin(trace, event.at);
       trace.bots[event.bot ? 'add' : 'delete'](event.seat);
       trace.takenAt.set(event.seat, event.at);
+      seatPlayer(trace, event.seat, personSeated(event));
     }
     if (by === null) continue;
-    const right = trace.rightSince.get(by);
-    // The letters of one move are sent at the same time.
-    const isNewMove = trace.acts.get(by) !== event.at && !trace.bots.has(by);
-    if (rule !== undefined) trace.rightSince.set(by, 0);
-    else if (right !== undefined && isNewMove) trace.rightSince.set(by, right + 1);
+    const { seq } = event;
+    if (decision !== null) trace.decisions = [...trace.decisions, { ...decision, seat: by, seq }];
     trace.lastAct = event.at;
     trace.acts.set(by, event.at);
     if (rule === undefined) continue;
-    slip(trace, { rule, seat: trace.bots.has(by) ? null : by, move: warnings.find((one) => one.rule === rule) });
+    slip(trace, { rule, seq, seat: trace.bots.has(by) ? null : by, move: warnings.find((one) => one.rule === rule) });
   }
   trace.read = game.seen.length;
 }
@@ -118,6 +128,14 @@ function begin(trace: SummaryFold, at: number): void {
   trace.seatedAt = at;
   trace.lastAct = at;
   trace.slips = [];
+  trace.decisions = [];
+}
+
+/** Somebody who takes over a seat doesn't inherit its earlier decisions. */
+function seatPlayer(trace: SummaryFold, seat: Seat, player: string | null): void {
+  if (player === null || trace.players.get(seat) === player) return;
+  trace.players.set(seat, player);
+  trace.decisions = trace.decisions.filter((one) => one.seat !== seat);
 }
 
 /** Records a mistake. A repeat replaces the earlier entry, because only a finished game's account can count mistakes. */
@@ -154,14 +172,14 @@ export function roomSummaryOf(
   };
   const tasks = moment.on ? tasksIn(view, trace, now) : [];
   const moved = [...trace.acts].flatMap(([seat, at]) => (at > (trace.seatedAt ?? 0) ? [seat] : []));
-  const recovered = [...trace.rightSince].flatMap(([seat, right]) => (right >= MOVES_TO_RECOVER ? [seat] : []));
   const idle = tasks.filter(
     ({ seat, since, mayWait }) => now - since >= MOVE_OVERDUE_MS && !mayWait && !away.includes(seat),
   );
-  return { ...trace.reader.read(moment), ...room, slips: trace.slips, recovered, tasks, idle, moved };
+  const { slips, decisions, read: seq } = trace;
+  return { ...trace.reader.read(moment), ...room, slips, seq, decisions, tasks, idle, moved };
 }
 
-const NOTHING = { outcome: null, slips: [], recovered: [], tasks: [], idle: [], moved: [] } as const;
+const NOTHING = { outcome: null, slips: [], seq: 0, decisions: [], tasks: [], idle: [], moved: [] } as const;
 
 function phaseOf({ phase, game }: RoomView): RoomPhase {
   return phase === 'playing' && game?.running === false ? 'paused' : phase;

@@ -8,6 +8,8 @@
   import Quiz from '../student/Quiz.svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
   import WithAnyProtocol from '../../ui/parts/WithAnyProtocol.svelte';
+  import Later from '../../ui/parts/Later.svelte';
+  import ClassScore from './ClassScore.svelte';
   import VotePhone from './discuss/VotePhone.svelte';
   import PhoneSlide from './PhoneSlide.svelte';
   import WarmUpPhone from './warm-up/WarmUpPhone.svelte';
@@ -78,6 +80,17 @@
   {#if screen === 'wrap-up' && quiz.answered > 0 && quiz.answered + unansweredSkips(quiz).length >= quiz.size}
     <WithAnyProtocol of={view}><MeetingMarks {model} {view} /></WithAnyProtocol>
   {/if}
+{:else if view.ending !== undefined && view.marks.activities.offered === 0}
+  {@const { score, began } = view.ending}
+  {@render notices()}
+  <div class="page-body narrow stack-3">
+    <h1 class="eyebrow">{m.end_well_played()}</h1>
+    {#if score}<ClassScore {score} />{/if}
+    <HomeworkList {view} />
+    <Later part={() => import('../student/OwnGames.svelte')}>
+      {#snippet children(OwnGames)}<OwnGames code={view.code} since={began} />{/snippet}
+    </Later>
+  </div>
 {:else if screen === 'wrap-up'}
   {@const hasMarks = view.marks.activities.offered > 0}
   {@const isGame = view.place !== null && !model.rooms.get(view.place.room)?.view?.mission}

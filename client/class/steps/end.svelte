@@ -7,12 +7,17 @@
   import StepLayout from '../rooms/StepLayout.svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Said from '../../ui/parts/Said.svelte';
+  import ClassScore from './ClassScore.svelte';
+  import Finale from './discuss/Finale.svelte';
   import type { StepPanelProps, ProjectorProps, StepInfo } from './step-views.ts';
   import { projector as ticketProjector, termsTable, ticketResults } from './ticket.svelte';
-  import { traitsOf } from '../../../shared/class/steps/traits.ts';
+  import { isOnlyPlay, traitsOf } from '../../../shared/class/steps/traits.ts';
 
   /** How many students are still on the ticket. Key points reveal answers, so they wait for these students or Next. */
   const finishing = ({ agenda, ticket }: DashboardView): number => (agenda.slide === 0 ? ticket.finishing : 0);
+
+  const gamesIn = ({ played, meeting }: DashboardView): number =>
+    played.filter((one) => one.meeting === meeting).length;
 
   export const info: StepInfo<'end'> = {
     about: m.plan_about_end,
@@ -44,12 +49,24 @@
     <p class="bold" role="status">{m.end_finishing({ finished, all: students, count: finishing(view) })}</p>
   {/if}
   <HomeworkOffer {model} {view} meeting={view.meeting} />
-  {@render ticketResults(model, view)}
+  {#if isOnlyPlay(view.agenda.steps)}
+    {@const score = view.battles?.score}
+    <div class="result card pad-4 stack-1">
+      {#if score}<ClassScore {score} />{/if}
+      <p>{m.end_games_played({ count: gamesIn(view) })}</p>
+    </div>
+  {:else}{@render ticketResults(model, view)}{/if}
 </StepLayout>
 
 {#snippet projector({ model, view, protocol }: ProjectorProps<'end'>)}
   {#if finishing(view) > 0}
     {@render ticketProjector({ model, view, protocol, left: null })}
+  {:else if isOnlyPlay(view.agenda.steps)}
+    <Finale
+      score={view.battles?.score ?? null}
+      title={m.wall_thanks()}
+      note={m.end_games_played({ count: gamesIn(view) })}
+    />
   {:else if protocol.lecture}
     {@const lecture = lectureFor(protocol.lecture, view)}
     {@const last = view.played.findLast(({ meeting }) => meeting === view.meeting)}
@@ -74,6 +91,9 @@
 {/snippet}
 
 <style>
+  .result {
+    order: -1;
+  }
   .paper {
     display: grid;
     grid-template-columns: minmax(0, 1fr) auto;

@@ -87,5 +87,8 @@
     .opener {
       padding: 0 var(--s-2);
     }
+    .opener :global(.icon) {
+      display: none;
+    }
   }
 </style>

@@ -11,19 +11,26 @@
   import ActivityList from '../results/ActivityList.svelte';
   import EvidenceList from '../results/EvidenceList.svelte';
   import { sumLines } from '../results/sum-words.ts';
+  import { standingSummary } from '../results/standing-words.ts';
 
-  /** A student's two marks, how they were worked out, and their attempts, with the graded ones apart from the rest. */
+  /** A student's two marks, how they were worked out, and where they stand on each concept. */
   let { work, corrected = false }: { work: StudentMarksView; corrected?: boolean } = $props();
 
   const UNGRADED = { none: m.marks_no_ticket, unticked: m.marks_ticket_unticked, unfinished: m.marks_ticket_short };
 
   const protocols = offeredProtocols();
   const uid = $props.id();
-  const { marks, evidence } = $derived(work);
+  const { marks, evidence, standings } = $derived(work);
   const { done, offered } = $derived(marks.activities);
   const [weakest] = $derived(marks.weakest);
   const graded = $derived(evidence.filter((one) => one.graded));
-  const others = $derived(evidence.filter((one) => !one.graded && one.outcome !== 'unanswered'));
+  const attempts = $derived(evidence.filter(({ outcome }) => outcome !== 'unanswered'));
+  /** An instructor's questions without a concept are listed here only if there is no list of graded questions. */
+  const concepts = $derived(
+    [...allConcepts(protocols), ...(marks.graded === undefined ? [null] : [])].filter((concept) =>
+      attempts.some((one) => one.concept === concept),
+    ),
+  );
   /** The ticket may have ended before the student could read this explanation. */
   const last = $derived(
     marks.graded && !marks.sealed ? graded.findLast(({ outcome }) => outcome !== 'unanswered') : undefined,
@@ -37,17 +44,6 @@
     return skipped === 0 ? m.marks_right_of({ right, asked }) : m.marks_right_of_skipped({ right, asked, skipped });
   }
 </script>
-
-{#snippet byConcept(all: readonly EvidenceView[])}
-  {#each [...allConcepts(protocols), null] as concept (concept)}
-    {@const some = all.filter((one) => one.concept === concept)}
-    {#if some.length > 0}
-      <Fold heading={concept === null ? m.own_question_source() : conceptWords(concept)} beside={scoreWords(some)}>
-        <EvidenceList evidence={some} isBare />
-      </Fold>
-    {/if}
-  {/each}
-{/snippet}
 
 <section class="stack-3 one-column" aria-labelledby={uid}>
   <h2 class="heading-5" id={uid}>{m.marks_own()}</h2>
@@ -84,9 +80,7 @@
       <QuestionCard {question} answer={option} onanswer={() => undefined} />
     </Fold>
   {/if}
-  {#if marks.graded === undefined}
-    {@render byConcept(graded)}
-  {:else if marks.graded.answered > 0 && graded.length > 0}
+  {#if marks.graded !== undefined && marks.graded.answered > 0 && graded.length > 0}
     {@const { size } = marks.graded}
     <Fold
       heading={size > 0 ? m.marks_graded_questions() : m.plan_ticket()}
@@ -95,12 +89,21 @@
       <EvidenceList evidence={graded} isBare />
     </Fold>
   {/if}
-  {#if weakest !== undefined}<p>{m.marks_own_weakest({ concept: conceptWords(weakest) })}</p>{/if}
-  {#if others.length > 0}
+  {#if concepts.length > 0}
     <div>
-      <h2 class="heading-5">{m.marks_not_graded()}</h2>
-      <p class="muted">{m.marks_games_are_free()}</p>
+      <h2 class="heading-5">{m.marks_where_you_stand()}</h2>
+      {#if attempts.some((one) => !one.graded)}<p class="muted">{m.marks_games_are_free()}</p>{/if}
     </div>
-    {@render byConcept(others)}
   {/if}
+  {#if weakest !== undefined}<p>{m.marks_own_weakest({ concept: conceptWords(weakest) })}</p>{/if}
+  {#each concepts as concept (concept)}
+    {@const some = attempts.filter((one) => one.concept === concept)}
+    {@const own = standings?.[concept ?? '']}
+    <Fold
+      heading={concept === null ? m.own_question_source() : conceptWords(concept)}
+      beside={own ? standingSummary(own) : scoreWords(some)}
+    >
+      <EvidenceList evidence={some} isBare />
+    </Fold>
+  {/each}
 </section>

@@ -34,6 +34,8 @@ const REPEATABLE: ReadonlySet<string> = new Set<RequestName | 'sheets'>([
   'recap',
   'puzzleAttempts',
   'marks',
+  'standings',
+  'studentWork',
   'evidence',
   'attemptEvidence',
   'gradebook',

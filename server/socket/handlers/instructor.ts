@@ -53,10 +53,10 @@ export const INSTRUCTOR_HANDLERS = {
     return { ok: true };
   }),
 
-  hint: asInstructor((classroom, { student, note = '', noteOnly }) => {
+  hint: asInstructor((classroom, { student, note = '', noteOnly, after }) => {
     const { state, presence } = classroom;
     if (!state.students.has(student)) return refused('unknown-student');
-    presence.hints.send(state, student, { note, noteOnly: noteOnly === true && note !== '' }, classroom.now());
+    presence.hints.send(state, student, { note, noteOnly: noteOnly === true && note !== '', after }, classroom.now());
     presence.changed();
     classroom.runInternal({ type: 'hint-sent', student, at: classroom.now() }, () => undefined);
     return { ok: true };

@@ -1,10 +1,8 @@
 import { attemptByToken } from '../../../shared/class/state/assignments.ts';
-import {
-  scopesOfWeek,
-  standingsIn,
-  weekOf,
-  withoutSealedAnswers,
-} from '../../../shared/class/marks/meeting-standings.ts';
+import { classNeeds } from '../../../shared/class/marks/class-needs.ts';
+import { sealedScopes, standingsIn, standingsOfStudent } from '../../../shared/class/marks/meeting-standings.ts';
+import { conceptsNeedingWork, standingsOf } from '../../../shared/class/marks/standing.ts';
+import { loadWeek, studentWorkView } from '../../../shared/host/class/class-standings.ts';
 import { NO_WORK, scopeKey, workIn, type Scope } from '../../../shared/class/model/evidence.ts';
 import { homeworkColumnId, type Gradebook } from '../../../shared/class/marks/gradebook.ts';
 import { countedRecords, type StudentRecord } from '../../../shared/class/students/records.ts';
@@ -26,9 +24,8 @@ import { refused } from '../../../shared/wire/refusal.ts';
 import { hashToken } from '../../system/random-ids.ts';
 import type { Handlers } from '../caller.ts';
 import { asInstructor, asStudent, withClassCode } from './preconditions.ts';
-import { schemeOf, sittingOf, storedScopes } from '../../../shared/class/state/sittings.ts';
+import { lastMeeting, schemeOf, sittingOf, storedScopes } from '../../../shared/class/state/sittings.ts';
 import { countedScopes } from '../../../shared/class/marks/sitting-marks.ts';
-import { diagnosisOf } from '../../../shared/class/marks/missed-concepts.ts';
 import { sheetViews } from '../../../shared/class/parts/sheets.ts';
 import { ownTermOf } from '../../../shared/class/marks/own-term.ts';
 import { isOverridden, shownIdOf } from '../../../shared/class/students/devices.ts';
@@ -43,16 +40,20 @@ export const MARKS_HANDLERS = {
       Object.fromEntries(Object.entries(all).filter(([who]) => sees(who)));
     const stored = storedScopes(classroom.state, scope);
     const sessions = stored.flatMap((one) => sessionsIn(classroom.state, one));
-    await classroom.marker.catchUp(({ session }) => sessions.includes(session));
-    const state = await classroom.archive.recallAll(scope);
+    const viewed = await loadWeek(classroom, scope);
+    const { state } = viewed;
     const scopeFor = countedScopes(protocols, state, classroom.names.register, scope);
     const legacy = hasLegacyGrades(state, scope);
     const grades = legacy && 'meeting' in scope && { grades: visible(await classroom.term.legacyGrades()) };
     const countingIn = (one: Scope) =>
-      Object.entries(marksInScope(protocols, state, one, (person) => classroom.names.studentOf(person))).filter(
-        ([who]) => scopeKey(scopeFor(who)) === scopeKey(one),
-      );
-    const marks = visible(Object.fromEntries(stored.flatMap(countingIn)));
+      Object.entries(marksInScope(protocols, state, one)).filter(([who]) => scopeKey(scopeFor(who)) === scopeKey(one));
+    const standings = visible(standingsIn(viewed, classroom.names.register));
+    const diagnosed = stored.flatMap(countingIn).map(([who, own]) => {
+      const record = classroom.names.recordOf(who);
+      const weakest = record ? conceptsNeedingWork(standings[record.id] ?? standingsOfStudent(viewed, record)) : [];
+      return [who, { ...own, weakest }] as const;
+    });
+    const marks = visible(Object.fromEntries(diagnosed));
     const counted = countedRecords(classroom.names.register).flatMap((record) => {
       const who = countedIn(protocols, state, scope, marks, record);
       return who === null ? [] : [[record.id, who] as const];
@@ -61,10 +62,12 @@ export const MARKS_HANDLERS = {
     const questions = stored.map((one) => ownQuestionsIn(state, one)).find(({ length }) => length > 0) ?? [];
     const evidence = counted.flatMap(([, who]) => workOf(who).evidence);
     const own = questions.length > 0 && { own: ownResults(questions, evidence) };
-    const diagnosis = diagnosisOf(
-      protocols,
-      counted.map(([record, who]) => [record, workOf(who)]),
-    );
+    const diagnosis = classNeeds(protocols, standings).map(({ concept, met: students, missedBy, misconception }) => ({
+      concept,
+      students,
+      missedBy,
+      misconception,
+    }));
     const rules = { legacy, ...schemeOf(state, stored[0] ?? scope) };
     return { ok: true, marks, counted: Object.fromEntries(counted), ...own, ...rules, ...grades, sessions, diagnosis };
   }),
@@ -72,16 +75,17 @@ export const MARKS_HANDLERS = {
   sheets: asInstructor(({ state, names }) => ({ ok: true, sheets: sheetViews(state, (who) => names.of(who)) })),
 
   standings: asInstructor(async (classroom, { scope, section, forPractice }, { sees }) => {
-    const week = weekOf(classroom.state, scope);
-    const scopes = scopesOfWeek(week);
-    const stored = scopes.flatMap((one) => storedScopes(classroom.state, one));
-    const sessions = new Set(stored.flatMap((one) => sessionsIn(classroom.state, one)));
-    await classroom.marker.catchUp(({ session }) => sessions.has(session));
-    const whole = await classroom.archive.recallAll(...scopes);
+    const viewed = await loadWeek(classroom, scope);
     const { register } = classroom.names;
-    const state = forPractice ? withoutSealedAnswers(whole, register, week, classroom.now()) : whole;
-    const all = Object.entries(standingsIn(state, register, week, section));
+    const sealed = forPractice ? sealedScopes(viewed.state, register, classroom.now()) : [];
+    const all = Object.entries(standingsIn({ ...viewed, sealed }, register, section));
     return { ok: true, standings: Object.fromEntries(all.filter(([record]) => sees(record))) };
+  }),
+
+  studentWork: asInstructor(async (classroom, { record: id, scope = { meeting: lastMeeting(classroom.state) } }) => {
+    const record = classroom.names.recordOf(id);
+    if (record === null) return refused('unknown-student');
+    return { ok: true, ...(await studentWorkView(classroom, scope, record)) };
   }),
 
   gradebook: asInstructor(async (classroom, _, { sees }) => {
@@ -116,7 +120,9 @@ export const MARKS_HANDLERS = {
         : 'seed' in source && unversionedSeed(source.seed).startsWith(`${session} `),
     );
     const isShown = isOwn && record !== null && !isOverridden({ hasProof, record }, homeworkColumnId(assignment));
-    return { ok: true, work: isShown ? studentMarksView(classroom.protocols, state, { assignment }, person) : null };
+    const { protocols } = classroom;
+    const standings = standingsOf(protocols, [work]);
+    return { ok: true, work: isShown ? studentMarksView(protocols, state, { assignment }, person, standings) : null };
   }),
 } satisfies Partial<Handlers>;
 
@@ -153,7 +159,8 @@ async function evidenceOf(
 ): Promise<Answer<'evidence'>> {
   const { protocols, names } = classroom;
   const scope = countedScopes(protocols, classroom.state, names.register, asked)(handle, record);
-  const state = await classroom.archive.recall(scope);
+  const viewed = await loadWeek(classroom, asked);
+  const { state } = viewed;
   const who = record && handle.startsWith('r') ? (markedPseudonym(protocols, state, scope, record) ?? '') : handle;
   const earlierSum =
     record && handle.startsWith('r') && hasLegacyGrades(state, asked)
@@ -164,10 +171,12 @@ async function evidenceOf(
     isForStudent &&
     'meeting' in scope &&
     isTicketSealed(state, names.register, sittingOf(state, scope.meeting).meeting);
+  const sealed = isForStudent ? sealedScopes(state, names.register, classroom.now()) : [];
+  const standings = record === null ? {} : standingsOfStudent({ ...viewed, sealed }, record);
   const view = isHidden
-    ? sealedMarksView(protocols, state, scope.meeting, who)
-    : studentMarksView(protocols, state, scope, who);
-  return { ok: true, ...view, ...(earlierSum && { earlierSum }) };
+    ? sealedMarksView(protocols, state, scope.meeting, who, standings)
+    : studentMarksView(protocols, state, scope, who, standings);
+  return { ok: true, ...view, standings, ...(earlierSum && { earlierSum }) };
 }
 
 async function gradebookIn(classroom: Classroom, own?: StudentRecord): Promise<Gradebook> {

@@ -5,46 +5,73 @@ import { scoreOf, type BattleScore } from '../../engine/room/battle-set.ts';
 import type { Concept } from '../../learning/questions/concepts.ts';
 import { memo } from '../collections.ts';
 import type { ClassState } from '../model/class.ts';
-import { workIn, type Activity, type Evidence, type Work } from '../model/evidence.ts';
+import { workIn, type Activity, type Evidence } from '../model/evidence.ts';
 import { playActivity } from '../state/turnout.ts';
-import { traitsOf } from '../steps/traits.ts';
-import { classNeeds, standingsOf } from './standing.ts';
+import { isOnlyPlay, traitsOf, type StepTraits } from '../steps/traits.ts';
+import { countedRecords, type Register } from '../students/records.ts';
+import { classNeeds, type ClassNeed } from './class-needs.ts';
+import { currentWeek, pastOf, standingsOfStudent, type WeekInView } from './meeting-standings.ts';
+
+type SharedNeeds = readonly { readonly concept: Concept; readonly students: number }[];
 
 export interface BattlesResult {
   /** Null if the battles don't come in sets. */
   readonly score: BattleScore | null;
   /** Once the battles are over: the two concepts on which the most students need work. One student is too few to show. */
-  readonly needWork: readonly { readonly concept: Concept; readonly students: number }[];
+  readonly needWork: SharedNeeds;
+  /** The same for the students with an uncleared miss. */
+  readonly missed: SharedNeeds;
 }
 
-/** Null unless the class is at a step of battles, or at the first discussion after one, by which it `isOver`. */
+/**
+ * Null unless the class is at a step of battles, or at the first discussion after one, by which it `isOver`. A class that
+ * only plays has its last battles in the wrap-up too.
+ */
 export function battlesStep({ plan }: ClassState): { at: number; activity: Activity; isOver: boolean } | null {
   const traits = plan.steps.slice(0, plan.at + 1).map(traitsOf);
-  const isOver = traits.at(-1)?.votes === 'shortlist';
-  const at = isOver
-    ? traits.slice(0, -1).findLastIndex(({ games, hasPuzzle, votes }) => games ?? (hasPuzzle || votes === 'shortlist'))
-    : plan.at;
+  const isEnding = traits.at(-1)?.isWrapUp === true && isOnlyPlay(plan.steps);
+  const isOver = isEnding || traits.at(-1)?.votes === 'shortlist';
+  const isSubject = ({ games, hasPuzzle, votes }: StepTraits): boolean =>
+    games !== null || hasPuzzle || (votes === 'shortlist' && !isEnding);
+  const at = isOver ? traits.slice(0, -1).findLastIndex(isSubject) : plan.at;
   const activity = traits[at]?.games === 'battles' ? playActivity(plan, at) : null;
   return activity === null ? null : { at, activity, isOver };
 }
 
-const NEEDS = memo<BattlesResult['needWork']>();
-
-export function battlesResult(protocols: Outlined, state: ClassState): BattlesResult | null {
-  const { plan, scores, meeting, portfolio } = state;
+/** Null unless `battlesStep` finds battles that come in sets. */
+export function classScoreOf(state: ClassState): BattleScore | null {
   const step = battlesStep(state);
   if (step === null) return null;
-  const score = scores?.get(step.activity) ?? ('sets' in (plan.steps[step.at] ?? {}) ? scoreOf([]) : null);
-  const work = workIn(portfolio, { meeting });
-  return { score, needWork: step.isOver ? NEEDS([work], () => sharedNeeds(protocols, [...work.values()])) : [] };
+  return state.scores?.get(step.activity) ?? ('sets' in (state.plan.steps[step.at] ?? {}) ? scoreOf([]) : null);
 }
 
-function sharedNeeds(protocols: Outlined, everyone: readonly Work[]): BattlesResult['needWork'] {
-  const standings = everyone.map((work) => standingsOf([work]));
-  return classNeeds(protocols, standings)
-    .map(({ concept, needWork }) => ({ concept, students: needWork }))
-    .filter(({ students }) => students > 1)
-    .slice(0, 2);
+const NEEDS = memo<Omit<BattlesResult, 'score'>>();
+
+export function battlesResult(protocols: Outlined, state: ClassState, register: Register): BattlesResult | null {
+  const { meeting, portfolio } = state;
+  const step = battlesStep(state);
+  if (step === null) return null;
+  const score = classScoreOf(state);
+  if (!step.isOver) return { score, needWork: [], missed: [] };
+  const viewed = currentWeek(protocols, state);
+  const inputs = [workIn(portfolio, { meeting }), register, state.students.size, pastOf(viewed)] as const;
+  return { score, ...NEEDS(inputs, () => sharedNeeds(viewed, register)) };
+}
+
+function sharedNeeds(viewed: WeekInView, register: Register): Omit<BattlesResult, 'score'> {
+  const { protocols, state } = viewed;
+  const present = countedRecords(register).filter(({ pseudonyms }) =>
+    pseudonyms.some((who) => state.students.has(who)),
+  );
+  const standings = present.map((record) => [record.id, standingsOfStudent(viewed, record)] as const);
+  const needs = classNeeds(protocols, Object.fromEntries(standings));
+  const commonest = (count: (need: ClassNeed) => number): SharedNeeds =>
+    needs
+      .map((need) => ({ concept: need.concept, students: count(need) }))
+      .filter(({ students }) => students > 1)
+      .sort((a, b) => b.students - a.students)
+      .slice(0, 2);
+  return { needWork: commonest(({ needWork }) => needWork), missed: commonest(({ missedBy }) => missedBy.length) };
 }
 
 /** The rules that a student has kept without help, and hasn't broken since. */

@@ -1,12 +1,10 @@
 /** Who needs help now, judging by their work in the meeting so far. */
-import type { Outlined } from '../../engine/game/outline.ts';
 import type { RuleId } from '../../engine/game/verdict.ts';
 import type { Concept, Misconception } from '../../learning/questions/concepts.ts';
 import { grouped } from '../collections.ts';
 import { isUnanswered, type Evidence, type Work, countedActivities } from '../model/evidence.ts';
 import type { ClassState } from '../model/class.ts';
-import { marksOf } from './marks.ts';
-import { isMissed } from './standing.ts';
+import { conceptsNeedingWork, isMissed, type Standings } from './standing.ts';
 import { currentTraits } from '../steps/traits.ts';
 import type { StepActivity } from '../model/evidence.ts';
 
@@ -39,7 +37,7 @@ export interface Struggle {
   readonly skipped: readonly Skippable[];
   /** Set if they have missed at least half of the exit ticket, however well the rest of the meeting went. */
   readonly failedTicket?: { readonly right: number; readonly answered: number; readonly size: number };
-  /** Their weakest concept, with the rule that they last broke and the misconception that they last showed there. */
+  /** The concept on which they most need work, with the rule that they last broke and the misconception that they last showed there. */
   readonly concept: Concept | null;
   readonly rule: RuleId | null;
   readonly misconception: Misconception | null;
@@ -72,16 +70,16 @@ export function compareStruggles(a: Struggle | null, b: Struggle | null): number
 }
 
 /** Null if this work in a meeting gives no cause for concern. */
-export function struggleReportOf(protocols: Outlined, work: Work, ticket: TicketStatus): Struggle | null {
+export function struggleReportOf(work: Work, standings: Standings, ticket: TicketStatus): Struggle | null {
   const made = work.evidence.filter((one) => !isUnanswered(one));
   const missed = made.filter(isMissed);
   const skipped = countedActivities(work).flatMap(([activity, done]) => (done ? [] : [activity]));
   const weakness = Math.round(
     (100 * (missed.length + skipped.length)) / (made.length + skipped.length + BENEFIT_OF_DOUBT),
   );
-  const [concept = null] = marksOf(protocols, work).weakest;
+  const [concept = null] = conceptsNeedingWork(standings);
   const atConcept = made.filter((one) => one.concept === concept);
-  const errors = atConcept.filter(isMissed);
+  const errors = concept === null ? [] : atConcept.filter(isMissed);
   const misunderstands = errors.length >= REPEATED && errors.length > atConcept.length / 2;
   const failedTicket = failedTicketIn(work, ticket);
   if (weakness < WEAK && !misunderstands && !failedTicket) return null;

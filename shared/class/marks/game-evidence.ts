@@ -7,13 +7,14 @@ import type { SessionRecord } from '../../engine/game/record.ts';
 import type { Seat } from '../../engine/game/seats.ts';
 import type { PlayerView } from '../../engine/game/view.ts';
 import { cuedQuestion, cuedQuestionSeed } from '../../learning/lessons/scene-questions.ts';
-import { conceptOfRule, type Topic } from '../../learning/questions/concepts.ts';
+import { conceptOfRule, type Concept, type Topic } from '../../learning/questions/concepts.ts';
 import type { Question } from '../../learning/questions/question.ts';
 import type { HelpReceived, Member } from '../../engine/room/events.ts';
 import { grouped } from '../collections.ts';
 import { answerEvidence, answeredLetterId, type Evidence, type PlayerSnapshot } from '../model/evidence.ts';
 import type { Decisions, MoveMarker } from '../part.ts';
 import { playedIn, markingProtocolOf, type ClassProtocols, type PlayedProtocol } from '../protocol.ts';
+import type { RuleId, Verdict } from '../../engine/game/verdict.ts';
 
 export interface GameParticipation {
   readonly evidence: readonly Evidence[];
@@ -31,6 +32,7 @@ const MOST_HELD = { grounds: 10, others: 4 };
 export function evidenceInMeeting(
   protocols: ClassProtocols,
   record: SessionRecord,
+  verdict: Verdict,
   aids: readonly HelpReceived[],
   decisions: Decisions,
   tracksRules = false,
@@ -39,20 +41,39 @@ export function evidenceInMeeting(
   const { splitting } = protocol.teaching;
   if (splitting === undefined) {
     const people = evidenceInGame(protocol, record, aids, decisions, { tracksRules });
-    return new Map([...people].map(([member, { evidence }]) => [member, evidence]));
+    return new Map(
+      [...people].map(([member, { evidence }]) => [member, withHarm(protocol, record, verdict, evidence)]),
+    );
   }
   const found = new Map<Member, readonly Evidence[]>();
   const routine = new Set<string>();
+  const verdicts = splitting.verdictsIn(verdict);
   for (const [i, instance] of playedIn(protocols, record.header).instances(record).entries()) {
     const own = splitting.aidsAt(record, aids, i + 1);
     for (const [member, { evidence }] of evidenceInGame(protocol, instance, own, decisions, { routine })) {
       found.set(member, [
         ...(found.get(member) ?? []),
-        ...evidence.map((one): Evidence => ({ ...one, ungraded: true })),
+        ...withHarm(protocol, instance, verdicts[i], evidence).map((one): Evidence => ({ ...one, ungraded: true })),
       ]);
     }
   }
   return found;
+}
+
+/** Flags the mistakes that the verdict blames for a broken agreement. */
+function withHarm(
+  { teaching }: PlayedProtocol,
+  { header, events }: SessionRecord,
+  verdict: Verdict | undefined,
+  evidence: readonly Evidence[],
+): readonly Evidence[] {
+  if (verdict?.outcome !== 'broken') return evidence;
+  const { causes = [] } = teaching.discussing.upsetIn(header as GameHeader, events as GameEvent[], verdict) ?? {};
+  const isBlamed = ({ source }: Evidence): boolean =>
+    source.kind === 'move' &&
+    !source.stopped &&
+    causes.some(({ seat, rule }) => seat === source.seat && rule !== null && rule === source.rule);
+  return evidence.map((one) => (isBlamed(one) ? { ...one, harmful: true } : one));
 }
 
 interface Options {
@@ -173,13 +194,13 @@ class SeatAttempts {
     const helped = this.#helped.has(decision) || this.#helped.has(this.#nextMove);
     const { tracksRules } = this.#options;
     const kept = tracksRules && rule === null && !helped ? (rulesKept?.(view, command) ?? []) : [];
-    const test =
-      rule === null ? testOf(view, command) : { concept: conceptOfRule([this.#protocol], rule), routine: false };
     const letter = re === null ? undefined : view.received.get(re)?.letter;
+    const conceptOf = (one: RuleId): Concept => conceptOfRule([this.#protocol], one, letter?.kind);
+    const test = rule === null ? testOf(view, command) : { concept: conceptOf(rule), routine: false };
     const move = { session: this.#header.id, seq, seat: view.seat, decision, command, rule, stopped };
     const source = { kind: 'move', ...move, ...(letter === undefined ? {} : { letter }) } as const;
     const graded = isGiven === true ? null : test;
-    const keptOn = grouped(kept, (one) => [conceptOfRule([this.#protocol], one)]);
+    const keptOn = grouped(kept, (one) => [conceptOf(one)]);
     if (graded !== null) {
       const { concept, routine } = graded;
       this.#tried.add(decision);

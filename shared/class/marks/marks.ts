@@ -74,7 +74,6 @@ function countMarks(protocols: Outlined, work: Work): Marks {
     understanding: shelved?.understanding ?? attemptsSum(protocols, evidence).mark,
     activities: { done, offered: offered.length },
     byConcept: Object.fromEntries(counts),
-    weakest: weakestConcepts(counts),
   };
 }
 
@@ -91,16 +90,4 @@ function countOf(evidence: readonly Evidence[], concept: Concept | null): Concep
   const count = (outcome: AttemptOutcome): number => outcomes.filter((one) => one === outcome).length;
   const counts = { asked: outcomes.length, right: count('right'), wrong: count('wrong'), helped: count('helped') };
   return routine > 0 ? { ...counts, routine } : counts;
-}
-
-/**
- * Ranks by counts rather than shares, because three misses in four say more than one slip in one. A miss weighs nearly
- * twice as much as a right attempt, since a student who understands rarely slips while one who doesn't is often lucky.
- */
-export function weakestConcepts(counts: readonly (readonly [Concept, ConceptCount])[]): readonly Concept[] {
-  const doubts = counts
-    .filter(([, { wrong, helped }]) => wrong + helped > 0)
-    .map(([concept, { right, wrong, helped }]) => ({ concept, doubt: 9 * (wrong + helped) - 5 * right }));
-  const most = Math.max(...doubts.map(({ doubt }) => doubt));
-  return doubts.filter(({ doubt }) => doubt === most).map(({ concept }) => concept);
 }

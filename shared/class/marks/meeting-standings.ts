@@ -1,121 +1,164 @@
-/** Gathers the work on which a meeting's standings rest: the meeting itself, its homework, and what was mastered later. */
+/** Gathers the work on which a week's standings rest: its own, the needs from earlier weeks, and what was mastered later. */
+import type { Outlined } from '../../engine/game/outline.ts';
 import type { Concept } from '../../learning/questions/concepts.ts';
-import { withEntry } from '../collections.ts';
+import { memo } from '../collections.ts';
 import type { ClassState } from '../model/class.ts';
 import { isOwnAnswer, NO_WORK, scopeKey, workIn, type Scope } from '../model/evidence.ts';
 import { contentsOf, ownTask, requiredStreakOf } from '../model/homework.ts';
 import type { RecordId } from '../model/people.ts';
 import type { Section } from '../model/sections.ts';
 import { masteredIn, masteryOf } from '../questions/mastery.ts';
-import { assignmentIn, attemptsAt, worksheetsAt } from '../state/assignments.ts';
-import { meetingSummaries, positionIn } from '../state/meeting-list.ts';
+import { markedByCurrentKeys } from '../state/answer-keys.ts';
+import { assignmentIn } from '../state/assignments.ts';
 import { isGuest, sittingOf, sittingsOf, storedScopes } from '../state/sittings.ts';
-import { isTicketSealed } from './sealed-tickets.ts';
-import { isSealed } from './term-marks.ts';
 import { currentTraits } from '../steps/traits.ts';
 import { countedRecords, type Register, type StudentRecord } from '../students/records.ts';
 import { sectionOf } from '../students/sections.ts';
-import { standingsOf, type Stage, type Standings } from './standing.ts';
+import { sealedMeetings } from './sealed-tickets.ts';
+import { carriedAfter, standingsOf, type Carried, type Stage, type Standings } from './standing.ts';
+import { isSealed } from './term-marks.ts';
+import { scopesOfWeek, weekOf, type Week } from './weeks.ts';
+import { classNeeds } from './class-needs.ts';
 
-/** The meeting that a homework follows: the one that it is filed under, or else the last before work on it began. 0 for none. */
-function meetingBefore(state: ClassState, assignment: number): number {
-  const meetings = meetingSummaries(state);
-  const filed = positionIn(meetings, assignmentIn(state, assignment)?.meeting);
-  if (filed > 0) return filed;
-  const at = (worksheetsAt(state, assignment)[0] ?? attemptsAt(state, assignment)[0])?.at ?? Infinity;
-  return meetings.findLastIndex(({ began }) => began !== null && began <= at) + 1;
+/** A week of a class, as somebody may see it. */
+export interface WeekInView {
+  readonly protocols: Outlined;
+  /** To tell what is understood, it must include the week's shelved work. Needs show without that. */
+  readonly state: ClassState;
+  readonly week: Week;
+  /** The keys of the scopes whose answers to an instructor's questions are left out. */
+  readonly sealed?: readonly string[];
 }
 
-export interface Week {
-  readonly meeting: number;
-  /** The assignments that follow it, and those that follow later meetings. */
-  readonly homework: readonly number[];
-  readonly later: readonly number[];
+/** The week of the meeting that is on, or that comes next. */
+export function currentWeek(protocols: Outlined, state: ClassState): WeekInView {
+  return { protocols, state, week: weekOf(state, { meeting: sittingOf(state).meeting }) };
 }
 
-/** A meeting and its homework have the same week, and so the same standings. */
-export function weekOf(state: ClassState, scope: Scope): Week {
-  const meeting = 'meeting' in scope ? scope.meeting : meetingBefore(state, scope.assignment);
-  const assigned = state.assignments.flatMap(({ gone }, i) =>
-    gone ? [] : [[i + 1, meetingBefore(state, i + 1)] as const],
+/** The scopes with sealed questions. A standing that counted the answers would tell a student which were wrong. */
+export function sealedScopes(state: ClassState, register: Register, now: number): readonly string[] {
+  const meetings = sealedMeetings(state, register).flatMap((meeting) => storedScopes(state, { meeting }));
+  const homework = state.assignments.map((_, i) => ({ assignment: i + 1 }));
+  return [...meetings, ...homework.filter(({ assignment }) => isSealed(state, register, assignment, now))].map(
+    scopeKey,
   );
-  return {
-    meeting,
-    homework: assigned.flatMap(([number, follows]) => (follows === meeting ? [number] : [])),
-    later: assigned.flatMap(([number, follows]) => (follows > meeting ? [number] : [])),
-  };
-}
-
-/** The scopes whose archived work `standingsIn` needs. */
-export function scopesOfWeek({ meeting, homework }: Week): readonly Scope[] {
-  return [{ meeting }, ...homework.map((assignment) => ({ assignment }))];
-}
-
-/** Leaves out the week's answers to sealed questions. Practice that was chosen by them would tell a student which were wrong. */
-export function withoutSealedAnswers(state: ClassState, register: Register, week: Week, now: number): ClassState {
-  const sealed = scopesOfWeek(week).filter((scope) =>
-    'meeting' in scope
-      ? isTicketSealed(state, register, scope.meeting)
-      : isSealed(state, register, scope.assignment, now),
-  );
-  let { portfolio } = state;
-  for (const scope of sealed.flatMap((one) => storedScopes(state, one))) {
-    const everyone = [...workIn(portfolio, scope)].map(
-      ([who, work]) => [who, { ...work, evidence: work.evidence.filter((one) => !isOwnAnswer(one)) }] as const,
-    );
-    portfolio = withEntry(portfolio, scopeKey(scope), new Map(everyone));
-  }
-  return { ...state, portfolio };
 }
 
 /** Has every student who has worked that week, or should have. With a `section`, it has only that section's. */
 export function standingsIn(
-  state: ClassState,
+  viewed: WeekInView,
   register: Register,
-  week: Week,
   section: Section | null = null,
 ): Readonly<Record<RecordId, Standings>> {
+  const { state, week } = viewed;
   const sittings = sittingsOf(state, week.meeting).map((number) => sittingOf(state, number));
   const entries = countedRecords(register).flatMap((record) => {
     const own = sectionOf(state, register, record.id);
     if (isGuest({ section }, own)) return [];
-    const standings = standingsOf(stagesOf(state, week, record));
+    const standings = standingsOfStudent(viewed, record);
     const isDropped = record.listed === null && record.parts[0].entry !== undefined;
     const wasExpected = !isDropped && (sittings.length === 0 || sittings.some((sitting) => !isGuest(sitting, own)));
-    return wasExpected || Object.keys(standings).length > 0 ? [[record.id, standings] as const] : [];
+    return wasExpected || Object.values(standings).some((one) => !one?.untried)
+      ? [[record.id, standings] as const]
+      : [];
   });
   return Object.fromEntries(entries);
 }
 
-function stagesOf(
-  state: ClassState,
-  { meeting, homework, later }: Week,
-  { pseudonyms }: StudentRecord,
-): readonly Stage[] {
-  const evidenceIn = (scope: Scope) =>
-    pseudonyms.flatMap((who) => workIn(state.portfolio, scope).get(who)?.evidence ?? []);
-  const masteredAt = (assignment: number) => pseudonyms.flatMap((who) => masteredBy(state, assignment, who));
-  const sittings = sittingsOf(state, meeting);
-  const inClass = sittings.map((sitting) => ({ evidence: evidenceIn({ meeting: sitting }) }));
-  // While a student sits in the meeting, any homework that they have done came before it.
-  const isOn = sittings.includes(state.meeting) && state.plan.since !== null && !currentTraits(state.plan).isWrapUp;
-  const isBeforeHomework = isOn && pseudonyms.some((who) => state.students.has(who));
-  if (isBeforeHomework) return inClass;
-  return [
-    ...inClass,
-    ...homework.map((assignment) => ({ evidence: evidenceIn({ assignment }), mastered: masteredAt(assignment) })),
-    ...later.map((assignment) => ({ evidence: [], mastered: masteredAt(assignment) })),
-  ];
+const REVISIT = memo<readonly Concept[]>();
+
+/** What the last meeting and its homework have left to revisit. Empty once this one has begun. */
+export function revisitedConcepts(protocols: Outlined, state: ClassState, register: Register): readonly Concept[] {
+  const { meeting, section } = sittingOf(state);
+  if (state.plan.since !== null || meeting === 1) return [];
+  return REVISIT([pastOf(currentWeek(protocols, state)), register, state.sections, section], () => {
+    const week = weekOf(state, { meeting: meeting - 1 });
+    const needs = classNeeds(protocols, standingsIn({ protocols, state, week }, register, section));
+    return needs.map(({ concept }) => concept);
+  });
 }
 
-function masteredBy(state: ClassState, number: number, who: string): readonly Concept[] {
+export function standingsOfStudent(viewed: WeekInView, { pseudonyms }: Pick<StudentRecord, 'pseudonyms'>): Standings {
+  const { protocols, state } = viewed;
+  const week = countedWeek(viewed, pseudonyms);
+  const stages = [
+    ...stagesOf(viewed, week, pseudonyms),
+    ...week.later.map((assignment) => ({ evidence: [], mastered: masteredBy(state, assignment, pseudonyms) })),
+  ];
+  return standingsOf(protocols, stages, carriedInto(viewed, pseudonyms));
+}
+
+/** While a student sits in the meeting, any homework that they have done came before it, and so doesn't count yet. */
+export function countedWeek({ state, week }: WeekInView, pseudonyms: readonly string[]): Week {
+  const { plan, students } = state;
+  const isOn = sittingOf(state).meeting === week.meeting && plan.since !== null && !currentTraits(plan).isWrapUp;
+  return isOn && pseudonyms.some((who) => students.has(who)) ? { ...week, homework: [], later: [] } : week;
+}
+
+/** The earlier weeks, with what each student has been found to carry on from them. */
+interface Past {
+  readonly weeks: readonly Week[];
+  readonly carried: Map<string, Carried>;
+}
+
+const PAST_OF_STATE = memo<Past>();
+const PAST = memo<Past>();
+
+/** Stays the same object until the work of an earlier week changes, so views can cache by it. */
+export function pastOf({ state, week }: WeekInView): Past {
+  return PAST_OF_STATE([state, week], () => {
+    const weeks = Array.from({ length: week.meeting }, (_, meeting) => weekOf(state, { meeting }));
+    const scopes = weeks.flatMap(scopesOfWeek).flatMap((scope) => storedScopes(state, scope));
+    const work = scopes.map(scopeKey).flatMap((key) => [state.portfolio.get(key), state.trails?.get(key)]);
+    return PAST([week, state.term.ticketQuestions, work.length, ...work], () => ({
+      weeks,
+      carried: new Map(),
+    }));
+  });
+}
+
+function carriedInto(viewed: WeekInView, pseudonyms: readonly string[]): Carried {
+  const { weeks, carried } = pastOf(viewed);
+  const key = [...pseudonyms, ...(viewed.sealed ?? [])].join();
+  const own =
+    carried.get(key) ??
+    weeks.reduce<Carried>((open, week) => carriedAfter(stagesOf(viewed, week, pseudonyms), open, week.meeting), {});
+  carried.set(key, own);
+  return own;
+}
+
+function stagesOf(viewed: WeekInView, week: Week, pseudonyms: readonly string[]): readonly Stage[] {
+  const { state } = viewed;
+  return scopesOfWeek(week)
+    .flatMap((scope) => storedScopes(state, scope))
+    .flatMap((scope) => [
+      ...pseudonyms.flatMap((who) => stageOf(viewed, scope, who) ?? []),
+      ...('assignment' in scope ? [{ evidence: [], mastered: masteredBy(state, scope.assignment, pseudonyms) }] : []),
+    ]);
+}
+
+function stageOf({ state, sealed }: WeekInView, scope: Scope, who: string): Stage | null {
+  const key = scopeKey(scope);
+  const work = state.portfolio.get(key)?.get(who);
+  const shelved = state.trails?.get(key)?.get(who);
+  if (work === undefined && shelved === undefined) return null;
+  const evidence = [...markedByCurrentKeys(state, scope, shelved?.own ?? []), ...(work?.evidence ?? [])];
+  return {
+    evidence: sealed?.includes(key) ? evidence.filter((one) => !isOwnAnswer(one)) : evidence,
+    trails: shelved?.trails,
+  };
+}
+
+function masteredBy(state: ClassState, number: number, pseudonyms: readonly string[]): readonly Concept[] {
   const assignment = assignmentIn(state, number);
-  const sheet = state.worksheets.get(number)?.get(who);
-  if (assignment === null || !('task' in assignment) || sheet === undefined) return [];
+  if (assignment === null || !('task' in assignment)) return [];
   const inARow = requiredStreakOf(assignment.task);
-  if (inARow === undefined) return [];
-  const { concepts } = contentsOf(ownTask(assignment.task, sheet.concepts));
-  const { evidence, shelved } = workIn(state.portfolio, { assignment: number }).get(who) ?? NO_WORK;
-  // Such homework is shelved only once all its concepts are mastered.
-  return shelved ? concepts : masteredIn(masteryOf(concepts, inARow, evidence));
+  return pseudonyms.flatMap((who) => {
+    const sheet = state.worksheets.get(number)?.get(who);
+    if (inARow === undefined || sheet === undefined) return [];
+    const { concepts } = contentsOf(ownTask(assignment.task, sheet.concepts));
+    const { evidence, shelved } = workIn(state.portfolio, { assignment: number }).get(who) ?? NO_WORK;
+    // Such homework is shelved only once all its concepts are mastered.
+    return shelved ? concepts : masteredIn(masteryOf(concepts, inARow, evidence));
+  });
 }

@@ -2,35 +2,23 @@ import type { Outlined } from '../../engine/game/outline.ts';
 import { NO_WORK, isUnanswered, quizId, workIn, type Scope, type Work } from '../model/evidence.ts';
 import { contentsOf, ownTask, requiredStreakOf, type Task, type Worksheet } from '../model/homework.ts';
 import type { Marks, SittingResult, SchemeField } from '../model/marks.ts';
-import type { Person, Student } from '../model/people.ts';
 import type { ClassState } from '../model/class.ts';
 import { assignmentIn, hasSharedBlueprint, worksheetsAt } from '../state/assignments.ts';
-import { isGradedByTicket, schemeOf, sittingOf, sittingsOf } from '../state/sittings.ts';
+import { isGradedByTicket, schemeOf } from '../state/sittings.ts';
 import { masterySum, resultOf, shareSum, tasksSum, type MarkSum } from './mark-sums.ts';
 import { attemptsSum, questionSetMarks, questionSetSum, marksOf, participationOf, ticketMarks } from './marks.ts';
 import { masteredIn, masteryOf, questionsLeft, type Mastery } from '../questions/mastery.ts';
 import { markedWork, withMissedWork } from '../state/turnout.ts';
 import { currentTraits } from '../steps/traits.ts';
 
-export function marksInScope(
-  protocols: Outlined,
-  state: ClassState,
-  scope: Scope,
-  studentOf: (person: Person) => Student | null = () => null,
-): Readonly<Record<string, Marks>> {
+export function marksInScope(protocols: Outlined, state: ClassState, scope: Scope): Readonly<Record<string, Marks>> {
   const sheets = 'assignment' in scope ? worksheetsAt(state, scope.assignment) : [];
   const everyone = new Set([...sheets.map(({ person }) => person), ...workIn(state.portfolio, scope).keys()]);
-  return Object.fromEntries([...everyone].map((who) => [who, studentMarksIn(protocols, state, scope, who, studentOf)]));
+  return Object.fromEntries([...everyone].map((who) => [who, studentMarksIn(protocols, state, scope, who)]));
 }
 
 /** One student's or person's marks, under the scope's rule. On a worksheet, the understanding mark is its grade. */
-export function studentMarksIn(
-  protocols: Outlined,
-  state: ClassState,
-  scope: Scope,
-  who: string,
-  studentOf: (person: Person) => Student | null = () => null,
-): Marks {
+export function studentMarksIn(protocols: Outlined, state: ClassState, scope: Scope, who: string): Marks {
   const work = markedWork(state, scope, who);
   if ('meeting' in scope) return meetingMarks(protocols, state, scope.meeting, work);
   const assignment = assignmentIn(state, scope.assignment);
@@ -50,7 +38,6 @@ export function studentMarksIn(
     understanding: grade,
     ...(isGraded && { graded: { size: asked, answered, right } }),
     ...(mastery && { mastered: masteredIn(mastery) }),
-    weakest: weakestSince(protocols, state, task, work, studentOf(who)),
   };
 }
 
@@ -203,20 +190,4 @@ function questionScore(protocols: Outlined, state: ClassState, task: Task, sheet
   // Earlier releases took the mean of the concepts, times the share of the set that was answered.
   const mean = attemptsSum(protocols, work.evidence);
   return scored([mean, shareSum(mean.mark, done, size)]);
-}
-
-/** Homework has few questions on each concept, so its diagnosis also rests on the last two meetings. */
-function weakestSince(
-  protocols: Outlined,
-  state: ClassState,
-  task: Task,
-  homework: Work,
-  student: Student | null,
-): Marks['weakest'] {
-  const { meeting } = sittingOf(state);
-  const earlier = [meeting - 1, meeting]
-    .flatMap((number) => sittingsOf(state, number))
-    .flatMap((number) => workIn(state.portfolio, { meeting: number }).get(student ?? '')?.evidence ?? [])
-    .filter(({ concept }) => concept !== null && contentsOf(task).concepts.includes(concept));
-  return marksOf(protocols, { ...homework, evidence: [...earlier, ...homework.evidence] }).weakest;
 }

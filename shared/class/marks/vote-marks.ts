@@ -5,11 +5,12 @@ import { workIn, type Evidence } from '../model/evidence.ts';
 import type { Student } from '../model/people.ts';
 import { currentDiscussion, isWatchingFilm, wasRevealed } from '../state/discussion.ts';
 import { closeActivity, offerActivity, type OpenActivity } from './counting.ts';
+import { isOnlyPlay } from '../steps/traits.ts';
 
 export function voteActivityOf(state: ClassState): OpenActivity | null {
   const vote = currentDiscussion(state);
   const { since } = state.plan;
-  if (vote === null) return null;
+  if (vote === null || isOnlyPlay(state.plan.steps)) return null;
   const isOpen = !wasRevealed(vote) && !isWatchingFilm(state, vote) && since !== null;
   return { activity: `vote ${vote.number}`, since: isOpen ? Math.max(since, vote.since ?? 0) : null };
 }
@@ -34,6 +35,7 @@ export function revealVote(state: ClassState, vote: Discussion, now: number): re
       right: option === question.key,
       helped: false,
       ...(misconception === undefined ? {} : { misconception }),
+      ...(isOnlyPlay(state.plan.steps) && { practice: true }),
       source: { kind: 'vote', discussion: number, option },
     };
     return [{ type: 'observed', scope, who, evidence: [evidence] }];
@@ -43,6 +45,7 @@ export function revealVote(state: ClassState, vote: Discussion, now: number): re
 }
 
 function participation(state: ClassState, vote: Discussion, now: number): readonly ClassEvent[] {
+  if (isOnlyPlay(state.plan.steps)) return [];
   const { number, meeting, first, second, seen } = vote;
   const event = { type: 'participated', scope: { meeting }, activity: `vote ${number}` } as const;
   const work = workIn(state.portfolio, event.scope);

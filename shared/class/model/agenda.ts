@@ -162,6 +162,8 @@ export interface Agenda extends GeneratorField {
   readonly paused?: string;
   /** The instructor has paused the class, so no room starts its next night. */
   readonly nightsHeld?: boolean;
+  /** The same for single rooms, by code. */
+  readonly heldRooms?: readonly string[];
   /** The ids of the steps from which the class has moved on. */
   readonly finished: readonly string[];
   /** The last meeting's steps. */
@@ -179,6 +181,7 @@ export interface AgendaView extends Pick<Agenda, 'at' | 'slide' | 'beat' | 'fini
   readonly held: PinnedScreen | null;
   readonly games: GamesStatus;
   readonly nightsHeld: boolean;
+  readonly heldRooms?: readonly string[];
   /** The index of the step whose games are on or paused. Null if there is none. */
   readonly gamesAt: number | null;
   readonly previous: readonly MeetingStep[] | null;
@@ -319,6 +322,10 @@ export function minutesOf(steps: readonly Pick<MeetingStep, 'minutes'>[]): numbe
 
 export function newAgenda(steps: readonly StoredStep[], round = 1, previous: Agenda['previous'] = null): Agenda {
   return { steps, at: 0, slide: 0, beat: 0, since: null, round, held: null, finished: [], previous };
+}
+
+export function isHeldBack({ nightsHeld, heldRooms }: Pick<Agenda, 'nightsHeld' | 'heldRooms'>, room: string): boolean {
+  return nightsHeld === true || heldRooms?.includes(room) === true;
 }
 
 /** A step keeps its id when the agenda is edited. One that has none is known by its index. */

@@ -80,6 +80,8 @@ export interface Evidence {
   readonly practice?: true;
   /** With `tracksRules`: a right move in a position that invited no mistake. */
   readonly routine?: true;
+  /** A mistake that the verdict blames for breaking agreement. */
+  readonly harmful?: true;
   readonly source: MoveSource | QuestionSource | OwnSource | VoteSource;
 }
 
@@ -128,6 +130,16 @@ export interface Work {
 }
 
 export const NO_WORK: Work = { evidence: [], activities: {} };
+
+/** By concept, a student's attempts in order, with a letter for each. `shared/class/marks/standing.ts` writes and reads them. */
+export type Trails = Readonly<Record<Concept, string>>;
+
+/** What stays in a class's state of work that is on a shelf. It tells which needs a student brings to later meetings. */
+export interface ShelvedTrails {
+  readonly trails: Trails;
+  /** The answers to an instructor's questions stay whole, because their keys can still be corrected. */
+  readonly own?: readonly Evidence[];
+}
 
 /** By scope, and then by student (in a meeting) or person (in an assignment). */
 export type Portfolio = ReadonlyMap<string, ReadonlyMap<string, Work>>;

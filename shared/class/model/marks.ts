@@ -68,7 +68,11 @@ export interface Marks extends SchemeField {
   readonly activities: { readonly done: number; readonly offered: number };
   /** Only the concepts that the student was asked about. */
   readonly byConcept: Readonly<Partial<Record<Concept, ConceptCount>>>;
-  /** Empty if the student missed nothing. There are several only in a tie. */
+}
+
+/** Marks as a page gets them. */
+export interface DiagnosedMarks extends Marks {
+  /** The concepts on which the student needs work in that week, worst first. */
   readonly weakest: readonly Concept[];
 }
 

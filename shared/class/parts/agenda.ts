@@ -39,7 +39,9 @@ import { adoptTickets, beginCounting, setScheme } from './marks.ts';
 import { isStale, reviseMeeting } from './meeting-list.ts';
 import { withProtocol } from './rooms.ts';
 import { newSeed } from '../../engine/room/campaign.ts';
-import { generatorField, NEWEST_GENERATOR } from '../../learning/questions/question.ts';
+import { generatorField, newestGenerator } from '../../learning/questions/question.ts';
+import { isHeldBack } from '../model/agenda.ts';
+import { momentsOfStep } from '../model/agenda.ts';
 
 interface Planning {
   state: {
@@ -72,7 +74,7 @@ interface Planning {
         readonly replaces?: string;
       }
     /** While it is on, and until the next step, no room starts its next night. */
-    | { readonly type: 'hold-nights'; readonly on: boolean }
+    | { readonly type: 'hold-nights'; readonly on: boolean; readonly room?: string }
     /** Pins a screen to the projector. Null: the projector follows the agenda again. */
     | { readonly type: 'hold-wall'; readonly scene: PinnedScreen | null };
   events:
@@ -97,7 +99,7 @@ interface Planning {
     | { readonly type: 'slide-shown'; readonly slide: number; readonly beat?: number }
     | { readonly type: 'server-stopped'; readonly at: number }
     | { readonly type: 'server-resumed'; readonly at: number }
-    | { readonly type: 'nights-held'; readonly on: boolean }
+    | { readonly type: 'nights-held'; readonly on: boolean; readonly room?: string }
     | { readonly type: 'recess-set'; readonly on: boolean }
     | { readonly type: 'wall-held'; readonly scene: Agenda['held'] };
 }
@@ -130,8 +132,12 @@ export const agendaPart: ClassPart<Planning> = {
       if (isStale(command, state.plan.steps)) return refuse('unknown-step');
       return withProtocol(state, command, setSteps(state, steps, context), context);
     },
-    'hold-nights': ({ plan }, { on }) =>
-      (plan.nightsHeld ?? false) === on ? done() : done({ type: 'nights-held', on }),
+    'hold-nights'({ plan, rooms }, { on, room }) {
+      if (room !== undefined && !rooms.includes(room)) return refuse('changed-meanwhile');
+      if (room !== undefined) return isHeldBack(plan, room) === on ? done() : done({ type: 'nights-held', on, room });
+      const isSo = (plan.nightsHeld ?? false) === on && !plan.heldRooms?.length;
+      return isSo ? done() : done({ type: 'nights-held', on });
+    },
     'hold-wall': ({ plan }, { scene }) => (plan.held === scene ? done() : done({ type: 'wall-held', scene })),
   },
   events: {
@@ -148,7 +154,11 @@ export const agendaPart: ClassPart<Planning> = {
     'server-resumed': ({ standstills = [] }, { at }) => ({
       standstills: standstills.map(({ from, to }) => ({ from, to: to ?? at })),
     }),
-    'nights-held': ({ plan }, { on }) => ({ plan: { ...plan, nightsHeld: on } }),
+    'nights-held'({ plan, rooms }, { on, room }) {
+      if (room === undefined) return { plan: { ...plan, nightsHeld: on, ...(plan.heldRooms && { heldRooms: [] }) } };
+      const heldRooms = rooms.filter((one) => (one === room ? on : isHeldBack(plan, one)));
+      return { plan: { ...plan, nightsHeld: false, heldRooms } };
+    },
     'recess-set': ({ plan }, { on }) => ({ plan: { ...plan, recess: on } }),
     'wall-held': ({ plan }, { scene }) => ({ plan: { ...plan, held: scene } }),
   },
@@ -180,6 +190,7 @@ function stepped({ plan, round, students }: ClassState, event: EventOf<'stepped'
   return {
     ...newAgenda(plan.steps, round, plan.previous),
     ...(keepsGames && plan.nightsHeld === true && { nightsHeld: true }),
+    ...(keepsGames && plan.heldRooms && { heldRooms: plan.heldRooms }),
     at,
     slide,
     since,
@@ -258,7 +269,7 @@ export function stepChangeFor(state: ClassState, go: CommandOf<'go'>, context: D
       step: go.to,
       slide: go.to < plan.at ? Math.max(0, slidesOf(step) - 1) : 0,
       campaign: true,
-      ...generatorField(NEWEST_GENERATOR),
+      ...generatorField(newestGenerator(context.protocols)),
       ...(effect === 'start' && go.tracksRules && { tracksRules: true }),
       ...(pauses && { paused: stepId(plan, gamesAt(plan)) }),
       ...(games && (effect === 'pause' || effect === 'end') && { idle: true }),
@@ -352,15 +363,24 @@ export function suggestedAgenda(outline: Outline, last: readonly StoredStep[]): 
   return last.some((step) => traitsOf(step).games === 'nights') ? next : withCampaignBriefing(next);
 }
 
-/** The time of the steps that aren't repeated goes to the first battles or missions. */
+/**
+ * The time of the steps that aren't repeated goes to the first battles or missions. Without those, an opening discussion
+ * returns its time to the longest step. A debrief came on top of the meeting's length, so it frees none.
+ */
 function repeatedAgenda(last: readonly StoredStep[]): readonly StoredStep[] {
   const rest = last.flatMap((step) => {
     const rules = rulesOf(step);
     return rules.repeat === undefined ? step : (rules.repeat(step) ?? []);
   });
   if (rest.length === 0) return last;
-  const first = rest.find((step) => ['battles', 'nights'].includes(traitsOf(step).games ?? ''));
-  const freed = minutesOf(last) - minutesOf(rest);
+  const games = rest.find((step) => ['battles', 'nights'].includes(traitsOf(step).games ?? ''));
+  const [longest] = rest
+    .slice(1)
+    .filter((step) => traitsOf(step).ticket === null)
+    .toSorted((a, b) => (b.minutes ?? 0) - (a.minutes ?? 0));
+  const freed = games
+    ? minutesOf(last.filter((step) => momentsOfStep(step).length === 0)) - minutesOf(rest)
+    : minutesOf(last.filter((step) => traitsOf(step).votes === 'concept'));
   const longer = (minutes: number | null) => minutes && Math.min(AGENDA_LIMITS.minutes, minutes + freed);
-  return rest.map((one) => (one === first ? { ...one, minutes: longer(one.minutes) } : one));
+  return rest.map((one) => (one === (games ?? longest) ? { ...one, minutes: longer(one.minutes) } : one));
 }

@@ -35,7 +35,7 @@ import { findMeeting, isFirstMeetingOn, meetingsIn, meetingSummaries, positionIn
 import { rulesOf } from '../steps/table.ts';
 import { decideCountColumn } from './marks.ts';
 import { protocolOfTopic } from '../../learning/questions/concepts.ts';
-import { generatorField, NEWEST_GENERATOR } from '../../learning/questions/question.ts';
+import { generatorField, newestGenerator } from '../../learning/questions/question.ts';
 
 interface Assignments {
   state: {
@@ -172,7 +172,7 @@ export const homeworkPart: ClassPart<Assignments> = {
           ...(meeting !== null && { meeting }),
           required: true,
           ...chosenScheme(command),
-          ...(protocol !== null && generatorField(NEWEST_GENERATOR)),
+          ...(protocol !== null && generatorField(newestGenerator(protocols))),
           ...(protocol !== null && isFirstMeetingOn(state, protocol, meeting) && { introductory: true }),
         },
         ...decideCountColumn(state, { type: 'count-column', column: homeworkColumnId(assignment), on: !leftOut }),

@@ -17,6 +17,7 @@ import {
   type ParticipatedEvent,
   type Portfolio,
   type Scope,
+  type ShelvedTrails,
 } from '../model/evidence.ts';
 import {
   MOST_UPLOADS,
@@ -57,6 +58,8 @@ interface Marks {
     readonly portfolio: Portfolio;
     /** The scopes with archived work, each with the log's length when it was archived. No event changes this. */
     readonly shelves: ReadonlyMap<string, number>;
+    /** By scope and then by student or person, for the work that is on those shelves. */
+    readonly trails?: ReadonlyMap<string, ReadonlyMap<string, ShelvedTrails>> | undefined;
     readonly marking: GradebookState;
     /** Who took part in this sitting's `play` activities. The portfolio has these only while their activity counts. */
     readonly turnout?: readonly ParticipatedEvent[] | undefined;
@@ -201,11 +204,13 @@ export const marksPart: ClassPart<Marks> = {
       turnout: undefined,
       closed: undefined,
     }),
-    'homework-restarted': ({ portfolio, marking }, { assignment, people }) => ({
+    'homework-restarted': ({ portfolio, trails, marking }, { assignment, people }) => ({
+      trails: trails && mapped(trails, (all, key) => (key === scopeKey({ assignment }) ? without(all, people) : all)),
       portfolio: withEntry(portfolio, scopeKey({ assignment }), without(workIn(portfolio, { assignment }), people)),
       marking: withChangeCounted(marking),
     }),
-    deleted: ({ portfolio, turnout, closed }, { who }) => ({
+    deleted: ({ portfolio, trails, turnout, closed }, { who }) => ({
+      trails: trails && mapped(trails, (all) => without(all, who)),
       portfolio: mapped(portfolio, (work) => without(work, who)),
       turnout: turnout?.filter((one) => !one.who.some((other) => who.includes(other))),
       closed: closed && mapped(closed, (all) => all.filter((one) => !who.includes(one))),

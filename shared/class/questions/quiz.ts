@@ -49,6 +49,7 @@ import { conceptBlueprint, coveringBlueprint, nextAdaptiveConcept } from './blue
 import { conceptAfter, type Mastery } from './mastery.ts';
 import { ownResults, ticketContents, type OwnQuestionResult } from './ticket-contents.ts';
 import { currentTraits } from '../steps/traits.ts';
+import { BOTH_SIDES_FROM, keepsBothSides, type ConceptSeries } from './both-sides.ts';
 
 /** How many seeds are tried to find a question about a new situation, and how many to find any question that isn't a repeat. */
 const TRIES = { situation: 12, question: 100 };
@@ -421,13 +422,28 @@ function draw(protocols: QuestionSources, state: ClassState, quiz: Quiz, posed: 
     isIntroductory: suits !== undefined && quiz.isIntroductory(),
     opensConcept: mastery ? mastery.runs[concept] === 0 : posed.every((one) => one.concept !== concept),
   };
+  const series = generator >= BOTH_SIDES_FROM ? seriesOn(protocols, quiz, posed, concept) : null;
   for (let tries = 0; ; tries += 1) {
     const next = { concept, seed: versionedSeed(protocol, tries === 0 ? seed : `${seed}-${tries}`, generator) };
     if (suits?.(questionOf(protocols, next), place) === false) continue;
     const { situation, question } = likenessOf(protocols, next);
     const isRepeat = seen.has(question) || (tries < TRIES.situation && seen.has(situation));
-    if (!isRepeat || tries >= TRIES.question) return next;
+    const isOneSided = series !== null && !keepsBothSides(protocols, series, questionOf(protocols, next).key);
+    if (!(isRepeat || isOneSided) || tries >= TRIES.question) return next;
   }
+}
+
+function seriesOn(
+  protocols: QuestionSources,
+  { mastery, blueprint }: Quiz,
+  posed: readonly QuestionSeed[],
+  concept: Concept,
+): ConceptSeries {
+  const earlier = posed.filter((one) => one.concept === concept);
+  const asked = mastery?.runs[concept] ?? earlier.length;
+  const size = mastery?.inARow ?? blueprint?.(protocols).filter((one) => one === concept).length ?? Infinity;
+  const keys = earlier.slice(earlier.length - asked).map((one) => questionOf(protocols, one).key);
+  return { concept, keys, left: size - asked };
 }
 
 /** Caches recent questions. Each takes a millisecond to generate, and is needed to draw, show and mark it, and to draw the next. */

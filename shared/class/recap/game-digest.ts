@@ -23,6 +23,8 @@ export interface RuleMark {
   readonly at: number;
   readonly seat: Seat;
   readonly rule: RuleId;
+  /** The kind of letter that a wrong reply answered, which may decide its concept. Missing for a mistake that was made. */
+  readonly answered?: string;
   /** `decisive`: agreement failed because of it. `stopped`: the referee stopped it, so it isn't in the record. */
   readonly kind: 'made' | 'decisive' | 'stopped';
   /** Null if the mistake is nobody's: a bot made it, or the lesson asked for it. */
@@ -112,9 +114,10 @@ function mistakesIn({ teaching }: PlayedProtocol, game: FinishedGame): readonly 
 
 /** The moves that the referee stopped, and those that were safe, but count as wrong, such as a refusal without a reason. */
 function otherWrongMoves({ outline }: PlayedProtocol, game: MarkedGame): readonly RuleMark[] {
-  return game.wrong.flatMap(({ student, source: { seq, seat, rule, stopped } }): RuleMark[] => {
+  return game.wrong.flatMap(({ student, source: { seq, seat, rule, stopped, letter } }): RuleMark[] => {
     if (rule === null || (!stopped && isMistakeIn(outline, rule))) return [];
     const at = game.events[seq - 1]?.at ?? 0;
-    return [{ ...instanceField(game), seq, at, seat, rule, kind: stopped ? 'stopped' : 'made', student }];
+    const move = { ...instanceField(game), seq, at, seat, rule, ...(letter && { answered: letter.kind }) };
+    return [{ ...move, kind: stopped ? 'stopped' : 'made', student }];
   });
 }

@@ -33,13 +33,21 @@ export function correctionsIn(state: ClassState): Readonly<Record<number, number
 
 /** Marks a scope's answers by the keys as they are now. A shelf may have been written before one was corrected. */
 export function withCurrentKeys(state: ClassState, scope: Scope): ClassState {
-  const questions = ownQuestionsIn(state, scope);
-  if (questions.length === 0) return state;
-  const rights = questions.map(rightOptions);
-  const marked = (one: Evidence): Evidence =>
-    one.source.kind === 'own' ? { ...one, right: rights[one.source.index]?.includes(one.source.option) === true } : one;
+  if (ownQuestionsIn(state, scope).length === 0) return state;
   const work = [...workIn(state.portfolio, scope)].map(
-    ([who, own]) => [who, { ...own, evidence: own.evidence.map(marked) }] as const,
+    ([who, own]) => [who, { ...own, evidence: markedByCurrentKeys(state, scope, own.evidence) }] as const,
   );
   return { ...state, portfolio: withEntry(state.portfolio, scopeKey(scope), new Map(work)) };
+}
+
+export function markedByCurrentKeys(
+  state: ClassState,
+  scope: Scope,
+  evidence: readonly Evidence[],
+): readonly Evidence[] {
+  return evidence.map((one) => {
+    if (one.source.kind !== 'own') return one;
+    const question = ownQuestionsIn(state, scope)[one.source.index];
+    return { ...one, right: question !== undefined && rightOptions(question).includes(one.source.option) };
+  });
 }

@@ -17,6 +17,7 @@ import { stepSchema, type StepRules } from './step-rules.ts';
 import { gameKindIn } from './traits.ts';
 import { memo, withEntry } from '../collections.ts';
 import type { ClassPart } from '../model/class-part.ts';
+import { isHeldBack } from '../model/agenda.ts';
 
 interface Battles {
   state: {
@@ -88,9 +89,9 @@ export const battlesStepRules: StepRules<BattlesStep> = {
       : { ...step, kind: 'missions' },
 };
 
-/** Whether the class is at a step of battles, and its rooms may start their next ones. */
-export function startsBattles({ plan }: ClassState): boolean {
-  return gameKindIn(plan) === 'battles' && !areGamesPaused(plan) && plan.nightsHeld !== true;
+/** Whether the class is at a step of battles, and this room may start its next one. */
+export function startsBattles({ plan }: ClassState, room: string): boolean {
+  return gameKindIn(plan) === 'battles' && !areGamesPaused(plan) && !isHeldBack(plan, room);
 }
 
 export const playsSets = ({ plan }: ClassState): boolean => 'sets' in (agendaStepAt(plan) ?? {});
@@ -260,7 +261,7 @@ export function decideNextBattle(
 ): readonly ClassEvent[] {
   const last = currentBattle(state, room);
   const before = placesIn(state, room);
-  if (!startsBattles(state) || last?.after === after) return [];
+  if (!startsBattles(state, room) || last?.after === after) return [];
   const { whereabouts } = attendance;
   const leavers = playsSets(state) ? regroup(outline, state, room, attendance) : new Map<Student, SeatPlace>();
   const players = [...before].filter(

@@ -30,6 +30,7 @@ import { withEntry } from '../collections.ts';
 import { nextRoundIfPlayed } from '../seats.ts';
 import type { ClassPart, Deciding } from '../model/class-part.ts';
 import { done } from '../model/decision.ts';
+import { isHeldBack } from '../model/agenda.ts';
 
 interface Missions {
   state: {
@@ -130,8 +131,8 @@ export function isOnMissions({ plan }: ClassState): boolean {
   return gameKindIn(plan) === 'nights';
 }
 
-export function startsNights(state: ClassState): boolean {
-  return isOnMissions(state) && !areGamesPaused(state.plan) && state.plan.nightsHeld !== true;
+export function startsNights(state: ClassState, room: string): boolean {
+  return isOnMissions(state) && !areGamesPaused(state.plan) && !isHeldBack(state.plan, room);
 }
 
 /** Whether the students who wait for a seat at the start of missions get rooms of their own. */
@@ -159,7 +160,7 @@ export function decideNextMission(
   { room, after, present }: CommandOf<'next-mission'>,
 ): readonly ClassEvent[] {
   const last = state.missions.get(room);
-  if (!startsNights(state) || !state.rooms.includes(room) || last?.after === after) return [];
+  if (!startsNights(state, room) || !state.rooms.includes(room) || last?.after === after) return [];
   const outline = outlineInPlay(protocols, state);
   const { roads, steps, at } = state.plan;
   const { clock, firstNight } = steps[at] as MissionsStep;

@@ -55,4 +55,12 @@ export function traitsOf(step: Pick<StoredStep, 'kind'> | undefined): StepTraits
 
 export const currentTraits = ({ steps, at }: Pick<Agenda, 'steps' | 'at'>): StepTraits => traitsOf(steps[at]);
 
+/** Whether a class only plays: all its games are optional, and nothing but their discussion goes with them. It gives no marks. */
+export function isOnlyPlay(steps: readonly StoredStep[]): boolean {
+  const isOptional = (step: StoredStep): boolean => 'optional' in step;
+  return steps.some(isOptional) && steps.every((step) => isOptional(step) || AROUND_GAMES.includes(step.kind));
+}
+
+const AROUND_GAMES: readonly string[] = ['arrive', 'discuss', 'end'] satisfies StepKind[];
+
 export const gameKindIn = (plan: Agenda): StepTraits['games'] => traitsOf(agendaStepAt(plan, gamesAt(plan))).games;

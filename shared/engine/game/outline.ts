@@ -3,6 +3,7 @@ import { protocolIn, type Named } from './protocol-id.ts';
 import type { Seat } from './seats.ts';
 import type { SettingTable } from './setting-table.ts';
 import { isMistake, type RuleId, type Severity } from './verdict.ts';
+import type { Move } from './commands.ts';
 
 export interface Outline {
   readonly id: string;
@@ -74,6 +75,21 @@ export interface Syllabus {
   readonly misconceptions: Readonly<Record<string, string>>;
   /** The concept behind each rule. */
   readonly ruleConcepts: Readonly<Record<string, string>>;
+  /** Exceptions to that, by rule and then by the kind of letter that the move answers. */
+  readonly replyConcepts?: Readonly<Record<string, Readonly<Record<string, string>>>>;
+  /** The concepts that a habit, such as always saying yes, gets partly right. */
+  readonly sides?: Sides;
+}
+
+export type Side = 'yes' | 'no';
+
+export interface Sides {
+  /** By concept: the sides that a student must get right to have understood it. The one that games seldom test is last. */
+  readonly needed: Readonly<Record<string, readonly Side[]>>;
+  /** The side that an option of a question takes, by its id. */
+  readonly ofOption: (concept: string, option: string) => Side | null;
+  /** The side that a move takes. `letters` are the grounds that the player had for it. */
+  readonly ofMove: (concept: string, move: Move, letters: readonly object[]) => Side | null;
 }
 
 /** Protocols, for code that reads only their outlines. */

@@ -7,6 +7,7 @@ import {
   addToShelf,
   withoutArchived,
   withShelfRecalled,
+  withWork,
   type ArchiveShelf,
 } from '../../class/shelves.ts';
 import { trimClassState } from '../../class/class.ts';
@@ -24,7 +25,6 @@ import {
   type StoredShelf,
 } from './snapshots.ts';
 import { storedScopes } from '../../class/state/sittings.ts';
-import { withEntry } from '../../class/collections.ts';
 
 /**
  * A snapshot is taken once the log since the last one has `least` characters, and `share` of that snapshot's size. The
@@ -128,10 +128,9 @@ export class ClassArchive {
   async recallAll(...wanted: readonly Scope[]): Promise<ClassState> {
     const scopes = wanted.flatMap((scope) => storedScopes(this.#log.state, scope));
     const work = await Promise.all(
-      scopes.map(async (one) => [scopeKey(one), workIn((await this.recall(one)).portfolio, one)] as const),
+      scopes.map(async (one) => [one, workIn((await this.recall(one)).portfolio, one)] as const),
     );
-    const { state } = this.#log;
-    return { ...state, portfolio: work.reduce((all, [key, its]) => withEntry(all, key, its), state.portfolio) };
+    return work.reduce((state, [scope, its]) => withWork(state, scope, its), this.#log.state);
   }
 
   /** Shelves are written first. After a crash, the old snapshot still holds their work, and shelves it again. */

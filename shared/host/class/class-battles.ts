@@ -62,7 +62,7 @@ export class ClassBattles {
   async follow(room: Room, durable: ClassState): Promise<void> {
     const { code, classControl, missions } = room;
     const { decided } = this.#log;
-    if (!startsBattles(durable) || !startsBattles(decided) || room.playing) return;
+    if (!startsBattles(durable, code) || !startsBattles(decided, code) || room.playing) return;
     const after = classControl.session;
     const set = currentBattle(durable, code);
     // A new step doesn't wait for the countdown after an earlier step's game.

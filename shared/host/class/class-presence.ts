@@ -120,6 +120,8 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
   }
 
   noteReport(student: Student, report: Report): void {
+    const warning = report.screen?.warning;
+    if (warning && !isSameJson(warning, this.#reports.get(student)?.screen?.warning)) this.hints.noteWarning(student);
     if (Object.keys(report).length > 0) this.#reports.set(student, report);
     else if (!this.#reports.delete(student)) return;
     this.#stopGathering ??= this.clock.after(REPORT_MS * this.tabs, () => {

@@ -202,7 +202,7 @@ export class ClassRooms {
     const { code, classControl } = room;
     const { decided } = this.#log;
     const { outline } = meetingProtocol(this.#deps.protocols, decided);
-    if (!startsNights(state) || !startsNights(decided) || !room.missions.isReady) return;
+    if (!startsNights(state, room.code) || !startsNights(decided, room.code) || !room.missions.isReady) return;
     const after = classControl.session;
     const set = state.missions.get(code);
     if (set?.after === after) {

@@ -1,12 +1,12 @@
 /** Builds the instructor's and the students' views of a class. Only the fields listed here are exposed. */
 import { meetingProtocol, type ClassProtocols } from '../../class/protocol.ts';
 import { correctionsIn } from '../../class/state/answer-keys.ts';
-import { NO_WORK, workIn, type Work } from '../../class/model/evidence.ts';
+import { NO_WORK, workIn } from '../../class/model/evidence.ts';
 import { highlightedMoment } from '../../class/state/discussion.ts';
 import { dashboardDiscussion, studentDiscussion } from '../../class/questions/discussion-views.ts';
 import type { Student } from '../../class/model/people.ts';
-import { struggleReportOf, ticketStatusOf, type TicketStatus } from '../../class/marks/diagnosis.ts';
-import { battlesResult } from '../../class/marks/battles-result.ts';
+import { ticketStatusOf, type TicketStatus } from '../../class/marks/diagnosis.ts';
+import { battlesResult, classScoreOf } from '../../class/marks/battles-result.ts';
 import { countableActivities } from '../../class/marks/activities.ts';
 import { studentMarksIn } from '../../class/marks/scope-marks.ts';
 import { isTicketSealed, sealedMarks, sealedMeetings } from '../../class/marks/sealed-tickets.ts';
@@ -20,7 +20,7 @@ import { placesOf } from '../../class/state/seating.ts';
 import type { ClassState } from '../../class/model/class.ts';
 import type { DashboardView, SittingView, StudentOfClass, StudentView } from '../../wire/class-view.ts';
 import { deletionRequests } from '../../class/state/students.ts';
-import { countedRecords, isDamaged, nameIn, recordsIn } from '../../class/students/records.ts';
+import { countedRecords, isDamaged, nameIn, recordsIn, type StudentRecord } from '../../class/students/records.ts';
 import { quizAtStep, quizView, sealedQuiz, ticketPseudonym, ticketView } from '../../class/questions/quiz.ts';
 import { ownWarmUp, warmUpView } from '../../class/steps/warm-up.ts';
 import { assignmentViews, draftViews, openHomework } from './assignment-views.ts';
@@ -31,12 +31,20 @@ import type { ClassClaims } from './class-claims.ts';
 import { protocolField } from '../../engine/game/protocol-id.ts';
 import { hasEarlierTicket, isGuest, isInRecess, sittingOf, timeSince } from '../../class/state/sittings.ts';
 import { meetingSummaries } from '../../class/state/meeting-list.ts';
-import { currentTraits } from '../../class/steps/traits.ts';
-import { missedInBattles, revisitedConcepts } from '../../class/marks/missed-concepts.ts';
+import { currentTraits, isOnlyPlay } from '../../class/steps/traits.ts';
+import {
+  currentWeek,
+  revisitedConcepts,
+  sealedScopes,
+  standingsOfStudent,
+} from '../../class/marks/meeting-standings.ts';
+import { conceptsNeedingWork } from '../../class/marks/standing.ts';
 import { pollView } from '../../class/model/polls.ts';
 import { sheetsSummary } from '../../class/parts/sheets.ts';
 import { hasTicketElsewhere } from '../../class/students/claims.ts';
 import { isLockedOut, isOverridden, type Device } from '../../class/students/devices.ts';
+import type { Concept } from '../../learning/questions/concepts.ts';
+import { helpFields } from './help-fields.ts';
 
 interface ViewedClass extends Pick<DashboardView, 'code' | 'keeping' | 'lan' | 'stalled' | 'warnings'> {
   readonly protocols: ClassProtocols;
@@ -83,12 +91,13 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
   const counting = countingAt(state, classroom.now());
   const countables = countableActivities(protocols, state, classroom.now());
   const discussion = dashboardDiscussion(state);
-  const battles = battlesResult(protocols, state);
+  const battles = battlesResult(protocols, state, names.register);
   const sealed = sealedMeetings(state, names.register);
   const unlisted =
     names.roster.length === 0 ? 0 : countedRecords(names.register).filter(({ listed }) => !listed).length;
   const work = workIn(state.portfolio, { meeting: state.meeting });
   const ticket = ticketStatusOf(state);
+  const week = currentWeek(protocols, state);
   /** A student who attended under two pseudonyms owes only one exit ticket. */
   const ticketOf = (student: string): TicketStatus =>
     ticket.isDue &&
@@ -113,7 +122,7 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
       meetingSummaries(state),
     ),
     planEdits: state.planEdits ?? 0,
-    revisit: revisitedConcepts(protocols, state),
+    revisit: revisitedConcepts(protocols, state, names.register),
     asks: state.asks?.map(pollView) ?? [],
     sheets: sheetsSummary(state),
     meeting: sittingOf(state).meeting,
@@ -141,9 +150,15 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
           listed: Boolean(names.recordOf(student)?.listed),
           ...recordNameField(names, student),
           ...mergedField(names, student),
-          ...struggleField(protocols, ticketOf(student), work.get(student)),
-          ...('hint' in presence.hints.fieldFor(state, student) && { hinted: true as const }),
+          ...(state.hands.has(student) && { hand: state.hands.get(student) ?? 0 }),
         },
+        helpFields(week, {
+          student,
+          record: names.recordOf(student),
+          work: work.get(student),
+          ticket: ticketOf(student),
+        }),
+        presence.hints.reportOn(state, student),
         names.participant(student),
         presence.whereabouts(student),
         presence.reportOf(student),
@@ -162,7 +177,7 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
     warmUp: warmUpView(outline, state, (student) => names.of(student)),
     ticket: ticketView(outline, state),
     ...(sealed.length > 0 && { sealed }),
-    ...(battles && { battles: { ...battles, missed: missedInBattles(protocols, state) } }),
+    ...(battles && { battles }),
     ...(counting && { counting }),
     ...(countables.length > 0 && { countables }),
     marking: {
@@ -191,19 +206,6 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
   };
 }
 
-const STRUGGLE = memo<Pick<StudentOfClass, 'struggle'>>();
-
-function struggleField(
-  protocols: ClassProtocols,
-  ticket: TicketStatus,
-  work: Work = NO_WORK,
-): Pick<StudentOfClass, 'struggle'> {
-  return STRUGGLE([work, ticket.size, ticket.isDue], () => {
-    const struggle = struggleReportOf(protocols, work, ticket);
-    return struggle === null ? {} : { struggle };
-  });
-}
-
 function agendaOf(plan: ShownAgenda, elapsed: number | null): AgendaView {
   const { steps, at, slide, beat, finished, previous } = plan;
   const held = PINNED_SCREENS.find((scene) => scene === plan.held) ?? null;
@@ -218,6 +220,7 @@ function agendaOf(plan: ShownAgenda, elapsed: number | null): AgendaView {
     held,
     games,
     nightsHeld: plan.nightsHeld ?? false,
+    ...(plan.heldRooms && { heldRooms: plan.heldRooms }),
     gamesAt: games === 'none' ? null : gamesAt(plan),
     previous,
   };
@@ -279,6 +282,15 @@ function cameAt({ term }: ClassState, pseudonyms: readonly string[]): number | n
   return last && pseudonyms.some((who) => who in last.marks || last.unmarked?.includes(who)) ? last.began : null;
 }
 
+const SEALED = memo<readonly string[]>();
+
+function ownNeeds(classroom: ViewedClass, own: StudentRecord): readonly Concept[] {
+  const { protocols, state } = classroom;
+  const { register } = classroom.names;
+  const sealed = SEALED([state, register], () => sealedScopes(state, register, classroom.now()));
+  return conceptsNeedingWork(standingsOfStudent({ ...currentWeek(protocols, state), sealed }, own));
+}
+
 /** Null if the student is no longer in the class. */
 export function studentView(classroom: ViewedClass, student: Student, device: Device): StudentView | null {
   const { code, protocols, state, names, stalled } = classroom;
@@ -310,6 +322,7 @@ export function studentView(classroom: ViewedClass, student: Student, device: De
   const isWithheld = work !== NO_WORK && isOverridden(device, `meeting_${sitting.meeting}`);
   const marked = isWithheld ? '' : holder;
   const isSealed = isTicketSealed(state, names.register, sitting.meeting);
+  const isEnding = currentTraits(state.plan).isWrapUp && isOnlyPlay(state.plan.steps);
   const shownQuiz = quiz && quizView(protocols, state, quiz);
   const open = homework.map(({ assignment }) => assignment);
   return {
@@ -334,17 +347,23 @@ export function studentView(classroom: ViewedClass, student: Student, device: De
     roomNumber: place === null ? null : rooms.indexOf(place.room) + 1,
     waiting,
     partners: partners.flatMap((other) => names.of(other.student) ?? []),
+    ...(isEnding && { ending: { score: classScoreOf(state), began: state.term.began ?? 0 } }),
+    ...(state.hands.has(student) && { hand: true }),
     ...classroom.presence.hints.fieldFor(state, student),
     warmUp: isOutside ? null : ownWarmUp(outline, state, student),
     quiz: shownQuiz && isSealed ? sealedQuiz(shownQuiz) : shownQuiz,
     homework,
-    marks: OWN_MARKS([work, state.term, state.closed, state.meeting, state.plan.at, isWithheld, isSealed], () => ({
-      meeting: sitting.meeting,
-      ...(isSealed
-        ? sealedMarks(protocols, state, state.meeting, marked)
-        : studentMarksIn(protocols, state, scope, marked)),
-      ...(isWithheld && { withheld: true }),
-    })),
+    marks: OWN_MARKS(
+      [work, record, state.term, state.closed, state.meeting, state.plan.at, isWithheld, isSealed],
+      () => ({
+        meeting: sitting.meeting,
+        ...(isSealed
+          ? sealedMarks(protocols, state, state.meeting, marked)
+          : studentMarksIn(protocols, state, scope, marked)),
+        weakest: isWithheld ? [] : ownNeeds(classroom, record),
+        ...(isWithheld && { withheld: true }),
+      }),
+    ),
     corrections: CORRECTIONS([state.term], () => correctionsIn(state)),
     termStamp: termStamp(state, names.register, record, open),
     discussion: discussion && { ...discussion, ...classroom.reasons.fieldFor(student) },

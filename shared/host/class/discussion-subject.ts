@@ -36,8 +36,9 @@ import {
   type ReadingGames,
 } from './finished-games.ts';
 import { splitInstanceId } from '../../engine/judge/instances.ts';
+import type { Register } from '../../class/students/records.ts';
 
-type Deps = ReadingGames & { readonly archive: Pick<ClassArchive, 'recall'> };
+type Deps = ReadingGames & { readonly archive: Pick<ClassArchive, 'recall'>; readonly register: Register };
 
 type Ranking = ReturnType<typeof pickBestMoments>;
 
@@ -213,8 +214,9 @@ export function candidatesIn(
 }
 
 /** The concepts that need the most work, which the projector shows after the battles. */
-function leadingConcepts({ protocols }: Deps, state: ClassState): readonly string[] {
-  return state.tracksRules ? (battlesResult(protocols, state)?.needWork.map(({ concept }) => concept) ?? []) : [];
+function leadingConcepts({ protocols, register }: Deps, state: ClassState): readonly string[] {
+  const result = state.tracksRules ? battlesResult(protocols, state, register) : null;
+  return result?.needWork.map(({ concept }) => concept) ?? [];
 }
 
 async function candidatesOfMeeting(

@@ -97,13 +97,13 @@ export class GameMarker {
     const { record } = read;
     const events = record.events.length;
     if (!('meeting' in scope)) return { session, events, find: () => this.#atHome(scope, record, room) };
-    await verdicts.on(session);
+    const { verdict = null } = (await verdicts.on(session)) ?? {};
     const summary = await verdicts.summary(session);
-    if (summary === null) return null;
+    if (verdict === null || summary === null) return null;
     const lesson = id === null ? null : (this.#log.decided.lessons.get(id) ?? findBuiltInLesson(protocols, id));
     const decisions = lesson === null ? null : (lesson.decisions ?? []);
     const isTracked = this.#log.decided.tracksRules && game.battle !== undefined && !('story' in record.header);
-    const byMember = evidenceInMeeting(protocols, record, room.aids, decisions, isTracked);
+    const byMember = evidenceInMeeting(protocols, record, verdict, room.aids, decisions, isTracked);
     return { session, events, find: () => this.#inMeeting(game, scope, record, room, summary.activity, byMember) };
   }
 

@@ -121,6 +121,8 @@ function countMissing(state: ClassState, sitting: number, shown: readonly RecapG
 }
 
 function countErring(protocols: Outlined, games: readonly RecapGame[], concept: Concept | null): number {
-  const marks = games.flatMap((game) => game.marks).filter(({ rule }) => conceptOfRule(protocols, rule) === concept);
+  const marks = games
+    .flatMap((game) => game.marks)
+    .filter(({ rule, answered }) => conceptOfRule(protocols, rule, answered) === concept);
   return new Set(marks.flatMap(({ student }) => student ?? [])).size;
 }

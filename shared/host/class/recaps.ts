@@ -2,7 +2,8 @@
  * Gathers the recap of a sitting. Judging hundreds of games takes seconds, so their digests are stored when the sitting ends,
  * or else when its recap is first opened.
  */
-import { classNeeds, standingsOf } from '../../class/marks/standing.ts';
+import { classNeeds } from '../../class/marks/class-needs.ts';
+import { standingsOf } from '../../class/marks/standing.ts';
 import type { ClassState } from '../../class/model/class.ts';
 import { workIn } from '../../class/model/evidence.ts';
 import { isPlayed, playedIn } from '../../class/protocol.ts';
@@ -113,8 +114,9 @@ export class Recaps {
     const state = await this.#log.archive.recall({ meeting: sitting });
     const protocol = protocolIn(deps.protocols, protocolOfSitting(state, sitting));
     if (!isPlayed(protocol)) return [];
-    const standings = [...workIn(state.portfolio, { meeting: sitting }).values()].map((work) => standingsOf([work]));
-    const needed = classNeeds(deps.protocols, standings).map(({ concept }) => concept);
+    const everyone = [...workIn(state.portfolio, { meeting: sitting })];
+    const standings = everyone.map(([student, work]) => [student, standingsOf(deps.protocols, [work])] as const);
+    const needed = classNeeds(deps.protocols, Object.fromEntries(standings)).map(({ concept }) => concept);
     const concepts = conceptsToShow(protocol, [...digests.values()], needed);
     const wrong = wrongMovesIn(state, sitting);
     const candidates = [];

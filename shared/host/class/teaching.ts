@@ -124,8 +124,8 @@ export class TeachingCommands {
     return previewOf(this.#reading, this.#log.state, moment);
   }
 
-  get #reading(): ClassDeps & Pick<ClassLog, 'archive'> {
-    return { ...this.#deps, archive: this.#log.archive };
+  get #reading(): ClassDeps & Pick<ClassLog, 'archive'> & Pick<ClassNames, 'register'> {
+    return { ...this.#deps, archive: this.#log.archive, register: this.#names.register };
   }
 
   /** A sitting's marks are final, so its games are ended and marked first. If storing that fails, the sitting continues. */

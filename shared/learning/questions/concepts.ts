@@ -1,5 +1,5 @@
 /** The concepts that the course teaches, and the misconceptions about them. No two protocols share an id. */
-import type { Outline, Outlined, Syllabus } from '../../engine/game/outline.ts';
+import type { Outline, Outlined, Sides, Syllabus } from '../../engine/game/outline.ts';
 import type { RuleId } from '../../engine/game/verdict.ts';
 
 export type Concept = string;
@@ -35,7 +35,16 @@ function conceptIn(protocols: Outlined, table: 'ruleConcepts' | 'misconceptions'
   return syllabuses(protocols).find((syllabus) => Object.hasOwn(syllabus[table], id))?.[table][id] ?? id;
 }
 
-export const conceptOfRule = (protocols: Outlined, rule: RuleId): Concept => conceptIn(protocols, 'ruleConcepts', rule);
+/** `answered` is the kind of letter that the move answers. */
+export function conceptOfRule(protocols: Outlined, rule: RuleId, answered = ''): Concept {
+  const [exception] = syllabuses(protocols).flatMap(({ replyConcepts }) => replyConcepts?.[rule]?.[answered] ?? []);
+  return exception ?? conceptIn(protocols, 'ruleConcepts', rule);
+}
+
+/** Undefined for a concept that no habit gets partly right. */
+export function sidesOf(protocols: Outlined, concept: Concept): Sides | undefined {
+  return syllabuses(protocols).find(({ sides }) => sides?.needed[concept])?.sides;
+}
 
 export const conceptOfMisconception = (protocols: Outlined, misconception: Misconception): Concept =>
   conceptIn(protocols, 'misconceptions', misconception);

@@ -11,8 +11,13 @@ export type QuestionSources = readonly { readonly outline: Outline; readonly que
 /** A seed without this prefix belongs to version 1. */
 const VERSIONED = /^v(\d+):/;
 
-/** The highest version that any protocol's generator has. It is stored with a class's new work, and with a new scene. */
-export const NEWEST_GENERATOR = 2;
+/** The highest version that any protocol's generator has, for code that hasn't loaded them all. It is stored with a new scene. */
+export const NEWEST_GENERATOR = 3;
+
+const newestVersionOf = ({ questions }: QuestionSources[number]): number => (questions?.revisions?.length ?? 0) + 1;
+
+/** The version that is stored with a class's new work. */
+export const newestGenerator = (protocols: QuestionSources): number => Math.max(...protocols.map(newestVersionOf));
 
 /** Which generator a meeting's step or a homework draws from. Without it, that is version 1. */
 export interface GeneratorField {
@@ -24,8 +29,8 @@ export function generatorField(generator: number | undefined): GeneratorField {
 }
 
 /** Marks a seed with a `generator` version, or with the protocol's newest if that is lower. */
-export function versionedSeed({ questions }: QuestionSources[number], seed: string, generator: number): string {
-  const version = Math.min(generator, (questions?.revisions?.length ?? 0) + 1);
+export function versionedSeed(protocol: QuestionSources[number], seed: string, generator: number): string {
+  const version = Math.min(generator, newestVersionOf(protocol));
   return version === 1 ? seed : `v${version}:${seed}`;
 }
 

@@ -1,8 +1,16 @@
 import type { Outline } from '../../engine/game/outline.ts';
-import { CONCEPTS, MISCONCEPTIONS, OWN_GAME_TOPICS, RULE_CONCEPTS, TOPICS } from './questions/concepts.ts';
+import {
+  CONCEPTS,
+  MISCONCEPTIONS,
+  OWN_GAME_TOPICS,
+  REPLY_CONCEPTS,
+  RULE_CONCEPTS,
+  TOPICS,
+} from './questions/concepts.ts';
 import { MAX_ARMIES, MIN_ARMIES, proposersOf, seatsOf } from '../../engine/game/seats.ts';
 import { RULES } from './rules.ts';
 import { SETTINGS } from './settings.ts';
+import { SIDES } from './questions/sides.ts';
 
 export const outline = {
   id: 'paxos',
@@ -27,6 +35,8 @@ export const outline = {
     ownGameTopics: OWN_GAME_TOPICS,
     misconceptions: MISCONCEPTIONS,
     ruleConcepts: RULE_CONCEPTS,
+    replyConcepts: REPLY_CONCEPTS,
+    sides: SIDES,
   },
   puzzles: [
     'accept-everything',

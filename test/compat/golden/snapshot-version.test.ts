@@ -16,7 +16,7 @@ import { withEvent } from '../../support/class-state.ts';
  */
 const DIGESTS = {
   7: { lines: [73, 24, 64, 31], digest: '1c23aec4a9faf482' },
-  8: { lines: [73, 24, 65, 35], digest: '8860378072d4b625' },
+  8: { lines: [73, 24, 65, 35], digest: 'ace688798f7c7bee' },
 };
 
 const LOGS = ['class', 'term', 'prepared', 'battles'];

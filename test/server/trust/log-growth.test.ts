@@ -354,6 +354,7 @@ describe('in a class', () => {
       'set-steps': async () => teach({ type: 'set-steps', steps: (await desk()).agenda.steps }),
       'correct-key': (i) => teach({ type: 'correct-key', assignment, question: 0, key: i % 2 === 0 ? 'a' : 'b' }),
       'release-keys': () => teach({ type: 'release-keys', meeting: 1 }),
+      'deal-with': () => teach({ type: 'deal-with', student: 's1' }),
       'hold-nights': (i) => teach({ type: 'hold-nights', on: i % 2 === 0 }),
       'count-activity': async (i) => {
         if (i === 0) {
@@ -472,6 +473,7 @@ describe('in a class', () => {
       showReason: null,
       ticketAnswers: null,
       standings: null,
+      studentWork: null,
       claim: async (i) => {
         await guest.request('claim', { code: room, name: 'guest', token: newToken(), again: false });
         await host.request('answerClaim', { claim: i + 1, admit: true, room });
@@ -518,6 +520,7 @@ describe('in a class', () => {
         if (i === 0) await instructor.rule({ type: 'set-steps', steps: [{ kind: 'warm-up', minutes: 5 }] });
         await study({ type: 'solve', puzzle: 'accept-everything', moves: ['s10', 'd11', 'd12', 's20', 'd21', 'd22'] });
       },
+      'raise-hand': (i) => study({ type: 'raise-hand', on: i % 2 === 0 }),
       try: () => study({ type: 'try', puzzle: 'accept-everything', moves: ['s10'] }),
       vote: async (i) => {
         if (i === 0) {

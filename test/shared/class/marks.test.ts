@@ -24,7 +24,7 @@ const stored = (...events: EvidenceEvent[]) => workIn(events.reduce(evolvePortfo
 
 describe('the understanding mark', () => {
   test('counts only what was asked, and is 0 for a student who did nothing', () => {
-    expect(marksFor(many('choosing', 1, true))).toMatchObject({ understanding: 100, weakest: [] });
+    expect(marksFor(many('choosing', 1, true))).toMatchObject({ understanding: 100 });
     expect(marksOf(PROTOCOLS)).toMatchObject({ understanding: 0, participation: 0, byConcept: {} });
   });
 
@@ -47,12 +47,6 @@ describe('the understanding mark', () => {
     );
     expect(marksFor(evidence).understanding).toBeLessThan(25);
   });
-});
-
-test('the weakest concept has repeated misses rather than a single slip, and a tie names both', () => {
-  const slip = many('chosen', 1, false);
-  expect(marksFor(slip, many('choosing', 3, false), many('choosing', 1, true)).weakest).toEqual(['choosing']);
-  expect(marksFor(slip, many('choosing', 1, false)).weakest).toEqual(['choosing', 'chosen']);
 });
 
 test('an unanswered question hides its seed and answer key, and only the first answer to it is recorded', () => {

@@ -97,7 +97,7 @@ class Course {
 const conceptsIn = (questions: readonly Question[]) => questions.map(({ concept }) => concept);
 
 describe('a meeting', () => {
-  test('is graded by its exit ticket alone, and game moves only help to find weak concepts', () => {
+  test('is graded by its exit ticket alone, whatever the moves in its games', () => {
     const course = new Course();
     for (const who of ['s1', 's3']) course.slip(who);
     expect(course.meeting).toMatchObject({ ticket: 'none', marks: { s1: { understanding: 0 } } });
@@ -115,7 +115,7 @@ describe('a meeting', () => {
       marks: { s1: { understanding: 100 }, s2: { understanding: 67 }, s3: { understanding: 0, incomplete: true } },
     });
     const { marks, evidence } = studentMarksView(PROTOCOLS, course.state, scope, 's1');
-    expect(marks).toMatchObject({ understanding: 100, weakest: ['choosing'], graded: { size: 8, right: 8 } });
+    expect(marks).toMatchObject({ understanding: 100, graded: { size: 8, right: 8 } });
     expect(evidence.filter(({ graded }) => !graded)).toMatchObject([{ source: { kind: 'move' } }]);
   });
 

@@ -1,14 +1,15 @@
 import { expect, test } from 'vitest';
 import { compareStruggles, struggleReportOf } from '../../../shared/class/marks/diagnosis.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { standingsOf } from '../../../shared/class/marks/standing.ts';
 
 const VOTE = { concept: 'choosing', right: false, helped: false, source: { kind: 'vote', option: 'a' } };
-const MOVE = { ...VOTE, source: { kind: 'move', rule: 'O3' } };
+const MOVE = { ...VOTE, source: { kind: 'move', rule: 'O3', command: { type: 'accept' } } };
 const TICKET = { ...VOTE, concept: null, ticket: true, source: { kind: 'own', option: 'a' } };
 const RIGHT = { ...VOTE, concept: 'promising', right: true };
 const times = (length, attempt) => Array.from({ length }, () => attempt);
 const struggle = (evidence, activities = {}, ticket = { size: 0, isDue: false }) =>
-  struggleReportOf(PROTOCOLS, { evidence, activities }, ticket);
+  struggleReportOf({ evidence, activities }, standingsOf(PROTOCOLS, [{ evidence }]), ticket);
 
 test('one miss, or a few among many right attempts, is no cause for concern', () => {
   expect(struggle([VOTE])).toBeNull();

@@ -33,10 +33,13 @@ export function quickGamesOf(outline: Outline): readonly [QuickGame, ...QuickGam
 }
 
 const untimed = (kind: 'arrive' | 'discuss' | 'ticket' | 'end'): MeetingStep => ({ kind, minutes: null });
+/** A game that doesn't count needs no exit ticket. */
 const shortPlan = (game: MeetingStep): readonly MeetingStep[] => [
   untimed('arrive'),
   game,
-  ...(['discuss', 'ticket', 'end'] as const).map(untimed),
+  untimed('discuss'),
+  ...('optional' in game ? [] : [untimed('ticket')]),
+  untimed('end'),
 ];
 
 export const isQuickAgenda = (steps: readonly MeetingStep[]): boolean =>

@@ -5,7 +5,7 @@
   import { protocolOfLesson } from '../../../../shared/learning/course/lesson-outlines.ts';
   import { isMistakeIn } from '../../../../shared/engine/game/outline.ts';
   import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-  import type { Concept } from '../../../../shared/learning/questions/concepts.ts';
+  import NeededConcepts from '../../results/NeededConcepts.svelte';
   import type { Activity } from '../../../../shared/class/model/evidence.ts';
   import { withRetry, type Failure } from '../../../platform/net/retry-when-busy.ts';
   import ActivityList from '../../results/ActivityList.svelte';
@@ -17,7 +17,7 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Dialog from '../../../ui/parts/Dialog.svelte';
   import Fold from '../../../ui/parts/Fold.svelte';
-  import { conceptWords, ruleListWords } from '../../../ui/words/by-id.ts';
+  import { ruleListWords } from '../../../ui/words/by-id.ts';
   import { dateWords } from '../../../ui/words/dates.ts';
   import { withIdentifier } from '../../../ui/words/identities.ts';
   import ClaimCard from '../devices/ClaimCard.svelte';
@@ -31,11 +31,9 @@
   import Fault from '../../../ui/parts/Fault.svelte';
 
   interface Props extends DashboardProps, Omit<ComponentProps<typeof AdjustmentForm>, 'model'> {
-    /** If set, the evidence comes first and is limited to this concept. */
-    concept?: Concept | undefined;
     onclose: () => void;
   }
-  let { model, view, book, row, column, concept, isGone, refresh, onclose }: Props = $props();
+  let { model, view, book, row, column, isGone, refresh, onclose }: Props = $props();
 
   const { scope, part } = $derived(columnTraits(column));
   const work = new LiveQuery(
@@ -65,7 +63,7 @@
       row.waiting?.some((one) => one.claim === claim && one.marks[book.columns.indexOf(column)]),
     ),
   );
-  const weakest = $derived(work.answer?.marks.weakest[0]);
+  const weakest = $derived(work.answer?.marks.weakest ?? []);
 
   /** Whether the form is open. It starts open for an uploaded mark, which has no evidence to show. */
   let isChanging = $state(untrack(() => scope === null));
@@ -91,16 +89,16 @@
 
 {#snippet evidence()}
   <section class="stack-2">
-    <h3 class="heading-3">{concept === undefined ? m.book_evidence() : conceptWords(concept)}</h3>
+    <h3 class="heading-3">{m.book_evidence()}</h3>
     {#if isUngraded}<p>{m.book_cell_ungraded_why({ seconds: SHORTEST_ACTIVITY_MS / 1000 })}</p>{/if}
-    {#if concept === undefined && weakest !== undefined}
-      <p>{m.assign_about({ what: m.book_weakest(), title: conceptWords(weakest) })}</p>
+    {#if weakest.length > 0 && scope !== null}
+      <NeededConcepts {model} {view} student={row} concepts={weakest} {scope} />
     {/if}
-    {#if concept === undefined && part !== 'legacy'}
+    {#if part !== 'legacy'}
       <ActivityList activities={work.answer?.activities} onexcuse={model.may('marker') ? excuse : undefined} />
       <Fault of={excuseRefusal} />
     {/if}
-    {#if concept === undefined && assignment && 'lesson' in assignment}
+    {#if assignment && 'lesson' in assignment}
       {@const { outline, dashboard } = protocolIn(protocols, protocolOfLesson(assignment.lesson.id))}
       <ol>
         {#each results.answer?.attempts.filter((one) => one.record === row.record) ?? [] as { room, number, begun, result, session } (room)}
@@ -126,7 +124,7 @@
       </ol>
       <Fault of={results.refusal ?? replayError} />
     {/if}
-    {#if concept === undefined && assignment && 'task' in assignment && assignment.task.kind === 'course'}
+    {#if assignment && 'task' in assignment && assignment.task.kind === 'course'}
       <ItemResults {model} {book} rows={[row]} assignment={assignment.assignment} items={assignment.task.items} />
     {/if}
     {#if work.refusal !== null}
@@ -136,12 +134,7 @@
     {:else if work.answer.evidence.length === 0}
       <p class="quiet">{m.book_no_evidence()}</p>
     {:else}
-      <EvidenceList
-        isBare={work.answer.marks.mastered !== undefined}
-        isUnfolded={concept !== undefined}
-        evidence={work.answer.evidence.filter((one) => concept === undefined || one.concept === concept)}
-        {isUngraded}
-      >
+      <EvidenceList isBare={work.answer.marks.mastered !== undefined} evidence={work.answer.evidence} {isUngraded}>
         {#snippet belowOwn(question, index)}
           {#if scope !== null}<CorrectKey {scope} {index} {question} {model} />{/if}
         {/snippet}
@@ -161,7 +154,6 @@
   <div aria-live="polite"><CellMarks {book} {row} {column} work={work.answer} /></div>
   {#if adjustment?.note !== undefined}<p class="breaks"><bdi>{adjustment.note}</bdi></p>{/if}
   {#each claims as claim (claim.claim)}<ClaimCard {model} {claim} {book} {row} />{/each}
-  {#if concept !== undefined}{@render evidence()}{/if}
   {#if model.may('marker')}
     <Fold heading={m.book_change()} kept bind:open={isChanging}>
       <div class="stack-3">
@@ -175,5 +167,5 @@
     </Fold>
   {/if}
   {#if !isGone}<MarkHistory {model} {view} record={row.record} {column} />{/if}
-  {#if concept === undefined && scope !== null && !isGone}{@render evidence()}{/if}
+  {#if scope !== null && !isGone}{@render evidence()}{/if}
 </Dialog>

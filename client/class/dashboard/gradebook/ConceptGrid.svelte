@@ -32,10 +32,11 @@
     column: WorkColumn;
     rows: readonly GradebookRow[];
     cohort: Cohort;
-    oncell: (row: GradebookRow, column: WorkColumn, concept?: Concept) => void;
+    oncell: (row: GradebookRow, column: WorkColumn) => void;
+    onconcept: (row: GradebookRow, concept: Concept) => void;
     onstudent: (row: GradebookRow) => void;
   }
-  let { model, book, column, rows, cohort, oncell, onstudent }: Props = $props();
+  let { model, book, column, rows, cohort, oncell, onconcept, onstudent }: Props = $props();
 
   const protocols = offeredProtocols();
 
@@ -55,7 +56,9 @@
   const diagnosis = (row: GradebookRow) => (fetched.answer === null ? undefined : countedMarksOf(fetched.answer, row));
   const everyone = $derived(book.rows.flatMap((row) => diagnosis(row) ?? []));
   const concepts = $derived(
-    allConcepts(protocols).filter((concept) => everyone.some(({ byConcept }) => concept in byConcept)),
+    allConcepts(protocols).filter((concept) =>
+      everyone.some(({ byConcept, weakest }) => concept in byConcept || weakest.includes(concept)),
+    ),
   );
   const homework = $derived(column.kind === 'homework' ? column.what : undefined);
 
@@ -110,7 +113,7 @@
       standings={standingsOf(row)}
       marks={diagnosis(row)}
       {concepts}
-      onpress={(concept: Concept) => oncell(row, column, concept)}
+      onpress={(concept: Concept) => onconcept(row, concept)}
     />
   {/snippet}
 </MarksGrid>

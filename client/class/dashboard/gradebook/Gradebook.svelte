@@ -22,6 +22,7 @@
   import UploadSettings from '../uploaded-marks/UploadSettings.svelte';
   import Diagnosis from '../../results/Diagnosis.svelte';
   import CellDialog from './CellDialog.svelte';
+  import StudentWork from '../../results/StudentWork.svelte';
   import ConceptGrid from './ConceptGrid.svelte';
   import ExportDialog from './ExportDialog.svelte';
   import { watchGradebook } from '../../results/watch-gradebook.svelte.ts';
@@ -53,12 +54,8 @@
   let showsBehind = $state(false);
   let lookedAt = $state<MarkKind | null>(null);
   /** A snapshot of the open cell. Its dialog may hold typed text, so it stays open even if the row or column is deleted. */
-  let cell = $state.raw<{
-    book: Gradebook;
-    row: GradebookRow;
-    column: GradebookColumn;
-    concept: Concept | undefined;
-  } | null>(null);
+  let cell = $state.raw<{ book: Gradebook; row: GradebookRow; column: GradebookColumn } | null>(null);
+  let work = $state.raw<{ student: GradebookRow; concept: Concept } | null>(null);
   let student = $state<string | null>(null);
   let isExporting = $state(false);
   let isUploading = $state(false);
@@ -129,8 +126,8 @@
     ];
   }
 
-  function openCell(row: GradebookRow, column: GradebookColumn, concept?: Concept): void {
-    cell = book && { book, row, column, concept };
+  function openCell(row: GradebookRow, column: GradebookColumn): void {
+    cell = book && { book, row, column };
   }
 
   async function teach(command: Parameters<ClassModel['teach']>[0]): Promise<void> {
@@ -238,8 +235,20 @@
       {#if model.may('marker')}<p class="readable small muted">{m.upload_help()}</p>{/if}
     {:else if opened}
       {#key opened.id}
-        <ConceptGrid {model} book={shown} column={opened} {rows} {cohort} oncell={openCell} onstudent={openStudent} />
+        <ConceptGrid
+          {model}
+          book={shown}
+          column={opened}
+          {rows}
+          {cohort}
+          oncell={openCell}
+          onconcept={(row: GradebookRow, concept: Concept) => (work = { student: row, concept })}
+          onstudent={openStudent}
+        />
       {/key}
+      {#if work !== null}
+        <StudentWork {model} {view} {...work} scope={columnTraits(opened).scope} onclose={() => (work = null)} />
+      {/if}
     {:else}
       {#if kind === 'understanding' && shown.columns.every((column) => columnTraits(column).isUngraded)}
         <p class="small muted">{m.book_ungraded_why()}</p>
@@ -300,7 +309,6 @@
       {model}
       {view}
       {...current ?? cell}
-      concept={cell.concept}
       isGone={current === null}
       refresh={fetched.refresh}
       onclose={() => (cell = null)}

@@ -12,15 +12,15 @@
   import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
   import { withRetry, type Failure } from '../../../platform/net/retry-when-busy.ts';
   import { cellWords, columnDetail, columnWords } from '../../../ui/words/gradebook.ts';
-  import { conceptWords } from '../../../ui/words/by-id.ts';
   import { markKindWords } from '../../../ui/words/marks.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { studentAttendance } from './attendance.ts';
-  import { fetchWeakConcepts } from './column-details.ts';
+  import NeededConcepts from '../../results/NeededConcepts.svelte';
   import MarkFigures from './MarkFigures.svelte';
   import { withoutEarlyZeros } from '../../results/running-meeting.ts';
   import { watchGradebook } from '../../results/watch-gradebook.svelte.ts';
   import Fault from '../../../ui/parts/Fault.svelte';
+  import { conceptsNeedingWork } from '../../../../shared/class/marks/standing.ts';
 
   /** One student's marks for the term. All missed work can be excused at once, as for a late enrolment or an illness. */
   interface Props extends DashboardProps {
@@ -35,14 +35,10 @@
   /** A merge moves the student to another row. */
   const row = $derived(book?.rows.find((one) => [one, ...one.merged].some((part) => part.record === record)));
 
-  const scopes = $derived(
-    book?.columns.flatMap((column, i) => (row?.marks[i] && columnTraits(column).scope) ?? []) ?? [],
+  const work = new LiveQuery(
+    () => model.request('studentWork', { record: row?.record ?? record }),
+    () => (row ? JSON.stringify([row.record, row.marks]) : null),
   );
-  const weakest = new LiveQuery(
-    () => fetchWeakConcepts(model.request, scopes, row?.record ?? record),
-    () => JSON.stringify(row?.marks),
-  );
-  const concept = $derived(weakest.answer?.concepts[0]);
 
   const missed = $derived.by(() => {
     if (!book || !row || !model.may('marker')) return [];
@@ -75,9 +71,11 @@
     figures={[
       [m.term_average(), String(averageOf(book, row, book.gradeBy) ?? '–'), working],
       [m.meetings_attendance(), m.book_attended(studentAttendance(view, book, row))],
-      [m.book_weakest(), concept === undefined ? '–' : conceptWords(concept)],
     ]}
   />
+  {#if work.answer !== null}
+    <NeededConcepts {model} {view} student={row} concepts={conceptsNeedingWork(work.answer.standings)} />
+  {/if}
   <table class="plain-table breaks">
     <thead class="small muted">
       <tr>

@@ -79,8 +79,8 @@ export class RecapState {
     chosen.showsStopped = on;
   }
 
-  conceptOf({ rule }: Pick<RuleMark, 'rule'>): Concept {
-    return conceptOfRule(this.#protocols, rule);
+  conceptOf({ rule, answered }: Pick<RuleMark, 'rule' | 'answered'>): Concept {
+    return conceptOfRule(this.#protocols, rule, answered);
   }
 
   /** Whether the move only differed from the textbook's. */

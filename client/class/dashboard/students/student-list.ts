@@ -21,7 +21,7 @@ export interface StudentEntry {
   /** With an identifier, if someone else has the same name. */
   readonly name: string;
   /** Missing for someone who hasn't come to this meeting. */
-  readonly present?: Omit<StudentOfClass, 'struggle'> & PersonInRoom;
+  readonly present?: Omit<StudentOfClass, keyof PersonInRoom> & PersonInRoom;
   /** Missing until the records have arrived. */
   readonly stored?: RecordView | undefined;
 }

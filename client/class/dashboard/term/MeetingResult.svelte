@@ -5,7 +5,7 @@
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import Meter from '../../results/Meter.svelte';
   import type { MeanUnderstanding } from './results.ts';
-  import { classNeeds } from '../../../../shared/class/marks/standing.ts';
+  import { classNeeds } from '../../../../shared/class/marks/class-needs.ts';
   import { offeredProtocols } from '../../../protocol.ts';
 
   interface Props extends DashboardProps {
@@ -22,7 +22,7 @@
     { pause: () => 5000 },
   );
   const protocols = offeredProtocols();
-  const [hardest] = $derived(classNeeds(protocols, Object.values(fetched.answer?.standings ?? {})));
+  const [hardest] = $derived(classNeeds(protocols, fetched.answer?.standings ?? {}));
 </script>
 
 {#if understanding !== null}<p>

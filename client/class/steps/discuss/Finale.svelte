@@ -8,7 +8,8 @@
     score = null,
     needWork = [],
     title = m.plan_discuss(),
-  }: Partial<BattlesResult> & { title?: string | undefined } = $props();
+    note = m.discuss_coming(),
+  }: Partial<BattlesResult> & { title?: string | undefined; note?: string } = $props();
 
   const most = $derived(needWork[0]?.students ?? 1);
   const verdict = ({ blue, red }: Record<'blue' | 'red', number>): string =>
@@ -29,7 +30,7 @@
         </p>
       {/each}
     </section>
-  {:else}<p>{m.discuss_coming()}</p>{/if}
+  {:else}<p>{note}</p>{/if}
 </div>
 
 <style>

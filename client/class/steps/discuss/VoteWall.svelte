@@ -33,7 +33,12 @@
 
   const reasons = $derived(discussion?.reasons?.shown ?? []);
   /** Measured in bytes, because a Chinese character is wider than a letter. */
-  const areReasonsLong = $derived(new Blob(reasons.map(({ text }) => text)).size > 3 * LONG);
+  const reasonBytes = $derived(new Blob(reasons.map(({ text }) => text)).size);
+  /** While the class votes, the reasons are what it discusses. Afterwards they share the space with the explanation. */
+  const reasonSize = $derived.by(() => {
+    const size = reasonBytes > 3 * LONG ? 0.75 : reasonBytes > LONG ? 1.1 : 1.45;
+    return discussion?.outcome ? 0.75 * size : size;
+  });
 </script>
 
 <div class="paper breaks" class:paired={hasPosition}>
@@ -62,7 +67,7 @@
     <Fitted reflows={isOwn(question)}><VoteOptions {discussion} /></Fitted>
     <div class="below full-row" role="status">
       {#if reasons.length > 0}
-        <ul class="reasons" class:crowded={areReasonsLong} aria-label={m.reasons_on_wall()}>
+        <ul class="reasons" style:font-size="{reasonSize}em" aria-label={m.reasons_on_wall()}>
           {#each reasons as { option, text }, i (i)}
             <li><b>{optionLabel(protocols, question, option)}</b> <q><bdi>{text}</bdi></q></li>
           {/each}
@@ -100,7 +105,7 @@
   }
   .below {
     --picture-height: 20vh;
-    max-height: 45vh;
+    max-height: 50vh;
     /* The font's descenders extend below a tight line, and would make it scroll. */
     padding-bottom: 0.2em;
     overflow-y: auto;
@@ -119,10 +124,7 @@
     gap: 0.4em 1.5em;
     margin: 0 0 0.6em;
     padding: 0;
-    font-size: 0.8em;
-  }
-  .crowded {
-    font-size: 0.6em;
+    line-height: 1.2;
   }
   .reasons li {
     display: grid;

@@ -22,6 +22,8 @@ import {
   type GameStatus,
 } from '../../../class/model/protocol-parts.ts';
 import type { JudgedEvent } from '../../../../shared/protocols/paxos/judged-event.ts';
+import { decisionOfMove } from '../../../../shared/class/marks/open-mistake.ts';
+import { outline } from '../../../../shared/protocols/paxos/outline.ts';
 
 /** This many ballot numbers without a vote count as a duel. The limit is at least the number of officers plus one. */
 const NUMBERS = 4;
@@ -68,6 +70,11 @@ export function newReader(game: WatchedGame, plot: object): GameReader {
       const view = trace.seats.views.get(seat);
       const move = view && paxosMarking.moveIn(event as GameEvent, view);
       return move ? hintsOn(view, move) : [];
+    },
+    decisionOn({ event }, seat) {
+      const view = trace.seats.views.get(seat);
+      const move = view && paxosMarking.moveIn(event as GameEvent, view);
+      return move ? decisionOfMove(outline, paxosMarking, view, move) : null;
     },
     taskOf(seat, lastAct, now) {
       const walkers = [...game.walkers.values()].filter(({ messenger }) => messenger.due !== null);

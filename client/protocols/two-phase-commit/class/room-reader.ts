@@ -20,6 +20,7 @@ import { newView, viewEvent, type PlayerView } from '../../../../shared/protocol
 import type { GameReader, GameStatus, SeatTask } from '../../../class/model/protocol-parts.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { stateWords } from '../words.ts';
+import { decisionOfMove } from '../../../../shared/class/marks/open-mistake.ts';
 
 export interface TwoPhaseReading extends GameStatus {
   readonly result: Outcome;
@@ -63,6 +64,11 @@ export function newTwoPhaseReader(game: WatchedGame, { scene }: Partial<RoomSett
       const view = views.get(seat);
       const move = view && teaching.marking.moveIn(event as GameEvent, view);
       return move ? hintsOn(view, move) : [];
+    },
+    decisionOn({ event }, seat) {
+      const view = views.get(seat);
+      const move = view && teaching.marking.moveIn(event as GameEvent, view);
+      return move ? decisionOfMove(outline, teaching.marking, view, move) : null;
     },
     taskOf(seat, lastAct, now) {
       const view = views.get(seat);

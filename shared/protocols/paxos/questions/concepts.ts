@@ -94,6 +94,9 @@ export const RULE_CONCEPTS: Readonly<Record<RuleId, Concept>> = {
   D4: 'choosing',
 };
 
+/** Refusing an accept is a decision about accepting. */
+export const REPLY_CONCEPTS = { L1: { accept: 'accepting' }, L2: { accept: 'accepting' } } as const;
+
 export function conceptOfRule(rule: RuleId): Concept {
   return RULE_CONCEPTS[rule];
 }

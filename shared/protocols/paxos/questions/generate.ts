@@ -83,7 +83,7 @@ export const questions: QuestionGenerator = {
     return questionForPlayer(topic as Topic, seed, view as PlayerView);
   },
   solve: (question) => solve(question as PosedQuestion)?.id,
-  revisions: [(topic, seed) => standaloneQuestion(topic as StandaloneTopic, seed, 2)],
+  revisions: [2, 3].map((version) => (topic, seed) => standaloneQuestion(topic as StandaloneTopic, seed, version)),
   suits: (question, place) => suits(question as Question, place),
 };
 

@@ -25,7 +25,7 @@ const tables = docs
 const book = bookOf([row('Ann', { section: 'Lab A' })], [meeting(1), homework(1)]);
 const sheet = (column: string, details?: object) =>
   gradeFile(book, { format: 'spreadsheet', code: 'C', columns: [column], details }).text.split('\r')[0];
-const request = () => Promise.resolve({ ok: true, marks: {}, counted: {}, sessions: [], attempts: [] });
+const request = () => Promise.resolve({ ok: true, standings: {}, marks: {}, counted: {}, sessions: [], attempts: [] });
 const desk = deskView({ assignments: [{ assignment: 1, lesson: { questions: 1 } }] });
 const detailed = await Promise.all(
   book.columns.map(async (one) => sheet(one.id, await fetchDetailColumns(PROTOCOLS, request, desk, one))),

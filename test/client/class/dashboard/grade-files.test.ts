@@ -223,7 +223,7 @@ describe('as a spreadsheet', () => {
   });
 
   async function detailed(book: Gradebook, answers: Record<string, object>, desk = deskView()) {
-    const request = (name: string) => Promise.resolve({ ok: true, ...answers[name] });
+    const request = (name: string) => Promise.resolve({ ok: true, standings: {}, ...answers[name] });
     const details = await fetchDetailColumns(PROTOCOLS, request, desk, book.columns[0]);
     return records(fileOf('spreadsheet', book, { columns: [book.columns[0]?.id], details }).text);
   }
@@ -248,6 +248,7 @@ describe('as a spreadsheet', () => {
     };
     const answers = {
       marks: { marks, counted: { 'r-Ann': 's1' }, sessions: ['a', 'unreadable'] },
+      standings: { standings: { 'r-Ann': { choosing: { standing: 'needs-work', right: 3, missed: 2 } } } },
       deeds: { games: { a: [{ student: 's1', acted: true, broken: 1, lasted: 90_000 }], unreadable: null } },
     };
     const [zoe, ann] = await detailed(TERM, answers, deskView({ played: [{ session: 'a', round: 1 }] }));

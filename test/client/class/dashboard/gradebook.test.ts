@@ -33,8 +33,10 @@ const proposal = (rule: 'O3' | null): Evidence => ({
 });
 const ANN = { evidence: [proposal(null), proposal('O3')], activities: { ticket: true } };
 
-const WEAK = { standing: 'needs-work', right: 0, missed: 2 };
-const SOUND = { standing: 'understood', right: 3, missed: 0 };
+const ANNS_MARKS = { ...marksOf(PROTOCOLS, ANN), weakest: ['choosing'] };
+const ANNS_EVIDENCE = ANN.evidence.map((one) => ({ ...one, outcome: attemptOutcomeOf(one), misconception: null }));
+const WEAK = { standing: 'needs-work', right: 0, missed: 2, uncleared: 2 };
+const SOUND = { standing: 'understood', right: 3, missed: 0, uncleared: 0 };
 const STANDINGS = {
   'r-Ann': { choosing: WEAK, promising: SOUND },
   'r-Bob': { choosing: WEAK, promising: WEAK },
@@ -48,7 +50,7 @@ async function open(gradebook = TERM, rest = {}) {
   const answers: Record<string, object> = {
     gradebook: { gradebook },
     marks: {
-      marks: { s1: marksOf(PROTOCOLS, ANN) },
+      marks: { s1: ANNS_MARKS },
       counted: { 'r-Ann': 's1' },
       legacy: false,
       sessions: [],
@@ -57,9 +59,10 @@ async function open(gradebook = TERM, rest = {}) {
     records: { records: gradebook.rows },
     links: { links: [] },
     evidence: {
-      marks: marksOf(PROTOCOLS, ANN),
-      evidence: ANN.evidence.map((one) => ({ ...one, outcome: attemptOutcomeOf(one), misconception: null })),
+      marks: ANNS_MARKS,
+      evidence: ANNS_EVIDENCE,
     },
+    studentWork: { standings: STANDINGS['r-Ann'], work: [{ scope: { meeting: 1 }, evidence: ANNS_EVIDENCE }] },
   };
   request.mockImplementation((name: string) => Promise.resolve({ ok: true, ...answers[name] }));
   const { rerender, unmount } = render(Gradebook, { model, view });
@@ -125,7 +128,7 @@ test('switching the gradebook to participation marks leaves the averages unchang
   expect(taught).toEqual([]);
 });
 
-test('a student’s dialog shows average and attendance, a cell’s shows its two marks, and each the weakest concept', async () => {
+test('a student’s dialog shows average and attendance, a cell’s shows its two marks, and each leads to the work behind a need', async () => {
   const sittings = [
     [1, 'A'],
     [1, 'B'],
@@ -136,13 +139,19 @@ test('a student’s dialog shows average and attendance, a cell’s shows its tw
   const rows = [row('Ann', { section: 'A', marks: [{ understanding: 40, participation: 90 }, null] })];
   await open(bookOf(rows, [meeting(1), meeting(2)]), { sittings, meeting: 4 });
   const figures = () => [...screen.getByRole('dialog').querySelectorAll('dt, dt + dd')].map((one) => one.textContent);
-  const weakest = ['Weakest concept', conceptWords('choosing')];
+  async function expectWorkBehindNeed() {
+    await fireEvent.click(await screen.findByRole('button', { name: conceptWords('choosing') }));
+    const work = await screen.findByRole('dialog', { name: `Ann · ${conceptWords('choosing')}` });
+    await waitFor(() => expect(work.textContent).toMatch(/Needs work · 0 of 2 right.*Meeting 1.*Wrong/s));
+    await fireEvent.click(within(work).getByRole('button', { name: 'Close' }));
+  }
   await fireEvent.click(at(1, 0));
-  await waitFor(() => expect(figures()).toEqual(['Average', '20', 'Attendance', '1 of 2', ...weakest]));
+  await waitFor(() => expect(figures()).toEqual(['Average', '20', 'Attendance', '1 of 2']));
+  await expectWorkBehindNeed();
   await press('Close');
   await fireEvent.click(at(1, 2));
   await waitFor(() => expect(figures()).toEqual(['Understanding', '40', 'Participation', '90']));
-  await screen.findByText(weakest.join(': '));
+  await expectWorkBehindNeed();
   expect(screen.getByRole('dialog').querySelector('details[open]')).toBeNull();
 });
 
@@ -309,7 +318,7 @@ test('a column’s heading opens its results by concept, with evidence and an op
   await fireEvent.click(await screen.findByRole('button', { name: /^Ann, Picking the time: needs work 0\/2/ }));
   const dialog = within(screen.getByRole('dialog'));
   expect(await dialog.findAllByText(/wrote “accept #1, 06:00”/)).toHaveLength(2);
-  expect(sent('evidence')).toEqual([{ scope: { meeting: 1 }, who: 'r-Ann' }]);
+  expect(sent('studentWork')).toEqual([{ scope: { meeting: 1 }, record: 'r-Ann' }]);
   await tick('Counts towards the average');
   await press('Back to the gradebook');
   expect(taught).toEqual([{ type: 'count-column', column: 'meeting_1', on: false }]);

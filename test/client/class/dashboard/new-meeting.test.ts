@@ -43,7 +43,7 @@ describe('starting a game from the arrival step', () => {
     const { taught, view } = await arrive();
     await click(name);
     await waitFor(() => expect(taught).toMatchObject([{ type: 'set-steps' }, GO]));
-    expect(kindsOf(taught[0])).toEqual(['arrive', game.kind, 'discuss', 'ticket', 'end']);
+    expect(kindsOf(taught[0])).toEqual(['arrive', game.kind, 'discuss', 'end']);
     expect(taught[0].steps.slice(0, 2)).toEqual([
       { kind: 'arrive', minutes: null, id: view.agenda.steps[0].id },
       { ...game, id: expect.any(String) },

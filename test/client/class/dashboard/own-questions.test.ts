@@ -105,24 +105,25 @@ test('evidence shows what was asked and answered, with markup as text', async ()
   expect(container.querySelector('img')).toBeNull();
 });
 
-test('a student’s graded questions add up to their mark, apart from games and votes', () => {
+test('a student’s graded questions add up to their mark, and their concepts have the grid’s figures', () => {
   const one = (concept: string | null, outcome: string, graded: boolean) => ({ concept, outcome, graded, source: {} });
   const rows = (evidence: readonly object[], answered: number) => {
     cleanup();
     const marks = {
       ...ticketMarks(PROTOCOLS, NO_WORK, 4),
+      weakest: [],
       graded: { size: 4, answered, right: Math.min(answered, 2) },
     };
-    const { container } = render(OwnMarks, { work: { marks, evidence, activities: [], sums: [] } });
+    const standings = { promising: { standing: 'too-little', right: 1, missed: 1 } };
+    const { container } = render(OwnMarks, { work: { marks, standings, evidence, activities: [], sums: [] } });
     return [...container.querySelectorAll('h2, summary')].slice(1).map(({ textContent }) => textContent.trim());
   };
   const ticket = [one(null, 'right', true), one('promising', 'right', true), one('promising', 'wrong', true)];
   const skipped = one('promising', 'unanswered', false);
   expect(rows([...ticket, skipped, one('promising', 'right', false), one(null, 'wrong', false)], 3)).toEqual([
     'Graded questions 2 of 4 right, 1 not answered',
-    'Not graded: games and votes',
-    'Promising 1 of 1 right',
-    'Instructor’s question 0 of 1 right',
+    'Where you stand',
+    'Promising Too little evidence · 1 of 2 right',
   ]);
   expect(rows([skipped, one('promising', 'unanswered', true)], 0)).toEqual([]);
 });

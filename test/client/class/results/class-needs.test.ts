@@ -5,19 +5,22 @@ import LastMeeting from '../../../../client/class/results/LastMeeting.svelte';
 import { setHiddenOnScreen } from '../../../../client/class/model/hidden.svelte.ts';
 import ClassConcepts from '../../../../client/class/results/ClassConcepts.svelte';
 import { runningMistakes } from '../../../../client/class/rooms/people.ts';
-import { AGENDAS, withIds } from '../../../../shared/class/model/agenda.ts';
+import { AGENDAS, BATTLE_AGENDAS, minutesOf, withIds } from '../../../../shared/class/model/agenda.ts';
 import { agenda } from '../../support/agenda.ts';
 import { deskView, fakeModel } from '../../support/dashboard.ts';
+import { paxos } from '../../support/class-protocols.ts';
+import { withOpeningDiscussions } from '../../../../client/class/results/opening-discussions.ts';
+import { suggestedAgenda } from '../../../../shared/class/parts/agenda.ts';
 
 afterEach(() => {
   cleanup();
   setHiddenOnScreen('outcomes', false);
 });
 
-const WEAK = { standing: 'needs-work', right: 0, missed: 2 };
+const WEAK = { standing: 'needs-work', right: 0, missed: 2, uncleared: 2 };
 const STANDINGS = {
   r1: { choosing: WEAK, reporting: WEAK, promising: WEAK },
-  r2: { choosing: WEAK, reporting: WEAK, promising: { standing: 'understood', right: 16, missed: 1 } },
+  r2: { choosing: WEAK, reporting: WEAK, promising: { standing: 'understood', right: 16, missed: 1, uncleared: 1 } },
   r3: { choosing: WEAK },
 };
 const student = (number, name) => ({
@@ -58,15 +61,15 @@ test.each([
   [
     'playing',
     [
-      ['r1', ['G3']],
-      ['r2', ['G4']],
+      ['r1', [{ rule: 'G3', concept: 'accepting' }]],
+      ['r2', [{ rule: 'G4', concept: 'reporting' }]],
     ],
   ],
   ['over', []],
 ])('a mistake, or being stuck on a rule, shows in the grid only while its game is on (%s)', (phase, expected) => {
-  const nothing = { recovered: [], away: [], covered: [], tasks: [], idle: [], moved: [] };
+  const nothing = { decisions: [], away: [], covered: [], tasks: [], idle: [], moved: [] };
   const summary = { ...nothing, phase, session: 'g1', slips: [{ seat: 'A1', rule: 'G3' }] };
-  const room = { code: 'ROOM01', number: 1, now: 0, away: [], summary, model: { view: { seats: [], series: {} } } };
+  const room = { code: 'ROOM01', number: 1, now: 0, away: [], summary, protocol: paxos };
   const students = STUDENTS.with(1, { ...STUDENTS[1], stuck: { session: 'g1', rule: 'G4', since: 0 } });
   expect([...runningMistakes({ students, claims: [] }, [room])]).toEqual(expected);
 });
@@ -79,11 +82,27 @@ test('one press opens the meeting with a discussion of each of the two weakest c
   const button = await screen.findByRole('button', { name: 'Open by discussing “Picking the time” and “Reporting”' });
   expect(request).toHaveBeenCalledWith('standings', { scope: { meeting: 1 }, section: 'Mon' });
   expect(screen.getByRole('region').textContent).toMatch(
-    /Picking the time · 3 of 3 need work.*Promising · 1 of 2 needs work/s,
+    /Picking the time · 3 of 3 need work.*Promising · 2 of 2 got it wrong, and 1 of them needs work/s,
   );
   await fireEvent.click(button);
   const openers = ['choosing', 'reporting'].map((concept) => ({ kind: 'discuss', concept }));
-  expect(taught).toMatchObject([{ type: 'set-steps', steps: STEPS.toSpliced(1, 0, ...openers) }]);
+  const ids = STEPS.map(({ id }) => ({ id }));
+  expect(taught).toMatchObject([{ type: 'set-steps', steps: ids.toSpliced(1, 0, ...openers) }]);
+});
+
+test.each([
+  ['20 minutes of battles', paxos.outline, BATTLE_AGENDAS[20]],
+  ['50 minutes of battles', paxos.outline, BATTLE_AGENDAS[50]],
+  ['90 minutes of nights', paxos.outline, AGENDAS[90]],
+  ['no time limits', paxos.outline, AGENDAS.free],
+])('a meeting with %s keeps its length with opening discussions, and so does the next', (_, outline, steps) => {
+  const opened = withOpeningDiscussions(steps, ['choosing', 'reporting'], () => 'id');
+  const ticketOf = (some) => some.find(({ kind }) => kind === 'ticket');
+  expect([minutesOf(opened), minutesOf(suggestedAgenda(outline, opened))]).toEqual([
+    minutesOf(steps),
+    minutesOf(steps),
+  ]);
+  expect(ticketOf(opened)).toEqual(ticketOf(steps));
 });
 
 test('a concept that the agenda already discusses isn’t offered again', async () => {

@@ -35,10 +35,10 @@ test.each([
   async (fate, words, caption) => {
     const { container } = render(EvidenceList, {
       evidence: [item('choosing', { ...PROPOSAL, ...fate })],
-      isUnfolded: true,
+      isBare: true,
     });
     expect(await screen.findByText(caption)).toBeTruthy();
-    for (const text of [words, '07:00', 'Not graded']) expect(container.textContent).toContain(text);
+    for (const text of [words, '07:00']) expect(container.textContent).toContain(text);
     expect(screen.queryByRole('button', { name: 'Replay this moment' })).toBeNull();
   },
 );
@@ -101,7 +101,7 @@ test.each([
 test('a move that an earlier release stored as stopped is described as “objected to”', () => {
   render(EvidenceList, {
     evidence: [item('choosing', { ...PROPOSAL, stopped: true, held: undefined })],
-    isUnfolded: true,
+    isBare: true,
   });
   expect(screen.getByText(/The referee objected to this move/)).toBeTruthy();
 });
@@ -114,7 +114,7 @@ test('a move of two-phase commit shows the letter that it answered, and the note
     command: { type: 'answer', re: 'L1', entry: {}, reply: { kind: 'yes' } },
     held: { armies: 2, notebook: { state: 'working' }, letters: [] },
   };
-  const { container } = render(EvidenceList, { evidence: [item('recovery', source)], isUnfolded: true });
+  const { container } = render(EvidenceList, { evidence: [item('recovery', source)], isBare: true });
   await screen.findByText('Then sent');
   expect(container.querySelector('.position')?.textContent).toMatch(/prepare.*working.*yes/s);
 });
@@ -123,7 +123,9 @@ test.each([
   [0, /you haven’t finished one/],
   [8, /^Incomplete/],
 ])('a student without answers in a ticket of %i questions is told why they have no mark', (size, words) => {
-  render(OwnMarks, { work: { marks: ticketMarks(PROTOCOLS, NO_WORK, size), evidence: [], activities: [], sums: [] } });
+  render(OwnMarks, {
+    work: { marks: { ...ticketMarks(PROTOCOLS, NO_WORK, size), weakest: [] }, evidence: [], activities: [], sums: [] },
+  });
   expect(screen.getByText(words)).toBeTruthy();
 });
 
@@ -132,7 +134,12 @@ test.each([
   ['unticked', /chose not to count/],
 ])('a student whose ticket is %s is told why it gives no mark', (uncounted, words) => {
   render(OwnMarks, {
-    work: { marks: { ...ticketMarks(PROTOCOLS, NO_WORK, 0), uncounted }, evidence: [], activities: [], sums: [] },
+    work: {
+      marks: { ...ticketMarks(PROTOCOLS, NO_WORK, 0), weakest: [], uncounted },
+      evidence: [],
+      activities: [],
+      sums: [],
+    },
   });
   expect(screen.getByText(words)).toBeTruthy();
 });

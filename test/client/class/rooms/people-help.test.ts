@@ -85,7 +85,7 @@ test('a help list entry opens a read-only view of the student’s seat, and a hi
     [student('Ada', 'ROOM01', 'A2')],
   );
   await vi.advanceTimersByTimeAsync(41_200);
-  expect(entry('Ada').textContent).toMatch(/Idle 0:41\s*Has a letter to answer.$/);
+  expect(entry('Ada').textContent).toMatch(/Idle 0:41\s*Has a letter to answer.\s*$/);
   expect(screen.queryByRole('dialog')).toBeNull();
   await visit('Ada');
   const seat = await seatOf('Ada');
@@ -101,7 +101,7 @@ test('a help list entry opens a read-only view of the student’s seat, and a hi
   await fireEvent.click(button('Send a hint'));
   await settled();
   await fireEvent.click(button('Hint sent'));
-  expect(request).toHaveBeenCalledExactlyOnceWith('hint', { student: 'Ada', note, noteOnly: true });
+  expect(request).toHaveBeenCalledExactlyOnceWith('hint', { student: 'Ada', note, noteOnly: true, after: 2 });
   await vi.advanceTimersByTimeAsync(10_000);
   expect(button('Send a hint')).toBeTruthy();
   await fireEvent.click(button('More for Ada'));
@@ -256,7 +256,7 @@ test('the help list puts students who hold up a room first, then the weakest pre
   await vi.advanceTimersByTimeAsync(61_000);
   expect(listedNames()).toEqual(['Ada', 'W70', 'W50', 'W40', 'W30']);
   await fireEvent.click(button(/^W70/));
-  expect(entry('W70').textContent).toContain('Weakest at “Picking the time”');
+  expect(entry('W70').textContent).toContain('Needs work on “Picking the time”');
   expect(screen.getByRole('dialog').textContent).toContain('Earlier: The officer proposed their own time');
   expect(screen.getByRole('dialog').textContent).toContain('3 of 4 moves and 1 of 1 vote · Didn’t do the warm-up');
   await fireEvent.click(button('More controls'));
@@ -385,4 +385,27 @@ test('a student’s offline timer is reset when they reconnect', async () => {
     await vi.advanceTimersByTimeAsync(1000);
   }
   expect(list().getByText('No one needs help right now')).toBeTruthy();
+});
+
+test('an earlier mistake leads to the student’s work, and “Dealt with” sends how far their game has got', async () => {
+  const mistake = { rule: 'G3', concept: 'accepting', side: 'yes' };
+  const { request, teach } = await board(
+    [await deskRoom('ROOM01', { events: LETTER, people: { A2: {} }, rest: BATTLE })],
+    [student('Ada', 'ROOM01', 'A2', { record: 'r1', mistake })],
+  );
+  expect(entry('Ada').textContent).toMatch(/Mistake\s*Earlier:/);
+  await visit('Ada');
+  await seatOf('Ada');
+  request.mockResolvedValue({ ok: true, standings: {}, work: [] });
+  await fireEvent.click(button('Moves and answers'));
+  expect(request).toHaveBeenLastCalledWith('studentWork', { record: 'r1', scope: { meeting: 1 } });
+  await fireEvent.click(button('Dealt with'));
+  expect(teach).toHaveBeenCalledWith({ type: 'deal-with', student: 'Ada', game: { session: 'g-ROOM01', seq: 2 } });
+});
+
+test('with 400 students who all need help, the list has eight entries and begins with a raised hand', async () => {
+  const mistake = { rule: 'G3', concept: 'accepting', side: 'yes' };
+  const students = Array.from({ length: 400 }, (_, i) => student(`S${i}`, '', 'A1', { place: null, mistake }));
+  await board([await deskRoom('ROOM01', { rest: BATTLE })], students.with(399, { ...students[399], hand: 1 }));
+  expect([listedNames().length, listedNames()[0]]).toEqual([8, 'S399']);
 });

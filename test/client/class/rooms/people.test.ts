@@ -81,6 +81,7 @@ function roomWith(
   const view = hostedRoom('ROOM01', { people, ...(phase === undefined ? {} : { phase }) });
   const summary = roomSummaryOf(view, watched, trace, now);
   return {
+    protocol: paxos,
     number: 4,
     code: 'ROOM01',
     summary,
@@ -247,15 +248,68 @@ test('a broken rule is attributed to the seat that broke it', () => {
   expect(people([accept]).map(({ broken }) => broken)).toEqual([['O1'], [], [], [], [], []]);
 });
 
-test('a student who has made a mistake needs help until they have made two right moves', () => {
-  const letter = { id: 'x', from: 'P1', to: 'A1', kind: 'accept', n: 1, value: '06:00' };
-  const events = [
-    { ...numbered(0), type: 'sent', letter },
-    sent(1000, 'a', 'P1', 'A1', 4),
-    sent(1000, 'b', 'P1', 'A2', 4),
-    sent(2000, 'c', 'P1', 'A1', 7),
-  ];
-  const after = (count: number) => at('P1', people(events.slice(0, count), { now: 3000 }));
-  expect(after(3)).toMatchObject({ breaking: ['O1'], hasRecovered: false });
-  expect(after(4)).toMatchObject({ broken: ['O1'], breaking: [], hasRecovered: true });
+describe('a general who promised a lower number', () => {
+  const asks = (id: string, n: number) => [sent(0, id, n % 3 === 1 ? 'P1' : 'P2', 'A1', n), arrives(0, id)];
+  const refuses = (re: string, n: number, promised: number) => ({
+    ...numbered(0),
+    type: 'answered',
+    by: 'A1',
+    re,
+    notebook: { promised, accepted: null },
+    reply: { id: `${re}r`, from: 'A1', to: 'P1', kind: 'reject', n, promised, re },
+  });
+  function game() {
+    seq = 0;
+    return {
+      first: [...asks('a', 5), promises(0, 'A1', 'a', 'P2', 5)],
+      mistake: [...asks('b', 1), promises(0, 'A1', 'b', 'P1', 1)],
+      yes: [...asks('c', 8), promises(0, 'A1', 'c', 'P2', 8), ...asks('d', 11), promises(0, 'A1', 'd', 'P2', 11)],
+      no: [...asks('e', 4), refuses('e', 4, 11)],
+    };
+  }
+  function statusAfter(events, fields = {}) {
+    const students = STUDENTS.map((one) => (one.student === 'A1' ? { ...one, ...fields } : one));
+    return at('A1', studentStatuses({ students }, [roomWith(events, { now: 3000 })]));
+  }
+
+  test('stays listed while they only say yes, and leaves once they rightly refuse', () => {
+    const { first, mistake, yes, no } = game();
+    expect(statusAfter([...first, ...mistake, ...yes]).mistake).toMatchObject({ rule: 'G1', isEarlier: false });
+    expect(statusAfter([...first, ...mistake, ...yes, ...no]).mistake).toBeNull();
+  });
+
+  test('in an earlier battle leaves the list in the same way', () => {
+    const { first, yes, no } = game();
+    const earlier = { mistake: { rule: 'G1', concept: 'promising', side: 'yes' } };
+    expect(statusAfter([...first, ...yes], earlier).mistake).toMatchObject({ rule: 'G1', isEarlier: true });
+    expect(statusAfter([...first, ...yes, ...no], earlier).mistake).toBeNull();
+  });
+
+  test('leaves once somebody has dealt with them, unless that was before the mistake', () => {
+    const { first, mistake } = game();
+    const dealtAfter = (count) => ({ dealtWith: { game: { session: 'g-ROOM01', seq: count } } });
+    expect(statusAfter([...first, ...mistake], dealtAfter(6)).mistake).toBeNull();
+    expect(statusAfter([...first, ...mistake], dealtAfter(3)).mistake).not.toBeNull();
+  });
+
+  test('shows how the move after a hint went', () => {
+    const { first, mistake, yes } = game();
+    const sinceHint = (events, hintedAfter, rest) => statusAfter(events, { hintedAfter, ...rest }).sinceHint;
+    expect(sinceHint(first, 3)).toBe('no-move');
+    expect(sinceHint(first, 3, { warnedSinceHint: true })).toBe('warned');
+    expect(sinceHint([...first, ...mistake, ...yes], 3)).toBe('wrong');
+    expect(sinceHint([...first, ...mistake, ...yes], 6)).toBe('right');
+  });
+});
+
+test('raised hands lead the list in the order of their raising, and an earlier mistake that did harm leads the others', () => {
+  const mistake = { rule: 'G1', concept: 'promising', side: 'yes' };
+  const fields = [{ mistake }, { hand: 2000 }, { mistake: { ...mistake, harmful: true } }, { hand: 1000 }];
+  const students = fields.map((own, i) => ({ student: `s${i}`, is: 'here', place: null, ...own }));
+  expect(sortedHelpQueue(studentStatuses({ students }, [])).map(({ student }) => student)).toEqual([
+    's3',
+    's1',
+    's2',
+    's0',
+  ]);
 });

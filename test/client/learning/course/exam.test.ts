@@ -123,7 +123,7 @@ describe('the questions', () => {
   });
 
   test('a new attempt draws on the newest generator', () => {
-    expect(newExamAttempt().seed).toMatch(/^v2:/);
+    expect(newExamAttempt().seed).toMatch(/^v3:/);
   });
 
   test('the long exam’s generator still produces the same questions for each seed as in an earlier release', () => {

@@ -69,6 +69,7 @@ function requests({ code = '', room = '', session = '', claim = 1, n = 1 }) {
     readGame: { session: { session } },
     readStudent: {
       evidence: { scope: { meeting: 1 }, who: record },
+      studentWork: { record },
       markHistory: { record, column },
       answerClaim: { claim, admit: false },
       admitClaims: { claims: [{ claim, student: `s${n}` }] },
@@ -114,6 +115,7 @@ function requests({ code = '', room = '', session = '', claim = 1, n = 1 }) {
       'teach move': { student, place: null },
       'teach swap': { students: ['s1', student] },
       'teach dismiss': { student },
+      'teach deal-with': { student },
     },
     manage: {
       links: {},

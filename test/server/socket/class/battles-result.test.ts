@@ -38,7 +38,7 @@ test('a lone student’s battles and mistakes stay off the projector', async () 
 
 test('the shortlist of moments to discuss starts with the two concepts that need the most work', async () => {
   const live = await started(['reporting', 'reporting', 'reporting', 'accepting', 'accepting', 'accepting']);
-  await live.play(4);
+  await live.play(6);
   expect(live.desk.view.battles.missed).toEqual([]);
   await live.next();
   const { missed, needWork } = live.desk.view.battles;

@@ -89,6 +89,7 @@ function table({ code, token, room, sheet, attempt, pin }) {
     ['follow', { stance: 'follows' }, IN],
     ['debrief', {}, IN],
     ['lead', { cursor: null }, NONE],
+    ['study raise-hand', { on: true }, IN],
     ['study pose', {}, IN],
     ['study pick', { question: 'ticket-1-s1-1', option: 'a' }, IN],
     ['study skip', { question: 'ticket-1-s1-1' }, IN],

@@ -8,6 +8,7 @@ import { marksOf } from '../../../../shared/class/marks/marks.ts';
 import { readRecord } from '../../../../shared/engine/judge/judge.ts';
 import { march } from '../../../../shared/protocols/paxos/march/index.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
 
 const STEPS = ['arrive', 'missions', 'discuss', 'missions'].map((kind, i) => ({
   kind,
@@ -101,7 +102,9 @@ test('a student’s assessed moves include blocked and completed mistakes, and l
 });
 
 test('moves in the march add nothing to the understanding mark, even in a meeting where every attempt counts', () => {
-  const evidence = [...evidenceInMeeting(PROTOCOLS, nights[0].record, [], null).values()].flat();
+  const { record } = nights[0];
+  const verdict = protocolIn(PROTOCOLS, record.header).judge(record);
+  const evidence = [...evidenceInMeeting(PROTOCOLS, record, verdict, [], null).values()].flat();
   const { understanding, byConcept } = marksOf(PROTOCOLS, { evidence, activities: {} });
   expect(byConcept.promising.right).toBeGreaterThan(0);
   expect(understanding).toBe(0);

@@ -49,7 +49,10 @@ test('a move that the referee blocked is marked at game end, survives the gameâ€
   const scope = { meeting: 1 };
   expect(await instructor.request('marks', { scope })).toMatchObject({
     legacy: false,
-    marks: { s1: { participation: 100, understanding: 0, weakest: ['knowing'] }, s2: { participation: 0 } },
+    marks: {
+      s1: { participation: 100, understanding: 0, byConcept: { knowing: { wrong: 1 } } },
+      s2: { participation: 0 },
+    },
   });
   expect(await ann.request('evidence', { scope, who: 's1' })).toMatchObject({
     evidence: [{ outcome: 'wrong', source: { kind: 'move', rule: 'X1', stopped: true } }],

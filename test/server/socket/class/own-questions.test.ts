@@ -200,7 +200,7 @@ describe('the exit ticket with the instructor’s own questions', () => {
     await study(ada, { type: 'pick', question: (await pose(ada)).id, option: 'a' });
     await refresh(ada);
     expect(ada.desk.marks).toMatchObject({ understanding: 81, graded: { size: 7, answered: 7, right: 6 } });
-    expect(ada.desk.marks.weakest).toEqual(['majorities']);
+    expect(ada.desk.marks.byConcept.majorities).toMatchObject({ wrong: 1 });
     expect(instructor.desk.ticket).toMatchObject({ finished: 1, own: [{ tally: { a: 1 } }, { tally: { a: 1 } }] });
     expect(bo.frames.join()).not.toMatch(/More than half|In 1989/);
   });

@@ -83,7 +83,7 @@ test.each(Object.keys(WORK))(
   async (kind) => {
     const term = await openTerm();
     const asked = await WORK[kind](term, ['majorities', 'choosing', 'chosen'], NAMES);
-    expect(new Set(await versionsIn(term))).toEqual(new Set([2]));
+    expect(new Set(await versionsIn(term))).toEqual(new Set([3]));
     const concepts = asked.flat().flatMap((question) => (hasFiveGenerals(question) ? [question.concept] : []));
     expect(new Set(concepts)).toEqual(new Set(['majorities']));
     const adopts = asked.map((questions) =>
@@ -100,10 +100,10 @@ test.each(Object.keys(WORK))('a later meeting’s %s may have five generals for 
   // Homework follows the latest meeting that has begun.
   if (kind === 'homework') await term.step('end');
   const asked = await WORK[kind](term, ['choosing', 'chosen'], NAMES);
-  expect([new Set(await versionsIn(term)), asked.flat().some(hasFiveGenerals)]).toEqual([new Set([2]), true]);
+  expect([new Set(await versionsIn(term)), asked.flat().some(hasFiveGenerals)]).toEqual([new Set([3]), true]);
 });
 
-test('homework that was stored without a generator draws on version 1, and new homework on version 2', async () => {
+test('homework that was stored without a generator draws on version 1, and new homework on the newest', async () => {
   const term = await openTerm();
   const task = { kind: 'questions', concepts: CONCEPTS.slice(0, 2), count: 3 };
   await term.teach({ type: 'assign', task, title: null, until: null });
@@ -112,5 +112,5 @@ test('homework that was stored without a generator draws on version 1, and new h
   await term.restart();
   await term.homework(1, { name: 'Ann' }, [true]);
   await term.homework(2, { name: 'Ann' }, [true]);
-  expect(await versionsIn(term)).toEqual([1, 2]);
+  expect(await versionsIn(term)).toEqual([1, 3]);
 });

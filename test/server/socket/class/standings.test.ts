@@ -5,6 +5,7 @@ import { masterySet } from '../../../../shared/class/state/assignments.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { teamClass } from '../../../support/team-class.ts';
 import { accepted, DAY, entry, TermClass } from '../../../support/term-class.ts';
+import { readShelf } from '../../../../shared/host/class/snapshots.ts';
 
 const WRONG = Array(5).fill(false);
 const RIGHT = Array(10).fill(true);
@@ -71,6 +72,58 @@ test('homework from before a meeting says nothing about that meeting', async () 
   await term.step('end');
   expect(await promisingIn(term, { meeting: 2 })).toEqual(['not-met', 'not-met', 'not-met']);
 });
+
+test('a need lasts through later weeks, on a shelf too, until later work clears it', async () => {
+  const { term, ann } = await afterTicket();
+  const record = await term.recordOf('Ann');
+  for (let i = 0; i < 2; i += 1) await term.nextMeeting();
+  // A class shelves its old work only when it has enough new work for a snapshot.
+  await term.step('ticket');
+  for (let i = 0; i < 12; i += 1) await term.ticket(await term.attend(`Student ${i}`), WRONG);
+  await term.nextMeeting();
+  await term.step('end');
+  await term.restart();
+  expect(await readShelf(term.store, term.code, { meeting: 1 })).not.toBeNull();
+  const { promising } = (await standingsIn(term, { meeting: 4 }))[record];
+  expect(promising).toMatchObject({ standing: 'needs-work', missed: 5, since: 1 });
+  const { work } = accepted(await term.instructor.request('studentWork', { record }));
+  expect(work.map(({ scope, evidence }) => [scope, evidence.length])).toEqual([[{ meeting: 1 }, 5]]);
+
+  await assign(term, { meeting: 4 });
+  await term.homework(1, { as: ann }, RIGHT);
+  await term.nextMeeting();
+  expect((await standingsIn(term, { meeting: 5 }))[record]).toEqual({});
+});
+
+test.each(['promising', 'accepting'])(
+  'every ticket and every run towards mastery asks both sides of %s',
+  async (concept) => {
+    const term = await TermClass.open();
+    onTestFinished(() => term.close());
+    await term.teach({ type: 'set-steps', steps: ['arrive', 'ticket', 'end'].map((kind) => ({ kind, minutes: 6 })) });
+    const tokens = [];
+    for (let i = 0; i < 8; i += 1) tokens.push(await term.attend(`Student ${i}`));
+    await term.teach({ type: 'go', from: 0, to: 1 });
+    await assign(term, { task: { kind: 'questions', concepts: [concept], count: 2, inARow: 2 } });
+    for (const as of tokens) {
+      await term.ticket(as, RIGHT.slice(2));
+      await term.homework(1, { as }, [true, true]);
+    }
+    await term.teach({ type: 'go', from: 1, to: 2 });
+    for (const record of Object.keys(await standingsIn(term, { meeting: 1 }))) {
+      const { work } = accepted(await term.instructor.request('studentWork', { record }));
+      const refusals = work.map(({ evidence }) =>
+        evidence
+          .filter((one) => one.concept === concept)
+          .map(({ source }) => source.answered.option.startsWith('reject')),
+      );
+      expect(refusals.map((some) => some.toSorted())).toEqual([
+        [false, true],
+        [false, true],
+      ]);
+    }
+  },
+);
 
 test('practice is proposed for the student who needs work and the absent one', async () => {
   const { term } = await afterTicket();

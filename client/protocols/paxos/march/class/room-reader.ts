@@ -31,6 +31,8 @@ import { hintsOn } from '../../../../../shared/protocols/paxos/play/help.ts';
 import type { GameReader, GameStatus, SeatTask } from '../../../../class/model/protocol-parts.ts';
 import { fortName } from '../../words/forts.ts';
 import { attackersIn } from '../tiles.ts';
+import { outline as paxosOutline } from '../../../../../shared/protocols/paxos/outline.ts';
+import { decisionOfMove } from '../../../../../shared/class/marks/open-mistake.ts';
 
 export interface MarchReading extends GameStatus, MarchSetup {
   readonly statuses: readonly FortStatus[];
@@ -71,6 +73,14 @@ export function newMarchReader(game: WatchedGame): GameReader {
       const { view } = atFort(pages, fort);
       const move = paxosMarking.moveIn(event as GameEvent, view);
       return move === null ? [] : hintsOn(view, move).map((hint) => ({ ...hint, part: fortName(march, fort) }));
+    },
+    decisionOn({ event }, seat) {
+      const fort = fortOf(event as MarchEvent);
+      const pages = views.find((one) => one.seat === seat)?.pages;
+      if (typeof fort !== 'number' || pages === undefined) return null;
+      const { view } = atFort(pages, fort);
+      const move = paxosMarking.moveIn(event as GameEvent, view);
+      return move && decisionOfMove(paxosOutline, paxosMarking, view, move);
     },
     taskOf(seat, lastAct, now) {
       const view = views.find((one) => one.seat === seat);

@@ -1,0 +1,20 @@
+/** The decisions that are a yes or a no: whether to promise, whether to accept, and whether to keep one's own time. */
+import type { Side, Sides } from '../../../engine/game/outline.ts';
+
+/** By concept: the side of each kind of reply or option. An option's id begins with its kind. */
+const SIDE_OF_KIND: Readonly<Record<string, Readonly<Record<string, Side>>>> = {
+  promising: { promise: 'yes', reject: 'no' },
+  accepting: { accepted: 'yes', reject: 'no' },
+  choosing: { any: 'yes', time: 'no' },
+};
+
+export const SIDES: Sides = {
+  // Where nothing is reported, no habit can pick a wrong time.
+  needed: { promising: ['yes', 'no'], accepting: ['yes', 'no'], choosing: ['no'] },
+  ofOption: (concept, option) => SIDE_OF_KIND[concept]?.[option.split('-')[0] ?? ''] ?? null,
+  ofMove(concept, move, letters) {
+    const { type, reply } = move as { readonly type: string; readonly reply?: { readonly kind: string } | null };
+    if (type !== 'accept') return SIDE_OF_KIND[concept]?.[reply?.kind ?? ''] ?? null;
+    return letters.some((letter) => 'accepted' in letter && letter.accepted !== null) ? 'no' : 'yes';
+  },
+};
