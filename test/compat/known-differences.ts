@@ -121,12 +121,20 @@ const SAFE_DEFAULTS: readonly Omit<KnownDifference, 'checks'>[] = [
 
 /** By the release's number. */
 const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
-  '0.10.0': [ONE_RULE, ONLY_PLAYED, ACCEPT_UNDER_ACCEPTING, TRUE_BREAKDOWN, TYPED_NAMES_MARKS, ...SAFE_DEFAULTS.map((one) => ({ ...one, checks: ['wire'] as const }))],
+  '0.10.0': [
+    ONE_RULE,
+    ONLY_PLAYED,
+    ACCEPT_UNDER_ACCEPTING,
+    TRUE_BREAKDOWN,
+    TYPED_NAMES_MARKS,
+    ...SAFE_DEFAULTS.map((one) => ({ ...one, checks: ['wire'] as const })),
+  ],
   '0.9.0': [ONE_RULE, ONLY_PLAYED, TRUE_BREAKDOWN, LADDER_ROOM, TYPED_NAMES_MARKS],
   '0.8.0': [ONE_RULE, ONLY_PLAYED, TRUE_BREAKDOWN, LADDER_ROOM, TYPED_NAMES_MARKS],
   '0.7.0': [ONE_RULE, ONLY_PLAYED, LADDER_ROOM, TYPED_NAMES_MARKS],
   '0.6.0': [ONE_RULE, LADDER_ROOM, TYPED_NAMES_MARKS],
-  '0.5.0': [ONE_RULE, 
+  '0.5.0': [
+    ONE_RULE,
     LADDER_ROOM,
     TYPED_NAMES_MARKS,
     {
@@ -136,7 +144,8 @@ const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
     },
   ],
   '0.4.0': [ONE_RULE, LADDER_ROOM, CANVAS_NAMESAKES],
-  '0.3.0': [ONE_RULE, 
+  '0.3.0': [
+    ONE_RULE,
     LADDER_ROOM,
     CANVAS_NAMESAKES,
     NOT_YET_DUE,

@@ -116,14 +116,7 @@
 </Dialog>
 {#if showsWork}
   {@const student = { record: one.record, name }}
-  <StudentWork
-    {model}
-    {view}
-    {student}
-   
-    scope={{ meeting: view.meeting }}
-    onclose={() => (showsWork = false)}
-  />
+  <StudentWork {model} {view} {student} scope={{ meeting: view.meeting }} onclose={() => (showsWork = false)} />
 {/if}
 
 <style>

@@ -28,7 +28,10 @@ const ASSIGNMENT = {
   task: PAXOS_QUESTIONS,
 };
 const WORK = {
-  marks: { ...marksOf(PROTOCOLS, { evidence: [], activities: { 'warm-up': true, 'vote 1': false, ticket: false } }), weakest: [] },
+  marks: {
+    ...marksOf(PROTOCOLS, { evidence: [], activities: { 'warm-up': true, 'vote 1': false, ticket: false } }),
+    weakest: [],
+  },
   evidence: [],
   activities: [
     { kind: 'warm-up', done: true },
