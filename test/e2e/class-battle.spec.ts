@@ -59,7 +59,7 @@ test('one press starts a battle, a stalled student gets a hint, and the room rea
   await laptopPicture('class-battle', page);
   await visit.getByRole('button', { name: 'Send a hint' }).click();
   await expect(visit.getByRole('button', { name: 'Hint sent' })).toBeVisible();
-  await expect(visit).toContainText('Has had a hint.');
+  await expect(visit).toContainText('No move since the hint.');
   await page.keyboard.press('Escape');
   await instructor.button('Resume all').click();
   await expect(ben.page.getByText(/your instructor\s*“Have you promised anything yet\?”$/).first()).toBeVisible();

@@ -3,7 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { assignmentIn, worksheetsAt } from '../../../shared/class/state/assignments.ts';
 import type { ClassEvent, ClassState } from '../../../shared/class/model/class.ts';
 import { scopeKey, workIn } from '../../../shared/class/model/evidence.ts';
-import { missedInBattles, revisitedConcepts } from '../../../shared/class/marks/missed-concepts.ts';
+import { classNeeds } from '../../../shared/class/marks/class-needs.ts';
+import { standingsOfStudent } from '../../../shared/class/marks/meeting-standings.ts';
+import { weekOf } from '../../../shared/class/marks/weeks.ts';
 import { sittingResultsOf, marksInScope, worksheetScore } from '../../../shared/class/marks/scope-marks.ts';
 import { isMap } from '../../../shared/class/collections.ts';
 import { scopesOf } from '../../../shared/class/shelves.ts';
@@ -68,6 +70,15 @@ async function taught(store: Store, shape = SHAPE): Promise<{ log: ClassLog; who
   return { log, whole: batches.flat().reduce(withEvent, NO_CLASS) };
 }
 
+/** What the class needs, as of the last meeting and this one. */
+function needsOf(state: ClassState) {
+  return [state.meeting - 1, state.meeting].map((meeting) => {
+    const viewed = { protocols: PROTOCOLS, state, week: weekOf(state, { meeting }) };
+    const standings = [...state.students.keys()].map((who) => [who, standingsOfStudent(viewed, { pseudonyms: [who] })]);
+    return classNeeds(PROTOCOLS, Object.fromEntries(standings));
+  });
+}
+
 /** What the gradebook and the views read without waiting. */
 function atHand(state: ClassState): string {
   const homework = state.assignments.map((_, i) => {
@@ -87,8 +98,7 @@ function atHand(state: ClassState): string {
     homework,
     sittingResultsOf(PROTOCOLS, state),
     assignmentViews(PROTOCOLS, state),
-    revisitedConcepts(PROTOCOLS, state),
-    missedInBattles(PROTOCOLS, state),
+    needsOf(state),
   ]);
 }
 
