@@ -92,7 +92,7 @@ function atHand(state: ClassState): string {
       ),
     ];
   });
-  const rest = { ...state, portfolio: null, quizzes: null, shelves: null };
+  const rest = { ...state, portfolio: null, quizzes: null, shelves: null, trails: null };
   return textOf([
     rest,
     homework,
