@@ -2,7 +2,8 @@
  * npm run --silent bench -- page
  *
  * Measures a new visitor on a slow network and a slow phone. Reports the times to first paint, to a working button, and
- * to the course's opening, and what a link to a puzzle or a class costs. Prints tables, then one line of JSON.
+ * to the course's opening, and what a link to a puzzle or a class costs. A student types a name as soon as there is a field, and presses the
+ * button three seconds later. `join.joinedMs` ends at the waiting room. Prints tables, then one line of JSON.
  */
 import { chromium, type BrowserContext, type Page } from '@playwright/test';
 import { BUILT_SERVER, buildIfStale } from '../tools/build.ts';
@@ -18,7 +19,8 @@ const TARGETS: Targets = {
     about: 'First paint with an empty cache, in milliseconds: the Web Vitals’ limit for a good one.',
   },
   'cold.inCourse': { most: 2500, about: 'Until the course is ready: their limit for the main content.' },
-  'join.kilobytes': { most: 150, about: 'What a link to a class loads before the name field.' },
+  'join.kilobytes': { most: 150, about: 'What a link to a class loads before the app has its form.' },
+  'join.fieldPerPainted': { most: 1.3, about: 'Until that link’s field takes a name, relative to the home page’s first paint.' },
 };
 
 const ROUNDS = 5;
@@ -28,6 +30,8 @@ const LINE = { offline: false, latency: 150, downloadThroughput: BITS / 8, uploa
 const SLOWER = 4;
 /** A person reads the first page before pressing. */
 const READS_MS = 6000;
+/** How long a student takes to tap the field, type a name and press the button. */
+const TYPES_MS = 3000;
 
 interface Visit {
   /** Milliseconds since the page was requested. */
@@ -60,6 +64,23 @@ const watch = (readsMs: number, ready = 'main .action button'): string => `
     }
     if (document.querySelector('${ready}') === null) return;
     notes.inCourse = performance.now();
+    clearInterval(watching);
+  }, 5);
+`;
+
+/** Runs in the page. Joins under this name, and records when the field was first seen, and then the waiting room. */
+const join = (name: string): string => `
+  globalThis.notes = {};
+  const watching = setInterval(() => {
+    const field = document.querySelector('input[autocomplete=nickname]');
+    if (field !== null && !('fieldMs' in notes) && performance.getEntriesByName('first-contentful-paint').length > 0) {
+      notes.fieldMs = performance.now();
+      field.value = '${name}';
+      field.dispatchEvent(new Event('input'));
+      setTimeout(() => document.querySelector('form button').click(), ${TYPES_MS});
+    }
+    if (field !== null || !document.querySelector('main')?.textContent.includes('${name}')) return;
+    notes.joinedMs = performance.now();
     clearInterval(watching);
   }, 5);
 `;
@@ -124,6 +145,21 @@ async function linkVisit(context: BrowserContext, link: string, ready: string): 
   return figures;
 }
 
+interface JoinVisit {
+  readonly fieldMs: number;
+  readonly joinedMs: number;
+}
+
+async function joinVisit(context: BrowserContext, link: string, name: string): Promise<JoinVisit> {
+  const { page } = await slowPage(context);
+  await page.addInitScript(join(name));
+  await page.goto(`http://127.0.0.1:${server.port}${link}`, { waitUntil: 'commit' });
+  await page.waitForFunction('notes.joinedMs');
+  const times = await page.evaluate<JoinVisit>('notes');
+  await context.close();
+  return times;
+}
+
 /** Opens a class as an instructor does, and returns the students' link. */
 async function classLink(context: BrowserContext): Promise<string> {
   const page = await context.newPage();
@@ -152,7 +188,8 @@ const warm: Visit[] = [];
 const reader: Visit[] = [];
 const bare: number[] = [];
 const puzzles: LinkVisit[] = [];
-const joins: LinkVisit[] = [];
+const forms: LinkVisit[] = [];
+const joins: JoinVisit[] = [];
 const newPhone = () => browser.newContext({ viewport: { width: 390, height: 844 }, locale: 'en-US' });
 const toClass = await classLink(await newPhone());
 for (let round = 0; round < ROUNDS; round += 1) {
@@ -163,17 +200,24 @@ for (let round = 0; round < ROUNDS; round += 1) {
   bare.push(await bareVisit(context));
   await context.close();
   puzzles.push(await linkVisit(await newPhone(), '/puzzles/accept-everything', 'main button'));
-  joins.push(await linkVisit(await newPhone(), toClass, 'input#name'));
+  forms.push(await linkVisit(await newPhone(), toClass, '#app input#name'));
+  joins.push(await joinVisit(await newPhone(), toClass, `Student ${round + 1}`));
 }
 await browser.close();
 await server.stop();
 const quickest = (visits: readonly LinkVisit[]) => visits.toSorted((a, b) => a.inCourse - b.inCourse)[0];
+const soonest = (part: keyof JoinVisit): number => Math.round(Math.min(...joins.map((one) => one[part])));
 const figures = {
   cold: best(cold),
   warm: best(warm),
   reader: best(reader),
   puzzle: quickest(puzzles),
-  join: quickest(joins),
+  join: {
+    ...quickest(forms),
+    fieldMs: soonest('fieldMs'),
+    joinedMs: soonest('joinedMs'),
+    fieldPerPainted: rounded(soonest('fieldMs') / best(cold).painted),
+  },
   bare: { painted: Math.min(...bare) },
 };
 const ratios = {

@@ -1,6 +1,6 @@
 /**
  * Writes the home page into the built index.html, in each language, so that it is seen before any script has run. The script
- * takes its place. All other addresses have page.html.
+ * takes its place. All other addresses have page.html, which has templates of the forms for joining a room and a class.
  */
 import { createHash } from 'node:crypto';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -13,39 +13,58 @@ import { buildForNode, standInForBrowser, symbolsOf } from './page-in-node.ts';
 
 const PAGE = path.join(ROOT, 'dist', 'client');
 
-type Locale = 'en' | 'zh';
+const LOCALES = ['en', 'zh'] as const;
 
 interface Built {
   readonly render: typeof render;
   readonly HomePage: Component;
+  readonly EnterByCode: Component<{ code: string; of: 'room' | 'class'; onentered: () => void }>;
   readonly context: Map<symbol, unknown>;
   readonly SVG_SYMBOLS: string;
-  readonly language: { readonly tag: string; choose: (locale: Locale) => void };
+  readonly language: { readonly tag: string; choose: (locale: (typeof LOCALES)[number]) => void };
 }
 
-/**
- * Only links and `data-early` controls take a tap, which the app carries out later. The focus stays out, since it would be
- * lost, and ids are left to the real page.
- */
+/** Only links and `data-early` controls take a tap, which the app carries out later. */
+const withInertControls = (html: string): string =>
+  html.replaceAll(/<!--.*?-->/g, '').replaceAll(/<(?:button|input) (?![^>]*data-early)/g, '$&inert ');
+
+/** On the home page, the focus stays out, since it would be lost, and ids are left to the real page. */
 const still = (html: string): string =>
-  html
-    .replaceAll(/<!--.*?-->/g, '')
-    .replaceAll(/<(?:button|input) (?![^>]*data-early)/g, '$&inert ')
+  withInertControls(html)
     .replaceAll('<input ', '$&readonly ')
     .replaceAll(/<(?:a|button|input) (?!inert)/g, '$&tabindex="-1" ')
     .replaceAll(/ (?:id|for|aria-labelledby|aria-describedby|popovertarget)="[^"]*"/g, '');
 
-/** styles/base.css shows the reader's language alone. */
-async function screen(built: string, server: 'some' | 'none'): Promise<string> {
+async function load(built: string, server: 'some' | 'none'): Promise<Built> {
   standInForBrowser(server);
-  const { render, HomePage, context, SVG_SYMBOLS, language } = (await import(`${built}?${server}`)) as Built;
-  const say = (locale: Locale): string => {
+  return (await import(`${built}?${server}`)) as Built;
+}
+
+const symbolsFor = ({ SVG_SYMBOLS }: Built, html: string): string =>
+  `<svg class="symbols" aria-hidden="true">${symbolsOf(SVG_SYMBOLS, html)}</svg>`;
+
+/** styles/base.css shows the reader's language alone. */
+function homeScreen(built: Built): string {
+  const { render, HomePage, context, language } = built;
+  const pages = LOCALES.map((locale) => {
     language.choose(locale);
     return `<div lang="${language.tag}">${still(render(HomePage, { context }).body)}</div>`;
-  };
-  const pages = say('en') + say('zh');
-  const symbols = symbolsOf(SVG_SYMBOLS, pages);
-  return `<div id="first" aria-hidden="true"><svg class="symbols" aria-hidden="true">${symbols}</svg>${pages}</div>`;
+  }).join('');
+  return `<div id="first" aria-hidden="true">${symbolsFor(built, pages)}${pages}</div>`;
+}
+
+/** early.js shows one of these, and puts the address's code in place of the circled digits. */
+function joinTemplates(built: Built): string {
+  const { render, EnterByCode, context, language } = built;
+  const templates = LOCALES.flatMap((locale) =>
+    (['room', 'class'] as const).map((of) => {
+      language.choose(locale);
+      const { body } = render(EnterByCode, { context, props: { code: '①②③④⑤⑥', of, onentered: () => undefined } });
+      const form = withInertControls(body).replaceAll(/ (?:id|for)="/g, '$&first-');
+      return `<template data-join="${of}" lang="${language.tag}"><div id="first">${symbolsFor(built, form)}${form}</div></template>`;
+    }),
+  );
+  return templates.join('');
 }
 
 /** A name that changes with its content: a browser keeps it. */
@@ -111,18 +130,19 @@ export async function writeFirstScreens(siteHome: string): Promise<void> {
     `${needed('', entry)}<script src="./${keepForever('early.js')}">`,
   );
   const ofPages = Object.entries(NEEDED).map(([at, parts]) => needed(at, beyondEntry(parts)));
-  writeFileSync(
-    path.join(PAGE, 'page.html'),
-    page.replace('<script', (script) => ofPages.join('') + script),
-  );
   const folder = mkdtempSync(path.join(ROOT, 'dist', 'first-screen-'));
   try {
     const built = await buildForNode('pages/first-screen.ts', folder);
+    const templates = joinTemplates(await load(built, 'some'));
+    writeFileSync(
+      path.join(PAGE, 'page.html'),
+      page.replace('<script', (script) => ofPages.join('') + script).replace('<div id="app"></div>', (app) => app + templates),
+    );
     for (const [home, server] of [
       [file, 'some'],
       [siteHome, 'none'],
     ] as const) {
-      const first = await screen(built, server);
+      const first = homeScreen(await load(built, server));
       writeFileSync(
         home,
         page

@@ -5,6 +5,7 @@ import { OFFERED_PROTOCOLS } from '../protocols/registry.ts';
 
 export { render } from 'svelte/server';
 export { default as HomePage } from './HomePage.svelte';
+export { default as EnterByCode } from '../game/room/joining/EnterByCode.svelte';
 export { SVG_SYMBOLS } from '../ui/parts/symbols.ts';
 export { language } from '../platform/i18n/language.svelte.ts';
 

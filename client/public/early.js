@@ -49,23 +49,43 @@
   const preferred = [recall('language') ?? '', ...navigator.languages].map((tag) => tag.toLowerCase().split('-')[0]);
   page.lang = preferred.find((tag) => tag === 'en' || tag === 'zh') === 'zh' ? 'zh-CN' : 'en';
 
-  // The prerendered home page can be tapped before the app runs. client/main.ts then starts at a link's address, and
-  // client/platform/browser/navigation.ts presses the real control.
+  // A link to a room or a class shows its form at once, unless this browser has been there or the link says who it is for.
+  // The template has circled digits in place of the code. See tools/first-screen.ts.
+  const showJoinForm = () => {
+    const [, kind, code] = /^\/(room|class)\/([1-9A-Z][0-9A-Z]{5})\/?$/.exec(address) ?? [];
+    const template = document.querySelector(`template[data-join=${kind}][lang=${page.lang}]`);
+    const isNew = recall(`${kind}/${code}`) === null && location.hash === '';
+    if (template === null || !isNew || isEmbedded || page.dataset.server === 'none') return;
+    template.insertAdjacentHTML(
+      'beforebegin',
+      template.innerHTML.replace(/[①-⑥]/g, (digit) => code['①②③④⑤⑥'.indexOf(digit)]),
+    );
+    const field = document.querySelector('#first input');
+    field.value = history.state?.typed ?? recall('name') ?? '';
+    field.addEventListener('compositionstart', () => (field.dataset.composing = ''));
+    field.addEventListener('compositionend', () => delete field.dataset.composing);
+  };
+  document.addEventListener('readystatechange', showJoinForm, { once: true });
+
+  // A prerendered page can be tapped before the app runs. client/main.ts then starts at a link's address, and
+  // client/platform/browser/prerendered.ts presses the real control.
   addEventListener('click', (event) => {
-    const tapped = event.target.closest?.('#first a:not([target]), #first [data-early]');
+    const tapped = event.target.closest?.('#first :is(a:not([target]), button[data-early], [readonly][data-early])');
     if (!tapped || (tapped.href && (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey))) return;
     event.preventDefault();
     document.querySelector('#first .tapped')?.classList.remove('tapped');
     tapped.classList.add('tapped');
   });
 
-  // Many browsers never retry a module that has failed, so only a new document can start the first page. Nothing has been
-  // typed by then. The count prevents an endless loop.
+  // Many browsers never retry a module that has failed, so only a new document can start the first page. The history
+  // entry keeps a name that has been typed, and the count prevents an endless loop.
   const restart = () => {
     if (isEmbedded) return;
     try {
       const count = Number(sessionStorage.getItem('restarts')) + 1;
       sessionStorage.setItem('restarts', count);
+      const typed = document.querySelector('#first input:not([readonly])')?.value;
+      if (typed) history.replaceState({ ...history.state, typed }, '');
       if (count <= 5) location.reload();
     } catch {
       // Without storage, the reader has to reload.

@@ -7,6 +7,7 @@ import { BASE_PATH } from './base.ts';
 import { nextTask } from './frame-queue.ts';
 import { focusContent } from './keep-focus.ts';
 import { pendingPage } from './late-page.svelte.ts';
+import { replacePrerendered } from './prerendered.ts';
 
 /** Each page is a file of its own. It is fetched when its address is opened. */
 type LazyPage = () => Promise<{ readonly default: Component }>;
@@ -77,17 +78,6 @@ export function repairLocation(): void {
 function loadWhole({ pathname, search, hash = '' }: HooksContext): void {
   if (location.pathname === BASE_PATH + pathname) location.reload();
   else location.assign(`${BASE_PATH}${pathname}${serializeSearch(search) ?? ''}${hash}`);
-}
-
-/** Removes the prerendered home page, and passes a tap on one of its controls to the real one. */
-async function replacePrerendered(): Promise<void> {
-  const tapped = document.querySelector<HTMLElement>('#first .tapped')?.dataset['early'];
-  document.getElementById('first')?.remove();
-  if (tapped === undefined) return;
-  await tick();
-  const control = document.querySelector<HTMLElement>(`[data-early='${tapped}']`);
-  control?.focus();
-  control?.click();
 }
 
 /** Moves the focus to the new page, for users of a keyboard or a screen reader. */

@@ -1,3 +1,8 @@
+<script lang="ts" module>
+  /** What was done on the form of the wrong kind of page, such as a room's for a class's code. */
+  let carried: { readonly name: string; readonly isPressed: boolean } | null = null;
+</script>
+
 <script lang="ts">
   import { onDestroy, onMount, tick, untrack, type Snippet } from 'svelte';
   import { findProtocol } from '../../../../shared/engine/game/protocol-id.ts';
@@ -17,7 +22,6 @@
   import SignInButton from '../../../ui/parts/SignInButton.svelte';
   import TextField from '../../../ui/parts/TextField.svelte';
   import { offeredProtocols } from '../../../protocol.ts';
-  import CodePlate from './CodePlate.svelte';
   import { JoinQuestions, type JoinAnswer } from './join-questions.svelte.ts';
   import AdmissionRequest from './AdmissionRequest.svelte';
   import RoomNote from '../../../ui/parts/RoomNote.svelte';
@@ -26,7 +30,7 @@
   interface Props {
     code: string;
     of: 'class' | 'room';
-    /** Called when the form appears. The connection is idle from then on. */
+    /** Called once the code has been found. The connection is idle from then on. */
     onform?: () => void;
     onentered: () => void;
     /** Lists a class's homework, which can be done without joining, for the name that has been typed. */
@@ -68,7 +72,10 @@
   const earlier = untrack(() => credentials.all(code).toReversed());
 
   let looked = $state.raw<Reply<'look'> | null>(null);
-  let name = $state(earlier.length === 0 ? recallName() : '');
+  let name = $state(carried?.name ?? (earlier.length === 0 ? recallName() : ''));
+  /** The button was pressed while the code was being looked up. */
+  let isPressed = $state(carried?.isPressed ?? false);
+  carried = null;
   let error = $state<(() => string) | null>(null);
   const questions = new JoinQuestions(() => name);
   const isQuestioned = $derived(questions.current !== null);
@@ -78,6 +85,7 @@
   const card: ClassCard | null = $derived(looked?.ok === true && 'class' in looked ? looked.class : null);
   const needsSignIn = $derived(HAS_SIGN_IN && card?.locked === true);
   const leadsWithHomework = $derived(card?.homework !== undefined && !card.expectsStudents);
+  const isJoining = $derived(looked === null ? isPressed : backoff.busy);
   const words = $derived(WORDS[of]);
   const shown = $derived({ code: formatCode(code) });
 
@@ -86,8 +94,14 @@
     const reply = await backoff.ask(() => lookUpCode(code));
     if (reply === null) return;
     // The code may be a class's instead of a room's, or the reverse, and each kind has its own page.
-    if (!reply.ok || of in reply) looked = reply;
-    else void (of === 'room' ? goToClass(code) : goToRoom(code));
+    if (reply.ok && !(of in reply)) {
+      carried = { name, isPressed };
+      void (of === 'room' ? goToClass(code) : goToRoom(code));
+      return;
+    }
+    looked = reply;
+    if (reply.ok && isPressed) void enter();
+    isPressed = false;
   }
 
   async function enter(answer?: JoinAnswer): Promise<void> {
@@ -106,7 +120,8 @@
 
   function submit(event: SubmitEvent): void {
     event.preventDefault();
-    void enter();
+    if (looked === null) isPressed = true;
+    else void enter();
   }
 
   function resume(place: NamedCredential): void {
@@ -134,23 +149,18 @@
 {#snippet offer()}{#if card?.homework}{@render homework?.(card.homework, name)}{/if}{/snippet}
 
 <Page title={words.title(shown)}>
-  {#if looked === null}
-    {#if backoff.again === null}
-      <p class="muted waiting-note" role="status">{words.looking(shown)}</p>
-    {:else}
-      <section class="page-body narrow"><JoinRetryNotice again={backoff.again} /></section>
-    {/if}
-  {:else if card?.rehearsal === 'ended'}
+  {#if card?.rehearsal === 'ended'}
     <RoomNote heading={m.rehearsal_ended()} words={m.refusal_rehearsal_ended()} />
-  {:else if looked.ok}
+  {:else if looked === null || looked.ok}
     <section class="page-body narrow stack-4">
-      {#if 'room' in looked}
-        <CodePlate {code} />
+      <!-- Read out letter by letter, not as a word. -->
+      <h1 class="heading-6" aria-label={words.title({ code: [...code].join(' ') })}>{words.title(shown)}</h1>
+      {#if looked === null}
+        <p class="heading-4 muted" role="status" data-waiting>{words.looking(shown)}</p>
+      {:else if 'room' in looked}
         <p class="heading-4">{roomWords(looked.room)}</p>
       {:else}
         {@const { locked, rehearsal } = looked.class}
-        <!-- Read out letter by letter, not as a word. -->
-        <h1 class="heading-6" aria-label={m.class_title({ code: [...code].join(' ') })}>{m.class_title(shown)}</h1>
         {#if looked.class.name}<p class="heading-4 breaks"><bdi>{looked.class.name}</bdi></p>{/if}
         {#if leadsWithHomework}{@render offer()}{/if}
         {#if rehearsal !== undefined}<p class="heading-4">{m.rehearsal_join()}</p>{/if}
@@ -160,6 +170,7 @@
       <form class="slip stack-3 pad-4" novalidate aria-label={words.form()} onsubmit={submit}>
         <TextField
           id="name"
+          data-early="name"
           kind="name"
           label={m.join_name()}
           bind:value={name}
@@ -179,18 +190,18 @@
           <JoinRetryNotice again={backoff.again} />
         {:else if !isQuestioned || questions.current?.code === 'which-student'}
           <!-- Any other question has its own buttons. -->
-          <button class="button main-button" class:primary={!needsSignIn} aria-disabled={backoff.busy}>
-            {backoff.busy ? m.join_joining() : words.button()}
+          <button class="button main-button" class:primary={!needsSignIn} data-early="join" aria-disabled={isJoining}>
+            {isJoining ? m.join_joining() : words.button()}
           </button>
           {#if !needsSignIn}<p class="quiet small">{words.then()}</p>{/if}
         {/if}
       </form>
-      {#each earlier as place (place.token)}
+      {#each looked === null ? [] : earlier as place (place.token)}
         {#if place.name !== null}
           <button class="button breaks" onclick={() => resume(place)}>{m.door_continue({ name: place.name })}</button>
         {/if}
       {/each}
-      {#if card?.rehearsal === undefined}{@render instead?.()}{/if}
+      {#if looked !== null && card?.rehearsal === undefined}{@render instead?.()}{/if}
       {#if !leadsWithHomework}{@render offer()}{/if}
     </section>
   {:else if looked.code === 'unknown-room' && isSoloCode(code)}
