@@ -11,6 +11,8 @@
   import { attendanceOf } from '../../ui/words/identities.ts';
   import { isMeetingLive } from '../meetings/meeting-list.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
+  import StudentWork from '../results/StudentWork.svelte';
+  import { provideWorkDialog } from '../rooms/work-dialog.ts';
   import type { DashboardAddress } from './dashboard-address.ts';
   import DashboardTabs from './DashboardTabs.svelte';
   import SignOutDialog from './sign-out/SignOutDialog.svelte';
@@ -28,6 +30,8 @@
     children: Snippet;
   }
   let { title, code, model, view, address, panel, children }: Props = $props();
+
+  provideWorkDialog(StudentWork);
 
   const hands = $derived(view?.students.filter(({ hand, is }) => hand !== undefined && is === 'here').length ?? 0);
   let isSigningOut = $state(false);

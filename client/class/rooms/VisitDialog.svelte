@@ -6,7 +6,6 @@
   import type { DashboardProps } from '../model/class-model.svelte.ts';
   import { hidden } from '../model/hidden.svelte.ts';
   import Icon from '../../ui/parts/Icon.svelte';
-  import StudentWork from '../results/StudentWork.svelte';
   import HelpActions from './HelpActions.svelte';
   import NeedChip from './NeedChip.svelte';
   import NextStudents from './NextStudents.svelte';
@@ -22,6 +21,7 @@
   } from './people-words.ts';
   import type { RoomCardModel } from './room-card-model.svelte.ts';
   import SeatMirror from './SeatMirror.svelte';
+  import { workDialog } from './work-dialog.ts';
 
   interface Props extends DashboardProps {
     one: PersonInRoom;
@@ -59,6 +59,7 @@
   });
   /** A running game's moves aren't among a student's work yet. */
   const hasWork = $derived(one.mistake?.isEarlier === true || (struggle?.attempts.length ?? 0) > 0);
+  const StudentWork = workDialog();
   let showsWork = $state(false);
 
   async function finish(): Promise<void> {

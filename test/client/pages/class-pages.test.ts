@@ -165,7 +165,7 @@ test('the wrap-up shows the exit ticket’s mark and explains its last answer, i
   await flush();
   const source = { kind: 'question', answered: { question, option: question.key } } as const;
   const evidence = [{ concept: 'progress', outcome: 'right', graded: true, misconception: null, source }] as const;
-  line().take('evidence').answer({ ok: true, marks, evidence, activities: [], sums: [] });
+  line().take('evidence').answer({ ok: true, marks, evidence, standings: {}, activities: [], sums: [] });
   await flush();
   expect(screen.getByText('73')).toBeTruthy();
   expect(screen.getByText(explanationWords(OFFERED_PROTOCOLS, question)).closest('details')?.open).toBe(true);

@@ -3,7 +3,7 @@ import { attemptsSince, openMistakeIn } from '../../../shared/class/marks/open-m
 import { standingsOf } from '../../../shared/class/marks/standing.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 
-const move = (concept, command, rule = null, rest = {}) => ({
+const move = (concept, command, rule: string | null = null, rest = {}) => ({
   concept,
   right: rule === null,
   helped: false,

@@ -119,7 +119,7 @@ describe('the debrief after a lesson', () => {
     'awards the goal missed by a wrong %s after two right practice answers in a row',
     async (_, concept, slip) => {
       vi.spyOn(Math, 'random').mockReturnValue(0.5);
-      const { key, options } = generateQuestion(concept, 'v2:0.5', 2);
+      const { key, options } = generateQuestion(concept, 'v3:0.5', 3);
       const wrong = options.find(({ id }) => id !== key)?.id;
       slip(false);
       await over({ lesson: CROSSING });
@@ -144,7 +144,7 @@ describe('the debrief after a lesson', () => {
 
   test('in homework, right practice answers don’t change the goals that the server scored', async () => {
     vi.spyOn(Math, 'random').mockReturnValue(0.5);
-    const { key } = generateQuestion('choosing', 'v2:0.5', 2);
+    const { key } = generateQuestion('choosing', 'v3:0.5', 3);
     chose(false);
     await over({ lesson: CROSSING, attempt: { assignment: 1 } });
     for (const option of [key, key]) {

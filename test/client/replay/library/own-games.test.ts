@@ -1,5 +1,5 @@
 /** What this browser played stays here when it is over, and nothing of what others did. */
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { PlayerEvent } from '../../../../shared/protocols/paxos/play/redact.ts';
 import type { OwnMemberView } from '../../../../shared/wire/room-view.ts';
 import type { LogFrame, VerdictFrame } from '../../../../shared/wire/wire.ts';
@@ -37,6 +37,7 @@ async function enter(role: OwnMemberView['role'], ...events: readonly PlayerEven
   const log: LogFrame = { session: 'g1', from: 0, events };
   line.take('enter').answer({ ok: true, room, log, verdict: null });
   await line.flush();
+  await vi.dynamicImportSettled();
 }
 
 function verdict(): VerdictFrame {
