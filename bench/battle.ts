@@ -13,7 +13,7 @@
 import { Dice } from '../shared/engine/game/dice.ts';
 import { acceptorsOf, isAcceptor, isProposer, proposersOf } from '../shared/engine/game/seats.ts';
 import { TRICKS } from '../shared/engine/room/battle-set.ts';
-import { featsOf, followsUnchosen, gameIn, isParted, longestSilence } from './support/battle-figures.ts';
+import { featsOf, firstLetterAt, followsUnchosen, gameIn, isParted, longestSilence } from './support/battle-figures.ts';
 import { MOMENTS, predictionsIn, refutedFor, secondsOf, SHORTCUTS } from './support/battle-figures.ts';
 import { BattleTable, MISCONCEPTIONS, type Company, type Misconception } from './support/battle-table.ts';
 import { report, type Targets } from './support/targets.ts';
@@ -38,6 +38,8 @@ const TARGETS: Targets = {
   partedIfCorrect: { most: 0, about: 'The same for correct battles.' },
   'groups.*.inFourMinutes': { least: 0.95, about: 'Correct battles that end within four minutes.' },
   'groups.*.officersWait': { most: 0.7, about: 'The share of the time in which an officer has no move.' },
+  firstLetterP90S: { most: 12, about: 'Seconds until a general gets a first letter, in the worst size of group.' },
+  generalWaitP90S: { most: 25, about: 'A general’s longest time without a move, in the worst size of group.' },
   'later.*.bestRule': {
     most: 0.7,
     about: 'Later battles that the best rule about the hour or the order of proposals predicts.',
@@ -86,12 +88,14 @@ async function trialOf(size: number, number: number) {
   const later = number % 8 < 2 ? LATER_SETS : 0;
   const all = (await play(company, teaching + later)).map((battle) => {
     const game = gameIn(battle);
-    const people = battle.people.map(({ seat, busy }) => ({
+    const people = battle.people.map(({ seat, busy, longestWait }) => ({
       seat,
       feats: featsOf(game, seat),
       refuted: refutedFor(game, seat),
       waits: 1 - busy / 1000 / secondsOf(battle),
       silence: longestSilence(battle, seat),
+      firstLetter: firstLetterAt(battle, seat),
+      longestWait: longestWait / 1000,
     }));
     return {
       trick: battle.header.ambush?.trick,
@@ -123,6 +127,7 @@ const quantile = (values: readonly number[], q: number): number =>
 
 function ofBattles(battles: Trial['correct']): Figures {
   const people = battles.flatMap((one) => one.people);
+  const generals = people.filter(({ seat }) => isAcceptor(seat));
   const lengths = battles.map(({ seconds }) => seconds);
   return {
     partedIfCorrect: mean(battles.map((one) => one.isParted)),
@@ -132,6 +137,14 @@ function ofBattles(battles: Trial['correct']): Figures {
     officersWait: mean(people.flatMap(({ seat, waits }) => (isProposer(seat) ? waits : []))),
     silenceP90S: quantile(
       people.map(({ silence }) => silence),
+      0.9,
+    ),
+    firstLetterP90S: quantile(
+      generals.map(({ firstLetter }) => firstLetter),
+      0.9,
+    ),
+    generalWaitP90S: quantile(
+      generals.map(({ longestWait }) => longestWait),
       0.9,
     ),
   };
@@ -191,4 +204,6 @@ const later = {
   all: laterOf(trials),
 };
 console.table(later);
-report({ sets: SETS, ...ofSets(trials), groups, tricks, later }, TARGETS);
+const worst = (figure: string): number => Math.max(...Object.values(groups).map((one) => one[figure] ?? NaN));
+const waits = { firstLetterP90S: worst('firstLetterP90S'), generalWaitP90S: worst('generalWaitP90S') };
+report({ sets: SETS, ...ofSets(trials), ...waits, groups, tricks, later }, TARGETS);

@@ -91,6 +91,13 @@ export function longestSilence(battle: PlayedBattle, seat: Seat): number {
   return longest / 1000;
 }
 
+/** When the first letter reaches this seat, in seconds, or the battle's length if none does. */
+export function firstLetterAt(battle: PlayedBattle, seat: Seat): number {
+  const letters = lettersIn(battle);
+  const first = battle.events.find((event) => event.type === 'delivered' && letters.get(event.letter)?.to === seat);
+  return first === undefined ? secondsOf(battle) : first.at / 1000;
+}
+
 /** What a player might learn by heart. Each rule picks one of the times that were proposed, which it gets in their order. */
 const RULES: Readonly<Record<string, (times: readonly string[]) => string | undefined>> = {
   first: (times) => times[0],

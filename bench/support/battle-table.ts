@@ -58,10 +58,11 @@ export interface PlayedBattle {
   readonly events: readonly GameEvent[];
 }
 
-/** Where a person sat in a battle, and for how many milliseconds they had a move to make. */
+/** Where a person sat in a battle, for how many milliseconds they had a move to make, and their longest time without one. */
 interface Person {
   readonly seat: Seat;
   readonly busy: number;
+  readonly longestWait: number;
 }
 
 const RESEND_MS = 30_000;
@@ -202,7 +203,12 @@ export class BattleTable {
     for (const place of TRICKS.keys()) {
       await this.start(place > 0 || (this.room.state.settings.drawn === true && this.room.state.sets !== undefined));
       const played = await this.finish();
-      battles.push({ ...played, people: this.friends.map(({ play, busy }) => ({ seat: play?.seat ?? 'P1', busy })) });
+      const people = this.friends.map(({ play, busy, longestWait }) => ({
+        seat: play?.seat ?? 'P1',
+        busy,
+        longestWait,
+      }));
+      battles.push({ ...played, people });
     }
     return battles;
   }

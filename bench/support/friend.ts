@@ -39,6 +39,8 @@ export class Friend {
   moves = 0;
   /** Tonight's time with a move to make, in milliseconds. */
   busy = 0;
+  /** Tonight's longest time without a move to make, in milliseconds. */
+  longestWait = 0;
   /** An idle friend makes no move and never says that they are ready. */
   idle = false;
   readonly refusals: Refused[] = [];
@@ -49,6 +51,7 @@ export class Friend {
   #session: string | null = null;
   #seenAt = 0;
   #movesAt: number | null = null;
+  #wait = 0;
 
   constructor(world: SimulatedHost, room: Room, member: Member, habits: Habits) {
     this.#world = world;
@@ -93,6 +96,8 @@ export class Friend {
       return;
     }
     const move = (this.#habits.choose ?? advisedMove)(play, now);
+    this.#wait = move === null ? this.#wait + STEP_MS : 0;
+    this.longestWait = Math.max(this.longestWait, this.#wait);
     if (move === null) {
       this.#movesAt = null;
       return;
@@ -124,6 +129,8 @@ export class Friend {
     this.moves = 0;
     this.#movesAt = null;
     this.busy = 0;
+    this.#wait = 0;
+    this.longestWait = 0;
     this.play = you.seat === null ? null : (protocol.newView(game.header, you.seat) as PlayerView);
     this.#room.presence.follow(this.#subscriber, null, 0, (frame) => {
       if (frame !== null && 'text' in frame) this.#take(frame);

@@ -38,6 +38,21 @@ async function restart(table, friends = table.friends) {
 }
 
 describe('a set of four battles played without mistakes', () => {
+  it.each(['P1 A2 P3 A1', 'P1 A2 P3 A1 P2 A3'])(
+    'gives the generals among %s an early letter and no long wait',
+    async (names) => {
+      const table = await open(names);
+      const battles = [...(await table.playSet()), ...(await table.playSet())];
+      const generals = battles.flatMap((battle) =>
+        battle.people.flatMap(({ seat, longestWait }) =>
+          seat.startsWith('A') ? { first: figures.firstLetterAt(battle, seat), longestWait } : [],
+        ),
+      );
+      const starved = generals.filter(({ first, longestWait }) => first > 12 || longestWait > 25_000);
+      expect(starved.length / generals.length).toBeLessThan(0.25);
+    },
+  );
+
   it.each(['P1', 'A2', 'P1 A2', 'P1 P3', 'P1 A2 P3', 'P1 A2 P3 A1'])(
     'puts each of the players at %s in every situation that the set is meant to teach',
     async (names) => {

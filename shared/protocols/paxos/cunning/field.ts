@@ -20,6 +20,8 @@ const IDLE = { inCompany: 50_000, alone: 180_000 };
 const DUEL = 150_000;
 /** How long hasty officers yield to a patient one who neither moves nor gets a letter. */
 const TURN = 60_000;
+/** How long a person who is a general may go without a letter: at the start, and after their last move. */
+const STARVED = { first: 9000, later: 18_000 };
 
 export class Situation {
   readonly state: CunningState;
@@ -97,6 +99,20 @@ export class Situation {
     const since = this.isPerson(seat) ? this.dueSince(seat) : null;
     const limit = this.state.memory.people.size > 1 ? IDLE.inCompany * Math.sqrt(this.slowness) : IDLE.alone;
     return since !== null && this.hasCome(since + limit);
+  }
+
+  /** Whether the general is a person who has to wait for other people. Bots keep nobody waiting for long. */
+  mayStarve(general: Acceptor): boolean {
+    return this.isPerson(general) && this.state.memory.people.size > 1;
+  }
+
+  /** Whether the general is a person who has had nothing to do for too long, or will have in `lead` milliseconds. */
+  isStarved(general: Acceptor, lead = 0): boolean {
+    const { memory, referee } = this.state;
+    const isBusy = this.survey.open.some(({ to }) => to === general) || knowledgeOf(referee, general).told.size > 0;
+    if (!this.mayStarve(general) || isBusy) return false;
+    const limit = memory.heardAt.has(general) ? STARVED.later : STARVED.first;
+    return this.hasCome(this.#lastNewsOf(general) + limit - lead);
   }
 
   /** Whether the officer is still trying to find out the time. */

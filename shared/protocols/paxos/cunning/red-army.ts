@@ -14,6 +14,7 @@ import { exploitMistake, letRoundFinish } from './endgame.ts';
 import { Situation, type RedArmyIntent } from './field.ts';
 import { isCunning, arePeopleCutOff, isMemoryFull, newMemory, updateRedMemory, type CunningState } from './memory.ts';
 import { LetterSurvey } from './rounds.ts';
+import { botForSpareLetter, isSpare } from './spare-letters.ts';
 import { trapPlan } from './trap.ts';
 import { dueStrike, withCopy } from './tricks.ts';
 
@@ -105,7 +106,8 @@ export function botToCue(state: CunningState, now: number): Proposer | undefined
   const field = new Situation(state, new LetterSurvey(state), now);
   const people = [...state.memory.people];
   // Bots don't play an officer's battle for them while everyone is away.
-  const bot = people.some(isProposer) && people.every((seat) => field.isIdle(seat)) ? undefined : planFor(field).cue;
+  const isDeserted = people.some(isProposer) && people.every((seat) => field.isIdle(seat));
+  const bot = isDeserted ? undefined : (planFor(field).cue ?? botForSpareLetter(field));
   findings.cue = { from: now, until: field.alarm, bot };
   return bot;
 }
@@ -169,6 +171,7 @@ function holder(field: Situation): (messenger: Messenger) => boolean {
     // Hold a hasty officer's prepare while the general has a request to answer, or letters would pile up faster than that.
     const isInHand = ({ to, n }: Request): boolean => to === letter.to && n >= survey.promisedBy(to);
     if (letter.kind === 'prepare' && survey.open.some(isInHand) && field.isHasty(letter.from)) return true;
+    if (isSpare(field, letter)) return !field.isStarved(letter.to);
     // A general needn't answer a resent request while the first answer is on its way.
     return survey.isRepeat(letter) || (plan.holds(letter) && !field.isUnplanned(letter));
   };

@@ -186,13 +186,16 @@ function holdsPrepare(field: Situation, { decoy, winner, follower }: Parts, lett
   const { few, many, trick } = state.header.ambush;
   const { to, n } = letter;
   const round = survey.roundOf(letter);
+  // A promise up to the decoy's number stands in the way of no round that the plan needs.
+  if (decoy !== undefined && n <= decoy.n && field.isStarved(to)) return false;
   const getsLatePrepare = twistsOf(field).latePrepare === true && to === many.at(-1);
   if (round === decoy) return getsLatePrepare && survey.promisedBy(to) <= n;
   if (round !== winner && round !== follower) return field.holdsUntilLate(letter);
   if (few.includes(to) && field.owesVote(decoy, to)) return true;
   const isNeeded = field.voters.includes(to) || isInReserve(field, to) || (many.includes(to) && !field.won);
   if (round === follower) return isNeeded && field.owesVote(winner, to);
-  if (few.includes(to)) return trick === 'capture';
+  // The winner needs no promise from the few, so its prepare can wait until a person has nothing else to do.
+  if (few.includes(to)) return trick === 'capture' || (field.mayStarve(to) && !field.isStarved(to));
   // Until this general has promised, the decoy can still win, so proposing without it is a real mistake.
   const tempts = trick === undefined ? twistsOf(field).lonePart === 'winner' : trick === 'copy';
   if (tempts && to === many[0] && winner && decoy && isTempted(field, winner, decoy)) return true;
@@ -207,6 +210,8 @@ function holdsAccept(field: Situation, { decoy, winner }: Parts, letter: AcceptL
   const round = survey.roundOf(letter);
   if (round === decoy && few.includes(to)) return false;
   if (round === winner && field.voters.includes(to)) return few.includes(to) && field.owesVote(decoy, to);
+  // A starved reserve completes the raided officer's proposal at once. Its reply is held like any other proof.
+  if (round === winner && isInReserve(field, to) && state.memory.raided.size > 0 && field.isStarved(to)) return false;
   if (round !== decoy || winner === undefined) return field.holdsUntilLate(letter);
   // Hold this late proposal until it is too late for the winner to get a report of it, in case the general accepts it.
   const isReady =
