@@ -175,8 +175,9 @@ export class UncommittedRoom {
   #actForBot(game: RunningGame, seat: Seat, command: Move): boolean {
     if (game !== this.#game) return false;
     this.arrive();
-    // A raid may have struck so recently that the bot hasn't been told.
-    if (game.state.referee.messages.down.has(seat)) return false;
+    // A raid or the deadline may have struck so recently that the bot hasn't been told.
+    const { down, ended } = game.state.referee.messages;
+    if (ended || down.has(seat)) return false;
     const refusal = game.act(command, { role: 'player', seat }, null);
     if (refusal === null) {
       this.#deps.metrics.commands.add(command.type);

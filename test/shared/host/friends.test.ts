@@ -95,12 +95,11 @@ describe('a friend who commands the red army', () => {
     const { table, walking, order } = await inGame('P1 A2');
     const [first, second, third] = walking();
     expect(table.friends.map(({ view }) => view.game.header.redLimits)).toEqual(
-      Array(2).fill({ moves: 8, ends: 150_000 }),
+      Array(2).fill({ moves: 7, ends: 157_000 }),
     );
     const moves = [
       { type: 'capture', ...first },
       { type: 'hold', ...second },
-      { type: 'copy', ...third },
       { type: 'raid', seat: 'A1' },
       { type: 'raid', seat: 'A2' },
     ];
@@ -115,7 +114,7 @@ describe('a friend who commands the red army', () => {
       { type: 'recover', seat: 'A1' },
     ])
       expect(await order(free)).toBe('not-your-act');
-    expect([await order({ type: 'capture', ...first }), await order({ type: 'hold', ...third })]).toEqual([
+    expect([await order({ type: 'capture', ...first }), await order({ type: 'copy', ...third })]).toEqual([
       'no-messenger',
       'done',
     ]);
@@ -124,10 +123,9 @@ describe('a friend who commands the red army', () => {
     expect(events.filter(({ byRed }) => byRed).map(({ type }) => type)).toEqual([
       'captured',
       'diverted',
+      'crashed',
+      'crashed',
       'departed',
-      'crashed',
-      'crashed',
-      'diverted',
     ]);
     expect(events.some(({ type, letter }) => type === 'delivered' && letter === second.letter)).toBe(true);
     expect(events.some(({ type }) => type === 'recovered')).toBe(true);
@@ -154,7 +152,7 @@ describe('a friend who commands the red army', () => {
         settings: { ...table.room.state.settings, valley: { ...settings.valley, capture } },
       });
       const { events } = await table.playVersus();
-      winners.push([table.friends[1].view.versus.winner, events.at(-1).at === 150_000]);
+      winners.push([table.friends[1].view.versus.winner, events.at(-1).at === 157_000]);
     }
     await stopped(table, { red: 'm2' });
     expect(winners).toEqual([

@@ -95,6 +95,17 @@ describe('a match', () => {
     expect(room.versus().match).toMatchObject({ ladder: [], isOver: false });
   });
 
+  it('lets a person who is the only officer propose before the bot rival begins', async () => {
+    const room = await open(4, { m1: 'captures', m2: 'captures', m3: 'captures', m4: 'captures' });
+    for (let turn = 0; turn < 2; turn += 1) {
+      const { header, events } = (await room.play()).battle;
+      const requests = events.flatMap(({ type, letter }) => (type === 'sent' ? letter : []));
+      const before = requests.slice(0, requests.findIndex(({ kind }) => kind === 'accept') + 1);
+      expect(before.at(-1).kind).toBe('accept');
+      expect(before.map(({ from }) => from)).not.toContain(header.rival);
+    }
+  });
+
   it('repeats a turn that was stopped, which gets no time', async () => {
     const room = await open(3);
     const red = await room.begin();
@@ -109,7 +120,7 @@ describe('a match', () => {
     await room.play();
     const early = await room.join();
     expect(room.versus().match.waiting).toEqual([early.member, 'm1']);
-    expect((await room.play()).battle.header.redLimits).toEqual({ moves: 7, ends: 150_000 });
+    expect((await room.play()).battle.header.redLimits).toEqual({ moves: 7, ends: 157_000 });
     await room.play();
     await room.join();
     expect(room.versus().match).toMatchObject({ isOver: true, waiting: [] });

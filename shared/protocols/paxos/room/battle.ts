@@ -27,7 +27,7 @@ import { isMoveDue } from '../play/mission.ts';
 import { isRefused } from '../play/patience.ts';
 import type { GameState } from '../play/state.ts';
 import type { PlayerView } from '../play/view.ts';
-import { knowledgeOf } from '../referee.ts';
+import { knowledgeOf, officerIn } from '../referee.ts';
 import { sessionIndexOf } from '../replay/session-index.ts';
 import { IGNORED_MS } from './bot-policy.ts';
 
@@ -123,11 +123,8 @@ const ANNOUNCE_MS = 15_000;
 const UNCUED_MS = 60_000;
 /** The rival gives way after this many rounds without a proposal. */
 const RIVAL_ROUNDS = 3;
-/**
- * In a match, the rival's first prepare races the person's first proposal. It tries `again` after the time that another
- * officer needs for a whole round.
- */
-const RIVAL_MS = { first: 25_000, again: 40_000 };
+/** In a match, the rival tries again after the time that another officer needs for a whole round. */
+const RIVAL_AGAIN_MS = 40_000;
 /** In a match, the longest that a bot general waits for a person to answer the same request. */
 export const ANSWER_MS = 20_000;
 
@@ -193,8 +190,10 @@ function mayBeginRound(state: GameState, view: PlayerView, table: BotTable<Playe
   const isRival = seat === header.rival;
   if (isRival && header.match) {
     // A general who is still answering isn't buried in another round.
-    const isAnswering = table.people().some((one) => isAcceptor(one) && isMoveDue(state, one));
-    return !isAnswering && now >= (proposer.highest === 0 ? RIVAL_MS.first : view.lastSentAt + RIVAL_MS.again);
+    if (table.people().some((one) => isAcceptor(one) && isMoveDue(state, one))) return false;
+    if (proposer.highest > 0) return now >= view.lastSentAt + RIVAL_AGAIN_MS;
+    // The person gets to propose first, however long the red army keeps their promises from them.
+    return table.people().every((one) => isAcceptor(one) || officerIn(referee, one).proposer.accepts.size > 0);
   }
   if (isRival && proposer.accepts.size === 0 && proposer.prepared.size < RIVAL_ROUNDS) {
     // The rival starts once the leader's first letter has arrived, so that it doesn't overtake the leader's other letters.

@@ -177,18 +177,20 @@ export class CommanderClock {
   }
 
   #noteDuties(at: number, isOver: boolean): void {
-    const due = new Map([...this.#people].map((seat) => [seat, isOver ? null : this.#dutyOf(seat)]));
+    // A duty outlasts a bot's takeover, or taking the seat back would renew the time that is allowed for it.
+    const seats = [...this.#people, ...this.#duties.keys()];
+    const due = new Map(seats.map((seat) => [seat, isOver ? null : this.#dutyOf(seat)]));
     const { messengers, referee } = this.#state;
     const isStill = messengers.size + referee.messages.down.size === 0 && [...due.values()].every((one) => !one);
     // When nothing is under way, only an officer can start things again.
-    for (const seat of isStill && !isOver ? this.#people : []) if (isProposer(seat)) due.set(seat, 'retry');
+    for (const seat of isStill && !isOver ? seats : []) if (isProposer(seat)) due.set(seat, 'retry');
     for (const [seat, { name, lateAt }] of this.#duties) {
       if (due.get(seat) === name) continue;
       if (at > lateAt) this.#delays.push({ by: seat, from: lateAt, to: at });
       this.#duties.delete(seat);
     }
     for (const [seat, name] of due) {
-      if (name === null || this.#duties.has(seat)) continue;
+      if (name === null || this.#duties.has(seat) || !this.#people.has(seat)) continue;
       this.#duties.set(seat, { name, lateAt: at + (name === 'retry' ? FRIEND.silence : FAIR_MS) });
     }
   }
