@@ -22,7 +22,7 @@ import type { Presenter } from './learning/questions/presenter.ts';
 import type { ReplayPanels } from './replay/viewer/replay-panels.ts';
 import type { ReplayPart } from './replay/viewer/replay-part.ts';
 import type { DawnPart, LessonEndingProps, SettingsProps, TrueStatePart } from './game/room/protocol-parts.ts';
-import type { DeskProps } from './game/seat/desk-props.ts';
+import type { DeskProps, TryOutProps } from './game/seat/desk-props.ts';
 import type { Cast, Words } from './ui/words/protocol-words.ts';
 import type { RoadPart } from './replay/viewer/road-part.ts';
 
@@ -32,6 +32,8 @@ interface LiveParts<View extends PlayerView = PlayerView, Command extends Move =
   readonly desk: Component<DeskProps<View, Command>>;
   /** How many letters the player has yet to act on, for the title of their tab. */
   readonly lettersWaiting?: (view: View) => number;
+  /** A few moves to try on the desk while waiting for a game. Without it, a lobby shows the cast's `job`. */
+  readonly tryOut?: () => Promise<{ readonly default: Component<TryOutProps> }>;
   /** Enough of the rules for a first game. */
   readonly howToPlay?: Component<{ armies: number }>;
   /** For a protocol with `teaching`. */

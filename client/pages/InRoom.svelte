@@ -10,7 +10,7 @@
   import { playableProtocols } from '../protocol.ts';
   import HostControls from '../game/room/HostControls.svelte';
   import { tabTitle } from '../game/room/tab-title.ts';
-  import LeaveButton from '../game/room/LeaveButton.svelte';
+  import LeaveButton from '../game/seat/LeaveButton.svelte';
   import SoundSwitch from '../game/seat/SoundSwitch.svelte';
   import { refusalWords } from '../ui/words/refusals.ts';
   import Page from '../ui/parts/Page.svelte';

@@ -2,7 +2,7 @@
   import NightTrack from '../game/room/NightTrack.svelte';
   import { m } from '../platform/i18n/generated/messages.js';
   import { wantsSeat } from '../platform/net/wanted-seat.ts';
-  import LeaveButton from '../game/room/LeaveButton.svelte';
+  import LeaveButton from '../game/seat/LeaveButton.svelte';
   import type { RoomProps } from '../game/model/room-model.svelte.ts';
   import SeatBoard from '../game/room/lobby/SeatBoard.svelte';
   import WatcherList from '../game/room/lobby/WatcherList.svelte';

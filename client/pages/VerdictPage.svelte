@@ -4,6 +4,7 @@
   import { TRICKS } from '../../shared/engine/room/battle-set.ts';
   import { pageProtocol } from '../protocol.ts';
   import { focusContent } from '../platform/browser/keep-focus.ts';
+  import { tabStorage } from '../platform/browser/storage.ts';
   import { m } from '../platform/i18n/generated/messages.js';
   import AttemptOver from '../class/student/AttemptOver.svelte';
   import RoomDawn from '../game/dawn/RoomDawn.svelte';
@@ -24,7 +25,7 @@
   import FirstNight from '../game/room/lobby/FirstNight.svelte';
   import GameChoice from '../game/room/settings/GameChoice.svelte';
   import StartGameButton from '../game/room/lobby/StartGameButton.svelte';
-  import LeaveButton from '../game/room/LeaveButton.svelte';
+  import LeaveButton from '../game/seat/LeaveButton.svelte';
   import NextMission from '../game/room/campaign/NextMission.svelte';
   import MatchScreen from '../game/match/MatchScreen.svelte';
   import NextBattle from '../game/room/NextBattle.svelte';
@@ -75,14 +76,15 @@
   const endedSet = $derived(view.set?.battles.length === TRICKS.length && view.campaign === null ? view.set : null);
   /** The match of which this game was a turn. */
   const match = $derived(view.versus?.match?.last !== undefined && view.campaign === null ? view.versus.match : null);
-  /** The last game after which the reader opened the set's result or the match's ladder. */
-  let totalled = $state<string>();
+  /** The last game after which the reader opened the set's result or the match's ladder. It survives a reload. */
+  let totalled = $state(tabStorage.recall('totalled'));
   // Nobody begins a turn without having seen the time to beat.
   const isCalled = $derived(match !== null && (view.nextGame?.nextIn ?? null) !== null);
   const showsTotal = $derived(totalled === view.game?.session || isCalled);
 
   async function showTotal(): Promise<void> {
-    totalled = view.game?.session;
+    totalled = view.game?.session ?? '';
+    tabStorage.remember('totalled', totalled);
     await tick();
     focusContent();
   }

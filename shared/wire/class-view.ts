@@ -392,6 +392,8 @@ export interface StudentView {
   readonly activity: StepView;
   /** The agenda has another game after this step. */
   readonly more: boolean;
+  /** The agenda has a briefing before its next game. */
+  readonly beforeBriefing?: true;
   /** Null while the student waits. Its room is entered with the same token. */
   readonly place: SeatPlace | null;
   /** The room's number on the wall, counted from 1. Null while the student waits. */

@@ -127,17 +127,17 @@ test('five armies and twelve rounds fit a small phone, and a button that a lette
   for (const general of generals.slice(0, 4)) await answer(table, general, 'prepare', 11);
 
   const officer = await takeOver(table.at('P1'), browser, SMALL_PHONE);
-  await test.step('the last reply puts a proposal where “Not yet” was', async () => {
-    await officer.stamp('Not yet').tap({ trial: true });
-    const place = await centreOf(officer.stamp('Not yet'));
+  await test.step('the last reply adds a proposal, and a tap at that moment is ignored', async () => {
+    const last = officer.stamp(/^Propose/).last();
+    await last.tap({ trial: true });
+    const place = await centreOf(last);
+    const before = await officer.stamp(/^Propose/).count();
     await withTimeStopped(officer, async () => {
       await answer(table, 'A5', 'prepare', 11);
-      await expect(officer.stamp('Not yet')).toBeHidden();
+      await expect(officer.stamp(/^Propose/)).toHaveCount(before + 1);
       await officer.page.touchscreen.tap(...place);
     });
-    await officer.stamp('Propose 08:00').tap({ trial: true });
-    const { x } = await officer.stamp('Propose 08:00').boundingBox();
-    expect(x).toBeLessThan(place[0]);
+    await last.tap({ trial: true });
     await expect(officer.cells(11, 'promised')).toHaveCount(4);
   });
   const word = officer.page.getByRole('cell').getByText('promised', { exact: true }).last();

@@ -41,11 +41,21 @@ export function ladderHeadline(view: RoomView, { ladder, isOver }: MatchView): H
   return { words: words.startsWith(m.match_gone()) ? capitalised(words) : words, won: isOwn ? true : null };
 }
 
+/** Accounts for the whole difference between a turn's time and its clock, which had run for `played` milliseconds. */
+function leftOutWords(name: string, { seconds, wasted }: Turn, played: number): string {
+  const after = Math.floor(played / 1000) - seconds - wasted;
+  const parts = [
+    ...(after > 0 ? [m.match_after_attack({ seconds: after })] : []),
+    ...(wasted > 0 ? [m.match_wasted({ seconds: wasted })] : []),
+  ];
+  return parts.length === 0 ? '' : m.match_left_out({ name, clock: formatGameTime(played), parts: listed(parts) });
+}
+
 /** Says why the last turn is played again, or why its time is shorter than the game was. Empty if neither needs saying. */
 export function lastTurnWords(view: RoomView, { last, waiting }: MatchView): string {
   if (last === undefined || last.commander === null) return '';
   const name = nameIn(view, last.commander);
-  if (last.counts) return last.wasted > 0 ? m.match_wasted({ name, seconds: last.wasted }) : '';
+  if (last.counts) return leftOutWords(name, last, Math.min(view.game?.now ?? 0, last.ends));
   if (!waiting.includes(last.commander)) return '';
   if (last.foul === undefined) return m.match_stopped({ name });
   return m.match_again({ name, kind: last.foul.kind, culprit: nameIn(view, last.foul.by) });

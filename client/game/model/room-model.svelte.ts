@@ -93,6 +93,8 @@ export class RoomModel {
   // eslint-disable-next-line svelte/prefer-svelte-reactivity -- No page reads it.
   readonly #records = new Map<string | undefined, Promise<Reply<'record'>>>();
   #seenAt = 0;
+  /** When the connection was lost. The game's clock stands still from then on, because the server's may have stopped too. */
+  #lostAt: number | null = null;
   /** Whether the home page lists a link back to this room. Null until the first room view. */
   #listed: boolean | null = null;
 
@@ -129,7 +131,10 @@ export class RoomModel {
           this.#end('removed');
         }
       },
-      offline: () => this.#outbox.close(),
+      offline: () => {
+        this.#lostAt ??= performance.now();
+        this.#outbox.close();
+      },
       lagged: () => this.#rejoin.refresh(),
     });
     if (connection.status.state === 'online') this.#enterAgain();
@@ -218,7 +223,7 @@ export class RoomModel {
   readonly now = (): number => {
     const game = this.view?.game ?? null;
     if (game === null) return 0;
-    return game.running ? game.now + (performance.now() - this.#seenAt) * game.speed : game.now;
+    return game.running ? game.now + ((this.#lostAt ?? performance.now()) - this.#seenAt) * game.speed : game.now;
   };
 
   /** When the next game starts, on the clock of `performance.now()`. Null without a countdown. */
@@ -318,6 +323,7 @@ export class RoomModel {
     this.view = room;
     this.#load(room);
     this.#seenAt = performance.now();
+    this.#lostAt = null;
     this.#list(room);
     const { game, you } = room;
     if (game?.session !== this.verdict?.session) this.verdict = null;

@@ -206,6 +206,11 @@
     color: var(--captured);
     line-height: 1.1;
   }
+  @media not all and (max-height: 500px) {
+    .screen .raid {
+      min-height: var(--touch);
+    }
+  }
   .raging {
     border-color: var(--captured);
     background: var(--captured);

@@ -20,6 +20,7 @@
   import Badge from '../../ui/parts/Badge.svelte';
   import { useCast } from '../../ui/parts/cast.ts';
   import { placeInLanes, type LanePlacement } from './lanes.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
 
   interface Props {
     far: readonly Seat[];
@@ -51,6 +52,13 @@
     before = placeInLanes({ far, near, width: width || 390, height: height || 240 }, size, messengers, before);
     return before;
   });
+
+  /** One sender's letters differ by their addressees, and the replies by their senders. */
+  function nameOn({ from, to }: MessengerInFlight): string {
+    const person = cast.player(to);
+    if (far.includes(from)) return cast.label(from);
+    return person === null ? cast.label(to) : m.red_to({ name: person });
+  }
 </script>
 
 <div aria-live={announced ? 'polite' : 'off'} bind:clientWidth={width} bind:clientHeight={height}>
@@ -68,7 +76,7 @@
     >
       <span class="hidden">{label(messenger)}</span>
       {#if face === undefined}<b class="one-line" aria-hidden="true" data-cuts>
-          {cast.player(from) ?? cast.role(from)}
+          {nameOn(messenger)}
         </b>{/if}
       <span class="way" aria-hidden="true"><Badge seat={from} />›<Badge seat={to} /></span>
       {#if face !== undefined}

@@ -9,11 +9,12 @@
   import SureButton from '../../ui/parts/SureButton.svelte';
   import type { RoomModel } from '../model/room-model.svelte.ts';
   import { nameIn, timeWords } from '../model/match-words.ts';
+  import LeaveButton from '../seat/LeaveButton.svelte';
   import { formatGameTime } from '../../ui/words/events.ts';
   import { useCast } from '../../ui/parts/cast.ts';
 
   interface Props {
-    model: Pick<RoomModel, 'rule' | 'ends'>;
+    model: Pick<RoomModel, 'rule' | 'ends' | 'arrange'>;
     view: RoomView;
     /** Null outside a lesson. */
     goal: Goal | null;
@@ -88,6 +89,7 @@
         <SureButton sure={m.host_end_sure()} onsure={end}>{m.host_end()}</SureButton>
       {/if}
     </div>
+  {:else if view.class === null}<LeaveButton {model} code={view.code} />
   {/if}
 </section>
 

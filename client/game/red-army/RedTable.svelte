@@ -19,7 +19,10 @@
   import { useCast } from '../../ui/parts/cast.ts';
 
   /** The screen of whoever commands the red army. In a campaign it has a few catches, and against friends a few moves. */
-  let { model, view }: { model: Pick<RoomModel, 'red' | 'act' | 'rule' | 'now' | 'ends' | 'lesson'>; view: RoomView } =
+  let {
+    model,
+    view,
+  }: { model: Pick<RoomModel, 'arrange' | 'red' | 'act' | 'rule' | 'now' | 'ends' | 'lesson'>; view: RoomView } =
     $props();
 
   const cast = useCast();

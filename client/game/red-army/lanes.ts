@@ -20,7 +20,7 @@ export interface LanePlacement {
 }
 
 /**
- * Gives each messenger the free cell nearest to its place on the road from its sender. `before` is the last
+ * Gives each messenger the free cell nearest to how far it has come. `before` is the last
  * result: a messenger keeps its cell until a neighbouring one is better, so that a newcomer never pushes it from under
  * a finger, and it never passes over another.
  */
@@ -43,7 +43,10 @@ export function placeInLanes(
     // Traffic keeps to the left, so that messengers don't meet head on.
     const side = layout.far.includes(to) ? -1 : 1;
     const place = pointOnRoad(layout, from, to, progress);
-    const goal = { x: place.x + (side * size.width) / 4, y: place.y };
+    // It keeps to the lane of the far camp that it serves, so that letters from one sender don't bunch up.
+    const served = [to, from].find((seat) => layout.far.includes(seat));
+    const x = served === undefined ? place.x : (layout.width * (layout.far.indexOf(served) + 0.5)) / layout.far.length;
+    const goal = { x: x + (side * size.width) / 4, y: place.y };
     // Sideways distance counts double, so that a messenger queues in its lane rather than leaving it.
     const distance = ({ x, y }: Point): number => Math.round(Math.hypot(2 * (x - goal.x), y - goal.y));
     const own = points.get(key);

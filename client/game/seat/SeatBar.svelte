@@ -41,7 +41,7 @@
   <span class="red"><Icon name="attack" /></span>
   <h1 class="capital">{m.desk_red()}</h1>
 {:else}
-  <div class="who row-2" class:fills={item === null}>
+  <div class="who row-2" class:fills={item === null} class:whole={limits !== undefined && secret !== ''}>
     <Badge seat={play.seat} />
     <div class:tight={hasClock}>
       <h1 class="capital" data-cuts>{cast.label(play.seat)}</h1>
@@ -59,9 +59,11 @@
     <b class="one-line fault-text" data-cuts>
       {view?.red ? m.versus_against({ name: view.red.name ?? m.desk_red() }) : m.versus_left_short()}
     </b>
-    {#if view?.red}{best === undefined
-        ? m.versus_moves({ count: limits.moves })
-        : m.versus_best({ time: timeWords(best.seconds) })}{/if}
+    {#if view?.red}<span>
+        {best === undefined
+          ? m.versus_moves({ count: limits.moves })
+          : m.versus_best({ time: timeWords(best.seconds) })}
+      </span>{/if}
   </p>
   <Countdown
     now={model.now}
@@ -109,10 +111,20 @@
   }
   .foe {
     display: grid;
-    flex: none;
-    max-width: 6rem;
+    flex: 0 1 6rem;
+    min-width: 0;
+    container-type: inline-size;
     line-height: 1.15;
     text-align: right;
+  }
+  /* An officer needs to see their own time, so on the narrowest screens the opponent gives way. */
+  .whole {
+    flex-shrink: 0;
+  }
+  @container (max-width: 4.5rem) {
+    .foe > * {
+      display: none;
+    }
   }
   .aside {
     flex: 1 1 0;

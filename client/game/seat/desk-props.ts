@@ -1,5 +1,6 @@
 import type { Snippet } from 'svelte';
 import type { Move } from '../../../shared/engine/game/commands.ts';
+import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { RuleId, Severity } from '../../../shared/engine/game/verdict.ts';
 import type { PlayerView } from '../../../shared/engine/game/view.ts';
 import type { LessonForPlayers } from '../../../shared/learning/lessons/for-players.ts';
@@ -23,21 +24,28 @@ export interface MoveWarning {
   readonly part?: string | undefined;
 }
 
-/** A finished game's seat, at which the player makes one move again. */
+/** A seat at which the player makes a move that is judged on the page: one of a finished game's again, or one of a try-out's. */
 export interface MoveRetry<Command extends Move = Move> extends ReplayedDesk {
   /** The mistake and a right move. The desk offers both kinds of move. */
   readonly moves: readonly Command[];
   /** Why a move would be stopped. */
   readonly hintsOn: (command: Command) => readonly MoveWarning[];
   /** The steps of help, after which `show` makes the right move. */
-  readonly hints: readonly string[];
-  readonly show: () => void;
-  readonly wait: () => void;
+  readonly help?: { readonly steps: readonly string[]; readonly show: () => void };
+  /** Given if doing nothing is one of the answers. */
+  readonly wait?: () => void;
   /** The outcome of the last attempt. It replaces the desk's prompt. */
   readonly words: string;
   readonly top: Snippet;
   /** Takes the place of the stamps once the move has been put right. */
   readonly next: Snippet | null;
+}
+
+/** What a protocol's try-out is given. `top` goes above the board, and `next` follows the last move. */
+export interface TryOutProps {
+  seat: Seat;
+  top: Snippet;
+  next: Snippet;
 }
 
 /** What a protocol's desk is given. The page around it provides the cast, with the players' names. */

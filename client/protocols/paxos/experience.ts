@@ -1,6 +1,7 @@
 /** Remembers which ideas this browser's player has met in battles, so that the desk and dawn explain each only once. */
 import type { CoachingHistory } from '../../../shared/protocols/paxos/account/own-move.ts';
 import { recall, remember, tabStorage } from '../../platform/browser/storage.ts';
+import type { PlayerHeader } from '../../../shared/protocols/paxos/play/header.ts';
 
 const MET = 'battles/met';
 // These two keys hold data about the tab's latest game.
@@ -30,4 +31,12 @@ export function experienceIn(game: string): CoachingHistory {
   const shown = keptFor(game, MET_BEFORE) ?? wordsIn(recall(MET));
   tabStorage.remember(MET_BEFORE, [game, ...shown].join(' '));
   return { slips: keptFor(game, SLIPS) ?? [], shown };
+}
+
+/** Notes whether the referee keeps silent in this battle. Returns whether that differs from this tab's last battle. */
+export function noteCoach({ id, uncoached, learnt }: PlayerHeader): boolean {
+  const coach = uncoached === true && learnt?.length !== 0 ? 'silent' : 'warning';
+  const [last = 'warning', since] = tabStorage.recall('coach')?.split(' ') ?? [];
+  if (coach !== last) tabStorage.remember('coach', `${coach} ${id}`);
+  return coach !== last || since === id;
 }

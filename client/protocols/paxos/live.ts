@@ -30,5 +30,6 @@ export default defineLive(protocol, {
   lessonSheet,
   lettersWaiting,
   mistakes,
+  tryOut: () => import('./desk/TryOutDesk.svelte'),
   words,
 });

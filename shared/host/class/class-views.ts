@@ -31,7 +31,7 @@ import type { ClassClaims } from './class-claims.ts';
 import { protocolField } from '../../engine/game/protocol-id.ts';
 import { hasEarlierTicket, isGuest, isInRecess, sittingOf, timeSince } from '../../class/state/sittings.ts';
 import { meetingSummaries } from '../../class/state/meeting-list.ts';
-import { currentTraits, isOnlyPlay } from '../../class/steps/traits.ts';
+import { currentTraits, isOnlyPlay, traitsOf } from '../../class/steps/traits.ts';
 import {
   currentWeek,
   revisitedConcepts,
@@ -151,14 +151,14 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
           ...recordNameField(names, student),
           ...mergedField(names, student),
           ...(state.hands.has(student) && { hand: state.hands.get(student) ?? 0 }),
+          ...helpFields(week, {
+            student,
+            record: names.recordOf(student),
+            work: work.get(student),
+            ticket: ticketOf(student),
+          }),
+          ...presence.hints.reportOn(state, student),
         },
-        helpFields(week, {
-          student,
-          record: names.recordOf(student),
-          work: work.get(student),
-          ticket: ticketOf(student),
-        }),
-        presence.hints.reportOn(state, student),
         names.participant(student),
         presence.whereabouts(student),
         presence.reportOf(student),
@@ -322,6 +322,8 @@ export function studentView(classroom: ViewedClass, student: Student, device: De
   const isWithheld = work !== NO_WORK && isOverridden(device, `meeting_${sitting.meeting}`);
   const marked = isWithheld ? '' : holder;
   const isSealed = isTicketSealed(state, names.register, sitting.meeting);
+  const ahead = state.plan.steps.slice(state.plan.at + 1);
+  const nextGame = ahead.findIndex((step) => rulesOf(step).games !== undefined);
   const isEnding = currentTraits(state.plan).isWrapUp && isOnlyPlay(state.plan.steps);
   const shownQuiz = quiz && quizView(protocols, state, quiz);
   const open = homework.map(({ assignment }) => assignment);
@@ -342,7 +344,8 @@ export function studentView(classroom: ViewedClass, student: Student, device: De
     ...(lockedOut && { lockedOut }),
     ...protocolField(state.settings.room),
     activity: isOutside ? { kind: 'arrive', games: 'none' } : activityOf(classroom.plan),
-    more: state.plan.steps.slice(state.plan.at + 1).some((step) => rulesOf(step).games !== undefined),
+    more: nextGame >= 0,
+    ...(ahead.slice(0, nextGame + 1).some((step) => traitsOf(step).introduces) && { beforeBriefing: true }),
     place,
     roomNumber: place === null ? null : rooms.indexOf(place.room) + 1,
     waiting,

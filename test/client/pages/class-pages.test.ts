@@ -158,7 +158,7 @@ test('a student skips questions of the exit ticket, and can go back to them afte
 test('the wrap-up shows the exit ticket’s mark and explains its last answer, instead of showing the last game', async () => {
   const question = generateQuestion('progress', 'a seed');
   const graded = { size: 5, answered: 5, right: 4 };
-  const marks = { ...studentView().marks, understanding: 73, graded, activities: { done: 1, offered: 1 } };
+  const marks = { ...studentView().marks, understanding: 73, weakest: [], graded, activities: { done: 1, offered: 1 } };
   await come(seatedView(ROOM, { activity: { kind: 'end', games: 'none' }, marks }));
   await sit(inRoom({ session: null, phase: 'over' }));
   await vi.dynamicImportSettled();

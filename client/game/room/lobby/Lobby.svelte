@@ -20,6 +20,7 @@
   import WatcherList from './WatcherList.svelte';
   import WaitingFor from './WaitingFor.svelte';
   import PlaceBadge from './PlaceBadge.svelte';
+  import TryOut from './TryOut.svelte';
 
   interface Props extends RoomProps {
     number?: number | null;
@@ -32,77 +33,98 @@
   const seated = $derived(view.class !== null && !view.you.host);
   const isGuest = $derived(view.class === null && !view.you.host);
   const place = $derived(view.you.role === 'red' ? 'red' : view.you.seat);
-  /** A guest's lobby begins with instructions for their role. */
+  /** A guest's lobby begins with instructions for their role, unless they can try it. */
   const rules = $derived.by(() => {
     if (place === null) return m.lobby_watching_hint();
     if (place === 'red') return view.versus ? m.lobby_red_versus() : cast.redGoal();
     // A lesson teaches its own rules.
     return view.lesson === null ? cast.job?.(place) : undefined;
   });
+
+  let isTrying = $state(false);
+  const mayTry = $derived(view.you.seat !== null && view.lesson === null);
 </script>
 
-<div class="lobby page-body stack-2 one-column">
-  <div>
-    {#if seated}<SeatedHere {view} {number} />
-    {:else if isGuest}
-      <section class="card stack-2 pad-4" aria-labelledby="place-heading">
-        <div class="row-2">
-          <PlaceBadge {place} />
-          <h1 class="heading-5" id="place-heading">
-            {#if place === null}{m.lobby_you_watch()}
-            {:else}{m.lobby_you_are({ who: place === 'red' ? m.lobby_red_seat() : cast.seat(place) })}{/if}
-          </h1>
-        </div>
-        {#if rules}<p>{rules}</p>{/if}
-      </section>
-    {:else if isSoloCode(view.code)}<h1 class="heading-5">{m.lobby_alone()}</h1>
-    {:else}<CodePlate code={view.code} share={view.class === null} lan={view.lan} />{/if}
+{#snippet tryButton(isPrimary: boolean)}
+  {#if mayTry}
+    <WithProtocol of={view} quiet>
+      {#snippet children({ tryOut })}
+        {#if tryOut}<button class="button" class:primary={isPrimary} onclick={() => (isTrying = true)}>
+            {m.try_seat()}
+          </button>{/if}
+      {/snippet}
+    </WithProtocol>
+  {/if}
+{/snippet}
+
+{#if isTrying && mayTry && view.you.seat !== null}
+  <TryOut of={view} seats={[view.you.seat]} onclose={() => (isTrying = false)} />
+{:else}
+  <div class="lobby page-body stack-2 one-column">
+    <div>
+      {#if seated}<SeatedHere {view} {number} />
+      {:else if isGuest}
+        <section class="card stack-2 pad-4" aria-labelledby="place-heading">
+          <div class="row-2">
+            <PlaceBadge {place} />
+            <h1 class="heading-5" id="place-heading">
+              {#if place === null}{m.lobby_you_watch()}
+              {:else}{m.lobby_you_are({ who: place === 'red' ? m.lobby_red_seat() : cast.seat(place) })}{/if}
+            </h1>
+          </div>
+          {#if rules}<p>{rules}</p>{/if}
+          {@render tryButton(true)}
+        </section>
+      {:else if isSoloCode(view.code)}<h1 class="heading-5">{m.lobby_alone()}</h1>
+      {:else}<CodePlate code={view.code} share={view.class === null} lan={view.lan} />{/if}
+    </div>
+    <div class="stack-3">
+      {#if view.class === null && view.lesson === null}<GameChoice {model} {view} />{/if}
+      {#if view.you.host}<StartGameButton {model} {view} main={false} />{:else if isGuest}<WaitingFor
+          {model}
+          {view}
+        />{/if}
+      {#if view.campaign !== null}
+        {@const { road, best } = view.campaign}
+        <FirstNight {model} {view} />
+        <NightTrack {model} {view} campaign={view.campaign} />
+        {#if road !== undefined}<p class="small">{m.march_road_next({ road })}</p>{/if}
+        <BestMarch {best} />
+      {/if}
+    </div>
+    <section aria-labelledby="seats-heading">
+      <h2 class="hidden" id="seats-heading">{m.lobby_seats()}</h2>
+      <SeatBoard {model} {view} />
+      {#if !isGuest}{@render tryButton(false)}{/if}
+      {#if view.class === null && !isSoloCode(view.code)}
+        <a class="button" href={withBase(`/room/${view.code}?player=new`)} target="_blank">
+          <Icon name="tabs" />{m.lobby_new_tab()}
+        </a>
+      {/if}
+      <WatcherList {model} {view} />
+    </section>
+    <div class="stack-2 full-row">
+      {#if view.lesson === null}
+        <Fold heading={m.lobby_rules()} beside={cast.title()} level={2}>
+          <div class="stack-2">
+            <WithProtocol of={view}>
+              {#snippet children({ howToPlay: HowToPlay })}
+                {#if HowToPlay !== undefined}<HowToPlay armies={view.armies} />{/if}
+              {/snippet}
+            </WithProtocol>
+            {#if view.campaign !== null}<p>{cast.starRules()}</p>{/if}
+          </div>
+        </Fold>
+      {/if}
+      {#if isGuest}
+        <Fold heading={m.lobby_invite()} beside={formatCode(view.code)} level={2}>
+          <div class="readable"><CodePlate code={view.code} share lan={view.lan} level={3} /></div>
+        </Fold>
+      {/if}
+      {#if view.you.host}<SettingsForm {model} />{/if}
+    </div>
   </div>
-  <div class="stack-3">
-    {#if view.class === null && view.lesson === null}<GameChoice {model} {view} />{/if}
-    {#if view.you.host}<StartGameButton {model} {view} main={false} />{:else if isGuest}<WaitingFor
-        {model}
-        {view}
-      />{/if}
-    {#if view.campaign !== null}
-      {@const { road, best } = view.campaign}
-      <FirstNight {model} {view} />
-      <NightTrack {model} {view} campaign={view.campaign} />
-      {#if road !== undefined}<p class="small">{m.march_road_next({ road })}</p>{/if}
-      <BestMarch {best} />
-    {/if}
-  </div>
-  <section aria-labelledby="seats-heading">
-    <h2 class="hidden" id="seats-heading">{m.lobby_seats()}</h2>
-    <SeatBoard {model} {view} />
-    {#if view.class === null && !isSoloCode(view.code)}
-      <a class="button" href={withBase(`/room/${view.code}?player=new`)} target="_blank">
-        <Icon name="tabs" />{m.lobby_new_tab()}
-      </a>
-    {/if}
-    <WatcherList {model} {view} />
-  </section>
-  <div class="stack-2 full-row">
-    {#if view.lesson === null}
-      <Fold heading={m.lobby_rules()} beside={cast.title()} level={2}>
-        <div class="stack-2">
-          <WithProtocol of={view}>
-            {#snippet children({ howToPlay: HowToPlay })}
-              {#if HowToPlay !== undefined}<HowToPlay armies={view.armies} />{/if}
-            {/snippet}
-          </WithProtocol>
-          {#if view.campaign !== null}<p>{cast.starRules()}</p>{/if}
-        </div>
-      </Fold>
-    {/if}
-    {#if isGuest}
-      <Fold heading={m.lobby_invite()} beside={formatCode(view.code)} level={2}>
-        <div class="readable"><CodePlate code={view.code} share lan={view.lan} level={3} /></div>
-      </Fold>
-    {/if}
-    {#if view.you.host}<SettingsForm {model} />{/if}
-  </div>
-</div>
+{/if}
 
 <style>
   @media (min-width: 62rem) {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import LeaveButton from '../LeaveButton.svelte';
+  import LeaveButton from '../../seat/LeaveButton.svelte';
   import type { RoomProps } from '../../model/room-model.svelte.ts';
   import { hostName } from '../../model/room-view.ts';
 

@@ -22,7 +22,6 @@
   import { MoveSubmitter } from '../../../game/seat/submission.svelte.ts';
   import { wasRightFirstTry, noteAnswerShown } from '../../../learning/lessons/choices.ts';
   import { pseudocode } from '../../../platform/browser/pseudocode.svelte.ts';
-  import { tabStorage } from '../../../platform/browser/storage.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { useAbsence } from '../../../ui/board/absence.ts';
   import Slip from '../../../ui/board/Slip.svelte';
@@ -33,7 +32,7 @@
   import { battleTitle, sceneTitle, trickWords } from '../../../ui/words/story.ts';
   import type { CellAction } from '../boards/RoundCell.svelte';
   import RoundTable from '../boards/RoundTable.svelte';
-  import { noteRuleWarning } from '../experience.ts';
+  import { noteCoach, noteRuleWarning } from '../experience.ts';
   import { helpWords, whyRightWords } from '../lessons/decision-words.ts';
   import GlossaryTable from '../lessons/GlossaryTable.svelte';
   import { lessonContextOf, NO_LESSON } from '../lessons/lesson-context.svelte.ts';
@@ -45,13 +44,13 @@
   import words from '../words/words.ts';
   import { deskPromptOf, isBattle, isMarkedOn, deskNextStep } from './prompt.ts';
   import { LocalDeskActions } from './asides.svelte.ts';
-  import { replyProgressOf, replyOffers, draftedReplyFor } from './general.ts';
+  import { quietSecondsOf, replyProgressOf, replyOffers, draftedReplyFor } from './general.ts';
   import GeneralDesk from './GeneralDesk.svelte';
   import { announcementsTo, lettersOf, letterCardOf, roundWarnedOf } from './letters.ts';
-  import { statusLineOf, standingOrderWords } from './line.ts';
+  import { coachWords, statusLineOf, standingOrderWords } from './line.ts';
   import { rowOfWrongMove, withWrongMove } from './marked-table.ts';
   import { dawnOffers, freeFormDraft, orderOffers, tellOffers } from './offers.ts';
-  import { stepOffers, officerOptionsOf } from './officer.ts';
+  import { hasRetryRow, officerStepsOf, retryOffers, stepOffers } from './officer.ts';
   import Rules from './Rules.svelte';
   import Tray from './Tray.svelte';
   import WriteFreely from './WriteFreely.svelte';
@@ -70,11 +69,12 @@
   const isGeneral = isAcceptor(seat);
   const isPaxos = header.letters !== 'announcements';
   const inBattle = isBattle(header);
+  /** The story's scenes have a battle's stamps too. */
+  const isOneTap = header.battle === true;
   const generals = acceptorsOf(header.armies);
 
-  const isSilent = isLive && header.uncoached === true && header.learnt?.length !== 0;
-  if (isSilent && tabStorage.recall('silent-since') === null) tabStorage.remember('silent-since', header.id);
-  const isSilenceNew = isSilent && tabStorage.recall('silent-since') === header.id;
+  const isCoachable = inBattle && (header.level === 'coached' || header.uncoached === true);
+  const hasCoachChanged = isLive && isCoachable && !untrack(() => desk.isMirror) && noteCoach(header);
 
   const here = room === null ? NO_LESSON : lessonContextOf(room);
   const practice = new MasteryTracker(play);
@@ -111,7 +111,7 @@
   /** Identifies the request that has timed out, so that a late reply doesn't withdraw the offer to ask again. */
   let overdue = -1;
 
-  // Only the next three values read the clock, so a tick that changes none of them recomputes nothing else.
+  // Only the next four values read the clock, so a tick that changes none of them recomputes nothing else.
   const isTimedOut = $derived.by(() => {
     const { view } = play;
     if (isGeneral || view.proposer.highest === 0) return false;
@@ -120,6 +120,7 @@
     return overdue === request;
   });
   const hasJustAsked = $derived(awaitsReplies(play.view, Math.max(clock.now, play.view.at)));
+  const quietSeconds = $derived(inBattle && isGeneral && isLive ? quietSecondsOf(play.view, clock.now) : null);
   const defersOrder = $derived.by(() => {
     if (!inBattle || !isGeneral || !isLive) return false;
     const officer = proposerOf(armyOf(seat));
@@ -149,7 +150,7 @@
   const letter = $derived(inbox.open as Request | null);
   const step = $derived(letter === null ? agenda.idle : deskNextStep(agenda, letter));
   /** A lesson that is played alone explains its own steps, and an exam explains none. */
-  const explainsSteps = !inBattle && past === null && header.level !== 'exam';
+  const explainsSteps = !isOneTap && past === null && header.level !== 'exam';
   const progress = $derived(
     explainsSteps && (!desk.lesson || here.company) ? replyProgressOf(play.view, letter, drafts) : null,
   );
@@ -161,19 +162,20 @@
   /** Changes when a letter arrives, and when the desk asks for something else. */
   const moment = (): string => [play.view.received.size, play.view.sent.length, step.waits ? '' : step.words].join(' ');
   const praise = $derived(praised?.moment === moment() && !inBattle ? praised.words : '');
+  const isQuiet = $derived(quietSeconds !== null && letter === null);
   const line = $derived(
-    asides.line(letter !== null) ?? statusLineOf(agenda, { letter, progress, praise, isSilenceNew }),
+    asides.line(letter !== null) ?? statusLineOf(agenda, { letter, progress, praise, hasCoachChanged, isQuiet }),
   );
 
   /** A premature move gets the same hints as one that is due, or the hint button would reveal which it is. */
   const hints = $derived.by(() => {
     if (step.help !== null || isGeneral || !isPaxos || header.level === 'exam') return step.help;
-    const { steps } = officerOptionsOf(agenda);
+    const steps = officerStepsOf(agenda);
     return steps.includes('propose') ? helpWords('accept') : steps.includes('announce') ? helpWords('claim') : null;
   });
 
   const help = $derived.by((): StepwiseHelp | null => {
-    if (retry) return retry.next ? null : { steps: retry.hints, show: retry.show };
+    if (retry) return retry.next ? null : (retry.help ?? null);
     const { move } = step;
     return hints && { steps: hints, show: header.level === 'guided' && move ? (isSent) => show(move, isSent) : null };
   });
@@ -185,19 +187,18 @@
       return [
         { key: 'script', title: m.desk_scripted(), hinted: shown !== null, onpress: () => submission.submit(scripted) },
       ];
-    if (letter !== null) return inBattle ? replyOffers(play.view, letter, shown, submission) : [];
+    if (letter !== null) return isOneTap ? replyOffers(play.view, letter, shown, submission) : [];
     if (retry) return asides.officersOffers(null, submission);
     if (isPaxos && !isGeneral) {
       if (past !== null) return [];
       // Offers dawn only when the officer is done. While waiting for replies, they would mistake a lone stamp for their next step.
-      const isDone =
-        !agenda.mayWrite || play.view.order !== undefined || officerOptionsOf(agenda).steps.includes('order');
+      const isDone = !agenda.mayWrite || play.view.order !== undefined || officerStepsOf(agenda).includes('order');
       return [...asides.officersOffers(shown, submission), ...(isDone ? dawn() : [])];
     }
     return agenda.offersOrders ? orderOffers(agenda, shown, submission) : dawn();
   });
 
-  const remedies = $derived(isLive && !isGeneral ? asides.remedies(submission) : []);
+  const remedies = $derived(isLive && !isGeneral && hasRetryRow(play.view) ? retryOffers(agenda, submission) : []);
 
   function onsent(command: PlayerCommand): void {
     practice.done(command);
@@ -228,7 +229,7 @@
     return onpress && { label, onpress };
   }
 
-  const putAside = (id: string): void => (retry ? retry.wait() : inbox.putAside(id));
+  const putAside = (id: string): void => (retry ? retry.wait?.() : inbox.putAside(id));
 
   /** Leaves a letter without a reply. What has been written for it still counts. */
   function ignore(request: Request): void {
@@ -290,6 +291,7 @@
 {/snippet}
 {#snippet rules()}
   {@render ownRules(true)}
+  {#if isCoachable}<p class="muted">{coachWords(header)}</p>{/if}
   {#if header.level !== 'exam' && isPaxos}
     <label class="option tap-line">
       <input class="small-tick-box" type="checkbox" bind:checked={pseudocode.shown} />{m.line_show()}
@@ -309,7 +311,7 @@
     letter ? [{ key: 'silence', title: m.stamp_silence(), onpress: () => (ignore(letter), close()) }] : dawn(close),
   ]}
   {#each rows as row, i (i)}
-    {@const offers = row.map((offer) => ({ ...offer, disabled: desk.paused }))}
+    {@const offers = row.map((offer) => ({ ...offer, disabled: desk.paused || offer.disabled === true }))}
     {#if row.length > 0}<Stamps label={m.desk_moves()} {offers} hasKeys={false} />{/if}
   {/each}
   <p class="muted">{standingOrderWords(play.view)}</p>
@@ -324,7 +326,7 @@
   {:else if asides.answers.length > 0}
     <!-- The answers lie where the next letter will, so that its stamps never take their place. -->
     <div class="quiz"><Stamps label={line} offers={asides.answers} firstKey={7} /></div>
-  {:else if isGeneral}<Tray {room} value={asides.guessable} bind:sent={guess} />{/if}
+  {:else if isGeneral}<Tray {room} value={asides.guessable} {quietSeconds} bind:sent={guess} />{/if}
 {/snippet}
 
 {#snippet stamps()}
@@ -376,7 +378,7 @@
       {letter}
       {submission}
       {drafts}
-      {inBattle}
+      {isOneTap}
       offersSilence={step.move?.type === 'answer' && step.move.reply === null}
       {shown}
       {progress}
@@ -384,7 +386,7 @@
       instead={announcement}
       children={stamps}
     />
-    {#if letter !== null && !inBattle && offers.length > 0}{@render stamps()}{/if}
+    {#if letter !== null && !isOneTap && offers.length > 0}{@render stamps()}{/if}
   {:else if isPaxos || retry}
     {@render announcement()}
     {#if offers.length > 0 || remedies.length === 0}{@render stamps()}{/if}

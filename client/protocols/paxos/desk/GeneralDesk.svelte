@@ -30,7 +30,7 @@
     submission: Pick<PaxosSubmitter, 'pending' | 'submit' | 'remind' | 'dismiss'>;
     drafts: MoveDrafts;
     /** A battle's stamps write and reply at once, so they are the caller's `children`. */
-    inBattle?: boolean;
+    isOneTap?: boolean;
     offersSilence: boolean;
     /** The move that a hint points at. Its controls are highlighted. */
     shown: PlayerCommand | null;
@@ -49,7 +49,7 @@
     letter,
     submission,
     drafts,
-    inBattle = false,
+    isOneTap = false,
     offersSilence,
     shown,
     progress = null,
@@ -134,13 +134,13 @@
   />
 {/snippet}
 
-<Panels tall={!inBattle}>
+<Panels tall={!isOneTap}>
   {#if letter === null}
     {@render instead()}
   {:else}
     {#key letter.id}
       <Slip from={letter.from} {sender} kind={kindWords(letter.kind)} words={requestWords(letter)}>
-        {#if !inBattle}
+        {#if !isOneTap}
           <!-- The row is highlighted only before the first promise. After that, a highlight would hint that writing is right. -->
           <Row label={m.desk_write_row()} step={notebook.promised === 0 ? rowStep(progress, 'write') : undefined} bare>
             {#if letter.kind === 'prepare' || fillsBoth}
@@ -163,7 +163,7 @@
       lineOf(m.notebook_accepted(), ({ accepted }) => (accepted === null ? '' : pairSign(accepted))),
     ]}
   >
-    {#if letter?.kind === 'prepare' && reports.length > 1 && !inBattle}
+    {#if letter?.kind === 'prepare' && reports.length > 1 && !isOneTap}
       <Row
         label={m.desk_enclose()}
         step={unreported === letter.id && sheet.report === undefined ? 'missed' : rowStep(progress, 'report')}
@@ -174,7 +174,7 @@
     {/if}
   </Notebook>
 </Panels>
-{#if letter === null || inBattle}
+{#if letter === null || isOneTap}
   {@render children()}
 {:else}
   {@const kind = right === null ? '' : (right.reply?.kind ?? null)}

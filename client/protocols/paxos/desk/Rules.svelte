@@ -51,7 +51,7 @@
   import { isAcceptor, quorumOf } from '../../../../shared/engine/game/seats.ts';
   import { ruleWords } from '../../../ui/words/by-id.ts';
   import type { DeskPrompt } from './prompt.ts';
-  import { officerOptionsOf } from './officer.ts';
+  import { officerStepsOf } from './officer.ts';
 
   /** The three rules of a role. With help on, it highlights the rule that a warning is about, or else an officer's current step. */
   let {
@@ -65,7 +65,7 @@
   const lit = $derived.by(() => {
     if (detail !== 'verdicts') return -1;
     if (warned !== undefined) return rules.findIndex(({ id }) => id === COVERED_BY[warned as RuleId]);
-    const [step] = isAcceptor(view.seat) ? [] : officerOptionsOf(agenda).steps;
+    const [step] = isAcceptor(view.seat) ? [] : officerStepsOf(agenda);
     return step === undefined ? -1 : { ask: 0, resend: -1, propose: 1, announce: 2, order: -1 }[step];
   });
 </script>

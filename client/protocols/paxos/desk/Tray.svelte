@@ -2,6 +2,7 @@
   import type { Prediction } from '../../../../shared/engine/room/events.ts';
   import type { RoomModel } from '../../../game/model/room-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
+  import { formatGameTime } from '../../../ui/words/events.ts';
 
   /** A general's empty tray. In a game with friends, it lets them make one secret guess. The next letter simply covers it. */
   interface Props {
@@ -10,8 +11,10 @@
     value: string | null;
     /** The guess that this page has sent. The room doesn't echo it, and each letter recreates the tray. */
     sent: Prediction | null;
+    /** How long no letter has come, once that is worth saying. */
+    quietSeconds: number | null;
   }
-  let { room, value, sent = $bindable() }: Props = $props();
+  let { room, value, quietSeconds, sent = $bindable() }: Props = $props();
 
   const uid = $props.id();
 
@@ -37,6 +40,9 @@
         </button>
       {/each}
     </div>
+  {/if}
+  {#if quietSeconds !== null && (own !== null || predictions === null || value === null)}
+    <p class="small muted" role="timer">{m.desk_quiet_for({ time: formatGameTime(quietSeconds * 1000) })}</p>
   {/if}
 </div>
 

@@ -1,19 +1,15 @@
-/** Desk actions that send nothing: exploring "what if" in the table, choosing to wait, and answering the general's quiz. */
+/** Desk actions that send nothing: exploring "what if" in the table, unfolding the numbers, and answering the general's quiz. */
 import { SvelteSet } from 'svelte/reactivity';
-import { quorumOf } from '../../../../shared/engine/game/seats.ts';
 import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
 import { maySuppose, playerTable } from '../../../../shared/protocols/paxos/table/seen.ts';
 import { cellKey, type Cell, type Row } from '../../../../shared/protocols/paxos/table/table.ts';
 import type { Offer } from '../../../game/seat/offer.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import { sentences } from '../../../ui/words/text.ts';
 import type { CellAction } from '../boards/RoundCell.svelte';
 import { hasSeenIdea, markIdeaSeen } from '../experience.ts';
-import { generalsWords } from '../words/letters.ts';
 import { isBattle, type DeskPrompt } from './prompt.ts';
 import { openQuestion } from './general.ts';
-import { awaitedGenerals } from './letters.ts';
-import { hasMajority, hasRetryRow, retryOffers, stepOffers, officerOptionsOf } from './officer.ts';
+import { hasMajority, stepOffers, officerStepsOf } from './officer.ts';
 import type { MoveSender } from './offers.ts';
 
 const ANSWERS = [
@@ -21,9 +17,6 @@ const ANSWERS = [
   ['no', m.desk_quiz_no, m.desk_quiz_not_no],
   ['unknown', m.desk_quiz_unknown, m.desk_quiz_right],
 ] as const;
-
-/** `urged`: the officer wanted to wait, and has been told that there is no need. */
-type Mood = 'waiting' | 'urged' | 'asking';
 
 /** If a letter covers a comment within this many milliseconds, the comment is shown again after the reply. */
 const READING_MS = 8000;
@@ -34,20 +27,19 @@ export class LocalDeskActions {
   readonly #supposed = new SvelteSet<string>();
   #hasSupposed = $state(hasSeenIdea('supposing'));
   #hasAnswered = $state(hasSeenIdea('question'));
-  /** The response to the last tap. It is dropped at the player's next event or timeout. */
-  #last = $state.raw<{ moment: string; words: () => string; is?: Mood } | null>(null);
+  /** When the officer unfolded the numbers. They fold again at the player's next event or timeout. */
+  #unfoldedAt = $state<string | null>(null);
 
   #comment = $state.raw<{ words: () => string; at: number } | null>(null);
 
   readonly table = $derived.by(() => playerTable(this.#agenda().view, this.#agenda().detail, this.#supposed));
 
   readonly #moment = $derived.by(() => `${this.#agenda().view.count} ${this.#agenda().isTimedOut}`);
-  readonly #current = $derived(this.#last?.moment === this.#moment ? this.#last : null);
+  readonly #isUnfolded = $derived(this.#unfoldedAt === this.#moment);
   readonly #isCoached = $derived.by(() => isBattle(this.#agenda().view.header) && this.#agenda().detail === 'verdicts');
   /** With too few promises no time is safe, so the desk doesn't ask which is. */
   readonly #mayChoose = $derived.by(
-    () =>
-      this.#isCoached && officerOptionsOf(this.#agenda()).steps.includes('propose') && hasMajority(this.#agenda().view),
+    () => this.#isCoached && officerStepsOf(this.#agenda()).includes('propose') && hasMajority(this.#agenda().view),
   );
 
   /** In a first battle, the officer is pointed to the “?” cells of the rows that their promises report. */
@@ -68,22 +60,18 @@ export class LocalDeskActions {
     this.#agenda = agenda;
   }
 
-  get #isWaiting(): boolean {
-    return this.#current?.is === 'waiting';
-  }
-
   /** Text that overrides the desk's usual line, if any. */
   line(hasLetter: boolean): string | undefined {
     if (hasLetter) return undefined;
     if (this.#comment !== null && this.#agenda().view.knowledge.told.size === 0) return this.#comment.words();
-    if (this.#current !== null && this.#current.is !== 'asking') return this.#current.words();
     if (this.#question !== null) return m.desk_quiz(this.#question);
     const verdicts = this.table.map(({ verdict }) => verdict);
     if (this.#mayChoose && verdicts.includes('would-be')) return m.desk_suppose_safe();
     const ruledOut = this.table.findLast(({ verdict }) => verdict === 'ruled-out')?.value;
     if (typeof ruledOut === 'string') return m.desk_suppose_ruled_out({ value: ruledOut });
     const lead = this.#leadsTo.at(-1);
-    return lead ? m.desk_suppose_lead({ n: lead.n }) : this.#current?.words();
+    if (lead) return m.desk_suppose_lead({ n: lead.n });
+    return this.#isUnfolded ? m.decide_prepare() : undefined;
   }
 
   /** Whether a promise for the officer's latest number reports this row. */
@@ -108,7 +96,6 @@ export class LocalDeskActions {
       hinted: this.#leadsTo.includes(row) && cell.state === 'unknown',
       onpress: () => {
         if (!this.#supposed.delete(key)) this.#supposed.add(key);
-        if (this.#last?.is === 'urged') this.#last = null;
         if (!this.#mayChoose || !this.table.some((one) => one.verdict === 'would-be' && this.isReported(one))) return;
         this.#hasSupposed = true;
         markIdeaSeen('supposing');
@@ -119,34 +106,19 @@ export class LocalDeskActions {
   /** The stamps on an officer's desk. `shown` is the move that a hint points at. */
   officersOffers(shown: PlayerCommand | null, sender: MoveSender): readonly Offer[] {
     const agenda = this.#agenda();
-    const { steps, mayWait } = officerOptionsOf(agenda);
-    if (this.#isWaiting && shown === null) return hasRetryRow(agenda.view) ? [] : [this.#waiting];
+    const steps = officerStepsOf(agenda);
     const numbers = stepOffers(agenda, 'ask', shown, sender);
     // If other moves are offered too, the choice of numbers is folded behind one stamp.
     const isFolded = numbers.length > 1 && steps.length > 1;
-    if (isFolded && steps.includes('ask') && (this.#current?.is === 'asking' || shown?.type === 'prepare'))
-      return [...numbers, { key: 'back', title: m.desk_not_yet(), onpress: () => this.#say(null) }];
-    const again = { key: 'again', title: m.desk_ask_again(), onpress: () => this.#say(m.decide_prepare, 'asking') };
+    if (isFolded && steps.includes('ask') && (this.#isUnfolded || shown?.type === 'prepare'))
+      return [...numbers, { key: 'back', title: m.desk_fold_numbers(), onpress: () => this.#unfold(false) }];
+    const again = { key: 'again', title: m.desk_ask_again(), onpress: () => this.#unfold(true) };
+    const wait = agenda.retry?.wait;
     return [
       ...steps.flatMap((step) => (step === 'ask' && isFolded ? again : stepOffers(agenda, step, shown, sender))),
-      ...(mayWait && this.#current?.is !== 'urged'
-        ? [{ key: 'wait', title: m.desk_not_yet(), onpress: agenda.retry?.wait ?? (() => this.#wait()) }]
-        : []),
+      // A retry always offers waiting, so that the stamp says nothing about the answer.
+      ...(wait ? [{ key: 'wait', title: m.desk_not_yet(), onpress: wait }] : []),
     ];
-  }
-
-  /** The stamps for waiting, resending and asking again, in a game in which a friend plays the red army. */
-  remedies(sender: MoveSender): readonly Offer[] {
-    const agenda = this.#agenda();
-    if (!hasRetryRow(agenda.view)) return [];
-    const wait = { key: 'wait', title: m.desk_wait(), onpress: () => this.#wait() };
-    return [this.#isWaiting ? this.#waiting : wait, ...retryOffers(agenda, sender)];
-  }
-
-  /** The stamp that stops waiting. It is always available, because no letter may ever come. */
-  get #waiting(): Offer {
-    const onpress = (): void => this.#say(null);
-    return { key: 'wait', title: m.desk_is_waiting(), detail: m.desk_stop_waiting(), pressed: true, onpress };
   }
 
   /** The accepted time about which a general may guess. Null until the quiz on whether it is chosen is over. */
@@ -170,22 +142,8 @@ export class LocalDeskActions {
         }));
   }
 
-  /** Waiting puts the stamps away until the next letter or the time-out. With help, an officer who needn't wait is told so instead. */
-  #wait(): void {
-    const { view, cast, detail } = this.#agenda();
-    const awaited = awaitedGenerals(view);
-    const mayMove = officerOptionsOf(this.#agenda()).steps.length > 0;
-    const isEnough = detail === 'verdicts' && mayMove && (hasMajority(view) || view.knowledge.known.size > 0);
-    const lead = this.#leadsTo.at(-1);
-    if (lead) this.#say(() => sentences([m.desk_enough_brief(), m.desk_suppose_lead({ n: lead.n })]), 'urged');
-    else if (isEnough)
-      this.#say(() => m.desk_enough({ quorum: quorumOf(view.header.armies), armies: view.header.armies }), 'urged');
-    else if (awaited.length === 0 || view.order !== undefined) this.#say(m.lesson_wait_letters, 'waiting');
-    else this.#say(() => m.desk_waiting({ who: generalsWords(awaited, cast) }), 'waiting');
-  }
-
-  #say(words: (() => string) | null, is?: Mood): void {
-    this.#last = words && { moment: this.#moment, words, ...(is && { is }) };
+  #unfold(isUnfolded: boolean): void {
+    this.#unfoldedAt = isUnfolded ? this.#moment : null;
     this.taps += 1;
   }
 }

@@ -131,3 +131,16 @@ export function openQuestion({ notebook, knowledge, order, received, sent, ends,
   const hasReplaced = sent.some((letter) => letter.kind === 'accepted' && letter.value !== accepted.value);
   return isOvertaken || hasReplaced || knowledge.told.size + knowledge.known.size > 0 ? null : accepted;
 }
+
+/** After this long without a letter, a general may wonder whether the game is still running. */
+const QUIET_MS = 12_000;
+
+/** How long a general has had no letter and sent none. Null until that is worth saying, and once they have been told the time. */
+export function quietSecondsOf(
+  { received, lastSentAt, knowledge, order, down, ended }: PlayerView,
+  now: number,
+): number | null {
+  const since = Math.max(0, lastSentAt, ...[...received.values()].map(({ firstAt }) => firstAt));
+  const isWaiting = knowledge.told.size === 0 && order === undefined && !down && !ended;
+  return isWaiting && now - since >= QUIET_MS ? Math.floor((now - since) / 1000) : null;
+}

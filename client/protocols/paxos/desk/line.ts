@@ -18,15 +18,17 @@ import { isBattle, deskNextStep, type DeskPrompt } from './prompt.ts';
 import type { Progress } from './general.ts';
 import { awaitedGenerals, currentRequests, repliesSince, sendersOf, silentGenerals } from './letters.ts';
 import { narrationOf } from './narration.ts';
-import { hasMajority, hasOrdered, hasRetryRow, officerOptionsOf, yesReplyKind } from './officer.ts';
+import { hasMajority, hasOrdered, hasRetryRow, officerStepsOf, yesReplyKind } from './officer.ts';
 
 interface Focus {
   readonly letter: Request | null;
   readonly progress: Progress | null;
   /** Why a lesson's last decision was right. */
   readonly praise: string;
-  /** This is the first battle in which the referee keeps silent. */
-  readonly isSilenceNew?: boolean;
+  /** The referee has fallen silent since the player's last battle, or has begun to warn again. */
+  readonly hasCoachChanged?: boolean;
+  /** A general has gone without a letter for a while. */
+  readonly isQuiet?: boolean;
 }
 
 export function statusLineOf(agenda: DeskPrompt, focus: Focus): string {
@@ -35,12 +37,18 @@ export function statusLineOf(agenda: DeskPrompt, focus: Focus): string {
   if (agenda.retry) return retryLine(agenda, focus.letter);
   if (ends !== null && order === undefined) return m.order_dawn();
   if (isAcceptor(seat) && !isLed && focus.letter === null && order !== undefined) return orderWords(agenda);
-  if (focus.isSilenceNew && view.sent.length + view.knowledge.told.size === 0 && !header.redLimits)
-    return header.learnt ? m.desk_uncoached_learnt() : m.desk_uncoached();
+  if (focus.hasCoachChanged && view.sent.length + view.knowledge.told.size === 0) return coachWords(header);
+  if (focus.isQuiet) return header.redLimits ? m.desk_quiet_versus() : m.desk_quiet();
   if (isBattle(header) && isAcceptor(seat)) return generalsLine(agenda, focus.letter);
   const isAdvised = isLed || choosesStep || header.level === 'guided' || header.letters === 'announcements';
   if (isAdvised || isAcceptor(seat)) return lessonsLine(agenda, focus);
   return sentences([focus.praise, officersLine(agenda)]);
+}
+
+/** Whether the referee warns this player before a mistake in a battle, and why. */
+export function coachWords({ uncoached, learnt, redLimits }: PlayerView['header']): string {
+  if (uncoached) return learnt ? m.desk_uncoached_learnt() : m.desk_uncoached();
+  return redLimits ? m.desk_coached_match() : m.desk_coached();
 }
 
 function retryLine(agenda: DeskPrompt, letter: Request | null): string {
@@ -127,7 +135,7 @@ function replyWords({ view, cast }: DeskPrompt): string {
 function officersLine(agenda: DeskPrompt): string {
   const { view, cast, isTimedOut, isLesson, idle, detail } = agenda;
   const { header, seat, knowledge, proposer } = view;
-  const { steps } = officerOptionsOf(agenda);
+  const steps = officerStepsOf(agenda);
   if (steps.includes('order')) return knowledge.told.size === 0 ? m.desk_how_order() : m.desk_told();
   if (hasOrdered(view) && steps.length === 0) return hasRetryRow(view) ? m.desk_news_unsure() : orderWords(agenda);
   // The others may be waiting for this officer, so the line mustn't suggest waiting for a reply.
@@ -140,19 +148,23 @@ function officersLine(agenda: DeskPrompt): string {
   const from = (kind: Reply['kind']) => named(sendersOf(view, kind), cast);
   if (steps.includes('announce') && knowledge.known.size > 0 && detail === 'verdicts')
     return request.kind === 'accept' && hasMajority(view) ? m.desk_accepted(from('accepted')) : m.desk_how_proof();
-  if (isRefused(view))
-    return steps.length === 0 && !hasRetryRow(view) ? m.desk_how_back_off() : m.desk_refused(from('reject'));
+  if (isRefused(view)) return steps.length === 0 && !hasRetryRow(view) ? m.desk_how_back_off() : refusalWords(agenda);
   const awaited = awaitedGenerals(view);
   const isStuck = isTimedOut && detail !== 'letters' && awaited.length > 0 && !hasMajority(view);
   const news = yesWords(agenda, request);
   if (news !== '' && isStuck) return m.desk_silent(named(awaited, cast));
   if (news !== '') return news;
-  if (repliesSince(view).some(({ kind, n }) => kind === 'reject' && n === request.n))
-    return m.desk_refused(from('reject'));
+  if (repliesSince(view).some(({ kind, n }) => kind === 'reject' && n === request.n)) return refusalWords(agenda);
   if (isTimedOut) return m.desk_silent(named(silentGenerals(view), cast));
   return proposer.prepared.size === 1 && request.kind === 'prepare' && !header.uncoached
     ? m.desk_round_promise()
     : m.desk_crossing();
+}
+
+/** Gives a reason only if every refusal names a higher promise. A general may also refuse by mistake. */
+function refusalWords({ view, cast }: DeskPrompt): string {
+  const isOutbid = repliesSince(view).every((one) => one.kind !== 'reject' || one.promised > one.n);
+  return (isOutbid ? m.desk_refused : m.desk_refused_plain)(named(sendersOf(view, 'reject'), cast));
 }
 
 /** Promises that arrive after a raid appear in the table, so the line has to say why they don't count. */

@@ -28,14 +28,6 @@ import { orderOffers, type MoveSender } from './offers.ts';
 
 export type OfficerAction = 'ask' | 'resend' | 'propose' | 'announce' | 'order';
 
-export interface OfficerOptions {
-  readonly steps: readonly OfficerAction[];
-  /** These moves may be too early, so “Not yet” stands beside them. */
-  readonly mayWait: boolean;
-}
-
-const only = (...steps: readonly OfficerAction[]): OfficerOptions => ({ steps, mayWait: false });
-
 const stepOf = ({ type }: PlayerCommand): OfficerAction =>
   type === 'prepare' ? 'ask' : type === 'accept' ? 'propose' : type === 'order' ? 'order' : 'announce';
 
@@ -46,43 +38,42 @@ export const hasOrdered = (view: PlayerView): boolean =>
 const hasAnnounced = ({ sent }: PlayerView): boolean => sent.some(({ kind }) => kind === 'announce');
 
 /** The kinds of move that are offered on the desk. All others are under More. */
-export function officerOptionsOf(agenda: DeskPrompt): OfficerOptions {
+export function officerStepsOf(agenda: DeskPrompt): readonly OfficerAction[] {
   const { view, asked, idle, mayWrite, isLed, choosesStep, offersOrders, retry } = agenda;
   if (retry) return retriedTurn(view, retry.moves);
-  if (!mayWrite || view.ended) return only();
-  if (offersOrders && (isLed || view.ends !== null)) return only('order');
-  if (isLed) return asked === null ? only() : choosesStep ? openTurn(view) : only(stepOf(asked));
+  if (!mayWrite || view.ended) return [];
+  if (offersOrders && (isLed || view.ends !== null)) return ['order'];
+  if (isLed) return asked === null ? [] : choosesStep ? openTurn(view) : [stepOf(asked)];
   const turn = freeTurn(agenda);
   // The guide's line names a move, which must be on the desk.
   const advised = view.header.level === 'guided' && idle.move !== null ? stepOf(idle.move) : null;
-  return advised === null || turn.steps.includes(advised) ? turn : only(advised);
+  return advised === null || turn.includes(advised) ? turn : [advised];
 }
 
 /** The player must pick the kind of move, so the same kinds are offered whichever is right. */
-const openTurn = ({ proposer }: PlayerView): OfficerOptions =>
-  proposer.highest === 0 ? only('ask') : only('propose', 'announce', 'ask');
+const openTurn = ({ proposer }: PlayerView): readonly OfficerAction[] =>
+  proposer.highest === 0 ? ['ask'] : ['propose', 'announce', 'ask'];
 
-/** Waiting is always offered, so that it says nothing about the answer. A general's only stamps here are orders. */
-function retriedTurn({ seat }: PlayerView, moves: readonly PlayerCommand[]): OfficerOptions {
+/** A general's only stamps here are orders. */
+function retriedTurn({ seat }: PlayerView, moves: readonly PlayerCommand[]): readonly OfficerAction[] {
   const all: readonly OfficerAction[] = isAcceptor(seat) ? ['order'] : ['propose', 'announce', 'order', 'ask'];
-  return { steps: all.filter((step) => moves.map(stepOf).includes(step)), mayWait: true };
+  return all.filter((step) => moves.map(stepOf).includes(step));
 }
 
-function freeTurn(agenda: DeskPrompt): OfficerOptions {
+function freeTurn(agenda: DeskPrompt): readonly OfficerAction[] {
   const { view, detail } = agenda;
   const { knowledge, header } = view;
   const knows = knowledge.known.size > 0;
   // Without help, an announcement leads on to the order with or without proof, or the desk would reveal which it was.
   const hasToldAll = header.level === 'exam' ? hasAnnounced(view) : knows && armiesNotYetTold(view).length === 0;
-  if (hasToldAll || knowledge.told.size > 0) return hasOrdered(view) ? only() : only('order');
-  if (knows && (detail === 'verdicts' || hasAnnounced(view)))
-    return { steps: ['announce'], mayWait: silentGenerals(view).length > 0 && !hasRetryRow(view) };
+  if (hasToldAll || knowledge.told.size > 0) return hasOrdered(view) ? [] : ['order'];
+  if (knows && (detail === 'verdicts' || hasAnnounced(view))) return ['announce'];
   // An order isn't enough: until the time is announced, the other armies are still waiting for it.
-  if (hasAnnounced(view) && hasOrdered(view)) return only();
+  if (hasAnnounced(view) && hasOrdered(view)) return [];
   const turn = roundTurn(agenda);
   // Proof can also come from reports, or from late acceptances of an older round. A guide points it out anyway.
-  const addsProof = header.level !== 'guided' && mayHaveProof(agenda) && !turn.steps.includes('announce');
-  return addsProof ? { ...turn, steps: ['announce', ...turn.steps] } : turn;
+  const addsProof = header.level !== 'guided' && mayHaveProof(agenda) && !turn.includes('announce');
+  return addsProof ? ['announce', ...turn] : turn;
 }
 
 /** In graded work, a majority for one time is enough, under whichever numbers. Otherwise the stamp would be the answer. */
@@ -96,24 +87,24 @@ function mayHaveProof({ view, detail }: DeskPrompt): boolean {
 }
 
 /** The next step's stamps appear after the first yes, so their appearance doesn't reveal that there is a majority. */
-function roundTurn({ view, isTimedOut, choosesStep }: DeskPrompt): OfficerOptions {
+function roundTurn({ view, isTimedOut, choosesStep }: DeskPrompt): readonly OfficerAction[] {
   const [request] = currentRequests(view);
   // A raid ends the round, but acceptances that were under way still count.
-  if (view.mishap === 'raid' && sendersOf(view, 'accepted').length > 0) return only('announce', 'ask');
-  if (request === undefined || view.mishap === 'raid') return only('ask');
+  if (view.mishap === 'raid' && sendersOf(view, 'accepted').length > 0) return ['announce', 'ask'];
+  if (request === undefined || view.mishap === 'raid') return ['ask'];
   const next = request.kind === 'prepare' ? 'propose' : 'announce';
   const hasYes = repliesSince(view).some(({ kind }) => kind === yesReplyKind(request));
-  if (hasRetryRow(view)) return hasYes && !isRefused(view) ? only(next) : only();
+  if (hasRetryRow(view)) return hasYes && !isRefused(view) ? [next] : [];
   const asks: readonly OfficerAction[] = isTimedOut || choosesStep ? ['ask'] : [];
-  if (isRefused(view)) return only(...asks);
+  if (isRefused(view)) return asks;
   const isAwaited = silentGenerals(view).length > 0;
   // Resending helps against a lost letter, but not against one that is being held.
   const resends: readonly OfficerAction[] = isTimedOut && isAwaited && !view.header.cunning ? ['resend'] : [];
-  return { steps: hasYes ? [next, ...asks] : [...resends, ...asks], mayWait: isAwaited && (hasYes || isTimedOut) };
+  return hasYes ? [next, ...asks] : [...resends, ...asks];
 }
 
 /**
- * Whether the officer gets a separate row for waiting, resending and asking again. They do if a friend plays the red
+ * Whether the officer gets a separate row for resending and asking again. They do if a friend plays the red
  * army, from their first letter until they are told the time.
  */
 export function hasRetryRow(view: PlayerView): boolean {
@@ -122,26 +113,28 @@ export function hasRetryRow(view: PlayerView): boolean {
   return hasAnnounced(view) || (knowledge.told.size === 0 && currentRequests(view).length > 0 && mishap !== 'raid');
 }
 
-/**
- * The stamps for resending and asking again. They are disabled while replies may be under way, because each tap gives the
- * generals another letter to answer. An officer who has announced can only resend the announcement.
- */
+/** Each tap gives the generals another letter to answer, so these stamps are disabled while replies may be under way. */
+const unlessAwaiting = ({ view, hasJustAsked }: DeskPrompt, offers: readonly Offer[]): readonly Offer[] =>
+  hasJustAsked === true && hasRetryRow(view) ? offers.map((offer) => ({ ...offer, disabled: true })) : offers;
+
+/** The stamps for resending and asking again. An officer who has announced can only resend the announcement. */
 export function retryOffers(agenda: DeskPrompt, sender: MoveSender): readonly Offer[] {
-  const { view, hasJustAsked = false } = agenda;
-  const hand = { agenda, shown: null, given: null, sender };
+  const { view } = agenda;
   const news = view.sent.findLast((one) => one.kind === 'announce');
   if (news === undefined) {
-    const [resend = { key: 'resend', title: m.desk_resend(), disabled: true, onpress: () => undefined }] =
-      resending(hand);
-    const again = asking(hand).map((one) => ({
+    const [resend = { key: 'resend', title: m.desk_resend(), disabled: true, onpress: () => undefined }] = stepOffers(
+      agenda,
+      'resend',
+      null,
+      sender,
+    );
+    const again = stepOffers(agenda, 'ask', null, sender).map((one) => ({
       ...one,
       label: undefined,
       title: m.desk_ask_again(),
       detail: m.desk_gives_up({ n: view.proposer.highest }),
     }));
-    return [{ ...resend, key: 'resend' }, ...again].map((offer) =>
-      hasJustAsked ? { ...offer, disabled: true } : offer,
-    );
+    return [{ ...resend, key: 'resend' }, ...again];
   }
   const to = seatsOf(view.header.armies).filter((other) => armyOf(other) !== armyOf(view.seat));
   const onpress = (): void => sender.submit({ type: 'announce', to, value: news.value });
@@ -162,9 +155,9 @@ export function stepOffers(
   const hand = { agenda, shown, sender, given: agenda.isDictated ? agenda.asked : shown };
   switch (step) {
     case 'ask':
-      return asking(hand);
+      return unlessAwaiting(agenda, asking(hand));
     case 'resend':
-      return resending(hand);
+      return unlessAwaiting(agenda, resending(hand));
     case 'propose':
       return proposing(hand);
     case 'announce':

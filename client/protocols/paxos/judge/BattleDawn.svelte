@@ -79,12 +79,6 @@
     const acted = index.header['story'];
     return typeof acted === 'string' && account.outcome !== 'undecided' ? sceneMoral(acted) : '';
   });
-  const beats = $derived<readonly DawnCaption[]>([
-    ...dawnCaptionsOf(dawn, telling),
-    ...(moral ? [{ stage: 'orders', words: moral } as const] : []),
-  ]);
-  const beat = $derived(step === null ? undefined : beats[step]);
-
   /** Finding the reader's move is a search, so it waits until it is needed. */
   const part = $derived(
     isRevealed
@@ -100,6 +94,19 @@
     untrack(onrest);
   });
 
+  const takeaway = $derived.by(() => {
+    if (part === null) return '';
+    if (isRed && account.mistakes.length === 0 && account.outcome !== 'broken') return m.dawn_red_moral();
+    const isLuckyCamp = story.battle?.won === true && story.headline.won === isRed;
+    return sentences([dawnTakeawayWords(dawn, part, story, telling), isLuckyCamp && m.dawn_lucky_camp()]);
+  });
+  /** The steps of the explanation. It doesn't begin with the sentence that is on screen already. */
+  const beats = $derived<readonly DawnCaption[]>([
+    ...dawnCaptionsOf(dawn, telling).filter((caption, i) => i > 0 || !takeaway.includes(caption.words)),
+    ...(moral ? [{ stage: 'orders', words: moral } as const] : []),
+  ]);
+  const beat = $derived(step === null ? undefined : beats[step]);
+
   const whatIf = $derived(isAsked ? (part?.whatIf ?? null) : null);
   const other = $derived.by(() => {
     if (whatIf === null) return null;
@@ -111,9 +118,7 @@
   const words = $derived.by(() => {
     if (scene?.type === 'moral') return moral;
     if (scene !== undefined) return revealSceneWords(scene, dawn, story.battle, predictions.length > 0, telling);
-    if (beat !== undefined || part === null) return beat?.words ?? '';
-    if (isRed && account.mistakes.length === 0 && account.outcome !== 'broken') return m.dawn_red_moral();
-    return whatIf ? whatIfAnswerWords(whatIf) : dawnTakeawayWords(dawn, part, story, telling);
+    return beat?.words ?? (whatIf ? whatIfAnswerWords(whatIf) : takeaway);
   });
 
   const turning = $derived.by(() => {

@@ -1,4 +1,4 @@
-import { isAcceptor, proposersOf, quorumOf } from '../../../../shared/engine/game/seats.ts';
+import { proposersOf, quorumOf } from '../../../../shared/engine/game/seats.ts';
 import { outline } from '../../../../shared/protocols/paxos/outline.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { defineCast } from '../../../ui/words/protocol-words.ts';
@@ -21,7 +21,6 @@ export const cast = defineCast({
     const { scene, officers = scene?.officers } = setting as { scene?: { officers?: unknown }; officers?: unknown };
     return Array.isArray(officers) ? proposersOf(setting.armies).filter((seat) => !officers.includes(seat)) : [];
   },
-  job: (seat) => (isAcceptor(seat) ? m.lobby_job_general() : m.lobby_job_officer()),
   // The nights all play alike. Stored ones had a plot to go with each name.
   nights: {
     rivals: [m.night_rivals, m.night_rivals_words],

@@ -308,7 +308,9 @@ describe('the scripted scene in which two officers’ proposals cross', () => {
       'captured accepted accepted',
       'accepted accepted captured',
     ]);
-    expect(rest).toBe('General 1 still held 06:00 after 07:00 was chosen, and couldn’t know. Only a majority decides.');
+    expect(rest).toBe(
+      'At the moment when 07:00 was chosen, general 1 still held 06:00, and couldn’t know. Only a majority decides.',
+    );
     expect(story.cause.at(-1)).toMatch(/got proof that 07:00 was chosen\.$/);
     expect(story.beats.filter(({ tone }) => tone === 'captured')).toHaveLength(3);
   });

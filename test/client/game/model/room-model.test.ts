@@ -373,6 +373,14 @@ describe('the room', () => {
     expect(model.now()).toBe(6600);
   });
 
+  test('game time stands still while the server is away', async () => {
+    await enter(roomView({ game: { now: 5000, running: true } }));
+    await vi.advanceTimersByTimeAsync(1000);
+    line.drop();
+    await vi.advanceTimersByTimeAsync(20_000);
+    expect(model.now()).toBe(6000);
+  });
+
   test('game time goes as fast as the room says', async () => {
     await enter(roomView({ game: { now: 5000, running: true, speed: 4 } }));
     await vi.advanceTimersByTimeAsync(1500);

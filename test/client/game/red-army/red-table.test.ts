@@ -388,26 +388,23 @@ describe('the layout of messengers on the red army’s map', () => {
   const campsIn = ({ points }) => [...points.values()].map(({ x }) => 1 + Math.floor(x / 130));
 
   test.each([
-    { ways: ['P1 A1', 'P1 A2', 'P1 A3'], start: [1, 1, 1], end: [1, 2, 3] },
-    { ways: ['A1 P3', 'A2 P3', 'A3 P3'], start: [1, 2, 3], end: [3, 3, 3] },
-    { ways: ['P1 A3', 'P3 A1'], start: [1, 3], end: [3, 1] },
-  ])(
-    'messengers walk from their sender’s camp to their addressee’s, a cell at a time: $ways',
-    ({ ways, start, end }) => {
-      const at = (progress: number) => ways.map((key) => ({ key, from: key.slice(0, 2), to: key.slice(3), progress }));
-      let places = placeInLanes(layout, size, at(0));
-      expect(campsIn(places)).toEqual(start);
-      for (let step = 1; step <= 40; step += 1) {
-        const next = placeInLanes(layout, size, at(step / 40), places);
-        for (const [key, { column, row }] of next.points) {
-          const before = places.points.get(key);
-          expect(Math.abs(column - before.column) + Math.abs(row - before.row)).toBeLessThanOrEqual(1);
-        }
-        places = next;
+    { ways: ['P1 A1', 'P1 A2', 'P1 A3'], camps: [1, 2, 3] },
+    { ways: ['A1 P3', 'A2 P3', 'A3 P3'], camps: [1, 2, 3] },
+    { ways: ['P1 A3', 'P3 A1'], camps: [3, 1] },
+  ])('messengers keep to the lane of their general, and walk a cell at a time: $ways', ({ ways, camps }) => {
+    const at = (progress: number) => ways.map((key) => ({ key, from: key.slice(0, 2), to: key.slice(3), progress }));
+    let places = placeInLanes(layout, size, at(0));
+    expect(campsIn(places)).toEqual(camps);
+    for (let step = 1; step <= 40; step += 1) {
+      const next = placeInLanes(layout, size, at(step / 40), places);
+      for (const [key, { column, row }] of next.points) {
+        const before = places.points.get(key);
+        expect(Math.abs(column - before.column) + Math.abs(row - before.row)).toBeLessThanOrEqual(1);
       }
-      expect(campsIn(places)).toEqual(end);
-    },
-  );
+      places = next;
+    }
+    expect(campsIn(places)).toEqual(camps);
+  });
 
   test('a messenger is placed in its addressee’s column, and keeps its position when new messengers appear', () => {
     const before = placeInLanes(layout, size, flights(3, 0.6));

@@ -191,12 +191,12 @@ describe('the lobby', () => {
   });
 
   test.each([
-    ['a battle', 'A1', battleSettings(paxos.outline), 'general 1', /below your promise/],
-    ['the story', 'P2', storySettings(paxos.outline, 'crossing'), 'officer 2', /highest number.*announce/],
+    ['a battle', 'A1', battleSettings(paxos.outline), 'general 1', /Try your seat$/],
+    ['the story', 'P2', storySettings(paxos.outline, 'crossing'), 'officer 2', /Try your seat$/],
     ['the march', 'P2', campaignSettings(march), 'officer 2', /Pick a fort/],
     ['two-phase commit', 'A1', battleSettings(twoPhaseCommit.outline), 'general 1', /write “prepared”/],
   ])(
-    'of %s opens with a guest’s seat and its rules, and keeps the invitation folded',
+    'of %s opens with a guest’s seat and its rules or a try-out, and keeps the invitation folded',
     async (_, seat, settings, who, rules) => {
       await enter(friendsView({ P1: 'Ada', [seat]: 'Bo' }, 'Bo', {}, shownFor(settings)));
       expect((await screen.findByRole('region', { name: `You’re ${who}` })).textContent).toMatch(rules);

@@ -37,7 +37,6 @@ async function enter(role: OwnMemberView['role'], ...events: readonly PlayerEven
   const log: LogFrame = { session: 'g1', from: 0, events };
   line.take('enter').answer({ ok: true, room, log, verdict: null });
   await line.flush();
-  await vi.dynamicImportSettled();
 }
 
 function verdict(): VerdictFrame {
@@ -54,7 +53,7 @@ test('a player’s own log is kept when the game is over, and then its verdict',
   expect(await library.list()).toEqual([]);
   line.send('log', { session: 'g1', from: 1, events: [ENDED] });
   await line.flush();
-  await settled();
+  await vi.waitUntil(() => model.ownSession);
   const kept = await library.find('g1.P1');
   expect(kept?.body).toMatchObject({ kind: 'own', log: { seat: 'P1', events: [SENT, ENDED] }, verdict: null });
   expect(kept?.card).toMatchObject({ origin: 'class', name: 'K7Q4MX', seat: 'P1', ended: true, quadrant: null });
@@ -67,8 +66,7 @@ test('a player’s own log is kept when the game is over, and then its verdict',
 
 test('a player who returns to a finished game still gets their own log saved', async () => {
   await enter('player', SENT, ENDED);
-  await settled();
-  expect(model.ownSession).toBe('g1.P1');
+  await expect.poll(() => model.ownSession).toBe('g1.P1');
 });
 
 test.each(['partner', 'spectator', 'red', 'instructor'] as const)('no log is saved for a %s', async (role) => {

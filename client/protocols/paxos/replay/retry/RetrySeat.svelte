@@ -95,9 +95,11 @@
     moves: solution === null ? [command] : [command, solution],
     // An order without proof is stopped too, although a live game only warns of it.
     hintsOn: (move: PlayerCommand) => hintsAgainst(view, meant(move)).map((hint) => ({ ...hint, certain: true })),
-    // The hints say where to look, and then what was wrong.
-    hints: [...(decision ? helpWords(decision.act).slice(0, 1) : []), ...remarks.map(hintWords)],
-    show: () => finish(solution ?? 'nothing', () => sentences([solutionWords(), m.retry_shown()])),
+    help: {
+      // The hints say where to look, and then what was wrong.
+      steps: [...(decision ? helpWords(decision.act).slice(0, 1) : []), ...remarks.map(hintWords)],
+      show: () => finish(solution ?? 'nothing', () => sentences([solutionWords(), m.retry_shown()])),
+    },
     wait: () => attempt('nothing'),
     words: said?.words() ?? '',
     top,

@@ -48,11 +48,11 @@ const STATE = {
 };
 
 /** `line` is the desk's own, and `aside` takes its place. `taps` has the moves of each stamp that sends any. */
-function deskAt(view, { isSilenceNew = false, ...state } = {}) {
+function deskAt(view, { hasCoachChanged = false, ...state } = {}) {
   const agenda = deskPromptOf({ ...STATE, view, ...state });
   const letter = agenda.isUrgent ? null : (unansweredRequests(view)[0] ?? null);
   const asides = new LocalDeskActions(() => agenda);
-  const line = statusLineOf(agenda, { letter, progress: null, praise: '', isSilenceNew });
+  const line = statusLineOf(agenda, { letter, progress: null, praise: '', hasCoachChanged });
   const aside = asides.line(false);
   const taps = [];
   const sender = { paused: false, submit: (...moves) => taps.push(moves) };
@@ -83,7 +83,12 @@ test.each([
 });
 
 test('the first battle without the referee’s warnings opens with a prompt that says so', () => {
-  expect(desk(battle('P1', UNCOACHED), { isSilenceNew: true }).line).toBe(m.desk_uncoached());
+  expect(desk(battle('P1', UNCOACHED), { hasCoachChanged: true }).line).toBe(m.desk_uncoached());
+});
+
+test('a match in which the referee warns again opens with a prompt that says why', () => {
+  const game = battle('A1', { redLimits: { moves: 7, ends: 157_000 } });
+  expect(desk(game, { hasCoachChanged: true }).line).toBe(m.desk_coached_match());
 });
 
 describe('an officer’s prompts and move buttons', () => {
@@ -101,16 +106,13 @@ describe('an officer’s prompts and move buttons', () => {
   test.each([
     ['promises', asking, 'Propose 06:00'],
     ['acceptances', proposing, 'Attack at 06:00'],
-  ])(
-    'the same move is offered with too few %s as with enough, with “Not yet” until all have replied',
-    (_, begin, move) => {
-      for (const told of [{}, UNCOACHED]) {
-        const game = begin(battle('P1', told));
-        const stamps = ['A1', 'A2', 'A3'].map((general) => desk(game.answer(general)).stamps);
-        expect(stamps).toEqual([[move, 'Not yet'], [move, 'Not yet'], [move]]);
-      }
-    },
-  );
+  ])('the same move is offered with too few %s as with enough', (_, begin, move) => {
+    for (const told of [{}, UNCOACHED]) {
+      const game = begin(battle('P1', told));
+      const stamps = ['A1', 'A2', 'A3'].map((general) => desk(game.answer(general)).stamps);
+      expect(stamps).toEqual([[move], [move], [move]]);
+    }
+  });
 
   test('waiting for a third reply brings a note that two are enough, but only in a coached, ungraded game', () => {
     const answerTo = (told, state?) => desk(promised(battle('P1', told)), state).answer;
@@ -131,7 +133,7 @@ describe('an officer’s prompts and move buttons', () => {
     expect(desk(crossing(battle('P1')))).toMatchObject({
       line: 'Two generals have promised. A1 reports 06:00. A2 reports 07:00. You need any two generals.',
       aside: m.desk_suppose_lead({ n: 2 }),
-      stamps: ['Propose 06:00', 'Propose 07:00', 'Not yet'],
+      stamps: ['Propose 06:00', 'Propose 07:00'],
     });
   });
 
@@ -145,10 +147,10 @@ describe('an officer’s prompts and move buttons', () => {
   });
 
   test('the prompt says that matching reports prove a time chosen only in a coached, ungraded game', () => {
-    const proof = { line: m.desk_how_proof(), stamps: ['Attack at 06:00', 'Not yet'] };
+    const proof = { line: m.desk_how_proof(), stamps: ['Attack at 06:00'] };
     const plain = {
       line: 'A1 and A2 have promised, and report 06:00.',
-      stamps: ['Attack at 06:00', 'Propose 06:00', 'Propose 07:00', 'Not yet'],
+      stamps: ['Attack at 06:00', 'Propose 06:00', 'Propose 07:00'],
     };
     expect(desk(afterChoice(battle('P2')))).toMatchObject(proof);
     expect(desk(afterChoice(battle('P2', UNCOACHED)))).toMatchObject(plain);
@@ -161,7 +163,7 @@ describe('an officer’s prompts and move buttons', () => {
     unproven.by('P1', accept(4, '06:00', ['A2'])).answer('A2');
     unproven.by('P2', prepare(5)).answer('A1', 'A2');
     const proven = afterChoice(paxos('P2', { level: 'coached' }));
-    const stamps = ['Announce 06:00', 'Propose 06:00', 'Propose 07:00', 'Not yet'];
+    const stamps = ['Announce 06:00', 'Propose 06:00', 'Propose 07:00'];
     expect([proven, unproven].map((game) => desk(game, { isMarked: true }).stamps)).toEqual([stamps, stamps]);
   });
 
@@ -221,8 +223,8 @@ describe('an officer’s prompts and move buttons', () => {
   test('“Resend” is offered only in games where letters are lost rather than held up', () => {
     const stamps = (told) => desk(asking(battle('P1', told)), TIMED_OUT).stamps;
     expect([stamps({}), stamps({ cunning: undefined })]).toEqual([
-      ['Ask again with #4', 'Not yet'],
-      ['Resend', 'Ask again with #4', 'Not yet'],
+      ['Ask again with #4'],
+      ['Resend', 'Ask again with #4'],
     ]);
   });
 
@@ -246,7 +248,7 @@ describe('an officer’s prompts and move buttons', () => {
 
   test('retrying a mistake offers the mistaken kind of move, the right kind and “Not yet”', () => {
     const stamps = (game, ...types) =>
-      desk(game, { retry: { moves: types.map((type) => ({ type, value: '06:00' })) } }).stamps;
+      desk(game, { retry: { moves: types.map((type) => ({ type, value: '06:00' })), wait() {} } }).stamps;
     expect(stamps(afterChoice(battle('P2', UNCOACHED)), 'prepare', 'accept')).toEqual([
       'Propose 06:00',
       'Propose 07:00',

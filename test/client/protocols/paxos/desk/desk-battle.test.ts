@@ -25,7 +25,6 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-const WAITING = 'Waiting… tap to stop';
 const ATTACK = 'Attack at 06:00 and tell the others';
 
 const VERSUS = { level: 'exam', redLimits: { moves: 6, ends: 145_000 } };
@@ -123,31 +122,37 @@ describe('an officer', () => {
     expect(moves.filter(canTap)).toEqual(moves);
   });
 
-  test('sends nothing with “Not yet”, which hides the move buttons only until the next letter or the time-out', async () => {
+  test('waits without a press', async () => {
     const game = await asking(battle('P1')).answer('A1').sit();
-    expect(control('Not yet').className).toBe(control('Propose 06:00').className);
-    await tap('Not yet');
-    expect([prompt(), stamps()]).toEqual([m.desk_waiting({ who: 'generals 2 and 3' }), [WAITING]]);
-    game.answer('A2');
-    await tap('Not yet');
-    expect([prompt(), stamps()]).toEqual([m.desk_enough({ quorum: 2, armies: 3 }), ['Propose 06:00']]);
+    expect(stamps()).toEqual(['Propose 06:00']);
     await pass(game, 60);
-    expect([stamps(), game.moves]).toEqual([['Propose 06:00', 'Ask again with #4', 'Not yet'], []]);
+    expect([stamps(), game.moves]).toEqual([['Propose 06:00', 'Ask again with #4'], []]);
   });
 
-  test('can get the move buttons back after “Not yet” without a new letter, even with help off', async () => {
-    await promised(battle('P1', { level: 'exam' })).sit();
-    await tap('Not yet');
-    expect([prompt(), stamps()]).toEqual([m.desk_waiting({ who: 'general 3' }), [WAITING]]);
-    await tap(WAITING);
-    expect(stamps()).toEqual(['Propose 06:00', 'Not yet']);
+  test('isn’t told of a rival’s promise by a refusal that names none', async () => {
+    const game = asking(battle('P1', { level: 'exam' })).wait();
+    const { id } = game.record.events.find(({ letter }) => letter?.to === 'A2').letter;
+    await game
+      .by('A2', { type: 'answer', re: id, entry: {}, reply: { kind: 'reject', promised: 0 } })
+      .wait()
+      .sit();
+    expect(prompt()).toBe('General 2 refused.');
+  });
+
+  test('against a friend can’t resend or ask again under More while the desk’s stamps are waiting', async () => {
+    const game = await asking(battle('P1', VERSUS)).sit();
+    await tap('More');
+    const usable = () => ['Ask again with #4', /^Resend/].filter(canTap);
+    expect(usable()).toEqual([]);
+    await pass(game, 20);
+    expect(usable()).toHaveLength(2);
   });
 
   test('against a friend can’t resend or ask again until the last letters could have been answered', async () => {
     const game = await asking(battle('P1', VERSUS)).sit();
     for (const retry of [/^Ask again/, /^Resend/, /^Ask again/]) {
       await pass(game, 19);
-      expect(stamps()).toEqual(['Wait']);
+      expect(stamps()).toEqual([]);
       await pass(game, 1);
       await tap(retry);
     }
@@ -169,15 +174,13 @@ describe('an officer', () => {
     expect([game.moves.at(-1), game.broken()]).toEqual([{ type: 'order', value: '06:00' }, []]);
   });
 
-  test('against a friend can wait, resend or ask again at either phase, and can resend the announcement', async () => {
+  test('against a friend can resend or ask again at either phase, and can resend the announcement', async () => {
     const game = await asking(battle('P1', VERSUS)).sit();
     await pass(game, 20);
     const again = 'Ask again and give up #1';
-    expect(stamps()).toEqual(['Wait', 'Resend to generals 1, 2 and 3', again]);
+    expect(stamps()).toEqual(['Resend to generals 1, 2 and 3', again]);
     await pass(game.answer('A1'), 0);
-    expect(stamps()).toEqual(['Propose 06:00', 'Wait', 'Resend to generals 2 and 3', again]);
-    await tap('Wait');
-    expect(stamps()).toEqual([WAITING, 'Resend to generals 2 and 3', again]);
+    expect(stamps()).toEqual(['Propose 06:00', 'Resend to generals 2 and 3', again]);
     await tap(/^Resend/);
     expect(game.moves).toEqual([prepare(1, ['A2', 'A3'])]);
     await pass(game.answer('A2').by('P1', accept(1, '06:00')).answer('A1', 'A2'), 0);
@@ -222,10 +225,8 @@ describe('an officer', () => {
     expect(prompt()).toBe(m.desk_suppose_lead({ n: 1 }));
   });
 
-  test('keeps the “Suppose” prompt after “Not yet”, and after a wrong proposal can suppose only about that round', async () => {
+  test('after a wrong proposal can suppose only about that round', async () => {
     await crossing(battle('P1')).sit();
-    await tap('Not yet');
-    expect(prompt()).toContain(m.desk_suppose_lead({ n: 2 }));
     await tap('Propose 06:00', m.letter_anyway());
     expect([2, 4].map((n) => canTap(new RegExp(`^Suppose that general 3 accepted #${n}`)))).toEqual([false, true]);
   });
@@ -247,6 +248,23 @@ describe('an officer', () => {
 });
 
 describe('a general', () => {
+  test('who has had no letter for a while sees why that may be, and for how long', async () => {
+    const game = await battle('A2', VERSUS).sit();
+    await pass(game, 11);
+    expect(prompt()).toBe(m.desk_job_versus());
+    await pass(game, 9);
+    expect([prompt(), screen.getByRole('timer').textContent]).toEqual([m.desk_quiet_versus(), 'No letter for 0:20']);
+    await pass(asking(game).wait(), 0);
+    expect(screen.queryByRole('timer')).toBeNull();
+  });
+
+  test('answers in one tap in the story’s scenes too', async () => {
+    await asking(battle('A2', { story: 'crossing' }))
+      .wait()
+      .sit();
+    expect(stamps()).toEqual(['Write #1 and promise', 'Refuse']);
+  });
+
   test('writes and replies in one tap, and after a promise sees lower numbers marked as outbid', async () => {
     const game = await promised(battle('A2')).by('P2', prepare(2)).wait().sit();
     await tap('Write #2 and promise');

@@ -53,8 +53,8 @@ describe('the move buttons in a lesson', () => {
       true,
     ]);
     await tap('Ask again');
-    expect(stamps()).toEqual(['Ask with #2', 'Ask with #4', 'Ask with #6', 'Not yet']);
-    await tap('Not yet');
+    expect(stamps()).toEqual(['Ask with #2', 'Ask with #4', 'Ask with #6', 'Back']);
+    await tap('Back');
     expect(stamps()).toContain('06:00 is chosen');
   });
 

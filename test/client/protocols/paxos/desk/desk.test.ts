@@ -163,7 +163,7 @@ describe('an officer', () => {
 
   test('is offered several ballot numbers and times, not only the correct ones', async () => {
     await crossing(paxos('P1', { level: 'guided' })).sit();
-    expect(stamps()).toEqual(['Propose 06:00', 'Propose 07:00', 'Not yet']);
+    expect(stamps()).toEqual(['Propose 06:00', 'Propose 07:00']);
     await tap('More');
     expect([4, 7, 10].map((n) => canTap(`Ask with #${n}`))).toEqual([true, true, true]);
   });

@@ -30,7 +30,7 @@ function deskAt(view, isTimedOut) {
   const asides = new LocalDeskActions(() => agenda);
   const taps = [];
   const sender = { paused: false, submit: (...moves) => taps.push(moves) };
-  for (const { onpress } of [...asides.officersOffers(null, sender), ...asides.remedies(sender)]) onpress();
+  for (const { onpress } of asides.officersOffers(null, sender)) onpress();
   const isRight = (move) => hintsOn(view, move).every(({ passes }) => passes);
   return { table: asides.table, taps: taps.filter((moves) => moves.every(isRight)) };
 }

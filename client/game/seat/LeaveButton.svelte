@@ -5,7 +5,7 @@
   import { goHome } from '../../platform/browser/navigation.ts';
   import type { RoomModel } from '../model/room-model.svelte.ts';
 
-  let { model, code }: { model: RoomModel; code: string } = $props();
+  let { model, code }: { model: Pick<RoomModel, 'arrange'>; code: string } = $props();
 
   async function leave(): Promise<void> {
     if ((await model.arrange({ type: 'leave' })) !== null) return;

@@ -1,0 +1,62 @@
+<script lang="ts">
+  import { onMount, tick } from 'svelte';
+  import type { Named } from '../../../../shared/engine/game/protocol-id.ts';
+  import type { Seat } from '../../../../shared/engine/game/seats.ts';
+  import { focusContent } from '../../../platform/browser/keep-focus.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { useCast } from '../../../ui/parts/cast.ts';
+  import Later from '../../../ui/parts/Later.svelte';
+  import WithProtocol from '../../../ui/parts/WithProtocol.svelte';
+
+  /** Takes the place of a lobby or a waiting room, while its visitor tries these seats one after another. */
+  let { of, seats, onclose }: { of: Named; seats: readonly Seat[]; onclose: () => void } = $props();
+
+  const cast = useCast();
+
+  let tried = $state(0);
+  const seat = $derived(seats[tried] ?? 'A1');
+  const following = $derived(seats[tried + 1]);
+
+  onMount(() => {
+    scrollTo({ top: 0 });
+    focusContent();
+  });
+
+  async function close(): Promise<void> {
+    onclose();
+    await tick();
+    focusContent();
+  }
+</script>
+
+{#snippet top()}
+  <div class="bar spread">
+    <h1 class="heading-3">{m.try_heading({ role: cast.role(seat) })}</h1>
+    <button class="button plain" onclick={close}>{m.try_leave()}</button>
+  </div>
+{/snippet}
+{#snippet next()}
+  {#if following === undefined}<button class="button primary main-button" onclick={close}>{m.try_done()}</button>
+  {:else}
+    <button class="button primary main-button" onclick={() => (tried += 1)}>
+      {m.try_next({ role: cast.role(following) })}
+    </button>
+  {/if}
+{/snippet}
+
+<WithProtocol {of}>
+  {#snippet children({ tryOut })}
+    {#if tryOut !== undefined}
+      <Later part={tryOut}>
+        {#snippet children(Desk)}{#key seat}<Desk {seat} {top} {next} />{/key}{/snippet}
+      </Later>
+    {/if}
+  {/snippet}
+</WithProtocol>
+
+<style>
+  .bar {
+    padding: 0 var(--s-2) 0 var(--s-4);
+    background: var(--sunk);
+  }
+</style>

@@ -1,0 +1,74 @@
+/** Trying a seat in a lobby or a class's waiting room. */
+import { BATTLE_AGENDAS } from '../../shared/class/model/agenda.ts';
+import { CLASS_DEFAULTS } from '../support/class-state.ts';
+import { LiveInstructor } from '../support/live-class.ts';
+import { expect, test } from './fixtures.ts';
+import { change, look, lookAround, LOOKS } from './table/look.ts';
+import { Person } from './table/person.ts';
+
+const PHONE = { viewport: { width: 390, height: 664 } };
+const stored = (page) => page.evaluate(() => JSON.stringify([{ ...localStorage }, { ...sessionStorage }]));
+
+test('a guest tries a general’s seat, which stores nothing and gives way to the game', async ({ browser }) => {
+  const ann = await Person.arrive(browser, 'Ann', PHONE);
+  const bo = await Person.arrive(browser, 'Bo', PHONE);
+  await bo.join(await ann.createRoom());
+  await look(bo.page, 'try-lobby', 'guest');
+  await look(ann.page, 'try-lobby', 'host');
+  const before = await stored(bo.page);
+  await bo.button('Try your seat').click();
+  await bo.stamp('Refuse').click();
+  await expect(bo.prompt).toContainText('no reason to refuse');
+  await bo.stamp(/promise$/).click();
+  await expect(bo.prompt).toContainText('a delayed letter');
+  await expect(bo.stamp('Refuse')).toBeInViewport({ ratio: 1 });
+  await look(bo.page, 'try-general', 'phone');
+  await bo.stamp(/accept$/).click();
+  await expect(bo.prompt).toContainText('#1 is below the #2 that you promised');
+  await bo.stamp('Refuse').click();
+  await expect(bo.prompt).toContainText('You kept your promise');
+  await bo.button('Done').click();
+  expect(await stored(bo.page)).toBe(before);
+
+  await bo.button('Try your seat').click();
+  await ann.button('Start the battle').click();
+  await expect(bo.page.getByRole('heading', { name: /^Practice/ })).toBeHidden();
+  await expect(bo.prompt).toContainText('You’re a general');
+  await expect(bo.desk).not.toContainText('#2');
+  for (const { page } of [ann, bo]) await page.context().close();
+});
+
+test('a student tries both roles in the waiting room, unless a briefing follows', async ({ browser, baseURL }) => {
+  const instructor = new LiveInstructor(baseURL, 'instructor');
+  const code = await instructor.openClass(CLASS_DEFAULTS);
+  await instructor.rule({
+    type: 'set-steps',
+    steps: ['arrive', 'brief', 'missions'].map((kind) => ({ id: kind, kind, minutes: 5 })),
+  });
+  const cy = await Person.arrive(browser, 'Cy', PHONE);
+  await cy.page.goto(`/class/${code}`);
+  await cy.page.getByLabel('Your name').fill(cy.name);
+  await cy.button('Join class').click();
+  await expect(cy.page.getByText('Some messengers will be captured')).toBeVisible();
+  await expect(cy.button('Try both roles')).toBeHidden();
+
+  await instructor.rule({ type: 'set-steps', steps: BATTLE_AGENDAS[50] });
+  await expect(cy.button('Try both roles')).toBeVisible();
+  await look(cy.page, 'try-waiting-room', 'phone');
+  await cy.button('Try both roles').click();
+  await cy.stamp(/promise$/).click();
+  await cy.stamp('Refuse').click();
+  await cy.button('Next: officer').click();
+  await lookAround(cy.page, 'try-officer');
+  await change(cy.page, LOOKS[1]);
+  await cy.stamp('Propose 06:00').click();
+  await expect(cy.prompt).toContainText('may have accepted 09:00 too');
+  await cy.stamp('Propose 09:00').click();
+  await expect(cy.prompt).toContainText('the only safe time');
+
+  await instructor.rule({ type: 'go', from: 0, to: 1 });
+  await expect(cy.page.getByRole('heading', { name: /^Practice/ })).toBeHidden();
+  await expect(cy.page.locator('.seat')).toBeVisible();
+  instructor.close();
+  await cy.page.context().close();
+});
