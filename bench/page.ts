@@ -46,7 +46,7 @@ interface Visit {
 
 type LinkVisit = Pick<Visit, 'inCourse' | 'kilobytes'>;
 
-type Noted = typeof globalThis & { readonly notes?: Partial<Visit> };
+type Noted = typeof globalThis & { readonly notes?: Partial<Visit & JoinVisit> };
 
 /** Runs in the page. Presses the first button once it is seen, but not before `readsMs`. Records the times until `ready` matches. */
 const watch = (readsMs: number, ready = 'main .action button'): string => `
@@ -68,21 +68,26 @@ const watch = (readsMs: number, ready = 'main .action button'): string => `
   }, 5);
 `;
 
-/** Runs in the page. Joins under this name, and records when the field was first seen, and then the waiting room. */
+/** Runs in the page. Joins under this name, and records when the field was painted, and when the waiting room appeared. */
 const join = (name: string): string => `
   globalThis.notes = {};
-  const watching = setInterval(() => {
-    const field = document.querySelector('input[autocomplete=nickname]');
-    if (field !== null && !('fieldMs' in notes) && performance.getEntriesByName('first-contentful-paint').length > 0) {
-      notes.fieldMs = performance.now();
-      field.value = '${name}';
-      field.dispatchEvent(new Event('input'));
-      setTimeout(() => document.querySelector('form button').click(), ${TYPES_MS});
-    }
-    if (field !== null || !document.querySelector('main')?.textContent.includes('${name}')) return;
-    notes.joinedMs = performance.now();
-    clearInterval(watching);
-  }, 5);
+  const painted = new Promise((resolve) => {
+    new PerformanceObserver((list) => {
+      for (const { startTime } of list.getEntriesByName('first-contentful-paint')) resolve(startTime);
+    }).observe({ type: 'paint' });
+  });
+  let hasField = false;
+  new MutationObserver(async () => {
+    const now = performance.now();
+    if (document.querySelector('main .card')?.textContent.includes('${name}')) notes.joinedMs ??= now;
+    if (hasField || document.querySelector('form input') === null) return;
+    hasField = true;
+    notes.fieldMs = Math.max(now, await painted);
+    const typed = document.querySelector('form input');
+    typed.value = '${name}';
+    typed.dispatchEvent(new Event('input'));
+    setTimeout(() => document.querySelector('form button').click(), notes.fieldMs + ${TYPES_MS} - performance.now());
+  }).observe(document, { childList: true, subtree: true });
 `;
 
 const executablePath = chromiumPath();
@@ -154,7 +159,7 @@ async function joinVisit(context: BrowserContext, link: string, name: string): P
   const { page } = await slowPage(context);
   await page.addInitScript(join(name));
   await page.goto(`http://127.0.0.1:${server.port}${link}`, { waitUntil: 'commit' });
-  await page.waitForFunction('notes.joinedMs');
+  await page.waitForFunction(() => (globalThis as Noted).notes?.joinedMs);
   const times = await page.evaluate<JoinVisit>('notes');
   await context.close();
   return times;

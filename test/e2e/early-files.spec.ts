@@ -45,7 +45,7 @@ test('a tap on Create room before the script arrives is carried out @ci', async 
   await expect(page).toHaveURL(/\/room\//);
 });
 
-test('on a first visit, fonts are not downloaded until the join form is shown', async ({ page, baseURL }) => {
+test('on a first visit, fonts are not downloaded until the class has been found', async ({ page, baseURL }) => {
   const instructor = new LiveInstructor(baseURL, 'instructor');
   const code = await instructor.openClass();
   instructor.close();
@@ -53,7 +53,7 @@ test('on a first visit, fonts are not downloaded until the join form is shown', 
   page.on('request', (request) => request.resourceType() === 'font' && fonts.add(request.url()));
   const held = new Promise((resolve) => void page.route('**/esm-*.js', resolve, { times: 1 }));
   await page.goto(`/class/${code}`, { waitUntil: 'commit' });
-  await expect(page.locator('.waiting-note')).toBeVisible();
+  await expect(page.locator('#app [data-waiting]')).toBeVisible();
   const faces = await page.evaluate(() => [...document.fonts].map(({ family, status }) => `${family} ${status}`));
   expect(faces.filter((face) => /Source.* load(ing|ed)$/.test(face))).toEqual([]);
   await (await held).continue();

@@ -24,13 +24,13 @@ test('a name that is entered before the script arrives joins the class', async (
   await page.getByLabel('Your name').fill('Ada');
   await page.keyboard.press('Enter');
   await load();
-  await expect(page.getByRole('main').getByText('You’ve joined as Ada')).toBeVisible();
+  await expect(page.locator('section').getByText('You’ve joined as Ada')).toBeVisible();
 
   const reload = await openEarly(page, `/class/${code}`);
   await expect(page.locator('#not-started')).toBeAttached();
   await expect(page.getByLabel('Your name')).toHaveCount(0);
   await reload();
-  await expect(page.getByRole('main').getByText('You’ve joined as Ada')).toBeVisible();
+  await expect(page.locator('section').getByText('You’ve joined as Ada')).toBeVisible();
 });
 
 test('typing goes on where it was when the app takes over a room’s form', async ({ browser, page }) => {
@@ -53,7 +53,7 @@ test('an early press is kept when a class’s code is in a room’s address', as
   await page.getByLabel('Your name').fill('Cy');
   await page.getByRole('button', { name: 'Join room' }).click();
   await load();
-  await expect(page.getByRole('main').getByText('You’ve joined as Cy')).toBeVisible();
+  await expect(page.locator('section').getByText('You’ve joined as Cy')).toBeVisible();
 });
 
 test.describe('with a Chinese input method', () => {

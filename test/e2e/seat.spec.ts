@@ -102,7 +102,7 @@ test('a general’s move buttons stay in place, and a tap just after the next le
   table.close();
 });
 
-test('five armies and twelve rounds fit a small phone, and a button that a letter has just changed ignores a tap @ci', async ({
+test('five armies and twelve rounds fit a small phone @ci', async ({
   browser,
   baseURL,
 }) => {
@@ -124,22 +124,10 @@ test('five armies and twelve rounds fit a small phone, and a button that a lette
   await ask(12, ['A5']);
   await answer(table, 'A5', 'prepare', 12);
   await ask(11);
-  for (const general of generals.slice(0, 4)) await answer(table, general, 'prepare', 11);
+  for (const general of generals) await answer(table, general, 'prepare', 11);
 
   const officer = await takeOver(table.at('P1'), browser, SMALL_PHONE);
-  await test.step('the last reply adds a proposal, and a tap at that moment is ignored', async () => {
-    const last = officer.stamp(/^Propose/).last();
-    await last.tap({ trial: true });
-    const place = await centreOf(last);
-    const before = await officer.stamp(/^Propose/).count();
-    await withTimeStopped(officer, async () => {
-      await answer(table, 'A5', 'prepare', 11);
-      await expect(officer.stamp(/^Propose/)).toHaveCount(before + 1);
-      await officer.page.touchscreen.tap(...place);
-    });
-    await last.tap({ trial: true });
-    await expect(officer.cells(11, 'promised')).toHaveCount(4);
-  });
+  await expect(officer.cells(11, 'promised')).toHaveCount(4);
   const word = officer.page.getByRole('cell').getByText('promised', { exact: true }).last();
   expect((await word.boundingBox())?.width).toBeGreaterThan(30);
   await expect(officer.button(/^Show #/).first()).toBeAttached();

@@ -52,7 +52,7 @@ test('a student tries both roles in the waiting room, unless a briefing follows'
   await expect(cy.page.getByText('Some messengers will be captured')).toBeVisible();
   await expect(cy.button('Try both roles')).toBeHidden();
 
-  await instructor.rule({ type: 'set-steps', steps: BATTLE_AGENDAS[50] });
+  await instructor.rule({ type: 'set-steps', steps: BATTLE_AGENDAS.free });
   await expect(cy.button('Try both roles')).toBeVisible();
   await look(cy.page, 'try-waiting-room', 'phone');
   await cy.button('Try both roles').click();

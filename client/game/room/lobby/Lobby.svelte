@@ -95,12 +95,14 @@
     <section aria-labelledby="seats-heading">
       <h2 class="hidden" id="seats-heading">{m.lobby_seats()}</h2>
       <SeatBoard {model} {view} />
-      {#if !isGuest}{@render tryButton(false)}{/if}
-      {#if view.class === null && !isSoloCode(view.code)}
-        <a class="button" href={withBase(`/room/${view.code}?player=new`)} target="_blank">
-          <Icon name="tabs" />{m.lobby_new_tab()}
-        </a>
-      {/if}
+      <div class="wrap-2">
+        {#if !isGuest}{@render tryButton(false)}{/if}
+        {#if view.class === null && !isSoloCode(view.code)}
+          <a class="button" href={withBase(`/room/${view.code}?player=new`)} target="_blank">
+            <Icon name="tabs" />{m.lobby_new_tab()}
+          </a>
+        {/if}
+      </div>
       <WatcherList {model} {view} />
     </section>
     <div class="stack-2 full-row">
