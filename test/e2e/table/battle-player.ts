@@ -8,7 +8,6 @@ export const playByTheRules = (page: Page): Promise<void> =>
     const numberIn = (text) => Number(/#(\d+)/.exec(text ?? '')?.[1] ?? 0);
     const timeIn = (text) => /\d\d:\d\d/.exec(text ?? '')?.[0];
     const stamp = (start) => all(`.seat .controls:not([aria-busy=true]) [data-move^="${start}"]:enabled`).at(-1);
-    let movedAt = performance.now();
 
     function generalsMove() {
       const [promised] = all('.desk .entry').map(({ textContent }) => numberIn(textContent));
@@ -26,8 +25,6 @@ export const playByTheRules = (page: Page): Promise<void> =>
       if (promises.length >= 2) return stamp(`propose ${asked} ${time}`);
       const proven = all('.seat tr[data-round]').findLast((row) => all('.cell.accepted', row).length >= 2);
       if (proven && stamp('prove')) return stamp(`prove ${timeIn(proven.querySelector('th b').textContent)}`);
-      // Against a friend these can be offered early, so the player has to be patient.
-      if (stamp('resend') && stamp('wait') && performance.now() - movedAt < 20_000) return undefined;
       return all('.seat .cell.refused').length > 0 || !stamp('resend')
         ? (stamp('ask') ?? stamp('resend'))
         : stamp('resend');
@@ -38,7 +35,6 @@ export const playByTheRules = (page: Page): Promise<void> =>
         ? undefined
         : (stamp('order') ?? (stamp('refuse') ? generalsMove() : officersMove()));
       if (!move || getComputedStyle(move).pointerEvents === 'none') return;
-      movedAt = performance.now();
       move.click();
     }, 400);
   });
