@@ -3,7 +3,7 @@ import type { Struggle } from '../../../shared/class/marks/diagnosis.ts';
 import { hidden } from '../model/hidden.svelte.ts';
 import type { ClassPageProtocol } from '../model/class-protocols.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
-import { type SeatActivity, type HelpNeed, type PersonInRoom, type StudentTrouble } from './people.ts';
+import { helpNeedOf, type SeatActivity, type HelpNeed, type PersonInRoom, type StudentTrouble } from './people.ts';
 import type { Offered } from '../../protocol.ts';
 import { misconceptionWords } from '../../learning/questions/words.ts';
 import { conceptWords, ruleWords } from '../../ui/words/by-id.ts';
@@ -147,7 +147,7 @@ export function statusWords(
   const { trouble, struggle, isHere } = one;
   if (trouble !== null) return troubleWords(protocol, trouble);
   if (!isHere) return m.people_offline();
-  if (one.mistake !== null) return mistakeWords(one);
+  if (one.mistake !== null && helpNeedOf(one) !== 'weak') return mistakeWords(one);
   if (struggle !== null) return weakSpotWords(protocols, struggle) || missedWords(struggle);
   return (
     (protocol && capitalised(studentActivityWords(protocol, one))) ||

@@ -242,10 +242,16 @@ export function helpNeedOf(one: PersonInRoom): HelpNeed | null {
     case undefined:
       // A visit can't help somebody who has gone.
       if (!isHere) return null;
-      if (one.mistake !== null) return 'mistaken';
-      if (one.struggle !== null && !one.isDealtWith) return 'weak';
-      return one.sinceHint === null ? null : 'hinted';
+      return standingNeedOf(one);
   }
+}
+
+/** A failed exit ticket is more recent than any game, and says more than one mistake in it. */
+function standingNeedOf({ mistake, struggle, isDealtWith, sinceHint }: PersonInRoom): HelpNeed | null {
+  const isWeak = struggle !== null && !isDealtWith;
+  if (mistake !== null && !(isWeak && struggle.failedTicket !== undefined)) return 'mistaken';
+  if (isWeak) return 'weak';
+  return sinceHint === null ? null : 'hinted';
 }
 
 export function needsHelp(one: PersonInRoom): boolean {

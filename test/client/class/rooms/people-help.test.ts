@@ -410,6 +410,25 @@ test('an earlier mistake leads to the student’s work, and “Dealt with” sen
   expect(teach).toHaveBeenCalledWith({ type: 'deal-with', student: 'Ada', game: { session: 'g-ROOM01', seq: 2 } });
 });
 
+test('a failed exit ticket is shown in place of an earlier mistake', async () => {
+  const mistake = { rule: 'G3', concept: 'accepting', side: 'yes' };
+  const failedTicket = { size: 5, answered: 5, right: 1 };
+  const struggle = {
+    weakness: 80,
+    attempts: [],
+    skipped: [],
+    concept: null,
+    rule: null,
+    misconception: null,
+    failedTicket,
+  };
+  await board(
+    [await deskRoom('ROOM01', { rest: BATTLE })],
+    [student('Eli', '', 'A1', { place: null, mistake, struggle })],
+  );
+  expect(entry('Eli').textContent).toMatch(/1 of 5/);
+});
+
 test('with 400 students who all need help, the list has eight entries and begins with a raised hand', async () => {
   const mistake = { rule: 'G3', concept: 'accepting', side: 'yes' };
   const students = Array.from({ length: 400 }, (_, i) => student(`S${i}`, '', 'A1', { place: null, mistake }));
