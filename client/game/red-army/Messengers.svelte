@@ -55,9 +55,8 @@
 
   /** One sender's letters differ by their addressees, and the replies by their senders. */
   function nameOn({ from, to }: MessengerInFlight): string {
-    const person = cast.player(to);
-    if (far.includes(from)) return cast.label(from);
-    return person === null ? cast.label(to) : m.red_to({ name: person });
+    const nameOf = (seat: Seat): string => cast.player(seat) ?? m.red_bot();
+    return far.includes(from) ? nameOf(from) : m.red_to({ name: nameOf(to) });
   }
 </script>
 

@@ -5,7 +5,7 @@
   import { goHome } from '../../platform/browser/navigation.ts';
   import type { RoomModel } from '../model/room-model.svelte.ts';
 
-  let { model, code }: { model: Pick<RoomModel, 'arrange'>; code: string } = $props();
+  let { model, code, plain = false }: { model: Pick<RoomModel, 'arrange'>; code: string; plain?: boolean } = $props();
 
   async function leave(): Promise<void> {
     if ((await model.arrange({ type: 'leave' })) !== null) return;
@@ -14,4 +14,4 @@
   }
 </script>
 
-<SureButton sure={m.class_leave_sure()} onsure={() => void leave()}>{m.lobby_leave()}</SureButton>
+<SureButton {plain} sure={m.class_leave_sure()} onsure={() => void leave()}>{m.lobby_leave()}</SureButton>

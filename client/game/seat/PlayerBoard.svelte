@@ -277,6 +277,7 @@
   {#snippet line()}
     {#if shownHint?.isSent}<InstructorHint words={shownHint.words} />
     {:else if shownHint !== undefined}{shownHint.words}
+    {:else if retry?.isWrong}<span class="fault-text">{m.try_wrong()}</span>{sentenceGap()}{retry.words}
     {:else if retry}{retry.words || sentences([mishap, prompt])}
     {:else if inbox.open === null && inbox.waiting > 0 && waits}{m.desk_letter_waits()}
     {:else if narration !== null}

@@ -13,6 +13,8 @@
     sureLabel?: string;
     /** The button shows only an icon before the first press. */
     icon?: boolean;
+    /** It is only underlined text before the first press. */
+    plain?: boolean;
     /** It deletes something that this browser has stored, so a page in a frame doesn't offer it. */
     deletes?: boolean;
     disabled?: boolean;
@@ -20,7 +22,18 @@
     onsure: () => void;
     children: Snippet;
   }
-  let { label, sure, sureLabel, icon, deletes, disabled = false, describedby, onsure, children }: Props = $props();
+  let {
+    label,
+    sure,
+    sureLabel,
+    icon,
+    plain,
+    deletes,
+    disabled = false,
+    describedby,
+    onsure,
+    children,
+  }: Props = $props();
 
   let asked = $state(false);
 </script>
@@ -29,7 +42,7 @@
   <button
     type="button"
     class="button"
-    class:plain={icon && !asked}
+    class:plain={(icon ?? plain) && !asked}
     class:square={icon && !asked}
     class:asked
     aria-label={asked ? sureLabel : label}

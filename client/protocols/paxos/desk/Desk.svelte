@@ -44,7 +44,7 @@
   import words from '../words/words.ts';
   import { deskPromptOf, isBattle, isMarkedOn, deskNextStep } from './prompt.ts';
   import { LocalDeskActions } from './asides.svelte.ts';
-  import { quietSecondsOf, replyProgressOf, replyOffers, draftedReplyFor } from './general.ts';
+  import { quietSecondsOf, raidSecondsOf, replyProgressOf, replyOffers, draftedReplyFor } from './general.ts';
   import GeneralDesk from './GeneralDesk.svelte';
   import { announcementsTo, lettersOf, letterCardOf, roundWarnedOf } from './letters.ts';
   import { coachWords, statusLineOf, standingOrderWords } from './line.ts';
@@ -111,7 +111,7 @@
   /** Identifies the request that has timed out, so that a late reply doesn't withdraw the offer to ask again. */
   let overdue = -1;
 
-  // Only the next four values read the clock, so a tick that changes none of them recomputes nothing else.
+  // Only the next five values read the clock, so a tick that changes none of them recomputes nothing else.
   const isTimedOut = $derived.by(() => {
     const { view } = play;
     if (isGeneral || view.proposer.highest === 0) return false;
@@ -121,6 +121,7 @@
   });
   const hasJustAsked = $derived(awaitsReplies(play.view, Math.max(clock.now, play.view.at)));
   const quietSeconds = $derived(inBattle && isGeneral && isLive ? quietSecondsOf(play.view, clock.now) : null);
+  const raidSeconds = $derived(isLive ? raidSecondsOf(play.view, clock.now) : null);
   const defersOrder = $derived.by(() => {
     if (!inBattle || !isGeneral || !isLive) return false;
     const officer = proposerOf(armyOf(seat));
@@ -326,7 +327,7 @@
   {:else if asides.answers.length > 0}
     <!-- The answers lie where the next letter will, so that its stamps never take their place. -->
     <div class="quiz"><Stamps label={line} offers={asides.answers} firstKey={7} /></div>
-  {:else if isGeneral}<Tray {room} value={asides.guessable} {quietSeconds} bind:sent={guess} />{/if}
+  {:else if isGeneral}<Tray {room} value={asides.guessable} {quietSeconds} {raidSeconds} bind:sent={guess} />{/if}
 {/snippet}
 
 {#snippet stamps()}

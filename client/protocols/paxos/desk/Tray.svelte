@@ -13,8 +13,10 @@
     sent: Prediction | null;
     /** How long no letter has come, once that is worth saying. */
     quietSeconds: number | null;
+    /** How long a raid has yet to last, if the general can know that. */
+    raidSeconds: number | null;
   }
-  let { room, value, quietSeconds, sent = $bindable() }: Props = $props();
+  let { room, value, quietSeconds, raidSeconds, sent = $bindable() }: Props = $props();
 
   const uid = $props.id();
 
@@ -41,7 +43,8 @@
       {/each}
     </div>
   {/if}
-  {#if quietSeconds !== null && (own !== null || predictions === null || value === null)}
+  {#if raidSeconds !== null}<p class="small muted" role="timer">{m.desk_back_in({ seconds: raidSeconds })}</p>
+  {:else if quietSeconds !== null && (own !== null || predictions === null || value === null)}
     <p class="small muted" role="timer">{m.desk_quiet_for({ time: formatGameTime(quietSeconds * 1000) })}</p>
   {/if}
 </div>

@@ -39,6 +39,7 @@
     moves: decision === undefined ? [] : [decision.solution],
     hintsOn: () => [],
     words: (decision === undefined ? moral : hasErred ? decision.objection : decision.question)(),
+    isWrong: hasErred,
     top,
     next: decision === undefined ? next : null,
   });

@@ -13,6 +13,7 @@ import type { Offer } from '../../../game/seat/offer.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { pairSign } from '../words/letters.ts';
 import type { MoveSender } from './offers.ts';
+import { RED_MOVE_MS } from '../../../../shared/engine/game/commands.ts';
 
 export const REPORT_KEYS = { nothing: 'N', accepted: 'R', remembered: undefined };
 
@@ -143,4 +144,9 @@ export function quietSecondsOf(
   const since = Math.max(0, lastSentAt, ...[...received.values()].map(({ firstAt }) => firstAt));
   const isWaiting = knowledge.told.size === 0 && order === undefined && !down && !ended;
   return isWaiting && now - since >= QUIET_MS ? Math.floor((now - since) / 1000) : null;
+}
+
+/** The seconds that are left of a friend's raid, whose length everyone knows. Nothing reaches a seat that is down. */
+export function raidSecondsOf({ header, down, at }: PlayerView, now: number): number | null {
+  return down && header.redLimits ? Math.max(0, Math.ceil((at + RED_MOVE_MS.raid - now) / 1000)) : null;
 }

@@ -190,10 +190,16 @@ function yesWords({ view, cast, detail }: DeskPrompt, request: Request): string 
     });
   return sentences([
     last.kind === 'accepted' ? m.desk_accepted(named(generals, cast)) : promiseWords(view, generals, cast),
-    detail === 'verdicts' &&
-      generals.length < view.header.armies &&
-      m.desk_needed({ quorum: quorumOf(view.header.armies) }),
+    generals.length < view.header.armies && neededWords(view, detail),
   ]);
+}
+
+/** Waiting has no stamp, so the line offers it, whether or not there are enough replies. */
+function neededWords(view: PlayerView, detail: DeskPrompt['detail']): string {
+  const quorum = quorumOf(view.header.armies);
+  const mayWait = silentGenerals(view).length > 0;
+  if (detail === 'verdicts') return (mayWait ? m.desk_needed_wait : m.desk_needed)({ quorum });
+  return mayWait ? m.desk_may_wait() : '';
 }
 
 /** Says who reported which time. The times are sorted, so that their order doesn't reveal which to adopt. */

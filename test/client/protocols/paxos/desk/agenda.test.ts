@@ -96,7 +96,7 @@ describe('an officer’s prompts and move buttons', () => {
     const game = asking(battle('P1'));
     expect(desk(game)).toMatchObject({ line: m.desk_round_promise(), stamps: [] });
     expect(desk(game.answer('A1')).line).toBe(
-      'A1 has promised, and has accepted no time yet. You need any two generals.',
+      'A1 has promised, and has accepted no time yet. You need any two, and can wait.',
     );
     expect(desk(game.answer('A2').by('P1', accept(1, '06:00'))).line).toBe(m.desk_crossing());
     expect(desk(game, TIMED_OUT).line).toBe(m.desk_silent({ who: 'A1, A2 and A3' }));
@@ -127,11 +127,11 @@ describe('an officer’s prompts and move buttons', () => {
   test('the prompt lists the reported times, after one reply or two, without saying which to propose', () => {
     const one = desk(chosen(battle('P2')).by('P2', prepare(2)).answer('A1'));
     expect([one.line, one.aside]).toEqual([
-      'A1 has promised, and reports accepting 06:00 earlier. You need any two generals.',
+      'A1 has promised, and reports accepting 06:00 earlier. You need any two, and can wait.',
       undefined,
     ]);
     expect(desk(crossing(battle('P1')))).toMatchObject({
-      line: 'Two generals have promised. A1 reports 06:00. A2 reports 07:00. You need any two generals.',
+      line: 'Two generals have promised. A1 reports 06:00. A2 reports 07:00. You need any two, and can wait.',
       aside: m.desk_suppose_lead({ n: 2 }),
       stamps: ['Propose 06:00', 'Propose 07:00'],
     });
@@ -142,14 +142,14 @@ describe('an officer’s prompts and move buttons', () => {
     game.answer('A1', 'A2').by('P2', prepare(2)).wait();
     const [, request] = unansweredRequests(game.views.A3).filter(({ kind }) => kind === 'prepare');
     game.by('A3', correctAnswerTo(game.views.A3, request));
-    expect(desk(game.answer('A1')).line).toBe('Two generals have promised. A1 reports 06:00.');
+    expect(desk(game.answer('A1')).line).toBe('Two generals have promised. A1 reports 06:00. You can wait for more.');
     expect(desk(game.answer('A2')).line).toBe('Three generals have promised. A1 and A2 report 06:00.');
   });
 
   test('the prompt says that matching reports prove a time chosen only in a coached, ungraded game', () => {
     const proof = { line: m.desk_how_proof(), stamps: ['Attack at 06:00'] };
     const plain = {
-      line: 'A1 and A2 have promised, and report 06:00.',
+      line: 'A1 and A2 have promised, and report 06:00. You can wait for more.',
       stamps: ['Attack at 06:00', 'Propose 06:00', 'Propose 07:00'],
     };
     expect(desk(afterChoice(battle('P2')))).toMatchObject(proof);

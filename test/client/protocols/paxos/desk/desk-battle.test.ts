@@ -258,6 +258,12 @@ describe('a general', () => {
     expect(screen.queryByRole('timer')).toBeNull();
   });
 
+  test('whom a friend has raided sees how long that will last', async () => {
+    const game = await battle('A2', VERSUS).sit();
+    await pass(game.by('host', { type: 'raid', seat: 'A2' }), 3);
+    expect(screen.getByRole('timer').textContent).toBe('Back in 7 s');
+  });
+
   test('answers in one tap in the story’s scenes too', async () => {
     await asking(battle('A2', { story: 'crossing' }))
       .wait()
