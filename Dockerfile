@@ -1,14 +1,13 @@
 # Each line is also run by test/tools/package.test.ts, in a plain folder. So paths in RUN are relative.
-FROM node:24-slim AS build
+FROM node:26-slim AS build
 WORKDIR /build/source
 COPY . .
-# To build takes no database: no driver is compiled for it.
-RUN npm_config_ignore_scripts=true npm run build
+RUN npm run build
 RUN npm pack
 WORKDIR /build/app
 RUN npm install --prefix . --omit=dev ../source/three-armies-*.tgz
 
-FROM node:24-slim
+FROM node:26-slim
 USER node
 WORKDIR /home/node
 RUN mkdir -m 700 games

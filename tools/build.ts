@@ -33,8 +33,6 @@ const SOURCES = [
   'package-lock.json',
 ];
 const MADE = path.join('client', 'platform', 'i18n', 'generated');
-/** Worker entry points. Their built files take the place of their loaders in the source. */
-const THREADS = ['judge-thread', 'sqlite-thread'];
 const STAMP = path.join(ROOT, 'dist', 'build.stamp');
 /** The files that the static site adds to the built page or replaces in it. See server/commands/site.ts. */
 const SITE_OVERLAY = path.join(ROOT, 'dist', 'site-overlay');
@@ -82,7 +80,7 @@ async function build(): Promise<void> {
       ssr: true,
       license: { fileName: 'licenses.md' },
       outDir: path.join(ROOT, 'dist', 'server'),
-      target: 'node20',
+      target: 'node26',
       rolldownOptions: {
         input: {
           main: 'server/main.ts',
@@ -91,7 +89,7 @@ async function build(): Promise<void> {
           'sqlite-thread': 'server/store/sqlite-thread.ts',
         },
         output: {
-          entryFileNames: ({ name }) => (THREADS.includes(name) ? '[name].mjs' : '[name].js'),
+          entryFileNames: '[name].js',
           // A chunk that starts a worker looks for it in its own folder.
           chunkFileNames: '[name]-[hash].js',
         },

@@ -1,8 +1,7 @@
 /** Finds a browser for the tests and benchmarks: Chromium, or one that is built on it. */
-import { existsSync } from 'node:fs';
+import { existsSync, globSync } from 'node:fs';
 import { homedir } from 'node:os';
 import path from 'node:path';
-import { globSync } from 'tinyglobby';
 
 /** The headless shell comes first, because it does a third less work for the same page. */
 const COMMANDS = [
@@ -30,7 +29,7 @@ const within = (folders: readonly Folder[], names: readonly string[]): readonly 
 function playwrightBrowsers(env: NodeJS.ProcessEnv, home: string): readonly string[] {
   const caches = [env['XDG_CACHE_HOME'], env['LOCALAPPDATA'], ...within([home], ['.cache', 'Library/Caches'])];
   return [env['PLAYWRIGHT_BROWSERS_PATH'], ...within(caches, ['ms-playwright'])].flatMap((cwd) =>
-    cwd ? globSync(PLAYWRIGHT, { cwd, absolute: true }).sort().reverse() : [],
+    cwd ? globSync(PLAYWRIGHT, { cwd }).map((file) => path.join(cwd, file)).sort().reverse() : [],
   );
 }
 

@@ -22,15 +22,6 @@ function packagesIn(file) {
   }
 }
 
-const DRIVER = 'better-sqlite3';
-/**
- * The locked driver ships its binaries, but crashes on Node 20, which gets the other version in package.json (ADR 25).
- * Don't raise it: from 12.10.0, there are no binaries for Node 20 to download.
- */
-const OLDER_DRIVER = process.versions.node.startsWith('20.') ? '12.9.0' : null;
-/** The locked driver and the package that only it needs. */
-const REPLACED = OLDER_DRIVER === null ? [] : [`node_modules/${DRIVER}`, 'node_modules/node-addon-api'];
-
 /** npm writes what it really installed to node_modules/.package-lock.json; another platform's packages are not in it. */
 export function hasAllPackages() {
   const wanted = packagesIn('package-lock.json');
@@ -38,20 +29,8 @@ export function hasAllPackages() {
   if (wanted === null || present === null) return false;
   return Object.entries(wanted).every(
     ([where, { version, optional }]) =>
-      where === '' ||
-      REPLACED.includes(where) ||
-      present[where]?.version === version ||
-      (optional === true && present[where] === undefined),
+      where === '' || present[where]?.version === version || (optional === true && present[where] === undefined),
   );
-}
-
-export async function install() {
-  if (!hasAllPackages()) await runNpm('Installing packages', 'ci');
-  const driver = packagesIn('node_modules/.package-lock.json')?.[`node_modules/${DRIVER}`];
-  if (OLDER_DRIVER !== null && driver !== undefined && driver.version !== OLDER_DRIVER) {
-    const stage = 'Installing the SQLite driver for Node 20, which takes a minute or two if it has to be compiled';
-    await runNpm(stage, 'install', '--no-save', `${DRIVER}@${OLDER_DRIVER}`);
-  }
 }
 
 /** The npm that runs this script, or else the one on the PATH. pnpm, Yarn and Bun set the same variable to their own program. */
@@ -62,23 +41,19 @@ function npmCommand() {
     : { command: 'npm', first: [], shell: process.platform === 'win32' };
 }
 
-/**
- * All npm output goes to stderr, so that a script's own output stays clean.
- * @param {string} stage
- * @param {string[]} args
- */
-async function runNpm(stage, ...args) {
+/** All npm output goes to stderr, so that a script's own output stays clean. */
+export async function install() {
+  if (hasAllPackages()) return;
   const { command, first, shell } = npmCommand();
   // The build needs the development packages, even if NODE_ENV is production or the caller is `npm install --global`.
   const flags = ['--include=dev', '--global=false', '--no-audit', '--no-fund'];
-  // On Node 20, npm would warn about the locked driver, which the next stage replaces. Its spinner would garble our lines.
+  // npm's spinner would garble our lines.
   const quiet = ['--loglevel=error', '--progress=false'];
   let errors = '';
-  const code = await withProgress(stage, () => {
-    const child = spawn(command, [...first, ...args, ...flags, ...quiet], {
+  const code = await withProgress('Installing packages', () => {
+    const child = spawn(command, [...first, 'ci', ...flags, ...quiet], {
       cwd: root,
-      // SQLite compiles in less than half the time that it takes with the driver's own -O3 (ADR 25). The last level wins.
-      env: { ...process.env, CFLAGS: `-O1 ${process.env['CFLAGS'] ?? ''}`, THREE_ARMIES_INSTALLING: 'yes' },
+      env: { ...process.env, THREE_ARMIES_INSTALLING: 'yes' },
       stdio: ['ignore', 2, 'pipe'],
       shell,
     });
@@ -108,16 +83,7 @@ function explainFailure(errors) {
   if (errors.startsWith('spawn npm ENOENT')) {
     return 'Three Armies installs its packages with npm, which is not on the PATH. Install npm, and run: npm start';
   }
-  // A download of the driver's binary fails before every compile, so that doesn't say why the compile failed.
-  const isNetwork = NETWORK_ERROR.test(errors.replaceAll(/^.*prebuild-install.*$/gm, ''));
   const networkAdvice = 'A download failed, so check your network, proxy or mirror, then run the same command again.';
-  if (OLDER_DRIVER !== null && errors.includes('node-gyp')) {
-    return (
-      'The SQLite driver for Node 20 could not be compiled; see the error from npm above.\n' +
-      'Node 22.14 or later needs no compiler: install it from https://nodejs.org, and run the same command again.\n' +
-      `To stay on Node 20, you need ${isNetwork ? `its headers. ${networkAdvice}` : 'Python, make and a C++20 compiler.'}`
-    );
-  }
   const failure = 'The packages could not be installed; see the error from npm above.';
-  return isNetwork ? `${failure} ${networkAdvice}` : failure;
+  return NETWORK_ERROR.test(errors) ? `${failure} ${networkAdvice}` : failure;
 }

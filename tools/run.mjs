@@ -4,6 +4,7 @@
  * Installs missing or stale packages, then runs a TypeScript file in this same process. So the script sets the exit
  * code, and node's flags apply to it.
  */
+import module from 'node:module';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { nodeVersionError } from '../server/system/node-version.mjs';
@@ -22,7 +23,8 @@ if (script === undefined) {
 }
 
 await install();
-await import('./typescript-loader.mjs');
+// Node then strips each file's types only once.
+module.enableCompileCache();
 
 const file = path.resolve(script);
 // npm, Yarn and Bun drop the `--` in `npm start -- --port 8080`, but pnpm passes it on.

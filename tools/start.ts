@@ -5,13 +5,10 @@
 import { pathToFileURL } from 'node:url';
 import { buildIfStale, BUILT_SERVER } from './build.ts';
 import { runAsScript } from './npm-script.ts';
-import { unregister } from './typescript-loader.mjs';
 import { serveCommand } from '../server/commands/serve.ts';
 
 const command = serveCommand(async () => {
   await buildIfStale();
-  // The built server is plain JavaScript. The loader would only make its start slow.
-  await unregister();
   await import(pathToFileURL(BUILT_SERVER).href);
 });
 

@@ -2,9 +2,8 @@
  * Which tests each run has. Each run has a budget (see CONTRIBUTING.md), and what doesn't fit moves to a longer one.
  * Patterns are relative to test/, and leave out the file's ending.
  */
-import { readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { globSync } from 'tinyglobby';
 import { ROOT } from './command.ts';
 
 /** `npm test`: the referee, and a sample of every other layer. Only folders of cheap tests are listed whole. */
@@ -83,7 +82,8 @@ export const isBrowserTest = (file: string): boolean => file.endsWith('.spec.ts'
 /** The test files that match any of the patterns, and none of the exceptions. */
 export function testFiles(patterns: readonly string[], except: readonly string[] = []): readonly string[] {
   const globs = (list: readonly string[]): string[] => list.map((pattern) => `test/${pattern}.{test,spec}.ts`);
-  return globSync(globs(patterns), { cwd: ROOT, ignore: globs(except) }).sort();
+  const files = globSync(globs(patterns), { cwd: ROOT, exclude: globs(except) });
+  return files.map((file) => file.replaceAll(path.sep, '/')).sort();
 }
 
 /** These files, and the browser tests that have the tag. */

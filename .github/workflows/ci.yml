@@ -1,4 +1,4 @@
-# Runs .ci/run, and npm test on each even Node, for every pull request and every push to main.
+# Runs .ci/run, and npm test as a contributor would, for every pull request and every push to main.
 # This workflow passes actionlint, but has not been run on GitHub yet.
 name: CI
 
@@ -21,8 +21,8 @@ jobs:
     timeout-minutes: 60
     # .ci/run installs Debian's packages as root, so it can't run on the runner's own Ubuntu.
     container:
-      # The oldest supported Node. Unlike the slim image, this one has git, Python and a compiler.
-      image: node:20-bookworm
+      # Unlike the slim image, this one has git, Python and a compiler.
+      image: node:26-bookworm
       # An init process reaps the servers that tests kill, and Docker's default of 64 MB of shared memory is
       # little for Chromium and PostgreSQL.
       options: --init --shm-size=1g
@@ -42,10 +42,6 @@ jobs:
 
   # As on a contributor's machine: not as root, and with the browser that the runner has.
   test:
-    strategy:
-      fail-fast: false
-      matrix:
-        node: [20, 22, 24, 26]
     runs-on: ubuntu-latest
     timeout-minutes: 20
     steps:
@@ -54,6 +50,6 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           cache: npm
       - run: npm test

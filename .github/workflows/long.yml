@@ -21,7 +21,7 @@ jobs:
     timeout-minutes: 60
     # As in ci.yml.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --init --shm-size=1g
     steps:
       - uses: actions/checkout@v5

@@ -21,7 +21,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       # The site needs no database, so skip the SQLite driver's install script.
       - run: npm ci --ignore-scripts

@@ -155,7 +155,7 @@ interface Details {
 }
 
 const UNREACHABLE =
-  'Check DNS, the firewall and certificates. An outbound proxy needs HTTPS_PROXY, NODE_USE_ENV_PROXY=1, and Node 22.21, 24 or later';
+  'Check DNS, the firewall and certificates. An outbound proxy needs HTTPS_PROXY and NODE_USE_ENV_PROXY=1';
 
 /** Whose fault it is, and a reason for the log. That has only messages, because an error's other fields can hold tokens. */
 export function classifySignInError(error: unknown): { readonly code: Failure; readonly reason: string } {

@@ -3,23 +3,16 @@ import { createRequire } from 'node:module';
 import path from 'node:path';
 import Database from 'better-sqlite3';
 
-const OLD_LIBRARY = /\b(GLIBC|GLIBCXX|CXXABI)_[\d.]+/;
 const CAUSES: readonly (readonly [RegExp, string])[] = [
-  [OLD_LIBRARY, 'its binary needs a newer C or C++ library than this system has'],
+  [/\b(GLIBC|GLIBCXX|CXXABI)_[\d.]+/, 'its binary needs a newer C or C++ library than this system has'],
   [/NODE_MODULE_VERSION|did not self-register/, 'it was built for another version of Node'],
   [/Could not locate the bindings|Cannot find module/, 'it was installed without a binary for this system'],
 ];
 
 const SPACE_IN_PATH = 'The build can fail in a path with a space, so first install Three Armies in one without.';
-const LATER_NODE =
-  'Node 22.14 or later needs no compiler, so you can instead switch to it and install Three Armies again.';
 
 /** Why the driver can't be loaded and how to build it, or null if it works. It opens no file, so no folder is at fault. */
 export function driverFailure(): string | null {
-  // Loading it would crash the process. Commands that need no driver work on these versions, so only this check refuses them.
-  if (/^23\.[0-5]\./.test(process.versions.node)) {
-    return `Cannot load the SQLite driver, because Node ${process.versions.node} lacks Node-API 10. Install Node 23.6 or newer from https://nodejs.org`;
-  }
   try {
     new Database(':memory:').close();
     return null;
@@ -28,14 +21,12 @@ export function driverFailure(): string | null {
     const cause = CAUSES.find(([pattern]) => pattern.test(message))?.[1] ?? 'its binary does not run on this system';
     const folder = path.dirname(createRequire(import.meta.url).resolve('better-sqlite3/package.json'));
     const caveat = folder.includes(' ') ? `\n${SPACE_IN_PATH}` : '';
-    // A later Node gets a driver that includes its binaries, but those need a recent C library too.
-    const alternative = process.versions.node.startsWith('20.') && !OLD_LIBRARY.test(message) ? `\n${LATER_NODE}` : '';
     // `npm rebuild` won't do: it keeps a prebuilt binary, or downloads the same one again.
     return `Cannot load the SQLite driver, because ${cause}:
   ${message.replace(/( Tried:|\nRequire stack:)[^]*/, '').replaceAll('\n', ' ')}
 Build the driver on this machine, which takes a few minutes, and try again:
   npm run build-release --prefix "${folder}"
-That needs Python 3.9 or newer, make and a C++20 compiler, such as GCC 10 or newer.${caveat}${alternative}
+That needs Python 3.9 or newer, make and a C++20 compiler, such as GCC 10 or newer.${caveat}
 "Building the SQLite driver" in docs/hosting/deployment.md has the steps for RHEL 8, and alternatives.`;
   }
 }

@@ -1,4 +1,5 @@
 /** A SQLite store in a worker thread. The server goes on while that thread waits for the disk. */
+import path from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { createBirpc } from 'birpc';
 import type { ServerStore, StoredChunk } from '../../shared/host/base/store.ts';
@@ -8,13 +9,16 @@ import type { FileRepair } from './sqlite-repair.ts';
 import type { StoreListener, StoreThread } from './sqlite-thread.ts';
 import { decodeChunk, unpackError } from './thread-messages.ts';
 
+/** The thread's file ends in `.ts` in the source, and in `.js` in the build, as this one does. */
+const THREAD = new URL(`./sqlite-thread${path.extname(import.meta.filename)}`, import.meta.url);
+
 /** Rejects if the file cannot be opened. Calls `onRepair` if the file was damaged. */
 export async function storeInThread(
   file: string,
   onRepair: (repair: FileRepair) => void = () => undefined,
   onDamage: OnDamage = () => undefined,
 ): Promise<ServerStore> {
-  const worker = new Worker(new URL('./sqlite-thread.mjs', import.meta.url), { workerData: { file } });
+  const worker = new Worker(THREAD, { workerData: { file } });
   let whyGone: Error | null = null;
   const thread = createBirpc<StoreThread, StoreListener>(
     { onDamage },

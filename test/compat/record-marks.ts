@@ -1,5 +1,5 @@
 /**
- * npx tsx test/compat/record-marks.ts COMMIT
+ * node test/compat/record-marks.ts COMMIT
  *
  * Stores the class of `scenario-marks.ts` with a release's own server, and exports its marks with that release's own
  * dashboard. It never replaces a file in marks/.
@@ -42,7 +42,7 @@ async function recordMarks(commit: string): Promise<void> {
 
 try {
   const [, , commit] = process.argv;
-  if (commit === undefined) throw new Error('Usage: npx tsx test/compat/record-marks.ts COMMIT');
+  if (commit === undefined) throw new Error('Usage: node test/compat/record-marks.ts COMMIT');
   await recordMarks(commit);
 } finally {
   fs.rmSync(scratch, { recursive: true, force: true });

@@ -1,5 +1,5 @@
 /**
- * npx tsx test/compat/record-verdicts.ts COMMIT
+ * node test/compat/record-verdicts.ts COMMIT
  *
  * Judges the games of each database that verdicts.json lacks with a release's own referee. It never changes an entry.
  */
@@ -23,7 +23,7 @@ async function recordVerdicts(commit: string): Promise<void> {
 
 try {
   const [, , commit] = process.argv;
-  if (commit === undefined) throw new Error('Usage: npx tsx test/compat/record-verdicts.ts COMMIT');
+  if (commit === undefined) throw new Error('Usage: node test/compat/record-verdicts.ts COMMIT');
   await recordVerdicts(commit);
 } finally {
   fs.rmSync(scratch, { recursive: true, force: true });

@@ -1,5 +1,5 @@
 /**
- * npx tsx test/compat/record.ts COMMIT
+ * node test/compat/record.ts COMMIT
  *
  * Exports the newest release's commit, runs the scenario on that commit's own server, and writes releases/COMMIT/.
  */
@@ -58,7 +58,7 @@ const SAMPLE_VARIABLES: Readonly<Record<string, string>> = {
 };
 
 const [, , commit] = process.argv;
-if (commit === undefined) throw new Error('Usage: npx tsx test/compat/record.ts COMMIT');
+if (commit === undefined) throw new Error('Usage: node test/compat/record.ts COMMIT');
 
 const readSource = (file: string) => fs.readFileSync(path.join(source, file), 'utf8');
 const write = (file: string, text: string) => fs.writeFileSync(path.join(output, file), text);
@@ -127,7 +127,7 @@ function manifestOf(code: ReleaseCode, exports: Manifest['exports']): Manifest {
 async function supplementOf(code: ReleaseCode): Promise<Supplement> {
   const { scripts } = JSON.parse(readSource('package.json')) as { scripts: object };
   const slip = '--numbers 2 --slip O1';
-  const explore = ['--import=tsx', 'tools/explore.ts', ...slip.split(' ')];
+  const explore = ['tools/run.mjs', 'tools/explore.ts', ...slip.split(' ')];
   return {
     scripts: Object.keys(scripts).filter((name) => !NPM_HOOKS.includes(name)),
     benchmarks: fs.readdirSync(path.join(source, 'bench')).flatMap((file) => /^.*(?=\.ts$)/.exec(file) ?? []),

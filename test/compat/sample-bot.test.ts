@@ -27,7 +27,7 @@ async function roomWithBot(settings: RoomSettings) {
   const folder = temporaryFolder();
   cpSync(path.join(release.folder, 'bot.ts.txt'), path.join(folder, 'bot.mts'));
   symlinkSync(NODE_MODULES, path.join(folder, 'node_modules'), 'junction');
-  const bot = spawn(process.execPath, ['--import=tsx', 'bot.mts', server.origin, host.code, SEAT], {
+  const bot = spawn(process.execPath, ['bot.mts', server.origin, host.code, SEAT], {
     cwd: folder,
     stdio: ['ignore', 'ignore', 'pipe'],
   });

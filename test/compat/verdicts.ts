@@ -1,6 +1,6 @@
 /** Judges every finished game in the stored databases, for `record-verdicts.ts` and its test. */
+import { globSync } from 'node:fs';
 import path from 'node:path';
-import { globSync } from 'tinyglobby';
 import type { JudgeResult } from '../../shared/engine/judge/judge.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 import { sessionStream } from '../../shared/host/base/stream-names.ts';

@@ -1,8 +1,7 @@
 /** The manual's one recipe for Docker Compose, and what Compose makes of it in a fresh shell. None of this needs Docker's engine. */
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { globSync } from 'tinyglobby';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { ROOT } from '../../tools/command.ts';
@@ -12,7 +11,7 @@ import { temporaryFolder } from '../support/temporary-folder.ts';
 const read = (file) => readFileSync(path.join(ROOT, file), 'utf8');
 const COMPOSE_FILES = globSync('compose*.yaml', { cwd: ROOT });
 /** The changelog also describes the recipes of earlier releases. */
-const PAGES = globSync(['*.md', 'docs/**/*.md', ...COMPOSE_FILES], { cwd: ROOT, ignore: ['CHANGELOG.md'] });
+const PAGES = globSync(['*.md', 'docs/**/*.md', ...COMPOSE_FILES], { cwd: ROOT, exclude: ['CHANGELOG.md'] });
 const findInManual = (pattern) =>
   PAGES.flatMap((page) => [...read(page).matchAll(pattern)].map(([text]) => [page, text]));
 

@@ -1,15 +1,14 @@
-/** What a script does first in a clone, on each version of Node. A stand-in for npm reports how it was called. */
+/** What a script does first in a clone. A stand-in for npm reports how it was called. */
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { driverFailure } from '../../server/store/sqlite-driver.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
 
-const REPORTING_NPM = 'console.log(`CFLAGS="${process.env.CFLAGS}" npm`, ...process.argv.slice(2));';
+const REPORTING_NPM = 'console.log("npm", ...process.argv.slice(2));';
 
 /** The clone has exactly the locked packages, or none if it is fresh. */
 function runOn(version: string, env: NodeJS.ProcessEnv = {}, { isFresh = false, npm = REPORTING_NPM, args = [] } = {}) {
@@ -26,7 +25,6 @@ function runOn(version: string, env: NodeJS.ProcessEnv = {}, { isFresh = false, 
   const standIns = {
     'version.cjs': `Object.defineProperty(process.versions, 'node', { value: '${version}' });`,
     'npm-cli.js': npm,
-    'tools/typescript-loader.mjs': '',
     'script.mjs': 'console.log("started", ...process.argv.slice(2));',
   };
   for (const [file, text] of Object.entries(standIns)) writeFileSync(path.join(clone, file), text);
@@ -37,39 +35,21 @@ function runOn(version: string, env: NodeJS.ProcessEnv = {}, { isFresh = false, 
   });
 }
 
-test.each(['22.14.0', '23.0.0', '23.6.0', '24.0.0'])(
-  'Node %s runs a script with the lockfile’s SQLite driver, installing nothing',
+test.each(['26.0.0', '27.1.0'])(
+  'Node %s runs a script, and installs nothing if the packages are there',
   (version) => {
     expect(runOn(version)).toMatchObject({ status: 0, stdout: 'started\n', stderr: '' });
   },
 );
 
-test.each([
-  ['23.0.0', expect.stringContaining('Node 23.0.0 lacks Node-API 10. Install')],
-  ['23.5.0', expect.stringContaining('Node 23.5.0 lacks Node-API 10. Install')],
-  ['23.6.0', null],
-  ['23.11.0', null],
-])('on Node %s, driverFailure reports whether the SQLite driver can load', (node, failure) => {
-  const versions = vi.spyOn(process, 'versions', 'get').mockReturnValue({ ...process.versions, node });
-  onTestFinished(() => versions.mockRestore());
-  expect(driverFailure()).toEqual(failure);
-});
-
-test.each(['20.18.3', '21.7.3', '22.13.1'])('Node %s is refused', (version) => {
+test.each(['8.17.0', '20.19.0', '25.9.0'])('Node %s is refused', (version) => {
   const stderr = expect.stringContaining(`found ${version}. Install a supported version`);
   expect(runOn(version)).toMatchObject({ status: 1, stdout: '', stderr });
 });
 
-test('on Node 20, a clone gets the same SQLite driver as the package, compiled with -O1 unless CFLAGS overrides it', () => {
-  const { dependencies } = JSON.parse(readFileSync(path.join(ROOT, 'package.json'), 'utf8'));
-  const [older] = dependencies['better-sqlite3'].split(' || ');
-  expect(runOn('20.19.0').stderr).toContain(`CFLAGS="-O1 " npm install --no-save better-sqlite3@${older} `);
-  expect(runOn('20.19.0', { CFLAGS: '-O3' }).stderr).toContain('CFLAGS="-O1 -O3"');
-});
-
-test('each stage of an installation says that it runs and how long it took, and npm is told not to warn', () => {
-  expect(runOn('20.19.0').stderr).toMatch(
-    /^Installing the SQLite driver.*…\n.* --loglevel=error .*\n {2}done in \d+ s\n$/,
+test('an installation says that it runs and how long it took, and npm is told not to warn', () => {
+  expect(runOn('26.0.0', {}, { isFresh: true }).stderr).toMatch(
+    /^Installing packages…\n.* --loglevel=error .*\n {2}done in \d+ s\n$/,
   );
 });
 
@@ -78,13 +58,13 @@ test.each(['pnpm/bin/pnpm.cjs', 'pnpm/pnpm', 'yarn/bin/yarn.js', 'bun/bin/bun.ex
   (manager) => {
     const PATH = temporaryFolder();
     writeFileSync(path.join(PATH, 'npm'), '#!/bin/sh\necho npm "$@"\n', { mode: 0o755 });
-    const run = runOn('24.0.0', { npm_execpath: `/opt/${manager}`, PATH }, { isFresh: true });
+    const run = runOn('26.0.0', { npm_execpath: `/opt/${manager}`, PATH }, { isFresh: true });
     expect(run).toMatchObject({ status: 0, stdout: 'started\n', stderr: expect.stringContaining('\nnpm ci ') });
   },
 );
 
 test('without npm, another package manager’s user is told to install it', () => {
-  const run = runOn('24.0.0', { npm_execpath: '/opt/pnpm/pnpm', PATH: temporaryFolder() }, { isFresh: true });
+  const run = runOn('26.0.0', { npm_execpath: '/opt/pnpm/pnpm', PATH: temporaryFolder() }, { isFresh: true });
   expect(run).toMatchObject({ status: 1, stderr: expect.stringContaining('Install npm, and run: npm start') });
 });
 
@@ -100,33 +80,26 @@ test.each([
   ['-- acceptor -- python3 a.py', 'acceptor -- python3 a.py'],
   ['acceptor -- python3 a.py', 'acceptor -- python3 a.py'],
 ])('a script that pnpm starts with "%s" gets "%s"', (typed, passed) => {
-  expect(runOn('24.0.0', {}, { args: typed.split(' ') }).stdout).toBe(`started ${passed}\n`);
+  expect(runOn('26.0.0', {}, { args: typed.split(' ') }).stdout).toBe(`started ${passed}\n`);
 });
 
 test('Bun is told to use the system’s shell, because its own can’t read the start script', () => {
   expect(readFileSync(path.join(ROOT, 'bunfig.toml'), 'utf8')).toContain('[run]\nshell = "system"\n');
 });
 
-const COMPILE = `npm error command sh -c prebuild-install || node-gyp rebuild --release
-npm error prebuild-install warn install getaddrinfo ENOTFOUND github.com
-npm error gyp ERR! stack`;
-
 test.each([
-  ['a missing compiler', '20.19.0', `${COMPILE} Error: not found: make`, ['needs no compiler']],
-  ['a missing Python', '20.19.0', `${COMPILE} Error: Could not find any Python installation`, ['needs no compiler']],
-  ['unreachable headers', '20.19.0', `${COMPILE} FetchError: connect ETIMEDOUT`, ['needs no compiler', 'your network']],
-  ['an unreachable registry', '20.19.0', 'npm error code ECONNREFUSED', ['your network']],
-  ['a failed lookup', '24.0.0', 'npm error code EAI_AGAIN', ['your network']],
-  ['a proxy’s refusal', '24.0.0', 'npm error code E407', ['your network']],
-  ['a proxy’s certificate', '24.0.0', 'npm error code SELF_SIGNED_CERT_IN_CHAIN', ['your network']],
-  ['a full disk', '20.19.0', 'npm error code ENOSPC', []],
-  ['a read-only folder', '24.0.0', 'npm error code EACCES', []],
-])('after %s on Node %s, npm’s error is followed only by advice that fits', (_, version, error, advice) => {
+  ['an unreachable registry', 'npm error code ECONNREFUSED', ['your network']],
+  ['a failed lookup', 'npm error code EAI_AGAIN', ['your network']],
+  ['a proxy’s refusal', 'npm error code E407', ['your network']],
+  ['a proxy’s certificate', 'npm error code SELF_SIGNED_CERT_IN_CHAIN', ['your network']],
+  ['a full disk', 'npm error code ENOSPC', []],
+  ['a read-only folder', 'npm error code EACCES', []],
+])('after %s, npm’s error is followed only by advice that fits', (_, error, advice) => {
   const npm = `console.error(${JSON.stringify(error)}); process.exitCode = 1;`;
-  const { status, stderr } = runOn(version, {}, { isFresh: !version.startsWith('20.'), npm });
+  const { status, stderr } = runOn('26.0.0', {}, { isFresh: true, npm });
   expect(status).toBe(1);
   expect(stderr).toContain(error);
-  expect(stderr.match(/(?<=Node 22\.14 or later )needs no compiler|your network/g) ?? []).toEqual(advice);
+  expect(stderr.match(/your network/g) ?? []).toEqual(advice);
 });
 
 test.runIf(existsSync(path.join(ROOT, '.git')))(

@@ -1,6 +1,5 @@
 /** The type scale and the breakpoints, as CONTRIBUTING.md lists them under Look, and the CSS that older browsers lack. */
-import { readFileSync } from 'node:fs';
-import { globSync } from 'tinyglobby';
+import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
 const BREAKPOINTS = ['max-width: 36rem', 'min-width: 62rem', 'max-height: 500px', 'min-width: 1800px'];
@@ -22,7 +21,7 @@ const otherBreakpoints = (text) =>
     .filter((condition) => !BREAKPOINTS.includes(condition));
 
 test('every screen uses only the type scale and the four breakpoints', () => {
-  const files = globSync('client/**/*.{css,svelte,ts}', { ignore: '**/generated/**' });
+  const files = globSync('client/**/*.{css,svelte,ts}', { exclude: ['**/generated/**'] });
   expect(files).not.toEqual([]);
   const faults = files.flatMap((file) => {
     const text = readFileSync(file, 'utf8');

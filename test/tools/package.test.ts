@@ -44,21 +44,9 @@ function copyContext(to: string): void {
   if (isBuilt()) cpSync(path.join(ROOT, 'dist'), path.join(to, 'dist'), { recursive: true });
 }
 
-/** On Node 20 the driver's binary is downloaded from GitHub or compiled. This hands npm the one that we already have. */
-function givenDriver(): Readonly<Record<string, string>> {
-  const driver = path.join(ROOT, 'node_modules/better-sqlite3');
-  const { version } = JSON.parse(readFileSync(path.join(driver, 'package.json'), 'utf8')) as { version: string };
-  const { platform, arch, versions } = process;
-  const name = `better-sqlite3-v${version}-node-v${versions.modules}-${platform}-${arch}.tar.gz`;
-  const binaries = path.join(folder, 'binaries');
-  mkdirSync(binaries, { recursive: true });
-  spawnSync('tar', ['czf', path.join(binaries, name), '-C', driver, 'build/Release/better_sqlite3.node']);
-  return { npm_config_better_sqlite3_local_prebuilds: binaries };
-}
-
 beforeAll(() => {
   folder = mkdtempSync(path.join(tmpdir(), 'three-armies-package-'));
-  container = build(path.join(ROOT, 'Dockerfile'), { folder, copyContext, env: givenDriver() });
+  container = build(path.join(ROOT, 'Dockerfile'), { folder, copyContext });
 });
 afterAll(() => {
   rmSync(folder, { recursive: true, force: true });
@@ -132,7 +120,7 @@ function installFromGit(): string {
   mkdirSync(project);
   execFileSync('npm', ['install', '--prefix', '.', `git+${pathToFileURL(repository).href}`], {
     cwd: project,
-    env: { ...process.env, ...givenDriver(), npm_config_allow_git: 'all' },
+    env: { ...process.env, npm_config_allow_git: 'all' },
     stdio: 'pipe',
   });
   return path.join(project, BIN);

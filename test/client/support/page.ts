@@ -8,7 +8,7 @@ const page: Environment = {
   viteEnvironment: 'client',
   async setup(global, options) {
     if (!opened) {
-      // Node 25 and later have these too, and Vitest would leave them in place of the page's.
+      // Node has these too, and Vitest would leave them in place of the page's.
       for (const name of ['localStorage', 'sessionStorage', 'Storage']) delete global[name];
       await builtinEnvironments['happy-dom'].setup(global, options);
     }

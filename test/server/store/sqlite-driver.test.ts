@@ -23,9 +23,6 @@ test.each([
   const { status, stderr } = spawnSync(process.execPath, args, { cwd, env, encoding: 'utf8', timeout: PATIENCE_MS });
   expect([status, stderr]).toEqual([1, expect.stringContaining(cause)]);
   expect(stderr).not.toContain('another folder');
-  // A later Node's driver has its own binary, which is no help where the C library is too old for it.
-  const canAvoidBuild = process.versions.node.startsWith('20.') && !message.includes('GLIBC');
-  expect(stderr.includes('Node 22.14 or later needs no compiler')).toBe(canAvoidBuild);
 
   const [, script, driver] = /npm run (\S+) --prefix "(.*)"/.exec(stderr);
   expect(JSON.parse(readFileSync(path.join(driver, 'package.json'), 'utf8')).scripts[script]).toContain('node-gyp');

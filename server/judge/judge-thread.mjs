@@ -1,5 +1,0 @@
-/** Registers the TypeScript loader when running from source. The build replaces this file with the thread's code. */
-import { register } from 'tsx/esm/api';
-
-register();
-await import('./judge-thread.ts');
