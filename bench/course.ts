@@ -17,8 +17,9 @@ import { ServerProcess } from './support/server-process.ts';
 import { report, type Targets } from './support/targets.ts';
 
 const TARGETS: Targets = {
-  'total.presses': { most: 170, about: 'Presses on the core path. This and the next are set for Paxos’s track.' },
-  'total.words': { most: 4000, about: 'Words on the core path.' },
+  'total.presses': { most: 170, about: 'Presses on the core path. These targets are set for Paxos’s track.' },
+  'total.words': { most: 3600, about: 'Words on the core path.' },
+  'total.minutes': { most: 42, about: 'The minutes that those add up to.' },
 };
 
 const { values: options } = parseArgs({

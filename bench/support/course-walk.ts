@@ -13,8 +13,6 @@ const NEXT = '.next a:first-of-type';
 const ONWARD = '.actions button.primary';
 const ON_PAGE = 'main article button:enabled';
 const SUGGESTED = '[data-move].hinted';
-/** A general in the grid of numbers. */
-const ASK = 'td button[aria-pressed]';
 /** A general in the picture of two majorities. */
 const PICK = '.picture button[aria-pressed]';
 const TIMER = 'input[type=range]';
@@ -22,6 +20,8 @@ const TIMER = 'input[type=range]';
 const CONTROLS: Readonly<Partial<Record<string, string>>> = {
   '>': ONWARD,
   timer: TIMER,
+  propose: '[data-move="propose 4 07:00"]',
+  prove: '[data-move^=prove]',
   deliver: '.taps > :first-child',
   lose: '.taps > :last-child',
   A: '[data-pick="0"]',
@@ -29,11 +29,12 @@ const CONTROLS: Readonly<Partial<Record<string, string>>> = {
 };
 /** The way through each page or repair that suggests no move. `>` is its main button. */
 const SCRIPTS: Readonly<Partial<Record<Item['id'], string>>> = {
-  'no-report': '> ask adopt',
+  'no-report': '> > ask adopt',
   'no-promise': '> refuse lower',
-  'who-knows': '3 2 answer 3 2 P1 answer 3 2 P2 answer 3 2 1',
-  'same-number': '> same',
-  'one-seat': 'd11 d12 lose l13 deliver d11 d12 c01 d22 d23 d22 d23 > d21 d22 d11 s10 d11 d12 d21 >',
+  argument: '07:00 07:00 overlap reports promise highest',
+  'who-knows': 'answer onward P1 answer onward P2 answer onward',
+  'one-round': 'ask ask wait wait propose wait prove',
+  'one-seat': 'd11 d12 lose l13 deliver d11 d12 c01 d22 d23 d22 d23 > d21 d22 d11 s10 d11 d12 d21 lead1 d11 d12',
   'two-endings': 'tC vCB4 aCB4-1 > oA aAB3-2 tC vCB4 > empty',
   'log-repair': 'aAC3-3 aAC3-4 aAC3-5 > aAB3-5 aAB3-4 aAB3-5',
   'split-vote': 'tA tB tC > timer > > dice',
@@ -68,18 +69,14 @@ async function solvePuzzle(reader: Reader, id: string): Promise<void> {
     await follow(reader, id === 'first-report' ? '> newer' : '>');
     await reader.press(page.locator(`[data-choice="${puzzle.flaw.right}"]`));
     // A student who makes no mistakes would predict correctly, but every option costs one press.
-    await reader.watch(page.locator('[data-guess]'));
+    await reader.watch(page.locator(`[data-guess], ${NEXT}`));
     // An answer that is tapped on the board names up to two generals.
     for (const general of (await page.locator('[data-pick]').all()).slice(0, 2)) await reader.press(general);
-    await reader.press(page.locator('[data-guess]').first());
+    for (const guess of (await page.locator('[data-guess]').all()).slice(0, 1)) await reader.press(guess);
   }
   if (id === 'longest-log') return follow(reader, '> E A > A > >');
-  await pressUntil(reader, ONWARD, `${NEXT}, ${ASK}, ${PICK}`);
+  await pressUntil(reader, ONWARD, `${NEXT}, ${PICK}`);
   for (const general of (await page.locator(PICK).all()).slice(-3).toReversed()) await reader.press(general);
-  while ((await page.locator(NEXT).count()) === 0) {
-    for (const general of [0, 1]) await reader.press(page.locator(ASK).nth(general));
-    if ((await page.locator(NEXT).count()) === 0) await reader.press(page.locator(ONWARD));
-  }
 }
 
 /** Each choice opens the next blank line, and the first battle is won. */
@@ -92,7 +89,7 @@ async function writeDesign(reader: Reader, choices: readonly string[]): Promise<
 
 async function follow(reader: Reader, script: string): Promise<void> {
   for (const step of script.split(' ')) {
-    const control = reader.page.locator(CONTROLS[step] ?? `[data-move="${step}"]`).first();
+    const control = reader.page.locator(CONTROLS[step] ?? `[data-move="${step}"], [data-move^="${step} "]`).first();
     await reader.press(control);
     if (step === 'timer') await control.fill('150');
   }

@@ -17,6 +17,9 @@
     Record<Exclude<PageId, 'replicas' | 'last-seat'>, () => Promise<{ readonly default: Component }>>
   > = {
     'who-knows': () => import('../protocols/paxos/course/WhoKnows.svelte'),
+    argument: () => import('../protocols/paxos/course/Argument.svelte'),
+    'one-round': () => import('../protocols/paxos/course/OneRound.svelte'),
+    summary: () => import('../protocols/paxos/course/Summary.svelte'),
     'why-highest': () => import('../protocols/paxos/course/WhyHighest.svelte'),
     'one-seat': () => import('../protocols/paxos/course/OneSeat.svelte'),
     'replicated-log': () => import('../protocols/paxos/course/ReplicatedLog.svelte'),

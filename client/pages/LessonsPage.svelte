@@ -72,6 +72,7 @@
           <div class="stack-1">
             <h2 class="heading-5" id="finish-heading">{m.course_complete({ track: trackTitle(track) })}</h2>
             <p>{trackWords(track, 'end')}</p>
+            {#if track.id === 'paxos'}<p><a href={withBase('/course/summary')}>{m.course_item_summary()}</a></p>{/if}
             {#if best !== undefined && goals !== undefined && track.items.some(({ id }) => id === 'exam')}
               <p class="bold">{m.course_exam_result({ best, goals })}</p>
             {/if}

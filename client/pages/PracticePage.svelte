@@ -2,13 +2,7 @@
   import { tick, untrack } from 'svelte';
   import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
   import { protocolOfTopic, allConcepts, type Concept } from '../../shared/learning/questions/concepts.ts';
-  import {
-    generateQuestion,
-    NEWEST_GENERATOR,
-    versionedSeed,
-    type Question,
-    type QuestionSources,
-  } from '../../shared/learning/questions/question.ts';
+  import { generateQuestion, type Question, type QuestionSources } from '../../shared/learning/questions/question.ts';
   import { withBase } from '../platform/browser/base.ts';
   import { queryParam } from '../platform/browser/navigation.ts';
   import { m } from '../platform/i18n/generated/messages.js';
@@ -26,6 +20,7 @@
   } from '../learning/practice/standing.ts';
   import { offeredProtocols, type Offered } from '../protocol.ts';
   import { conceptWords } from '../ui/words/by-id.ts';
+  import { variedSeeds } from '../learning/practice/varied-seeds.ts';
 
   const LEVEL_WORDS: Readonly<Record<MasteryLevel, () => string>> = {
     weak: m.practice_weak,
@@ -73,10 +68,8 @@
   async function start(offered: Offered, only?: Concept): Promise<void> {
     const protocol = await load(offered);
     if (protocol === null) return;
-    const drawn = nextSet(masteryByConcept(offered.outline, progress.kept)).map((concept) => ({
-      concept: only ?? concept,
-      seed: versionedSeed(protocol, String(Math.random()), NEWEST_GENERATOR),
-    }));
+    const concepts = nextSet(masteryByConcept(offered.outline, progress.kept)).map((concept) => only ?? concept);
+    const drawn = variedSeeds(protocol, concepts, Math.random);
     set = { search: location.search, protocol: offered.outline.id, drawn, answers: [], index: 0, isOver: false };
     questions = questionsOf(protocol, set);
   }

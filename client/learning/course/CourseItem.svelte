@@ -12,6 +12,7 @@
   import Stars from '../puzzles/Stars.svelte';
   import { itemKindWords, itemTitle } from '../../ui/words/course.ts';
   import { roleWords } from '../../ui/words/lessons.ts';
+  import Star from '../../ui/parts/Star.svelte';
 
   /** One item on the course page. Core items are stops on a rail, and the story's scenes branch off it. */
   let { item, isNext }: { item: Item; isNext: boolean } = $props();
@@ -70,7 +71,11 @@
         <span>{m.lessons_times({ count: climbed.times })}</span>
       {/if}
       {#if stars !== null}<Stars earned={stars} small />{/if}
-      {#if best !== undefined && goals !== undefined}<span>{m.course_score({ best, goals })}</span>{/if}
+      {#if item.id === 'argument' && done}
+        <span role="img" aria-label={m.library_stars({ stars: Number(best === goals), most: 1 })}>
+          <Star earned={best === goals} />
+        </span>
+      {:else if best !== undefined && goals !== undefined}<span>{m.course_score({ best, goals })}</span>{/if}
     </p>
   </div>
 </li>

@@ -10,12 +10,12 @@
 
 <div role="group" aria-label={m.course_tracks()}>
   {#each TRACKS as track (track.id)}
-    {@const { done, count, minutesLeft } = trackProgressOf(track, (id) => progress.isDone(id))}
+    {@const { started, done, count, minutesLeft } = trackProgressOf(track, (id) => progress.isDone(id))}
     <button class="button" aria-pressed={track === chosen} onclick={() => onchoose(track)}>
       <b>{trackTitle(track)}</b>
       <span class="small muted">
         {#if done === count}<Icon name="check" />{/if}
-        {done === 0 ? m.lesson_minutes({ minutes: minutesLeft }) : m.course_place({ number: done, count })}
+        {done === 0 || !started ? m.lesson_minutes({ minutes: minutesLeft }) : m.course_place({ number: done, count })}
       </span>
     </button>
   {/each}

@@ -35,8 +35,10 @@
     };
     onward: Snippet;
     onleave?: () => void;
+    /** Begins with a film of the moves that were made before the student's first. */
+    looksBack?: boolean;
   }
-  let { attempt, task, rule, intro, firstHint, unaided, won, onward, onleave }: Props = $props();
+  let { attempt, task, rule, intro, firstHint, unaided, won, onward, onleave, looksBack = false }: Props = $props();
 
   /** After this many moves a hint is suggested anyway, because some lost games never run out of moves. */
   const LONG = 24;
@@ -50,7 +52,7 @@
   const ending = $derived(isWon ? puzzleEndingOf(protocols, kit, challenge, positions) : undefined);
 
   /** The student is watching the moves that were made before their first. */
-  let isLookingBack = $state(false);
+  let isLookingBack = $state(untrack(() => looksBack && attempt.isAtStart));
 
   const search = new PuzzleSearch(untrack(() => kit));
   $effect(() => (unaided === undefined && !isWon ? search.start(challenge, moves) : undefined));

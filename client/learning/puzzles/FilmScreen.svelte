@@ -30,6 +30,8 @@
     /** The film runs to this position without captions, and pauses with the verdict. The student may play on. */
     stopAt?: number | undefined;
     opensAtStop?: boolean;
+    /** The introduction asks a question, so the film waits until the student starts it. */
+    waits?: boolean;
     /** The student's prediction, which is marked along with the verdict. */
     guess?: PredictionResult | undefined;
     intro?: string;
@@ -54,6 +56,7 @@
     dawn,
     stopAt,
     opensAtStop = false,
+    waits = false,
     guess,
     intro = '',
     isNarrated = false,
@@ -70,7 +73,7 @@
   const first = $derived(Math.max(from, (guess?.at ?? 0) - 1));
   /** The index of the position shown. One past the last shows the verdict. */
   let frame = $derived(stop !== undefined && (opensAtStop || prefersReducedMotion.current) ? stop : first);
-  let isPlaying = $state(!prefersReducedMotion.current && !untrack(() => opensAtStop));
+  let isPlaying = $state(!prefersReducedMotion.current && !untrack(() => opensAtStop || waits));
   const isOver = $derived(frame >= positions.length);
   const isStopped = $derived(frame === stop);
   const title = $derived((isOver || isStopped ? conclusion : undefined) ?? heading);
@@ -157,6 +160,8 @@
         <Icon name="first" />
       </button>
       {@render onward()}
+    {:else if waits && frame === from && !isPlaying}
+      <button class="button primary" onclick={playOn}><Icon name="play" />{m.puzzle_film_start()}</button>
     {:else if isStopped}
       <button class="button square" aria-label={m.puzzle_film_back()} onclick={() => step(frame - 1)}>
         <Icon name="back" />

@@ -160,10 +160,13 @@
         />{/each}
       {#if scene.red}<text x={layout.width * redAt} y="50%" dy={layout.height / 8 + 12}>{scene.red}</text>{/if}
     {/snippet}
-    {#snippet letter({ from, letter, straggler, power, trace, text }: Piece)}
+    {#snippet letter({ from, to, letter, straggler, power, trace, text }: Piece)}
       {#if straggler}
         <button
-          class={['straggler', { hinted: straggler.id === hinted, narrow: scene.far.length > 3 }]}
+          class={[
+            'straggler',
+            { hinted: straggler.id === hinted, narrow: scene.far.length > 3, last: to === scene.far.at(-1) },
+          ]}
           data-move={straggler.id}
           aria-label={labelOf(straggler)}
           disabled={!onmove}
@@ -264,6 +267,14 @@
   }
   .straggler:not(.narrow) + :global(.envelope) {
     left: -0.7em;
+  }
+  /* The last general's letters stand at the board's edge, so there it sits on the inner side. */
+  .straggler.last:not(.narrow) {
+    right: calc(50% + 2.15 * var(--size));
+    left: auto;
+  }
+  .straggler.last:not(.narrow) + :global(.envelope) {
+    left: 0.7em;
   }
   .straggler:enabled {
     cursor: pointer;

@@ -29,11 +29,11 @@
   const knowsMoves = $derived(outline.puzzles?.some((one) => progress.isDone(one)));
   const Discovery = $derived(flaw && kit.discoveryOf?.(flaw.right));
 
-  /** Practice counts only the first answer, and only in an unfinished puzzle. */
+  /** Practice counts only an answer that is right at once, in an unfinished puzzle. A wrong one is exploring. */
   let hasAnswered = false;
   function onanswer(isRight: boolean): void {
     const concept = conceptOfPuzzle(protocols, id);
-    if (concept !== undefined && !hasAnswered && !progress.isDone(id)) progress.answered(concept, isRight);
+    if (concept !== undefined && isRight && !hasAnswered && !progress.isDone(id)) progress.answered(concept, true);
     hasAnswered = true;
     if (isRight) run.finish();
   }
@@ -56,6 +56,7 @@
     setup={puzzle}
     positions={kit.model.positionsOf(puzzle, run.attack)}
     intro={words.brief}
+    waits
   >
     {#snippet verdict()}{words.why}{/snippet}
     {#snippet onward()}
@@ -70,6 +71,7 @@
     task={kit.taskWords(id, attempt.position)}
     intro={sentences([words.headStart ?? words.brief, !knowsMoves && kit.howWords()])}
     firstHint={words.hint}
+    looksBack={kit.hasLongPrologue?.(id) === true && !run.isScored}
     won={{
       heading: scoreWords(attempt.spent, attempt.par(search.win?.length), attempt.isAided),
       stars: attempt.stars(search.win?.length),

@@ -49,7 +49,7 @@
   added={film.added}
   attackEnds={film.attackEnds}
   stopAt={film.stopAt}
-  opensAtStop={guess === undefined}
+  opensAtStop={!run.isJustRepaired}
   {guess}
   dawn
   intro={m.puzzle_rematch()}

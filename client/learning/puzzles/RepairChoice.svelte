@@ -5,6 +5,9 @@
   import PlanEditor from './PlanEditor.svelte';
   import type { PuzzleRun } from './puzzle-run.svelte.ts';
   import Screen from './Screen.svelte';
+  import { conceptOfPuzzle } from '../../../shared/learning/questions/concepts.ts';
+  import { offeredProtocols } from '../../protocol.ts';
+  import { progress } from '../progress/progress.svelte.ts';
 
   /** The student rewrites the faulty line. Each choice is what that line says in a repaired plan. */
   let { run, flaw }: { run: PuzzleRun; flaw: PlanFlaw } = $props();
@@ -21,6 +24,16 @@
       };
     }),
   );
+
+  const protocols = offeredProtocols();
+
+  /** Practice counts a repair that is right at once. Trying a wrong one is exploring, and isn't a miss. */
+  function pick(repair: string): void {
+    const concept = conceptOfPuzzle(protocols, id);
+    const isFirst = run.tried.length === 0 && !progress.isDone(id);
+    if (concept !== undefined && repair === flaw.right && isFirst) progress.answered(concept, true);
+    run.pick(repair);
+  }
 </script>
 
 <Screen heading={m.puzzle_rewrite()}>
@@ -29,7 +42,7 @@
     plan={kit.planOf(puzzle)}
     choices={{ [flaw.line]: choices }}
     faulty={[flaw.line]}
-    onpick={(_, repair) => (run.stage = { step: 'predict', repair })}
+    onpick={(_, repair) => pick(repair)}
   />
   {#snippet actions()}
     <button class="button" onclick={() => run.showAttack()}>{m.puzzle_see_attack()}</button>

@@ -1,18 +1,14 @@
 <script lang="ts">
-  import { conceptOfPuzzle } from '../../../shared/learning/questions/concepts.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { offeredProtocols } from '../../protocol.ts';
-  import { progress } from '../progress/progress.svelte.ts';
   import type { PuzzleRun } from './puzzle-run.svelte.ts';
   import Screen from './Screen.svelte';
 
   /** Shows the moment at which the attack meets the repair, and asks what happens next. The answer starts the replay. */
   let { run, repair }: { run: PuzzleRun; repair: string } = $props();
 
-  const protocols = offeredProtocols();
-  const { kit, id } = $derived(run);
+  const { kit } = $derived(run);
   const { challenge, added, positions } = $derived(run.trial(repair));
-  const { at, move, question, options, answer, isTapped = false } = $derived(run.prediction(repair));
+  const { at, move, question, options, isTapped = false } = $derived(run.prediction(repair));
   const shown = $derived(positions.slice(0, Math.max(1, at)));
   /** The board outlines the camp and the road of the move that is asked about, not those of the move before. */
   const scene = $derived.by(() => {
@@ -27,18 +23,6 @@
     isPicked: (camp: number): boolean => (tapped & (1 << camp)) !== 0,
     toggle: (camp: number): void => void (tapped ^= 1 << camp),
   };
-
-  /**
-   * The practice history counts each miss, and a right answer only on the first try. Nothing counts in a finished puzzle,
-   * where the student may explore the other repairs.
-   */
-  function predict(option: number): void {
-    const concept = conceptOfPuzzle(protocols, id);
-    const isRight = repair === run.puzzle.flaw?.right && options[option] === answer;
-    const isFirst = isRight ? run.tried.length === 0 : !run.tried.includes(repair);
-    if (concept !== undefined && isFirst && !progress.isDone(id)) progress.answered(concept, isRight);
-    run.predict(repair, option);
-  }
 </script>
 
 <Screen
@@ -51,12 +35,16 @@
   {#snippet actions()}
     <div role="group" aria-label={question}>
       {#if isTapped}
-        <button class={['button', { primary: tapped > 0 }]} data-guess={tapped} onclick={() => predict(tapped)}>
+        <button
+          class={['button', { primary: tapped > 0 }]}
+          data-guess={tapped}
+          onclick={() => run.predict(repair, tapped)}
+        >
           {m.puzzle_predict_answer({ answer: options[tapped] ?? '' })}
         </button>
       {:else}
         {#each options as option, index (index)}
-          <button class="button" data-guess={index} onclick={() => predict(index)}>{option}</button>
+          <button class="button" data-guess={index} onclick={() => run.predict(repair, index)}>{option}</button>
         {/each}
       {/if}
     </div>

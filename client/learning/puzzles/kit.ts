@@ -69,6 +69,10 @@ export interface PuzzleKit<T extends Types = Types> {
   readonly planOf: (challenge: T['challenge'], positions?: readonly T['position'][]) => readonly PlanSection[];
   /** A few words on the last move, if it matters enough for a film to dwell on it. */
   readonly highlight: (challenge: T['challenge'], positions: readonly T['position'][]) => string | null;
+  /** Whether so much has happened before the puzzle's first move that the student watches it first. */
+  readonly hasLongPrologue?: (id: string) => boolean;
+  /** Whether the student predicts what a repair does in this puzzle. By default, they do. */
+  readonly asksPrediction?: (id: string) => boolean;
   /** Asks about the last move, if it puts the plan to the test. `isTurningPoint`: it shows a repair at work. */
   readonly predictionOf: (
     challenge: T['challenge'],

@@ -52,8 +52,10 @@ export class PuzzleRun {
   /** Whether the move count is compared with the par. It is only for a student who returns to a finished puzzle. */
   isScored = $state(false);
   tried = $state.raw<readonly string[]>([]);
-  /** The index of the option that the student has just predicted. Without one, the summary opens at its verdict. */
+  /** The index of the option that the student has just predicted. */
   #picked = $state<number | null>(null);
+  /** The student has just picked a repair, so its film plays. Otherwise the summary opens at its verdict. */
+  isJustRepaired = $state(false);
 
   /** Continues where the student was. A finished puzzle opens at its summary, and a trial at the choice of repairs. */
   constructor(kit: PuzzleKit, id: PuzzleId, atSummary = false) {
@@ -153,17 +155,24 @@ export class PuzzleRun {
     this.stage = this.puzzle.repeats === undefined || this.attempt.isWon ? 'attack' : 'old-attack';
   }
 
-  /** Replays the attack against the repair, now that the student has picked this option of its prediction. */
-  predict(repair: string, option: number): void {
+  pick(repair: string): void {
+    if (this.kit.asksPrediction?.(this.id) === false) this.predict(repair, null);
+    else this.stage = { step: 'predict', repair };
+  }
+
+  /** Replays the attack against the repair, now that the student has picked this option of its prediction, if it has one. */
+  predict(repair: string, option: number | null): void {
     if (!this.tried.includes(repair)) this.tried = [...this.tried, repair];
     if (repair === this.puzzle.flaw?.right) this.finish();
     else this.stage = { step: 'trial', repair };
     this.#picked = option;
+    this.isJustRepaired = true;
   }
 
   finish(): void {
     this.markDone();
     this.#picked = null;
+    this.isJustRepaired = false;
     this.stage = 'end';
   }
 

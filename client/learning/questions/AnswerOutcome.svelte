@@ -7,8 +7,8 @@
   import { optionLabel, presenterOf } from './words.ts';
 
   /**
-   * What follows a generated question's explanation: the consequence of a wrong answer. Without a game to show for that, it is
-   * the two games behind "I can't tell", or else the position on the protocol's table.
+   * What follows a generated question's explanation: the two games behind "I can't tell", which also refute a yes and a no,
+   * or else the consequence of a wrong answer. Without a game to show for that, it is the position on the protocol's table.
    */
   interface Props {
     question: ClassQuestion;
@@ -25,6 +25,7 @@
   const protocols = offeredProtocols();
   const generated = $derived(isOwn(question) ? null : question);
   const presenter = $derived(generated && presenterOf(protocols, generated.concept));
+  const hasPair = $derived(children === undefined && generated?.explanation.witnesses !== undefined);
 
   provideCast(() => (generated ? { protocol: protocolOfTopic(protocols, generated.concept).outline.id } : {}));
 </script>
@@ -35,7 +36,7 @@
   {:else if presenter?.Table && generated && !hasTable}<presenter.Table question={generated} />{/if}
 {/snippet}
 
-{#if presenter?.Consequence && generated && answer !== null && presenter.hasConsequence?.(generated, answer)}
+{#if presenter?.Consequence && generated && !hasPair && answer !== null && presenter.hasConsequence?.(generated, answer)}
   {@const letter = lettered ? optionLabel(protocols, generated, answer) : null}
   <presenter.Consequence question={generated} {answer} {letter} {otherwise} />
 {:else}{@render otherwise()}{/if}

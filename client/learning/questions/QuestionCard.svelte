@@ -37,7 +37,6 @@
   let chosen = $state<string | null>(null);
   let confirmer = $state<HTMLElement>();
   let result = $state<HTMLElement>();
-  let height = $state(0);
 
   const keyed = $derived('key' in question ? question : null);
   const answer = $derived(keyed === null ? null : selected);
@@ -63,9 +62,9 @@
   /** True once the user has answered here. A card that opens already answered doesn't scroll the page. */
   let isPicked = false;
 
-  // Scrolls only when `answer` arrives, because the caller may have to store it first, and again when its consequence does.
+  // Scrolls only when `answer` arrives, because the caller may have to store it first. It stops at the explanation, which
+  // keeps as much of the question in view as it can.
   $effect(() => {
-    void height;
     if (answer !== null && isPicked) result?.scrollIntoView({ block: 'nearest' });
   });
 </script>
@@ -99,8 +98,8 @@
       {/if}
     </div>
   {/if}
-  <div class="result stack-2 one-column" bind:this={result} bind:clientHeight={height}>
-    <div class="stack-2" role="status">
+  <div class="stack-2 one-column">
+    <div class="result stack-2" role="status" bind:this={result}>
       {#if keyed !== null && right !== undefined && answer !== null}
         {#if rights.includes(answer)}<p class="bold right">{m.question_right()}</p>
         {:else}<p class="bold">

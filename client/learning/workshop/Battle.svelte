@@ -85,7 +85,6 @@
 {#if test === 'safety' && win !== null}
   {@const split = new PuzzleAttack(board, attack, [...played, ...win])}
   {@const fault = { line: kit.lineAtFault(design, attack, split.moves), goal: 'split' as const }}
-  {@const decisive = kit.decisiveIn?.(split.positions, fault.line) ?? 0}
   <FilmScreen
     kit={board}
     {heading}
@@ -93,7 +92,7 @@
     positions={split.positions}
     from={played.length}
     intro={m.workshop_attack_found({ count: win.length })}
-    stopAt={decisive > played.length ? decisive : split.positions.length - 1}
+    stopAt={split.positions.length - 1}
     isNarrated
     isSteady
   >

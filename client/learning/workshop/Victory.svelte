@@ -13,12 +13,13 @@
   /** The armies take the red camp together. At the end of a track, which has `uses`, the seat of its opening is sold only once. */
   interface Props {
     heading: string;
+    difference: string | undefined;
     uses: string | undefined;
     stars: Snippet;
     plan: Snippet;
     onward: Snippet;
   }
-  let { heading, uses, stars, plan, onward }: Props = $props();
+  let { heading, difference, uses, stars, plan, onward }: Props = $props();
 
   const ARMIES = acceptorsOf(3);
   const CHARGE: PuzzleEnding = {
@@ -51,6 +52,7 @@
   <div class="words">
     <h2 class="heading-5 no-outline" tabindex="-1" {@attach focusScreenHeading}>{heading}</h2>
     {@render stars()}
+    {#if difference !== undefined}<p>{difference}</p>{/if}
     {#if uses !== undefined}
       <dl>
         {#each SALES as [when, buyers] (when)}

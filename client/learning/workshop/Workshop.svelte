@@ -127,7 +127,12 @@
         </button>{/snippet}
     </Battle>
   {:else if stage === 'won' && task.built && !homework}
-    <Victory heading={task.built(bench.design)} uses={task.uses?.()} {stars}>
+    <Victory
+      heading={task.built(bench.design)}
+      difference={task.difference?.(bench.design)}
+      uses={task.uses?.()}
+      {stars}
+    >
       {#snippet plan()}<PlanCard {...code} />{@render notes()}{/snippet}
       {#snippet onward()}
         {@render lead?.()}

@@ -17,6 +17,8 @@ export interface WorkshopTask extends WorkshopDemands {
   readonly brief: () => string;
   /** For a track's own workshop: names what the student has built. */
   readonly built?: (design: Design) => string;
+  /** How a winning design differs from the paper's, if it does. */
+  readonly difference?: (design: Design) => string | undefined;
   /** For the task that ends a track: the real systems that run this protocol. */
   readonly uses?: () => string;
   readonly notes: (design: Design) => readonly string[];
@@ -29,8 +31,6 @@ export interface WorkshopKit<T extends Types, D extends Design> extends Workshop
   readonly lineIds: Readonly<Record<string, string>>;
   /** Explains how the red army exploited this choice. */
   readonly reasonOf: (line: string, choice: string, goal: DesignFault['goal']) => string | undefined;
-  /** The index of the position in which an attack exploits this line. By default, its film runs to the end. */
-  readonly decisiveIn?: (positions: readonly T['position'][], line: string | undefined) => number;
   readonly words: {
     /** Texts for the safety test: its bound, its three results, and why a second test follows. */
     readonly searched: (attack: T['challenge']) => string;

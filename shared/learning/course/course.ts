@@ -10,7 +10,10 @@ import type { PuzzleId } from '../puzzles/puzzles.ts';
 export type PageId =
   | 'replicas'
   | 'who-knows'
+  | 'argument'
   | 'why-highest'
+  | 'one-round'
+  | 'summary'
   | 'one-seat'
   | 'replicated-log'
   | 'exam'
@@ -83,6 +86,9 @@ function defineTrack(id: Track['id'], chapters: readonly Chapter[]): Track {
   return { id, chapters, items: chapters.flatMap(({ items }) => items) };
 }
 
+/** A core item that is not required of students who had won Paxos's workshop before the item was added. */
+const addedCore = (item: Item): Item => ({ ...core(item), formerEnd: 'workshop' });
+
 export const FIRST_TRACK = defineTrack('paxos', [
   {
     id: 'choosing',
@@ -103,6 +109,7 @@ export const FIRST_TRACK = defineTrack('paxos', [
       lesson('one-officer'),
       FIRST_SCENE,
       core(puzzle('first-report')),
+      addedCore(page('argument')),
       SECOND_SCENE,
       lesson('stubborn-officer'),
       page('why-highest'),
@@ -111,8 +118,8 @@ export const FIRST_TRACK = defineTrack('paxos', [
   {
     id: 'knowing',
     items: [
-      core(puzzle('same-number')),
       core(page('who-knows')),
+      puzzle('same-number'),
       lesson('no-general-knows'),
       lesson('retry'),
       lesson('vanished'),
@@ -136,8 +143,10 @@ export const FIRST_TRACK = defineTrack('paxos', [
   {
     id: 'finale',
     items: [
+      addedCore(page('one-round')),
       core(workshop('workshop')),
-      { ...core(page('one-seat')), formerEnd: 'workshop' },
+      addedCore(page('one-seat')),
+      addedCore(page('summary')),
       page('replicated-log'),
       page('exam'),
       puzzle('paxos'),
@@ -300,7 +309,8 @@ export function trackProgressOf({ items }: Track, isDone: (id: string) => boolea
   const onward = unfinished.find((item) => item.core || items.indexOf(item) > end);
   return {
     next: left[0] ?? onward ?? unfinished[0] ?? null,
-    started: unfinished.length < items.length,
+    // An item may be done only because another track's covers it.
+    started: items.some(({ id }) => isDone(id) && findItem(FORMER_IDS.get(id) ?? id)?.id === id),
     done,
     count: done + left.length,
     minutesLeft: minutesOf(left),

@@ -1,14 +1,14 @@
 <script lang="ts">
-  import { friendsSettings } from '../../../../shared/engine/room/battle.ts';
   import { readDesign } from '../../../../shared/learning/puzzles/workshop.ts';
-  import { outline } from '../../../../shared/protocols/paxos/outline.ts';
   import { planOf } from '../../../../shared/protocols/paxos/puzzles/design.ts';
   import {
     buyerKnownTo,
+    customerOf,
     isSettled,
     isStalled,
     SALE,
     saleUnder,
+    SERVERS,
     STALL_HEAD_START,
     STALL_ROUNDS,
   } from '../../../../shared/protocols/paxos/puzzles/sale.ts';
@@ -17,55 +17,58 @@
   import NetworkPicture from '../../../learning/course/NetworkPicture.svelte';
   import { broadcast } from '../../../learning/course/opening-messages.ts';
   import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
-  import PlayButton from '../../../learning/lessons/PlayButton.svelte';
   import { progress } from '../../../learning/progress/progress.svelte.ts';
   import { solutionTo } from '../../../learning/progress/solutions.ts';
   import Screen from '../../../learning/puzzles/Screen.svelte';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { provideCast } from '../../../ui/parts/cast.ts';
-  import Icon from '../../../ui/parts/Icon.svelte';
   import { customerName, customersIf, machineNames, saleMoveWords, saleScene, type Tap } from './one-seat.ts';
 
   /**
    * The course's opening again, under the rules that won the workshop, or else the textbook's. The student tries to sell the
-   * seat twice, and then to stall the sale.
+   * seat twice, stalls the sale, and ends that duel by electing a leader.
    */
   const { design } = readDesign(workshop, solutionTo('workshop') ?? '');
   const setup = saleUnder(planOf(design));
   provideCast(() => ({}), machineNames);
 
-  let stage = $state<'sell' | 'stall' | 'end'>('sell');
+  let stage = $state<'sell' | 'stall' | 'lead' | 'end'>('sell');
   let ids = $state.raw<readonly string[]>([]);
   /** The customer who got the seat in the first stage. */
   let buyer = $state(1);
+  /** Set once the student has elected a leader, which goes on from the stalled position. */
+  let leader = $state<number | null>(null);
+  /** How many moves had been made when this stage began. */
+  let start = $state(0);
   let tap = $state<Tap>('deliver');
   keepPageState('one-seat', {
-    read: () => ({ stage, ids, buyer }),
-    restore(place) {
-      // A student who comes back after the end plays again.
-      if (place.stage !== 'end') ({ stage, ids, buyer } = place);
-    },
+    read: () => ({ stage, ids, buyer, leader, start }),
+    restore: (place) => ({ stage, ids, buyer, leader, start } = place),
     isAtEnd: () => stage === 'end',
   });
 
   const moves = $derived(SALE.movesNamed(setup, stage === 'sell' ? ids : [...STALL_HEAD_START, ...ids]));
   const position = $derived(SALE.positionsOf(setup, moves).at(-1) ?? SALE.opening(setup));
-  const sale = $derived({ setup, moves, position });
+  const sale = $derived({ setup, moves, position, leader });
   const isSold = $derived(position.chosen.length > 0);
-  const isOver = $derived(stage === 'sell' ? isSettled(setup, position) : isSold || isStalled(position));
+  const isOver = $derived(
+    stage === 'sell' ? isSettled(setup, position) : isSold || (stage === 'stall' && isStalled(position)),
+  );
 
   $effect(() => {
     if (stage === 'end') progress.finish('one-seat');
   });
 
   const { heading, words } = $derived.by(() => {
-    const line = (intro: string): string => (ids.length === 0 ? intro : saleMoveWords(sale));
+    const line = (intro: string): string => (ids.length === start ? intro : saleMoveWords(sale));
     if (stage === 'stall' && isSold) return { heading: m.sale_unstalled_heading(), words: m.sale_stall_how() };
     if (stage === 'stall' && isOver) return { heading: m.sale_stalled_heading(), words: m.sale_stalled() };
     if (stage === 'stall') {
       const task = m.sale_stall_task({ count: STALL_ROUNDS, done: position.spoiled });
       return { heading: m.puzzle_task({ task }), words: line(m.sale_stall_how()) };
     }
+    if (stage === 'lead')
+      return { heading: m.puzzle_task({ task: m.sale_lead_task() }), words: line(m.sale_lead_how()) };
     if (!isOver) return { heading: m.puzzle_task({ task: m.sale_task() }), words: line(m.sale_brief()) };
     const names = customersIf(buyer);
     return { heading: m.sale_once_heading(names), words: m.sale_once(names) };
@@ -74,6 +77,17 @@
   function play(id: string): void {
     if (SALE.legalMove(setup, position, id) !== undefined) ids = [...ids, id];
     if (stage === 'sell') buyer = buyerKnownTo(setup, position, 1) ?? buyer;
+    const [sold] = position.chosen;
+    if (stage !== 'lead' || sold === undefined) return;
+    buyer = customerOf(sold.value);
+    stage = 'end';
+  }
+
+  function elect(server: number): void {
+    leader = server;
+    start = ids.length;
+    stage = 'lead';
+    tap = 'deliver';
   }
 
   function begin(next: typeof stage): void {
@@ -91,10 +105,7 @@
     {/snippet}
     <p>{m.sale_uses()}</p>
     {#snippet actions()}
-      <div class="onward stack-1">
-        <PlayButton seat="P1" settings={() => friendsSettings(outline)}><Icon name="play" />{m.sale_play()}</PlayButton>
-        <NextInCourse after="one-seat" primary={false} />
-      </div>
+      <NextInCourse after="one-seat" />
     {/snippet}
   </Screen>
 {:else}
@@ -110,7 +121,11 @@
     <div class="line breaks" role="status">{words}</div>
     {#snippet actions()}
       {#if !isOver}
-        <button class="button" aria-disabled={ids.length === 0} onclick={() => (ids = ids.slice(0, -1))}>
+        <button
+          class="button"
+          aria-disabled={ids.length === start}
+          onclick={() => (ids = ids.slice(0, Math.max(start, ids.length - 1)))}
+        >
           {m.puzzle_undo()}
         </button>
         <div class="taps" role="group" aria-label={m.sale_tap()}>
@@ -121,11 +136,15 @@
         </div>
       {:else if stage === 'stall' && isSold}
         <button class="button primary" onclick={() => begin('stall')}>{m.keep_again()}</button>
+      {:else if stage === 'stall'}
+        {#each SERVERS as server (server)}
+          <button class="button" data-move="lead{server}" onclick={() => elect(server)}>
+            {m.sale_elect({ name: customerName(server) })}
+          </button>
+        {/each}
       {:else}
-        <button class="button" onclick={() => begin(stage)}>{m.keep_again()}</button>
-        <button class="button primary" onclick={() => begin(stage === 'sell' ? 'stall' : 'end')}>
-          {stage === 'sell' ? m.sale_stall_button() : m.puzzle_continue()}
-        </button>
+        <button class="button" onclick={() => begin('sell')}>{m.keep_again()}</button>
+        <button class="button primary" onclick={() => begin('stall')}>{m.sale_stall_button()}</button>
       {/if}
     {/snippet}
   </Screen>
@@ -167,11 +186,5 @@
     .picture > :global(*) {
       width: min(100cqw - 2rem, 108cqh);
     }
-  }
-  .onward {
-    flex: 1;
-  }
-  .onward :global(.button) {
-    min-height: var(--touch);
   }
 </style>

@@ -6,30 +6,17 @@
   import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
   import { progress } from '../../../learning/progress/progress.svelte.ts';
   import PuzzleBoard from '../../../learning/puzzles/PuzzleBoard.svelte';
-  import {
-    deliverLetterOf,
-    firstWrongPick,
-    NOTHING_DELIVERED,
-    objectionTo,
-    PROPOSAL,
-    whoKnowsQuestionAt,
-    whoKnowsScene,
-    waitingKind,
-  } from './who-knows.ts';
+  import { firstWrongPick, MOMENTS, objectionTo, PROPOSAL, whoKnowsScene } from './who-knows.ts';
 
-  /** `first` introduces a kind of letter, and `more` follows each one that isn't yet enough. */
-  const CAPTIONS = {
-    accept: { heading: m.knows_accept_heading, first: m.knows_accept, more: m.knows_more },
-    accepted: { heading: m.knows_reply_heading, first: m.knows_reply, more: m.knows_reply_more },
-    prepare: { heading: m.knows_ask_heading, first: m.knows_ask, more: m.knows_more },
-    propose: { heading: m.knows_propose_heading, first: m.knows_propose, more: m.knows_more },
-    announce: { heading: m.knows_tell_heading, first: m.knows_tell, more: m.knows_more },
-  };
-  const QUESTIONS = { accept: m.knows_who_chosen, accepted: m.knows_who_replied, prepare: m.knows_who_asked };
+  /** For each moment but the last: its question, and what follows the right answer. */
+  const QUESTIONS = [
+    { words: m.knows_who_chosen, heading: m.knows_reply_heading, answer: m.knows_reply },
+    { words: m.knows_who_replied, heading: m.knows_ask_heading, answer: m.knows_ask },
+    { words: m.knows_who_asked, heading: m.knows_tell_heading, answer: m.knows_tell },
+  ];
 
-  let delivered = $state.raw(NOTHING_DELIVERED);
-  /** The last question that the student got right. */
-  let answered = $state<string | null>(null);
+  let index = $state(0);
+  let isAnswered = $state(false);
   /** Knowledge is never lost, so each question begins with the answer to the one before. */
   let picked = $state.raw<readonly Seat[]>([]);
   /** The wrong answer that the caption is explaining. */
@@ -37,31 +24,26 @@
   /** The seats that the last right answer named, and those that a wrong one has named since. */
   let settled = $state.raw<readonly Seat[]>([]);
   keepPageState('who-knows', {
-    read: () => ({ delivered, answered, picked, settled }),
-    restore(place) {
-      ({ answered, picked, settled } = place);
-      delivered = { ...NOTHING_DELIVERED, ...place.delivered };
-    },
-    isAtEnd: () => waitingKind(delivered) === null,
+    read: () => ({ index, isAnswered, picked, settled }),
+    restore: (place) => ({ index, isAnswered, picked, settled } = place),
+    isAtEnd: () => index === QUESTIONS.length,
   });
 
-  const kind = $derived(waitingKind(delivered));
-  const question = $derived(whoKnowsQuestionAt(delivered) === answered ? null : whoKnowsQuestionAt(delivered));
-  const heading = $derived.by(() => {
-    if (question !== null) return wrong === null ? m.knows_who_heading() : m.knows_wrong_heading();
-    return kind === null ? m.knows_done_heading() : CAPTIONS[kind].heading();
-  });
-  const words = $derived.by(() => {
-    if (question !== null) return (wrong && objectionTo(delivered, wrong)) ?? QUESTIONS[question](PROPOSAL);
-    if (kind === null) return m.knows_done();
-    if (delivered[kind].length === 0)
-      return delivered.propose.length > 0 ? m.knows_tell_proposed() : CAPTIONS[kind].first(PROPOSAL);
-    return delivered.announce.length === 2 ? m.knows_tell_last() : CAPTIONS[kind].more();
+  const delivered = $derived(MOMENTS[index] ?? MOMENTS[0]);
+  const question = $derived(QUESTIONS[index]);
+  const isAsking = $derived(question !== undefined && !isAnswered);
+  const { heading, words } = $derived.by(() => {
+    if (question === undefined) return { heading: m.knows_done_heading(), words: m.knows_done() };
+    if (isAnswered) return { heading: question.heading(), words: question.answer() };
+    const objection = wrong && objectionTo(delivered, wrong);
+    if (objection === null) return { heading: m.knows_who_heading(), words: question.words(PROPOSAL) };
+    return { heading: m.knows_wrong_heading(), words: objection };
   });
 
-  function onmove(general: string): void {
-    delivered = deliverLetterOf(delivered, Number(general));
-    if (kind === null) progress.finish('who-knows');
+  function deliver(): void {
+    index += 1;
+    isAnswered = false;
+    if (index === QUESTIONS.length) progress.finish('who-knows');
   }
 
   function pick(seat: string): void {
@@ -72,7 +54,7 @@
     wrong = objectionTo(delivered, picked) === null ? null : picked;
     const mistake = firstWrongPick(delivered, picked);
     if (wrong === null) {
-      answered = question;
+      isAnswered = true;
       settled = picked;
     } else if (mistake !== undefined) {
       picked = picked.filter((one) => one !== mistake);
@@ -83,12 +65,15 @@
 
 <Explorable {heading} {words}>
   <PuzzleBoard
-    scene={whoKnowsScene(delivered, question ? { picked, settled } : undefined)}
-    onmove={question ? pick : onmove}
+    scene={whoKnowsScene(delivered, isAsking ? { picked, settled } : undefined)}
+    onmove={isAsking ? pick : undefined}
   />
   {#snippet action()}
-    {#if question !== null}
+    {#if question === undefined}<NextInCourse after="who-knows" />
+    {:else if isAsking}
       <button class="button primary main-button" data-move="answer" onclick={answer}>{m.knows_answer()}</button>
-    {:else if kind === null}<NextInCourse after="who-knows" />{/if}
+    {:else}
+      <button class="button primary main-button" data-move="onward" onclick={deliver}>{m.knows_let_through()}</button>
+    {/if}
   {/snippet}
 </Explorable>

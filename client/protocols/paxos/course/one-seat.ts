@@ -27,6 +27,8 @@ export interface Sale {
   readonly setup: Setup;
   readonly moves: readonly SaleMove[];
   readonly position: Position;
+  /** Once a leader has been elected, the other server sends nothing. */
+  readonly leader: number | null;
 }
 
 /** What a tap on a message does. */
@@ -89,19 +91,34 @@ function serverLines({ setup, position }: Sale, server: number): readonly CampLa
   ];
 }
 
+/** A server is down from its crash until it retries. */
+const hasFailed = ({ moves }: Sale, server: number): boolean =>
+  moves.findLast((move) => move.server === server)?.kind === 'fail';
+
 function serverCamp(sale: Sale, server: number): BoardCamp {
-  const label = m.sale_retry_label({ server: serverName(server) });
+  const named = { server: serverName(server) };
+  if (sale.leader !== null && sale.leader !== server)
+    return { lines: [{ entry: m.sale_follows(), look: 'note' }], room: 2 };
+  const retry = hasFailed(sale, server) ? m.sale_restart() : m.sale_retry();
   return {
     lines: serverLines(sale, server),
     room: 2,
-    powers: offered(sale, { kind: 'retry', server }, m.sale_retry(), label),
+    powers: [
+      ...offered(sale, { kind: 'retry', server }, retry, m.sale_server_move({ ...named, move: retry })),
+      ...offered(
+        sale,
+        { kind: 'fail', server },
+        m.sale_crash(),
+        m.sale_server_move({ ...named, move: m.sale_crash() }),
+      ),
+    ],
   };
 }
 
 function roadSpot(sale: Sale, tap: Tap, server: number, replica: number): RoadSpot {
   const { n, value, held, acceptedBy } = officerIn(sale.position, server);
   const spot = { from: proposerOf(server), to: acceptorOf(replica), row: server - 1 };
-  if (!held.includes(replica)) {
+  if (!held.includes(replica) || (sale.leader ?? server) !== server) {
     const isAccepted = value !== null && acceptedBy.includes(replica);
     return isAccepted ? { ...spot, trace: { icon: 'check', isChosen: isChosen(sale.position, { n, value }) } } : spot;
   }
@@ -128,7 +145,10 @@ export function saleScene(sale: Sale, tap: Tap): BoardScene {
     far: REPLICAS.map(acceptorOf),
     near: SERVERS.map(proposerOf),
     campOf: (seat) => (isAcceptor(seat) ? replicaCamp : serverCamp)(sale, armyOf(seat)),
-    down: REPLICAS.filter((replica) => isDown(sale.position, replica)).map(acceptorOf),
+    down: [
+      ...REPLICAS.filter((replica) => isDown(sale.position, replica)).map(acceptorOf),
+      ...SERVERS.filter((server) => hasFailed(sale, server)).map(proposerOf),
+    ],
     active: spot?.to,
     targets: 'all',
     rows: SERVERS.length,
@@ -169,6 +189,8 @@ export function saleMoveWords(sale: Sale): string {
       return m.sale_lost();
     case 'retry':
       return m.sale_retried({ server: serverName(move.server), n: officerIn(sale.position, move.server).n });
+    case 'fail':
+      return m.sale_failed({ server: serverName(move.server) });
     case 'crash': {
       const running = REPLICAS.filter((replica) => !isDown(sale.position, replica)).length;
       return running >= votesNeeded(sale.setup) ? m.sale_crashed(move) : m.sale_no_majority();

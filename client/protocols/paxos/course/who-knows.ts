@@ -8,54 +8,35 @@ import { ballotLabel, kindWords } from '../words/letters.ts';
 export const PROPOSAL = { n: 1, value: '06:00' } as const;
 const VOTE = `${ballotLabel(PROPOSAL.n)} ${PROPOSAL.value}`;
 const SECOND_BALLOT = ballotLabel(PROPOSAL.n + 1);
-const SECOND_VOTE = `${SECOND_BALLOT} ${PROPOSAL.value}`;
 const GENERALS = armiesOf(3);
 const OFFICERS: readonly Seat[] = ['P1', 'P2'];
 const QUORUM = quorumOf(GENERALS.length);
 
-/**
- * The kinds of letter, in the order in which the student lets them through. `propose` is officer 2's accept letter, which
- * it needs only if its promises prove nothing (Paxos Made Simple, section 2.3).
- */
-const KINDS = ['accept', 'accepted', 'prepare', 'propose', 'announce'] as const;
+/** The kinds of letter, in the order in which they arrive. */
+const KINDS = ['accept', 'accepted', 'prepare', 'announce'] as const;
 type Kind = (typeof KINDS)[number];
 /** For each kind, the generals whose letters have arrived. */
 export type DeliveredLetters = Readonly<Record<Kind, readonly number[]>>;
-export const NOTHING_DELIVERED: DeliveredLetters = { accept: [], accepted: [], prepare: [], propose: [], announce: [] };
+
+const MAJORITY = [3, 2];
+const CHOSEN: DeliveredLetters = { accept: MAJORITY, accepted: [], prepare: [], announce: [] };
+const REPLIED = { ...CHOSEN, accepted: MAJORITY };
+const ASKED = { ...REPLIED, prepare: MAJORITY };
+/** The student is asked who knows at each moment but the last, when everyone does. */
+export const MOMENTS = [CHOSEN, REPLIED, ASKED, { ...ASKED, announce: GENERALS }] as const;
 
 /** The replies in an officer's latest phase, each with the acceptance that it shows. */
 function repliesTo(
-  { accept, accepted, prepare, propose }: DeliveredLetters,
+  { accept, accepted, prepare }: DeliveredLetters,
   officer: Seat,
 ): readonly { general: number; vote: string | null }[] {
   if (officer === 'P1') return accepted.map((general) => ({ general, vote: VOTE }));
-  if (propose.length > 0) return propose.map((general) => ({ general, vote: SECOND_VOTE }));
   return prepare.map((general) => ({ general, vote: accept.includes(general) ? VOTE : null }));
 }
 
 function knows(delivered: DeliveredLetters, seat: Seat): boolean {
   if (isAcceptor(seat)) return delivered.announce.includes(armyOf(seat));
   return repliesTo(delivered, seat).filter(({ vote }) => vote !== null).length >= QUORUM;
-}
-
-/** The kind of letter that waits in the valley. Null once everyone knows. */
-export function waitingKind(delivered: DeliveredLetters): Kind | null {
-  if (delivered.accept.length < QUORUM) return 'accept';
-  if (!knows(delivered, 'P1')) return 'accepted';
-  if (!knows(delivered, 'P2')) return delivered.prepare.length < QUORUM ? 'prepare' : 'propose';
-  return delivered.announce.length < GENERALS.length ? 'announce' : null;
-}
-
-export function deliverLetterOf(delivered: DeliveredLetters, general: number): DeliveredLetters {
-  const kind = waitingKind(delivered);
-  return kind === null ? delivered : { ...delivered, [kind]: [...delivered[kind], general] };
-}
-
-/** The student is asked who knows each time that a majority's letters of one of these kinds have just arrived. */
-export function whoKnowsQuestionAt(delivered: DeliveredLetters): 'accept' | 'accepted' | 'prepare' | null {
-  const last = KINDS.findLast((kind) => delivered[kind].length > 0);
-  if (last === undefined || last === 'propose' || last === 'announce') return null;
-  return delivered[last].length === QUORUM ? last : null;
 }
 
 export function firstWrongPick(delivered: DeliveredLetters, picked: readonly Seat[]): Seat | undefined {
@@ -69,7 +50,7 @@ export function objectionTo(delivered: DeliveredLetters, picked: readonly Seat[]
     return OFFICERS.some((seat) => knows(delivered, seat) && !picked.includes(seat)) ? m.knows_missed() : null;
   const army = armyOf(wrong);
   if (isAcceptor(wrong)) return m.knows_not_general({ general: army });
-  return (repliesTo(delivered, wrong).length === 0 ? m.knows_not_heard : m.knows_not_proven)({ officer: army });
+  return m.knows_not_heard({ officer: army });
 }
 
 /** A student's answer so far. The cards reveal who knows only for the seats in `settled`. */
@@ -78,25 +59,23 @@ export interface WhoKnowsGuess {
   readonly settled: readonly Seat[];
 }
 
-/** Builds the board's scene. A letter's move id is its general's number. `guess` is passed during a question. */
+/** Builds the board's scene. `guess` is passed during a question. */
 export function whoKnowsScene(delivered: DeliveredLetters, guess?: WhoKnowsGuess): BoardScene {
   const arrived = KINDS.flatMap((kind) => delivered[kind].map((general) => ({ kind, general })));
   const last = arrived.at(-1);
   const road = last && roadOf(last.kind, last.general);
-  const kind = waitingKind(delivered);
+  const kind = KINDS.find((one) => delivered[one].length === 0) ?? null;
   const isAsking = guess !== undefined;
   // A reply is sent as soon as its general accepts, so it is already in the valley during the question.
   const replies = delivered.accept
     .filter((general) => !delivered.accepted.includes(general))
-    .map((general) => letterOf('accepted', general, isAsking || kind !== 'accepted'));
+    .map((general) => letterOf('accepted', general, isAsking));
   const letters =
-    kind === null || kind === 'accepted' || isAsking
-      ? []
-      : GENERALS.filter((general) => !delivered[kind].includes(general)).map((general) => letterOf(kind, general));
+    kind === null || kind === 'accepted' || isAsking ? [] : GENERALS.map((general) => letterOf(kind, general));
   // The gold "chosen" marks go in the valley rather than the notebooks, because no general can see that a time is chosen.
   const traces = delivered.accept.map((general): RoadSpot => ({
     ...roadOf('accept', general),
-    trace: { icon: 'check', isChosen: kind !== 'accept' },
+    trace: { icon: 'check', isChosen: true },
   }));
   return {
     turn: arrived.length,
@@ -108,10 +87,7 @@ export function whoKnowsScene(delivered: DeliveredLetters, guess?: WhoKnowsGuess
     stops: [...traces, ...replies, ...letters],
     used: road && !isAsking ? [road] : [],
     delivered: road,
-    reply:
-      road && (last.kind === 'prepare' || last.kind === 'propose')
-        ? { from: road.to, to: road.from, text: kindWords(last.kind === 'prepare' ? 'promise' : 'accepted') }
-        : undefined,
+    reply: road && last.kind === 'prepare' ? { from: road.to, to: road.from, text: kindWords('promise') } : undefined,
   };
 }
 
@@ -123,12 +99,11 @@ function roadOf(kind: Kind, general: number): RoadSpot {
 
 function letterOf(kind: Kind, general: number, isHeld = false): RoadSpot {
   const road = roadOf(kind, general);
-  const title = kind === 'announce' ? m.face_announce() : kindWords(kind === 'propose' ? 'accept' : kind);
+  const title = kind === 'announce' ? m.face_announce() : kindWords(kind);
   const detail = {
     accept: VOTE,
     accepted: VOTE,
     prepare: SECOND_BALLOT,
-    propose: SECOND_VOTE,
     announce: PROPOSAL.value,
   }[kind];
   const label = m.knows_deliver({ letter: `${title} ${detail}`, from: seatLabel(road.from), to: seatLabel(road.to) });
@@ -137,18 +112,16 @@ function letterOf(kind: Kind, general: number, isHeld = false): RoadSpot {
 }
 
 function knowledgeOf(delivered: DeliveredLetters, seat: Seat, guess: WhoKnowsGuess | undefined): readonly CampLabel[] {
-  // Show no card before the first question, because it would give the answer away.
-  if (delivered.accept.length < QUORUM) return [];
   const isSettled = guess?.settled.includes(seat) ?? true;
   if (isSettled && knows(delivered, seat)) return [{ entry: m.knows_yes(PROPOSAL), look: 'known' }];
   if (guess?.picked.includes(seat) === true) return [{ entry: m.knows_guess() }];
   return [{ entry: isSettled ? m.knows_no() : '?', look: 'note' }];
 }
 
-/** Every general promised #1 before the page begins, and accepting #2 promises it too. */
-function notebookOf({ accept, prepare, propose }: DeliveredLetters, general: number): readonly CampLabel[] {
-  const promised = [...prepare, ...propose].includes(general) ? SECOND_BALLOT : ballotLabel(PROPOSAL.n);
-  const vote = propose.includes(general) ? SECOND_VOTE : accept.includes(general) ? VOTE : null;
+/** Every general promised #1 before the page begins. */
+function notebookOf({ accept, prepare }: DeliveredLetters, general: number): readonly CampLabel[] {
+  const promised = prepare.includes(general) ? SECOND_BALLOT : ballotLabel(PROPOSAL.n);
+  const vote = accept.includes(general) ? VOTE : null;
   return [
     { label: m.puzzle_promised(), entry: promised },
     vote === null ? { label: m.puzzle_no_vote() } : { label: m.puzzle_vote(), entry: vote },
@@ -158,9 +131,9 @@ function notebookOf({ accept, prepare, propose }: DeliveredLetters, general: num
 /** What an officer has proposed or been promised, and each reply. */
 function newsOf(delivered: DeliveredLetters, officer: Seat): readonly CampLabel[] {
   const replies = repliesTo(delivered, officer);
-  if (officer === 'P1' || delivered.propose.length > 0) {
+  if (officer === 'P1') {
     return [
-      { label: m.puzzle_proposes(), entry: officer === 'P1' ? VOTE : SECOND_VOTE },
+      { label: m.puzzle_proposes(), entry: VOTE },
       ...replies.map(({ general }) => ({ badges: [acceptorOf(general)], entry: m.puzzle_vote() })),
     ];
   }

@@ -9,7 +9,6 @@ import { puzzleWordsIn, type PuzzleKit } from '../../../learning/puzzles/kit.ts'
 import { messageFor } from '../../../ui/words/by-id.ts';
 import { planSections } from '../words/plan.ts';
 import AskFirst from './AskFirst.svelte';
-import Comeback from './Comeback.svelte';
 import { highlight, dawnNewsOf, predictionOf } from './film.ts';
 import MixedNumbers from './MixedNumbers.svelte';
 import Overlap from './Overlap.svelte';
@@ -26,10 +25,8 @@ const DISCOVERIES: Readonly<Partial<Record<RepairId, typeof AskFirst>>> = {
   highest_report: SilentGeneral,
   same_number: MixedNumbers,
 };
-const INTERLUDES: Readonly<Partial<Record<RepairId, typeof Overlap>>> = {
-  ask_majority: Overlap,
-  highest_report: Comeback,
-};
+/** Elsewhere, the repair's own words give the answer away. */
+const SURPRISES: readonly string[] = ['one-reply', 'first-report'];
 
 /** A remark on the position. Without hints, it says what stops the officer who has just moved, or else the next one to start. */
 function remark(challenge: Challenge, position: Position, unaided: boolean): string | null {
@@ -71,6 +68,8 @@ const kit: PuzzleKit<Types> = {
   planOf: (challenge) => planSections(challenge.plan, isChosenOpen(challenge)),
   highlight,
   predictionOf,
+  hasLongPrologue: (id) => id === 'same-number',
+  asksPrediction: (id) => SURPRISES.includes(id),
   newsOf: dawnNewsOf,
   hints: (challenge, position, solution) =>
     hintsFor(challenge, position, solution).map((hint) => ({
@@ -91,7 +90,7 @@ const kit: PuzzleKit<Types> = {
   isAboutProgress: ({ goal }) => goal.kind !== 'split',
   redefinesChosen: ({ plan }) => plan.chosen !== 'majority',
   hidesReplay: ({ plan }) => !hasPromises(plan),
-  interludeAfter: (repair) => INTERLUDES[repair as RepairId],
+  interludeAfter: (repair) => (repair === 'ask_majority' ? Overlap : undefined),
   discoveryOf: (repair) => DISCOVERIES[repair as RepairId],
   Impossible: Siege,
 };

@@ -16,6 +16,7 @@
   import { sentences } from '../../../ui/words/text.ts';
   import GameTable from './GameTable.svelte';
   import { outcomeWords } from './words.ts';
+  import Emblem from '../../../ui/parts/Emblem.svelte';
 
   /** What a wrong answer leads to. The search for its game is loaded on demand, and runs in small steps. */
   let { question, answer, letter, otherwise }: ConsequenceProps<Question> = $props();
@@ -65,8 +66,19 @@
 <div class="consequence stack-2 one-column" aria-busy={found === 'searching'}>
   <p aria-live="polite">{words === '' ? '' : sentences([letter && m.question_if_answer({ letter }), words])}</p>
   {#if typeof found === 'object'}
-    {@const { table, record, seq } = found}
+    {@const { table, record, seq, outcome } = found}
     <GameTable {table} position={question.position} />
+    {#if outcome.kind === 'alone'}
+      <ul class="equal-columns small">
+        {#each outcome.orders as { army, value } (army)}
+          {@const isAlone = value === outcome.fooled.value}
+          <li class:fault-text={isAlone} class:bold={isAlone}>
+            <Emblem {army} />
+            {value === null ? m.question_stays() : (isAlone ? m.question_attacks_alone : m.army_attacks)({ value })}
+          </li>
+        {/each}
+      </ul>
+    {/if}
     <p>
       <button class="button" type="button" aria-haspopup="dialog" onclick={() => (isReplaying = true)}>
         <Icon name="play" />{m.question_replay()}
@@ -91,5 +103,11 @@
   .consequence {
     max-width: 44rem;
     line-height: 1.4;
+  }
+  li {
+    display: grid;
+    justify-items: center;
+    align-content: start;
+    text-align: center;
   }
 </style>

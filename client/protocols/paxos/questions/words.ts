@@ -26,7 +26,13 @@ export function explanationWords({ position, explanation }: Question): string {
   const reports = position.letters.flatMap((letter) => (letter.kind === 'promise' && letter.accepted) || []);
   if (reason.code === 'highest-report' && reports.every(({ value }) => value === reason.pair.value))
     return m.question_why_only_report(reason.pair);
-  return sentences([reasonWords(reason, position.armies), offersPaper && m.question_paper_is_safe()]);
+  const hasStale =
+    reason.code === 'promises' && position.letters.some((letter) => letter.kind === 'promise' && letter.n < reason.n);
+  return sentences([
+    reasonWords(reason, position.armies),
+    hasStale && m.question_why_stale(),
+    offersPaper && m.question_paper_is_safe(),
+  ]);
 }
 
 export function outcomeWords(outcome: Outcome): string {

@@ -1,9 +1,4 @@
-import {
-  exploitPositionIndex,
-  LINE_IDS,
-  TEXTBOOK,
-  type Design,
-} from '../../../../shared/protocols/paxos/puzzles/design.ts';
+import { LINE_IDS, TEXTBOOK, type Design } from '../../../../shared/protocols/paxos/puzzles/design.ts';
 import type { Types } from '../../../../shared/protocols/paxos/puzzles/model.ts';
 import { WORKSHOP_DEMANDS, workshop } from '../../../../shared/protocols/paxos/puzzles/workshop.ts';
 import { keepsLocks, readDesign, writeDesign } from '../../../../shared/learning/puzzles/workshop.ts';
@@ -21,6 +16,7 @@ export const WORKSHOP_TASKS: Readonly<Record<keyof typeof WORKSHOP_DEMANDS, Work
     goal: m.workshop_task_down,
     brief: m.workshop_brief,
     built: () => m.workshop_built(),
+    difference: (design) => (writeDesign(workshop, design) === '' ? undefined : m.workshop_variant()),
     notes: (design) => [writeDesign(workshop, design) === '' ? m.workshop_textbook() : m.workshop_variant()],
   },
   'one-acceptance': {
@@ -75,7 +71,6 @@ export const kit: WorkshopKit<Types, Design> = {
   board,
   lineIds: LINE_IDS,
   reasonOf: (line, choice, goal) => (goal === 'split' ? SPLITS : OUTAGES)[line]?.[choice]?.(),
-  decisiveIn: exploitPositionIndex,
   words: {
     searched: ({ cast: { generals, officers, powers = {} } }) =>
       m.workshop_searched({ generals, ballots: officers + (powers.timeout ?? 0) + (powers.restart ?? 0) }),

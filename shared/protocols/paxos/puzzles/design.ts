@@ -3,7 +3,7 @@ import { changedLines, hasChoice } from '../../../learning/puzzles/workshop.ts';
 import { isWon, type Challenge } from './challenge.ts';
 import type { LineId, Plan } from './plan.ts';
 import { moveId, movesNamed, positionsOf } from './moves.ts';
-import type { Move, Position, Power } from './position.ts';
+import type { Move, Power } from './position.ts';
 
 /** The workshop's lines. The first choice of each is textbook Paxos. `ask` and `quorum` count out of three generals. */
 export const CHOICES = {
@@ -118,20 +118,4 @@ export function lineAtFault(design: Design, challenge: Challenge, win: readonly 
     return end === undefined || !isWon(repaired, end);
   };
   return suspects.find(stops) ?? suspects[0];
-}
-
-/**
- * The index of the position in which a winning attack exploits this line: the raid that makes a general forget, the
- * acceptance of a number lower than one already answered, or else the proposal of the second time.
- */
-export function exploitPositionIndex(positions: readonly Position[], line: string | undefined): number {
-  const turns = positions.map(({ last }) => last);
-  if (line === 'store') return turns.findLastIndex((turn) => turn?.move.kind === 'raid');
-  if (line !== 'promise' && line !== 'accept' && line !== 'raise')
-    return turns.findLastIndex((turn) => turn?.proposed !== undefined);
-  return turns.findLastIndex((turn, at) => {
-    if (turn?.reply?.kind !== 'accepted') return false;
-    const answered = turns.slice(0, at).filter((earlier) => earlier?.move.general === turn.move.general);
-    return answered.some((earlier) => (earlier?.request?.n ?? 0) > (turn.request?.n ?? 0));
-  });
 }

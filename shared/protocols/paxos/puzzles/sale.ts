@@ -1,6 +1,6 @@
 /**
  * The course's last step: its opening's booking system, running on the puzzles' engine. Each customer's server is an officer
- * who wants that customer's time, and each replica is a general. The student is the network, and can also crash replicas.
+ * who wants that customer's time, and each replica is a general. The student is the network, and can also crash any machine.
  */
 import { armiesOf } from '../../../engine/game/seats.ts';
 import { gameOf } from '../../../learning/puzzles/part.ts';
@@ -23,7 +23,7 @@ export const REPLICAS = armiesOf(3);
 
 export type SaleMove =
   | { readonly kind: 'deliver' | 'lose'; readonly server: number; readonly replica: number }
-  | { readonly kind: 'retry'; readonly server: number; readonly replica?: never }
+  | { readonly kind: 'retry' | 'fail'; readonly server: number; readonly replica?: never }
   | { readonly kind: 'crash' | 'restart'; readonly server?: never; readonly replica: number };
 
 export const saleUnder = (plan: Plan): Setup => ({
@@ -57,7 +57,8 @@ function legalMoves(setup: Setup, position: Position): readonly SaleMove[] {
       if (!isDown(position, replica)) moves.push({ kind: 'deliver', server, replica });
       moves.push({ kind: 'lose', server, replica });
     }
-    if (mayRetry(setup, position, server)) moves.push({ kind: 'retry', server });
+    if (buyerKnownTo(setup, position, server) === null)
+      moves.push({ kind: mayRetry(setup, position, server) ? 'retry' : 'fail', server });
   }
   for (const replica of REPLICAS) moves.push({ kind: isDown(position, replica) ? 'restart' : 'crash', replica });
   return moves;
@@ -72,6 +73,9 @@ function playMove(setup: Setup, before: Position, move: SaleMove): Position {
       const held = officerIn(position, move.server).held.filter((replica) => replica !== move.replica);
       return withOfficer(position, move.server, { held });
     }
+    // A server that crashes halfway never sends the rest of its messages, and comes back with a new round.
+    case 'fail':
+      return withOfficer(position, move.server, { held: [] });
     case 'retry':
       return startRound(setup, position, move.server);
     case 'crash': {
@@ -83,7 +87,7 @@ function playMove(setup: Setup, before: Position, move: SaleMove): Position {
   }
 }
 
-const INITIALS = { deliver: 'd', lose: 'l', retry: 's', crash: 'c', restart: 'r' } as const;
+const INITIALS = { deliver: 'd', lose: 'l', retry: 's', fail: 'c', crash: 'c', restart: 'r' } as const;
 
 /** Both servers have sent their first prepares when the game opens. */
 export const SALE = gameOf<Setup, Position, SaleMove>({

@@ -112,6 +112,7 @@ function allowedTimes(
   n: number,
   times: readonly (readonly [string, Misconception | null])[],
   reason: Reason,
+  wish = scene.times[2],
 ): Draft {
   const allowed = TIMES.filter((value) => maySend(scene, n, value));
   const choices: readonly (readonly [Choice, Misconception | null])[] = [
@@ -120,7 +121,7 @@ function allowedTimes(
     [{ kind: 'no-time' }, 'majority-is-not-enough'],
   ];
   return {
-    prompt: { form: 'allowed-times', n, wish: scene.times[2] },
+    prompt: { form: 'allowed-times', n, wish },
     position: scene.position(),
     candidates: judged(choices, (choice) =>
       choice.kind === 'time'
@@ -168,7 +169,9 @@ export function singleReportForm(dice: Dice, version: number): Draft {
   if (story === 'too-few')
     return allowedTimes(scene, n, [[pair.value, 'minority-is-enough']], promisesReason(scene, n));
   const reason: Reason = story === 'reported' ? { code: 'highest-report', pair } : { code: 'none-reported', n };
-  return allowedTimes(scene, n, [[pair.value, 'first-proposal-wins']], reason);
+  // An officer who was free to pick their earlier proposal still wants that time.
+  const wish = version >= 3 && story === 'missing' ? pair.value : undefined;
+  return allowedTimes(scene, n, [[pair.value, 'first-proposal-wins']], reason, wish);
 }
 
 /** A report arrives after the accept has left. */

@@ -30,7 +30,12 @@ export type Cause =
 export type Outcome =
   | { readonly kind: 'two-times'; readonly cause: Cause; readonly first: Pair; readonly second: Pair }
   /** The officer of `fooled.n` attacked at a time that wasn't chosen. */
-  | { readonly kind: 'alone'; readonly fooled: Pair; readonly chosen: Pair }
+  | {
+      readonly kind: 'alone';
+      readonly fooled: Pair;
+      readonly chosen: Pair;
+      readonly orders: Verdict['battle']['armies'];
+    }
   | { readonly kind: 'counterexample'; readonly claim: Claim; readonly chosen: Pair | null };
 
 export interface Consequence {
@@ -78,7 +83,12 @@ function outcomeOf({ verdict, seq }: Harm, move: Move): Outcome | null {
   if (second !== undefined) return { kind: 'two-times', cause: cause(), first, second };
   const reply = move.type === 'answer' ? move.reply : null;
   if (reply?.kind !== 'promise' || reply.accepted === null) return null;
-  return { kind: 'alone', fooled: { n: reply.n, value: reply.accepted.value }, chosen: first };
+  return {
+    kind: 'alone',
+    fooled: { n: reply.n, value: reply.accepted.value },
+    chosen: first,
+    orders: verdict.battle.armies,
+  };
 }
 
 /** Shows only what each general did. Which letters are still under way, and who found out, is beside the point. */
@@ -90,7 +100,19 @@ function tableOf(record: SessionRecord, verdict: Verdict, move: Move | null): Ta
     mark: markOf(row, move),
   }));
   const isSpare = ({ value, mark }: Row): boolean => value === null && mark === undefined;
-  return rows.length > MOST_ROWS ? rows.filter((row) => !isSpare(row)) : rows;
+  return inOrderOfEvents(rows.length > MOST_ROWS ? rows.filter((row) => !isSpare(row)) : rows);
+}
+
+/** A later move in a lower round goes below the answer that led to it. The first time in that order is the one that is chosen. */
+function inOrderOfEvents(rows: Table): Table {
+  const answer = rows.findIndex(({ mark }) => mark === 'answer');
+  const late = rows.filter(({ mark }, i) => mark === 'sequel' && i < answer);
+  if (late.length === 0) return rows;
+  const ordered = [...rows.filter((row) => !late.includes(row)), ...late];
+  const first = ordered.find(({ verdict }) => verdict !== undefined)?.value;
+  return ordered.map((row) =>
+    row.verdict === undefined ? row : { ...row, verdict: row.value === first ? 'chosen' : 'clash' },
+  );
 }
 
 function plainCell({ reply: _, ...cell }: Cell): Cell {

@@ -1,0 +1,129 @@
+<script lang="ts">
+  import { acceptorOf } from '../../../../shared/engine/game/seats.ts';
+  import { keepPageState } from '../../../learning/course/keep-place.svelte.ts';
+  import Step from '../../../learning/course/Step.svelte';
+  import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
+  import { progress } from '../../../learning/progress/progress.svelte.ts';
+  import Note from '../../../learning/puzzles/Note.svelte';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import Star from '../../../ui/parts/Star.svelte';
+  import RoundTable from '../boards/RoundTable.svelte';
+  import { CHOSEN, GENERALS, LINKS, PREDICTIONS, TIMES, WISH, type Claim } from './argument.ts';
+  import BallotGrid from './BallotGrid.svelte';
+
+  const QUESTIONS = PREDICTIONS.length + LINKS.length;
+
+  let index = $state(0);
+  /** The questions that have had a wrong answer. */
+  let missed = $state.raw<readonly number[]>([]);
+  /** The wrong time or claim that the picture is showing. */
+  let wrong = $state<string | null>(null);
+  keepPageState('argument', {
+    read: () => ({ index, missed }),
+    restore: (place) => ({ index, missed } = place),
+    isAtEnd: () => index === QUESTIONS,
+  });
+
+  const prediction = $derived(PREDICTIONS[index]);
+  const link = $derived(LINKS[index - PREDICTIONS.length]);
+  const refutation = $derived(link?.claims.find(({ id }) => id === wrong)?.refutation);
+  const chain = $derived(
+    LINKS.slice(0, Math.max(0, index - PREDICTIONS.length)).flatMap(({ claims }) => claims.filter(isRight)),
+  );
+  const heading = $derived(prediction ? m.argument_predict() : (link?.question() ?? m.highest_proof_heading()));
+
+  function isRight({ refutation }: Claim): boolean {
+    return refutation === undefined;
+  }
+
+  function answer(id: string, right: boolean): void {
+    wrong = right ? null : id;
+    if (right) index += 1;
+    else if (!missed.includes(index)) missed = [...missed, index];
+    if (index === QUESTIONS) progress.finish('argument', { best: QUESTIONS - missed.length, goals: QUESTIONS });
+  }
+</script>
+
+<Step {index} count={QUESTIONS + 1} {heading}>
+  {#snippet picture()}
+    {#if refutation !== undefined}
+      <RoundTable table={refutation.game} generals={GENERALS.map(acceptorOf)} headed />
+    {:else if prediction !== undefined || index === PREDICTIONS.length}
+      {@const { rows, next } = prediction ?? PREDICTIONS[0]}
+      <BallotGrid
+        {rows}
+        generals={GENERALS}
+        chosenAt={CHOSEN.n}
+        marked
+        asked={next.asked}
+        rival={prediction ? wrong : null}
+        onask={undefined}
+      />
+    {:else}
+      <ol class="card pad-4 stack-1">
+        {#each chain as { id, words } (id)}<li>{words()}</li>{/each}
+      </ol>
+    {/if}
+  {/snippet}
+
+  <div class="no-gap" role="status">
+    {#if wrong !== null}<Note tone="bad">
+        {refutation?.words() ?? (wrong === WISH ? m.argument_own_why() : m.argument_old_why())}
+      </Note>{/if}
+  </div>
+  {#if prediction !== undefined}
+    {#if wrong === null}<p>{prediction.question()}</p>{/if}
+    <div class="equal-columns" role="group" aria-label={prediction.question()}>
+      {#each TIMES as time (time)}
+        <button
+          class="button"
+          class:tried={time === wrong}
+          data-move={time}
+          onclick={() => answer(time, time === prediction.next.value)}
+        >
+          {time}
+        </button>
+      {/each}
+    </div>
+  {:else if link !== undefined}
+    <div class="claims stack-2 one-column" role="group" aria-label={heading}>
+      {#each link.claims as claim (claim.id)}
+        <button
+          class="button"
+          class:tried={claim.id === wrong}
+          data-move={claim.id}
+          onclick={() => answer(claim.id, isRight(claim))}
+        >
+          {claim.words()}
+        </button>
+      {/each}
+    </div>
+  {:else}
+    <p class="row-2 bold">
+      <Star earned={missed.length === 0} />{missed.length === 0 ? m.argument_star() : m.argument_no_star()}
+    </p>
+    <NextInCourse after="argument" />
+  {/if}
+</Step>
+
+<style>
+  ol {
+    padding-inline-start: 2.2em;
+    list-style: decimal;
+  }
+  .equal-columns {
+    gap: var(--s-2);
+  }
+  .claims .button {
+    justify-content: start;
+    padding: var(--s-1) var(--s-3);
+    font-weight: 400;
+    line-height: 1.25;
+    text-align: start;
+  }
+  .tried {
+    border-style: dashed;
+    background: var(--sunk);
+    color: var(--ink-2);
+  }
+</style>

@@ -1,0 +1,32 @@
+<script lang="ts">
+  import { keepPageState } from '../../../learning/course/keep-place.svelte.ts';
+  import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
+  import { progress } from '../../../learning/progress/progress.svelte.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import WithProtocol from '../../../ui/parts/WithProtocol.svelte';
+  import DrillDesk from '../desk/DrillDesk.svelte';
+  import { ONE_ROUND, TIMES } from './one-round.ts';
+
+  let made = $state(0);
+  const isOver = $derived(made === ONE_ROUND.decisions.length);
+  keepPageState('one-round', { read: () => ({ made }), restore: (place) => ({ made } = place), isAtEnd: () => isOver });
+
+  $effect(() => {
+    if (isOver) progress.finish('one-round');
+  });
+</script>
+
+<WithProtocol of={{}}>
+  <DrillDesk drill={ONE_ROUND} bind:made>
+    {#snippet top()}<h1 class="small">{m.own_round_seat(TIMES)}</h1>{/snippet}
+    {#snippet next()}<NextInCourse after="one-round" />{/snippet}
+  </DrillDesk>
+</WithProtocol>
+
+<style>
+  h1 {
+    padding: var(--s-1) var(--s-4);
+    background: var(--sunk);
+    font-family: var(--font-body);
+  }
+</style>
