@@ -20,7 +20,10 @@ const TARGETS: Targets = {
   },
   'cold.inCourse': { most: 2500, about: 'Until the course is ready: their limit for the main content.' },
   'join.kilobytes': { most: 150, about: 'What a link to a class loads before the app has its form.' },
-  'join.fieldPerPainted': { most: 1.3, about: 'Until that link’s field takes a name, relative to the home page’s first paint.' },
+  'join.fieldPerPainted': {
+    most: 1.3,
+    about: 'Until that link’s field takes a name, relative to the home page’s first paint.',
+  },
 };
 
 const ROUNDS = 5;

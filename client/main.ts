@@ -46,7 +46,8 @@ function followEarlyTap(): void {
 /** Lets the fonts load once a page is shown that is waiting for nothing else. See ui/styles/fonts.css. */
 function allowFontsWhenReady(app: HTMLElement): void {
   new MutationObserver((_changes, observer) => {
-    if (app.querySelector('main') === null || app.querySelector('.waiting-note[role=status], [data-waiting]') !== null) return;
+    if (app.querySelector('main') === null || app.querySelector('.waiting-note[role=status], [data-waiting]') !== null)
+      return;
     observer.disconnect();
     delete document.documentElement.dataset['systemFonts'];
   }).observe(app, { childList: true, subtree: true });

@@ -29,7 +29,12 @@ const within = (folders: readonly Folder[], names: readonly string[]): readonly 
 function playwrightBrowsers(env: NodeJS.ProcessEnv, home: string): readonly string[] {
   const caches = [env['XDG_CACHE_HOME'], env['LOCALAPPDATA'], ...within([home], ['.cache', 'Library/Caches'])];
   return [env['PLAYWRIGHT_BROWSERS_PATH'], ...within(caches, ['ms-playwright'])].flatMap((cwd) =>
-    cwd ? globSync(PLAYWRIGHT, { cwd }).map((file) => path.join(cwd, file)).sort().reverse() : [],
+    cwd
+      ? globSync(PLAYWRIGHT, { cwd })
+          .map((file) => path.join(cwd, file))
+          .sort()
+          .reverse()
+      : [],
   );
 }
 

@@ -136,7 +136,9 @@ export async function writeFirstScreens(siteHome: string): Promise<void> {
     const templates = joinTemplates(await load(built, 'some'));
     writeFileSync(
       path.join(PAGE, 'page.html'),
-      page.replace('<script', (script) => ofPages.join('') + script).replace('<div id="app"></div>', (app) => app + templates),
+      page
+        .replace('<script', (script) => ofPages.join('') + script)
+        .replace('<div id="app"></div>', (app) => app + templates),
     );
     for (const [home, server] of [
       [file, 'some'],

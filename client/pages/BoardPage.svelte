@@ -44,7 +44,9 @@
         {#snippet failed()}{@render refusal(m.lasting_damaged())}{/snippet}
       </svelte:boundary>
     {/key}
-  {:else}{@render refusal(refusalText(opened))}{/if}
+  {:else}
+    {@render refusal(refusalText(opened))}
+  {/if}
 {:catch}
   {@render refusal(m.replay_failed())}
 {/await}

@@ -37,12 +37,14 @@
 </script>
 
 {#if item?.kind === 'workshop'}
-  {@const owner = protocols.find(({ outline }) => outline.workshops?.includes(item.id))}
+  {const owner = $derived(protocols.find(({ outline }) => outline.workshops?.includes(item.id)))}
   {#key item}
     <WithAnyProtocol of={owner ? { protocol: owner.outline.id } : {}}>
       {#snippet children({ workshopScreen })}
         {#if workshopScreen}
-          <Later part={workshopScreen}>{#snippet children(Workshop)}<Workshop id={item.id} />{/snippet}</Later>
+          <Later part={workshopScreen}>
+            {#snippet children(Workshop)}<Workshop id={item.id} />{/snippet}
+          </Later>
         {/if}
       {/snippet}
     </WithAnyProtocol>
@@ -53,9 +55,14 @@
   <Page title={itemTitle(item)} footer={false}>
     {#snippet bar()}<CourseBar {item} />{/snippet}
     <!-- `Opening` is bundled with this page, so that the course starts without another round trip. -->
-    {#if item.id === 'replicas' || item.id === 'last-seat'}{#key item}<Opening id={item.id} />{/key}
+    {#if item.id === 'replicas' || item.id === 'last-seat'}
+      {#key item}<Opening id={item.id} />{/key}
     {:else}
-      {#key item}<Later part={BODIES[item.id]}>{#snippet children(Body)}<Body />{/snippet}</Later>{/key}
+      {#key item}
+        <Later part={BODIES[item.id]}>
+          {#snippet children(Body)}<Body />{/snippet}
+        </Later>
+      {/key}
     {/if}
   </Page>
 {/if}

@@ -34,13 +34,17 @@
   }
 </script>
 
-<svelte:head><title>{m.embed_title()}</title></svelte:head>
+<svelte:head>
+  <title>{m.embed_title()}</title>
+</svelte:head>
 <svelte:window onhashchange={reopen} onkeydown={(event: KeyboardEvent) => game?.press(event)} />
 
 {#snippet refusal(text: string)}<p class="waiting-note" role="alert">{text}</p>{/snippet}
-{#snippet exit(search: string)}<a class="button" href={withBase(boardAt(search))} target="_blank" onclick={openTab}>
+{#snippet exit(search: string)}
+  <a class="button" href={withBase(boardAt(search))} target="_blank" onclick={openTab}>
     {m.embed_open()}
-  </a>{/snippet}
+  </a>
+{/snippet}
 
 <main>
   <h1 class="hidden">{m.embed_title()}</h1>
@@ -69,7 +73,9 @@
             {#snippet failed()}{@render refusal(m.lasting_damaged())}{/snippet}
           </svelte:boundary>
         {/key}
-      {:else}{@render refusal(refusalText(opened))}{/if}
+      {:else}
+        {@render refusal(refusalText(opened))}
+      {/if}
     {:catch}
       {@render refusal(m.replay_failed())}
     {/await}

@@ -69,7 +69,7 @@
 
 {#snippet chapter(heading: string, entries: Entries, definitions: readonly Definition[] = [], opening?: string)}
   <!-- The printed handout includes only the referee's definitions. -->
-  <section class="card stack-4 pad-4-5" class:screen-only={entries.length > 0} aria-label={heading}>
+  <section class={['card stack-4 pad-4-5', { 'screen-only': entries.length > 0 }]} aria-label={heading}>
     <h2 class="heading-5">{heading}</h2>
     {#if opening}<p>{opening}</p>{/if}
     <ul class="stack-3">
@@ -105,7 +105,7 @@
       <h2 class="heading-5" id="rules-heading">{m.glossary_rules()}</h2>
       <!-- The printed glossary is a one-page handout on the first protocol. -->
       {#each protocols as { outline: { id: protocol, rules }, cast }, i (protocol)}
-        <div class="stack-4" class:screen-only={i > 0}>
+        <div class={['stack-4', { 'screen-only': i > 0 }]}>
           <h3 class="heading-4 screen-only">{cast.title()}</h3>
           <RuleLines rules={rules.map(({ id }) => id)} />
         </div>

@@ -117,7 +117,7 @@
         <JoinForm bind:name bind:code />
       </section>
     {/if}
-    <section class="stack-2" class:broad={!HAS_SERVER} aria-labelledby="learn-heading">
+    <section class={['stack-2', { broad: !HAS_SERVER }]} aria-labelledby="learn-heading">
       <h2 class="heading-4" id="learn-heading">{m.home_learn()}</h2>
       <CourseStart compact>
         <a href={withBase('/lessons')}>{m.home_chapters()}</a>
@@ -159,7 +159,7 @@
       />
     {/if}
     {#if HAS_SERVER}
-      <button class="button main-button" class:primary={code.trim() === ''} data-early="room" aria-disabled={opening}>
+      <button class={['button main-button', { primary: code.trim() === '' }]} data-early="room" aria-disabled={opening}>
         {m.home_open_button()}
       </button>
     {/if}
@@ -173,9 +173,13 @@
       {m.home_play()}
     </button>
     <p class="said no-gap" role="status">
-      {#if opening}{m.home_opening()}{:else if failure !== null}<span class="fault-text">
+      {#if opening}
+        {m.home_opening()}
+      {:else if failure !== null}
+        <span class="fault-text">
           {refusalWords(failure)}
-        </span>{/if}
+        </span>
+      {/if}
     </p>
   </form>
 {/snippet}

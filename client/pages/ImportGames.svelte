@@ -58,15 +58,19 @@
 <svelte:window onpaste={paste} ondrop={drop} ondragover={(event: DragEvent) => event.preventDefault()} />
 
 {#each pending as one (one)}
-  {@const { name, problem } = one}
+  {const { name, problem } = $derived(one)}
   {#if problem === undefined}
     <p class="quiet breaks" role="status">{m.judging({ name })}</p>
   {:else}
     <div class="card pad-4 stack-2 breaks" role="alert">
       <h2 class="heading-4 fault-text">{name}</h2>
-      {#if problem === 'failed'}<p>{m.failed_words()}</p>
-      {:else if problem === 'no-move'}<p>{m.library_no_move()}</p>
-      {:else}<FlawNote flaw={problem} />{/if}
+      {#if problem === 'failed'}
+        <p>{m.failed_words()}</p>
+      {:else if problem === 'no-move'}
+        <p>{m.library_no_move()}</p>
+      {:else}
+        <FlawNote flaw={problem} />
+      {/if}
     </div>
   {/if}
 {/each}

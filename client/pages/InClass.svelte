@@ -50,7 +50,9 @@
 {#snippet hand()}
   {#if view?.role === 'student' && trouble === null && !view.absent && !view.recess}<HandButton {model} {view} />{/if}
 {/snippet}
-{#snippet seat()}{#if seated !== null}<SeatBar model={seated} />{@render hand()}{/if}{/snippet}
+{#snippet seat()}
+  {#if seated !== null}<SeatBar model={seated} />{@render hand()}{/if}
+{/snippet}
 
 <Page
   title={tabTitle(protocols, seated, m.class_title({ code }))}

@@ -183,16 +183,14 @@
     {:else if view === null || protocol === null}
       <p class="muted waiting-note" role="status">{m.desk_entering()}</p>
     {:else}
-      {@const isPresenting = presented !== null && debrief !== undefined}
+      {const isPresenting = $derived(presented !== null && debrief !== undefined)}
       <h1 class="hidden">{title}</h1>
       <SittingDialog {model} {view} />
       {#if rehearsalOf(view) !== undefined}
         <Later part={() => import('../class/dashboard/rehearsal/Rehearsal.svelte')}>
-          {#snippet children(Rehearsal)}<Rehearsal
-              {model}
-              {view}
-              onrecap={(meeting: number) => address.openMeeting(meeting)}
-            />{/snippet}
+          {#snippet children(Rehearsal)}
+            <Rehearsal {model} {view} onrecap={(meeting: number) => address.openMeeting(meeting)} />
+          {/snippet}
         </Later>
       {/if}
       <DamagedRecords {model} damaged={view.damaged ?? []} />
@@ -255,7 +253,9 @@
           {#if rehearsalOf(view) === undefined}<WayBackIn {model} {view} {place} onlyIfUrgent />{/if}
           <Gradebook {model} {view} bind:openedId={address.column} />
           {#if model.may('co-instructor')}<StoredSheets {model} {view} />{/if}
-        {:else}<SettingsTab {model} {view} {place} {onplace} />{/if}
+        {:else}
+          <SettingsTab {model} {view} {place} {onplace} />
+        {/if}
       </div>
       {#if !view.otherSection && !isPresenting}
         <AgendaBar

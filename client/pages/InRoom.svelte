@@ -73,22 +73,29 @@
   seat={hasSeatBar(model) ? seat : undefined}
 >
   {#snippet bar()}
-    {#if item !== null}<CourseBar item={hasSeatBar(model) ? null : item} />
-    {:else if isSoloCode(place.code)}<span class="small quiet">{m.alone_here()}</span>
-    {:else}<CodeAndStatus code={place.code} {model} />{/if}
+    {#if item !== null}
+      <CourseBar item={hasSeatBar(model) ? null : item} />
+    {:else if isSoloCode(place.code)}
+      <span class="small quiet">{m.alone_here()}</span>
+    {:else}
+      <CodeAndStatus code={place.code} {model} />
+    {/if}
     <!-- During play the header bar is a menu, which has room for these controls. -->
     {#if view !== null && hasSeatBar(model)}
       <SoundSwitch {view} />
       {#if view.you.role !== 'partner'}
-        {#if view.you.host}<HostControls {model} {view} />
-        {:else if view.attempt === null}<LeaveButton {model} code={place.code} />{/if}
+        {#if view.you.host}
+          <HostControls {model} {view} />
+        {:else if view.attempt === null}
+          <LeaveButton {model} code={place.code} />
+        {/if}
       {/if}
     {/if}
   {/snippet}
   {#if trouble !== null}
-    {@const [heading, words] = troubleWords(trouble)}
+    {const [heading, words] = $derived(troubleWords(trouble))}
     <RoomNote {heading} {words}>
-      <button class="button" class:primary={!model.elsewhere} onclick={onlost}>{m.room_join_anew()}</button>
+      <button class={['button', { primary: !model.elsewhere }]} onclick={onlost}>{m.room_join_anew()}</button>
     </RoomNote>
   {:else if presented !== null}
     <Later part={() => import('./LeadDebrief.svelte')}>

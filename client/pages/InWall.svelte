@@ -94,7 +94,9 @@
   });
 </script>
 
-<svelte:head><title>{m.page_title({ page: m.desk_wall_title({ code: formatCode(place.code) }) })}</title></svelte:head>
+<svelte:head>
+  <title>{m.page_title({ page: m.desk_wall_title({ code: formatCode(place.code) }) })}</title>
+</svelte:head>
 <svelte:window onkeydowncapture={(event: KeyboardEvent) => model.resume === null && pace.click(event, CLICKER)} />
 
 <main class="no-outline" id="content" tabindex="-1" data-settled={pace.isSettled}>
@@ -109,11 +111,13 @@
     {#if cursor !== null}
       {#key cursor.session}
         <OpenDebrief debrief={model.debrief}>
-          {#snippet children(session)}<WallReplay
+          {#snippet children(session)}
+            <WallReplay
               debrief={model.debrief}
               {session}
               name={withFortName(nameOf(splitInstanceId(cursor.session).game), session)}
-            />{/snippet}
+            />
+          {/snippet}
         </OpenDebrief>
       {/key}
     {:else if view.agenda.held === 'code'}
@@ -124,7 +128,7 @@
     {:else if view.recess}
       <WallRecess {view} />
     {:else if meeting !== null && step !== undefined}
-      {@const left = stepTimeLeft(view.agenda, clock.now - model.seenAt)}
+      {const left = $derived(stepTimeLeft(view.agenda, clock.now - model.seenAt))}
       {#key step.id}
         <WithAnyProtocol of={view.settings.room}>
           {@render stepViewsOf(step).projector({ ...meeting, step, left })}
@@ -136,9 +140,7 @@
     {#if foot !== null}
       <footer>
         <b class="breaks">{foot}</b>
-        <p>
-          {m.wall_late({ address: asTyped(inviteAddress(view.lan)) })} <strong>{formatCode(view.code)}</strong>
-        </p>
+        <p>{m.wall_late({ address: asTyped(inviteAddress(view.lan)) })} <strong>{formatCode(view.code)}</strong></p>
       </footer>
     {/if}
   {/if}

@@ -49,7 +49,7 @@
 <!-- Tells screen readers whether the debrief is running. It does not announce each step. -->
 <p class="hidden" role="status">{leads ? m.debrief_you_lead({ name }) : ''}</p>
 {#if leads}
-  {@const { follow, wander } = debrief.followers}
+  {const { follow, wander } = $derived(debrief.followers)}
   <DebriefBar
     icon="host"
     words={debrief.leading ? m.debrief_counts({ follow, wander }) : m.debrief_elsewhere()}

@@ -52,9 +52,9 @@
           </div>
         {/snippet}
         {#snippet chips()}
-          {#if progress.isDone(lesson.id)}<span class="chip soft-good">
-              <Icon name="check" />{m.lesson_done()}
-            </span>{/if}
+          {#if progress.isDone(lesson.id)}
+            <span class="chip soft-good"><Icon name="check" />{m.lesson_done()}</span>
+          {/if}
         {/snippet}
         <div class="start wrap-2-4 screen-only">
           <RoleChoice of={lesson} seats={lesson.seats} bind:role={() => role, choose} />

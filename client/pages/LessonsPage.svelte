@@ -72,13 +72,17 @@
           <div class="stack-1">
             <h2 class="heading-5" id="finish-heading">{m.course_complete({ track: trackTitle(track) })}</h2>
             <p>{trackWords(track, 'end')}</p>
-            {#if track.id === 'paxos'}<p><a href={withBase('/course/summary')}>{m.course_item_summary()}</a></p>{/if}
+            {#if track.id === 'paxos'}
+              <p><a href={withBase('/course/summary')}>{m.course_item_summary()}</a></p>
+            {/if}
             {#if best !== undefined && goals !== undefined && track.items.some(({ id }) => id === 'exam')}
               <p class="bold">{m.course_exam_result({ best, goals })}</p>
             {/if}
           </div>
         </section>
-      {:else}<p class="large">{trackWords(track, 'about')}</p>{/if}
+      {:else}
+        <p class="large">{trackWords(track, 'about')}</p>
+      {/if}
       <CourseStart {track}><a href={withBase(`/practice?track=${track.id}`)}>{m.practice_link()}</a></CourseStart>
     </header>
     {#if practise !== null}
@@ -86,9 +90,9 @@
         <h2 class="heading-4" id="practise-heading">{m.lessons_practise()}</h2>
         <p>{ruleWords(practise.rule, 'right')}</p>
         <p class="wrap-2">
-          {#if live?.mistakes !== undefined}<a class="button" href={withBase('/retry')}>
-              <Icon name="duel" />{m.retry_title()}
-            </a>{/if}
+          {#if live?.mistakes !== undefined}
+            <a class="button" href={withBase('/retry')}><Icon name="duel" />{m.retry_title()}</a>
+          {/if}
           {#if lesson !== undefined}
             <a class="button" href={withBase(`/lessons/${lesson.id}`)}><Said text={lesson.title} /></a>
           {/if}
@@ -108,7 +112,7 @@
       <section class="extras stack-2" aria-labelledby="more-heading">
         <h2 class="heading-5" id="more-heading">{m.course_more()}</h2>
         {#each extras as chapter (chapter.id)}
-          {@const { items } = chapter}
+          {const { items } = $derived(chapter)}
           <Fold
             heading={chapterTitle(chapter)}
             beside="{items.filter(({ id }) => progress.isDone(id)).length}/{items.length}"

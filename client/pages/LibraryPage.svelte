@@ -134,9 +134,11 @@
     <header class="spread wrap-2">
       <h1 class="heading-6" tabindex="-1" bind:this={heading}>{m.library_title()}</h1>
       <p class="wrap-2">
-        {#if back !== null}<a class="button primary" href={withBase(recentPlacePath(back))}>
+        {#if back !== null}
+          <a class="button primary" href={withBase(recentPlacePath(back))}>
             {backLinkWords(back)}
-          </a>{/if}
+          </a>
+        {/if}
         {#if mistaken}<a class="button" href={withBase('/retry')}>{m.retry_title()}</a>{/if}
         <FileButton multiple label={m.library_add()} onfile={(...files) => importer?.take(files)} />
         <a class="button" href={withBase('/board')}>{m.empty_board_link()}</a>
@@ -160,9 +162,9 @@
       {/if}
       {#if isSearching}<p class="quiet" role="status">{m.library_searching()}</p>{/if}
       {#each occasions as { key, all, found } (key)}
-        {@const stars = campaignStars(all)}
-        {@const recap = recapOf(all)}
-        {@const count = shown[key] ?? FIRST}
+        {const stars = $derived(campaignStars(all))}
+        {const recap = $derived(recapOf(all))}
+        {const count = $derived(shown[key] ?? FIRST)}
         <section class="stack-2">
           <header class="spread wrap-2">
             <h2 class="heading-4 breaks">{gameGroupTitle(all)}</h2>
@@ -171,7 +173,7 @@
           </header>
           <ul class="stack-2">
             {#each found.slice(0, count) as card (card.id)}
-              {@const ondelete = (name: string) => void remove([card], () => m.library_deleted({ name }))}
+              {const ondelete = $derived((name: string) => void remove([card], () => m.library_deleted({ name })))}
               <SessionCard {card} ondelete={card.isRemote ? undefined : ondelete} onempty={() => empty.add(card.id)} />
             {/each}
           </ul>
@@ -190,7 +192,8 @@
           {/if}
         </section>
       {:else}
-        {#if games.length > 0}{#if !isSearching}<p role="status">{m.library_none_found()}</p>{/if}
+        {#if games.length > 0}
+          {#if !isSearching}<p role="status">{m.library_none_found()}</p>{/if}
         {:else}
           <p class="large">{m.library_empty()}</p>
           <p><a class="button primary" href={withBase('/')}>{m.library_play()}</a></p>

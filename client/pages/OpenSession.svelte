@@ -94,7 +94,7 @@
         ←<span>{backWords}</span>
       </a>
     {/if}
-    <p class="name" class:quiet={name === ''}>
+    <p class={['name', { quiet: name === '' }]}>
       <b class="one-line" data-cuts><bdi>{title}</bdi></b>
       {#if session.kind === 'own' || session.index.events.length > 0}<span class="quiet">{m.replay_title()}</span>{/if}
     </p>
@@ -104,7 +104,8 @@
     {#if note !== undefined}<p class="callout" role="note">{note}</p>{/if}
     <WithViewer of={settingOf(session)}>
       <ByFort {session} {fort} {names} {actions} onselect={select}>
-        {#snippet children(game)}<SessionReplay
+        {#snippet children(game)}
+          <SessionReplay
             {id}
             session={game}
             name={title}
@@ -113,7 +114,8 @@
             {inClass}
             share={sharing}
             beside={menu}
-          />{/snippet}
+          />
+        {/snippet}
       </ByFort>
     </WithViewer>
   </Soon>

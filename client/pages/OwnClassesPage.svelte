@@ -24,14 +24,14 @@
   {#if codes.length > 0}
     <ul class="stack-2">
       {#each codes as code (code)}
-        {@const note = recallClassNote(code)}
-        {@const name = note?.name ?? tied.find((one) => one.code === code)?.name ?? ''}
+        {const note = $derived(recallClassNote(code))}
+        {const name = $derived(note?.name ?? tied.find((one) => one.code === code)?.name ?? '')}
         <li>
           <a class="card spread pad-4 breaks" href={withBase(`/desk/${code}`)}>
             <bdi class="heading-4">{name || formatCode(code)}</bdi>
             {#if name}<span class="muted">{formatCode(code)}</span>{/if}
             {#if note?.until}
-              {@const day = fullDayWords(note.until)}
+              {const day = $derived(fullDayWords(note.until))}
               <span class="small quiet until">
                 {note.until > Date.now() ? m.desk_mine_until({ day }) : m.desk_mine_overdue({ day })}
               </span>

@@ -44,7 +44,7 @@
 </script>
 
 {#if model.play !== null}
-  {@const { play } = model}
+  {const play = $derived(model.play)}
   {#key play}
     <Desk
       {play}
@@ -58,7 +58,7 @@
     />
   {/key}
 {:else if model.watch !== null}
-  {@const { watch } = model}
+  {const watch = $derived(model.watch)}
   <WithProtocol of={watch.header} full>
     <Later part={() => import('../game/room/watching/WatchRoom.svelte')}>
       {#snippet children(WatchRoom)}

@@ -110,9 +110,11 @@
 </script>
 
 <Page title={m.practice_title()}>
-  {#snippet bar()}<a class="button plain" href={withBase(`/lessons?track=${latest.outline.id}`)}>
+  {#snippet bar()}
+    <a class="button plain" href={withBase(`/lessons?track=${latest.outline.id}`)}>
       {m.course_title()}
-    </a>{/snippet}
+    </a>
+  {/snippet}
   <div class="page-body readable stack-5">
     {#if set?.isOver === false && questions.length > 0}
       <PracticeSet
@@ -144,7 +146,7 @@
       <section class="stack-2" aria-labelledby="concepts-heading">
         <h2 class="heading-4" id="concepts-heading">{m.practice_concepts()}</h2>
         {#each protocols as protocol (protocol)}
-          {@const { outline, cast } = protocol}
+          {const { outline, cast } = $derived(protocol)}
           <h3 class="heading-3" id="concepts-{outline.id}">{cast.title()}</h3>
           <ul class="stack-2" aria-labelledby="concepts-{outline.id}">
             {#each masteryByConcept(outline, progress.kept) as { concept, level, right, wrong, mistakes } (concept)}
@@ -158,7 +160,7 @@
                       <small class="muted small">{m.practice_recent({ right, count: right + wrong })}</small>
                     {/if}
                   </span>
-                  <span class="chip" class:soft-good={level === 'solid'} class:weak={level === 'weak'}>
+                  <span class={['chip', { 'soft-good': level === 'solid', weak: level === 'weak' }]}>
                     {#if level === 'solid'}<Icon name="check" />{/if}{LEVEL_WORDS[level]()}
                   </span>
                 </button>

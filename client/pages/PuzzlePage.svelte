@@ -14,10 +14,13 @@
 
 {#key `${id} ${atSummary}`}
   {#if id !== undefined && allPuzzles(protocols).includes(id)}
-    {@const { full, puzzleParts } = protocolOfPuzzle(protocols, id)}
-    {@const bundle = bestLoadedBundle<PuzzleParts>(full, puzzleParts)}
-    {#if bundle.value?.puzzleKit}<PuzzlePlay kit={bundle.value.puzzleKit} {id} {atSummary} />
-    {:else}<Later part={async () => ({ default: await bundle.load() })} />{/if}
+    {const { full, puzzleParts } = $derived(protocolOfPuzzle(protocols, id))}
+    {const bundle = $derived(bestLoadedBundle<PuzzleParts>(full, puzzleParts))}
+    {#if bundle.value?.puzzleKit}
+      <PuzzlePlay kit={bundle.value.puzzleKit} {id} {atSummary} />
+    {:else}
+      <Later part={async () => ({ default: await bundle.load() })} />
+    {/if}
   {:else}
     <NotFoundPage />
   {/if}

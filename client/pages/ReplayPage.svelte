@@ -81,7 +81,7 @@
       </p>
     </ReplayNote>
   {:else if result.opened.ok}
-    {@const { session } = result.opened}
+    {const { session } = $derived(result.opened)}
     {#key result}
       <OpenSession
         id={result.id}

@@ -66,11 +66,13 @@
   {/if}
   <!-- A partner only watches a seat, and is told who acts for it. -->
   {#if playing && view?.you.role === 'partner'}
-    {@const writer = view.seats.find(({ seat }) => seat === view.you.seat)}
+    {const writer = $derived(view.seats.find(({ seat }) => seat === view.you.seat))}
     <Notice icon="eye">
       {#if writer && writer.member !== null && !writer.bot}
         {m.class_beside({ name: writer.name ?? m.room_nameless() })}
-      {:else}{m.class_beside_nobody()}{/if}
+      {:else}
+        {m.class_beside_nobody()}
+      {/if}
       {#if view.mission !== null}{m.mission_partner()}{/if}
     </Notice>
   {/if}
@@ -96,12 +98,13 @@
   {#if view && view.you.tabs > 1}
     <Notice icon="tabs">
       {m.room_tabs({ count: view.you.tabs })}
-      {#snippet action()}{#if !isSoloCode(view.code)}<a
-            class="button"
-            href={withBase(view.class === null ? `/room/${view.code}?player=new` : '/')}
-          >
+      {#snippet action()}
+        {#if !isSoloCode(view.code)}
+          <a class="button" href={withBase(view.class === null ? `/room/${view.code}?player=new` : '/')}>
             {m.room_tabs_other()}
-          </a>{/if}{/snippet}
+          </a>
+        {/if}
+      {/snippet}
     </Notice>
   {/if}
   {#if model.refusal !== null}

@@ -60,7 +60,9 @@
     {prefetch}
   >
     {#snippet children(InRoom)}
-      {#if place !== null}{#key place}<InRoom {place} onlost={lose} onswitch={switchMember} />{/key}{/if}
+      {#if place !== null}
+        {#key place}<InRoom {place} onlost={lose} onswitch={switchMember} />{/key}
+      {/if}
     {/snippet}
   </Joined>
 {/if}

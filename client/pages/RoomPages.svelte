@@ -105,7 +105,7 @@
 <!-- A campaign's countdown is always in sight. -->
 {#if model.nextAt !== null && (model.view?.nextGame ?? model.view?.series)}<StartNotice at={() => model.nextAt} />{/if}
 {#if model.replay !== null}
-  {@const { id, seq } = model.replay}
+  {const { id, seq } = $derived(model.replay)}
   <Later part={() => import('../game/room/RoomReplay.svelte')}>
     {#snippet children(RoomReplay)}<RoomReplay {model} {id} {seq} />{/snippet}
   </Later>
@@ -114,15 +114,15 @@
   {#if model.view === null}
     <p class="muted waiting-note" role="status">{m.room_entering()}</p>
   {:else if current === 'lobby'}
-    {@const { view } = model}
+    {const view = $derived(model.view)}
 
     <Lobby {model} {view} {number} />
   {:else if current === 'playing' || asking}
     {#if model.play === null}<LessonBar view={model.view} lesson={model.lesson} />{/if}
-    {@const { view } = model}
+    {const view = $derived(model.view)}
     <WithProtocol of={named}><PlayPage {model} {view} /></WithProtocol>
-    {@const { play } = model}
-    {@const isDue = play?.view.cue?.task === 'ask'}
+    {const play = $derived(model.play)}
+    {const isDue = $derived(play?.view.cue?.task === 'ask')}
     {#if play !== null && model.view.you.role === 'player' && (hasScene || asking || isDue)}
       {#key play}
         <WithProtocol of={named} full quiet={!isDue}>
@@ -135,7 +135,7 @@
       {/key}
     {/if}
   {:else}
-    {@const { view } = model}
+    {const view = $derived(model.view)}
     <WithProtocol of={named} full>
       <Later part={() => import('./VerdictPage.svelte')}>
         {#snippet children(VerdictPage)}

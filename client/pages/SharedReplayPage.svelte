@@ -50,14 +50,16 @@
   {#if result.reply === undefined}
     {#key result}
       <OpenSession id={null} name={result.name} session={result.session}>
-        {#snippet beside()}<p class="small quiet">
+        {#snippet beside()}
+          <p class="small quiet">
             {m.shared_until({ time: deadlineWords(result.until) })}
-          </p>{/snippet}
+          </p>
+        {/snippet}
       </OpenSession>
     {/key}
   {:else}
-    {@const advice = ADVICE[result.reply.code]}
-    {@const canRetry = advice === undefined || result.reply.code === 'game-on'}
+    {const advice = $derived(ADVICE[result.reply.code])}
+    {const canRetry = $derived(advice === undefined || result.reply.code === 'game-on')}
     <ReplayNote title={m.shared_title()}>
       <div class="stack-2" role="alert">
         <p><b>{refusalWords(result.reply)}</b></p>
@@ -65,7 +67,7 @@
       </div>
       <p class="wrap-2">
         {#if canRetry}<button class="button primary" onclick={again}>{m.share_again()}</button>{/if}
-        <a class="button" class:primary={!canRetry} href={withBase('/replay')}>{m.replay_to_library()}</a>
+        <a class={['button', { primary: !canRetry }]} href={withBase('/replay')}>{m.replay_to_library()}</a>
       </p>
     </ReplayNote>
   {/if}

@@ -54,14 +54,14 @@
   {#if outcome === null}
     <p class="muted waiting-note" role="status">{m.sign_in_checking()}</p>
   {:else}
-    {@const label = visit?.signedIn?.label ?? ''}
-    {@const waits = outcome === 'waits'}
+    {const label = $derived(visit?.signedIn?.label ?? '')}
+    {const waits = $derived(outcome === 'waits')}
     <RoomNote
       heading={waits ? m.sign_in_waits() : m.sign_in_failed()}
       words={outcome === 'waits' ? m.sign_in_waits_words({ label }) : refusalWords(outcome)}
     >
       {#if visit !== null}
-        {@const another = outcome === 'waits' || WRONG_ACCOUNT.has(outcome.code)}
+        {const another = $derived(outcome === 'waits' || WRONG_ACCOUNT.has(outcome.code))}
         <SignInButton purpose={visit.purpose} to={visit.to} {another} primary={!waits} />
         <button class="button" onclick={giveUp}>{waits ? m.sign_in_out() : m.sign_in_back()}</button>
       {/if}

@@ -25,7 +25,9 @@
     <h2 class="heading-5" id="players-heading">{m.watch_who()}</h2>
     <SeatBoard {model} {view} />
     <WatcherList {model} {view} />
-    {#if view.class === null}<p><LeaveButton {model} code={view.code} /></p>{/if}
+    {#if view.class === null}
+      <p><LeaveButton {model} code={view.code} /></p>
+    {/if}
   </section>
 </div>
 

@@ -138,34 +138,44 @@
   <FirstNight {model} {view} />
   {#if view.attempt !== null && view.class !== null && !view.you.host}
     <AttemptOver {model} code={view.class} assignment={view.attempt} />
-  {:else if view.mission?.finished === true && view.campaign !== null}<NextMission
-      {model}
-      {view}
-      campaign={view.campaign}
-    />
+  {:else if view.mission?.finished === true && view.campaign !== null}
+    <NextMission {model} {view} campaign={view.campaign} />
   {:else if (endedSet ?? match) !== null && !showsTotal}
     <button class="button primary main-button" onclick={showTotal}>
       {match === null ? m.set_final() : match.isOver ? m.match_see_result() : m.match_see_ladder()}
     </button>
-  {:else if view.series && !view.you.host}<NextBattle {model} {view} series={view.series} />
-  {:else if battle !== null}<AfterBattle {model} {view} played={battle} />
-  {:else if view.you.host}<StartGameButton {model} {view} main={view.lesson === null} />
-  {:else if view.class !== null}<SeatedHere {view} {more} />
-  {:else}<WaitingFor {model} {view} />{/if}
+  {:else if view.series && !view.you.host}
+    <NextBattle {model} {view} series={view.series} />
+  {:else if battle !== null}
+    <AfterBattle {model} {view} played={battle} />
+  {:else if view.you.host}
+    <StartGameButton {model} {view} main={view.lesson === null} />
+  {:else if view.class !== null}
+    <SeatedHere {view} {more} />
+  {:else}
+    <WaitingFor {model} {view} />
+  {/if}
 {/snippet}
 
 {#snippet change()}
   <div class="stack-3">
     {#if lesson !== null && view.you.host}{@render next()}{/if}
-    {#if battle !== null && view.you.host}<div class="line-1"><OtherGames {model} played={battle} /></div>{/if}
-    {#if view.class === null && view.you.host}<div class="readable"><GameChoice {model} {view} /></div>{/if}
+    {#if battle !== null && view.you.host}
+      <div class="line-1"><OtherGames {model} played={battle} /></div>
+    {/if}
+    {#if view.class === null && view.you.host}
+      <div class="readable"><GameChoice {model} {view} /></div>
+    {/if}
     {#if willSeatsRotate(view) && more}<p class="muted">{m.campaign_seats_rotate()}</p>{/if}
     {#if view.attempt === null}<SeatBoard {model} {view} />{/if}
     <WatcherList {model} {view} />
-    {#if view.you.host}<SettingsForm {model} />
-    {:else if view.class === null && (view.mission ?? battle) !== null}<p>
+    {#if view.you.host}
+      <SettingsForm {model} />
+    {:else if view.class === null && (view.mission ?? battle) !== null}
+      <p>
         <LeaveButton {model} code={view.code} />
-      </p>{/if}
+      </p>
+    {/if}
   </div>
 {/snippet}
 
@@ -211,7 +221,7 @@
     <protocol.dawn.Set {model} {view} set={endedSet} children={onward} />
     {@render details(null)}
   {:else}
-    {@const played = view.game}
+    {const played = $derived(view.game)}
     {#key judged}
       <RoomDawn {model} {view} {played} {verdict} {game} {onresult} next={onward}>
         {#snippet children(story: Story)}

@@ -49,7 +49,11 @@
 {:else}
   {#key code}
     <InstructorLink {code} onadopted={look}>
-      {#if place === null}{@render needsLink()}{:else}{#key place}<InWall {place} />{/key}{/if}
+      {#if place === null}
+        {@render needsLink()}
+      {:else}
+        {#key place}<InWall {place} />{/key}
+      {/if}
     </InstructorLink>
   {/key}
 {/if}

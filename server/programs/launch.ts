@@ -1,6 +1,6 @@
 /** Starts a command so that it, and all that it starts, can be ended together. */
 import { spawn, spawnSync, type ChildProcessWithoutNullStreams } from 'node:child_process';
-import crossSpawn from 'cross-spawn';
+import { spawn as crossSpawn } from 'cross-spawn';
 
 const IS_WINDOWS = process.platform === 'win32';
 

@@ -1,12 +1,11 @@
 /** This installation as a package that npm can install. The lab's page offers it to students. */
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { Header } from 'tar/header';
+import { createSync, WriteEntry } from 'tar';
 import { LABS } from '../../shared/protocols/labs.ts';
 import { labFiles, LANGUAGES } from './lab-files.ts';
 import { readBuiltFiles, packageRoot } from './package-root.ts';
 
-const BLOCK = 512;
 const BUILT = ['client', 'server', 'site-overlay'];
 /** Listed one by one, so that nothing that an instructor has added to a clone is handed out. */
 const OTHERS = new Set([
@@ -26,24 +25,20 @@ function manifestFrom(text: string): string {
   return JSON.stringify({ name, version, license, type, engines, bin, optionalDependencies }, null, 2);
 }
 
-function entry(name: string, content: Buffer | string): readonly Buffer[] {
-  const block = Buffer.alloc(BLOCK);
-  const body = Buffer.from(content);
-  new Header({ path: `package/${name}`, type: 'File', mode: 0o644, size: body.length }).encode(block);
-  return [block, body, Buffer.alloc((BLOCK - (body.length % BLOCK)) % BLOCK)];
-}
+const entry = (name: string, content: Buffer | string): WriteEntry =>
+  new WriteEntry({ path: `package/${name}`, mode: 0o644 }, content);
 
 /** Uncompressed. It is made on demand, because a package can't contain itself. */
 export function packageTar(): Buffer {
   const read = (name: string): Buffer => readFileSync(path.join(packageRoot(), name));
   const records = readdirSync(path.join(packageRoot(), 'examples')).filter((name) => name.endsWith('.jsonl'));
-  return Buffer.concat([
-    ...entry('package.json', manifestFrom(String(read('package.json')))),
-    ...entry(SETTINGS_PAGE, String(read(SETTINGS_PAGE)).replaceAll(LINK_TO_PAGE, '$1')),
-    ...[...OTHERS, ...records.map((name) => `examples/${name}`)].flatMap((name) => entry(name, read(name))),
+  const files = [
+    entry('package.json', manifestFrom(String(read('package.json')))),
+    entry(SETTINGS_PAGE, String(read(SETTINGS_PAGE)).replaceAll(LINK_TO_PAGE, '$1')),
+    ...[...OTHERS, ...records.map((name) => `examples/${name}`)].map((name) => entry(name, read(name))),
     ...BUILT.flatMap((part) =>
-      [...readBuiltFiles(part)].flatMap(([name, content]) => entry(`dist/${part}/${name}`, content)),
+      [...readBuiltFiles(part)].map(([name, content]) => entry(`dist/${part}/${name}`, content)),
     ),
-    Buffer.alloc(2 * BLOCK),
-  ]);
+  ];
+  return Buffer.concat([...createSync({}, files)]);
 }

@@ -89,16 +89,14 @@ function changes(before: Files, after: Files, todaysWork: readonly string[] = []
     const added = [...today.keys()].filter((who) => who !== 'Yan' && !rows.some((row) => whose(row) === who));
     const cells = rows.flatMap((was) => {
       const now = today.get(whose(was)) ?? {};
-      return (
-        Object.keys(was)
-          .filter(
-            (column) => was[column] !== now[column] && !isSameAbsence(column, was, now) && !isSamePerson(column, now),
-          )
-          // The weakest concepts are no mark, and follow today's rule for where a student stands.
-          .filter((column) => column !== 'weakest')
-          .filter((column) => !todaysWork.includes(file) || !new RegExp(`^(${BREAKDOWN})$`).test(column))
-          .map((column) => `${file}, ${whose(was)}: ${column} was "${was[column]}", is now "${now[column]}"`)
-      );
+      return Object.keys(was)
+        .filter(
+          (column) => was[column] !== now[column] && !isSameAbsence(column, was, now) && !isSamePerson(column, now),
+        )
+        // The weakest concepts are no mark, and follow today's rule for where a student stands.
+        .filter((column) => column !== 'weakest')
+        .filter((column) => !todaysWork.includes(file) || !new RegExp(`^(${BREAKDOWN})$`).test(column))
+        .map((column) => `${file}, ${whose(was)}: ${column} was "${was[column]}", is now "${now[column]}"`);
     });
     return [...cells, ...added.map((who) => `${file} has gained ${who}`)];
   });

@@ -102,10 +102,7 @@ test('a general’s move buttons stay in place, and a tap just after the next le
   table.close();
 });
 
-test('five armies and twelve rounds fit a small phone @ci', async ({
-  browser,
-  baseURL,
-}) => {
+test('five armies and twelve rounds fit a small phone @ci', async ({ browser, baseURL }) => {
   const wishes = ['06:00', '07:00', '08:00', '09:00', '10:00'];
   const settings = { ...settingsWith({}, { armies: 5, level: 'coached' }), wishes };
   const table = await seatTable({ origin: baseURL ?? '' }, settings);

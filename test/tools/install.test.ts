@@ -35,12 +35,9 @@ function runOn(version: string, env: NodeJS.ProcessEnv = {}, { isFresh = false, 
   });
 }
 
-test.each(['26.0.0', '27.1.0'])(
-  'Node %s runs a script, and installs nothing if the packages are there',
-  (version) => {
-    expect(runOn(version)).toMatchObject({ status: 0, stdout: 'started\n', stderr: '' });
-  },
-);
+test.each(['26.0.0', '27.1.0'])('Node %s runs a script, and installs nothing if the packages are there', (version) => {
+  expect(runOn(version)).toMatchObject({ status: 0, stdout: 'started\n', stderr: '' });
+});
 
 test.each(['8.17.0', '20.19.0', '25.9.0'])('Node %s is refused', (version) => {
   const stderr = expect.stringContaining(`found ${version}. Install a supported version`);

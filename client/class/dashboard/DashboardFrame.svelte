@@ -50,7 +50,7 @@
   {/if}
   {#if view !== null}
     <div class="tabs"><DashboardTabs bind:tab={address.tab} {panel} {hands} /></div>
-    {@const { here, all } = attendanceOf(view)}
+    {const { here, all } = $derived(attendanceOf(view))}
     {#if address.tab !== 'teach' && isMeetingLive(view)}
       <button class="live bare-button text-button tap-line" onclick={() => address.showStep()}>
         <span class="chip soft-good">{m.desk_live({ meeting: view.meeting })}</span>

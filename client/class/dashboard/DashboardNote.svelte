@@ -78,7 +78,7 @@
         bind:value={passphrase}
         error={error?.at === 'passphrase' ? error.words() : null}
       />
-      <button class="button" class:primary={code !== ''} aria-disabled={recovering}>{m.desk_recover()}</button>
+      <button class={['button', { primary: code !== '' }]} aria-disabled={recovering}>{m.desk_recover()}</button>
       <p class="quiet small">{m.desk_recover_words()}</p>
       <p class="quiet small">{m.desk_recover_operator()}</p>
     </form>

@@ -52,8 +52,8 @@
 {#if link === null}
   {@render children()}
 {:else}
-  {@const { secret, refusal } = link}
-  {@const title = m.desk_title({ code: formatCode(code) })}
+  {const { secret, refusal } = $derived(link)}
+  {const title = $derived(m.desk_title({ code: formatCode(code) }))}
   <Page {title}>
     {#if secret === null || refusal?.code === 'bad-token'}
       <RoomNote heading={m.link_failed()} words={secret === null ? m.desk_link_damaged() : m.desk_link_refused()}>

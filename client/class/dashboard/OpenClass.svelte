@@ -49,12 +49,14 @@
   {#if asked}
     <TextField id="class-password" kind="password" label={m.desk_password()} bind:value={password} error={wrong} />
   {/if}
-  <button class="button" class:primary={!demo && !inDemo} data-early="class" aria-disabled={opening}>{label}</button>
+  <button class={['button', { primary: !demo && !inDemo }]} data-early="class" aria-disabled={opening}>{label}</button>
   <p class="no-gap" role="status">
     {#if opening}{m.desk_opening()}{/if}
-    {#if refusal !== null && wrong === null}<span class="fault-text">
+    {#if refusal !== null && wrong === null}
+      <span class="fault-text">
         {refusalWords(refusal)}
-      </span>{/if}
+      </span>
+    {/if}
   </p>
   <SignInToTeach {refusal} />
 </form>

@@ -240,7 +240,9 @@
       <select class="select wide-select" aria-label={m.assign_lesson()} bind:value={lesson}>
         <LessonOptions {choices} />
       </select>
-      {#if picked?.lesson}<p><Said text={picked.lesson.idea} /></p>{/if}
+      {#if picked?.lesson}
+        <p><Said text={picked.lesson.idea} /></p>
+      {/if}
       <p class="small quiet">{m.assign_level()}</p>
     {:else if kind === 'course'}
       <ChapterChoice bind:chosen={items} />
@@ -262,9 +264,13 @@
         onchange={(value: boolean) => (sealed = value)}
       />
     {:else}
-      {#if proposed && practice}<PracticeChoice {proposed} students={records.all} bind:chosen={practice} />
-      {:else}<ConceptChoice first={protocol.outline} bind:chosen={ticked} />{/if}
-      {#if homework === undefined}<p class="small quiet">{m.assign_choose()}</p>
+      {#if proposed && practice}
+        <PracticeChoice {proposed} students={records.all} bind:chosen={practice} />
+      {:else}
+        <ConceptChoice first={protocol.outline} bind:chosen={ticked} />
+      {/if}
+      {#if homework === undefined}
+        <p class="small quiet">{m.assign_choose()}</p>
       {:else}
         <Choice
           legend={m.assign_tries()}
@@ -305,8 +311,7 @@
       <!-- Enter presses the first button, and must not publish a draft that is only being edited. -->
       {#each mustAssign ? [true] : [leadsWithAssign, !leadsWithAssign] as assigns, i (assigns)}
         <button
-          class="button"
-          class:primary={i === 0}
+          class={['button', { primary: i === 0 }]}
           type={i === 0 ? 'submit' : 'button'}
           aria-disabled={stage !== 'editing' || !homework}
           onclick={i === 0 ? undefined : (event) => void submit(event, assigns)}
@@ -314,9 +319,11 @@
           {assigns ? m.assign_button() : m.draft_save()}
         </button>
       {/each}
-      {#if replaces !== undefined}<SureButton sure={m.draft_drop_sure()} onsure={() => void drop()}>
+      {#if replaces !== undefined}
+        <SureButton sure={m.draft_drop_sure()} onsure={() => void drop()}>
           {m.keep_delete()}
-        </SureButton>{/if}
+        </SureButton>
+      {/if}
     </p>
   </form>
 </Dialog>

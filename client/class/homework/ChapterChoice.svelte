@@ -5,6 +5,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { chapterTitle, itemKindWords, itemTitle } from '../../ui/words/course.ts';
   import TickBox from '../../ui/parts/TickBox.svelte';
+  import { withTick } from '../../ui/parts/ticks.ts';
 
   /** Checkboxes for the course's chapters. A chosen chapter unfolds its items, with those of the core path ticked. */
   let { chosen = $bindable() }: { chosen: readonly string[] } = $props();
@@ -37,7 +38,16 @@
           class="tick-box"
           type="checkbox"
           value={chapter.id}
-          bind:group={unfolded}
+          bind:checked={
+            () => unfolded.includes(chapter.id),
+            (isOn) =>
+              (unfolded = withTick(
+                chapters.map(({ id }) => id),
+                unfolded,
+                chapter.id,
+                isOn,
+              ))
+          }
           onchange={({ currentTarget }) => choose(chapter.items, currentTarget.checked)}
         />{chapterTitle(chapter)}
       </label>

@@ -6,6 +6,7 @@
   import Fold from '../../ui/parts/Fold.svelte';
   import { conceptWords } from '../../ui/words/by-id.ts';
   import { classProtocols, type ClassPageProtocol } from '../model/class-protocols.ts';
+  import { withTick } from '../../ui/parts/ticks.ts';
 
   interface Props {
     /** The only concepts on offer. */
@@ -19,6 +20,7 @@
   const protocols = classProtocols();
   const offeredIn = (outline: Outline) => conceptsOf(outline).filter((one) => among?.includes(one) ?? true);
   const offering = $derived(protocols.filter(({ outline }) => offeredIn(outline).length > 0));
+  const offered = $derived(offering.flatMap(({ outline }) => offeredIn(outline)));
   const shown = untrack(() =>
     offering.filter(
       ({ outline }) => outline === (first ?? outline) || offeredIn(outline).some((one) => chosen.includes(one)),
@@ -29,12 +31,17 @@
 
 {#snippet boxes(some: readonly ClassPageProtocol[], isTitled: boolean)}
   {#each some as { outline, cast } (outline.id)}
-    {@const title = cast.title()}
+    {const title = $derived(cast.title())}
     {#if isTitled}<p class="small muted" aria-hidden="true">{title}</p>{/if}
     <div class="tick-columns" role="group" aria-label={title}>
       {#each offeredIn(outline) as concept (concept)}
         <label class="option">
-          <input class="tick-box" type="checkbox" value={concept} bind:group={chosen} />{conceptWords(concept)}
+          <input
+            class="tick-box"
+            type="checkbox"
+            value={concept}
+            bind:checked={() => chosen.includes(concept), (isOn) => (chosen = withTick(offered, chosen, concept, isOn))}
+          />{conceptWords(concept)}
         </label>
       {/each}
     </div>

@@ -89,22 +89,25 @@
 </script>
 
 {#snippet offer(title: string, about: string, draft: HomeworkDraftView | null)}
-  {@const until = deadlineOf(draft?.until ?? null)}
+  {const until = $derived(deadlineOf(draft?.until ?? null))}
   <div class="spread wrap-2">
     <div class="stretched">
       <p class="bold"><bdi>{title}</bdi></p>
       <p class="small muted">{about}</p>
       <p>
-        {#if !mayEdit}{m.draft_not_yours()}{:else if until !== null}{m.assign_until_time({
+        {#if !mayEdit}
+          {m.draft_not_yours()}
+        {:else if until !== null}
+          {m.assign_until_time({
             time: deadlineWords(until),
-          })}{/if}
+          })}
+        {/if}
       </p>
     </div>
     {#if mayEdit}
       <p class="wrap-2">
         <button
-          class="button"
-          class:primary={leads && draft === (drafts[0] ?? null)}
+          class={['button', { primary: leads && draft === (drafts[0] ?? null) }]}
           aria-label={m.assign_about({ what: m.assign_new(), title })}
           aria-busy={isSending}
           onclick={() => void assign(draft)}
@@ -133,11 +136,9 @@
     {#each drafts as draft, at (at)}
       {@render offer(homeworkTitle(draft), draft.title === null ? '' : homeworkWords(draft), draft)}
     {/each}
-    {#if usual !== null}{@render offer(
-        m.homework_usual({ inARow: usual.inARow ?? 0 }),
-        listed(usual.concepts.map(conceptWords)),
-        null,
-      )}{/if}
+    {#if usual !== null}
+      {@render offer(m.homework_usual({ inARow: usual.inARow ?? 0 }), listed(usual.concepts.map(conceptWords)), null)}
+    {/if}
     {#if mayEdit && toMeet.length > 0 && (usual !== null || drafts.length > 0)}
       <p class="small muted">{m.homework_others_too({ sections: listed(toMeet) })}</p>
     {/if}

@@ -21,7 +21,7 @@
 </script>
 
 {#each assigned as one (one.assignment)}
-  {@const progress = book && homeworkProgressOf(book, one)}
+  {const progress = $derived(book && homeworkProgressOf(book, one))}
   <p class="line-1-2 breaks">
     <a
       class="text-button bold"
@@ -30,7 +30,10 @@
       <bdi>{homeworkTitle(one)}</bdi>
     </a>
     <span class="chip soft-good">{progress?.begun ? m.homework_progress(progress) : m.homework_assigned()}</span>
-    {#if !isAssignmentOpen(one, Date.now())}<span>{m.homework_closed()}</span>
-    {:else if one.until !== null}<span>{m.assign_until_time({ time: deadlineWords(one.until) })}</span>{/if}
+    {#if !isAssignmentOpen(one, Date.now())}
+      <span>{m.homework_closed()}</span>
+    {:else if one.until !== null}
+      <span>{m.assign_until_time({ time: deadlineWords(one.until) })}</span>
+    {/if}
   </p>
 {/each}

@@ -18,7 +18,7 @@
 </script>
 
 {#each view.assignments as one (one.assignment)}
-  {@const title = homeworkTitle(one)}
+  {const title = $derived(homeworkTitle(one))}
   {#if one.lapsed}
     <Notice icon="warn">
       {m.outage_lapsed({ title })}

@@ -26,7 +26,7 @@
   <h2>{m.homework_heading()}</h2>
   <ul>
     {#each homework as one (one.assignment)}
-      {@const link = `${joinLink(inviteAddress(view.lan), view.code)}/assignment/${one.assignment}`}
+      {const link = $derived(`${joinLink(inviteAddress(view.lan), view.code)}/assignment/${one.assignment}`)}
       <li>
         <QrCode text={link} label={m.desk_qr({ address: link })} />
         <!-- The title may be truncated, because the page that the QR code opens shows all of it. -->

@@ -63,8 +63,8 @@
   {#if view.lessons.length === 0}<p class="quiet">{m.desk_lesson_own_none()}</p>{/if}
   <ul class="stack-2">
     {#each view.lessons as lesson (lesson.id)}
-      {@const title = localized(lesson.title)}
-      {@const label = m.own_lesson_about({ what: m.keep_delete(), name: title })}
+      {const title = $derived(localized(lesson.title))}
+      {const label = $derived(m.own_lesson_about({ what: m.keep_delete(), name: title }))}
       <li class="line-2 ruled">
         <b class="stretched breaks"><bdi>{title}</bdi></b>
         {@render action(m.desk_lesson_edit(), title, () => withWhole(lesson.id, edit))}
@@ -75,7 +75,7 @@
       </li>
     {/each}
     {#each drafts as lesson, i (i)}
-      {@const title = localized(lesson.title)}
+      {const title = $derived(localized(lesson.title))}
       <li class="line-2 ruled">
         <b class="stretched breaks"><bdi>{title}</bdi> <span class="chip">{m.desk_lesson_browser()}</span></b>
         {@render action(m.desk_lesson_save(), title, () => save(lesson))}

@@ -11,7 +11,7 @@
 </script>
 
 {#each GROUPS as [from, words] (from)}
-  {@const some = choices.filter((one) => one.from === from)}
+  {const some = $derived(choices.filter((one) => one.from === from))}
   {#if some.length > 0}
     <optgroup label={words()}>
       {#each some as one (one.value)}<option value={one.value}>{one.title}</option>{/each}

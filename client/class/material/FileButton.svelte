@@ -18,5 +18,5 @@
   }
 </script>
 
-<button class="button" class:plain type="button" onclick={() => input?.click()}>{label}</button>
+<button class={['button', { plain }]} type="button" onclick={() => input?.click()}>{label}</button>
 <input hidden type="file" aria-label={label} bind:this={input} {multiple} onchange={choose} />

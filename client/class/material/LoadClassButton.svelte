@@ -13,13 +13,12 @@
 
 <FileButton label={m.material_load()} onfile={(chosen: File) => (file = chosen)} />
 {#if file !== undefined}
-  {@const chosen = file}
+  {const chosen = $derived(file)}
   <div style:flex-basis="100%">
     <Later part={reader}>
-      {#snippet children(LoadClass)}{#key chosen}<LoadClass
-            file={chosen}
-            onclose={() => (file = undefined)}
-          />{/key}{/snippet}
+      {#snippet children(LoadClass)}
+        {#key chosen}<LoadClass file={chosen} onclose={() => (file = undefined)} />{/key}
+      {/snippet}
     </Later>
   </div>
 {/if}

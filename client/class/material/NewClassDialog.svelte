@@ -160,7 +160,9 @@
     {#if links.length > 0}
       <div class="framed pad-4 stack-1 small breaks" role="group" aria-labelledby="{uid}-links">
         <p class="bold" id="{uid}-links">{m.material_links({ count: links.length })}</p>
-        {#each links as link, i (i)}<p><bdi>{placeWords(link)}</bdi> · <bdi class="muted">{link.text}</bdi></p>{/each}
+        {#each links as link, i (i)}
+          <p><bdi>{placeWords(link)}</bdi> · <bdi class="muted">{link.text}</bdi></p>
+        {/each}
       </div>
     {/if}
     {#if password !== null}
@@ -177,9 +179,7 @@
     {#if isDay(day) && calendar.length > 0}
       <ul class="small" aria-label={m.material_dates()}>
         {#each calendar as entry, i (i)}
-          <li class="spread wrap-0-3 ruled breaks">
-            <bdi>{entry.title}</bdi><span class="muted">{entry.when}</span>
-          </li>
+          <li class="spread wrap-0-3 ruled breaks"><bdi>{entry.title}</bdi><span class="muted">{entry.when}</span></li>
         {/each}
       </ul>
     {/if}

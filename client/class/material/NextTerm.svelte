@@ -62,17 +62,12 @@
   <p class="no-gap" role="status">
     {#if stage === 'busy'}{m.keep_coming()}{:else if stage === 'saved'}{m.plan_file_saved()}{/if}
   </p>
-  {#if error !== null}<p
-      class="fault-text"
-      role="alert"
-      {@attach (note: HTMLElement) => note.scrollIntoView({ block: 'nearest' })}
-    >
+  {#if error !== null}
+    <p class="fault-text" role="alert" {@attach (note: HTMLElement) => note.scrollIntoView({ block: 'nearest' })}>
       {error()}
-    </p>{/if}
+    </p>
+  {/if}
 </section>
-{#if copied !== null}<NewClassDialog
-    title={m.material_copy()}
-    file={copied}
-    from={view.code}
-    onclose={() => (copied = null)}
-  />{/if}
+{#if copied !== null}
+  <NewClassDialog title={m.material_copy()} file={copied} from={view.code} onclose={() => (copied = null)} />
+{/if}

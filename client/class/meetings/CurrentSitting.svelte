@@ -30,7 +30,7 @@
     <p class="small muted">{m.sitting_choose_words()}</p>
   </div>
 {:else if sitting?.mostlyFrom !== undefined && model.may('co-instructor')}
-  {@const section = sitting.mostlyFrom}
+  {const section = $derived(sitting.mostlyFrom)}
   <p class="card line-2 pad-4 breaks" role="status">
     {m.sitting_mostly({ section, chosen: sitting.section ?? '' })}
     <button class="button" onclick={() => label(section)}>
@@ -38,7 +38,7 @@
     </button>
   </p>
 {:else if sitting?.began === null && !sitting.held && view.rooms.length === 0 && meetingSections(view)[0] !== null}
-  {@const { meeting, section } = sitting}
+  {const { meeting, section } = $derived(sitting)}
   <div class="card line-2 pad-4" role="group" aria-labelledby={uid}>
     <b id={uid}>{m.sitting_who()}</b>
     <SectionSelect
@@ -55,7 +55,9 @@
         bind:value={() => meeting, (chosen: number) => hold(chosen, section)}
       >
         {#each { length: Math.max(...sittings.map((one) => one.meeting)) + 1 }, i}
-          {@const words = hasHeldMeeting(sittings, { meeting: i + 1, section }) ? m.sitting_held : m.term_meeting}
+          {const words = $derived(
+            hasHeldMeeting(sittings, { meeting: i + 1, section }) ? m.sitting_held : m.term_meeting,
+          )}
           <option value={i + 1}>
             {[words({ meeting: i + 1 }), view.meetings[i]?.topic].filter(Boolean).join(' · ')}
           </option>

@@ -27,8 +27,11 @@
   </section>
   <section class="who" aria-labelledby="wall-who">
     <h2 id="wall-who">
-      {#if names.length > 0}{m.wall_here({ count: names.length })}
-      {:else}{view.students.length > 0 ? m.wall_nobody_connected() : m.wall_nobody()}{/if}
+      {#if names.length > 0}
+        {m.wall_here({ count: names.length })}
+      {:else}
+        {view.students.length > 0 ? m.wall_nobody_connected() : m.wall_nobody()}
+      {/if}
     </h2>
     <ul
       bind:clientWidth={width}

@@ -17,9 +17,11 @@
 </script>
 
 <bdi translate="no" style:font-size="{size}px">
-  {#each splitAtBreaks(words) as piece, i (i)}<span>
+  {#each splitAtBreaks(words) as piece, i (i)}
+    <span>
       {piece.replace(SOFT_HYPHEN, '')}
-    </span>{#if piece.endsWith(SOFT_HYPHEN)}{SOFT_HYPHEN}{:else}<wbr />{/if}{/each}
+    </span>{#if piece.endsWith(SOFT_HYPHEN)}{SOFT_HYPHEN}{:else}<wbr />{/if}
+  {/each}
 </bdi>
 
 <style>

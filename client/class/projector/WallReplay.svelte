@@ -68,10 +68,12 @@
     <div class="question">
       {#if as === 'all'}
         <ResultLine {position} withheld={position.move < position.moves} tellsAnswer={!analysis.hidesFuture} />
-      {:else}<h2 class="heading-4">{sideLineQuestion(game.side, cast)}</h2>{/if}
+      {:else}
+        <h2 class="heading-4">{sideLineQuestion(game.side, cast)}</h2>
+      {/if}
     </div>
   {/if}
-  <div class="stage" class:one={!isBeside}>
+  <div class={['stage', { one: !isBeside }]}>
     {#key game}
       <Player
         {game}

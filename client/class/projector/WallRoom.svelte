@@ -90,7 +90,7 @@
     {#if dawn === null}<p class="title">{title}</p>{/if}
   </div>
   {@render camps(seats.filter(({ seat }) => !isAcceptor(seat)))}
-  {#if dawn !== null}<p class="result" class:fault-text={!dawn.battle.won}>{dawn.words}</p>{/if}
+  {#if dawn !== null}<p class={['result', { 'fault-text': !dawn.battle.won }]}>{dawn.words}</p>{/if}
 </div>
 
 <style>

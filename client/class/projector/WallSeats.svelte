@@ -59,30 +59,37 @@
 <div class="wall on-valley">
   <ul bind:clientWidth={width} bind:clientHeight={height} style:font-size="{size}px">
     {#each tiles as { room, number, rank } (room)}
-      {@const own = progress.find((one) => one.room === number)}
-      {@const students = view.students.filter(({ place }) => place?.room === room)}
+      {const own = $derived(progress.find((one) => one.room === number))}
+      {const students = $derived(view.students.filter(({ place }) => place?.room === room))}
       <li style:width="{Math.floor(tileWidth)}px">
         <div class="tile">
           <p class="spread">
             <b>
-              {#if rank !== undefined}<span class="rank" role="img" aria-label={m.wall_rank({ rank })}>
+              {#if rank !== undefined}
+                <span class="rank" role="img" aria-label={m.wall_rank({ rank })}>
                   {rank}
-                </span>{/if}{m.board_room({ number })}
+                </span>
+              {/if}{m.board_room({ number })}
             </b>
             <span class="stars">
-              {#if own?.total}<b>{m.wall_forts({ count: own.total.taken })}</b>{:else}<RoomStars
-                  nights={own?.nights ?? []}
-                />{/if}
+              {#if own?.total}
+                <b>{m.wall_forts({ count: own.total.taken })}</b>
+              {:else}
+                <RoomStars nights={own?.nights ?? []} />
+              {/if}
             </span>
           </p>
           {#if showsNights && own !== undefined}
-            {@const { number: night, length } = nightOf(protocolIn(protocols, own).outline, own.mission)}
-            <p class="nights" class:stars={own.nights.length > 0} aria-hidden={own.nights.length > 0}>
+            {const { number: night, length } = $derived(nightOf(protocolIn(protocols, own).outline, own.mission))}
+            <p class={['nights', { stars: own.nights.length > 0 }]} aria-hidden={own.nights.length > 0}>
               {own.nights.map(starsOf).join(' ') || m.clock_night({ night, length })}
             </p>
           {/if}
           {#if showsNames}
-            {@const cell = { width: tileWidth / 2 - size * 0.8, height: namesHeight / Math.ceil(students.length / 2) }}
+            {const cell = $derived({
+              width: tileWidth / 2 - size * 0.8,
+              height: namesHeight / Math.ceil(students.length / 2),
+            })}
             <div class="names" style:grid-auto-rows="{cell.height}px">
               {#each students as { student, name } (student)}<WallName {name} {...cell} most={size * 0.65} />{/each}
             </div>
@@ -91,9 +98,11 @@
       </li>
     {/each}
   </ul>
-  {#if waiting.length > 0}<p class="foot">
+  {#if waiting.length > 0}
+    <p class="foot">
       {m.wall_waits({ names: waiting.map(nameWords).join(m.list_comma()) })}
-    </p>{/if}
+    </p>
+  {/if}
 </div>
 
 <style>

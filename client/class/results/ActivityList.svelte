@@ -60,15 +60,16 @@
               <span class="small muted">· {one.solved ? m.activity_solved() : m.activity_tried()}</span>
             {/if}
           </p>
-          <span class="chip" class:soft-good={one.done}>
-            {#if !one.excused}<Icon
-                name={one.done ? 'check' : one.why?.cause === 'offline' ? 'away' : 'close'}
-              />{/if}{outcomeOf(one)}
+          <span class={['chip', { 'soft-good': one.done }]}>
+            {#if !one.excused}
+              <Icon name={one.done ? 'check' : one.why?.cause === 'offline' ? 'away' : 'close'} />
+            {/if}{outcomeOf(one)}
           </span>
           {#if one.why}<p class="small muted">{whyWords(one.why)}</p>{/if}
           {#if onexcuse && one.id !== undefined}
-            {@const { id, excused } = one}
-            {@const action = excused ? m.activity_unexcuse() : m.activity_excuse()}
+            {const id = $derived(one.id)}
+            {const excused = $derived(one.excused)}
+            {const action = $derived(excused ? m.activity_unexcuse() : m.activity_excuse())}
             <button
               class="button"
               aria-busy={saving === id}

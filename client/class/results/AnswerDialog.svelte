@@ -50,21 +50,27 @@
   {#if typeof asked === 'string'}
     <p class="muted" role="status">{asked}</p>
   {:else}
-    {@const { question, answer } = asked}
-    {@const [key, ...alsoRight] = showsAnswers ? rightOptions(question) : []}
+    {const { question, answer } = $derived(asked)}
+    {const [key, ...alsoRight] = $derived(showsAnswers ? rightOptions(question) : [])}
     <div class="line-2 spread">
       <p class="bold breaks" role="status">{verdictWords(asked)}</p>
-      {#if hasSwitch}<button class="button" onclick={() => (showsAnswers = !showsAnswers)}>
+      {#if hasSwitch}
+        <button class="button" onclick={() => (showsAnswers = !showsAnswers)}>
           {showsAnswers ? m.answers_hide() : m.answers_show()}
-        </button>{/if}
+        </button>
+      {/if}
     </div>
     <div class="stack-3 one-column breaks">
       <h3 class="heading-3">{questionWords(protocols, question)}</h3>
       <PositionView {question} />
       <OptionStamps {question} {key} {alsoRight} lettered>
-        {#snippet below(id)}{#if showsAnswers && id === answer}<p class="small bold">
+        {#snippet below(id)}
+          {#if showsAnswers && id === answer}
+            <p class="small bold">
               {m.answers_theirs({ name })}
-            </p>{/if}{/snippet}
+            </p>
+          {/if}
+        {/snippet}
       </OptionStamps>
       {#if showsAnswers}
         <div>

@@ -42,8 +42,8 @@
 {/snippet}
 
 {#snippet summary(heading: string, column: number)}
-  {@const { answered, right } = countAnswers(cellsInColumn(rows, column))}
-  {@const percent = Math.round((100 * right) / answered)}
+  {const { answered, right } = $derived(countAnswers(cellsInColumn(rows, column)))}
+  {const percent = $derived(Math.round((100 * right) / answered))}
   <span class="title few-lines" data-cuts title={heading}>{heading}</span>
   <Meter part={showsAnswers ? right : answered} whole={showsAnswers ? answered : rows.length} good={showsAnswers} />
   <b aria-hidden="true">{showsAnswers ? (answered === 0 ? '–' : `${percent}%`) : answered}</b>
@@ -56,7 +56,7 @@
   <table
     role="grid"
     aria-label={label}
-    class:many={headings.length > 3}
+    class={{ many: headings.length > 3 }}
     style:--columns={headings.length}
     {@attach attachGridKeys}
   >
@@ -84,8 +84,8 @@
     </thead>
     <tbody>
       {#each ordered as { student, name, isOffline, cells } (student)}
-        {@const { answered, right } = countAnswers(cells)}
-        <tr class:offline={isOffline}>
+        {const { answered, right } = $derived(countAnswers(cells))}
+        <tr class={{ offline: isOffline }}>
           <th scope="row" class="name" tabindex="-1">
             <span class="row-2">
               <bdi class="one-line" data-cuts title={name}>{name}</bdi>
@@ -110,9 +110,15 @@
                 >
                   {#if state === 'right' || state === 'wrong'}
                     {letter}<Icon name={state === 'right' ? 'check' : 'close'} />
-                  {:else if state === 'answered'}●{:else if isOffline}<span class="word">
+                  {:else if state === 'answered'}
+                    ●
+                  {:else if isOffline}
+                    <span class="word">
                       {m.answers_offline()}
-                    </span>{:else}…{/if}
+                    </span>
+                  {:else}
+                    …
+                  {/if}
                 </button>
               {/if}
             </td>

@@ -50,10 +50,6 @@
     <span role="status">{said?.() ?? ''}</span>
   </p>
 {/if}
-{#if proposed.length > 0}<AssignDialog
-    {model}
-    {view}
-    {proposed}
-    meeting={'meeting' in scope ? scope.meeting : undefined}
-    onclose={close}
-  />{/if}
+{#if proposed.length > 0}
+  <AssignDialog {model} {view} {proposed} meeting={'meeting' in scope ? scope.meeting : undefined} onclose={close} />
+{/if}

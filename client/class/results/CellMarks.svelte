@@ -32,14 +32,14 @@
 
 <dl class="stack-2 breaks">
   {#each kinds as kind (kind)}
-    {@const cell = cellOf(book, row, book.columns.indexOf(column), kind)}
-    {@const counts = kind === book.gradeBy}
-    {@const sums = work === null || (isOneSum && !counts) ? [] : sumsOfCell(cell, column, kind, work)}
+    {const cell = $derived(cellOf(book, row, book.columns.indexOf(column), kind))}
+    {const counts = $derived(kind === book.gradeBy)}
+    {const sums = $derived(work === null || (isOneSum && !counts) ? [] : sumsOfCell(cell, column, kind, work))}
     <div>
-      <dt class:muted={!counts}>{hasOneMark ? m.upload_mark() : markKindWords(kind)}</dt>
+      <dt class={{ muted: !counts }}>{hasOneMark ? m.upload_mark() : markKindWords(kind)}</dt>
       <dd class={['mark', counts ? 'heading-5' : 'bold']}>{cellWordsInFull(cell, column)}</dd>
       {#each cellLines(cell, sums) as line, i (i)}
-        <dd class="small readable" class:muted={!counts}>{line}</dd>
+        <dd class={['small readable', { muted: !counts }]}>{line}</dd>
       {/each}
     </div>
   {/each}

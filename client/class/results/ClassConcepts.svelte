@@ -46,7 +46,7 @@
 
 <section class="stack-2 one-column">
   <header class="line-2">
-    <h2 class="heading-5 no-outline" tabindex="-1" use:takeIdleFocus>{m.concepts_open()}</h2>
+    <h2 class="heading-5 no-outline" tabindex="-1" {@attach takeIdleFocus}>{m.concepts_open()}</h2>
     <button class="button" onclick={() => showConceptsGrid(view, false)}>{m.concepts_back()}</button>
     <OutcomesSwitch />
     <NamesSwitch />
@@ -60,7 +60,9 @@
     onstudent={({ record }: GridRow) => (opened = hidden.outcomes ? null : { record })}
   >
     {#snippet cells(row: GridRow)}
-      {#if hidden.outcomes}<td colspan={concepts.length}></td>{:else}
+      {#if hidden.outcomes}
+        <td colspan={concepts.length}></td>
+      {:else}
         <ConceptCells
           name={row.name ?? ''}
           standings={standingsOf(row)}

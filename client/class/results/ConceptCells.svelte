@@ -29,25 +29,27 @@
 </script>
 
 {#each concepts as concept (concept)}
-  {@const standing = standings?.[concept]?.standing ?? 'not-met'}
-  {@const isSlipping = slips.includes(concept)}
-  {@const state = isSlipping ? m.concepts_slipping() : STANDING_WORDS[standing]()}
+  {const standing = $derived(standings?.[concept]?.standing ?? 'not-met')}
+  {const isSlipping = $derived(slips.includes(concept))}
+  {const state = $derived(isSlipping ? m.concepts_slipping() : STANDING_WORDS[standing]())}
   <td>
     {#if standing === 'not-met' && !isSlipping}
       <span class="quiet" role="img" aria-label={state}>·</span>
     {:else}
-      {@const count = countWords(concept)}
+      {const count = $derived(countWords(concept))}
       <button
         tabindex="-1"
-        class={standing}
-        class:low={standing === 'needs-work' || isSlipping}
-        class:slipping={isSlipping}
+        class={[standing, { low: standing === 'needs-work' || isSlipping, slipping: isSlipping }]}
         aria-label={m.concepts_cell({ name, concept: conceptWords(concept), state, count }).trim()}
         onclick={() => onpress(concept)}
       >
-        {#if isSlipping}<Icon name="warn" />{m.concepts_now()}
-        {:else if standing === 'too-little'}<span class="sign">?</span>{count}
-        {:else}<Icon name={standing === 'understood' ? 'check' : 'close'} />{count}{/if}
+        {#if isSlipping}
+          <Icon name="warn" />{m.concepts_now()}
+        {:else if standing === 'too-little'}
+          <span class="sign">?</span>{count}
+        {:else}
+          <Icon name={standing === 'understood' ? 'check' : 'close'} />{count}
+        {/if}
       </button>
     {/if}
   </td>

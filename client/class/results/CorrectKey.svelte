@@ -52,7 +52,8 @@
   }
 </script>
 
-{#if model.may('co-instructor')}<details>
+{#if model.may('co-instructor')}
+  <details>
     <summary class="unfolds bold">{m.own_question_wrong_key()}</summary>
     <div class="stack-2" role="radiogroup" aria-label={m.own_question_options()}>
       {#each question.options as { id, text } (id)}
@@ -87,4 +88,5 @@
         {m.own_question_correct()}
       </button>
     </p>
-  </details>{/if}
+  </details>
+{/if}

@@ -49,7 +49,7 @@
     {#each some as { concept, outcome, routine, misconception, source }, i (i)}
       <li class="stack-1 one-column ruled">
         <p>
-          <span class="chip" class:soft-good={outcome === 'right'}>
+          <span class={['chip', { 'soft-good': outcome === 'right' }]}>
             <Icon name={ICONS[outcome]} />{attemptOutcomeWords(outcome)}
           </span>
           {#if routine}<span class="small muted">{m.concepts_routine()}</span>{/if}
@@ -57,27 +57,25 @@
         {#if source.kind === 'move'}
           {#if concept !== null}<MoveEvidence {source} {concept} />{/if}
         {:else if source.answered !== null}
-          {@const { question, option } = source.answered}
+          {const { question, option } = $derived(source.answered)}
           <details ontoggle={() => opened.add(`${isGraded} ${i}`)}>
             <summary class="unfolds breaks">
               {source.kind === 'vote' ? m.marks_vote() : ''}
               <AnswerText of={question} text={questionSummary(protocols, question)} />
               {@render answer(m.marks_answered(), question, option)}
-              {#if !rightOptions(question).includes(option)}{@render answer(
-                  m.marks_right_answer(),
-                  question,
-                  question.key,
-                )}{/if}
+              {#if !rightOptions(question).includes(option)}
+                {@render answer(m.marks_right_answer(), question, question.key)}
+              {/if}
             </summary>
-            {#if isOwn(question) || opened.has(`${isGraded} ${i}`)}<QuestionCard
-                {question}
-                answer={option}
-                onanswer={() => undefined}
-              />{/if}
+            {#if isOwn(question) || opened.has(`${isGraded} ${i}`)}
+              <QuestionCard {question} answer={option} onanswer={() => undefined} />
+            {/if}
             {#if source.own !== undefined && isOwn(question)}{@render belowOwn?.(question, source.own)}{/if}
           </details>
         {:else if source.inGame && concept !== null}
-          {@const words = presenterOf(protocols, concept)?.inGameWords?.(source.inGame.topic, source.inGame.option)}
+          {const words = $derived(
+            presenterOf(protocols, concept)?.inGameWords?.(source.inGame.topic, source.inGame.option),
+          )}
           <p>{words?.question}<br /><span class="muted">{m.marks_answered()}</span> <b>{words?.answer}</b></p>
         {:else}
           <p>
@@ -101,7 +99,7 @@
   {#if others.length > 0 && isBare}
     {@render list(others, false)}
   {:else if others.length > 0}
-    {@const right = others.filter(({ outcome }) => outcome === 'right').length}
+    {const right = $derived(others.filter(({ outcome }) => outcome === 'right').length)}
     <Fold heading={m.marks_ungraded()} beside={m.marks_right_of({ right, asked: others.length })}>
       {@render list(others, false)}
     </Fold>

@@ -24,7 +24,7 @@
 </script>
 
 {#snippet sorter(label: string, column: GridColumn<Row> | undefined, names = order.names)}
-  {@const isOn = column?.id === order.column?.id && names === order.names}
+  {const isOn = $derived(column?.id === order.column?.id && names === order.names)}
   <button
     class={['sorter', isOn && direction]}
     tabindex="-1"
@@ -34,7 +34,8 @@
     onclick={() => onsort({ column, names, isDescending: isOn && !order.isDescending })}
   >
     {column?.open ? '' : label}<svg viewBox="0 0 8 12" aria-hidden="true">
-      <path class="up" d="M0 5l4 -5l4 5z" /><path class="down" d="M0 7l4 5l4 -5z" />
+      <path class="up" d="M0 5l4 -5l4 5z" />
+      <path class="down" d="M0 7l4 5l4 -5z" />
     </svg>
   </button>
 {/snippet}
@@ -47,7 +48,7 @@
     </div>
   </th>
   {#each columns as column (column.id)}
-    {@const { id, name, detail = '', status = '', open } = column}
+    {const { id, name, detail = '', status = '', open } = $derived(column)}
     <th scope="col" abbr={name} aria-sort={order.column?.id === id ? direction : undefined}>
       <div>
         {#if open}

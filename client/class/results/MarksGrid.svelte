@@ -60,7 +60,9 @@
 {/if}
 <div class="scrolls" style:--rows={rows.length > ONE_SCREEN ? 25 : Math.max(1, rows.length)}>
   <table role="grid" aria-label={label} {@attach attachGridKeys}>
-    <thead><GridHeadings {columns} {cohort} {order} onsort={sort} /></thead>
+    <thead>
+      <GridHeadings {columns} {cohort} {order} onsort={sort} />
+    </thead>
     <tbody>
       {#each shown as row (row.record)}
         <tr>

@@ -4,7 +4,7 @@
 </script>
 
 <span class="meter" aria-hidden="true">
-  <span class:good style:width="{(100 * part) / Math.max(1, whole)}%"></span>
+  <span class={{ good }} style:width="{(100 * part) / Math.max(1, whole)}%"></span>
 </span>
 
 <style>

@@ -57,12 +57,13 @@
     {:else}
       <div class="stack-1">
         <h3 class="heading-3">
-          {#if own}<AnswerText of={own} text={questionSummary(protocols, own)} />
-          {:else}{results.headings[selected ?? -1]}{/if}
+          {#if own}
+            <AnswerText of={own} text={questionSummary(protocols, own)} />
+          {:else}
+            {results.headings[selected ?? -1]}
+          {/if}
         </h3>
-        <p class="small muted">
-          {m.own_question_score({ right, answered })}{own ? '' : ` · ${m.answers_differ()}`}
-        </p>
+        <p class="small muted">{m.own_question_score({ right, answered })}{own ? '' : ` · ${m.answers_differ()}`}</p>
       </div>
       <ul class="stack-2 one-column">
         {#each bars as { text, count, good }, i (i)}

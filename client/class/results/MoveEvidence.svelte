@@ -36,9 +36,9 @@
 
 <p>{full.value?.classWords?.move(source)}</p>
 {#if picture}<PositionBoard {picture} />{/if}
-{#if rule !== null}<p class="muted">
-    {fate({ rule: ruleListWords([rule]) })}{sentenceGap()}{ruleWords(rule, 'right')}
-  </p>{/if}
+{#if rule !== null}
+  <p class="muted">{fate({ rule: ruleListWords([rule]) })}{sentenceGap()}{ruleWords(rule, 'right')}</p>
+{/if}
 {#if open !== null}
   <p>
     <button class="button" onclick={async () => (error = await open(seq).catch(() => m.replay_failed()))}>

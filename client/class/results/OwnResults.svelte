@@ -26,7 +26,7 @@
     <h3 class="heading-4">{m.own_question_results()}</h3>
     {#if ticket.fixed}<p class="small muted">{m.own_question_results_hint()}</p>{/if}
     {#each ticket.own as { question, tally }, i (i)}
-      {@const answered = countPicks(tally, Object.keys(tally))}
+      {const answered = $derived(countPicks(tally, Object.keys(tally)))}
       <details>
         <summary class="unfolds breaks">
           <AnswerText of={question} text={questionSummary(protocols, question)} />

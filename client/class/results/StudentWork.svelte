@@ -84,10 +84,10 @@
   <Fault of={fetched.refusal} />
   {#each slips as { rule } (rule)}<p>{m.concepts_running({ mistake: ruleWords(rule, 'done') })}</p>{/each}
   {#if fetched.answer !== null}
-    {@const { answer } = fetched}
+    {const answer = $derived(fetched.answer)}
     {#each conceptsIn(answer) as one (one)}
-      {@const own = answer.standings[one]}
-      {@const summary = own ? standingSummary(own) : ''}
+      {const own = $derived(answer.standings[one])}
+      {const summary = $derived(own ? standingSummary(own) : '')}
       {#if concept === undefined}
         <Fold heading={conceptWords(one)} beside={summary} open={(own?.uncleared ?? 0) > 0}>
           <div class="stack-3 one-column">{@render attempts(answer, one)}</div>
@@ -96,6 +96,10 @@
         <p>{summary}</p>
         {@render attempts(answer, one)}
       {/if}
-    {:else}<p class="quiet">{m.concepts_no_work()}</p>{/each}
-  {:else if fetched.refusal === null}<p class="quiet">{m.keep_coming()}</p>{/if}
+    {:else}
+      <p class="quiet">{m.concepts_no_work()}</p>
+    {/each}
+  {:else if fetched.refusal === null}
+    <p class="quiet">{m.keep_coming()}</p>
+  {/if}
 </Dialog>

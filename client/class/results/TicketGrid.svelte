@@ -50,11 +50,13 @@
   <AnswerDialog
     name={row.name}
     heading={headings[cell.column] ?? ''}
-    asked={reply === null
-      ? m.keep_coming()
-      : reply.ok
-        ? (reply.asked ?? m.answers_not_opened({ name: row.name }))
-        : refusalWords(reply)}
+    asked={
+      reply === null
+        ? m.keep_coming()
+        : reply.ok
+          ? (reply.asked ?? m.answers_not_opened({ name: row.name }))
+          : refusalWords(reply)
+    }
     bind:showsAnswers={choices.showsAnswers}
     onclose={() => (cell = null)}
   />

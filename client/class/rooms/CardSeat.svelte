@@ -48,10 +48,8 @@
   title={label}
   {...person && { 'aria-haspopup': 'dialog', onclick: () => onpick(person.student) }}
 >
-  <span class="hidden">
-    {label}{#if isCompact && need}{m.list_comma()}{NEED_WORDS[need]()}{/if}
-  </span>
-  <span class="name" class:fault-text={hasErred} aria-hidden="true">
+  <span class="hidden">{label}{#if isCompact && need}{m.list_comma()}{NEED_WORDS[need]()}{/if}</span>
+  <span class={['name', { 'fault-text': hasErred }]} aria-hidden="true">
     <Badge {seat} />
     {#if isBot}<Icon name="bot" />{:else if program}<Icon name="program" />{/if}
     {#if !isCompact}<bdi class="breaks">{member === null ? (isBot ? m.board_bot() : '') : name}</bdi>{/if}
@@ -60,8 +58,10 @@
   {#if !isCompact}
     {#each holding?.lines ?? [] as line, i (i)}<span class="line one-line" data-cuts>{line}</span>{/each}
     <span class="gate">
-      {#if need !== null}<NeedChip {need} trouble={person?.trouble} />
-      {:else if isAway}<NeedChip need="offline" />
+      {#if need !== null}
+        <NeedChip {need} trouble={person?.trouble} />
+      {:else if isAway}
+        <NeedChip need="offline" />
       {:else if task && card.now - task.since >= SLOW_MS}
         <span class="chip turn">
           <Icon name="write" /><span class={isLarge ? '' : 'hidden'}>{m.board_to_move()}</span>

@@ -108,9 +108,13 @@
         held = null;
       }}
     />
-  {:else if isDeserted}<p class="calm row-2 bold"><Icon name="offline" />{m.wall_nobody_connected()}</p>
-  {:else if hidesMistakes}<p class="calm">{m.people_help_hidden()}</p>
-  {:else}<p class="calm row-2 bold"><Icon name="check" />{m.people_help_nobody()}</p>{/if}
+  {:else if isDeserted}
+    <p class="calm row-2 bold"><Icon name="offline" />{m.wall_nobody_connected()}</p>
+  {:else if hidesMistakes}
+    <p class="calm">{m.people_help_hidden()}</p>
+  {:else}
+    <p class="calm row-2 bold"><Icon name="check" />{m.people_help_nobody()}</p>
+  {/if}
   {#if unlisted > 0 || (showsAll && needy.length > MOST)}
     <button
       class="button"
@@ -123,8 +127,12 @@
       {showsAll ? m.people_fewer() : m.people_more({ count: unlisted })}
     </button>
   {/if}
-  {#if offline.length > 0}<p class="calm item-line small breaks"><Icon name="offline" />{offlineWords}</p>{/if}
-  {#if isDeserted && isOnServerMachine()}<div><PhonesHelpButton /></div>{/if}
+  {#if offline.length > 0}
+    <p class="calm item-line small breaks"><Icon name="offline" />{offlineWords}</p>
+  {/if}
+  {#if isDeserted && isOnServerMachine()}
+    <div><PhonesHelpButton /></div>
+  {/if}
 </section>
 {#if visited !== undefined}
   <VisitDialog

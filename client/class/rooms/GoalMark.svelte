@@ -6,7 +6,7 @@
 </script>
 
 {#if isMet !== null}
-  <span class="chip" class:soft-good={isMet}>
+  <span class={['chip', { 'soft-good': isMet }]}>
     <Icon name={isMet ? 'check' : 'close'} />{isMet ? m.goal_reached() : m.goal_missed()}
   </span>
 {/if}

@@ -88,16 +88,19 @@
 </script>
 
 {#snippet button(action: Action, primary: boolean)}
-  {@const isDone = done === action}
-  {@const isEmpty = action === 'hint' && note.trim() === ''}
+  {const isDone = $derived(done === action)}
+  {const isEmpty = $derived(action === 'hint' && note.trim() === '')}
   <button
     class={['button', { primary }]}
     aria-busy={busy === action}
     aria-disabled={isDone || isEmpty}
     onclick={() => isEmpty || void act(action)}
   >
-    {#if isDone}<Icon name="check" />{action === 'hint' ? m.people_hint_sent() : m.people_reminded()}
-    {:else}{LABELS[action]()}{/if}
+    {#if isDone}
+      <Icon name="check" />{action === 'hint' ? m.people_hint_sent() : m.people_reminded()}
+    {:else}
+      {LABELS[action]()}
+    {/if}
   </button>
 {/snippet}
 
@@ -115,7 +118,8 @@
           typed = words;
           done = null;
         }
-      }></textarea>
+      }
+    ></textarea>
   </label>
 {:else if question !== ''}
   <p><b>{m.people_ask()}</b>{sentenceGap()}{question}</p>
@@ -123,7 +127,7 @@
 <div class="line-1">
   {#if first !== undefined}{@render button(first, true)}{/if}
   {#if card !== undefined && onroom !== undefined}
-    {@const { code } = card}
+    {const { code } = $derived(card)}
     <button class="button" onclick={() => onroom(code)}>{m.people_open()}</button>
   {/if}
   {#if others.length > 0}

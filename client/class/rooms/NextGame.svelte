@@ -18,8 +18,11 @@
 </script>
 
 <span class="next row-2">
-  {#if isHeld}<b>{isOver ? m.board_room_held() : m.board_room_will_hold()}</b>
-  {:else if card.nextIn !== null}<span role="timer">{m.board_next_in({ seconds: card.nextIn })}</span>{/if}
+  {#if isHeld}
+    <b>{isOver ? m.board_room_held() : m.board_room_will_hold()}</b>
+  {:else if card.nextIn !== null}
+    <span role="timer">{m.board_next_in({ seconds: card.nextIn })}</span>
+  {/if}
   <button
     class="bare-button text-button bold"
     aria-label={m.assign_about({ what: action, title: m.board_room({ number: card.number }) })}

@@ -46,9 +46,11 @@
     {#if later.length > 0}
       <div class="later"><PeopleList people={later.slice(0, MOST)} {cards} onpick={visit} /></div>
     {/if}
-    {#if later.length > MOST}<p class="later small muted">
+    {#if later.length > MOST}
+      <p class="later small muted">
         {m.people_next_others({ count: later.length - MOST })}
-      </p>{/if}
+      </p>
+    {/if}
   </div>
 {/if}
 

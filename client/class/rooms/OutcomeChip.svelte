@@ -9,10 +9,15 @@
 </script>
 
 <span class={['chip outcome', kind, { 'soft-good': kind === 'won', 'soft-bad': kind === 'broken' }]}>
-  {#if kind === 'chosen'}<svg class="icon" aria-hidden="true"><use href="#lozenge" /></svg>
-  {:else if kind === 'won'}<Icon name="check" />
-  {:else if kind === 'broken'}<Icon name="warn" />
-  {:else if kind === 'stuck'}<Icon name="duel" />{/if}
+  {#if kind === 'chosen'}
+    <svg class="icon" aria-hidden="true"><use href="#lozenge" /></svg>
+  {:else if kind === 'won'}
+    <Icon name="check" />
+  {:else if kind === 'broken'}
+    <Icon name="warn" />
+  {:else if kind === 'stuck'}
+    <Icon name="duel" />
+  {/if}
   <span class="one-line" data-cuts>{capitalised(card.briefWords)}</span>
 </span>
 

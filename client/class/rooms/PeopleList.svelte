@@ -23,8 +23,8 @@
 
 <ul>
   {#each people as one, i (one.student)}
-    {@const card = cards.find(({ code }) => code === one.room?.code)}
-    {@const need = helpNeedOf(one)}
+    {const card = $derived(cards.find(({ code }) => code === one.room?.code))}
+    {const need = $derived(helpNeedOf(one))}
     <li aria-labelledby="{uid}-{i}">
       <button class="bare-button" aria-haspopup="dialog" onclick={() => onpick(one.student)}>
         <span class="name breaks">

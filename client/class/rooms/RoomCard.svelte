@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import type { Snippet } from 'svelte';
   import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
   import { isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
@@ -79,17 +80,20 @@
 {#snippet camps(row: readonly Seat[], side: string)}
   <div class="camps equal-columns {side}">
     {#each seats.filter(({ seat }) => row.includes(seat)) as place (place.seat)}
-      {@const person = people.find(({ seat, plays }) => plays && seat === place.seat)}
+      {const person = $derived(people.find(({ seat, plays }) => plays && seat === place.seat))}
       <CardSeat {card} {place} {person} {size} {onpick} />
     {/each}
   </div>
 {/snippet}
 {#snippet standstill()}
-  {#if summary?.phase === 'paused'}<p class="row-2"><Icon name="pause" />{capitalised(m.board_paused())}</p>
+  {#if summary?.phase === 'paused'}
+    <p class="row-2"><Icon name="pause" />{capitalised(m.board_paused())}</p>
   {:else if review !== null && !hidden.outcomes}
     {#if card.outcomeWords !== card.briefWords}<p class="bold">{card.outcomeWords}</p>{/if}
     {#if summary?.slips.length}<p>{m.verdict_mistakes({ count: summary.slips.length })}</p>{/if}
-  {:else if isOver}{capitalised(m.board_over())}{/if}
+  {:else if isOver}
+    {capitalised(m.board_over())}
+  {/if}
 {/snippet}
 
 <li
@@ -100,17 +104,18 @@
     <h3>
       <button
         class="opener bare-button"
-        aria-label={hidden.outcomes
-          ? m.people_open_room({ number })
-          : m.board_open_room({ number, outcome: card.outcomeWords })}
+        aria-label={
+          hidden.outcomes ? m.people_open_room({ number }) : m.board_open_room({ number, outcome: card.outcomeWords })
+        }
         onclick={onopen}
-        use:takeFocusBack
+        {@attach (button) => untrack(() => takeFocusBack(button))}
       >
         <span id="{uid}-name">{m.board_room({ number })}</span>
       </button>
     </h3>
     {#if isCompact}
-      {#if isHeld}<span class="countdown" role="img" aria-label={m.board_room_held()}><Icon name="pause" /></span>
+      {#if isHeld}
+        <span class="countdown" role="img" aria-label={m.board_room_held()}><Icon name="pause" /></span>
       {:else if card.nextIn !== null}
         <span class="countdown small" role="timer" aria-label={m.board_next_in({ seconds: card.nextIn })}>
           {formatGameTime(card.nextIn * 1000)}

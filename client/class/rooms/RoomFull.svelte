@@ -64,19 +64,16 @@
 {/snippet}
 
 {#snippet list()}
-  {#if people.length > 0}<PeopleList
-      {people}
-      cards={cardsNow()}
-      isRoom
-      onpick={(student: string) => (picked = student)}
-    />{/if}
+  {#if people.length > 0}
+    <PeopleList {people} cards={cardsNow()} isRoom onpick={(student: string) => (picked = student)} />
+  {/if}
 {/snippet}
 
 {#if card !== undefined}
-  {@const room = card.model}
-  {@const { summary } = card}
-  {@const slips = summary?.slips ?? []}
-  {@const kind = summary?.outcome?.kind}
+  {const room = $derived(card.model)}
+  {const summary = $derived(card.summary)}
+  {const slips = $derived(summary?.slips ?? [])}
+  {const kind = $derived(summary?.outcome?.kind)}
   <section
     class="stack-1 one-column"
     aria-label={m.board_room({ number: card.number })}
@@ -84,7 +81,7 @@
     {@attach fillScreen}
   >
     <header class="line-2">
-      <button class="button" title={m.board_back_hint()} onclick={() => (opened = null)} use:takeIdleFocus>
+      <button class="button" title={m.board_back_hint()} onclick={() => (opened = null)} {@attach takeIdleFocus}>
         {m.board_back()}
       </button>
       <h2 class="heading-5">{m.board_room({ number: card.number })}</h2>
@@ -94,36 +91,38 @@
       {/if}
       <div class="status row-2">
         <p class="line-1-2 breaks">
-          <b class="row-2" class:fault-text={kind === 'broken'}>
-            {#if kind === 'chosen'}<svg class="icon" aria-hidden="true"><use href="#lozenge" /></svg>
-            {:else if kind === 'broken'}<Icon name="warn" />
-            {:else if kind === 'stuck'}<Icon name="duel" />{/if}
+          <b class={['row-2', { 'fault-text': kind === 'broken' }]}>
+            {#if kind === 'chosen'}
+              <svg class="icon" aria-hidden="true"><use href="#lozenge" /></svg>
+            {:else if kind === 'broken'}
+              <Icon name="warn" />
+            {:else if kind === 'stuck'}
+              <Icon name="duel" />
+            {/if}
             {card.outcomeWords}
           </b>
           <GoalMark isMet={card.isGoalMet} />
-          {#if summary?.outcome && room.view !== null && (card.review === null || card.breachWords !== undefined)}<span
-              class="small muted"
-            >
+          {#if summary?.outcome && room.view !== null && (card.review === null || card.breachWords !== undefined)}
+            <span class="small muted">
               {card.protocol.dashboard.rooms.lineWords(summary, room.view.armies, card.now)}
-            </span>{/if}
+            </span>
+          {/if}
         </p>
-        {#if view.agenda.games === 'on' && (room.view?.series ?? room.view?.mission)}<NextGame
-            {model}
-            {view}
-            {card}
-          />{/if}
+        {#if view.agenda.games === 'on' && (room.view?.series ?? room.view?.mission)}
+          <NextGame {model} {view} {card} />
+        {/if}
         {#key card}<RunControls cards={[card]} />{/key}
       </div>
     </header>
     <Fault of={room.refusal} />
     {#if card.view !== null}
-      {@const { view } = card}
+      {const view = $derived(card.view)}
       {#if room.watch === null || view.phase === 'lobby'}<div class="readable">{@render list()}</div>{/if}
       {#if view.phase === 'over' && room.verdict !== null}
         <RecordButtons model={room} {view} {onlead} />
       {/if}
       {#if room.watch !== null && view.phase !== 'lobby'}
-        {@const { watch } = room}
+        {const watch = $derived(room.watch)}
         <div>
           <WithProtocol of={watch.header} full>
             <WatchRoom model={room} {view} {watch} within>
@@ -137,7 +136,8 @@
       {/if}
     {/if}
   </section>
-  {#if visited !== undefined}<VisitDialog
+  {#if visited !== undefined}
+    <VisitDialog
       {model}
       {view}
       one={visited}
@@ -145,7 +145,8 @@
       cards={[card]}
       onpick={(student: string) => (picked = student)}
       onclose={() => (picked = null)}
-    />{/if}
+    />
+  {/if}
 {/if}
 
 <style>

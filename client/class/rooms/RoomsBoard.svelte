@@ -94,7 +94,7 @@
 <StepLayout {model} {view} {onroom} {people} {cards} {heading} bind:picked>
   {#snippet status()}
     {#each TALLIES as [kind, words] (kind)}
-      {@const count = standings.filter((one) => one === kind).length}
+      {const count = $derived(standings.filter((one) => one === kind).length)}
       {#if count > 0}
         <span class={['chip', { 'soft-good': kind === 'won', 'soft-bad': kind === 'broken' }]}>
           {#if kind === 'won'}<Icon name="check" />{:else if kind === 'broken'}<Icon name="warn" />{/if}{words({

@@ -97,10 +97,10 @@
     {/if}
   {/if}
   {#if menu}
-    <MoreMenu label={m.board_more()}>
-      {#if isOn}{@render others()}{/if}{@render menu()}
-    </MoreMenu>
-  {:else}{@render others()}{/if}
+    <MoreMenu label={m.board_more()}>{#if isOn}{@render others()}{/if}{@render menu()}</MoreMenu>
+  {:else}
+    {@render others()}
+  {/if}
   {#each failures as [number, refusal] (number)}
     <p class="fault-text" role="alert">{m.board_failed_room({ number, reason: refusalWords(refusal) })}</p>
   {/each}

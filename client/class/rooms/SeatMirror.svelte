@@ -60,7 +60,7 @@
   {#if game === undefined}
     <p class="waiting-note" role="status">{failure ?? m.board_entering()}</p>
   {:else}
-    {@const { play } = game}
+    {const { play } = $derived(game)}
     <WithProtocol of={play.header}>
       {#snippet children({ desk: Desk })}
         <Desk

@@ -36,7 +36,7 @@
     {#if currentTraits(view.agenda).isWrapUp}<WhatCounts {model} {view} />{/if}
     {@render children()}
   </div>
-  <div class="side" class:sticks={aside === undefined}>
+  <div class={['side', { sticks: aside === undefined }]}>
     {#if aside}<div class="aside stack-3">{@render aside()}</div>{/if}
     <GoAndSee {...help} bind:picked />
   </div>

@@ -70,10 +70,10 @@
 </script>
 
 <Dialog title={name} {onclose} roomy={hasScreen}>
-  <div class="stack-4 one-column" class:hasScreen>
+  <div class={['stack-4 one-column', { hasScreen }]}>
     <div class="stack-3">
       {#if card !== undefined}
-        {@const { number, protocol } = card}
+        {const { number, protocol } = $derived(card)}
         <p class="muted">
           {seat === null ? m.board_room({ number }) : m.people_where({ number, who: protocol.cast.label(seat) })}
         </p>
@@ -101,22 +101,19 @@
     </div>
     {#if hasScreen}
       <div class="screen" role="group" aria-label={m.people_sees({ name })}>
-        {#if board}{#key one.student}{@render board(one)}{/key}{:else if card && seat && session}
-          {#key `${session} ${seat}`}<SeatMirror
-              {model}
-              {card}
-              {session}
-              {seat}
-              screen={one.screen}
-              marked={one.wrongMove}
-            />{/key}
+        {#if board}
+          {#key one.student}{@render board(one)}{/key}
+        {:else if card && seat && session}
+          {#key `${session} ${seat}`}
+            <SeatMirror {model} {card} {session} {seat} screen={one.screen} marked={one.wrongMove} />
+          {/key}
         {/if}
       </div>
     {/if}
   </div>
 </Dialog>
 {#if showsWork}
-  {@const student = { record: one.record, name }}
+  {const student = $derived({ record: one.record, name })}
   <StudentWork {model} {view} {student} scope={{ meeting: view.meeting }} onclose={() => (showsWork = false)} />
 {/if}
 

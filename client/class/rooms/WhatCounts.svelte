@@ -23,8 +23,8 @@
     <p class="small muted">{m.counts_effect()}</p>
     {#each countables as one (one.activity)}
       <!-- A meeting can also be ended in the middle of an activity. -->
-      {@const counts = one.counts || (one.countsIn !== null && one.countsIn <= clock.now - model.seenAt)}
-      {@const isForFinishers = !counts && one.marksFinishers === true}
+      {const counts = $derived(one.counts || (one.countsIn !== null && one.countsIn <= clock.now - model.seenAt))}
+      {const isForFinishers = $derived(!counts && one.marksFinishers === true)}
       <p class="line-1-2">
         <label class="option">
           <input

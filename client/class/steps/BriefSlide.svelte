@@ -16,7 +16,7 @@
 </script>
 
 {#if text !== undefined}
-  <div class="slide" class:phone>
+  <div class={['slide', { phone }]}>
     <svelte:element this={phone ? 'h2' : 'h1'} class="title">{text.title()}</svelte:element>
     {#if text.terms === undefined}
       {#if protocol.slide !== undefined}<protocol.slide {slide} beat={place.beat} night={text.night} />{/if}

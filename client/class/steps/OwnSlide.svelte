@@ -34,9 +34,11 @@
 </script>
 
 <SlideCanvas {preview}>
-  {#snippet children(scale)}<div class="page" bind:offsetHeight={pageHeight} {@attach scale > 0 && fit}>
+  {#snippet children(scale)}
+    <div class="page" bind:offsetHeight={pageHeight} {@attach scale > 0 && fit}>
       <Markdown {text} {rich} />
-    </div>{/snippet}
+    </div>
+  {/snippet}
 </SlideCanvas>
 
 <style>

@@ -53,13 +53,13 @@
       {m.discuss_watch()}
     </h1>
   {:else}
-    {@const { discussion } = view}
+    {const discussion = $derived(view.discussion)}
     <WithAnyProtocol of={view}><VotePhone {model} {discussion} /></WithAnyProtocol>
   {/if}
 {:else if screen === 'puzzle'}
   {@render notices()}
   {#if view.warmUp !== null}
-    {@const { warmUp } = view}
+    {const warmUp = $derived(view.warmUp)}
     <WithAnyProtocol of={view}>
       {#snippet children({ outline, puzzleKit: kit })}
         {#if kit !== undefined}
@@ -69,19 +69,21 @@
     </WithAnyProtocol>
   {/if}
 {:else if (screen === 'ticket' || screen === 'wrap-up') && view.quiz?.purpose === 'ticket'}
-  {@const { quiz } = view}
+  {const quiz = $derived(view.quiz)}
   {@render notices()}
   <div class="page-body narrow question-page one-column stack-3">
     <h1 class="eyebrow">{m.plan_ticket()}</h1>
     {#if screen === 'wrap-up'}<p role="status">{m.quiz_extra_time()}</p>{/if}
-    <WithAnyProtocol of={view}><Quiz {quiz} send={model.study}><HomeworkList {view} /></Quiz></WithAnyProtocol>
+    <WithAnyProtocol of={view}>
+      <Quiz {quiz} send={model.study}><HomeworkList {view} /></Quiz>
+    </WithAnyProtocol>
   </div>
   <!-- A student who has answered or skipped every question sees their marks, because they may mean to leave the blanks. -->
   {#if screen === 'wrap-up' && quiz.answered > 0 && quiz.answered + unansweredSkips(quiz).length >= quiz.size}
     <WithAnyProtocol of={view}><MeetingMarks {model} {view} /></WithAnyProtocol>
   {/if}
 {:else if view.ending !== undefined && view.marks.activities.offered === 0}
-  {@const { score, began } = view.ending}
+  {const { score, began } = $derived(view.ending)}
   {@render notices()}
   <div class="page-body narrow stack-3">
     <h1 class="eyebrow">{m.end_well_played()}</h1>
@@ -92,10 +94,10 @@
     </Later>
   </div>
 {:else if screen === 'wrap-up'}
-  {@const hasMarks = view.marks.activities.offered > 0}
-  {@const isGame = view.place !== null && !model.rooms.get(view.place.room)?.view?.mission}
+  {const hasMarks = $derived(view.marks.activities.offered > 0)}
+  {const isGame = $derived(view.place !== null && !model.rooms.get(view.place.room)?.view?.mission)}
   <!-- A ticket's results matter more than the game before it, and the last mission was probably cut short. -->
-  {@const showsRoom = !hasMarks || (isGame && !view.marks.graded?.answered)}
+  {const showsRoom = $derived(!hasMarks || (isGame && !view.marks.graded?.answered))}
   {#if !showsRoom}
     {@render notices()}
     <h1 class="hidden">{m.plan_end()}</h1>
@@ -103,7 +105,9 @@
   {#if view.homework.length > 0 && (!showsRoom || view.place)}
     <div class="page-body"><HomeworkList {view} /></div>
   {/if}
-  {#if hasMarks}<WithAnyProtocol of={view}><MeetingMarks {model} {view} /></WithAnyProtocol>{/if}
+  {#if hasMarks}
+    <WithAnyProtocol of={view}><MeetingMarks {model} {view} /></WithAnyProtocol>
+  {/if}
   {#if showsRoom}{@render room()}{/if}
 {:else}
   {@render room()}

@@ -28,7 +28,9 @@
     {#if briefing === undefined}
       <Later part={() => import('../../ui/parts/markdown/Markdown.svelte')}>
         {#snippet children(Markdown)}
-          {#key shown}<div class="card pad-4"><Markdown text={slide ?? ''} {rich} /></div>{/key}
+          {#key shown}
+            <div class="card pad-4"><Markdown text={slide ?? ''} {rich} /></div>
+          {/key}
         {/snippet}
       </Later>
     {:else}

@@ -57,13 +57,17 @@
       <LessonOptions {choices} />
     </select>
   </label>
-  {#if value === 'settings'}<SettingsFields {draft} />
-  {:else if value === 'guided'}<p class="muted">{m.plan_play_all_words()}</p>
+  {#if value === 'settings'}
+    <SettingsFields {draft} />
+  {:else if value === 'guided'}
+    <p class="muted">{m.plan_play_all_words()}</p>
   {:else if picked?.lesson}
     <p class="muted">
       <Said text={picked.lesson.idea} />
       <span class="chip">{m.lesson_minutes({ minutes: picked.lesson.minutes })}</span>
     </p>
-  {:else if step.lesson && picked === undefined}<p class="fault-text">{m.plan_play_missing()}</p>{/if}
+  {:else if step.lesson && picked === undefined}
+    <p class="fault-text">{m.plan_play_missing()}</p>
+  {/if}
   <Fold heading={m.desk_lesson_own()}><ClassLessons {model} {view} /></Fold>
 </div>

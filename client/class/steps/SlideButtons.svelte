@@ -14,8 +14,7 @@
 <div class="line-1" role="group" aria-label={label}>
   {#each titles.length > 1 ? titles : [] as title, slide (slide)}
     <button
-      class="button square"
-      class:primary={slide === current}
+      class={['button square', { primary: slide === current }]}
       aria-pressed={slide === current}
       aria-label={m.plan_slide({ number: slide + 1, title })}
       {title}

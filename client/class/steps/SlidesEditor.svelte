@@ -39,7 +39,7 @@
 <p class="small muted">{m.slides_help()}</p>
 <ol class="stack-4" bind:this={list}>
   {#each slides as text, at (at)}
-    {@const number = at + 1}
+    {const number = $derived(at + 1)}
     <li class="side-by-side" style:--side="18rem">
       <RichFields {rich} {onrich}>
         <LimitedField

@@ -39,34 +39,43 @@
   }));
 </script>
 
-<div class="battles" class:badged={view.rehearsal}>
+<div class={['battles', { badged: view.rehearsal }]}>
   <header class="spread">
     <h1>
-      {#if score}{m.wall_score_class(score)} <span class="red">{m.wall_score_red(score)}</span>
-      {:else}{protocol.lecture?.task?.(view.settings.room.armies)[0]}{/if}
+      {#if score}
+        {m.wall_score_class(score)} <span class="red">{m.wall_score_red(score)}</span>
+      {:else}
+        {protocol.lecture?.task?.(view.settings.room.armies)[0]}
+      {/if}
     </h1>
-    {#if games === 'none'}<p class="notice">{m.wall_games_idle()}</p>
-    {:else if games === 'paused' || nightsHeld}<p class="notice" role="status">{m.wall_paused()}</p>
+    {#if games === 'none'}
+      <p class="notice">{m.wall_games_idle()}</p>
+    {:else if games === 'paused' || nightsHeld}
+      <p class="notice" role="status">{m.wall_paused()}</p>
     {:else if left !== null && left > 0}
       <p role="timer">{m.wall_minutes_left({ minutes: Math.ceil(left / 60_000) })}</p>
     {/if}
   </header>
   <ul bind:clientWidth={width} bind:clientHeight={height} style:font-size="{size}px">
     {#each rooms as { code, number, series } (code)}
-      {@const card = cardsNow().find((one) => one.code === code)}
+      {const card = $derived(cardsNow().find((one) => one.code === code))}
       <li
         style:width="{Math.floor(Math.min((width - 1) / columns, 1.6 * size * NEEDS[kind].width))}px"
         style:height="{Math.floor(Math.min(height / rows, 1.3 * size * NEEDS[kind].height))}px"
       >
         {#if kind === 'score'}
-          {@const { blue = 0, red = 0 } = series?.score ?? {}}
+          {const { blue, red } = $derived(series?.score ?? { blue: 0, red: 0 })}
           <p class="score">
             <span>
               <span class="hidden">{m.board_room({ number })}</span><small aria-hidden="true">{number}</small>
             </span>
-            {#if step.sets}<b>{blue}–<span class:red={red > 0}>{red}</span></b>{/if}
+            {#if step.sets}
+              <b>{blue}–<span class={{ red: red > 0 }}>{red}</span></b>
+            {/if}
           </p>
-        {:else if card !== undefined}<WallRoom {card} {names} {size} showsNames={kind === 'names'} />{/if}
+        {:else if card !== undefined}
+          <WallRoom {card} {names} {size} showsNames={kind === 'names'} />
+        {/if}
       </li>
     {/each}
   </ul>

@@ -65,9 +65,11 @@
     <p class="spread aside">
       <span>{lesson === undefined ? '' : roomLessonTitle([protocol], lesson)}</span>
       <!-- The time left is written in words, because "13:07" would read as a time to attack. -->
-      {#if games === 'on' && left !== null && left > 0}<span role="timer">
+      {#if games === 'on' && left !== null && left > 0}
+        <span role="timer">
           {m.wall_minutes_left({ minutes: Math.ceil(left / 60_000) })}
-        </span>{/if}
+        </span>
+      {/if}
     </p>
     <h1>{heading}</h1>
     <p>{sentences(lines)}</p>
@@ -75,7 +77,9 @@
     {#if tally !== undefined}<p class="bold">{running.length > 1 ? tally(running) : '\u00a0'}</p>{/if}
   </header>
   <div class="rooms">
-    {#if night !== undefined}<div class="night"><NightCard cast={played.cast} mission={night} /></div>{/if}
+    {#if night !== undefined}
+      <div class="night"><NightCard cast={played.cast} mission={night} /></div>
+    {/if}
     <WallSeats {view} {progress} />
   </div>
   {#if Score !== undefined && leader !== undefined && lastNight?.progress}

@@ -19,7 +19,9 @@
       <strong translate="no">{formatCode(view.code)}</strong>
     {/if}
   </div>
-  {#if homework.length > 0}<div><WallHomework {view} {homework} /></div>{/if}
+  {#if homework.length > 0}
+    <div><WallHomework {view} {homework} /></div>
+  {/if}
 </div>
 
 <style>

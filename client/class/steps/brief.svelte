@@ -67,7 +67,9 @@
 {#snippet preview(caption: string, place: SlidePlace)}
   <figure class="stack-1">
     <figcaption class="small muted">{caption}</figcaption>
-    <div inert><SlideCanvas preview><BriefSlide {protocol} place={{ ...step, ...place }} /></SlideCanvas></div>
+    <div inert>
+      <SlideCanvas preview><BriefSlide {protocol} place={{ ...step, ...place }} /></SlideCanvas>
+    </div>
   </figure>
 {/snippet}
 

@@ -84,10 +84,13 @@
   <StepLayout {model} {view} {heading} {onroom}><p class="muted">{m.plan_discuss_words()}</p></StepLayout>
 {/if}
 
+<!-- svelte-ignore const_tag_deprecated (svelte-check can't export a snippet that uses $derived) -->
 {#snippet editor({ protocol, step, onchange }: EditorProps<'discuss'>)}
   {@const { concept, ...plain } = step}
-  {#if step.moments !== undefined}<p class="muted">{m.plan_debrief_words({ count: step.moments.length })}</p>
-  {:else}<label class="stack-1">
+  {#if step.moments !== undefined}
+    <p class="muted">{m.plan_debrief_words({ count: step.moments.length })}</p>
+  {:else}
+    <label class="stack-1">
       <span class="muted small">{m.plan_discuss_question()}</span>
       <select
         class="select wide-select"
@@ -99,10 +102,12 @@
           {#each conceptsOf(protocol.outline) as id (id)}<option value={id}>{conceptWords(id)}</option>{/each}
         </optgroup>
       </select>
-    </label>{/if}
+    </label>
+  {/if}
   <FlagBox {step} flag="reasons" label={m.reasons_switch()} {onchange} />
 {/snippet}
 
+<!-- svelte-ignore const_tag_deprecated (svelte-check can't export a snippet that uses $derived) -->
 {#snippet projector({ model, view, step }: StepContext<'discuss'>)}
   {@const film = view.discussion?.film ?? null}
   {#if film !== null && film.shot !== null}

@@ -45,19 +45,22 @@
 <StepLayout {model} {view} {onroom}>
   {#snippet actions()}<RecapLink {view} />{/snippet}
   {#if finishing(view) > 0}
-    {@const { finished, students } = view.ticket}
+    {const { finished, students } = $derived(view.ticket)}
     <p class="bold" role="status">{m.end_finishing({ finished, all: students, count: finishing(view) })}</p>
   {/if}
   <HomeworkOffer {model} {view} meeting={view.meeting} />
   {#if isOnlyPlay(view.agenda.steps)}
-    {@const score = view.battles?.score}
+    {const score = $derived(view.battles?.score)}
     <div class="result card pad-4 stack-1">
       {#if score}<ClassScore {score} />{/if}
       <p>{m.end_games_played({ count: gamesIn(view) })}</p>
     </div>
-  {:else}{@render ticketResults(model, view)}{/if}
+  {:else}
+    {@render ticketResults(model, view)}
+  {/if}
 </StepLayout>
 
+<!-- svelte-ignore const_tag_deprecated (svelte-check can't export a snippet that uses $derived) -->
 {#snippet projector({ model, view, protocol }: ProjectorProps<'end'>)}
   {#if finishing(view) > 0}
     {@render ticketProjector({ model, view, protocol, left: null })}
@@ -78,7 +81,8 @@
       <div class="points">
         <h1>{m.wall_remember()}</h1>
         <ol class="points">
-          {#each lesson?.cards.slice(0, 3) ?? [] as { text }, i (i)}<li><Said {text} /></li>
+          {#each lesson?.cards.slice(0, 3) ?? [] as { text }, i (i)}
+            <li><Said {text} /></li>
           {:else}
             {#each lecture.takeaways as words, i (i)}<li>{words()}</li>{/each}
           {/each}

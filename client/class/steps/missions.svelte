@@ -37,11 +37,16 @@
 
 <RoomsBoard {model} {view} {onroom} {progress}>
   {#if progress.length > 0}
-    <p class="muted" class:bold={advice.kind === 'time' || advice.kind === 'done'} role="status">
-      {#if advice.kind !== 'wait'}{words[advice.kind]?.()}
-      {:else if advice.behind.length === progress.length}{own?.wait()}
-      {:else if advice.behind.length > 5}{m.now_missions_many({ count: advice.behind.length })}
-      {:else}{m.now_missions_behind({ count: advice.behind.length, rooms: listed(advice.behind.map(String)) })}{/if}
+    <p class={['muted', { bold: advice.kind === 'time' || advice.kind === 'done' }]} role="status">
+      {#if advice.kind !== 'wait'}
+        {words[advice.kind]?.()}
+      {:else if advice.behind.length === progress.length}
+        {own?.wait()}
+      {:else if advice.behind.length > 5}
+        {m.now_missions_many({ count: advice.behind.length })}
+      {:else}
+        {m.now_missions_behind({ count: advice.behind.length, rooms: listed(advice.behind.map(String)) })}
+      {/if}
     </p>
   {/if}
 </RoomsBoard>

@@ -61,7 +61,7 @@
 <StepLayout {model} {view} {onroom} isDiscreet={!results.choices.showsAnswers}>
   {#snippet actions()}<AnswerSwitches bind:showsAnswers={results.choices.showsAnswers} />{/snippet}
   {#snippet status()}
-    <span class="chip" class:soft-good={finished > 0 && finished === students}>
+    <span class={['chip', { 'soft-good': finished > 0 && finished === students }]}>
       {m.quiz_finished({ count: finished, all: students })}
     </span>
     {#if notBegun > 0}<span class="chip">{m.answers_not_begun({ count: notBegun })}</span>{/if}
@@ -74,7 +74,9 @@
   <ReleaseKeys {model} {view} meeting={view.meeting} />
   <Diagnosis {model} {view} scope={{ meeting: view.meeting }} />
   <OwnResults ticket={view.ticket} scope={{ meeting: view.meeting }} {model} />
-  {#if view.ticket.fixed}<Fold heading={m.answers_ticket_grid()}><TicketReview {model} {view} /></Fold>{/if}
+  {#if view.ticket.fixed}
+    <Fold heading={m.answers_ticket_grid()}><TicketReview {model} {view} /></Fold>
+  {/if}
 {/snippet}
 
 {#snippet projector({ view: { ticket }, protocol, left }: Omit<ProjectorProps<'ticket'>, 'step'>)}
@@ -91,13 +93,24 @@
 
 {#snippet termsTable({ terms }: Lecture)}
   <table>
-    <thead><tr><th scope="col">{m.glossary_army()}</th><th scope="col">{terms.heading()}</th></tr></thead>
+    <thead>
+      <tr>
+        <th scope="col">{m.glossary_army()}</th>
+        <th scope="col">{terms.heading()}</th>
+      </tr>
+    </thead>
     <tbody>
-      {#each terms.rows as [story, textbook] (story)}<tr><td>{story()}</td><td><b>{textbook()}</b></td></tr>{/each}
+      {#each terms.rows as [story, textbook] (story)}
+        <tr>
+          <td>{story()}</td>
+          <td><b>{textbook()}</b></td>
+        </tr>
+      {/each}
     </tbody>
   </table>
 {/snippet}
 
+<!-- svelte-ignore const_tag_deprecated (svelte-check can't export a snippet that uses $derived) -->
 {#snippet editor({ view, protocol, step, checked, onchange }: EditorProps<'ticket'>)}
   {@const { fixed } = view.ticket}
   {@const all = conceptsOf(protocol.outline)}

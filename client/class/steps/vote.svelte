@@ -28,12 +28,9 @@
   let { model, view, onroom }: StepPanelProps<'vote'> = $props();
 </script>
 
-{#if view.discussion !== null}{#key view.discussion.number}<VoteResults
-      {model}
-      {view}
-      discussion={view.discussion}
-      {onroom}
-    />{/key}{/if}
+{#if view.discussion !== null}
+  {#key view.discussion.number}<VoteResults {model} {view} discussion={view.discussion} {onroom} />{/key}
+{/if}
 
 {#snippet projector({ view }: ProjectorProps<'vote'>)}<VoteWall {view} />{/snippet}
 

@@ -60,6 +60,7 @@
   </label>
 {/snippet}
 
+<!-- svelte-ignore const_tag_deprecated (svelte-check can't export a snippet that uses $derived) -->
 {#snippet projector({ view, protocol, step }: ProjectorProps<'warm-up'>)}
   {@const kit = protocol.puzzleKit}
   {#if kit !== undefined}

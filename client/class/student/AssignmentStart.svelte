@@ -142,10 +142,12 @@
   <div class="stack-1">
     <p class="eyebrow">{m.assignment_of({ code: formatCode(code) })}</p>
     <h1 class="heading-6 breaks"><bdi>{title}</bdi></h1>
-    {#if card.title !== null}<p class="line-2"><Icon name="slip" />{homeworkWords(card)}</p>{/if}
+    {#if card.title !== null}
+      <p class="line-2"><Icon name="slip" />{homeworkWords(card)}</p>
+    {/if}
     {#if card.leftOut}<p>{m.homework_left_out()}</p>{/if}
     {#if until !== null}
-      {@const time = deadlineWords(until)}
+      {const time = $derived(deadlineWords(until))}
       <p>
         <b>{!live.isClosed && 'lesson' in card ? m.assignment_until({ time }) : m.assignment_deadline({ time })}</b>
       </p>
@@ -156,7 +158,9 @@
   </div>
 {/snippet}
 
-{#snippet useCode()}{#if !isUsedHere}<DeviceButton kind="enter" />{/if}{/snippet}
+{#snippet useCode()}
+  {#if !isUsedHere}<DeviceButton kind="enter" />{/if}
+{/snippet}
 
 {#snippet closed()}
   <p class="item-line bold" role="alert">
@@ -199,9 +203,11 @@
         />
         <JoinQuestion
           {questions}
-          taken={isUsedHere
-            ? { words: m.door_taken(), me: m.door_confirm() }
-            : { words: m.assignment_taken(), me: m.assignment_without_code() }}
+          taken={
+            isUsedHere
+              ? { words: m.door_taken(), me: m.door_confirm() }
+              : { words: m.assignment_taken(), me: m.assignment_without_code() }
+          }
           onanswer={(answer: JoinAnswer) => void begin(answer)}
           instead={useCode}
           onme={beginAs}
@@ -213,20 +219,19 @@
           <li class="item-line"><Icon name="wait" />{m.assignment_alone()}</li>
           <li class="item-line"><Icon name="eye" />{m.assignment_exam()}</li>
           <li class="item-line"><Icon name="first" />{m.assignment_again()}</li>
-          {#if !card.leftOut}<li class="item-line"><Icon name="slip" />{m.assignment_marked()}</li>{/if}
+          {#if !card.leftOut}
+            <li class="item-line"><Icon name="slip" />{m.assignment_marked()}</li>
+          {/if}
         {:else}
-          <li class="item-line">
-            <Icon name="eye" />{taskRulesWords(card.task)}
-          </li>
+          <li class="item-line"><Icon name="eye" />{taskRulesWords(card.task)}</li>
           <li class="item-line"><Icon name="play" />{m.homework_continue()}</li>
         {/if}
       </ul>
-      {#if questions.current?.code !== 'name-taken'}<button
-          class="button primary main-button"
-          aria-disabled={beginning}
-        >
+      {#if questions.current?.code !== 'name-taken'}
+        <button class="button primary main-button" aria-disabled={beginning}>
           {'lesson' in card ? m.assignment_begin() : m.homework_begin()}
-        </button>{/if}
+        </button>
+      {/if}
       <p class="no-gap" role="status">{beginning ? m.home_opening() : ''}</p>
     </form>
   {/if}
@@ -247,7 +252,9 @@
       </p>
       <p class="quiet small" id={uid}>{signOutWords(hasLink)}</p>
     </div>
-  {:else if questions.current?.code !== 'name-taken'}<p><DeviceButton kind="enter" /></p>{/if}
+  {:else if questions.current?.code !== 'name-taken'}
+    <p><DeviceButton kind="enter" /></p>
+  {/if}
 {/snippet}
 
 <Page {title} footer={token === null}>

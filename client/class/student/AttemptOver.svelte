@@ -18,7 +18,7 @@
   <p>{m.assignment_told()}</p>
   {#await fetched then reply}
     {#if reply.ok && reply.work !== null}
-      {@const { work } = reply}
+      {const work = $derived(reply.work)}
       <Later part={() => import('./OwnMarks.svelte')}>
         {#snippet children(OwnMarks)}<OwnMarks {work} />{/snippet}
       </Later>

@@ -49,8 +49,12 @@
     <div class="stack-2">
       <h2 class="heading-4">{m.class_title({ code: formatCode(code) })}</h2>
       {#if view.className}<p class="bold breaks">{view.className}</p>{/if}
-      <p class="breaks">{m.class_waiting_as()} <b><PersonName name={view.name} /></b></p>
-      {#if view.roomNumber !== null}<p><b>{m.desk_room({ number: view.roomNumber })}</b></p>{/if}
+      <p class="breaks">
+        {m.class_waiting_as()} <b><PersonName name={view.name} /></b>
+      </p>
+      {#if view.roomNumber !== null}
+        <p><b>{m.desk_room({ number: view.roomNumber })}</b></p>
+      {/if}
       {#if view.partners.length > 0}
         <p class="breaks">
           {m.class_with()}

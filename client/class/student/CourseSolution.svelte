@@ -33,7 +33,7 @@
 <svelte:window onstorage={() => (solution = solutionTo(id))} />
 
 {#if solution !== null}
-  {@const text = solution}
+  {const text = $derived(solution)}
   <button
     class="button"
     aria-label={m.assign_about({ what: m.homework_hand_in(), title })}

@@ -33,7 +33,7 @@
   {@render leave()}
   <h1 class="heading-3">{itemTitle(item)}</h1>
   {#if sent?.refusal}
-    {@const { design, refusal } = sent}
+    {const { design, refusal } = $derived(sent)}
     <Fault of={refusal} />
     <button class="button primary" onclick={() => void handIn(design)}>{m.keep_again()}</button>
   {:else}

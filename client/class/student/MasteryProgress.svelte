@@ -15,7 +15,7 @@
   <div class="wrap-2" aria-hidden="true">
     {#each Object.entries(runs) as [concept, length] (concept)}
       <span class={{ current: concept === current, 'soft-good': length === inARow }}>
-        {#each { length: inARow }, i}<i class:right={i < length}></i>{/each}
+        {#each { length: inARow }, i}<i class={{ right: i < length }}></i>{/each}
       </span>
     {/each}
   </div>

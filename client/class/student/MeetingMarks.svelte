@@ -22,4 +22,5 @@
 {:else if work.answer !== null}
   <div class="page-body">
     <OwnMarks work={work.answer} corrected={view.marks.meeting in view.corrections} />
-  </div>{/if}
+  </div>
+{/if}

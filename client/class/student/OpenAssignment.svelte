@@ -28,7 +28,9 @@
 {#if looked === null}
   <Page title={m.assignment_title()}>
     <p class="muted waiting-note" role="status">{m.assignment_looking()}</p>
-    {#if backoff.again !== null}<div class="page-body"><JoinRetryNotice again={backoff.again} /></div>{/if}
+    {#if backoff.again !== null}
+      <div class="page-body"><JoinRetryNotice again={backoff.again} /></div>
+    {/if}
   </Page>
 {:else if looked.ok}
   <AssignmentStart {code} card={looked.assignment} {identity} onstale={() => void look()} />

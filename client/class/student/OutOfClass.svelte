@@ -28,7 +28,9 @@
   <div class="stack-1">
     <h1 class="heading-6">{heading}</h1>
     <p class="eyebrow breaks">{view.className ?? m.class_title({ code: formatCode(view.code) })}</p>
-    <p class="breaks"><b><PersonName name={view.name} /></b></p>
+    <p class="breaks">
+      <b><PersonName name={view.name} /></b>
+    </p>
   </div>
   {#if !view.recess && view.lockedOut}
     <p class="card pad-4" role="status">{m.device_locked_out()}</p>
@@ -41,7 +43,7 @@
           {view.guestOf === undefined ? m.class_absent_words() : m.sitting_guest_words({ section: view.guestOf })}
         {/if}
       </p>
-      <button class="button" class:primary={view.guestOf === undefined && !view.earlierTicket} onclick={onattend}>
+      <button class={['button', { primary: view.guestOf === undefined && !view.earlierTicket }]} onclick={onattend}>
         {view.guestOf === undefined ? m.homework_meeting_join() : m.sitting_sit_in()}
       </button>
     </div>

@@ -59,13 +59,13 @@
       {:else if evidence.length === 0}
         <dd class="muted">{m.marks_nothing_asked()}</dd>
       {:else}
-        <dd class="heading-6">{marks.understanding}<span class="small quiet"> / 100</span></dd>
+        <dd class="heading-6">{marks.understanding}<span class="small quiet">/ 100</span></dd>
         {#each work.sums.flatMap(sumLines) as line, i (i)}<dd class="small muted readable">{line}</dd>{/each}
       {/if}
     </div>
     <div>
       <dt class="bold">{m.grades_part()}</dt>
-      <dd class="heading-6">{marks.participation}<span class="small quiet"> / 100</span></dd>
+      <dd class="heading-6">{marks.participation}<span class="small quiet">/ 100</span></dd>
       <dd class="small muted">{m.marks_own_activities({ done, missed: offered - done })}</dd>
     </div>
   </dl>
@@ -74,14 +74,14 @@
   {/if}
   {#if corrected}<p>{m.marks_key_corrected()}</p>{/if}
   {#if last !== undefined && last.source.kind === 'question' && last.source.answered !== null}
-    {@const { question, option } = last.source.answered}
+    {const { question, option } = $derived(last.source.answered)}
     <Fold heading={m.marks_last_answer()} beside={attemptOutcomeWords(last.outcome)} open>
       <p class="bold breaks">{questionWords(protocols, question)}</p>
       <QuestionCard {question} answer={option} onanswer={() => undefined} />
     </Fold>
   {/if}
   {#if marks.graded !== undefined && marks.graded.answered > 0 && graded.length > 0}
-    {@const { size } = marks.graded}
+    {const { size } = $derived(marks.graded)}
     <Fold
       heading={size > 0 ? m.marks_graded_questions() : m.plan_ticket()}
       beside={scoreWords(graded, marks.sealed || size === 0 ? graded.length : size)}
@@ -97,8 +97,8 @@
   {/if}
   {#if weakest !== undefined}<p>{m.marks_own_weakest({ concept: conceptWords(weakest) })}</p>{/if}
   {#each concepts as concept (concept)}
-    {@const some = attempts.filter((one) => one.concept === concept)}
-    {@const own = standings?.[concept ?? '']}
+    {const some = $derived(attempts.filter((one) => one.concept === concept))}
+    {const own = $derived(standings?.[concept ?? ''])}
     <Fold
       heading={concept === null ? m.own_question_source() : conceptWords(concept)}
       beside={own ? standingSummary(own) : scoreWords(some)}

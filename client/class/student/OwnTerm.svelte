@@ -35,22 +35,26 @@
     <p><button class="button" onclick={() => void fetched.refresh()}>{m.room_again()}</button></p>
   {/if}
 {:else}
-  {@const book = reply.gradebook}
-  {@const [row] = book.rows}
+  {const book = $derived(reply.gradebook)}
+  {const [row] = $derived(book.rows)}
   {#if book.partial || view.provisional}<PartialMarks {view} />{/if}
   {#if row === undefined || book.columns.length === 0}
     {#if !book.partial}<p class="quiet">{m.own_term_empty()}</p>{/if}
   {:else}
-    {@const average = averageOf(book, row, book.gradeBy)}
-    {#if !book.partial}<div>
+    {const average = $derived(averageOf(book, row, book.gradeBy))}
+    {#if !book.partial}
+      <div>
         <p>
           <b>{m.term_average()}</b>
-          {#if average === null}{m.own_term_no_average()}{:else}
-            <span class="heading-6">{average}</span><span class="small quiet"> / 100</span>
+          {#if average === null}
+            {m.own_term_no_average()}
+          {:else}
+            <span class="heading-6">{average}</span><span class="small quiet">/ 100</span>
           {/if}
         </p>
         <p class="muted small">{m.own_term_words({ mark: markKindWords(book.gradeBy) })}</p>
-      </div>{/if}
+      </div>
+    {/if}
     <ul class="stack-1 one-column">
       {#each book.columns as column, index (column.id)}
         <OwnTermEntry {model} {view} {book} {row} {column} {index} />

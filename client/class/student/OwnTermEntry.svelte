@@ -68,20 +68,28 @@
 
 <li class="stack-2 one-column ruled" {@attach noticeWhenNear}>
   <h3 class="heading-4 breaks">{columnWords(column)} <span class="small muted">{columnDetail(column)}</span></h3>
-  {#if column.sealed}<p class="muted small">{column.kind === 'meeting' ? m.ticket_sealed() : m.homework_sealed()}</p>
-  {:else if isLeftOut}<p class="muted small">
+  {#if column.sealed}
+    <p class="muted small">{column.kind === 'meeting' ? m.ticket_sealed() : m.homework_sealed()}</p>
+  {:else if isLeftOut}
+    <p class="muted small">
       {m.own_term_left_out()}
-    </p>{/if}
-  {#if row.withheld?.includes(column.id)}<p class="muted">{m.book_not_shown()}</p>
-  {:else if !column.sealed}<CellMarks {book} {row} {column} work={work.answer} />{/if}
+    </p>
+  {/if}
+  {#if row.withheld?.includes(column.id)}
+    <p class="muted">{m.book_not_shown()}</p>
+  {:else if !column.sealed}
+    <CellMarks {book} {row} {column} work={work.answer} />
+  {/if}
   {#if column.kind === 'meeting' && column.meeting in view.corrections && row.marks[index]}
     <p class="note">{m.marks_key_corrected()}</p>
   {/if}
-  {#if adjustment.note}<p class="note breaks">{m.own_term_note()} <bdi>{adjustment.note}</bdi></p>{/if}
+  {#if adjustment.note}
+    <p class="note breaks">{m.own_term_note()} <bdi>{adjustment.note}</bdi></p>
+  {/if}
   {#if column.kind === 'homework'}
-    {@const { assignment } = column}
-    {@const extended = adjustment.until}
-    {@const isOpen = column.open ?? row.pending?.includes(column.id)}
+    {const { assignment } = $derived(column)}
+    {const extended = $derived(adjustment.until)}
+    {const isOpen = $derived(column.open ?? row.pending?.includes(column.id))}
     {#if extended !== undefined && isExtendedTo(extended, column)}
       <p class="small">{m.own_term_extended({ time: deadlineWords(extended) })}</p>
     {:else if column.until !== null}
@@ -101,12 +109,14 @@
       {:else if work.answer === null}
         <p class="quiet" role="status">{m.keep_coming()}</p>
       {:else}
-        {@const { activities, evidence } = work.answer}
+        {const { activities, evidence } = $derived(work.answer)}
         <div class="stack-3 one-column">
           <ActivityList {activities} />
-          {#if evidence.length === 0}<p class="muted">{m.own_term_no_evidence()}</p>{:else}<EvidenceList
-              {evidence}
-            />{/if}
+          {#if evidence.length === 0}
+            <p class="muted">{m.own_term_no_evidence()}</p>
+          {:else}
+            <EvidenceList {evidence} />
+          {/if}
         </div>
       {/if}
     </Fold>

@@ -131,9 +131,10 @@
 
 <div class="stack-3 one-column breaks">
   {#if current !== null}
-    {@const { number } = current}
+    {const { number } = $derived(current)}
     {#key id}
-      {#if mastery}<MasteryProgress {mastery} current={current.question.concept ?? ''} />
+      {#if mastery}
+        <MasteryProgress {mastery} current={current.question.concept ?? ''} />
       {:else}
         <p class="muted small">
           {m.practice_position({ number, count: size })}{#if number === 1}<br />{markingSchemeWords(quiz)}{/if}
@@ -163,19 +164,23 @@
         : m.quiz_answered({ count: answered, all: size })}
     </p>
   {:else if isDone}
-    {@const score = mastery
-      ? m.mastery_all()
-      : right === null
-        ? (isWithheld ? m.device_partial : sealedWords)()
-        : m.practice_score({ right, count: answered })}
-    {@const isUnfinished = quiz.purpose === 'homework' && blank.length > 0}
+    {const score = $derived(
+      mastery
+        ? m.mastery_all()
+        : right === null
+          ? (isWithheld ? m.device_partial : sealedWords)()
+          : m.practice_score({ right, count: answered }),
+    )}
+    {const isUnfinished = $derived(quiz.purpose === 'homework' && blank.length > 0)}
     <div class="card stack-2 pad-4">
       <p class="bold no-outline" tabindex="-1" {@attach (end: HTMLElement) => void (current === null && end.focus())}>
         {answered === 0 ? m.quiz_all_skipped() : sentences([isUnfinished ? m.quiz_unfinished() : m.quiz_done(), score])}
       </p>
-      {#if !mastery && right !== null && right > 0 && right < answered}<p class="small muted">
+      {#if !mastery && right !== null && right > 0 && right < answered}
+        <p class="small muted">
           {m.quiz_mark_lower()}
-        </p>{/if}
+        </p>
+      {/if}
       {#if blank.length > 0}
         <button class="button" onclick={({ detail }) => detail < 2 && (revisited = blank[0]?.number ?? null)}>
           {m.quiz_back_to_skipped({ count: blank.length })}

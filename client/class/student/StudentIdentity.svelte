@@ -133,7 +133,7 @@
 {#if link === null}
   {#key place}{@render children(identity)}{/key}
   {#if deviceTask !== null}
-    {@const task = deviceTask}
+    {const task = $derived(deviceTask)}
     <Later part={() => import('./devices/DeviceDialog.svelte')}>
       {#snippet children(DeviceDialog)}
         <DeviceDialog {code} {place} {task} onchange={changeDevice} onclose={() => (deviceTask = null)} />
@@ -141,7 +141,7 @@
     </Later>
   {/if}
 {:else}
-  {@const { secret, name, typed, refusal } = link}
+  {const { secret, name, typed, refusal } = $derived(link)}
   <Page title={m.class_title({ code: formatCode(code) })}>
     {#if secret !== null && name !== undefined && typed !== undefined}
       <Later part={() => import('./devices/WasThisYou.svelte')}>
@@ -160,7 +160,9 @@
       </RoomNote>
     {:else if secret !== null && refusal === undefined}
       <p class="muted waiting-note" role="status">{m.link_checking()}</p>
-      {#if backoff.again !== null}<div class="page-body"><JoinRetryNotice again={backoff.again} /></div>{/if}
+      {#if backoff.again !== null}
+        <div class="page-body"><JoinRetryNotice again={backoff.again} /></div>
+      {/if}
     {:else}
       <RoomNote heading={m.link_failed()} words={refusal === undefined ? m.link_damaged() : refusalWords(refusal)}>
         {#if refusal !== undefined && refusal.code !== 'bad-personal-link'}

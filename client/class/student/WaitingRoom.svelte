@@ -35,14 +35,20 @@
     <h1 class="heading-6">{m.class_waiting_heading()}</h1>
     <p class="eyebrow breaks">{view.className ?? m.class_title({ code: formatCode(view.code) })}</p>
     <div class="card stack-2 pad-4">
-      <p>{m.class_waiting_as()} <b class="heading-4"><PersonName name={view.name} /></b></p>
-      {#if played}<p role="status">
+      <p>
+        {m.class_waiting_as()} <b class="heading-4"><PersonName name={view.name} /></b>
+      </p>
+      {#if played}
+        <p role="status">
           {view.waiting > 1 ? m.class_waiting_many({ count: view.waiting }) : m.class_waiting_one()}
-        </p>{/if}
+        </p>
+      {/if}
     </div>
-    {#if mayTry}<button class="button primary main-button" onclick={() => (isTrying = true)}>
+    {#if mayTry}
+      <button class="button primary main-button" onclick={() => (isTrying = true)}>
         {m.try_seats()}
-      </button>{/if}
+      </button>
+    {/if}
     <HomeworkList {view} />
     <p class="wrap-2">
       <button class="button" aria-haspopup="dialog" onclick={onmarks}><Icon name="slip" />{m.own_term()}</button>
@@ -50,7 +56,7 @@
     </p>
     <p class="muted large">{played ? m.class_waiting_words() : m.class_waiting_brief()}</p>
     {#if played}
-      {@const { cast } = played}
+      {const { cast } = $derived(played)}
       {#if !mayTry}
         <section class="stack-1">
           <h2 class="heading-4">{m.class_waiting_game()}</h2>

@@ -124,7 +124,9 @@
       <span class="chip soft-good">
         <Icon name="check" />{task.kind === 'puzzles' ? m.homework_is_solved() : m.homework_finished()}
       </span>
-    {:else if task.kind === 'course'}<span class="small muted">{kind}</span>{/if}
+    {:else if task.kind === 'course'}
+      <span class="small muted">{kind}</span>
+    {/if}
     {#if !isDone && !isClosed && id !== null}<CourseSolution {id} title={name} {send} />{/if}
   </li>
 {/snippet}
@@ -140,10 +142,10 @@
 {:else if sheet === null}
   <p class="muted waiting-note" role="status">{m.assignment_looking()}</p>
 {:else if opened !== null && !isClosed}
-  {@const item = findItem(opened)}
-  {@const id = opened}
-  {@const solved = sheet.solved.includes(id)}
-  {@const owner = protocolOfItem(protocols, id)}
+  {const item = $derived(findItem(opened))}
+  {const id = $derived(opened)}
+  {const solved = $derived(sheet.solved.includes(id))}
+  {const owner = $derived(protocolOfItem(protocols, id))}
   <WithAnyProtocol of={owner ? { protocol: owner.outline.id } : {}}>
     {#snippet children({ puzzleKit: kit, workshopScreen })}
       {#if item?.kind === 'workshop'}
@@ -155,22 +157,27 @@
     {/snippet}
   </WithAnyProtocol>
 {:else}
-  {@const { quiz, solved } = sheet}
+  {const { quiz, solved } = $derived(sheet)}
   <div class="page-body narrow one-column stack-3">
     <h1 class="eyebrow breaks"><bdi>{title}</bdi></h1>
     {#if isClosed}{@render closed()}{/if}
     {#if quiz !== null && (isInExam || items.length === 0)}
-      {#key isClosed}<Quiz {quiz} {send} {isWithheld} {isClosed}><p>{m.assignment_told()}</p></Quiz>{/key}
+      {#key isClosed}
+        <Quiz {quiz} {send} {isWithheld} {isClosed}><p>{m.assignment_told()}</p></Quiz>
+      {/key}
     {:else}
-      {@const isExamDone = quiz !== null && quiz.answered === quiz.size}
-      {@const counts = { count: solved.length + Number(isExamDone), all: items.length + Number(quiz !== null) }}
+      {const isExamDone = $derived(quiz !== null && quiz.answered === quiz.size)}
+      {const counts = $derived({
+        count: solved.length + Number(isExamDone),
+        all: items.length + Number(quiz !== null),
+      })}
       <p class="large" role="status">
         {task.kind === 'puzzles' ? m.homework_solved(counts) : m.homework_items_done(counts)}
       </p>
       <Fault of={trouble} />
       <ul class="stack-2">
         {#each items as id (id)}
-          {@const item = findItem(id)}
+          {const item = $derived(findItem(id))}
           {@render row(
             item ? itemTitle(item) : puzzleTitle(id),
             item ? itemKindWords(item) : '',
@@ -191,9 +198,13 @@
       {#if task.kind === 'course'}<p class="small muted">{m.homework_course_how()}</p>{/if}
     {/if}
     <p class="line-2">
-      {#if isInExam}{@render leave()}{:else}<button class="button plain" onclick={onleave}>
+      {#if isInExam}
+        {@render leave()}
+      {:else}
+        <button class="button plain" onclick={onleave}>
           {m.assignment_to()}
-        </button>{/if}
+        </button>
+      {/if}
       {#if own !== null && own.until !== null}
         <span class="small muted">{m.assignment_deadline({ time: deadlineWords(own.until) })}</span>
       {/if}

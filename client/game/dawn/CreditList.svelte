@@ -15,8 +15,11 @@
       <li class="row-2">
         <Badge {seat} size="1.75rem" />
         <p class="breaks small">
-          {#if isOwn}<b>{m.dawn_credit_own({ words })}</b>
-          {:else}<b>{cast.sentence(who)}</b> {m.dawn_sentence({ words })}{/if}
+          {#if isOwn}
+            <b>{m.dawn_credit_own({ words })}</b>
+          {:else}
+            <b>{cast.sentence(who)}</b> {m.dawn_sentence({ words })}
+          {/if}
         </p>
       </li>
     {/each}

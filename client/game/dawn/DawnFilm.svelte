@@ -94,8 +94,11 @@
 </script>
 
 <FilmFrame steps={story.beats.length + Number(secret === null)} {step} {tone} {onend}>
-  {#if board && battle}<div class="field"><Battlefield {battle} charging={scene === 'charge'} /></div>
-  {:else if board}{@render board(seq, null)}{:else}
+  {#if board && battle}
+    <div class="field"><Battlefield {battle} charging={scene === 'charge'} /></div>
+  {:else if board}
+    {@render board(seq, null)}
+  {:else}
     <GameBoard
       {setting}
       standing={standingOf}

@@ -41,13 +41,15 @@
   <div class="bar">
     <p class="row-2 heading-4"><Icon name="dawn" />{m.dawn_film()}</p>
     <span class="pips" aria-hidden="true">
-      {#each { length: steps }, i (i)}<i class:lit={i <= step}></i>{/each}
+      {#each { length: steps }, i (i)}<i class={{ lit: i <= step }}></i>{/each}
     </span>
     {#if onend}<button class="button plain" onclick={onend}>{m.puzzle_film_skip()}</button>{/if}
   </div>
   <div class="stage">
     {@render children()}
-    {#if step < 0}<div class="fog" aria-hidden="true"><i></i><i></i></div>{/if}
+    {#if step < 0}
+      <div class="fog" aria-hidden="true"><i></i><i></i></div>
+    {/if}
   </div>
   <div class={['caption', tone]} aria-live={hurried ? 'off' : 'polite'}>
     {#key step}<p class="stack-1">{@render caption()}</p>{/key}

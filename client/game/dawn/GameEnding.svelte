@@ -68,12 +68,17 @@
   <div class="stack-4">
     {@render children?.()}
     <div class="screen screen-only">
-      {#if board}{@render board(last, story.battle)}
-      {:else}<GameBoard {setting} standing={(seat) => standings?.(seat, last) ?? null} battle={story.battle} />{/if}
+      {#if board}
+        {@render board(last, story.battle)}
+      {:else}
+        <GameBoard {setting} standing={(seat) => standings?.(seat, last) ?? null} battle={story.battle} />
+      {/if}
     </div>
     <!-- With reduced motion the film is skipped, so the turning points are listed here instead. -->
     {#if prefersReducedMotion.current}<TurningPoints beats={story.beats} />{/if}
-    {#if story.insight !== null}<p class="row-2"><Icon name="eye" />{story.insight}</p>{/if}
+    {#if story.insight !== null}
+      <p class="row-2"><Icon name="eye" />{story.insight}</p>
+    {/if}
   </div>
 </EndingColumns>
 

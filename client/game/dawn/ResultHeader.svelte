@@ -19,9 +19,11 @@
   <h2 class="heading-3 breaks" {lang}>{words}</h2>
 {:else}
   <header class={['line-0', tone ?? { won: won === true, lost: won === false }]}>
-    {#if won !== null}<span class="mark">
+    {#if won !== null}
+      <span class="mark">
         <Icon name={tone === 'flawed' ? 'warn' : won ? 'check' : 'close'} />
-      </span>{/if}
+      </span>
+    {/if}
     <h2 class="heading-5 breaks" {lang}>{words}</h2>
   </header>
   {@render taught()}

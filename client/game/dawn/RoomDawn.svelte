@@ -160,22 +160,25 @@
 {/snippet}
 
 {#if filming}
-  {@const onend = () => void showResult()}
-  {#if road}<road.Film story={told} {since} {onend} />
-  {:else}<DawnFilm setting={header} {index} story={told} board={finished ? board : undefined} {since} {onend} />{/if}
+  {const onend = $derived(() => void showResult())}
+  {#if road}
+    <road.Film story={told} {since} {onend} />
+  {:else}
+    <DawnFilm setting={header} {index} story={told} board={finished ? board : undefined} {since} {onend} />
+  {/if}
 {/if}
 <!-- The result is mounted but hidden during dawn's animation, so a lesson counts even if the player leaves early. -->
 <div hidden={filming}>
   <div class="stack-4">
     {#if road}
-      {@const isLast = view.campaign !== null && view.campaign.night === view.campaign.length}
+      {const isLast = $derived(view.campaign !== null && view.campaign.night === view.campaign.length)}
       {#if error !== null}<p class="fault-text" role="alert">{error}</p>{/if}
       <road.Ending {story} {onopen} {isLast}><div class="stack-3 screen-only">{@render next()}</div></road.Ending>
     {:else if isBattle && game === undefined}
       <p class="waiting-note heading-5" role="status">{m.dawn_opening()}</p>
     {:else if isBattle && dawn && finished}
-      {@const retry = model.ownSession && `/replay/${encodeURIComponent(model.ownSession)}/retry`}
-      {@const onrest = () => void ((judgement = story.headline.words), showResult())}
+      {const retry = $derived(model.ownSession && `/replay/${encodeURIComponent(model.ownSession)}/retry`)}
+      {const onrest = $derived(() => void ((judgement = story.headline.words), showResult()))}
       <div class="whole">
         <dawn.Battle
           {...finished}

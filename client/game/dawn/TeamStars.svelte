@@ -11,7 +11,7 @@
   const count = $derived(all.filter(({ earned }) => earned).length);
 </script>
 
-<ul class:perfect={count === all.length} aria-label={m.dawn_stars({ count, most: all.length })}>
+<ul class={{ perfect: count === all.length }} aria-label={m.dawn_stars({ count, most: all.length })}>
   {#each all as { earned, label, miss }, i (i)}
     <li class="row-2">
       <Star {earned} order={i} />

@@ -21,12 +21,18 @@
 <ol aria-label={m.match_ladder()}>
   {#each match.ladder as { member, place, seconds, movesLeft, below } (member)}
     <li class={{ own: member === view.you.member, first: place === 1 }} style:--held={seconds / deadline}>
-      {#if match.isOver && place === 1}<span><Icon name="host" /><span class="hidden">{place}</span></span>
-      {:else}<span class="place">{place}</span>{/if}
+      {#if match.isOver && place === 1}
+        <span><Icon name="host" /><span class="hidden">{place}</span></span>
+      {:else}
+        <span class="place">{place}</span>
+      {/if}
       {@render name(member)}
       <span class="note small one-line" data-cuts>
-        {#if below !== undefined}{m.match_below({ name: nameIn(view, below) })}
-        {:else if isTieBroken(seconds, movesLeft)}{m.match_moves_left({ count: movesLeft })}{/if}
+        {#if below !== undefined}
+          {m.match_below({ name: nameIn(view, below) })}
+        {:else if isTieBroken(seconds, movesLeft)}
+          {m.match_moves_left({ count: movesLeft })}
+        {/if}
       </span>
       <b class="time">{timeWords(seconds)}</b>
     </li>
@@ -36,8 +42,11 @@
       <span class="place"></span>
       {@render name(member)}
       <span class="note small">
-        {#if isAway(member)}{m.lobby_away()}
-        {:else if member === view.versus?.next}{m.match_next()}{/if}
+        {#if isAway(member)}
+          {m.lobby_away()}
+        {:else if member === view.versus?.next}
+          {m.match_next()}
+        {/if}
       </span>
       <span class="time" aria-hidden="true">–:––</span>
     </li>

@@ -22,7 +22,7 @@
   <div class="rest stack-2 one-column">
     {#if note !== ''}<p class="small breaks">{note}</p>{/if}
     {#if isOver && guessers !== null}
-      {@const names = listed(guessers.members.map((member) => nameIn(view, member)))}
+      {const names = $derived(listed(guessers.members.map((member) => nameIn(view, member))))}
       <p class="small breaks">
         <b>{m.match_guesser({ count: guessers.members.length })}</b>{sentenceGap()}{m.match_guessed({
           names,

@@ -95,8 +95,7 @@
 {/snippet}
 
 <section
-  class="no-outline"
-  class:screen={goal !== undefined}
+  class={['no-outline', { screen: goal !== undefined }]}
   aria-label={m.watch_valley()}
   tabindex="-1"
   bind:this={section}
@@ -105,14 +104,13 @@
   <Board {...sides} down={[...raided.keys()]}>
     {#snippet camp(seat)}
       {@render pinned?.(seat)}
-      {@const since = raided.get(seat)}
-      {@const who = cast.label(seat)}
-      {@const length = onraid ? RED_MOVE_MS.raid : RAID_MS}
-      {@const seconds = Math.max(0, Math.ceil((length - Math.max(0, now - (since ?? now))) / 1000))}
+      {const since = $derived(raided.get(seat))}
+      {const who = $derived(cast.label(seat))}
+      {const length = $derived(onraid ? RED_MOVE_MS.raid : RAID_MS)}
+      {const seconds = $derived(Math.max(0, Math.ceil((length - Math.max(0, now - (since ?? now))) / 1000)))}
       {#if onraid}
         <button
-          class="raid bare-button small"
-          class:raging={since !== undefined}
+          class={['raid bare-button small', { raging: since !== undefined }]}
           title={m.raid_words({ seconds: length / 1000 })}
           aria-label={m.raid_start_on({ who })}
           aria-disabled={since !== undefined}
@@ -123,8 +121,7 @@
         <!-- In a lesson, raids come only from its script, so there is no button. -->
       {:else if commands && view.lesson === null}
         <button
-          class="raid bare-button small"
-          class:raging={since !== undefined}
+          class={['raid bare-button small', { raging: since !== undefined }]}
           title={m.raid_words({ seconds: length / 1000 })}
           aria-label={since === undefined ? m.raid_start_on({ who }) : m.raid_end_on({ who })}
           onclick={() => void model.rule({ type: since === undefined ? 'raid' : 'recover', seat })}

@@ -62,7 +62,7 @@
 
 <div aria-live={announced ? 'polite' : 'off'} bind:clientWidth={width} bind:clientHeight={height}>
   {#each messengers as messenger (messenger.key)}
-    {@const { key, from, to, copy, held, doomed, face } = messenger}
+    {const { key, from, to, copy, held, doomed, face } = $derived(messenger)}
     <button
       class={['messenger', face === undefined && (far.includes(to) ? 'up' : 'down'), { held, doomed }]}
       aria-pressed={picked === null ? undefined : key === picked}
@@ -74,9 +74,11 @@
       onclick={(event) => onpick(messenger, event)}
     >
       <span class="hidden">{label(messenger)}</span>
-      {#if face === undefined}<b class="one-line" aria-hidden="true" data-cuts>
+      {#if face === undefined}
+        <b class="one-line" aria-hidden="true" data-cuts>
           {nameOn(messenger)}
-        </b>{/if}
+        </b>
+      {/if}
       <span class="way" aria-hidden="true"><Badge seat={from} />›<Badge seat={to} /></span>
       {#if face !== undefined}
         <b aria-hidden="true" data-cuts>{face.title}</b><span aria-hidden="true" data-cuts>{face.detail}</span>

@@ -89,7 +89,8 @@
         <SureButton sure={m.host_end_sure()} onsure={end}>{m.host_end()}</SureButton>
       {/if}
     </div>
-  {:else if view.class === null}<LeaveButton {model} code={view.code} plain />
+  {:else if view.class === null}
+    <LeaveButton {model} code={view.code} plain />
   {/if}
 </section>
 

@@ -104,7 +104,7 @@
 {#snippet allowance(words: string)}
   <div class="row-2">
     <p class="bold" role="status">{words}</p>
-    {#each { length: budget ?? 0 }, i (i)}<i class:spent={i >= left}></i>{/each}
+    {#each { length: budget ?? 0 }, i (i)}<i class={{ spent: i >= left }}></i>{/each}
   </div>
 {/snippet}
 
@@ -139,8 +139,14 @@
       <RedBar {model} {view} goal={null} now={clock.now} {stopped} />
       {@render allowance(m.red_moves({ left, budget }))}
       <div class="line-1" role="group" aria-label={m.red_weapon()}>
-        {#each [['capture', m.watch_capture()], ['hold', m.watch_hold()], ['copy', m.watch_copy_it()]] as const as [move, title] (move)}
-          {@const detail = move === 'hold' ? m.room_seconds({ seconds: RED_MOVE_MS.hold / 1000 }) : ''}
+        {#each
+          [
+            ['capture', m.watch_capture()],
+            ['hold', m.watch_hold()],
+            ['copy', m.watch_copy_it()],
+          ] as const as [move, title] (move)
+        }
+          {const detail = $derived(move === 'hold' ? m.room_seconds({ seconds: RED_MOVE_MS.hold / 1000 }) : '')}
           <Stamp {title} {detail} pressed={weapon === move} onpress={() => (weapon = move)} />
         {/each}
       </div>

@@ -98,17 +98,26 @@
         {m.match_end()}
       </SureButton>
     {/if}
-  {:else}<ReadyButton {model} isReady={ready.includes(view.you.member)} />{/if}
+  {:else}
+    <ReadyButton {model} isReady={ready.includes(view.you.member)} />
+  {/if}
   <div class="status small">
-    {#if view.set?.next}<SetScore set={view.set} />
-    {:else if view.versus?.winner !== undefined && match?.last === undefined}<b>
+    {#if view.set?.next}
+      <SetScore set={view.set} />
+    {:else if view.versus?.winner !== undefined && match?.last === undefined}
+      <b>
         {m.versus_score(view.versus.score)}
-      </b>{/if}
+      </b>
+    {/if}
     {#if !view.you.host}
       <p class="muted one-line" data-cuts>
-        {#if view.hostGone}{m.lobby_waiting_host()}
-        {:else if commander !== undefined && (match === undefined || isMidMatch)}{redWords}
-        {:else}{m.after_host_starts({ name: hostName(view) ?? m.room_nameless() })}{/if}
+        {#if view.hostGone}
+          {m.lobby_waiting_host()}
+        {:else if commander !== undefined && (match === undefined || isMidMatch)}
+          {redWords}
+        {:else}
+          {m.after_host_starts({ name: hostName(view) ?? m.room_nameless() })}
+        {/if}
       </p>
     {:else if guests.length > 0}
       <p class="muted one-line" role="status" data-cuts>

@@ -45,7 +45,7 @@
 </script>
 
 {#if full.value?.forking !== undefined}
-  {@const losesTask = view.lesson !== null && scene === undefined}
+  {const losesTask = $derived(view.lesson !== null && scene === undefined)}
   <div class="stack-1">
     <p>
       {#if losesTask}
@@ -59,9 +59,11 @@
       {/if}
     </p>
     <p class="small quiet" id={uid}>
-      {scene === undefined ? m.alone_others_hint() : m.alone_scene_hint()}{sentenceGap()}{#if losesTask}<b>
+      {scene === undefined ? m.alone_others_hint() : m.alone_scene_hint()}{sentenceGap()}{#if losesTask}
+        <b>
           {m.alone_others_task()}
-        </b>{/if}
+        </b>
+      {/if}
     </p>
     <p class="no-gap" role="status">
       {#if opening}{m.home_opening()}{:else if error !== null}<span class="fault-text">{error}</span>{/if}

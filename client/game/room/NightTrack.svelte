@@ -27,11 +27,14 @@
 
 <ol aria-label={m.campaign_nights()}>
   {#each numbers as number (number)}
-    {@const night = campaign.nights.find((one) => one.number === number)}
+    {const night = $derived(campaign.nights.find((one) => one.number === number))}
     <li aria-current={number === current ? 'step' : null}>
       <span class="stop">
-        {#if night?.stars}<NightStars stars={night.stars} />
-        {:else}<span class="number">{number}</span>{/if}
+        {#if night?.stars}
+          <NightStars stars={night.stars} />
+        {:else}
+          <span class="number">{number}</span>
+        {/if}
       </span>
       <span class="name small">{nightName(cast, number, isOldMarchNight(night))}</span>
       {#if night?.progress}

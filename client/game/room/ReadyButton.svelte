@@ -11,6 +11,6 @@
   }
 </script>
 
-<button class="button main-button" class:primary={!isReady} aria-pressed={isReady} onclick={toggle}>
+<button class={['button main-button', { primary: !isReady }]} aria-pressed={isReady} onclick={toggle}>
   <Icon name={isReady ? 'check' : 'duel'} />{m.campaign_ready()}
 </button>

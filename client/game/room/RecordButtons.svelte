@@ -29,7 +29,7 @@
 </script>
 
 {#if view.record && view.you.host && view.game !== null && !isSoloCode(view.code)}
-  {@const { session } = view.game}
+  {const { session } = $derived(view.game)}
   <div class="line-1">
     <button class="button plain" onclick={() => void (onlead ?? lead)(session)}>
       <Icon name="host" />{m.debrief_lead()}

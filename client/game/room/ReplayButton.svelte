@@ -17,17 +17,15 @@
 </script>
 
 {#if view.record}
-  <button class="button" class:plain onclick={() => void open()}>
-    <Icon name="play" />{m.verdict_tour()}
-  </button>
+  <button class={['button', { plain }]} onclick={() => void open()}><Icon name="play" />{m.verdict_tour()}</button>
   {#if error !== null}<p class="fault-text" role="alert">{error}</p>{/if}
 {:else if model.ownSession !== null && view.campaign !== null}
-  {@const id = model.ownSession}
-  <button class="button" class:plain onclick={() => (model.replay = { id, seq: 0 })}>
+  {const id = $derived(model.ownSession)}
+  <button class={['button', { plain }]} onclick={() => (model.replay = { id, seq: 0 })}>
     <Icon name="play" />{m.library_replay_mine()}
   </button>
 {:else if model.ownSession !== null}
-  <a class="button" class:plain href={withBase(`/replay/${encodeURIComponent(model.ownSession)}`)}>
+  <a class={['button', { plain }]} href={withBase(`/replay/${encodeURIComponent(model.ownSession)}`)}>
     <Icon name="play" />{m.library_replay_mine()}
   </a>
 {/if}

@@ -85,9 +85,9 @@
 </script>
 
 <h1 class="hidden" tabindex="-1" bind:this={heading}>{m.replay_title()}</h1>
-{#snippet back()}<button class="button" onclick={close}>
-    <Icon name="leave" />{m.campaign_replay_back()}
-  </button>{/snippet}
+{#snippet back()}
+  <button class="button" onclick={close}><Icon name="leave" />{m.campaign_replay_back()}</button>
+{/snippet}
 {#snippet countdown()}
   {#if seconds !== null}<b class="small" role="timer">{m.campaign_replay_next({ seconds })}</b>{/if}
 {/snippet}
@@ -103,7 +103,7 @@
   <WithProtocol of={settingOf(session)} full>
     <ByFort {session} {names} status={countdown} fort={place.fort} onselect={select}>
       {#snippet children(shown)}
-        {@const game = replayOf(shown)}
+        {const game = $derived(replayOf(shown))}
         <ReplayScreen {game} name={withFortName(name, shown)} {names} stored={id} addressed>
           {#snippet exits()}{#if !hasBar}{@render back()}{/if}{/snippet}
           {#snippet share()}<ShareButton card={kept.card} fort={place.fort} />{/snippet}

@@ -24,7 +24,7 @@
 
 <!-- A timer is silent, so screen readers hear this once. The prompt announces the last orders. -->
 <span class="hidden" role="status">{isUrgent && !isLast ? m.clock_soon() : ''}</span>
-<p class="clock" class:urgent={isUrgent} role="timer">
+<p class={['clock', { urgent: isUrgent }]} role="timer">
   {#if isLast}<Icon name="dawn" />{/if}<span class="hidden">{label}</span>
   {formatGameTime(countsUp ? Math.min(until, clock.now) : seconds * 1000)}
 </p>

@@ -8,7 +8,7 @@
 </script>
 
 {#if seatNotices.folded !== null}
-  {@const { words, count, isBad } = seatNotices.folded}
+  {const { words, count, isBad } = $derived(seatNotices.folded)}
   <button
     class={['bare-button', { bad: isBad }]}
     type="button"

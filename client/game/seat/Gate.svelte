@@ -23,7 +23,7 @@
   const used = $derived(places.items.findLastIndex(Boolean) + 1);
 </script>
 
-<div class="gate" class:piled={piled > 0}>
+<div class={['gate', { piled: piled > 0 }]}>
   {#each places.items.slice(0, used) as letter, i (letter?.key ?? i)}
     <div class="place">
       {#if letter !== null}<Card {...letter} />{/if}

@@ -41,9 +41,9 @@
 
 <ul class="stack-2">
   {#each rows as { letter, arrivals, text, to } (letter.id)}
-    {@const open = arrivals > 0 ? opener?.(letter) : undefined}
-    {@const who = cast.label(letter.from)}
-    <li class="row-2" class:received={arrivals > 0}>
+    {const open = $derived(arrivals > 0 ? opener?.(letter) : undefined)}
+    {const who = $derived(cast.label(letter.from))}
+    <li class={['row-2', { received: arrivals > 0 }]}>
       <Badge seat={letter.from} />
       <p class="breaks">
         <b>{text}</b>

@@ -60,7 +60,9 @@
     >
       {@render children()}
     </div>
-    {#if summary !== null}{#key `${summary.count} ${isFolded} ${room}`}<div class="settling"></div>{/key}{/if}
+    {#if summary !== null}
+      {#key `${summary.count} ${isFolded} ${room}`}<div class="settling"></div>{/key}
+    {/if}
   </div>
 </div>
 

@@ -12,12 +12,15 @@
 
 {#key obstacle}
   {#if warning !== undefined}
-    <p class:fault={warning.isMistake} role="alert">
+    <p class={{ fault: warning.isMistake }} role="alert">
       {#if objection?.part}<b>{objection.part}</b> ·{/if}
       {hintWords(warning)}
     </p>
-  {:else if obstacle?.kind === 'refusal'}<p class="fault" role="alert">{refusalWords(obstacle.refused)}</p>
-  {:else if obstacle?.kind === 'reminder'}<p role="alert">{obstacle.words()}</p>{/if}
+  {:else if obstacle?.kind === 'refusal'}
+    <p class="fault" role="alert">{refusalWords(obstacle.refused)}</p>
+  {:else if obstacle?.kind === 'reminder'}
+    <p role="alert">{obstacle.words()}</p>
+  {/if}
 {/key}
 
 <style>

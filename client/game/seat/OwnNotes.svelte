@@ -42,5 +42,6 @@
     aria-label={m.table_notes()}
     placeholder={m.officer_notes_hint()}
     value={notesAt(key)}
-    oninput={({ currentTarget }) => keepNotes(key, currentTarget.value)}></textarea>
+    oninput={({ currentTarget }) => keepNotes(key, currentTarget.value)}
+  ></textarea>
 </Fold>

@@ -5,7 +5,7 @@
   let { tall = false, children }: { tall?: boolean; children: Snippet } = $props();
 </script>
 
-<div class:tall>{@render children()}</div>
+<div class={{ tall }}>{@render children()}</div>
 
 <style>
   div {

@@ -239,13 +239,17 @@
 {#snippet moves()}{@render more(() => void screen?.backToDesk())}{/snippet}
 {#snippet story()}
   {#if lesson !== null}
-    {@const chapter = lessonChapterTitle(lesson.id)}
+    {const chapter = $derived(lessonChapterTitle(lesson.id))}
     {#if chapter !== ''}<p class="eyebrow">{chapter}</p>{/if}
     <h3 class="heading-4"><Said text={lesson.title} /></h3>
     <ul class="stack-1">
-      {#each lesson.goals as goal, i (i)}<li class="item-line"><Icon name="attack" />{openGoalWords(goal)}</li>{/each}
+      {#each lesson.goals as goal, i (i)}
+        <li class="item-line"><Icon name="attack" />{openGoalWords(goal)}</li>
+      {/each}
     </ul>
-    {#each lesson.before as paragraph, i (i)}<p class="large"><Said text={paragraph} /></p>{/each}
+    {#each lesson.before as paragraph, i (i)}
+      <p class="large"><Said text={paragraph} /></p>
+    {/each}
   {/if}
 {/snippet}
 
@@ -269,25 +273,34 @@
 >
   {#snippet top()}
     {#if past === null}<Arrivals {play} {words} />{/if}
-    {#if retry}{@render retry.top()}
+    {#if retry}
+      {@render retry.top()}
     {:else if task !== null}
       <p class="task row-2 small bold"><Icon name="attack" /><span class="hidden">{m.task_label()}</span> {task}</p>
     {/if}
   {/snippet}
   {#snippet line()}
-    {#if shownHint?.isSent}<InstructorHint words={shownHint.words} />
-    {:else if shownHint !== undefined}{shownHint.words}
-    {:else if retry?.isWrong}<span class="fault-text">{m.try_wrong()}</span>{sentenceGap()}{retry.words}
-    {:else if retry}{retry.words || sentences([mishap, prompt])}
-    {:else if inbox.open === null && inbox.waiting > 0 && waits}{m.desk_letter_waits()}
+    {#if shownHint?.isSent}
+      <InstructorHint words={shownHint.words} />
+    {:else if shownHint !== undefined}
+      {shownHint.words}
+    {:else if retry?.isWrong}
+      <span class="fault-text">{m.try_wrong()}</span>{sentenceGap()}{retry.words}
+    {:else if retry}
+      {retry.words || sentences([mishap, prompt])}
+    {:else if inbox.open === null && inbox.waiting > 0 && waits}
+      {m.desk_letter_waits()}
     {:else if narration !== null}
       <span class="told">{mishap}{mishap && sentenceGap()}<Said text={narration} /></span>{sentenceGap()}{question}
-    {:else if mishap !== null}{sentences([mishap, question])}
+    {:else if mishap !== null}
+      {sentences([mishap, question])}
     {:else if isBriefing}
       <span class="told">{nightBriefing(cast, play.header.mission ?? 1)}</span>{sentenceGap()}{inbox.open
         ? prompt
         : job}
-    {:else}{prompt}{/if}
+    {:else}
+      {prompt}
+    {/if}
   {/snippet}
   {#snippet beside()}
     {#if isLive && !retry && !isNight && play.view.ends !== null}

@@ -41,13 +41,16 @@
   <span class="red"><Icon name="attack" /></span>
   <h1 class="capital">{m.desk_red()}</h1>
 {:else}
-  <div class="who row-2" class:fills={item === null} class:whole={limits !== undefined && secret !== ''}>
+  <div class={['who row-2', { fills: item === null, whole: limits !== undefined && secret !== '' }]}>
     <Badge seat={play.seat} />
-    <div class:tight={hasClock}>
+    <div class={{ tight: hasClock }}>
       <h1 class="capital" data-cuts>{cast.label(play.seat)}</h1>
       <!-- The clock occupies the secret's usual place, so the secret is shown here instead. -->
-      {#if hasClock && secret !== ''}<p class="small muted" data-cuts>{secret}</p>
-      {:else}<Term of={cast.term(play.seat)} below />{/if}
+      {#if hasClock && secret !== ''}
+        <p class="small muted" data-cuts>{secret}</p>
+      {:else}
+        <Term of={cast.term(play.seat)} below />
+      {/if}
     </div>
     <FoldedNotices secret={hasClock ? secret : ''} />
   </div>
@@ -59,11 +62,13 @@
     <b class="one-line fault-text" data-cuts>
       {view?.red ? m.versus_against({ name: view.red.name ?? m.desk_red() }) : m.versus_left_short()}
     </b>
-    {#if view?.red}<span>
+    {#if view?.red}
+      <span>
         {best === undefined
           ? m.versus_moves({ count: limits.moves })
           : m.versus_best({ time: timeWords(best.seconds) })}
-      </span>{/if}
+      </span>
+    {/if}
   </p>
   <Countdown
     now={model.now}

@@ -158,11 +158,9 @@
 
 {#snippet queue(from: Seat)}<Gate letters={waiting?.(from) ?? []} />{/snippet}
 
+<!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions (it only watches its controls' clicks) -->
 <div
-  class="seat"
-  class:inset={isInset}
-  class:past={past !== null}
-  class:laptop={grand}
+  class={['seat', { inset: isInset, past: past !== null, laptop: grand }]}
   onpointerdowncapture={touch}
   onclickcapture={() => (wasTouched = true)}
   bind:this={root}
@@ -172,12 +170,14 @@
     <FogBoard seat={play.seat} {...board} {grand} {cunning} queue={waiting && queue}>
       {@render scenery?.()}
       {#if play.view.down}<Weather kind="fire" />{/if}
-      {#if !isInset && !grand}<NoticeSlot><Absences {desk} /></NoticeSlot>{/if}
+      {#if !isInset && !grand}
+        <NoticeSlot><Absences {desk} /></NoticeSlot>
+      {/if}
       <div class="clearing"></div>
     </FogBoard>
   </div>
   <section class="desk" aria-labelledby="{uid}-prompt">
-    <div class="prompt row-2" class:tight={isTight} class:hidden={past !== null && !isStopped}>
+    <div class={['prompt row-2', { tight: isTight, hidden: past !== null && !isStopped }]}>
       <h2
         class={['no-outline capital', { hidden: isStopped }]}
         id="{uid}-prompt"
@@ -185,15 +185,22 @@
         aria-live="polite"
         bind:this={heading}
       >
-        {#if past !== null}{m.board_desk()}
-        {:else if play.view.ended}{m.general_over()}
-        {:else if submission.pending && !desk.connected}{m.letter_kept()}
-        {:else}{@render line()}{/if}
+        {#if past !== null}
+          {m.board_desk()}
+        {:else if play.view.ended}
+          {m.general_over()}
+        {:else if submission.pending && !desk.connected}
+          {m.letter_kept()}
+        {:else}
+          {@render line()}
+        {/if}
       </h2>
       {#if isStopped}<Obstacle {submission} />{/if}
       {#if !isWarning && !isMirror}{@render beside?.()}{/if}
       {#key submission.stamped}
-        {#if submission.stamped > 0}<div class="seal" aria-hidden="true"><Badge seat={play.seat} /></div>{/if}
+        {#if submission.stamped > 0}
+          <div class="seal" aria-hidden="true"><Badge seat={play.seat} /></div>
+        {/if}
       {/key}
     </div>
     <fieldset
@@ -204,7 +211,9 @@
       <!-- Chromium lays out a whole fieldset anew whenever one of its own children comes or goes. -->
       <div>{@render children()}</div>
     </fieldset>
-    {#if isWarning}<div class="choice" inert={isMirror}><Reconsider {submission} /></div>{/if}
+    {#if isWarning}
+      <div class="choice" inert={isMirror}><Reconsider {submission} /></div>
+    {/if}
     {#if !isInset && room?.view?.phase === 'playing' && room.view.game?.running === false}
       <p class="paused on-valley heading-6" role="status"><Icon name="pause" />{m.room_paused()}</p>
     {/if}

@@ -15,11 +15,12 @@
 
 <p>
   {#each TRICKS.keys() as i (i)}
-    <i class={i < battles.length ? (battles[i]?.winner ?? 'stopped') : { current: isPlaying && i === battles.length }}
+    <i
+      class={i < battles.length ? (battles[i]?.winner ?? 'stopped') : { current: isPlaying && i === battles.length }}
     ></i>
   {/each}
   {#if isPlaying}<span class="hidden">{m.set_battle({ number: battles.length + 1, length: TRICKS.length })}</span>{/if}
-  <b class:hidden={isBare}>{m.set_score(scoreOf(battles))}</b>
+  <b class={{ hidden: isBare }}>{m.set_score(scoreOf(battles))}</b>
 </p>
 
 <style>

@@ -19,7 +19,7 @@
 </script>
 
 {#key layout}
-  <div class:tight={offers.length > 2}>
+  <div class={{ tight: offers.length > 2 }}>
     <Row {label} {step} bare>
       {#each offers as { key, ...stamp }, i (key)}
         <Stamp {...stamp} move={key} aria-keyshortcuts={hasKeys ? `${i + firstKey}` : undefined} />

@@ -1,4 +1,6 @@
 <script lang="ts" generics="Value extends string">
+  import { withTick } from '../../ui/parts/ticks.ts';
+
   interface Props {
     legend: string;
     options: readonly Value[];
@@ -12,7 +14,12 @@
   <legend class="legend">{legend}</legend>
   {#each options as value (value)}
     <label class="option breaks">
-      <input class="small-tick-box" type="checkbox" {value} bind:group={ticked} />{name(value)}
+      <input
+        class="small-tick-box"
+        type="checkbox"
+        {value}
+        bind:checked={() => ticked.includes(value), (isOn) => (ticked = withTick(options, ticked, value, isOn))}
+      />{name(value)}
     </label>
   {/each}
 </fieldset>

@@ -57,7 +57,9 @@
     {#if scene > 0}<p class="small bold">{m.course_scene({ number: scene })}</p>{/if}
     <h4><a href={withBase(itemAddress(item))}>{itemTitle(item)}</a></h4>
     {#if isFinale(item)}<p>{m.course_finale_words()}</p>{/if}
-    {#if idea !== undefined}<p class="muted"><Said text={idea} /></p>{/if}
+    {#if idea !== undefined}
+      <p class="muted"><Said text={idea} /></p>
+    {/if}
     <p class="facts muted small line-0">
       {#if isNext}<span class="chip">{m.lessons_next()}</span>{/if}
       {#if done}<span class="hidden">{m.lesson_done()}</span>{/if}
@@ -65,22 +67,28 @@
       {#if !done}<span>{m.lesson_minutes({ minutes: item.minutes })}</span>{/if}
       {#if item.kind === 'lesson'}<span>{roleWords(roleInLesson(item.id), cast)}</span>{/if}
       {#if climbed !== null}
-        {#if climbed.best < climbed.goals}<span>
+        {#if climbed.best < climbed.goals}
+          <span>
             {m.lessons_best({ best: climbed.best, goals: climbed.goals })}
-          </span>{/if}
+          </span>
+        {/if}
         <span>{m.lessons_times({ count: climbed.times })}</span>
       {/if}
       {#if stars !== null}<Stars earned={stars} small />{/if}
       {#if item.id === 'argument' && done}
-        <span role="img" aria-label={m.library_stars({ stars: Number(best === goals), most: 1 })}>
-          <Star earned={best === goals} />
-        </span>
-      {:else if best !== undefined && goals !== undefined}<span>{m.course_score({ best, goals })}</span>{/if}
+        <span class="star"><Star earned={best === goals} /></span>
+      {:else if best !== undefined && goals !== undefined}
+        <span>{m.course_score({ best, goals })}</span>
+      {/if}
     </p>
   </div>
 </li>
 
 <style>
+  .star {
+    --star: 1em;
+    display: flex;
+  }
   li {
     --stop: 2.25rem;
     position: relative;

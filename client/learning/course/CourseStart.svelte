@@ -22,21 +22,29 @@
   const { next, started, done, count, minutesLeft } = $derived(trackProgressOf(track, (id) => progress.isDone(id)));
 </script>
 
-<div class="start" class:compact>
+<div class={['start', { compact }]}>
   {#if next !== null}
-    <a class="button" class:main-button={!compact} class:primary={!compact} href={withBase(itemAddress(next))}>
+    <a class={['button', { 'main-button': !compact, primary: !compact }]} href={withBase(itemAddress(next))}>
       {#if !compact}<Icon name="play" />{/if}
-      {#if !started}{track === FIRST_TRACK ? m.course_start() : m.course_start_track(name)}
-      {:else if done < count}{m.course_continue_with({ title: itemTitle(next) })}
-      {:else}{m.course_explore({ title: itemTitle(next) })}{/if}
+      {#if !started}
+        {track === FIRST_TRACK ? m.course_start() : m.course_start_track(name)}
+      {:else if done < count}
+        {m.course_continue_with({ title: itemTitle(next) })}
+      {:else}
+        {m.course_explore({ title: itemTitle(next) })}
+      {/if}
     </a>
   {/if}
-  <progress class:unused={!started} max={count} value={done} aria-label={m.course_progress()}></progress>
+  <progress class={{ unused: !started }} max={count} value={done} aria-label={m.course_progress()}></progress>
   <p class="spread muted">
     <span>
-      {#if !started}{m.course_length({ minutes: minutesLeft })}
-      {:else if done < count}{m.course_standing({ done, count, minutes: minutesLeft })}
-      {:else}{m.course_complete(name)}{/if}
+      {#if !started}
+        {m.course_length({ minutes: minutesLeft })}
+      {:else if done < count}
+        {m.course_standing({ done, count, minutes: minutesLeft })}
+      {:else}
+        {m.course_complete(name)}
+      {/if}
     </span>
     {@render children?.()}
   </p>

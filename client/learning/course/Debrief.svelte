@@ -178,7 +178,9 @@
 {#snippet lead()}
   {#if isClosing && model.play !== null}
     <div class="closing stack-3 one-column"><SceneQuestion {model} play={model.play} closing bind:open={asking} /></div>
-  {:else}{@render result()}{/if}
+  {:else}
+    {@render result()}
+  {/if}
 {/snippet}
 
 {#snippet more()}{#if !isClosing}{@render story()}{/if}{/snippet}
@@ -195,7 +197,7 @@
     {#if role !== null}
       <ul class="stack-1">
         {#each goals as one, i (i)}
-          <li class="item-line" class:reached={one.reached === true} class:bold={one.reached === false}>
+          <li class={['item-line', { reached: one.reached === true, bold: one.reached === false }]}>
             <Icon name={one.reached === true ? 'check' : one.reached === false ? 'close' : 'wait'} />
             <span>
               {goalResultWords(one, own.acted)}
@@ -218,7 +220,8 @@
   </div>
   <div class="actions wrap-2 screen-only">
     {#if shouldRestart}{@render again()}{/if}
-    {#if view.class === null}<NextInCourse after={item} primary={!shouldRestart} />
+    {#if view.class === null}
+      <NextInCourse after={item} primary={!shouldRestart} />
     {:else if sequel !== null && view.attempt !== null}
       <a class="button" href={withBase(itemAddress(sequel))}>{m.course_next({ title: itemTitle(sequel) })}</a>
     {/if}
@@ -260,7 +263,9 @@
 {#snippet story()}
   <div class="stack-2">
     <h3 class="heading-4">{isTold ? m.lesson_closing() : m.lesson_closing_meant()}</h3>
-    {#each lesson.after as paragraph, i (i)}<p class="large readable"><Said text={paragraph} /></p>{/each}
+    {#each lesson.after as paragraph, i (i)}
+      <p class="large readable"><Said text={paragraph} /></p>
+    {/each}
   </div>
   {#if lesson.cards.length > 0}
     <div class="stack-2">
@@ -286,7 +291,7 @@
   {/if}
 {/snippet}
 
-<section class:asking={isClosing} aria-labelledby={isClosing ? undefined : 'lesson-over'}>
+<section class={{ asking: isClosing }} aria-labelledby={isClosing ? undefined : 'lesson-over'}>
   {@render ending(headline, lead, more)}
 </section>
 

@@ -34,8 +34,8 @@
 {#if missed.length > 0}
   <ul class="stack-2">
     {#each missed as { entry: { question, taughtBy }, answer } (question.concept)}
-      {@const { concept } = question}
-      {@const item = findItem(taughtBy)}
+      {const { concept } = $derived(question)}
+      {const item = $derived(findItem(taughtBy))}
       <li class="card pad-4 stack-1">
         <h2 class="heading-3">{questionWords(protocols, question)}</h2>
         <p>{feedbackWords(protocols, question, answer)}</p>

@@ -33,7 +33,7 @@
     <rect class="ground" y="110" width={WIDTH} height="140" />
     {#each OPENING_CLIENTS as number (number)}
       {#each REPLICAS as to (to)}
-        {@const points = [clientAt(number), queueAt(number, to), replicaAt(to)]}
+        {const points = $derived([clientAt(number), queueAt(number, to), replicaAt(to)])}
         <polyline class="wire" points={points.map(({ x, y }) => `${x},${y}`).join(' ')} />
       {/each}
       <g transform="translate({clientAt(number).x} 0)">
@@ -43,7 +43,7 @@
     {/each}
     <text class="note" x="56" y="200">{m.replicas_network()}</text>
     {#each REPLICAS as number (number)}
-      {@const value = replicaValue(number, messages)}
+      {const value = $derived(replicaValue(number, messages))}
       <g transform="translate({replicaAt(number).x} 0)">
         <text y="20">{m.replicas_replica({ number })}</text>
         <path class="machine" d="M-42 40v56a42 9 0 0 0 84 0v-56a42 9 0 0 0 -84 0a42 9 0 0 0 84 0" />
@@ -54,8 +54,8 @@
     {/each}
   </svg>
   {#each messages.toSorted((a, b) => a.to - b.to || a.from - b.from) as message (`${message.from} ${message.to}`)}
-    {@const { x, y } = placeOf(message)}
-    {@const active = ondeliver !== undefined && message.fate === 'travelling'}
+    {const { x, y } = $derived(placeOf(message))}
+    {const active = $derived(ondeliver !== undefined && message.fate === 'travelling')}
     <button
       class="message bare-button {message.fate}"
       style:left="{(100 * x) / WIDTH}%"

@@ -96,11 +96,18 @@
 <Explorable heading={CAPTIONS[step].heading({ value: FIRST })} {words}>
   {#if valley}
     <PuzzleBoard scene={valleySceneOf(messages, m.replicas_red())} onmove={step === 'chosen' ? undefined : deliver} />
-  {:else}<NetworkPicture {messages} ondeliver={step === 'race' ? book : undefined} />{/if}
+  {:else}
+    <NetworkPicture {messages} ondeliver={step === 'race' ? book : undefined} />
+  {/if}
   {#snippet action()}
-    {#if step === 'write'}{@render onward(m.replicas_write_button(), race)}
-    {:else if step === 'agree'}{@render onward(m.keep_again(), race)}
-    {:else if isOver}<NextInCourse after={id} />
-    {:else if step === 'disagree'}{@render onward(m.replicas_disagree_button(), () => (step = 'cast'))}{/if}
+    {#if step === 'write'}
+      {@render onward(m.replicas_write_button(), race)}
+    {:else if step === 'agree'}
+      {@render onward(m.keep_again(), race)}
+    {:else if isOver}
+      <NextInCourse after={id} />
+    {:else if step === 'disagree'}
+      {@render onward(m.replicas_disagree_button(), () => (step = 'cast'))}
+    {/if}
   {/snippet}
 </Explorable>

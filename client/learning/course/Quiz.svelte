@@ -29,11 +29,10 @@
 
 {#if !right}
   <p id={uid}>{question}</p>
-  <div class="options" class:inline role="group" aria-labelledby={uid}>
+  <div class={['options', { inline }]} role="group" aria-labelledby={uid}>
     {#each options as { text, onpick }, index (index)}
       <button
-        class="button"
-        class:picked={index === picked}
+        class={['button', { picked: index === picked }]}
         onclick={() => {
           picked = index;
           onpick?.();

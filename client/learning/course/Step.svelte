@@ -17,7 +17,7 @@
 <section class="step page-body stack-3 one-column">
   <header class="stack-2">
     <div class="track" role="img" aria-label={m.finale_step({ number: index + 1, count })}>
-      {#each { length: count }, at (at)}<span class:reached={at <= index}></span>{/each}
+      {#each { length: count }, at (at)}<span class={{ reached: at <= index }}></span>{/each}
     </div>
     {#key index}<h1 class="heading-4 no-outline" tabindex="-1" {@attach focusScreenHeading}>{heading}</h1>{/key}
   </header>

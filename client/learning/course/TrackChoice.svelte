@@ -10,7 +10,7 @@
 
 <div role="group" aria-label={m.course_tracks()}>
   {#each TRACKS as track (track.id)}
-    {@const { started, done, count, minutesLeft } = trackProgressOf(track, (id) => progress.isDone(id))}
+    {const { started, done, count, minutesLeft } = $derived(trackProgressOf(track, (id) => progress.isDone(id)))}
     <button class="button" aria-pressed={track === chosen} onclick={() => onchoose(track)}>
       <b>{trackTitle(track)}</b>
       <span class="small muted">

@@ -51,5 +51,7 @@
   </div>
   <p class="heading-4 no-outline" tabindex="-1" bind:this={heading}>{questionWords(protocols, question)}</p>
   {#key seed}<QuestionCard {question} {answer} onanswer={choose} />{/key}
-  {#if answer !== null}<p><button class="button" type="button" onclick={next}>{m.lesson_ask_go_on()}</button></p>{/if}
+  {#if answer !== null}
+    <p><button class="button" type="button" onclick={next}>{m.lesson_ask_go_on()}</button></p>
+  {/if}
 </section>

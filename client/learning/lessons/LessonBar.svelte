@@ -26,7 +26,9 @@
   </section>
   {#if telling}
     <Dialog title={m.lesson_story()} onclose={() => (telling = false)}>
-      {#each lesson.before as paragraph, i (i)}<p><Said text={paragraph} /></p>{/each}
+      {#each lesson.before as paragraph, i (i)}
+        <p><Said text={paragraph} /></p>
+      {/each}
       {#if lessonRoleIn(view) === 'red'}<p class="muted">{m.lesson_red()}</p>{/if}
     </Dialog>
   {/if}

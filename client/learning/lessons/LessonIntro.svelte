@@ -34,7 +34,9 @@
   </header>
   <div class="story card">
     <SeatPicture setting={lesson} {role} />
-    {#each lesson.before as paragraph, i (i)}<p><Said text={paragraph} /></p>{/each}
+    {#each lesson.before as paragraph, i (i)}
+      <p><Said text={paragraph} /></p>
+    {/each}
   </div>
   {@render children()}
   <div class="small muted stack-1 screen-only">

@@ -35,7 +35,9 @@
   {#if isFromExam()}
     <a class="button primary" href={withBase('/course/exam')}>{m.exam_back()}</a>
   {:else}
-    {#if finished !== null}<p class="finished"><Icon name="check" />{finishedWords(finished)}</p>{/if}
+    {#if finished !== null}
+      <p class="finished"><Icon name="check" />{finishedWords(finished)}</p>
+    {/if}
     <a
       class={['button', primary && 'primary main-button']}
       href={withBase(next === null ? '/lessons' : itemAddress(next))}

@@ -40,6 +40,9 @@
   {@render children()}
 </button>
 <p class="no-gap" role="status">
-  {#if opening}{m.home_opening()}
-  {:else if refusal !== null}<span class="fault-text">{refusalWords(refusal)}</span>{/if}
+  {#if opening}
+    {m.home_opening()}
+  {:else if refusal !== null}
+    <span class="fault-text">{refusalWords(refusal)}</span>
+  {/if}
 </p>

@@ -27,7 +27,9 @@
       <b>{roleWords(role, cast)}</b>
     {/if}
   </label>
-  {#if role !== null}<span class="muted">
+  {#if role !== null}
+    <span class="muted">
       <Term of={role === 'red' ? m.terms_adversary() : cast.term(role)} below />
-    </span>{/if}
+    </span>
+  {/if}
 </div>

@@ -115,8 +115,8 @@
 {/snippet}
 
 {#if asked !== null}
-  {@const { step, question, own } = asked}
-  {@const heading = questionWords(protocols, question)}
+  {const { step, question, own } = $derived(asked)}
+  {const heading = $derived(questionWords(protocols, question))}
   {#key step}
     {#if closing}
       <AnswersInView isAnswered={answer !== null}>

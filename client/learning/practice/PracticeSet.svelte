@@ -37,6 +37,7 @@
 
 {#if question !== undefined}
   {#key index}
+    <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions (it only watches its controls' clicks) -->
     <section class="stack-3 one-column" onclickcapture={ignoreRepeat}>
       <div class="spread">
         <p class="muted small">

@@ -34,9 +34,7 @@
   <h2 class="heading-4" id="progress-heading">{m.progress_heading()}</h2>
   <p class="quiet">{m.progress_words()}</p>
   <div class="wrap-2">
-    <button class="button" onclick={() => progress.download()}>
-      <Icon name="save" />{m.progress_save()}
-    </button>
+    <button class="button" onclick={() => progress.download()}><Icon name="save" />{m.progress_save()}</button>
     <label class="button">
       <input class="hidden" type="file" accept=".json,application/json" onchange={(event) => void bring(event)} />
       <Icon name="slip" />{m.progress_bring()}
@@ -53,7 +51,7 @@
       {m.progress_delete()}
     </SureButton>
   </div>
-  <p role="status" class:fault-text={wrong}>{said}</p>
+  <p role="status" class={{ 'fault-text': wrong }}>{said}</p>
 </section>
 
 <style>

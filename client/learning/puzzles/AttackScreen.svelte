@@ -134,9 +134,11 @@
 {#if isLookingBack}
   <FilmScreen {kit} rule={attacked} setup={challenge} {positions} intro={m.puzzle_so_far()} isNarrated>
     {#snippet verdict()}{intro}{/snippet}
-    {#snippet onward()}<button class="button primary" onclick={() => (isLookingBack = false)}>
+    {#snippet onward()}
+      <button class="button primary" onclick={() => (isLookingBack = false)}>
         {m.puzzle_begin()}
-      </button>{/snippet}
+      </button>
+    {/snippet}
   </FilmScreen>
 {:else}
   <Screen
@@ -160,10 +162,13 @@
   >
     <div class="line breaks" role="status">
       {#if !isWon && sentHint.id !== null}
-        {@const note = sentHint.note === '' ? '' : m.help_sent_note({ note: sentHint.note })}
+        {const note = $derived(sentHint.note === '' ? '' : m.help_sent_note({ note: sentHint.note }))}
         <InstructorHint words={sentences([note, help])} />
-      {:else if !isWon && help !== ''}<Note>{help}</Note>
-      {:else}{line}{/if}
+      {:else if !isWon && help !== ''}
+        <Note>{help}</Note>
+      {:else}
+        {line}
+      {/if}
     </div>
     {#snippet actions()}
       {#if isWon}

@@ -12,13 +12,15 @@
 </script>
 
 {#if dawn.isOver}
-  <div class="outcome" class:high={isHigh}>
+  <div class={['outcome', { high: isHigh }]}>
     <p aria-hidden="true">{dawn.ending?.words}</p>
     {#if dawn.ending?.news}<p class="reason">{dawn.ending.news.reason}</p>{/if}
     {#if stars}<Stars earned={stars} />{/if}
   </div>
 {:else if hour}
-  {#key hour}<p class="hour row-2" class:high={isHigh} aria-hidden="true"><Icon name="dawn" />{hour}</p>{/key}
+  {#key hour}
+    <p class={['hour row-2', { high: isHigh }]} aria-hidden="true"><Icon name="dawn" />{hour}</p>
+  {/key}
 {/if}
 
 <style>

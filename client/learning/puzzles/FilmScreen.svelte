@@ -152,7 +152,9 @@
         <Icon name={mark.isRight ? 'check' : 'close'} />
         <b>{mark.isRight ? m.puzzle_predicted_right() : m.puzzle_predicted_wrong()}</b>{sentenceGap()}
       {/if}{upshot}{upshot && sentenceGap()}{@render verdict()}
-    {:else}{caption}{/if}
+    {:else}
+      {caption}
+    {/if}
   </div>
   {#snippet actions()}
     {#if isOver}

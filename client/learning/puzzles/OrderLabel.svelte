@@ -7,7 +7,7 @@
   let { order, isTold = false }: { order: ArmyAtDawn; isTold?: boolean | undefined } = $props();
 </script>
 
-<p class="order" class:spoken={isProposer(order.seat)} aria-hidden="true">
+<p class={['order', { spoken: isProposer(order.seat) }]} aria-hidden="true">
   {order.hour === undefined
     ? order.words
     : (isTold ? m.puzzle_dawn_told : m.puzzle_dawn_ordered)({ value: order.hour })}

@@ -64,7 +64,7 @@
 </script>
 
 {#snippet control(line: PlanLine, words: Snippet<[PlanLine]>)}
-  {@const id = `${uid}-${line.id}`}
+  {const id = $derived(`${uid}-${line.id}`)}
   <div class="control">
     {#if isSingle}
       <p {id} class="line row-2">{@render words(line)}</p>
@@ -76,12 +76,17 @@
         onclick={() => void show(line.id, open !== line.id)}
         onkeydown={closeOnEscape}
       >
-        {#if line.gap === undefined}{@render words(line)}
+        {#if line.gap === undefined}
+          {@render words(line)}
         {:else}
           <span>
-            {line.gap.before}{#if line.gap.words === null}<span class="blank">
+            {line.gap.before}{#if line.gap.words === null}
+              <span class="blank">
                 <span class="hidden">{m.design_blank()}</span>
-              </span>{:else}<b>{line.gap.words}</b>{/if}{line.gap.after}
+              </span>
+            {:else}
+              <b>{line.gap.words}</b>
+            {/if}{line.gap.after}
           </span>
           {#if line.term !== ''}<i class="chip">{line.term}</i>{/if}
         {/if}
@@ -89,11 +94,11 @@
       </button>
     {/if}
     {#if isSingle || open === line.id}
-      {@const differences = textDifferences(choices[line.id]?.map(({ text }) => text) ?? [])}
+      {const differences = $derived(textDifferences(choices[line.id]?.map(({ text }) => text) ?? []))}
       <div class="choices stack-1" role="group" aria-labelledby={id}>
         {#each choices[line.id] ?? [] as choice, index (choice.id)}
-          {@const own = differences[index]}
-          {@const isCurrent = choice.text === (line.gap === undefined ? line.text : line.gap.words)}
+          {const own = $derived(differences[index])}
+          {const isCurrent = $derived(choice.text === (line.gap === undefined ? line.text : line.gap.words))}
           <button
             class="choice button"
             aria-current={isCurrent || undefined}
@@ -113,7 +118,7 @@
   </div>
 {/snippet}
 
-<div class="editor" class:many={!isSingle}>
+<div class={['editor', { many: !isSingle }]}>
   <PlanCard plan={shown} {faulty} {unlocked} {control} />
   {#if canFold}
     <button class="button plain small" aria-expanded={isWhole} onclick={() => (isWhole = !isWhole)}>

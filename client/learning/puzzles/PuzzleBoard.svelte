@@ -96,7 +96,7 @@
   <div class="powers">
     {#each onmove ? actions : [] as action (action.id)}
       <button
-        class:hinted={action.id === hinted}
+        class={{ hinted: action.id === hinted }}
         data-move={action.id}
         aria-label={labelOf(action)}
         onclick={() => void press(action.id, seat)}
@@ -120,8 +120,8 @@
     bind:height
   >
     {#snippet camp(seat)}
-      {@const camp = scene.campOf(seat)}
-      {@const start = onmove && camp.start}
+      {const camp = $derived(scene.campOf(seat))}
+      {const start = $derived(onmove && camp.start)}
       <div class="camp" style:--room={camp.room}>
         {#if start}
           <Stamp
@@ -131,7 +131,9 @@
             hinted={start.id === hinted}
             onpress={() => press(start.id, seat)}
           />
-        {:else}<CampLines {camp} active={seat === scene.active} />{/if}
+        {:else}
+          <CampLines {camp} active={seat === scene.active} />
+        {/if}
         {#if camp.isPicked !== undefined}
           <button
             class="pick bare-button"
@@ -144,20 +146,20 @@
       </div>
     {/snippet}
     {#snippet gate(seat)}
-      {@const order = dawn.ending?.orders.find((one) => one.seat === seat)}
+      {const order = $derived(dawn.ending?.orders.find((one) => one.seat === seat))}
       {#if order && (!scene.officersOrder || scene.near.includes(seat))}
         <OrderLabel {order} isTold={dawn.ending?.news?.told.includes(seat)} />
-      {:else}{@render powers(scene.campOf(seat).powers ?? [], seat)}{/if}
+      {:else}
+        {@render powers(scene.campOf(seat).powers ?? [], seat)}
+      {/if}
     {/snippet}
     {#snippet ground(layout)}
-      {#each dawn.waves as wave (wave.hour)}<Charge
-          battle={wave}
-          field={chargeGroundOf(layout)}
-          charging={wave.charging}
-        />{/each}
-      {#each dawn.ending ? [] : scene.used as { from, to } (`${from} ${to}`)}<path
-          d={roadPath(layout, from, to)}
-        />{/each}
+      {#each dawn.waves as wave (wave.hour)}
+        <Charge battle={wave} field={chargeGroundOf(layout)} charging={wave.charging} />
+      {/each}
+      {#each dawn.ending ? [] : scene.used as { from, to } (`${from} ${to}`)}
+        <path d={roadPath(layout, from, to)} />
+      {/each}
       {#if scene.red}<text x={layout.width * redAt} y="50%" dy={layout.height / 8 + 12}>{scene.red}</text>{/if}
     {/snippet}
     {#snippet letter({ from, to, letter, straggler, power, trace, text }: Piece)}
@@ -176,7 +178,7 @@
         </button>
       {/if}
       {#if letter}
-        {@const isMove = onmove !== undefined && letter.isHeld !== true}
+        {const isMove = $derived(onmove !== undefined && letter.isHeld !== true)}
         {#key `${letter.title} ${letter.detail}`}
           <Envelope
             {letter}
@@ -191,7 +193,7 @@
       {:else if power && onmove}
         {@render powers([power], from)}
       {:else if trace}
-        <span class="trace" class:chosen={trace.isChosen}><Icon name={trace.icon} /></span>
+        <span class={['trace', { chosen: trace.isChosen }]}><Icon name={trace.icon} /></span>
       {:else if text !== undefined}
         <b class="travelling" aria-hidden="true"><Icon name="slip" />{text}</b>
       {/if}

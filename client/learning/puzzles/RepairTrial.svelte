@@ -40,11 +40,15 @@
     intro={m.puzzle_rematch()}
   >
     {#snippet verdict()}
-      {#if isBroken}{@render failure()}
-      {:else}{m.puzzle_attack_fails()}{/if}
+      {#if isBroken}
+        {@render failure()}
+      {:else}
+        {m.puzzle_attack_fails()}
+      {/if}
     {/snippet}
     {#snippet onward()}
-      {#if isBroken}{@render another()}
+      {#if isBroken}
+        {@render another()}
       {:else}
         <button class="button" onclick={() => (stage = 'attack')}>{m.puzzle_repair_attack()}</button>
         {#if !search.failed}

@@ -107,12 +107,16 @@
 </script>
 
 <div
-  class="screen"
-  class:wide={isWide}
-  class:fitted={(isFitted || isTight) && isPlaying && !isSideways}
-  class:playing={isPlaying}
-  class:planned={code}
-  class:sideways={isSideways}
+  class={[
+    'screen',
+    {
+      wide: isWide,
+      fitted: (isFitted || isTight) && isPlaying && !isSideways,
+      playing: isPlaying,
+      planned: code,
+      sideways: isSideways,
+    },
+  ]}
 >
   <!-- The words come first, so that Tab leads from the heading to the board. -->
   <div class={['say', { 'stack-2': !isPlaying }]} bind:this={text}>
@@ -135,7 +139,9 @@
       {@render picture?.()}
     </div>
   {/if}
-  {#if code}<div class="code"><PlanCard {...code} folded={isPlaying && !laptop.current} /></div>{/if}
+  {#if code}
+    <div class="code"><PlanCard {...code} folded={isPlaying && !laptop.current} /></div>
+  {/if}
   <div class="actions" bind:this={bar}>{@render actions()}</div>
 </div>
 

@@ -22,9 +22,13 @@
   </label>
 {/if}
 <div class="no-gap" role="status">
-  {#if search.failed}<Note tone="bad">{m.puzzle_search_failed()}</Note>
-  {:else if found?.kind === 'none'}<Note tone="good">{unbroken({ count: found.searched })}</Note>
-  {:else if found?.kind === 'limit'}<Note>{undecided({ count: found.searched })}</Note>{/if}
+  {#if search.failed}
+    <Note tone="bad">{m.puzzle_search_failed()}</Note>
+  {:else if found?.kind === 'none'}
+    <Note tone="good">{unbroken({ count: found.searched })}</Note>
+  {:else if found?.kind === 'limit'}
+    <Note>{undecided({ count: found.searched })}</Note>
+  {/if}
 </div>
 
 <style>

@@ -31,12 +31,20 @@
 </script>
 
 {#snippet otherwise()}
-  {#if children}{@render children()}
-  {:else if presenter?.WitnessGames && generated?.explanation.witnesses}<presenter.WitnessGames question={generated} />
-  {:else if presenter?.Table && generated && !hasTable}<presenter.Table question={generated} />{/if}
+  {#if children}
+    {@render children()}
+  {:else if presenter?.WitnessGames && generated?.explanation.witnesses}
+    <presenter.WitnessGames question={generated} />
+  {:else if presenter?.Table && generated && !hasTable}
+    <presenter.Table question={generated} />
+  {/if}
 {/snippet}
 
-{#if presenter?.Consequence && generated && !hasPair && answer !== null && presenter.hasConsequence?.(generated, answer)}
-  {@const letter = lettered ? optionLabel(protocols, generated, answer) : null}
+{#if
+  presenter?.Consequence && generated && !hasPair && answer !== null && presenter.hasConsequence?.(generated, answer)
+}
+  {const letter = $derived(lettered ? optionLabel(protocols, generated, answer) : null)}
   <presenter.Consequence question={generated} {answer} {letter} {otherwise} />
-{:else}{@render otherwise()}{/if}
+{:else}
+  {@render otherwise()}
+{/if}

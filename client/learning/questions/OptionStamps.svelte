@@ -38,12 +38,12 @@
   });
 </script>
 
-<ul aria-label={m.question_options()} class:written style:--columns={columns}>
+<ul aria-label={m.question_options()} class={{ written }} style:--columns={columns}>
   {#each options as { id, ...face }, i (id)}
-    {@const text = isOwn(question) && question.rich ? question.options[i]?.text : undefined}
-    {@const letter = lettered ? optionLabel(protocols, question, id) : ''}
-    {@const isRight = id === key || alsoRight.includes(id)}
-    {@const mark = isRight ? m.question_mark_key() : id === picked && !onpick ? m.question_mark_yours() : ''}
+    {const text = $derived(isOwn(question) && question.rich ? question.options[i]?.text : undefined)}
+    {const letter = $derived(lettered ? optionLabel(protocols, question, id) : '')}
+    {const isRight = $derived(id === key || alsoRight.includes(id))}
+    {const mark = $derived(isRight ? m.question_mark_key() : id === picked && !onpick ? m.question_mark_yours() : '')}
     <li>
       <Stamp
         title=""
@@ -64,7 +64,9 @@
           </span>
           {#if key !== undefined && mark !== ''}<Icon name={isRight ? 'check' : 'close'} />{/if}
         </span>
-        {#if face.notebook}<div aria-hidden="true"><Notebook lines={face.notebook} /></div>{/if}
+        {#if face.notebook}
+          <div aria-hidden="true"><Notebook lines={face.notebook} /></div>
+        {/if}
       </Stamp>
       {#if text !== undefined && hasFormula(text)}
         <!-- A button hides its MathML from screen readers. -->

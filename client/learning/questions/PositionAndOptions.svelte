@@ -13,9 +13,7 @@
   let { question, own = false, fillsPage, children }: Props = $props();
 </script>
 
-<div class="stack-3 one-column" class:fills={fillsPage}>
-  <PositionView {question} {own} />{@render children()}
-</div>
+<div class={['stack-3 one-column', { fills: fillsPage }]}><PositionView {question} {own} />{@render children()}</div>
 
 <style>
   @media (max-height: 500px) and (orientation: landscape) {

@@ -25,17 +25,15 @@
 </script>
 
 <div class="position stack-2 one-column">
-  <p class="row-2">
-    <Badge {seat} /><span>{sentences(setting)}</span>
-  </p>
+  <p class="row-2"><Badge {seat} /><span>{sentences(setting)}</span></p>
   {#if past.length > 0}
     <ol>
       {#each past as entry, index (index)}
-        <li class:received={entry.from !== undefined}>
+        <li class={{ received: entry.from !== undefined }}>
           <span class="number muted" aria-hidden="true">{index + 1}</span>
           {#if wayOf(entry) !== ''}<span class="way">{capitalised(wayOf(entry))}</span>{/if}
           <span class="face">
-            <b class:struck={entry.burnt}>{entry.title}</b> <span class="detail">{entry.detail}</span>
+            <b class={{ struck: entry.burnt }}>{entry.title}</b> <span class="detail">{entry.detail}</span>
           </span>
         </li>
       {/each}

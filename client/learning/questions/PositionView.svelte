@@ -30,7 +30,7 @@
 {:else if !isOwn(question)}
   <WithAnyProtocol of={named}>
     {#snippet children({ presenter }: BasePageProtocol)}
-      {@const picture = presenter?.pictureOf?.(question)}
+      {const picture = $derived(presenter?.pictureOf?.(question))}
       {#if picture}<PositionBoard {picture} />{:else if presenter?.Position}<presenter.Position {question} />{/if}
     {/snippet}
   </WithAnyProtocol>

@@ -82,8 +82,7 @@
   {#if confirms && selected === null}
     <div class="line-2">
       <button
-        class="button confirmer"
-        class:primary={chosen !== null}
+        class={['button confirmer', { primary: chosen !== null }]}
         type="button"
         aria-disabled={chosen === null}
         bind:this={confirmer}
@@ -101,10 +100,11 @@
   <div class="stack-2 one-column">
     <div class="result stack-2" role="status" bind:this={result}>
       {#if keyed !== null && right !== undefined && answer !== null}
-        {#if rights.includes(answer)}<p class="bold right">{m.question_right()}</p>
-        {:else}<p class="bold">
-            {m.question_wrong()}{sentenceGap()}<span class="hidden">{optionSpeech(right)}</span>
-          </p>{/if}
+        {#if rights.includes(answer)}
+          <p class="bold right">{m.question_right()}</p>
+        {:else}
+          <p class="bold">{m.question_wrong()}{sentenceGap()}<span class="hidden">{optionSpeech(right)}</span></p>
+        {/if}
         <div class="breaks"><AnswerText of={keyed} text={explanationWords(protocols, keyed)} /></div>
         {#if belief !== ''}<p class="muted">{belief}</p>{/if}
         {#if 'corrections' in keyed}<p class="muted">{m.own_question_was_corrected()}</p>{/if}

@@ -83,8 +83,8 @@
       >
         <legend class="muted small">{m.own_question_options()}</legend>
         {#each asked.options as { id, text: option }, i (id)}
-          {@const letter = optionLetter(asked, id)}
-          {@const optionFault = isChecked || option !== '' ? (faults.options[i] ?? null) : null}
+          {const letter = $derived(optionLetter(asked, id))}
+          {const optionFault = $derived(isChecked || option !== '' ? (faults.options[i] ?? null) : null)}
           <div class="row-2">
             <label class="option bold">
               <input
@@ -149,9 +149,11 @@
         onchange={({ currentTarget }) => setConcept(currentTarget.value)}
       >
         <option value="">{m.own_question_no_concept()}</option>
-        {#each conceptsOf(protocolIn(protocols, of).outline) as concept (concept)}<option value={concept}>
+        {#each conceptsOf(protocolIn(protocols, of).outline) as concept (concept)}
+          <option value={concept}>
             {conceptWords(concept)}
-          </option>{/each}
+          </option>
+        {/each}
       </select>
     </div>
   </div>
@@ -161,7 +163,9 @@
     <PositionView question={asked} />
     <!-- The options repeat the fields, so they would only add stops for the keyboard. -->
     <div inert><OptionStamps question={asked} key={asked.key} /></div>
-    {#if explanation !== ''}<div><AnswerText of={asked} text={explanation} /></div>{/if}
+    {#if explanation !== ''}
+      <div><AnswerText of={asked} text={explanation} /></div>
+    {/if}
   </div>
 </div>
 

@@ -202,13 +202,11 @@
       </p>
     </div>
   {/each}
-  {#if fault !== null}<p
-      class="fault-text small"
-      role="alert"
-      {@attach (note: HTMLElement) => note.scrollIntoView({ block: 'center' })}
-    >
+  {#if fault !== null}
+    <p class="fault-text small" role="alert" {@attach (note: HTMLElement) => note.scrollIntoView({ block: 'center' })}>
       {fault}
-    </p>{/if}
+    </p>
+  {/if}
   <p class="line-1">
     <button class="button plain" type="button" onclick={() => chooser?.click()}>{m.picture_add()}</button>
     {#if passedOver.length > 0}

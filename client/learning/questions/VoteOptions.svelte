@@ -28,7 +28,7 @@
   {#snippet below(id)}
     <div class="tallies small">
       {#each rounds as { name, tally, total } (name)}
-        {@const count = tally[id] ?? 0}
+        {const count = $derived(tally[id] ?? 0)}
         <span class="muted">{name}</span>
         <b>{count}</b>
         <span class="bar" style:width="{(100 * count) / Math.max(1, total)}%"></span>

@@ -83,8 +83,8 @@
 </script>
 
 {#if test === 'safety' && win !== null}
-  {@const split = new PuzzleAttack(board, attack, [...played, ...win])}
-  {@const fault = { line: kit.lineAtFault(design, attack, split.moves), goal: 'split' as const }}
+  {const split = $derived(new PuzzleAttack(board, attack, [...played, ...win]))}
+  {const fault = $derived({ line: kit.lineAtFault(design, attack, split.moves), goal: 'split' as const })}
   <FilmScreen
     kit={board}
     {heading}
@@ -96,13 +96,13 @@
     isNarrated
     isSteady
   >
-    {#snippet verdict()}<Note tone="bad">
-        <b>{words.split()}</b>{sentenceGap()}{designFaultWords(kit, design, fault)}
-      </Note>{/snippet}
+    {#snippet verdict()}
+      <Note tone="bad"><b>{words.split()}</b>{sentenceGap()}{designFaultWords(kit, design, fault)}</Note>
+    {/snippet}
     {#snippet onward()}{@render lost(fault, split)}{/snippet}
   </FilmScreen>
 {:else if test === 'liveness' && (isLive || liveness.win !== null)}
-  {@const fault = { line: kit.lineAtFault(design, outage, liveness.win ?? []), goal: 'outage' as const }}
+  {const fault = $derived({ line: kit.lineAtFault(design, outage, liveness.win ?? []), goal: 'outage' as const })}
   <FilmScreen
     kit={board}
     {heading}
@@ -112,8 +112,11 @@
     intro={words.outage()}
   >
     {#snippet verdict()}
-      {#if isLive}<Note tone="good">{words.survives(down)}</Note>
-      {:else}<Note tone="bad"><b>{words.stuck()}</b>{sentenceGap()}{designFaultWords(kit, design, fault)}</Note>{/if}
+      {#if isLive}
+        <Note tone="good">{words.survives(down)}</Note>
+      {:else}
+        <Note tone="bad"><b>{words.stuck()}</b>{sentenceGap()}{designFaultWords(kit, design, fault)}</Note>
+      {/if}
     {/snippet}
     {#snippet onward()}{#if isLive}{@render won()}{:else}{@render lost(fault, null)}{/if}{/snippet}
   </FilmScreen>
@@ -123,7 +126,9 @@
     {#if test === 'safety' && (isSafe || isUndecided)}
       <p class="small muted">{words.searched(attack)}</p>
       {#if isSafe}<p>{words.safe()}</p>{/if}
-    {:else if search.result?.undo}<p>{m.sandbox_undo({ count: search.result.undo })}</p>{/if}
+    {:else if search.result?.undo}
+      <p>{m.sandbox_undo({ count: search.result.undo })}</p>
+    {/if}
     {#snippet actions()}
       <button class="button" onclick={onleave}>{m.sandbox_back()}</button>
       {#if test === 'safety' && (isSafe || liveness.win !== null)}

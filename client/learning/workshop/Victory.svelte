@@ -41,11 +41,9 @@
   <div class="picture" role="img" aria-label={m.victory_picture()}>
     <Board far={['A1', 'A3']} near={['A2']} sky={dawn.sky}>
       {#snippet ground(layout)}
-        {#each dawn.waves as wave (wave.hour)}<Charge
-            battle={wave}
-            field={chargeGroundOf(layout)}
-            charging={wave.charging}
-          />{/each}
+        {#each dawn.waves as wave (wave.hour)}
+          <Charge battle={wave} field={chargeGroundOf(layout)} charging={wave.charging} />
+        {/each}
       {/snippet}
     </Board>
   </div>
@@ -63,7 +61,7 @@
                 <svg viewBox="0 0 50 44" aria-hidden="true">
                   <path d="M1 6v32a24 5 0 0 0 48 0V6A24 5 0 0 0 1 6a24 5 0 0 0 48 0" />
                 </svg>
-                <b class:fault-text={buyer !== buyers[0]}>{buyer()}</b>
+                <b class={{ 'fault-text': buyer !== buyers[0] }}>{buyer()}</b>
               </dd>
             {/each}
           </div>

@@ -102,9 +102,11 @@
 
 {#snippet stars()}<Stars earned={bench.stars} labels={{ par: m.workshop_star_par({ par: task.par }) }} />{/snippet}
 
-{#snippet startOver()}<SureButton sure={m.workshop_again_sure()} onsure={again}>
+{#snippet startOver()}
+  <SureButton sure={m.workshop_again_sure()} onsure={again}>
     {m.workshop_again()}
-  </SureButton>{/snippet}
+  </SureButton>
+{/snippet}
 
 {#snippet notes()}
   {#each task.notes(bench.design) as note (note)}<p>{note}</p>{/each}
@@ -115,16 +117,16 @@
   {#if stage === 'battle'}
     <Battle {kit} design={bench.design} {attack} down={task.down} onwon={win} onleave={() => (stage = 'edit')}>
       {#snippet lost(shown, split)}
-        {#if split !== null && kit.board.redefinesChosen?.(attack) !== true && !homework}<ReplayLink
-            attempt={split}
-            {id}
-            {title}
-          />{/if}
+        {#if split !== null && kit.board.redefinesChosen?.(attack) !== true && !homework}
+          <ReplayLink attempt={split} {id} {title} />
+        {/if}
         <button class="button primary" onclick={() => repair(shown)}>{m.puzzle_repair()}</button>
       {/snippet}
-      {#snippet won()}<button class="button primary" onclick={() => (stage = 'won')}>
+      {#snippet won()}
+        <button class="button primary" onclick={() => (stage = 'won')}>
           {m.workshop_victory()}
-        </button>{/snippet}
+        </button>
+      {/snippet}
     </Battle>
   {:else if stage === 'won' && task.built && !homework}
     <Victory
@@ -143,10 +145,12 @@
     <Screen heading={task.built?.(bench.design) ?? m.workshop_challenge_won()} {code}>
       {@render stars()}
       {@render notes()}
-      {#snippet actions()}{#if homework}{@render homework.leave()}{:else}<NextInCourse after={id} />{/if}{/snippet}
+      {#snippet actions()}
+        {#if homework}{@render homework.leave()}{:else}<NextInCourse after={id} />{/if}
+      {/snippet}
     </Screen>
   {:else}
-    {@const { seed, draft, battles } = bench.work}
+    {const { seed, draft, battles } = $derived(bench.work)}
     <!-- Starting over removes the focused button, so the screen is recreated and takes the focus. -->
     {#key seed}
       <Screen heading={m.workshop_goal()} isWide>
@@ -165,12 +169,14 @@
           {markOf}
           onpick={write}
         />
-        {#if Object.keys(draft).length > 0}<p>
+        {#if Object.keys(draft).length > 0}
+          <p>
             {@render startOver()}
-          </p>{/if}
+          </p>
+        {/if}
         {#snippet actions()}
           <button class="button" onclick={hint}>{m.puzzle_hint()}</button>
-          <button class="button" class:primary={bench.blanks.length === 0} onclick={face}>
+          <button class={['button', { primary: bench.blanks.length === 0 }]} onclick={face}>
             {bench.blanks.length === 0 ? m.workshop_face() : m.workshop_blanks({ count: bench.blanks.length })}
           </button>
         {/snippet}

@@ -43,9 +43,9 @@
 </script>
 
 {#if places.length > 0}
-  <div class="back-links" class:several={places.length > 1}>
+  <div class={['back-links', { several: places.length > 1 }]}>
     {#each places as place (recentPlacePath(place))}
-      {@const all = place.kind === 'desk' && led.length > 1}
+      {const all = $derived(place.kind === 'desk' && led.length > 1)}
       <a class="row-2" href={withBase(all ? '/desk' : recentPlacePath(place))}>
         <Icon name={ICONS[place.kind]} />{all ? m.desk_back_mine() : backLinkWords(place)}
       </a>

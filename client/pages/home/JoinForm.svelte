@@ -104,7 +104,7 @@
 
 {#snippet offer()}
   {#if card !== null && homework !== undefined}
-    {@const view = { code: card.code, homework }}
+    {const view = $derived({ code: card.code, homework })}
     <div class="full-row">
       <Later
         part={() => import('../../class/student/HomeworkList.svelte')}
@@ -136,7 +136,7 @@
     note={isQuestioned ? 'way-back' : null}
   />
   {#if isQuestioned && target !== null}
-    {@const { of, code: wanted } = target}
+    {const { of, code: wanted } = $derived(target)}
     <Later part={() => import('../../game/room/joining/AdmissionRequest.svelte')}>
       {#snippet children(AdmissionRequest)}
         <AdmissionRequest
@@ -152,12 +152,7 @@
   {#if backoff.again !== null}
     <JoinRetryNotice again={backoff.again} />
   {:else if !isQuestioned || questions.current?.code === 'which-student'}
-    <button
-      class="button"
-      class:full-row={isQuestioned}
-      class:primary={code.trim() !== ''}
-      aria-disabled={backoff.busy}
-    >
+    <button class={['button', { 'full-row': isQuestioned, primary: code.trim() !== '' }]} aria-disabled={backoff.busy}>
       {backoff.busy ? m.join_joining() : m.tidy_join()}
     </button>
   {/if}

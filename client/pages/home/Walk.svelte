@@ -44,7 +44,7 @@
   <Messenger {army} x={here.x} y={here.y} />
 {/if}
 {#if !captured || way.current === 1}
-  <g class="plate" class:captured transform="translate({plateAt.x} {plateAt.y})">
+  <g class={['plate', { captured }]} transform="translate({plateAt.x} {plateAt.y})">
     <rect x={-width / 2} y="-11" {width} height="22" rx="3" />
     <text y="4.6">{plate}</text>
   </g>

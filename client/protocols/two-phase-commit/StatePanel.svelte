@@ -9,6 +9,6 @@
   const outcome = $derived(outcomeOf(referee()));
 </script>
 
-<p class="card pad-4 bold" class:fault-text={outcome === 'broken'}>
+<p class={['card pad-4 bold', { 'fault-text': outcome === 'broken' }]}>
   {m.tpc_so_far({ outcome: commitOutcomeWords(outcome) })}
 </p>

@@ -29,11 +29,7 @@
     </DebriefBar>
     <h1 class="hidden" {@attach follow}>{m.replay_page({ name })}</h1>
   {/snippet}
-  {#snippet children(session)}<FollowReplay
-      {debrief}
-      {session}
-      name={withFortName(name, session)}
-      {onsay}
-      {onleave}
-    />{/snippet}
+  {#snippet children(session)}
+    <FollowReplay {debrief} {session} name={withFortName(name, session)} {onsay} {onleave} />
+  {/snippet}
 </OpenDebrief>

@@ -38,12 +38,13 @@
   <p class="note stack-3 waiting-note" role="status">{m.replay_opening()}</p>
 {:then it}
   {#if it.state === 'open'}
-    {@const {
+    {const {
       protocol: { road },
       record,
-    } = it.session}
+    } = $derived(it.session)}
     <WithProtocol of={record.header} full>
-      {#if road === undefined}{@render present(it.session)}
+      {#if road === undefined}
+        {@render present(it.session)}
       {:else}
         {@render above?.()}
         <div class="night page-body medium"><road.Result night={it.session} onopen={onfort} /></div>
@@ -51,7 +52,8 @@
     </WithProtocol>
   {:else}
     <div class="note stack-3 waiting-note" role="alert">
-      {#if it.state === 'flawed'}<FlawNote flaw={it.flaw} />
+      {#if it.state === 'flawed'}
+        <FlawNote flaw={it.flaw} />
       {:else}
         <p>{refusalWords(it.refusal)}</p>
         <button class="button" onclick={() => (found = open())}>{m.keep_again()}</button>

@@ -53,8 +53,11 @@
   {@render present(session)}
 {:else if fort === null}
   <div class="page-body medium stack-4 one-column" bind:this={root}>
-    {#if session.kind === 'own'}<road.Known log={session.log} {onopen} />
-    {:else}<road.Result night={session} {onopen} />{/if}
+    {#if session.kind === 'own'}
+      <road.Known log={session.log} {onopen} />
+    {:else}
+      <road.Result night={session} {onopen} />
+    {/if}
     <div class="wrap-2 screen-only">
       {@render actions?.()}
       {#if session.kind === 'record'}
@@ -74,8 +77,11 @@
     {#await fortSession(protocols, session, fort)}
       <p class="muted waiting-note" role="status">{m.replay_opening()}</p>
     {:then game}
-      {#if game === null}<p class="waiting-note" role="alert">{m.fort_unknown()}</p>
-      {:else}<WithViewer of={settingOf(game)}>{@render present(game)}</WithViewer>{/if}
+      {#if game === null}
+        <p class="waiting-note" role="alert">{m.fort_unknown()}</p>
+      {:else}
+        <WithViewer of={settingOf(game)}>{@render present(game)}</WithViewer>
+      {/if}
     {:catch}
       <p class="fault-text waiting-note" role="alert">{m.replay_failed()}</p>
     {/await}

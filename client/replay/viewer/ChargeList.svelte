@@ -33,7 +33,7 @@
   <ul class="tiles">
     {#each some as { kind, words, rule, severity, seqs, sequels, isBlamed, isOwn }, i (i)}
       <!-- Explain each rule once, and skip the reader's own mistakes, which their own verdict has explained already. -->
-      {@const explains = some.findIndex((one) => one.rule === rule) === i && !(showsId && isOwn)}
+      {const explains = $derived(some.findIndex((one) => one.rule === rule) === i && !(showsId && isOwn))}
       <li class="charge stack-3">
         {#if kind === 'safe'}<Icon name="check" />{:else}<RuleMark {rule} {severity} />{/if}
         <div class="stack-1">
@@ -52,12 +52,13 @@
             {#if kind === 'rain'}
               <span>{m.verdict_rain()}</span>
             {:else}
-              <b class:fault-text={severity === 'unsafe'}>{SEVERITIES[severity].word()}</b>
+              <b class={{ 'fault-text': severity === 'unsafe' }}>{SEVERITIES[severity].word()}</b>
               <span>{SEVERITIES[severity].means()}</span>
             {/if}
             {#if isBlamed}<b class="fault-text">{m.verdict_blamed()}</b>{/if}
           </p>
-          {#if explains}<dl>
+          {#if explains}
+            <dl>
               {#if kind !== 'rain'}
                 <dt class="muted">{m.label_done()}</dt>
                 <dd>{ruleWords(rule, 'done')}</dd>
@@ -70,7 +71,8 @@
                 <dt class="muted">{m.label_sequels()}</dt>
                 <dd>{listed(sequels.map((id) => m.dawn_quoted({ letter: ruleWords(id) })))}</dd>
               {/if}
-            </dl>{/if}
+            </dl>
+          {/if}
         </div>
       </li>
     {/each}

@@ -47,10 +47,12 @@
   });
 </script>
 
-{#if printed.current && !veiled}<div class="pad-4">
+{#if printed.current && !veiled}
+  <div class="pad-4">
     <RecordDiagram {index} names={cast.names} {filter} across />
-  </div>{/if}
-<div class="panel" class:screen-only={!veiled}>
+  </div>
+{/if}
+<div class={['panel', { 'screen-only': !veiled }]}>
   {#if isZoomed}
     <ScrollingDiagram
       bind:this={diagram}
@@ -62,7 +64,9 @@
       filter={passed}
       {onpick}
     />
-  {:else}<OverviewDiagram {index} seq={head.seq} moment={head.moment} {veiled} filter={passed} {onpick} />{/if}
+  {:else}
+    <OverviewDiagram {index} seq={head.seq} moment={head.moment} {veiled} filter={passed} {onpick} />
+  {/if}
   <div class="tools screen-only">
     <button class="button plain" onclick={() => (isZoomed = !isZoomed)}>
       <Icon name={isZoomed ? 'shrink' : 'enlarge'} />{isZoomed ? m.diagram_whole() : m.diagram_zoom()}

@@ -113,7 +113,7 @@
 
 {#snippet above(room: number, slack: number)}
   <!-- Plain rows collapse to leave room for letters or the attack. Rows with a verdict may use most of that room. -->
-  {@const kept = battle === null ? SLIP * Math.max(1, Math.min(2, longest)) : FLOOR}
+  {const kept = $derived(battle === null ? SLIP * Math.max(1, Math.min(2, longest)) : FLOOR)}
   {@render table?.(room - kept, onstage.length > 0 ? kept - SLIP : kept + slack)}
 {/snippet}
 

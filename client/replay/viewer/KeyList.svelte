@@ -21,10 +21,14 @@
 </script>
 
 <dl>
-  {#if hasPresenter}<dt><kbd>B</kbd></dt>
-    <dd>{m.debrief_rejoin()}</dd>{/if}
-  {#each LINES as [keys, words] (keys)}<dt><kbd>{keys}</kbd></dt>
-    <dd>{words()}</dd>{/each}
+  {#if hasPresenter}
+    <dt><kbd>B</kbd></dt>
+    <dd>{m.debrief_rejoin()}</dd>
+  {/if}
+  {#each LINES as [keys, words] (keys)}
+    <dt><kbd>{keys}</kbd></dt>
+    <dd>{words()}</dd>
+  {/each}
 </dl>
 
 <style>

@@ -14,11 +14,12 @@
   const { words } = viewerProtocol();
 </script>
 
-{#if letters.length === 0}<p class="muted">{m.replay_no_letters()}</p>
+{#if letters.length === 0}
+  <p class="muted">{m.replay_no_letters()}</p>
 {:else}
   <ul class="stack-1" aria-label={m.replay_show_letters()}>
     {#each letters as one (roadLetterKey(one))}
-      {@const { letter, fate, copies = 1 } = one}
+      {const { letter, fate, copies = 1 } = $derived(one)}
       <li>
         <svelte:element
           this={onpick ? 'button' : 'p'}

@@ -15,9 +15,9 @@
     aria-label={m.line_pick()}
     bind:value={() => analysis.game, (game: GameAnalysis['game']) => analysis.switchTo(game)}
   >
-    {#each games as game (game)}<option value={game}>
-        {analysis.nameOf(game, cast)}{analysis.hidesFuture ? '' : ` · ${game.result(cast)}`}
-      </option>{/each}
+    {#each games as game (game)}
+      <option value={game}>{analysis.nameOf(game, cast)}{analysis.hidesFuture ? '' : ` · ${game.result(cast)}`}</option>
+    {/each}
   </select>
 {/if}
 

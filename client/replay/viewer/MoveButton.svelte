@@ -56,14 +56,20 @@
   <span class="seq" aria-hidden="true">{index || ''}</span>
   {#if seat !== null}<Badge {seat} size="1.25rem" />{/if}
   <span class="words breaks">
-    {#if brief === null}{sentence}{#if isBlamed}<b class="warn">{m.move_blamed()}</b>{/if}
-    {:else}<span aria-hidden="true">{brief}</span><span class="hidden">{sentence}</span>{/if}
+    {#if brief === null}
+      {sentence}{#if isBlamed}<b class="warn">{m.move_blamed()}</b>{/if}
+    {:else}
+      <span aria-hidden="true">{brief}</span><span class="hidden">{sentence}</span>
+    {/if}
     {#if line.replaces}<i>{m.move_changed()}</i>{/if}
   </span>
   {#each signs as { icon = 'warn', words }, n (n)}
     <span class={['sign', icon]}>
-      {#if icon === 'diamond'}<svg class="icon" aria-hidden="true"><use href="#lozenge" /></svg>
-      {:else}<Icon name={icon} />{/if}
+      {#if icon === 'diamond'}
+        <svg class="icon" aria-hidden="true"><use href="#lozenge" /></svg>
+      {:else}
+        <Icon name={icon} />
+      {/if}
       {#if event !== undefined}<span class="hidden">{cast.sentence(words(cast))}</span>{/if}
     </span>
   {/each}

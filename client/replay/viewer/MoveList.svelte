@@ -109,8 +109,8 @@
 </script>
 
 {#snippet shown(move: ListedMove)}
-  {@const { index, line, round, opensRound } = move}
-  {@const result = round && opensRound ? (resultOf?.(round) ?? null) : null}
+  {const { index, line, round, opensRound } = $derived(move)}
+  {const result = $derived(round && opensRound ? (resultOf?.(round) ?? null) : null)}
   <MoveButton {position} {move} isCurrent={index === current} veiled={led} {result} onkeydown={press} />
   {#each line.dropped ?? [] as one (one)}
     <p class="note breaks"><s>{analysis.played.words(one, as, cast)}</s> <i>{m.move_dropped()}</i></p>
@@ -137,7 +137,7 @@
         style:--officer={round && `var(--army-${cast.army(round.officer)}, var(--ink-2))`}
       >
         {#if round !== null}
-          <p class="number" class:now={isSameRound(round, moves[current]?.round ?? null)}>
+          <p class={['number', { now: isSameRound(round, moves[current]?.round ?? null) }]}>
             <span aria-hidden="true">#{round.n}</span><span class="hidden">{m.move_round({ n: round.n })}</span>
           </p>
         {/if}

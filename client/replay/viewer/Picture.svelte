@@ -31,19 +31,17 @@
 </script>
 
 <div class="pictures">
-  {#if shown !== 'diagram' || whole === null}<div class="field">
+  {#if shown !== 'diagram' || whole === null}
+    <div class="field">
       <PositionBoard {position} {analysis} {only} />
-    </div>{/if}
+    </div>
+  {/if}
   {#if shown !== 'board' && whole !== null}
-    <div class="chart" class:veiled>
+    <div class={['chart', { veiled }]}>
       <Later part={() => import('./DiagramPanel.svelte')}>
-        {#snippet children(Panel)}{#key whole}<Panel
-              session={whole}
-              {head}
-              {veiled}
-              {name}
-              bind:exports
-            />{/key}{/snippet}
+        {#snippet children(Panel)}
+          {#key whole}<Panel session={whole} {head} {veiled} {name} bind:exports />{/key}
+        {/snippet}
       </Later>
     </div>
   {/if}

@@ -31,8 +31,11 @@
 
 <div class="player" role="group" aria-label={m.replay_stage()}>
   <div class="picture">
-    {#if picture}{@render picture()}
-    {:else}<PositionBoard {position} still={!controls} />{/if}
+    {#if picture}
+      {@render picture()}
+    {:else}
+      <PositionBoard {position} still={!controls} />
+    {/if}
   </div>
   <div class="helm">
     <div class="told">

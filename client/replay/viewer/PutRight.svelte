@@ -30,17 +30,17 @@
 </script>
 
 {#snippet side(heading: string, shown: ReplayedGame, about: string)}
-  {@const { session } = shown}
+  {const { session } = $derived(shown)}
   <section>
     <header class="breaks">
       <h2>
         {heading}
-        <span class:fault-text={isBroken(shown)}>{resultOf(shown)}</span>
+        <span class={{ 'fault-text': isBroken(shown) }}>{resultOf(shown)}</span>
       </h2>
       <p class="muted">{about}</p>
     </header>
     {#if session.kind === 'record'}
-      {@const { index } = session}
+      {const { index } = $derived(session)}
       <div inert>
         <OverviewDiagram
           {index}

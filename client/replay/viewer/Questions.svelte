@@ -57,11 +57,14 @@
 
 {#if letter !== null}
   {#each fates as type (type)}
-    {@const action = { type, letter: letter.letter.id }}
-    {#if game.isOpen}<button class="button" onclick={() => run(() => analysis.play(action))}>{FATES[type]()}</button>
-    {:else}<button class="button question" onclick={() => run(() => analysis.ask(action))}>
+    {const action = $derived({ type, letter: letter.letter.id })}
+    {#if game.isOpen}
+      <button class="button" onclick={() => run(() => analysis.play(action))}>{FATES[type]()}</button>
+    {:else}
+      <button class="button question" onclick={() => run(() => analysis.ask(action))}>
         {letterQuestion(type, letter.letter, game, cast)}
-      </button>{/if}
+      </button>
+    {/if}
   {/each}
 {:else}
   {#each lines as line (line)}

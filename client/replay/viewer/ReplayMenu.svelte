@@ -93,15 +93,15 @@
   >
     <Icon name="menu" />
   </button>
-  <div class="items floating" class:open {id}>
+  <div class={['items floating', { open }]} {id}>
     {#if !wide}{@render viewpoint()}{/if}
     {#if !led}<LinePicker {analysis} />{/if}
     {#if onverdict}
       <button class="button" onclick={closing(onverdict)}><Icon name="rules" />{m.verdict_heading()}</button>
     {/if}
-    {#if onexport}<button class="button" onclick={closing(onexport)}>
-        <Icon name="screen" />{m.diagram_export()}
-      </button>{/if}
+    {#if onexport}
+      <button class="button" onclick={closing(onexport)}><Icon name="screen" />{m.diagram_export()}</button>
+    {/if}
     {@render actions?.()}
     {#if game.side !== null && !led}
       <SureButton deletes sure={m.keep_delete_sure()} onsure={closing(() => analysis.remove([game]))}>

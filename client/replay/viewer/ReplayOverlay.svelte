@@ -66,7 +66,9 @@
             {exit}
           />
         </WithViewer>
-      {:else}{@render note(m.replay_failed())}{/if}
+      {:else}
+        {@render note(m.replay_failed())}
+      {/if}
     {:catch}
       {@render note(m.replay_failed())}
     {/await}

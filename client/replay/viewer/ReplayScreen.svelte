@@ -257,11 +257,14 @@
 {/snippet}
 
 {#snippet moves()}
-  {#if analyser !== undefined && asking}{@render otherMoves(analyser)}
+  {#if analyser !== undefined && asking}
+    {@render otherMoves(analyser)}
   {:else if facts !== undefined && whole !== null && pseudocode.shown}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
     <section class="panel screen-only" aria-label={m.replay_pseudocode()} tabindex="0">
-      <Later part={facts}>{#snippet children(Facts)}<Facts index={whole.index} seq={head.seq} />{/snippet}</Later>
+      <Later part={facts}>
+        {#snippet children(Facts)}<Facts index={whole.index} seq={head.seq} />{/snippet}
+      </Later>
     </section>
   {/if}
   <div class="moves">
@@ -270,13 +273,15 @@
 {/snippet}
 
 {#snippet panel()}
-  {#if !isTabbed || view === 'moves'}{@render moves()}
+  {#if !isTabbed || view === 'moves'}
+    {@render moves()}
   {:else if view === 'letters'}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
     <section class="panel" aria-label={m.replay_show_letters()} tabindex="0">
       <PositionBoard {position} only="letters" analysis={analyser && analysis} />
     </section>
-  {:else if analyser !== undefined && asking && analysis.letter === null}{@render otherMoves(analyser)}
+  {:else if analyser !== undefined && asking && analysis.letter === null}
+    {@render otherMoves(analyser)}
   {:else}
     <div class="asked" role="group" aria-label={m.line_ask()}>
       {@render questions()}
@@ -348,7 +353,9 @@
       <Controls {position} {veiled} children={whole === null || isTabbed ? undefined : picker} />
       {#if isTabbed && views.length > 1}<ViewTabs {views} bind:view={() => view, openTab} />{/if}
     </div>
-    {#if printed.current && isJudged}<div class="pad-4 stack-3"><VerdictPanel {game} /></div>{/if}
+    {#if printed.current && isJudged}
+      <div class="pad-4 stack-3"><VerdictPanel {game} /></div>
+    {/if}
   </div>
 {/if}
 {#if dialog !== null}

@@ -48,7 +48,7 @@
     <h2>{sideLineQuestion(side, cast)}</h2>
     {#if (tellsAnswer || !withheld) && story !== null}
       <p>
-        <b class:fault-text={isBroken}>
+        <b class={{ 'fault-text': isBroken }}>
           {m.dawn_sentence({ words: game.result(cast) })}
         </b>{sentenceGap()}{caveat}{caveat && sentenceGap()}<span class="comparison">{comparison}</span>
       </p>
@@ -58,8 +58,9 @@
   {:else if story === null}
     <p>{game.failed ? m.replay_judge_failed() : m.judging_short()}</p>
   {:else}
-    <h2 class:fault-text={isBroken}>
-      {#if blamed === undefined}{game.result(cast)}
+    <h2 class={{ 'fault-text': isBroken }}>
+      {#if blamed === undefined}
+        {game.result(cast)}
       {:else}
         <button
           class="bare-button"

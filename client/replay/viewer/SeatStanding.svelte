@@ -17,9 +17,11 @@
 {#if !brief && (title !== '' || detail !== '')}
   <p class={['page', look]}>
     <span>{title}</span>
-    {#if detail !== ''}<span>
+    {#if detail !== ''}
+      <span>
         {#if label}<small>{label}</small>{/if} <b>{detail}</b>
-      </span>{/if}
+      </span>
+    {/if}
     {#if look === 'chosen' || look === 'conflict'}<span class="hidden">{m.replay_chosen()}</span>{/if}
   </p>
 {/if}

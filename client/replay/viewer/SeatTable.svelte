@@ -53,7 +53,9 @@
 </script>
 
 {#if rounds}
-  <Later part={rounds}>{#snippet children(Rounds)}<Rounds {play} {occasion} />{/snippet}</Later>
+  <Later part={rounds}>
+    {#snippet children(Rounds)}<Rounds {play} {occasion} />{/snippet}
+  </Later>
 {:else}
   <protocol.desk {play} act={() => Promise.resolve(null)} now={() => play.view.at} connected paused {past} />
 {/if}

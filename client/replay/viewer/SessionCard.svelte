@@ -86,12 +86,15 @@
 
 <li class="game card" {@attach watch}>
   <div class="picture small" aria-hidden="true">
-    {#if told.game && full.value?.thumbnail}<full.value.thumbnail game={told.game} />
-    {:else if game.protocol !== undefined}<p>{cast.title()}</p>{/if}
+    {#if told.game && full.value?.thumbnail}
+      <full.value.thumbnail game={told.game} />
+    {:else if game.protocol !== undefined}
+      <p>{cast.title()}</p>
+    {/if}
   </div>
   <div class="words stretched breaks">
     <h3 class="heading-4"><bdi>{title}</bdi></h3>
-    {#if result}<p class:fault-text={story?.headline.tone === 'broken'}>{result}</p>{/if}
+    {#if result}<p class={{ 'fault-text': story?.headline.tone === 'broken' }}>{result}</p>{/if}
     <p class="small quiet">
       {#if game.night?.stars && !game.night.replaced}<NightStars stars={game.night.stars} />{/if}
       {details.join(' · ')}

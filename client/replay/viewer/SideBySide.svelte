@@ -33,7 +33,8 @@
         {#await openRecord(protocols, text)}
           <p class="muted" role="status">{m.replay_opening()}</p>
         {:then opened}
-          {#if !opened.ok}<FlawNote flaw={opened.flaw} />
+          {#if !opened.ok}
+            <FlawNote flaw={opened.flaw} />
           {:else}
             {#key opened}
               <WithProtocol of={opened.session.record.header} full>

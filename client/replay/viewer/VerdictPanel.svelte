@@ -18,8 +18,11 @@
 
 {#if story !== null && verdict !== null}
   <p class="breaks">
-    {#if game.isOpen && story.upset !== 'broken'}{m.line_verdict_open()}
-    {:else}{sentences([followsPlan && m.replay_plan_followed(), ...story.cause.map(cast.sentence)])}{/if}
+    {#if game.isOpen && story.upset !== 'broken'}
+      {m.line_verdict_open()}
+    {:else}
+      {sentences([followsPlan && m.replay_plan_followed(), ...story.cause.map(cast.sentence)])}
+    {/if}
   </p>
   {#if followsPlan || !game.isPlain(cast)}<FactList facts={story.facts} />{/if}
   {#if !followsPlan && !game.isPlain(cast)}

@@ -20,7 +20,7 @@
 
 <div class="tabs screen-only" role="group" aria-label={m.replay_picture()}>
   {#each views as one (one)}
-    {@const [icon, name] = TABS[one]}
+    {const [icon, name] = $derived(TABS[one])}
     <button class="bare-button" aria-pressed={one === view} onclick={() => (view = one)}>
       <Icon name={icon} />{name()}
     </button>

@@ -94,15 +94,14 @@
   bind:clientHeight={height}
 >
   {#if scale > 0}
-    {@const viewBox = `${-right} ${-bottom} ${2 * right} ${2 * bottom}`}
-    {@const river = `M${-right - 9} 20Q${-right / 2} -20 -150 70T90 120T${right + 9} 40`}
+    {const viewBox = $derived(`${-right} ${-bottom} ${2 * right} ${2 * bottom}`)}
+    {const river = $derived(`M${-right - 9} 20Q${-right / 2} -20 -150 70T90 120T${right + 9} 40`)}
     <svg class="map" {viewBox} aria-hidden="true">
       <path class="bank" d={river} />
       <path class="river" d={river} />
-      {#each WOODS as [x, y], i (x)}<path
-          class="wood"
-          d={pineWoodPath({ x: 2 * x * right, y: 2 * y * bottom }, 12, i)}
-        />{/each}
+      {#each WOODS as [x, y], i (x)}
+        <path class="wood" d={pineWoodPath({ x: 2 * x * right, y: 2 * y * bottom }, 12, i)} />
+      {/each}
       {#each hills as { corners, camp }, i (i)}
         <Hill {corners} seed={7 + 14 * i} />
         <g transform="translate({camp.x + 12} {camp.y + 30}) scale(1.1)"><Camp army={i + 1} x={0} y={0} edged /></g>
@@ -112,13 +111,13 @@
       <g transform="scale(1.6)"><RedCamp x={0} y={0} label="" fallen={isTaken} /></g>
       <g transform="scale({ZOOM})">
         {#each waiting as { seat, hour } (seat)}
-          {@const { x, y } = field.gateOf(seat)}
+          {const { x, y } = $derived(field.gateOf(seat))}
           <g transform="translate({x} {y}) scale({field.size})">
             <Troops army={cast.army(seat)} turned={x > 0} massed {hour} />
           </g>
         {/each}
         {#each waves.slice(0, current + 1) as orders, i (i)}
-          {@const isAvenged = isTaken && takesCamp({ orders: waves.slice(i + 1).flat() })}
+          {const isAvenged = $derived(isTaken && takesCamp({ orders: waves.slice(i + 1).flat() }))}
           <Charge
             battle={{ won: battle.won, orders }}
             {field}

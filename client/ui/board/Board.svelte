@@ -145,8 +145,8 @@
       {@render ground?.(layout)}
     </Landscape>
     {#each reach < 0 ? [] : letters as flight (flight.key)}
-      {@const { x, y } = pointOnRoad(layout, flight.from, flight.to, Math.min(reach, flight.progress))}
-      {@const start = pointOnRoad(layout, flight.from, flight.to, 0)}
+      {const { x, y } = $derived(pointOnRoad(layout, flight.from, flight.to, Math.min(reach, flight.progress)))}
+      {const start = $derived(pointOnRoad(layout, flight.from, flight.to, 0))}
       <!-- A letter can animate its walk from the offset `--from-x`, `--from-y`. -->
       <div
         class="letter"
@@ -158,15 +158,19 @@
         {@render letter?.(flight)}
       </div>
     {/each}
-    <div class="over" class:queued={queue}>
+    <div class={['over', { queued: queue }]}>
       {#if table}
         <div class="table" bind:clientHeight={tableHeight}>{@render table(tableRoom, 1.5 * ridge)}</div>
-      {:else}{@render gates(far)}{/if}
+      {:else}
+        {@render gates(far)}
+      {/if}
       <div class="notes">{@render children?.()}</div>
       {#if !fog && near.length > 0}{@render gates(near)}{/if}
-      {#if queue}<div class="gates queues equal-columns">
+      {#if queue}
+        <div class="gates queues equal-columns">
           {#each far as seat (seat)}<div style:--sender={colourOf(seat)}>{@render queue(seat)}</div>{/each}
-        </div>{/if}
+        </div>
+      {/if}
     </div>
   </div>
   {#if !farOnly && (camp || !table) && near.length > 0}{@render camps(near)}{/if}

@@ -4,10 +4,9 @@
 </script>
 
 <g class="a{army}" transform="translate({x} {y})">
-  {#if edged}<path
-      class="rim"
-      d="M-41 0L-26 -18.7L-11 0ZM-70 10L-58 -5L-46 10ZM0 0V-77M0 -69.6h48l-9.6 16.2l9.6 16.2h-48z"
-    />{/if}
+  {#if edged}
+    <path class="rim" d="M-41 0L-26 -18.7L-11 0ZM-70 10L-58 -5L-46 10ZM0 0V-77M0 -69.6h48l-9.6 16.2l9.6 16.2h-48z" />
+  {/if}
   <path class="tent" d="M-41 0L-26 -18.7L-11 0ZM-70 10L-58 -5L-46 10Z" />
   <path class="door" d="M-26 -18.7L-29.3 0M-26 -18.7L-22.1 0M-58 -5L-60.6 10M-58 -5L-54.9 10" />
   <path class="pole" d="M0 0V-74.4" />

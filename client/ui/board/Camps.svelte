@@ -37,28 +37,38 @@
 </script>
 
 <ul
-  class="camps equal-columns"
-  class:many
-  class:compact
-  class:wide={room >= WIDE}
-  class:narrow={compact || room < NARROW_CAMP_WIDTH}
-  class:named={!isHeading && seats.some((seat) => cast.player(seat) !== null)}
+  class={[
+    'camps equal-columns',
+    {
+      many,
+      compact,
+      wide: room >= WIDE,
+      narrow: compact || room < NARROW_CAMP_WIDTH,
+      named: !isHeading && seats.some((seat) => cast.player(seat) !== null),
+    },
+  ]}
 >
   {#each seats as seat (seat)}
-    {@const name = seat === you ? m.board_you() : cast.player(seat)}
-    {@const absence = name === null ? null : absenceOf(seat)}
-    <li class:down={down.includes(seat)} data-seat={seat} style:--sender="var(--army-{cast.army(seat)}, var(--ink-2))">
+    {const name = $derived(seat === you ? m.board_you() : cast.player(seat))}
+    {const absence = $derived(name === null ? null : absenceOf(seat))}
+    <li
+      class={{ down: down.includes(seat) }}
+      data-seat={seat}
+      style:--sender="var(--army-{cast.army(seat)}, var(--ink-2))"
+    >
       <p class="name" data-cuts>
         <Badge {seat} />
-        <span class:hidden={(many || compact) && name === null}>
-          <b class:capital={name === null}>
+        <span class={{ hidden: (many || compact) && name === null }}>
+          <b class={{ capital: name === null }}>
             {#if absence !== null}<Icon name={absence === 'bot' ? 'bot' : 'offline'} />{/if}{name ?? cast.label(seat)}
           </b>
           {#if absence !== null}
-            <small class="absence small" class:hidden={many || isHeading}>
+            <small class={['absence small', { hidden: many || isHeading }]}>
               {absence === 'bot' ? m.lobby_bot_keeps() : m.lobby_away()}
             </small>
-          {:else if name !== null && !isHeading}<small class="muted small">{cast.seat(seat)}</small>{/if}
+          {:else if name !== null && !isHeading}
+            <small class="muted small">{cast.seat(seat)}</small>
+          {/if}
         </span>
         {#if name === null && !compact && room >= WIDE}<Term of={cast.term(seat)} />{/if}
         {#if down.includes(seat)}<span class="hidden">{m.raid_down()}</span>{/if}

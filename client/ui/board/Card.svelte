@@ -36,11 +36,15 @@
     aria-current={hinted ? 'step' : undefined}
     onclick={onpress}
   >
-    {@render face()}{#if picked !== undefined}<span class="tick"><Icon name="check" /></span>{/if}
+    {@render face()}{#if picked !== undefined}
+      <span class="tick"><Icon name="check" /></span>
+    {/if}
   </button>
 {:else}
   <p class={['face', look, { hinted }]}>
-    {#if label === undefined}{@render face()}{:else}
+    {#if label === undefined}
+      {@render face()}
+    {:else}
       <span class="hidden">{label}</span><span aria-hidden="true">{@render face()}</span>
     {/if}
   </p>

@@ -63,10 +63,10 @@
   <path class="rays" d={rays} transform="translate({red.x} {red.y})" fill="url(#{uid}-sun)" />
 {/if}
 {#each battle.orders.filter(({ fate }) => fate !== 'stays') as { seat, fate, hour } (seat)}
-  {@const { tip, transform, d, from, to, front } = attackFrom(seat)}
-  {@const repelled = fate === 'repelled' && !charging}
-  {@const army = cast.army(seat)}
-  {@const turned = from.x > red.x}
+  {const { tip, transform, d, from, to, front } = $derived(attackFrom(seat))}
+  {const repelled = $derived(fate === 'repelled' && !charging)}
+  {const army = $derived(cast.army(seat))}
+  {const turned = $derived(from.x > red.x)}
   <g {transform}>
     <path class={['arrow', `a${army}`, { repelled }]} {d} />
     {#if repelled && !massed}<path class="cross" d="M{tip - 16} -10l20 20m0 -20l-20 20" />{/if}

@@ -73,18 +73,23 @@
 {/snippet}
 
 <Board {far} near={[home]} you={seat} fog {down} {letters} {queue} {table} {grand} {redAt}>
-  {#snippet ground(layout)}{#if cunning}<Pickets {layout} {redAt} />{/if}{/snippet}
+  {#snippet ground(layout)}
+    {#if cunning}<Pickets {layout} {redAt} />{/if}
+  {/snippet}
   {#snippet camp(from)}
-    {@const [newest = { key: '', title: m.board_no_word(), look: 'blank' } as const] = pins(from)}
+    {const [newest = { key: '', title: m.board_no_word(), look: 'blank' } as const] = $derived(pins(from))}
     {#if !table && (!partial || newest.look !== 'blank')}{@render cards([newest])}{/if}
   {/snippet}
   {#snippet gate(from)}{@render cards(pins(from).slice(1))}{/snippet}
   {#snippet letter({ way, label, carries, to })}
     <div class={['walker small', way, { grand }]} aria-hidden="true">
-      {#if way === 'horse'}<Icon name="horse" />
-      {:else}<svg viewBox="-24 -24 48 48">
+      {#if way === 'horse'}
+        <Icon name="horse" />
+      {:else}
+        <svg viewBox="-24 -24 48 48">
           <Messenger army={cast.army(way === 'home' ? to : seat)} x={0} y={0} />
-        </svg>{/if}
+        </svg>
+      {/if}
       {#if label}<span>{label}</span>{:else if grand && carries}<span>{carries}</span>{/if}
     </div>
   {/snippet}

@@ -77,14 +77,17 @@
 
 <svg {width} {height} aria-hidden="true">
   <!-- The hachures fade into the paper on which the camps are written. -->
-  <linearGradient id={uid} x2="0" y2="1"><stop offset="0.1" /><stop offset="1" stop-opacity="0" /></linearGradient>
+  <linearGradient id={uid} x2="0" y2="1">
+    <stop offset="0.1" />
+    <stop offset="1" stop-opacity="0" />
+  </linearGradient>
   <clipPath id="{uid}-floor"><rect y={layout.foot ?? 0} {width} {height} /></clipPath>
   {#if floor.zoom > 0}
     <g class="floor" clip-path="url(#{uid}-floor)">
       <path class="bank" d={river} />
       <path class="river" d={river} />
       {#each WOODS as [x, y], i (x)}
-        {@const size = Math.min(1, 1.6 * scale) * floor.zoom}
+        {const size = $derived(Math.min(1, 1.6 * scale) * floor.zoom)}
         <path
           class="wood"
           transform="scale({size})"
@@ -106,8 +109,8 @@
   {/if}
   {#if ridge > 20}
     {#each [...layout.far, ...layout.near.slice(0, nearCamps)] as seat (seat)}
-      {@const { x, y } = gateOf(layout, seat)}
-      {@const [foot, size] = y > ridge ? [height - 18 * scale, 1.4] : [y - 13 * scale, 0.9]}
+      {const { x, y } = $derived(gateOf(layout, seat))}
+      {const [foot, size] = $derived(y > ridge ? [height - 18 * scale, 1.4] : [y - 13 * scale, 0.9])}
       <g transform="translate({x + 18 * scale} {foot}) scale({size * scale})">
         <Camp army={cast.army(seat)} x={0} y={0} edged />
       </g>

@@ -40,10 +40,12 @@
             </s>
           {/if}
           {#key entry}
-            <span class="entry" class:fresh={entry !== standing[i]}>
-              {#if entry === ''}<span class="hidden">{m.general_empty()}</span><span aria-hidden="true">
-                  –
-                </span>{:else}{entry}{/if}
+            <span class={['entry', { fresh: entry !== standing[i] }]}>
+              {#if entry === ''}
+                <span class="hidden">{m.general_empty()}</span><span aria-hidden="true">–</span>
+              {:else}
+                {entry}
+              {/if}
             </span>
           {/key}
         </dd>

@@ -25,8 +25,7 @@
 >
   <p class="sender" data-cuts>
     {#if sender === undefined}<Badge seat={from} size="calc(1.5rem + var(--grow))" />{/if}<b
-      class="one-line"
-      class:capital={sender !== undefined || cast.player(from) === null}
+      class={['one-line', { capital: sender !== undefined || cast.player(from) === null }]}
     >
       {sender ?? cast.label(from)}
     </b>

@@ -29,7 +29,8 @@
       </pattern>
     {:else if kind === 'flood'}
       <pattern id={uid} width="90" height="400" patternUnits="userSpaceOnUse">
-        <path d="M0 10q22 -14 45 0t45 0V400H0z" /><path d="M0 36q22 14 45 0t45 0V400H0z" />
+        <path d="M0 10q22 -14 45 0t45 0V400H0z" />
+        <path d="M0 36q22 14 45 0t45 0V400H0z" />
       </pattern>
     {:else}
       <pattern id={uid} width="90" height="110" patternUnits="userSpaceOnUse">

@@ -33,19 +33,19 @@
 {/snippet}
 
 {#each picture.lanes as { seat, army, at } (seat)}
-  {@const name = cast.player(seat)}
+  {const name = $derived(cast.player(seat))}
   <g class="a{army}">
     {#if name !== null}<title>{cast.titled(seat, name)}</title>{/if}
     {#if picture.turned}
-      {@const role = fitted(cast.role(seat), ROOM.role, false)}
+      {const role = $derived(fitted(cast.role(seat), ROOM.role, false))}
       {@render badge(seat, army, at, 17)}
       {#if hasRole(at)}<text class="role" x={at} y="42" {...role.fit}>{role.text}</text>{/if}
       {#if name !== null}
-        {@const { text, fit } = fitted(name, [Math.min(ROOM.near[0], gapTo(at) - 4), ROOM.role[1]], true)}
+        {const { text, fit } = $derived(fitted(name, [Math.min(ROOM.near[0], gapTo(at) - 4), ROOM.role[1]], true))}
         <text class="role" x={at} y="58" {...fit}>{text}</text>
       {/if}
     {:else}
-      {@const { text, fit } = fitted(cast.label(seat), ROOM.near, name !== null)}
+      {const { text, fit } = $derived(fitted(cast.label(seat), ROOM.near, name !== null))}
       {@render badge(seat, army, 16, at)}
       <text class="seat" x="33" y={at + 5} {...fit}>{text}</text>
     {/if}

@@ -30,7 +30,7 @@
       <rect class="band a{army}" x={picture.edge} y={at - 17} width={length - picture.edge} height="34" rx="2" />
     {/if}
   {/if}
-  <path class="lane" class:unbound={kind === 'general'} d={run(at, picture.edge, solidFrom(seat))} />
+  <path class={['lane', { unbound: kind === 'general' }]} d={run(at, picture.edge, solidFrom(seat))} />
   {#if silent && kind === 'officer' && !turned}
     <text class="idle" x={picture.edge + 10} y={at - 6}>{m.diagram_silent()}</text>
   {/if}
@@ -39,7 +39,10 @@
   <path class="lane" d={run(lane, since, length)} />
 {/each}
 {#each picture.knows as { seat, lane, since } (seat)}
-  <path class="knowing" class:later={since > until} d="{run(lane - 3, since, length)}{run(lane + 3, since, length)}" />
+  <path
+    class={['knowing', { later: since > until }]}
+    d="{run(lane - 3, since, length)}{run(lane + 3, since, length)}"
+  />
 {/each}
 {#each picture.periods as { kind, seq, lane, from, to } (seq)}
   {#if kind === 'down'}<path class="gap" d={run(lane, from, to)} />{/if}

@@ -56,9 +56,9 @@
     </text>
   {/if}
 {:else if mark.shape === 'page'}
-  {@const { width, height } = markSizeOf({ detail: less ? 'less' : 'full' }, 'page')}
+  {const { width, height } = $derived(markSizeOf({ detail: less ? 'less' : 'full' }, 'page'))}
   <rect class="page" x={x - width / 2} y={y - height / 2} {width} {height} rx="2" />
-  {@const text = part.label(mark)}
+  {const text = $derived(part.label(mark))}
   <text
     class="entry"
     {x}

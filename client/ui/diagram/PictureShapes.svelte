@@ -83,12 +83,12 @@
   <circle class="wax" cx={x} cy={y + 1} r="4" />
 {/snippet}
 
-<g class="space-time {picture.detail}" class:turned>
+<g class={['space-time', picture.detail, { turned }]}>
   {#if heads}<LaneHeads cast={part.words.cast} {picture} />{/if}
   <!-- Clips earlier content at the edge where the time axis starts. -->
   <svg {...clip} viewBox="{clip.x} {clip.y} {clip.width} {clip.height}">
     {#if picture.prelude !== undefined && picture.prelude > picture.edge}
-      {@const [width, height] = turned ? [picture.width, picture.prelude] : [picture.prelude, picture.height]}
+      {const [width, height] = $derived(turned ? [picture.width, picture.prelude] : [picture.prelude, picture.height])}
       <rect class="vanguard" {width} {height} />
       <text class="skipped" x={width - 4} y={turned ? picture.edge + 14 : height - 8} text-anchor="end">
         {m.march_vanguard()}
@@ -96,31 +96,30 @@
     {/if}
     <Lanes {picture} until={cursor?.place} />
     {#each picture.folds as { place, skipped, room } (place)}
-      {@const words = m.diagram_skipped({ time: formatGameTime(skipped) })}
+      {const words = $derived(m.diagram_skipped({ time: formatGameTime(skipped) }))}
       <path class="fold" d={across(place, picture.across)} />
       {#if !turned && room > widthOf(words)}
         <text class="skipped" x={place + 4} y={picture.height - 8}>{words}</text>
       {/if}
     {/each}
     {#each picture.threads as { seq, points, rule, pale } (seq)}
-      <g class:pale class:later={later(seq)}>
+      <g class={{ pale, later: later(seq) }}>
         <path class="rule" d={across(rule, [picture.across[0] - 48, turned ? picture.width : picture.across[1]])} />
         {#if points.length > 0}<path class="thread" d={polylinePath(points)} />{/if}
       </g>
     {/each}
     {#if picture.detail === 'least'}
       {#each picture.small as { pale, shapes } (pale)}
-        <g class="in-small" class:pale>
+        <g class={['in-small', { pale }]}>
           {#each shapes as { kind, army, d } (`${kind} ${army}`)}<path class="{kind} a{army}" {d} />{/each}
         </g>
       {/each}
       {@render veiled()}
     {:else}
-      {#each picture.waits as { key, army, d, pale } (key)}<path class="waiting a{army}" class:pale {d} />{/each}
+      {#each picture.waits as { key, army, d, pale } (key)}<path class={['waiting', `a${army}`, { pale }]} {d} />{/each}
       {#each picture.letters as letter (letter.key)}
         <g
-          class="letter {letter.style} a{letter.army}"
-          class:pale={letter.pale}
+          class={['letter', letter.style, `a${letter.army}`, { pale: letter.pale }]}
           role="img"
           data-key="letter {letter.key}"
           data-seq={letter.sent}
@@ -137,21 +136,24 @@
         </g>
       {/each}
       {@render veiled()}
-      {#each walking as { letter, point } (letter.key)}<g class="a{letter.army}">
+      {#each walking as { letter, point } (letter.key)}
+        <g class="a{letter.army}">
           {#if turned}<path class="wax" d={discPath(point, 4)} />{:else}{@render slip(point)}{/if}
-        </g>{/each}
+        </g>
+      {/each}
     {/if}
     {#each picture.labels as { key, seq, box, leader } (key)}
-      {#if leader}<path
-          class="leader"
-          class:later={later(seq)}
+      {#if leader}
+        <path
+          class={['leader', { later: later(seq) }]}
           visibility={visibility(box)}
           d={linePath(leader) + discPath(leader.end, 2)}
-        />{/if}
+        />
+      {/if}
     {/each}
     {#each picture.detail === 'least' ? [] : picture.marks as placed (placed.key)}
-      {@const { seq } = placed.mark}
-      <g class="mark" class:pale={placed.pale} class:later={later(seq)} role="img" data-key={placed.key} data-seq={seq}>
+      {const { seq } = $derived(placed.mark)}
+      <g class={['mark', { pale: placed.pale, later: later(seq) }]} role="img" data-key={placed.key} data-seq={seq}>
         <title>{markTitle(part, placed.mark)}</title>
         <MarkShape
           {part}
@@ -162,14 +164,12 @@
       </g>
     {/each}
     {#each picture.labels as { key, lines, at, anchor, box, kind, army, seq } (key)}
-      <text class="label {kind} {anchor}" data-seq={seq} class:later={later(seq)} visibility={visibility(box)}>
-        {#each lines as line, i (i)}<tspan
-            class={army === null ? '' : `army a${army}`}
-            x={at.x}
-            y={at.y + i * lineHeight}
-          >
+      <text class={['label', kind, anchor, { later: later(seq) }]} data-seq={seq} visibility={visibility(box)}>
+        {#each lines as line, i (i)}
+          <tspan class={army === null ? '' : `army a${army}`} x={at.x} y={at.y + i * lineHeight}>
             {line}
-          </tspan>{/each}
+          </tspan>
+        {/each}
       </text>
     {/each}
   </svg>

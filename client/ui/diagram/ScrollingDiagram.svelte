@@ -171,8 +171,7 @@
     >
       {#if placed}
         <svg
-          class="rows"
-          class:picks={onpick}
+          class={['rows', { picks: onpick }]}
           style:top="{from * zoom}px"
           viewBox="0 0 {picture.width} {picture.height}"
           role="group"

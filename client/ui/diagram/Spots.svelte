@@ -63,8 +63,8 @@
 </script>
 
 {#each around as item (item.key)}
-  {@const { start, end, key } = item}
-  {@const line = start.x !== end.x || start.y !== end.y}
+  {const { start, end, key } = $derived(item)}
+  {const line = $derived(start.x !== end.x || start.y !== end.y)}
   <g
     bind:this={nodes[key]}
     class="spot"
@@ -75,8 +75,11 @@
     onkeydown={(event) => press(event, item)}
     onclick={() => onpick?.(item.seq)}
   >
-    {#if line}<path d="M{start.x} {start.y}L{end.x} {end.y}" />
-    {:else}<rect x={start.x - 30} y={start.y - 22} width="60" height="44" rx="8" />{/if}
+    {#if line}
+      <path d="M{start.x} {start.y}L{end.x} {end.y}" />
+    {:else}
+      <rect x={start.x - 30} y={start.y - 22} width="60" height="44" rx="8" />
+    {/if}
   </g>
 {/each}
 

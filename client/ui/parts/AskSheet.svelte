@@ -30,8 +30,7 @@
 </script>
 
 <div
-  class="sheet"
-  class:folded
+  class={['sheet', { folded }]}
   role="dialog"
   aria-labelledby="{uid}-heading"
   aria-describedby={eyebrow === undefined ? undefined : `${uid}-about`}

@@ -16,8 +16,8 @@
   const hint = $derived(options.find(([option]) => isChecked(option))?.[2] ?? null);
 </script>
 
-<fieldset class:inline aria-describedby={hint === null ? null : `${uid}-hint`}>
-  <legend class="legend" class:hidden={inline}>{legend}</legend>
+<fieldset class={{ inline }} aria-describedby={hint === null ? null : `${uid}-hint`}>
+  <legend class={['legend', { hidden: inline }]}>{legend}</legend>
   <div class="options line-1">
     {#each options as [option, label] (label)}
       <label>

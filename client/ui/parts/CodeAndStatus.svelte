@@ -24,9 +24,9 @@
   const { icon, words } = $derived(SIGNS[model.isSlow ? 'slow' : model.status.state]);
 </script>
 
-<b class="code" class:crowded translate="no">{formatCode(code)}</b>
-<span class="state small bold" class:online={icon === 'online'}>
-  <Icon name={icon} /><span class="words" class:hidden={terse && icon === 'online'}>{words()}</span>
+<b class={['code', { crowded }]} translate="no">{formatCode(code)}</b>
+<span class={['state small bold', { online: icon === 'online' }]}>
+  <Icon name={icon} /><span class={['words', { hidden: terse && icon === 'online' }]}>{words()}</span>
 </span>
 
 <style>

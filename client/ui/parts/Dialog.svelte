@@ -30,9 +30,7 @@
 </script>
 
 <dialog
-  class="floating"
-  class:low
-  class:roomy
+  class={['floating', { low, roomy }]}
   bind:this={dialog}
   aria-labelledby="{uid}-title"
   {onclose}

@@ -6,9 +6,13 @@
   const goTo = useGoToEvent();
 </script>
 
-{#if goTo === null}<span>{words}</span>{:else}<button class="bare-button" type="button" onclick={() => goTo(seq)}>
+{#if goTo === null}
+  <span>{words}</span>
+{:else}
+  <button class="bare-button" type="button" onclick={() => goTo(seq)}>
     {words}
-  </button>{/if}
+  </button>
+{/if}
 
 <style>
   button {

@@ -30,12 +30,12 @@
   }
 </script>
 
-<span class="formula" class:display>
+<span class={['formula', { display }]}>
   {#if typeset.value === undefined || (fault !== null && !isInEditor)}
     {source}
   {:else if fault !== null}
     <code>{source}</code> <small class="fault-text">{fault}</small>
-  {/if}<span class:long={!display && tex.length > SHORT} {@attach draw}></span>
+  {/if}<span class={{ long: !display && tex.length > SHORT }} {@attach draw}></span>
 </span>
 
 <style>

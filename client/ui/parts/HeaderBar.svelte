@@ -29,15 +29,21 @@
     aria-pressed={terms.textbook}
     onclick={() => terms.choose(!terms.textbook)}
   >
-    <Icon name="cap" /><span class:hidden={bar && !seat}>{m.terms_switch()}</span>
+    <Icon name="cap" /><span class={{ hidden: bar && !seat }}>{m.terms_switch()}</span>
   </button>
-  {#if terms.lost}<p class="lost floating small fault-text" role="alert">{m.terms_lost()}</p>
-  {:else if terms.late}<p class="lost floating small" role="alert">{m.part_late()}</p>{/if}
+  {#if terms.lost}
+    <p class="lost floating small fault-text" role="alert">{m.terms_lost()}</p>
+  {:else if terms.late}
+    <p class="lost floating small" role="alert">{m.part_late()}</p>
+  {/if}
   <button class="button plain" lang={other === 'zh' ? 'zh-CN' : 'en'} onclick={() => language.choose(other)}>
     {m.language_other()}
   </button>
-  {#if language.lost}<p class="lost floating small fault-text" role="alert">{m.language_lost()}</p>
-  {:else if language.late}<p class="lost floating small" role="alert">{m.part_late()}</p>{/if}
+  {#if language.lost}
+    <p class="lost floating small fault-text" role="alert">{m.language_lost()}</p>
+  {:else if language.late}
+    <p class="lost floating small" role="alert">{m.part_late()}</p>
+  {/if}
   <button
     class="button plain square"
     aria-label={theme.other === 'dark' ? m.theme_to_dark() : m.theme_to_light()}
@@ -54,7 +60,7 @@
     <div class="menu floating line-2" id="{uid}-menu" popover>{@render settings()}</div>
   </header>
 {:else}
-  <header class="row-2 screen-only" class:filled={bar}>{@render settings()}</header>
+  <header class={['row-2 screen-only', { filled: bar }]}>{@render settings()}</header>
 {/if}
 
 <style>

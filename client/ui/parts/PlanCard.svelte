@@ -26,9 +26,13 @@
 
 {#snippet words({ id, text, term }: PlanLine, role?: string)}
   <span>
-    {#if faulty.includes(id)}<b class="mark">{m.pseudocode_mark_faulty()}</b>
-    {:else if added.includes(id)}<b class="mark">{m.pseudocode_mark_added()}</b>
-    {:else if role !== undefined}<b class="rule">{m.pseudocode_mark_rule({ role })}</b>{/if}
+    {#if faulty.includes(id)}
+      <b class="mark">{m.pseudocode_mark_faulty()}</b>
+    {:else if added.includes(id)}
+      <b class="mark">{m.pseudocode_mark_added()}</b>
+    {:else if role !== undefined}
+      <b class="rule">{m.pseudocode_mark_rule({ role })}</b>
+    {/if}
     {text}
   </span>
   {#if term !== '' && !text.includes(term)}<i class="term">{term}</i>{/if}
@@ -43,13 +47,15 @@
       </p>
       <ol aria-label={name}>
         {#each own as line (line.id)}
-          {@const isControl = unlocked.includes(line.id)}
+          {const isControl = $derived(unlocked.includes(line.id))}
           <li
-            class:line={!isControl}
-            class:locked={!isControl && unlocked.length > 0}
-            class:active={active.includes(line.id)}
-            class:faulty={faulty.includes(line.id)}
-            class:added={added.includes(line.id)}
+            class={{
+              line: !isControl,
+              locked: !isControl && unlocked.length > 0,
+              active: active.includes(line.id),
+              faulty: faulty.includes(line.id),
+              added: added.includes(line.id),
+            }}
             aria-current={active.includes(line.id) ? 'step' : undefined}
           >
             {#if isControl}{@render control?.(line, words)}{:else}{@render words(line)}{/if}
@@ -66,7 +72,7 @@
       <summary class="card">
         <span class="running">
           {#each running as line (line.id)}
-            <span class="line" class:faulty={faulty.includes(line.id)} class:added={added.includes(line.id)}>
+            <span class={['line', { faulty: faulty.includes(line.id), added: added.includes(line.id) }]}>
               {@render words(line, line.role)}
             </span>
           {:else}

@@ -18,8 +18,7 @@
 </script>
 
 <svg
-  class:unsafe={severity === 'unsafe'}
-  class:named={!plain}
+  class={{ unsafe: severity === 'unsafe', named: !plain }}
   viewBox="0 0 36 {plain ? 31 : 40}"
   role="img"
   aria-hidden={plain}

@@ -13,7 +13,7 @@
   const scale = $derived(Math.min(width / WIDTH, height / HEIGHT));
 </script>
 
-<div class="frame" class:preview bind:clientWidth={width} bind:clientHeight={height}>
+<div class={['frame', { preview }]} bind:clientWidth={width} bind:clientHeight={height}>
   <div class="canvas" style:width="{WIDTH}px" style:height="{HEIGHT}px" style:font-size="{TEXT}px" style:scale>
     {@render children(scale)}
   </div>

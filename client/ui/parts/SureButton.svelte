@@ -41,10 +41,7 @@
 {#if !(deletes && isFramed())}
   <button
     type="button"
-    class="button"
-    class:plain={(icon ?? plain) && !asked}
-    class:square={icon && !asked}
-    class:asked
+    class={['button', { plain: (icon ?? plain) && !asked, square: icon && !asked, asked }]}
     aria-label={asked ? sureLabel : label}
     aria-describedby={describedby}
     aria-disabled={disabled}

@@ -9,7 +9,7 @@
   let { of, below = false }: Props = $props();
 </script>
 
-{#if !terms.textbook}<span class="term" class:below>{below ? ' ' : ' ·\u00a0'}{of}</span>{/if}
+{#if !terms.textbook}<span class={['term', { below }]}>{below ? ' ' : ' ·\u00a0'}{of}</span>{/if}
 
 <style>
   .term {

@@ -1,7 +1,8 @@
 /** Reads zip and tar files that nobody has vetted, one member at a time. */
+import { createReadStream } from 'node:fs';
 import path from 'node:path';
 import { constants, crc32, gunzipSync } from 'node:zlib';
-import { list } from 'tar';
+import { entries } from 'tar';
 import { getFileNameLowLevel, type Entry, type ZipFile } from 'yauzl';
 import { readFileStart } from '../start-advice.ts';
 import { decodeName, safePathSegments } from './file-names.ts';
@@ -25,7 +26,7 @@ export interface Member {
 
 /** Takes a member's content, which for a link is its destination. Neither function may throw. */
 export interface Sink {
-  write(chunk: Buffer): void;
+  write(chunk: Uint8Array): void;
   /** The content can't be read, or what was read is wrong. */
   fail(error: unknown): void;
 }
@@ -44,7 +45,7 @@ export async function readMembers(archive: string, visit: Visit, stop: AbortSign
   const head = readFileStart(archive)?.toString('latin1') ?? '';
   try {
     if (head.startsWith('PK')) await readZip(archive, visit, stop);
-    else if (head.startsWith('\x1f\x8b') || head.startsWith('ustar', 257)) readTar(archive, visit);
+    else if (head.startsWith('\x1f\x8b') || head.startsWith('ustar', 257)) await readTar(archive, visit, stop);
     else throw new ArchiveError('is not a zip, tar or tar.gz file');
   } catch (error) {
     stop.throwIfAborted();
@@ -97,23 +98,19 @@ function nameOf({ generalPurposeBitFlag, fileNameRaw, extraFields }: Entry): str
     : decodeName(fileNameRaw);
 }
 
-function readTar(archive: string, visit: Visit): void {
-  list({
-    file: archive,
-    sync: true,
-    strict: true,
-    onReadEntry(entry) {
-      const { path: name, type, size: bytes, linkpath = '' } = entry;
-      if (isSkipped(name)) return;
-      if (type === 'SymbolicLink' || type === 'Link') {
-        const destination = type === 'Link' ? path.posix.relative(path.posix.dirname(name), linkpath) : linkpath;
-        visit({ name, bytes, kind: 'link' })?.write(Buffer.from(destination));
-        return;
-      }
-      const sink = visit({ name, bytes, kind: type === 'Directory' ? 'folder' : 'file' });
-      if (sink !== null) entry.on('data', (chunk) => sink.write(chunk));
-    },
-  });
+async function readTar(archive: string, visit: Visit, stop: AbortSignal): Promise<void> {
+  for await (const entry of entries(createReadStream(archive), { strict: true })) {
+    stop.throwIfAborted();
+    const { path: name, type, size: bytes, linkpath = '' } = entry;
+    if (isSkipped(name)) continue;
+    if (type === 'SymbolicLink' || type === 'Link') {
+      const destination = type === 'Link' ? path.posix.relative(path.posix.dirname(name), linkpath) : linkpath;
+      visit({ name, bytes, kind: 'link' })?.write(Buffer.from(destination));
+      continue;
+    }
+    const sink = visit({ name, bytes, kind: type === 'Directory' ? 'folder' : 'file' });
+    if (sink !== null) for await (const chunk of entry.body) sink.write(chunk);
+  }
 }
 
 function isSkipped(name: string): boolean {

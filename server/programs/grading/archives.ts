@@ -73,7 +73,7 @@ class Target {
   readonly #root: string;
   readonly #lastNumbers = new Map<string, number>();
   /** Each link's destination, in pieces. */
-  readonly #links = new Map<Member, Buffer[]>();
+  readonly #links = new Map<Member, Uint8Array[]>();
 
   constructor(root: string) {
     this.#root = root;
@@ -102,7 +102,7 @@ class Target {
   }
 
   #addLink(member: Member): Sink['write'] {
-    const pieces: Buffer[] = [];
+    const pieces: Uint8Array[] = [];
     this.#links.set(member, pieces);
     return (chunk) => pieces.push(chunk);
   }

@@ -78,30 +78,30 @@ interface Planning {
     /** Pins a screen to the projector. Null: the projector follows the agenda again. */
     | { readonly type: 'hold-wall'; readonly scene: PinnedScreen | null };
   events:
-    /** The whole agenda. `step`: the current step's new index. */
-    | (Pick<Agenda, 'steps' | 'idle' | 'startedAs'> & {
-        readonly type: 'planned';
-        readonly step?: number;
-        readonly slide?: number;
-      })
-    /** The class goes to this step. `at`: when, in milliseconds since 1970. */
-    | (Pick<Agenda, 'roads' | 'preview' | 'startedAs' | 'idle' | 'paused' | 'generator'> & {
-        readonly type: 'stepped';
-        readonly step: number;
-        readonly at: number;
-        readonly slide?: number;
-        /** The class is back at the start, and nobody has done anything, so the meeting counts as not begun. */
-        readonly afresh?: true;
-        /** Always logged, because release 0.10.0 plays its ladder of missions at a step without it. */
-        readonly campaign?: true;
-        readonly tracksRules?: true;
-      })
-    | { readonly type: 'slide-shown'; readonly slide: number; readonly beat?: number }
-    | { readonly type: 'server-stopped'; readonly at: number }
-    | { readonly type: 'server-resumed'; readonly at: number }
-    | { readonly type: 'nights-held'; readonly on: boolean; readonly room?: string }
-    | { readonly type: 'recess-set'; readonly on: boolean }
-    | { readonly type: 'wall-held'; readonly scene: Agenda['held'] };
+      /** The whole agenda. `step`: the current step's new index. */
+      | (Pick<Agenda, 'steps' | 'idle' | 'startedAs'> & {
+          readonly type: 'planned';
+          readonly step?: number;
+          readonly slide?: number;
+        })
+      /** The class goes to this step. `at`: when, in milliseconds since 1970. */
+      | (Pick<Agenda, 'roads' | 'preview' | 'startedAs' | 'idle' | 'paused' | 'generator'> & {
+          readonly type: 'stepped';
+          readonly step: number;
+          readonly at: number;
+          readonly slide?: number;
+          /** The class is back at the start, and nobody has done anything, so the meeting counts as not begun. */
+          readonly afresh?: true;
+          /** Always logged, because release 0.10.0 plays its ladder of missions at a step without it. */
+          readonly campaign?: true;
+          readonly tracksRules?: true;
+        })
+      | { readonly type: 'slide-shown'; readonly slide: number; readonly beat?: number }
+      | { readonly type: 'server-stopped'; readonly at: number }
+      | { readonly type: 'server-resumed'; readonly at: number }
+      | { readonly type: 'nights-held'; readonly on: boolean; readonly room?: string }
+      | { readonly type: 'recess-set'; readonly on: boolean }
+      | { readonly type: 'wall-held'; readonly scene: Agenda['held'] };
 }
 
 declare module '../model/class.ts' {

@@ -30,10 +30,10 @@ interface AnswerKeys {
     /** Shows students the keys of this meeting's exit ticket, although some may still answer it. */
     | { readonly type: 'release-keys'; readonly meeting: number };
   events:
-    /** `understanding`: the new marks of a meeting that has ended, whose answers may no longer be in the state. */
-    | (Correction & { readonly type: 'key-corrected'; readonly understanding?: Readonly<Record<Student, number>> })
-    | { readonly type: 'keys-sealed'; readonly meeting: number }
-    | { readonly type: 'keys-released'; readonly meeting: number };
+      /** `understanding`: the new marks of a meeting that has ended, whose answers may no longer be in the state. */
+      | (Correction & { readonly type: 'key-corrected'; readonly understanding?: Readonly<Record<Student, number>> })
+      | { readonly type: 'keys-sealed'; readonly meeting: number }
+      | { readonly type: 'keys-released'; readonly meeting: number };
 }
 
 declare module '../model/class.ts' {

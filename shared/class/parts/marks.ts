@@ -72,15 +72,15 @@ interface Marks {
     /** Says whether the current activity counts, or an earlier one of this sitting. */
     | { readonly type: 'count-activity'; readonly activity: string; readonly on: boolean };
   internalCommands:
-    /** Stores what a finished game has shown. A game is marked only once. */
-    | {
-        readonly type: 'mark';
-        readonly session: string;
-        readonly found: readonly (EvidenceEvent | ActivityCounted | BattleScored)[];
-      }
-    | { readonly type: 'add-upload'; readonly title: string; readonly outOf?: number }
-    | { readonly type: 'set-upload'; readonly column: ColumnId; readonly changes: Partial<Omit<UploadHeading, 'id'>> }
-    | MarksRecord;
+      /** Stores what a finished game has shown. A game is marked only once. */
+      | {
+          readonly type: 'mark';
+          readonly session: string;
+          readonly found: readonly (EvidenceEvent | ActivityCounted | BattleScored)[];
+        }
+      | { readonly type: 'add-upload'; readonly title: string; readonly outOf?: number }
+      | { readonly type: 'set-upload'; readonly column: ColumnId; readonly changes: Partial<Omit<UploadHeading, 'id'>> }
+      | MarksRecord;
   events:
     /** The class has left an activity, at which it expected these students. */
     | { readonly type: 'activity-closed'; readonly activity: Activity; readonly who: readonly Student[] }

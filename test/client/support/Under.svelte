@@ -14,5 +14,7 @@
 </script>
 
 <DebriefPages {...props}>
-  {#snippet children(offer: Snippet)}{@render offer()}<label>half written <input /></label>{/snippet}
+  {#snippet children(offer: Snippet)}
+    {@render offer()}<label>half written <input /></label>
+  {/snippet}
 </DebriefPages>

@@ -1,7 +1,7 @@
 /** Downloads with names, sizes and damage that must cost neither other students their rows nor the marker minutes. */
 import * as fs from 'node:fs';
 import path from 'node:path';
-import { create } from 'tar';
+import { createSync } from 'tar';
 import { expect, test, vi } from 'vitest';
 import { Budget, unpack } from '../../../server/programs/grading/archives.ts';
 import { openDownload } from '../../../server/programs/grading/download.ts';
@@ -92,7 +92,7 @@ test.each([
 
 test.each([
   ['zip', zipOf],
-  ['tar.gz', (files) => create({ sync: true, gzip: true, cwd: folderWith(files) }, ['.']).read()],
+  ['tar.gz', (files) => Buffer.concat([...createSync({ gzip: true, cwd: folderWith(files) }, ['.'])])],
 ])('a %s file over a limit is refused before anything is written, and uses up none of it', async (_, pack) => {
   const folder = folderWith({
     large: pack({ a: 'a'.repeat(600), b: 'b'.repeat(600) }),

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { create } from 'tar';
+import { createSync } from 'tar';
 import { describe, expect, test } from 'vitest';
 import { Budget, unpack } from '../../../server/programs/grading/archives.ts';
 import { withSlashes } from '../../../server/programs/grading/command-words.ts';
@@ -12,7 +12,7 @@ import { roleNamed } from '../../support/programs/roles.ts';
 
 const STARTER = readFileSync(path.join(import.meta.dirname, '../../../examples/starters/python/acceptor.py'), 'utf8');
 const LAB = zipOf({ 'lab/acceptor.py': 'mine' });
-const tarOf = (files) => create({ sync: true, gzip: true, cwd: folderWith(files) }, ['.']).read();
+const tarOf = (files) => Buffer.concat([...createSync({ gzip: true, cwd: folderWith(files) }, ['.'])]);
 
 /** A copy of the zip file with a field of its first entry changed, at this offset in the central directory. */
 function patched(zip, offset, value) {

@@ -85,7 +85,9 @@
   });
 </script>
 
-{#snippet timer()}{#if time !== ''}<span class="time" role="timer">{time}</span>{/if}{/snippet}
+{#snippet timer()}
+  {#if time !== ''}<span class="time" role="timer">{time}</span>{/if}
+{/snippet}
 
 <section
   class="screen-only"
@@ -102,7 +104,7 @@
       </NotesEditor>
     </div>
   {/if}
-  <div class="bar on-valley" class:unfolded>
+  <div class={['bar on-valley', { unfolded }]}>
     <p class="hidden" role="status">{m.plan_position({ number: at + 1, count: steps.length, title })}</p>
     <button
       class="strip row-2 bare-button"
@@ -127,9 +129,11 @@
         <u class="bold">{m.notes_short()}</u><Icon name={showsNotes ? 'down' : 'up'} />
         <span class="one-line" id="{uid}-line" data-cuts>{showsNotes ? '' : line}</span>
       </button>
-      {#if model.may('co-instructor')}<button class="bare-button text-button bold" onclick={onedit}>
+      {#if model.may('co-instructor')}
+        <button class="bare-button text-button bold" onclick={onedit}>
           {m.plan_edit()}
-        </button>{/if}
+        </button>
+      {/if}
       <div class="row-2" role="group" aria-labelledby="{uid}-wall">
         <span class="label" id="{uid}-wall">{m.plan_wall_put()}</span>
         {#each [...PINNED_SCREENS, null] as scene (scene)}

@@ -93,15 +93,17 @@
 </select>
 <div class="line-1" role="group" aria-label={m.plan_length()}>
   {#each plans as plan (plan)}
-    {@const minutes = minutesOf(plan)}
+    {const minutes = $derived(minutesOf(plan))}
     <button class="button small" aria-pressed={isCurrent(plan)} onclick={() => choose(plan, protocol, onchosen)}>
       {minutes === 0 ? m.plan_free() : m.lesson_minutes({ minutes })}
     </button>
   {/each}
 </div>
-{#if wanted !== minutesOf(steps)}<p class="small" role="status">
+{#if wanted !== minutesOf(steps)}
+  <p class="small" role="status">
     {m.plan_other_length({ minutes: minutesOf(steps) })}
-  </p>{/if}
+  </p>
+{/if}
 {#if asked !== null}
   <ReplaceAgenda meeting={view.meeting} onreplace={asked} onkeep={() => (asked = null)} />
 {/if}

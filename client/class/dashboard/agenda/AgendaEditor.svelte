@@ -136,11 +136,14 @@
 
 <Dialog title={m.plan_edit()} {onclose} low roomy>
   <div class="stack-3 breaks" bind:this={root}>
-    {#if isRemoved}<p class="framed pad-4" role="alert">{m.meetings_removed_editing()}</p>
-    {:else if classView.meetings.length > 1}<p>
+    {#if isRemoved}
+      <p class="framed pad-4" role="alert">{m.meetings_removed_editing()}</p>
+    {:else if classView.meetings.length > 1}
+      <p>
         <b>{meetingTitle(classView, meeting)}</b>
         {#if !isCurrent && meeting.began !== null}<span class="muted small">{m.meetings_editing_past()}</span>{/if}
-      </p>{/if}
+      </p>
+    {/if}
     <p class="line-1">
       <button class="button" type="button" aria-expanded={place !== null} onclick={offer}>{m.plan_edit_add()}</button>
       <AgendaFileButtons
@@ -182,13 +185,13 @@
     {/if}
     {#if isSwitched}<p>{m.plan_file_protocol({ protocol: protocol.cast.title() })}</p>{/if}
     {#each draft.brought as { id, title } (id)}
-      {@const replaces = view.lessons.some((one) => one.id === id)}
+      {const replaces = $derived(view.lessons.some((one) => one.id === id))}
       <p>{(replaces ? m.plan_file_replaces : m.plan_file_adds)({ title: localized(title) })}</p>
     {/each}
     <ol>
       {#each steps as step, i (stepKeyOf(step))}
-        {@const key = stepKeyOf(step)}
-        {@const name = m.plan_edit_named({ number: i + 1, name: titleOf(step) })}
+        {const key = $derived(stepKeyOf(step))}
+        {const name = $derived(m.plan_edit_named({ number: i + 1, name: titleOf(step) }))}
         <li class="line-0 ruled" aria-current={key === now ? 'step' : null}>
           <button
             class="button plain entry"
@@ -252,8 +255,12 @@
       {/each}
     </ol>
     <div class="dialog-foot ruled line-2">
-      <p class="said no-gap no-outline" class:fault-text={said?.kind === 'fault'} role="status" tabindex="-1">
-        {#if saving && model.status.state !== 'online'}{m.plan_edit_offline()}{:else if said?.step === undefined}{said?.words}{/if}
+      <p class={['said no-gap no-outline', { 'fault-text': said?.kind === 'fault' }]} role="status" tabindex="-1">
+        {#if saving && model.status.state !== 'online'}
+          {m.plan_edit_offline()}
+        {:else if said?.step === undefined}
+          {said?.words}
+        {/if}
       </p>
       <b>{m.plan_edit_total({ minutes: minutesOf(steps) })}</b>
       {#if said?.undo !== undefined}

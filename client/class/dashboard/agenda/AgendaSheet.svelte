@@ -25,11 +25,11 @@
 </script>
 
 <Dialog title={m.notes_sheet({ code: formatCode(view.code) })} {onclose} low>
-  <div class="plan-sheet stack-4 breaks" class:long={steps.length > AGENDAS[90].length}>
+  <div class={['plan-sheet stack-4 breaks', { long: steps.length > AGENDAS[90].length }]}>
     <p class="screen-only"><PrintButton /></p>
     <ol>
       {#each steps as step, i (step.id)}
-        {@const from = minutesOf(steps.slice(0, i))}
+        {const from = $derived(minutesOf(steps.slice(0, i)))}
         <li>
           <b><bdi>{titleOf(step)}</bdi></b>
           {#if step.minutes !== null}{m.notes_span({ from, to: from + step.minutes })}{/if}
@@ -39,7 +39,9 @@
     {#each sections as { heading, step, outline, builtIn, own }, i (i)}
       <section>
         <h3 class="heading-4">{heading}</h3>
-        {#each outline as line, at (at)}<p class="bold"><StepLine {step} text={line} /></p>{/each}
+        {#each outline as line, at (at)}
+          <p class="bold"><StepLine {step} text={line} /></p>
+        {/each}
         <NoteList notes={builtIn} {own} />
       </section>
     {/each}

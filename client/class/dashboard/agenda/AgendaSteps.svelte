@@ -60,9 +60,9 @@
 
 <ol>
   {#each steps as step, i (step.id)}
-    {@const jump = opener?.dataset['step'] === step.id ? goToStepAction(meeting, i) : null}
-    {@const isDone = i !== at && finished.includes(step.id)}
-    <li class:done={isDone} aria-current={i === at ? 'step' : undefined} {@attach i === at && keepInView}>
+    {const jump = $derived(opener?.dataset['step'] === step.id ? goToStepAction(meeting, i) : null)}
+    {const isDone = $derived(i !== at && finished.includes(step.id))}
+    <li class={{ done: isDone }} aria-current={i === at ? 'step' : undefined} {@attach i === at && keepInView}>
       <button
         class="step small"
         data-step={step.id}
@@ -75,7 +75,7 @@
         {#if i === at}{@render timer()}{:else if i === gamesAt}<small>{m.board_paused()}</small>{/if}
       </button>
       {#if jump !== null}
-        {@const start = starts[i] ?? null}
+        {const start = $derived(starts[i] ?? null)}
         <div class="jump floating stack-2 breaks" style:--left="{opener?.getBoundingClientRect().left ?? 0}px">
           <p class="spread line-2">
             <b class="heading-3"><bdi>{titleOf(step)}</bdi></b>

@@ -50,8 +50,7 @@
   <h2 class="heading-5" id={uid}>{m.just_heading()}</h2>
   <p class="muted" id="{uid}-words">{sentences([seating(first), first === 'battle' && m.just_battle_words()])}</p>
   <button
-    class="button main-button"
-    class:primary={isFirstChoice}
+    class={['button main-button', { primary: isFirstChoice }]}
     aria-describedby="{uid}-words"
     aria-busy={starting === first}
     onclick={() => void start(first)}

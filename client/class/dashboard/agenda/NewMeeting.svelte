@@ -64,9 +64,11 @@
         <div class="stack-2" onchange={() => (isChoosing = true)}>
           <AgendaChoice {model} {view} onchosen={() => void setChoosing(false)} />
         </div>
-      {:else if !mayEdit}<p class="small muted">{m.teach_assistant()}</p>{/if}
+      {:else if !mayEdit}
+        <p class="small muted">{m.teach_assistant()}</p>
+      {/if}
       {#if next !== null}
-        <button class="button main-button breaks" class:primary={!mayEdit || isPrepared} onclick={begin}>
+        <button class={['button main-button breaks', { primary: !mayEdit || isPrepared }]} onclick={begin}>
           {next.about && next.name === titleOf(next.about) ? m.teach_start({ step: next.name }) : next.name}
         </button>
       {/if}
@@ -77,9 +79,11 @@
           <button class="bare-button text-button" onclick={() => void setChoosing(true)}>{m.teach_other()}</button>
         {/if}
       </p>
-      {#if storedEdits(view.code, currentKey(view)).value !== null}<p class="small bold">
+      {#if storedEdits(view.code, currentKey(view)).value !== null}
+        <p class="small bold">
           {m.plan_edit_unsaved()}
-        </p>{/if}
+        </p>
+      {/if}
     </section>
     {#if showsChoices && isPrepared}<JustPlay {model} {view} {protocol} isFirstChoice={false} />{/if}
     {@render access()}
@@ -89,7 +93,9 @@
     {#if view.meeting > 1}
       <LastMeeting {model} {view} meeting={view.meeting - 1} section={view.sittings?.at(-1)?.section ?? null} />
     {/if}
-    {#if assigned.length > 0}<div class="card pad-4 stack-2"><HomeworkProgress {model} {view} {assigned} /></div>{/if}
+    {#if assigned.length > 0}
+      <div class="card pad-4 stack-2"><HomeworkProgress {model} {view} {assigned} /></div>
+    {/if}
     <RehearseButton {view} />
   </div>
 </div>

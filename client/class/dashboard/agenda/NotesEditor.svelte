@@ -62,9 +62,11 @@
     <NoteList notes={notes.builtIn} own={notes.own} />
     {#if draft === null}
       <p class="wrap-2">
-        {#if model.may('co-instructor')}<button class="button" type="button" onclick={() => void edit(notes)}>
+        {#if model.may('co-instructor')}
+          <button class="button" type="button" onclick={() => void edit(notes)}>
             {m.notes_edit()}
-          </button>{/if}{#if notes === current.at(-1)}{@render children?.()}{/if}
+          </button>
+        {/if}{#if notes === current.at(-1)}{@render children?.()}{/if}
       </p>
     {/if}
   {/each}

@@ -37,9 +37,7 @@
 
 <div class="pace">
   <button
-    class="back"
-    class:off={back === null}
-    class:undo={held !== null}
+    class={['back', { off: back === null, undo: held !== null }]}
     aria-label={held === null ? `${m.plan_back()} ${back?.name ?? ''}`.trim() : undefined}
     aria-disabled={!pace.accepts(back)}
     aria-describedby="{uid}-back"
@@ -57,10 +55,15 @@
     <span class="words">
       {#if held === null}
         <b class="one-line" data-cuts>{m.plan_next({ name: next?.name ?? '' })}</b>
-        {#if pace.isWaiting}<small class="warning">{m.plan_waiting()}</small>
-        {:else if next?.warning}<small class="warning">{next.warning}</small>{:else}<small class="one-line" data-cuts>
+        {#if pace.isWaiting}
+          <small class="warning">{m.plan_waiting()}</small>
+        {:else if next?.warning}
+          <small class="warning">{next.warning}</small>
+        {:else}
+          <small class="one-line" data-cuts>
             <StepLine step={pace.next?.about} text={next?.hint ?? ''} />
-          </small>{/if}
+          </small>
+        {/if}
       {:else}
         <b role="timer">{(isEnding ? m.plan_end_held : m.plan_next_held)({ seconds: held.seconds })}</b>
       {/if}

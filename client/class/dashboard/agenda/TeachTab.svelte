@@ -30,14 +30,11 @@
 
 {#snippet notes()}
   {#each protocol.lecture ? currentNotes(view, protocol.lecture) : [] as { slide, builtIn, own } (slide)}
-    {#if own ?? builtIn}<div
-        class="card pad-4 small"
-        role="note"
-        aria-label={m.notes_heading()}
-        {@attach countAsOpenNotes}
-      >
+    {#if own ?? builtIn}
+      <div class="card pad-4 small" role="note" aria-label={m.notes_heading()} {@attach countAsOpenNotes}>
         <NoteList notes={builtIn} {own} />
-      </div>{/if}
+      </div>
+    {/if}
   {/each}
 {/snippet}
 
@@ -47,9 +44,11 @@
 {:else if isConceptsGridShown(view)}
   <ClassConcepts {model} {view} />
 {:else if step !== undefined}
-  {@const { Dashboard } = stepViewsOf(step)}
+  {const { Dashboard } = $derived(stepViewsOf(step))}
   {#if traitsOf(step).isWrapUp}{@render access()}{/if}
-  {#key step.id}<WithAnyProtocol of={view.settings.room}>
+  {#key step.id}
+    <WithAnyProtocol of={view.settings.room}>
       <Dashboard {model} {view} {protocol} {step} {onroom} {notes} />
-    </WithAnyProtocol>{/key}
+    </WithAnyProtocol>
+  {/key}
 {/if}

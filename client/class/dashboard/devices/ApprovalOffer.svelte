@@ -40,7 +40,9 @@
     <Notice icon="eye" onclose={() => offerApproval(view.code, [])}>
       {m.approve_notice({ count: students.length, name: first.name ?? m.room_nameless() })}
       {#snippet action()}
-        {#if students.length === 1 && refusal === null}<ApproveDevice student={first} onapprove={approve} />{:else}
+        {#if students.length === 1 && refusal === null}
+          <ApproveDevice student={first} onapprove={approve} />
+        {:else}
           <button class="button" aria-haspopup="dialog" onclick={() => (isOpen = true)}>{m.approve_open()}</button>
         {/if}
       {/snippet}

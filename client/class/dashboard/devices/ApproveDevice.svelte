@@ -9,7 +9,7 @@
 </script>
 
 {#each unapproved as who, i (who)}
-  {@const name = aliases.find((one) => one.who === who)?.name ?? student.name ?? m.room_nameless()}
+  {const name = $derived(aliases.find((one) => one.who === who)?.name ?? student.name ?? m.room_nameless())}
   <button class="button breaks" onclick={({ detail }) => detail < 2 && onapprove({ type: 'approve', who })}>
     {unapproved.length === 1 ? m.approve_device({ name }) : m.approve_device_of_several({ name, number: i + 1 })}
   </button>

@@ -93,7 +93,7 @@
     </thead>
     <tbody>
       {#each work as { column, sides } (column.id)}
-        <tr class:bold={claim.repeated?.includes(column.id)}>
+        <tr class={{ bold: claim.repeated?.includes(column.id) }}>
           <th scope="row">{columnWords(column)}</th>
           {#each sides as marks, i (i)}<td>{markWords(marks)}</td>{/each}
         </tr>

@@ -25,7 +25,9 @@
     <Notice icon="person" onclose={() => (dismissed = new Set(numbers))}>
       {m.claims_notice({ count })}
       {#snippet action()}
-        {#if hidden.names}<NamesSwitch />{:else}
+        {#if hidden.names}
+          <NamesSwitch />
+        {:else}
           <button class="button" aria-haspopup="dialog" onclick={() => (isOpen = true)}>{m.claims_open()}</button>
         {/if}
       {/snippet}

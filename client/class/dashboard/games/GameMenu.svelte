@@ -42,13 +42,15 @@
   <div class="line-1-2">
     {@render action(m.keep_record(), () => save('record'))}
     {@render action(m.keep_csv(), () => save('csv'))}
-    {#if ondelete !== null}<SureButton
+    {#if ondelete !== null}
+      <SureButton
         sure={m.keep_delete_sure()}
         label={m.keep_named({ what: m.keep_delete(), game: name })}
         onsure={ondelete}
       >
         {m.keep_delete()}
-      </SureButton>{/if}
+      </SureButton>
+    {/if}
   </div>
   <Fault of={error} />
 </details>

@@ -54,9 +54,11 @@
 <li class="stack-1 ruled">
   <div class="line-2">
     <h3 class="heading-3">{name}</h3>
-    {#if game.lesson !== null}<span class="muted breaks">
+    {#if game.lesson !== null}
+      <span class="muted breaks">
         {lessonTitleById(protocols, game.lesson, view.lessons)}
-      </span>{/if}
+      </span>
+    {/if}
     {#if game.at !== null}<span class="small quiet">{dateWords(game.at)}</span>{/if}
   </div>
   <div class="line-1-2">
@@ -67,16 +69,16 @@
         <p class="fault-text" style:width="100%">{found.error()}</p>
         {@render action(m.keep_again(), () => (coming = fetch(game)))}
       {:else}
-        {@const { review, players } = found}
+        {const { review, players } = $derived(found)}
         {#if review !== null}
-          {@const { headline, cause, stars } = review.story({ people: peopleAmong(players) })}
+          {const { headline, cause, stars } = $derived(review.story({ people: peopleAmong(players) }))}
           <div class="stack-1 breaks" style:width="100%">
             <p class="line-2"><b>{headline.words}</b><GoalMark isMet={review.isGoalMet} /></p>
             <p class="readable">{sentences(cause.map(capitalised))}</p>
             {#if !review.isPlain}
               <!-- A march that took no fort doesn't earn the `clean` star even without a mistake, so count the mistakes too. -->
-              {@const isClean = stars.clean.earned || review.account.mistakes.length === 0}
-              <p class="readable small" class:fault-text={!isClean}>
+              {const isClean = $derived(stars.clean.earned || review.account.mistakes.length === 0)}
+              <p class={['readable small', { 'fault-text': !isClean }]}>
                 {isClean ? m.dawn_star_clean() : stars.clean.miss}
               </p>
               {#await untrack(countStops) then count}

@@ -131,22 +131,28 @@
       >
         {m.keep_all_csv()}
       </button>
-      {#if model.may('co-instructor')}<SureButton
+      {#if model.may('co-instructor')}
+        <SureButton
           sure={m.keep_all_delete_sure({ count: games.length })}
           disabled={isBusy}
           onsure={() => void remove(games)}
         >
           {m.keep_all_delete()}
-        </SureButton>{/if}
+        </SureButton>
+      {/if}
     </div>
     <TickBox label={m.keep_names()} bind:checked={isNamed} />
-    {#if isNamed}<p class="readable small quiet">
+    {#if isNamed}
+      <p class="readable small quiet">
         {records.refusal ? refusalWords(records.refusal) : m.keep_names_words()}
-      </p>{/if}
+      </p>
+    {/if}
   {/if}
-  {#if expired.length > 0}<p class="small quiet">
+  {#if expired.length > 0}
+    <p class="small quiet">
       {m.keep_gone_out({ count: expired.length })}
-    </p>{/if}
+    </p>
+  {/if}
   {#if finished.length < stored.length}<p class="small quiet">{m.keep_on_out()}</p>{/if}
   <p class="no-gap" role="status">{said()}</p>
   <Fault of={failed} />

@@ -208,7 +208,7 @@
 <form class="stack-2" novalidate bind:this={form} onsubmit={submit} oninput={() => (isEdited = true)}>
   <div class="marks side-by-side">
     {#each hasOneMark ? MARK_KINDS.slice(0, 1) : MARK_KINDS as kind (kind)}
-      {@const title = hasOneMark ? m.upload_mark() : markKindWords(kind)}
+      {const title = $derived(hasOneMark ? m.upload_mark() : markKindWords(kind))}
       <div class="stack-1">
         <p id="{uid}-{kind}-computed">
           <b><bdi>{title}</bdi></b><br />{(hasOneMark ? m.upload_computed : m.book_computed)({
@@ -234,14 +234,14 @@
     onchange={() => (withEarlier = false)}
   />
   {#if earlier.length > 0}
-    {@const columns = earlier.map(columnWords).join(m.list_comma())}
+    {const columns = $derived(earlier.map(columnWords).join(m.list_comma()))}
     <TickBox
       label={excused ? m.book_excuse_earlier({ columns }) : m.book_unexcuse_earlier({ columns })}
       bind:checked={withEarlier}
     />
   {/if}
   {#if column.kind === 'homework' && (isExtensible || stored.until !== undefined || typed.until)}
-    {@const due = deadlineFor(column, row.section ?? null)}
+    {const due = $derived(deadlineFor(column, row.section ?? null))}
     <DeadlineField
       bind:this={deadline}
       stored={stored.until ?? null}
@@ -259,7 +259,7 @@
   />
   <Fault of={isGone ? m.book_gone : error} />
   {#if theirs !== null}
-    {@const { fields, adjustment } = theirs}
+    {const { fields, adjustment } = $derived(theirs)}
     <div
       class="stack-1 framed pad-4 breaks"
       role="alert"

@@ -99,22 +99,36 @@
       <Fault of={excuseRefusal} />
     {/if}
     {#if assignment && 'lesson' in assignment}
-      {@const { outline, dashboard } = protocolIn(protocols, protocolOfLesson(assignment.lesson.id))}
+      {const { outline, dashboard } = $derived(protocolIn(protocols, protocolOfLesson(assignment.lesson.id)))}
       <ol>
-        {#each results.answer?.attempts.filter((one) => one.record === row.record) ?? [] as { room, number, begun, result, session } (room)}
-          {@const replay = result && session !== null ? replays(session) : null}
+        {#each
+          results.answer?.attempts.filter((one) => one.record === row.record) ?? [] as {
+            room,
+            number,
+            begun,
+            result,
+            session,
+          } (room)
+        }
+          {const replay = $derived(result && session !== null ? replays(session) : null)}
           <li class="spread ruled">
             <p>
               <b>{m.assign_attempt({ number })}</b> <span class="small quiet">{dateWords(begun)}</span><br />
-              {#if result === null}{m.assign_unfinished()}{:else}
-                {@const rules = result.broken.flatMap(({ rule }) => (isMistakeIn(outline, rule) ? [rule] : []))}
+              {#if result === null}
+                {m.assign_unfinished()}
+              {:else}
+                {const rules = $derived(
+                  result.broken.flatMap(({ rule }) => (isMistakeIn(outline, rule) ? [rule] : [])),
+                )}
                 {m.assign_goals({ count: result.goals.filter(Boolean).length, all: result.goals.length })} ·
                 {dashboard?.outcomes[result.outcome]?.()} ·
                 {rules.length === 0 ? m.dawn_star_clean() : m.board_slips({ rules: ruleListWords(rules) })}
               {/if}
             </p>
             {#if replay !== null}
-              {@const label = m.assign_about({ what: m.library_replay(), title: m.assign_attempt({ number }) })}
+              {const label = $derived(
+                m.assign_about({ what: m.library_replay(), title: m.assign_attempt({ number }) }),
+              )}
               <button class="button" aria-label={label} onclick={async () => (replayError = await replay(0))}>
                 {m.library_replay()}
               </button>
@@ -152,13 +166,17 @@
     <p role="status">{m.book_merged({ former: opened.name ?? m.room_nameless(), name })}</p>
   {/if}
   <div aria-live="polite"><CellMarks {book} {row} {column} work={work.answer} /></div>
-  {#if adjustment?.note !== undefined}<p class="breaks"><bdi>{adjustment.note}</bdi></p>{/if}
+  {#if adjustment?.note !== undefined}
+    <p class="breaks"><bdi>{adjustment.note}</bdi></p>
+  {/if}
   {#each claims as claim (claim.claim)}<ClaimCard {model} {claim} {book} {row} />{/each}
   {#if model.may('marker')}
     <Fold heading={m.book_change()} kept bind:open={isChanging}>
       <div class="stack-3">
         <AdjustmentForm bind:this={form} {model} {book} {row} {column} {isGone} {refresh} />
-        {#if column.kind === 'homework' && !isGone && !row.unassigned?.includes(column.id) && model.may('co-instructor')}
+        {#if
+          column.kind === 'homework' && !isGone && !row.unassigned?.includes(column.id) && model.may('co-instructor')
+        }
           <Fold heading={m.restart_heading()}>
             <RestartHomework {model} record={row.record} {name} assignment={column.assignment} />
           </Fold>

@@ -222,21 +222,23 @@
       <TickBox label={m.book_plain_names()} bind:checked={hasPlainNames} />
     </details>
     {#if !isSheet && chosen[0] !== undefined && options.title === undefined}
-      {@const title = columnTitle(view.code, chosen[0], namedMark)}
+      {const title = $derived(columnTitle(view.code, chosen[0], namedMark))}
       <p class="small muted breaks">
         {m.book_column_names({ title: format === 'canvas' ? canvasTitle(title) : title })}
       </p>
     {/if}
     {#each format === 'canvas' ? chosen : [] as column (column.id)}
-      {@const title = options.title ?? columnTitle(view.code, column, namedMark)}
+      {const title = $derived(options.title ?? columnTitle(view.code, column, namedMark))}
       {#if canvasTitle(title) !== title}
         <p class="small breaks">{m.book_canvas_renamed({ name: columnWords(column), title: canvasTitle(title) })}</p>
       {/if}
     {/each}
     {#if format === 'moodle' && hasBonus}<p class="small">{m.book_moodle_bonus()}</p>{/if}
     {#each Object.entries(OMISSIONS) as [why, words] (why)}
-      {@const names = preview.omissions.flatMap(({ row, why: its }) =>
-        its === why ? [withIdentifier(row.name ?? m.room_nameless(), row)] : [],
+      {const names = $derived(
+        preview.omissions.flatMap(({ row, why: its }) =>
+          its === why ? [withIdentifier(row.name ?? m.room_nameless(), row)] : [],
+        ),
       )}
       {#if names.length > 0}<p class="small fault-text breaks">{words({ names: names.join(m.list_comma()) })}</p>{/if}
     {/each}

@@ -159,7 +159,7 @@
 <section class="stack-2 one-column" aria-labelledby={uid} bind:this={root}>
   <div class="tools line-1-2">
     {#if opened}<button class="button" onclick={() => (openedId = null)}>{m.book_back()}</button>{/if}
-    <h2 class="heading-4 no-outline breaks" class:hidden={!opened} id={uid} tabindex="-1">
+    <h2 class={['heading-4 no-outline breaks', { hidden: !opened }]} id={uid} tabindex="-1">
       {opened ? columnWords(opened) : m.term_gradebook()}
     </h2>
     {#if opened}<span class="muted breaks">{columnDetail(opened)}</span>{/if}
@@ -173,10 +173,9 @@
         bind:value={filter}
       />
       <SectionFilter {view} bind:section />
-      {#if showsBehind || (behind.length > 0 && !opened)}<TickBox
-          label={m.book_behind({ count: behind.length })}
-          bind:checked={showsBehind}
-        />{/if}
+      {#if showsBehind || (behind.length > 0 && !opened)}
+        <TickBox label={m.book_behind({ count: behind.length })} bind:checked={showsBehind} />
+      {/if}
       {#if !opened}
         <Choice
           inline
@@ -186,7 +185,7 @@
           onchange={(mark: MarkKind) => (lookedAt = mark)}
         />
       {:else if model.may('co-instructor')}
-        {@const { id, leftOut } = opened}
+        {const { id, leftOut } = $derived(opened)}
         <TickBox
           label={m.book_counts()}
           checked={leftOut !== true}
@@ -200,13 +199,11 @@
         {upload ? m.upload_again() : m.upload_marks()}
       </button>
     {/if}
-    {#if upload && model.may('co-instructor')}<button
-        class="button"
-        aria-haspopup="dialog"
-        onclick={() => (isEditingUpload = true)}
-      >
+    {#if upload && model.may('co-instructor')}
+      <button class="button" aria-haspopup="dialog" onclick={() => (isEditingUpload = true)}>
         {m.upload_settings()}
-      </button>{/if}
+      </button>
+    {/if}
   </div>
   <Fault of={fetched.refusal} />
   {#if book === null}
@@ -214,7 +211,7 @@
   {:else if !hasMarks}
     <p class="quiet">{everyone.length === 0 ? m.grades_nobody() : m.term_gradebook_empty()}</p>
   {:else}
-    {@const shown = book}
+    {const shown = $derived(book)}
     <p class="small no-gap" role="status">
       {showsBehind
         ? m.book_behind_words()
@@ -224,9 +221,11 @@
     </p>
     {#if opened && opened.id === running}<RunningNotice {model} {view} />{/if}
     {#if opened?.kind === 'upload'}
-      {@const column = opened}
-      {@const markOf = (row: GradebookRow) => cellOf(shown, row, shown.columns.indexOf(column), gradeBy)}
-      {@const columns = [{ id: column.id, name: m.upload_mark(), value: (row: GradebookRow) => markOf(row).grade }]}
+      {const column = $derived(opened)}
+      {const markOf = $derived((row: GradebookRow) => cellOf(shown, row, shown.columns.indexOf(column), gradeBy))}
+      {const columns = $derived([
+        { id: column.id, name: m.upload_mark(), value: (row: GradebookRow) => markOf(row).grade },
+      ])}
       <MarksGrid label={column.title} {rows} {cohort} {columns} onstudent={openStudent}>
         {#snippet cells(row: GradebookRow)}
           <MarkCell cell={markOf(row)} {column} onclick={() => openCell(row, column)} />
@@ -256,8 +255,8 @@
       <MarksGrid label={m.term_gradebook_table()} {rows} {cohort} columns={termColumns(shown)} onstudent={openStudent}>
         {#snippet cells(row: GradebookRow)}
           {#each averaged as mark (mark)}
-            {@const average = averageOf(shown, row, mark)}
-            <td class="average" class:low={(average ?? 100) < 50}><b class="figure">{average ?? '–'}</b></td>
+            {const average = $derived(averageOf(shown, row, mark))}
+            <td class={['average', { low: (average ?? 100) < 50 }]}><b class="figure">{average ?? '–'}</b></td>
           {/each}
           {#each shown.columns as column, i (column.id)}
             <MarkCell
@@ -270,11 +269,9 @@
         {/snippet}
       </MarksGrid>
     {/if}
-    {#if diagnosed && diagnosed.kind !== 'upload'}{#key diagnosed.id}<Diagnosis
-          {model}
-          {view}
-          scope={columnTraits(diagnosed).scope}
-        />{/key}{/if}
+    {#if diagnosed && diagnosed.kind !== 'upload'}
+      {#key diagnosed.id}<Diagnosis {model} {view} scope={columnTraits(diagnosed).scope} />{/key}
+    {/if}
     {#if isExporting && stored}
       <ExportDialog
         {model}
@@ -297,13 +294,9 @@
       onclose={() => (isUploading = false)}
     />
   {/if}
-  {#if isEditingUpload && upload && book}<UploadSettings
-      {model}
-      {book}
-      refresh={fetched.refresh}
-      column={upload}
-      onclose={closeSettings}
-    />{/if}
+  {#if isEditingUpload && upload && book}
+    <UploadSettings {model} {book} refresh={fetched.refresh} column={upload} onclose={closeSettings} />
+  {/if}
   {#if cell !== null}
     <CellDialog
       {model}

@@ -27,7 +27,7 @@
 </script>
 
 <td>
-  <button class:counts class:zero={counts && grade === 0} style:--mark="{grade ?? 0}%" tabindex="-1" {onclick}>
+  <button class={{ counts, zero: counts && grade === 0 }} style:--mark="{grade ?? 0}%" tabindex="-1" {onclick}>
     {#if counts}<span class="figure">{grade}</span>{:else if isNumber}<span class="figure">({grade})</span>{/if}
     <span class="remark">{remarks.join(' · ')}</span>
   </button>

@@ -65,8 +65,8 @@
 </script>
 
 {#if book && row && book.columns.length > 0}
-  {@const { sum, weights } = weightedTotalOf(book, row, book.gradeBy)}
-  {@const working = weights === 0 ? '' : [sum, weights].map((one) => Number(one.toFixed(2))).join(' ÷ ')}
+  {const { sum, weights } = $derived(weightedTotalOf(book, row, book.gradeBy))}
+  {const working = $derived(weights === 0 ? '' : [sum, weights].map((one) => Number(one.toFixed(2))).join(' ÷ '))}
   <MarkFigures
     figures={[
       [m.term_average(), String(averageOf(book, row, book.gradeBy) ?? '–'), working],
@@ -85,16 +85,18 @@
     </thead>
     <tbody>
       {#each book.columns as column, i (column.id)}
-        {@const { id } = column}
-        {@const detail = [columnDetail(column), columnTraits(column).isLeftOut && m.book_left_out()].filter(Boolean)}
+        {const { id } = $derived(column)}
+        {const detail = $derived(
+          [columnDetail(column), columnTraits(column).isLeftOut && m.book_left_out()].filter(Boolean),
+        )}
         <tr>
           <th scope="row">
             {columnWords(column)}
             <p class="small muted">{detail.join(' · ')}</p>
           </th>
           {#each MARK_KINDS as kind (kind)}
-            {@const words = cellWords(cellOf(book, row, i, kind), column)}
-            <td class:bold={kind === book.gradeBy}>
+            {const words = $derived(cellWords(cellOf(book, row, i, kind), column))}
+            <td class={{ bold: kind === book.gradeBy }}>
               {#if kind === book.gradeBy && missed.some((one) => one.column === id)}
                 <label class="option">
                   <input
@@ -107,7 +109,9 @@
                     }
                   />{words}
                 </label>
-              {:else}{words}{/if}
+              {:else}
+                {words}
+              {/if}
             </td>
           {/each}
         </tr>
@@ -115,11 +119,13 @@
     </tbody>
   </table>
 {/if}
-{#if missed.length > 0}<p>
+{#if missed.length > 0}
+  <p>
     <button class="button" aria-disabled={chosen.length === 0} onclick={() => void excuse()}>
       {m.book_excuse_these({ count: chosen.length })}
     </button>
-  </p>{/if}
+  </p>
+{/if}
 <p class="no-gap bold" role="status">{excused > 0 ? m.book_excused_these({ count: excused }) : ''}</p>
 <Fault of={refusal} />
 

@@ -14,10 +14,12 @@
 
 <h2 class="heading-5">{m.meetings_attendance()}</h2>
 {#each [...sections, null] as section (section)}
-  {@const own = students.filter((one) => one.section === section)}
-  {@const present = own.filter((one) => one.present)}
-  {@const active = own.filter((one) => one.tookPart)}
-  {@const hasMet = section === null || sittings === undefined || hasHeldMeeting(sittings, { meeting, section })}
+  {const own = $derived(students.filter((one) => one.section === section))}
+  {const present = $derived(own.filter((one) => one.present))}
+  {const active = $derived(own.filter((one) => one.tookPart))}
+  {const hasMet = $derived(
+    section === null || sittings === undefined || hasHeldMeeting(sittings, { meeting, section }),
+  )}
   {#if (hasMet ? own : present).length > 0}
     <Fold
       heading={section ?? (sections.length > 0 ? m.section_none() : m.assign_to_all())}

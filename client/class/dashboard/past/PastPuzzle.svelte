@@ -31,7 +31,7 @@
     <NameList label={m.activity_tried()} students={rows.filter(({ tried, moves }) => tried && moves === undefined)} />
     <NameList label={m.attempts_not_begun()} students={rows.filter(({ tried }) => !tried)} />
     {#if protocol?.puzzleKit !== undefined && solved.length > 0}
-      {@const kit = protocol.puzzleKit}
+      {const kit = $derived(protocol.puzzleKit)}
       <WithAnyProtocol of={{ protocol: protocol.outline.id }}>
         <ul class="tiles" style:--tile="min(12rem, 48%)" aria-label={m.attempts_boards()}>
           {#each solved as { record, name, moves = [] } (record)}
@@ -45,7 +45,7 @@
           {/each}
         </ul>
         {#if opened !== null}
-          {@const { name, attempt } = opened}
+          {const { name, attempt } = $derived(opened)}
           <Dialog title={name} onclose={() => (opened = null)}>
             <AttemptPlayer
               {kit}

@@ -14,7 +14,7 @@
 
 <h3 class="heading-4">{m.reasons_heading({ count: reasons.length })}</h3>
 {#each question.options as { id } (id)}
-  {@const lines = reasons.filter(({ option }) => option === id)}
+  {const lines = $derived(reasons.filter(({ option }) => option === id))}
   {#if lines.length > 0}
     <h4 class="bold">{m.reasons_for({ letter: optionLabel(protocols, question, id) })}</h4>
     <ul class="stack-1">

@@ -26,9 +26,9 @@
 
 <WithAnyProtocol of={{ protocol }}>
   {#each votes as vote (vote.number)}
-    {@const { number, question } = vote}
-    {@const summary = questionSummary(protocols, question)}
-    {@const words = questionWords(protocols, question)}
+    {const { number, question } = $derived(vote)}
+    {const summary = $derived(questionSummary(protocols, question))}
+    {const words = $derived(questionWords(protocols, question))}
     <Fold beside={resultOf(vote)} {open}>
       {#snippet heading()}
         {#if vote.title}<bdi>{vote.title}</bdi>{:else}<AnswerText of={question} text={summary || words} />{/if}

@@ -88,7 +88,7 @@
     </div>
   {/if}
   {#each lanes as lane, index (`${lane.room} ${lane.student}`)}
-    {@const label = labelOf(lane, index)}
+    {const label = $derived(labelOf(lane, index))}
     <bdi class="label one-line" title={label} data-cuts>{label}</bdi>
     <div class="lane" role="group" aria-label={label}>
       {#each column.bars.filter(({ game }) => isInLane(lane, game)) as bar (bar.game.session)}
@@ -107,7 +107,7 @@
             </span>
           {/each}
           {#each momentsIn(lane, bar) as moment (moment)}
-            {@const { what, rule } = moment.origin}
+            {const { what, rule } = $derived(moment.origin)}
             {#if what === 'stopped' || rule === null}
               <span style:left={within(bar, timeOf(bar, moment))}>
                 <LaneMark kind={rule === null ? 'right' : 'stopped'} />
@@ -119,13 +119,20 @@
         </button>
       {/each}
       {#each shown.hints as hint (hint)}
-        {@const share = shareOf(column, hint.at)}
-        {#if hint.room === lane.room && (lane.student === undefined || lane.student === hint.student) && share >= 0 && share <= 1}
+        {const share = $derived(shareOf(column, hint.at))}
+        {#if
+          hint.room === lane.room &&
+          (lane.student === undefined || lane.student === hint.student) &&
+          share >= 0 &&
+          share <= 1
+        }
           <span class="hint" style:left={percent(share)}><LaneMark kind="hint" /></span>
         {/if}
       {/each}
     </div>
-  {:else}<p class="full-row" role="status">{m.recap_none_found()}</p>{/each}
+  {:else}
+    <p class="full-row" role="status">{m.recap_none_found()}</p>
+  {/each}
 </div>
 
 <style>

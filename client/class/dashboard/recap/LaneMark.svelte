@@ -6,10 +6,15 @@
 </script>
 
 <svg class={kind} viewBox="-10 -10 20 20" aria-hidden="true">
-  {#if kind === 'moment'}<circle r="8.5" />
-  {:else if kind === 'right'}<path d="M-4 0L-1 3.5L4.5 -3.5" />
-  {:else if kind === 'hint'}<path d="M-5 -5H5V2H0L-3 6V2H-5Z" />
-  {:else}<path d="M0 -6L5.5 4H-5.5Z" />{/if}
+  {#if kind === 'moment'}
+    <circle r="8.5" />
+  {:else if kind === 'right'}
+    <path d="M-4 0L-1 3.5L4.5 -3.5" />
+  {:else if kind === 'hint'}
+    <path d="M-5 -5H5V2H0L-3 6V2H-5Z" />
+  {:else}
+    <path d="M0 -6L5.5 4H-5.5Z" />
+  {/if}
 </svg>
 
 <style>

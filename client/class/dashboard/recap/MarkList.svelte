@@ -29,8 +29,8 @@
   <h3 class="heading-3 breaks" id={uid} aria-live="polite">{m.recap_mistakes_of({ subject, count: found.length })}</h3>
   <ol>
     {#each found as { game, mark } (mark)}
-      {@const place = placeOfMark(game, mark)}
-      {@const who = shown.nameOf(mark.student) ?? cast.sentence(cast.seat(mark.seat))}
+      {const place = $derived(placeOfMark(game, mark))}
+      {const who = $derived(shown.nameOf(mark.student) ?? cast.sentence(cast.seat(mark.seat)))}
       <MomentRow
         title={student === null ? who : conceptWords(shown.conceptOf(mark))}
         words={sentences([

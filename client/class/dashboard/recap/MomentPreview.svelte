@@ -23,9 +23,9 @@
   {#await withRetry(() => model.request('shortlist', { moment: { session, seq, seat } }))}
     <p class="muted" role="status">{m.keep_coming()}</p>
   {:then reply}
-    {@const [entry] = reply.ok ? reply.moments : []}
+    {const [entry] = $derived(reply.ok ? reply.moments : [])}
     {#if entry?.game && entry.origin}
-      {@const { question } = entry}
+      {const { question } = $derived(entry)}
       <WithAnyProtocol of={entry.game.verdict}>
         <h3 class="heading-4">{questionWords(protocols, question)}</h3>
         <div class="side-by-side">
@@ -37,7 +37,9 @@
         </div>
       </WithAnyProtocol>
       <div class="game ruled"><GamePutRight {model} origin={entry.origin} /></div>
-    {:else}<Fault of={reply.ok ? m.discuss_game_deleted : reply} />{/if}
+    {:else}
+      <Fault of={reply.ok ? m.discuss_game_deleted : reply} />
+    {/if}
   {/await}
 </Dialog>
 

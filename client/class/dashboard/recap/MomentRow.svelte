@@ -13,7 +13,7 @@
   let { title, words, where, isCurrent, onopen, children }: Props = $props();
 </script>
 
-<li class:current={isCurrent}>
+<li class={{ current: isCurrent }}>
   <button class="bare-button breaks" aria-current={isCurrent} onclick={onopen}>
     <b>{title}</b>
     {#if words !== ''}<span>{words}</span>{/if}

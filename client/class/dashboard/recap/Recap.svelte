@@ -56,8 +56,11 @@
     </div>
     <div class="side">
       {#if !hidden.outcomes}<MarkFilter {shown} ongo={(to: Place) => (shown.place = to)} />{/if}
-      {#if shown.isFiltered && !hidden.outcomes}<MarkList {shown} {wordsOf} ongo={go} />
-      {:else}<WorthShowing {model} {view} {shown} {debrief} ongo={go} {onteach} />{/if}
+      {#if shown.isFiltered && !hidden.outcomes}
+        <MarkList {shown} {wordsOf} ongo={go} />
+      {:else}
+        <WorthShowing {model} {view} {shown} {debrief} ongo={go} {onteach} />
+      {/if}
     </div>
     <div class="time"><RecapTimeline {model} {view} {meeting} {shown} ongo={go} /></div>
   </div>

@@ -76,9 +76,11 @@
         {#each game.instances as [fort] (fort)}<option value={fort}>{m.recap_fort({ fort })}</option>{/each}
       </select>
     {/if}
-    {#if !hidden.outcomes}<b class="small" class:fault-text={game.result === 'broken'}>
+    {#if !hidden.outcomes}
+      <b class={['small', { 'fault-text': game.result === 'broken' }]}>
         {resultWords(game.result)}
-      </b>{/if}
+      </b>
+    {/if}
     <div class="acts line-0">
       <button class="button plain" onclick={() => void openFull()}>{m.recap_full_replay()}</button>
       {#if !view.otherSection}<button class="button plain" onclick={lead}>{m.recap_present()}</button>{/if}

@@ -53,20 +53,20 @@
   <section class="on-valley" aria-label={m.recap_timeline()}>
     <ol>
       {#each columns as column, i (i)}
-        {@const { step, bars } = column}
-        {@const result = hidden.outcomes ? undefined : step?.result}
+        {const { step, bars } = $derived(column)}
+        {const result = $derived(hidden.outcomes ? undefined : step?.result)}
         {#if bars.length > 0}
           <li class="games" style:flex-grow={(2 * columns.length * (column.to - column.from)) / played}>
             <p><b>{stepWords(step)}</b> <span>{lengthWords(step)}</span></p>
             <GameLanes {shown} {column} {lanes} hasStrip={rooms > MOST_LANES} {ongo} />
           </li>
         {:else}
-          <li class="other breaks" class:plain={result === undefined}>
+          <li class={['other breaks', { plain: result === undefined }]}>
             <p><b>{stepWords(step)}</b> <span>{lengthWords(step)}</span></p>
             {#if result !== undefined}
-              {@const [figure, what] = stepResultWords(result, recap.came <= SMALL)}
+              {const [figure, what] = $derived(stepResultWords(result, recap.came <= SMALL))}
               <button class="bare-button" aria-haspopup="dialog" onclick={() => (opened = step)}>
-                <span class="hidden">{stepWords(step)}: </span><b>{figure}</b> <span>{what}</span>
+                <span class="hidden">{stepWords(step)}:</span><b>{figure}</b> <span>{what}</span>
               </button>
             {/if}
           </li>
@@ -76,7 +76,7 @@
     {#if rooms > 0}
       <footer class="spread wrap-0-3">
         {#if rooms > MOST_LANES && shown.student === null}
-          {@const label = hidden.names ? m.recap_find_room({ rooms }) : m.recap_find({ rooms })}
+          {const label = $derived(hidden.names ? m.recap_find_room({ rooms }) : m.recap_find({ rooms }))}
           <input type="search" autocomplete="off" aria-label={label} placeholder={label} bind:value={search} />
         {/if}
         {#if !hidden.outcomes}<TimelineKey {shown} />{/if}

@@ -25,16 +25,18 @@
 </script>
 
 <Dialog {title} roomy {onclose}>
-  {#if result.of === 'ticket'}<Diagnosis {model} {view} scope={{ meeting }} />
+  {#if result.of === 'ticket'}
+    <Diagnosis {model} {view} scope={{ meeting }} />
   {:else}
     {#await withRetry(() => model.request('meeting', { meeting }))}
       <p class="muted" role="status">{m.keep_coming()}</p>
     {:then reply}
-      {#if !reply.ok}<Fault of={reply} />
+      {#if !reply.ok}
+        <Fault of={reply} />
       {:else if result.of === 'puzzle'}
         <PastPuzzle puzzle={result.puzzle} students={reply.meeting.students?.toSorted(byName).map(named) ?? []} open />
       {:else}
-        {@const votes = reply.meeting.votes.filter(({ number }) => result.numbers.includes(number))}
+        {const votes = $derived(reply.meeting.votes.filter(({ number }) => result.numbers.includes(number)))}
         <PastVotes {votes} protocol={reply.meeting.protocol} open />
       {/if}
     {/await}

@@ -14,14 +14,24 @@
 </script>
 
 <div class="line-0">
-  {#each results as result (result)}<span>
-      <i class="recap-result {result}"></i>{m.recap_key_result({ result })}
-    </span>{/each}
-  {#if marks.length > stopped}<span><i class="recap-result"><LaneMark kind="made" /></i>{m.recap_key_made()}</span>{/if}
-  {#if moments.length > 0 && !shown.isFiltered}<span>
+  {#each results as result (result)}
+    <span><i class="recap-result {result}"></i>{m.recap_key_result({ result })}</span>
+  {/each}
+  {#if marks.length > stopped}
+    <span>
+      <i class="recap-result"><LaneMark kind="made" /></i>{m.recap_key_made()}
+    </span>
+  {/if}
+  {#if moments.length > 0 && !shown.isFiltered}
+    <span>
       <i class="recap-result"><LaneMark kind="moment" /></i>{m.recap_worth_showing()}
-    </span>{/if}
-  {#if shown.hints.length > 0}<span><i class="recap-result"><LaneMark kind="hint" /></i>{m.recap_key_hint()}</span>{/if}
+    </span>
+  {/if}
+  {#if shown.hints.length > 0}
+    <span>
+      <i class="recap-result"><LaneMark kind="hint" /></i>{m.recap_key_hint()}
+    </span>
+  {/if}
   {#if stopped > 0}
     <label>
       <input class="small-tick-box" type="checkbox" disabled={shown.isFiltered} bind:checked={shown.showsStopped} />

@@ -63,8 +63,8 @@
 </script>
 
 {#snippet row(moment: GameMoment, title: string, words: string, where: string)}
-  {@const place = placeOfMoment(moment)}
-  {@const isCurrent = shown.place?.session === place.session && shown.place.seq === place.seq}
+  {const place = $derived(placeOfMoment(moment))}
+  {const isCurrent = $derived(shown.place?.session === place.session && shown.place.seq === place.seq)}
   <MomentRow {title} {words} {where} {isCurrent} onopen={() => ongo(place)}>
     <div class="acts">
       {#if debrief.isOffered}<IncludeBox {debrief} {moment} name={title} />{/if}
@@ -93,15 +93,17 @@
   {#if debrief.isOffered}
     <footer class="row-2">
       <p class="small" role="status">
-        {#if count === 0}{debrief.isNow ? m.recap_include_now() : m.recap_include_next({ meeting: debrief.meeting })}
+        {#if count === 0}
+          {debrief.isNow ? m.recap_include_now() : m.recap_include_next({ meeting: debrief.meeting })}
         {:else}
-          {@const facts = { count, minutes: MINUTES_FOR_EACH * count, meeting: debrief.meeting }}
+          {const facts = $derived({ count, minutes: MINUTES_FOR_EACH * count, meeting: debrief.meeting })}
           <b>{debrief.isNow ? m.recap_included_now(facts) : m.recap_included_next(facts)}</b>
         {/if}
       </p>
       {#if debrief.isNow && count > 0 && view.agenda.games !== 'on'}
         <button class="button" onclick={() => void showNow()}>{m.recap_show_now()}</button>
-      {:else if count > 0}<button class="button" onclick={onteach}>{m.recap_to_teach()}</button>
+      {:else if count > 0}
+        <button class="button" onclick={onteach}>{m.recap_to_teach()}</button>
       {/if}
     </footer>
   {/if}

@@ -139,11 +139,11 @@
   </p>
   {#if demo && real === null}<OpenClass inDemo onopened={end} />{/if}
   <button class="button" onclick={() => void leave()}>
-    {#if endsOnRecap}{m.rehearsal_end_and_replay()}{:else}{real !== null && (demo || !isOn)
-        ? m.rehearsal_back()
-        : isOn
-          ? m.rehearsal_end()
-          : m.lost_home()}{/if}
+    {#if endsOnRecap}
+      {m.rehearsal_end_and_replay()}
+    {:else}
+      {real !== null && (demo || !isOn) ? m.rehearsal_back() : isOn ? m.rehearsal_end() : m.lost_home()}
+    {/if}
   </button>
 </aside>
 

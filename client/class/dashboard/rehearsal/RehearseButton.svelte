@@ -43,14 +43,16 @@
       <input type="submit" class="hidden" tabindex="-1" aria-hidden="true" />
     {/if}
     <!-- Offer the demo only while the class is empty. With students, this is already a live dashboard. -->
-    {#if offersDemo && view.students.length === 0}<button
+    {#if offersDemo && view.students.length === 0}
+      <button
         class="button"
         aria-disabled={isOpening}
         aria-describedby="{uid}-words"
         onclick={() => (wantsDemo = true)}
       >
         <Icon name="play" />{m.rehearsal_demo()}
-      </button>{/if}
+      </button>
+    {/if}
     <button class="button" aria-disabled={isOpening} aria-describedby="{uid}-words" onclick={() => (wantsDemo = false)}>
       {m.rehearsal_start()}
     </button>

@@ -207,7 +207,7 @@
               {#if roster.head !== null}
                 <tr>
                   {#each columns as { role, i } (i)}
-                    <th class="muted" class:quiet={role === 'none'} scope="col">{roster.head[i]}</th>
+                    <th class={['muted', { quiet: role === 'none' }]} scope="col">{roster.head[i]}</th>
                   {/each}
                 </tr>
               {/if}
@@ -215,7 +215,9 @@
             <tbody>
               {#each roster.rows as row, line (line)}
                 <tr>
-                  {#each columns as { role, i } (i)}<td class:quiet={role === 'none'}>{row[i]?.normalize()}</td>{/each}
+                  {#each columns as { role, i } (i)}
+                    <td class={{ quiet: role === 'none' }}>{row[i]?.normalize()}</td>
+                  {/each}
                 </tr>
               {/each}
             </tbody>
@@ -239,8 +241,8 @@
     </div>
     <div class="stack-3 one-column">
       {#each roster.flagged as { status, entries, isStaff, isLeftOut } (status)}
-        {@const count = entries.length}
-        {@const leaveOut = isStaff ? m.roster_leave_out_staff : m.roster_leave_out}
+        {const count = $derived(entries.length)}
+        {const leaveOut = $derived(isStaff ? m.roster_leave_out_staff : m.roster_leave_out)}
         <RowsChoice
           label={status === null ? m.roster_leave_out_hidden({ count }) : leaveOut({ count, status })}
           names={entries.map(labelOf)}
@@ -265,21 +267,28 @@
         />
       {/if}
       {#if grouping.groups.length > 0}<RosterGroups {grouping} bind:choices />{/if}
-      <div class="stack-2 no-gap" class:ruled={grouping.groups.length > 0} role="status">
+      <div class={['stack-2 no-gap', { ruled: grouping.groups.length > 0 }]} role="status">
         {#if sent}<p>{m.desk_roster_sent()}</p>{/if}
         {#if roster.tooMany}
           <p class="fault-text">{m.desk_roster_too_many({ most: MOST_NAMES })}</p>
         {:else if roster.roles.length > 0}
-          {#if roster.students.length === 0 && found > 0}<p>{m.roster_all_left_out()}</p>
-          {:else}<p>
+          {#if roster.students.length === 0 && found > 0}
+            <p>{m.roster_all_left_out()}</p>
+          {:else}
+            <p>
               {m.desk_roster_count({ count: roster.students.length, first: roster.students[0]?.name ?? '' })}
-            </p>{/if}
-          {#if leavers.length > 0 && !removesLeavers}<p class="bold">
+            </p>
+          {/if}
+          {#if leavers.length > 0 && !removesLeavers}
+            <p class="bold">
               {m.roster_leavers_stay({ count: leavers.length })}
-            </p>{/if}
-          {#if hasMet && shown?.effect?.students.some(({ kind }) => kind === 'added')}<p class="bold">
+            </p>
+          {/if}
+          {#if hasMet && shown?.effect?.students.some(({ kind }) => kind === 'added')}
+            <p class="bold">
               {m.roster_late()}
-            </p>{/if}
+            </p>
+          {/if}
           <RosterRemarks {roster} {grouping} change={shown?.effect ?? null} />
           {#if grouping.students === null}
             <p class="bold">{grouping.needsTicks ? m.roster_needs_ticks() : m.roster_needs_picks()}</p>
@@ -294,7 +303,7 @@
       </div>
       <TickBox label={m.desk_roster_only()} bind:checked={only} onchange={() => void saveOnly()} />
       <div>
-        <button class="button" class:primary={shown !== null} aria-disabled={shown === null || isSending}>
+        <button class={['button', { primary: shown !== null }]} aria-disabled={shown === null || isSending}>
           {m.desk_roster_hand_in()}
         </button>
       </div>

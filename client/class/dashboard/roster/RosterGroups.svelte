@@ -36,7 +36,7 @@
 </script>
 
 {#snippet boxes(some: readonly RosterGroup[])}
-  <div class="short-list tick-columns" class:one-column={some.some(({ name }) => name.length > SHORT_NAME)}>
+  <div class={['short-list tick-columns', { 'one-column': some.some(({ name }) => name.length > SHORT_NAME) }]}>
     {#each some as group (group.name)}
       <TickBox checked={group.isTicked} onchange={() => tick([group], !group.isTicked)}>
         <span><bdi translate="no">{group.name}</bdi> <span class="quiet">({group.students})</span></span>
@@ -46,9 +46,9 @@
 {/snippet}
 
 {#snippet picker(label: string, some: readonly GroupMember[])}
-  {@const [first] = some}
+  {const [first] = $derived(some)}
   <div class="picker row-2">
-    <bdi class:bold={some.length > 1} aria-hidden="true">{label}</bdi>
+    <bdi class={{ bold: some.length > 1 }} aria-hidden="true">{label}</bdi>
     <SectionSelect
       {label}
       sections={first?.options ?? []}

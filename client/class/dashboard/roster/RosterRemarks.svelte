@@ -113,9 +113,15 @@
   }
 </script>
 
-{#each [...doubts, skips, ungrouped, ...changes].filter(({ lines }) => lines.length > 0) as { heading, lines, warns } (heading)}
+{#each
+  [...doubts, skips, ungrouped, ...changes].filter(({ lines }) => lines.length > 0) as {
+    heading,
+    lines,
+    warns,
+  } (heading)
+}
   <div>
-    <p class:bold={warns}>
+    <p class={{ bold: warns }}>
       {#if warns}<Icon name="warn" />{/if}
       {heading}
     </p>
@@ -126,6 +132,6 @@
   </div>
 {/each}
 {#if change !== null}
-  {@const isSame = change.sections.length === 0 && change.students.every(({ kind }) => kind === 'kept')}
+  {const isSame = $derived(change.sections.length === 0 && change.students.every(({ kind }) => kind === 'kept'))}
   <p>{isSame ? m.roster_change_none() : m.roster_change_total({ count: change.total })}</p>
 {/if}

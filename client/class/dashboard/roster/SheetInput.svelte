@@ -131,13 +131,14 @@
     bind:value={() => text, typed}
     spellcheck="false"
     onpaste={(event) => insert(event, event.clipboardData)}
-    ondrop={(event) => insert(event, event.dataTransfer)}></textarea>
+    ondrop={(event) => insert(event, event.dataTransfer)}
+  ></textarea>
   <div class="line-2">
     <FileButton label={m.desk_roster_file()} onfile={(chosen: File) => open(chosen)} />
     {#if file !== null}<span class="breaks muted small">{file.blob.name}</span>{/if}
   </div>
   {#if file !== null}
-    {@const shown = file}
+    {const shown = $derived(file)}
     {#if shown.encoding !== null}
       {#if isEncodingInDoubt}
         <p class="bold small" role="status">{m.roster_encoding_read({ encoding: ENCODING_NAMES[shown.encoding] })}</p>

@@ -11,6 +11,7 @@
   import { byName } from '../../model/by-name.ts';
   import SectionSelect from '../../meetings/SectionSelect.svelte';
   import Choice from '../../../ui/parts/Choice.svelte';
+  import { withTick } from '../../../ui/parts/ticks.ts';
 
   interface Props {
     model: Pick<ClassModel, 'teach'>;
@@ -31,7 +32,8 @@
   const others = $derived(groups.filter((one) => one !== section));
   const destination = $derived(choiceAmong(others, target));
   const members = $derived(membersOf(section).toSorted(byName));
-  const moving = $derived(members.map(({ record }) => record).filter((record) => ticked.includes(record)));
+  const memberRecords = $derived(members.map(({ record }) => record));
+  const moving = $derived(memberRecords.filter((record) => ticked.includes(record)));
   let name = $derived(section ?? '');
   const namesake = $derived(sections.find((one) => one !== section && sameName(one, name.trim())));
 
@@ -86,12 +88,22 @@
     <div class="tick-columns" role="group" aria-label={section ?? m.section_none()}>
       {#each members as student (student.record)}
         <label class="option">
-          <input class="tick-box" type="checkbox" value={student.record} bind:group={ticked} />
+          <input
+            class="tick-box"
+            type="checkbox"
+            value={student.record}
+            bind:checked={
+              () => ticked.includes(student.record),
+              (isOn) => (ticked = withTick(memberRecords, ticked, student.record, isOn))
+            }
+          />
           <span>
             <bdi translate="no">{withIdentifier(student.name ?? m.room_nameless(), student)}</bdi>
-            {#if student.rosterSection !== undefined}<br /><span class="small quiet">
+            {#if student.rosterSection !== undefined}
+              <br /><span class="small quiet">
                 {m.section_on_roster({ section: student.rosterSection })}
-              </span>{/if}
+              </span>
+            {/if}
           </span>
         </label>
       {/each}

@@ -16,9 +16,6 @@
   });
 </script>
 
-{#if sections.length > 1}<SectionSelect
-    {sections}
-    none={m.section_all()}
-    value={section}
-    onchange={(one) => (section = one)}
-  />{/if}
+{#if sections.length > 1}
+  <SectionSelect {sections} none={m.section_all()} value={section} onchange={(one) => (section = one)} />
+{/if}

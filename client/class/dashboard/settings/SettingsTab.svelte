@@ -34,7 +34,9 @@
 {/snippet}
 
 {#snippet role()}
-  {#if view.you}<p class="bold breaks"><bdi>{teacherName(view, view.you.id)}</bdi> · {positionWords(view.you)}</p>{/if}
+  {#if view.you}
+    <p class="bold breaks"><bdi>{teacherName(view, view.you.id)}</bdi> · {positionWords(view.you)}</p>
+  {/if}
   {#if !model.may('owner')}<p class="muted">{m.settings_owner_only()}</p>{/if}
 {/snippet}
 {#snippet name()}

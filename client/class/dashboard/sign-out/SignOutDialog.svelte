@@ -43,7 +43,7 @@
     </ul>
   {/if}
   <div class="wrap-2">
-    <button class="button" class:primary={isSafe} aria-disabled={classes === null} onclick={() => void leave()}>
+    <button class={['button', { primary: isSafe }]} aria-disabled={classes === null} onclick={() => void leave()}>
       {isSafe ? m.sign_in_out() : m.desk_out_anyway()}
     </button>
     <button class="button plain" onclick={onclose}>{m.desk_out_stay()}</button>

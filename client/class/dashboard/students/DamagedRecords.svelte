@@ -35,7 +35,9 @@
     <Notice icon="warn" kind="bad">
       {m.damaged_record_notice({ name: shownName(one) })}
       {#snippet action()}
-        {#if hidden.names}<NamesSwitch />{:else}
+        {#if hidden.names}
+          <NamesSwitch />
+        {:else}
           <button class="button" onclick={() => show(one.record)}>{m.damaged_record_how()}</button>
         {/if}
       {/snippet}

@@ -39,7 +39,9 @@
     <Notice icon="person">
       {m.waiting_notice({ count: view.waitingAccounts })}
       {#snippet action()}
-        {#if hidden.names}<NamesSwitch />{:else}
+        {#if hidden.names}
+          <NamesSwitch />
+        {:else}
           <button class="button" aria-haspopup="dialog" onclick={() => (isMatching = true)}>{m.waiting_open()}</button>
         {/if}
       {/snippet}

@@ -36,7 +36,7 @@
           <article>
             <QrCode text={link} label={m.student_link()} />
             <div>
-              <p class="name" class:long={(student.name?.length ?? 0) > 30}><bdi>{student.name}</bdi></p>
+              <p class={['name', { long: (student.name?.length ?? 0) > 30 }]}><bdi>{student.name}</bdi></p>
               <p>{identifiersOf(student)[0]}</p>
               <p class="bold">{m.class_title({ code: formatCode(code) })}</p>
               <p>{m.links_card()}</p>

@@ -55,7 +55,7 @@
     <Fault of={refusal ?? waiting.refusal ?? records.refusal} />
     <ul class="stack-1 one-column">
       {#each accounts ?? [] as account (account.person)}
-        {@const { person, name, label, verified, fits } = account}
+        {const { person, name, label, verified, fits } = $derived(account)}
         <li class="stack-2 ruled">
           <div class="breaks">
             <h3 class="heading-3"><bdi>{name}</bdi></h3>
@@ -70,10 +70,11 @@
             button={m.waiting_match()}
             groups={groupsFor(account)}
             onpick={(record: string) =>
-              void run({ type: 'match', person, record, replace: accountsOf(record) !== undefined })}
+              void run({ type: 'match', person, record, replace: accountsOf(record) !== undefined })
+            }
           >
             {#snippet effect(record: string)}
-              {@const held = accountsOf(record)}
+              {const held = $derived(accountsOf(record))}
               {#if held}<p class="small bold breaks">{m.waiting_replaces({ labels: listed(held) })}</p>{/if}
             {/snippet}
           </PickForm>

@@ -55,9 +55,11 @@
         {button}
       </button>
     </div>
-    {#if effect}<div id="{uid}-effect" aria-live="polite">
+    {#if effect}
+      <div id="{uid}-effect" aria-live="polite">
         {#if option}{@render effect(option.value)}{/if}
-      </div>{/if}
+      </div>
+    {/if}
   </form>
 {/if}
 

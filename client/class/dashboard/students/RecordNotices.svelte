@@ -84,7 +84,7 @@
 
 <div class="no-gap" role="status">
   {#if merged !== null && !hidden.names}
-    {@const { from, into } = merged}
+    {const { from, into } = $derived(merged)}
     <Notice icon="check" onclose={() => (merged = null)}>
       {m.students_notice_merged({ typed: nameWords(from), name: nameWords(into) })}
       {#snippet action()}

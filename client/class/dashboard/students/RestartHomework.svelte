@@ -33,7 +33,7 @@
       {m.restart_button({ number: assignment })}
     </SureButton>
   </div>
-  <p class="no-gap bold" class:fault-text={outcome !== 'done'} role="status">
+  <p class={['no-gap bold', { 'fault-text': outcome !== 'done' }]} role="status">
     {#if outcome === 'done'}{m.restart_done()}{:else if outcome !== null}{refusalWords(outcome)}{/if}
   </p>
 </div>

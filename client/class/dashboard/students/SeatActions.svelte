@@ -52,10 +52,12 @@
     onpick={teach}
   />
 {/if}
-{#if model.may('co-instructor')}<form class="field-row" onsubmit={rename}>
+{#if model.may('co-instructor')}
+  <form class="field-row" onsubmit={rename}>
     <TextField label={m.desk_rename()} bind:value={name} maxlength={100} />
     <button class="button" aria-disabled={name.trim() === ''}>{m.desk_rename_button()}</button>
-  </form>{/if}
+  </form>
+{/if}
 <div class="wrap-2">
   <button class="button" onclick={remind}>{m.desk_nudge()}</button>
   {#if one.place !== null}

@@ -115,8 +115,10 @@
     {#if student.key !== undefined}
       <p class="muted breaks">{[m.student_listed(), ...identifiersOf(student)].join(' · ')}</p>
     {:else if student.unlisted !== undefined}
-      {@const from = student.record}
-      {@const into = view && model.may('co-instructor') ? mergeSuggester(records.all ?? [], view)(student) : null}
+      {const from = $derived(student.record)}
+      {const into = $derived(
+        view && model.may('co-instructor') ? mergeSuggester(records.all ?? [], view)(student) : null,
+      )}
       <p class="muted" id="{uid}-unlisted">{m.student_unlisted()}</p>
       {#if into !== null}
         <div class="wrap-2">
@@ -132,13 +134,15 @@
     {#if student.asksDeletion}<p class="callout">{m.student_asks_words()}</p>{/if}
   {/if}
   {@render children?.()}
-  {#if view !== null && present !== undefined && !view.otherSection}<SeatActions
+  {#if view !== null && present !== undefined && !view.otherSection}
+    <SeatActions
       {model}
       {view}
       one={present}
       typed={asTyped?.students.find((one) => one.student === who)?.name ?? ''}
       run={attempt}
-    />{/if}
+    />
+  {/if}
   {#if student?.unapproved !== undefined && model.may('marker')}
     <Fold heading={m.approve_title()}>
       <p class="muted small">{m.approve_words()}</p>
@@ -148,14 +152,14 @@
     </Fold>
   {/if}
   {#if view !== null && student !== undefined && model.may('co-instructor')}
-    {@const { record, aliases, merged } = student}
-    {@const merges = mergesFor(student, records.all ?? [])}
+    {const { record, aliases, merged } = $derived(student)}
+    {const merges = $derived(mergesFor(student, records.all ?? []))}
     <Fold heading={m.student_record()} bind:open={showsRecord}>
       <section class="stack-2 one-column ruled">
         <h4 class="heading-3">{m.student_names()}</h4>
         {#if aliases.length === 0}<p class="quiet">{m.student_names_none()}</p>{/if}
         {#each aliases as { who, name: typed } (who)}
-          {@const isHomework = who.startsWith('p')}
+          {const isHomework = $derived(who.startsWith('p'))}
           <div class="spread">
             <p class="breaks" id="{uid}-{who}">
               <b><PersonName name={typed} /></b>
@@ -166,16 +170,19 @@
                 sure={isHomework ? m.student_split_homework_sure() : m.student_split_sure()}
                 describedby="{uid}-{who}"
                 onsure={() =>
-                  void run({ type: 'split', who }, isHomework ? m.student_split_homework_done : m.student_split_done)}
+                  void run({ type: 'split', who }, isHomework ? m.student_split_homework_done : m.student_split_done)
+                }
               >
                 {m.student_split()}
               </SureButton>
             {/if}
           </div>
         {/each}
-        {#if aliases.length > (student.key === undefined ? 1 : 0)}<p class="muted small">
+        {#if aliases.length > (student.key === undefined ? 1 : 0)}
+          <p class="muted small">
             {m.student_split_words()}
-          </p>{/if}
+          </p>
+        {/if}
       </section>
 
       {#if view.assignments.length > 0 && aliases.some(({ who }) => who.startsWith('p'))}
@@ -220,7 +227,7 @@
           onpick={(command: MergeCommand) => void run(command, m.student_merge_done)}
         >
           {#snippet effect(merge: MergeCommand)}
-            {@const clashes = clashesOf(merge)}
+            {const clashes = $derived(clashesOf(merge))}
             {#if clashes.length === 0}
               <p class="muted small">{m.student_merge_keeps()}</p>
             {:else}

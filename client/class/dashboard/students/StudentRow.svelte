@@ -36,18 +36,24 @@
   );
 </script>
 
-<button class="bare-button row-2" class:flagged id="student-{row.id}" aria-haspopup="dialog" onclick={onopen}>
-  {#if present?.seat}<span class="row-2" aria-hidden="true"><Badge seat={present.seat} /></span>{/if}
-  <span class="words breaks" class:muted={present === undefined || isAway}>
+<button class={['bare-button row-2', { flagged }]} id="student-{row.id}" aria-haspopup="dialog" onclick={onopen}>
+  {#if present?.seat}
+    <span class="row-2" aria-hidden="true"><Badge seat={present.seat} /></span>
+  {/if}
+  <span class={['words breaks', { muted: present === undefined || isAway }]}>
     <bdi class="bold" translate="no">{row.name}</bdi>
     <span class="small muted">{details.join(' · ')}</span>
-    {#each present?.broken.slice(-1) ?? [] as rule (rule)}<span class="small muted">
+    {#each present?.broken.slice(-1) ?? [] as rule (rule)}
+      <span class="small muted">
         {ruleWords(rule, 'done')}
-      </span>{/each}
+      </span>
+    {/each}
   </span>
   {#if flagged}
     <Icon name="bell" /><span class="hidden">{m.students_show_help()}</span>
-  {:else if isAway}<Icon name="away" />{/if}
+  {:else if isAway}
+    <Icon name="away" />
+  {/if}
 </button>
 
 <style>

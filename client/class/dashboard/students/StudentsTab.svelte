@@ -88,7 +88,8 @@
 </script>
 
 <h2 class="hidden">{m.desk_tab_students()}</h2>
-{#if !view.otherSection}<div class="line-2" role="group" aria-label={m.desk_seating()}>
+{#if !view.otherSection}
+  <div class="line-2" role="group" aria-label={m.desk_seating()}>
     {#if waiting > 0 && hasSeats(protocol.outline)}
       <button class="button" onclick={() => void model.teach({ type: 'seat', all: false })}>
         {m.desk_seat_waiting({ count: waiting })}
@@ -105,11 +106,14 @@
         aria-label={m.desk_armies_legend()}
         value={settings.room.armies}
         onchange={({ currentTarget: { value } }) =>
-          void settle({ ...settings, room: { ...settings.room, armies: Number(value) } })}
+          void settle({ ...settings, room: { ...settings.room, armies: Number(value) } })
+        }
       >
-        {#each ARMIES as armies (armies)}<option value={armies} disabled={view.marching && armies < fewest}>
+        {#each ARMIES as armies (armies)}
+          <option value={armies} disabled={view.marching && armies < fewest}>
             {m.desk_armies({ armies, seats: protocol.outline.seats(armies).length })}
-          </option>{/each}
+          </option>
+        {/each}
       </select>
       <select
         class="select"
@@ -124,7 +128,8 @@
       {view.locked ? m.desk_unlock() : m.desk_lock()}
     </button>
     <p class="small muted" role="status">{view.locked ? m.desk_locked_hint() : ''}</p>
-  </div>{/if}
+  </div>
+{/if}
 {#if isSizedToGroup(protocol.outline, settings.room)}<p class="small muted">{m.desk_companies()}</p>{/if}
 <div class="line-2">
   <input
@@ -147,15 +152,19 @@
   </select>
   <SectionFilter {view} bind:section />
   <p class="muted no-gap" role="status">
-    {#if records.refusal !== null}{refusalWords(records.refusal)}
-    {:else if found.length > 0}{isWhole ? '' : m.people_count({ count: found.length })}
-    {:else if records.all !== null}{isWhole ? m.people_none() : m.students_none()}{/if}
+    {#if records.refusal !== null}
+      {refusalWords(records.refusal)}
+    {:else if found.length > 0}
+      {isWhole ? '' : m.people_count({ count: found.length })}
+    {:else if records.all !== null}
+      {isWhole ? m.people_none() : m.students_none()}
+    {/if}
   </p>
 </div>
 <div class="tiles" style:--tile="17rem">
   {#each groups as { heading, room, rows: members } (heading)}
-    {@const id = `${uid}-${room?.code ?? heading.replaceAll(' ', '')}`}
-    <section class="card" class:full-row={room === undefined} aria-labelledby={id}>
+    {const id = $derived(`${uid}-${room?.code ?? heading.replaceAll(' ', '')}`)}
+    <section class={['card', { 'full-row': room === undefined }]} aria-labelledby={id}>
       <header class="spread">
         <h3 class="heading-3" {id}>
           {heading}{#if room === undefined}&nbsp;<span class="quiet">({members.length})</span>{/if}
@@ -177,22 +186,24 @@
         {/each}
       </ul>
       {#if isWhole && room !== undefined && room.free.length > 0}
-        {@const seats = room.free.map((seat) => protocol.cast.label(seat)).join(m.list_comma())}
+        {const seats = $derived(room.free.map((seat) => protocol.cast.label(seat)).join(m.list_comma()))}
         <p class="small quiet">{m.students_free_seats({ seats })}</p>
       {/if}
     </section>
   {/each}
 </div>
-{#if model.may('co-instructor')}<RosterCard {model} {view} />
+{#if model.may('co-instructor')}
+  <RosterCard {model} {view} />
   <Fold heading={m.section_heading()} beside={String(view.sections?.length ?? '')}>
     <SectionEditor {model} {view} records={records.all ?? []} />
   </Fold>
   <Fold heading={m.links_heading()} beside={view.linksOnly ? m.links_required() : ''}>
     <PersonalLinks {model} {view} />
-  </Fold>{/if}
+  </Fold>
+{/if}
 {#if opened !== null}
   <!-- A review is about the record, so it leaves out the seat. -->
-  {@const who = filter === 'review' ? undefined : opened.present?.student}
+  {const who = $derived(filter === 'review' ? undefined : opened.present?.student)}
   <StudentDialog {model} record={opened.record} {who} isReview={FILTERS.review(opened)} onclose={() => (opened = null)}>
     {@render marks?.(opened.record)}
   </StudentDialog>

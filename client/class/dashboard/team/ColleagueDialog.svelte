@@ -15,6 +15,7 @@
   import CopyLink from '../CopyLink.svelte';
   import Fault from '../../../ui/parts/Fault.svelte';
   import TickBox from '../../../ui/parts/TickBox.svelte';
+  import { withTick } from '../../../ui/parts/ticks.ts';
 
   /** Invites a colleague, or changes one. The server stores only a link's hash, so a link is shown once. */
   interface Props extends DashboardProps {
@@ -81,7 +82,14 @@
             <p style:width="100%" id="{uid}-sections">{m.team_sections()}</p>
             {#each offered as section (section)}
               <label class="option breaks">
-                <input class="tick-box" type="checkbox" value={section} bind:group={chosen} /><bdi>{section}</bdi>
+                <input
+                  class="tick-box"
+                  type="checkbox"
+                  value={section}
+                  bind:checked={
+                    () => chosen.includes(section), (isOn) => (chosen = withTick([...offered], chosen, section, isOn))
+                  }
+                /><bdi>{section}</bdi>
               </label>
             {/each}
           </div>
@@ -91,7 +99,7 @@
       <p><button class="button primary">{before ? m.book_save() : m.team_make_link()}</button></p>
     </form>
     {#if before !== null}
-      {@const { id, revoked } = before}
+      {const { id, revoked } = $derived(before)}
       <div class="wrap-2 ruled">
         <SureButton sure={m.team_relink_sure()} onsure={() => void run({ type: 'relink', colleague: id, token })}>
           {m.desk_link_replace()}

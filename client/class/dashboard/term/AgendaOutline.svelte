@@ -18,9 +18,11 @@
 </script>
 
 {#snippet heading(step: MeetingStep)}
-  {#if step.minutes !== null}<span class="minutes small muted">
+  {#if step.minutes !== null}
+    <span class="minutes small muted">
       {m.plan_edit_length({ minutes: step.minutes })}
-    </span>{/if}
+    </span>
+  {/if}
   <b><bdi>{titleOf(step)}</bdi></b>
   <br /><span class="small muted"><StepLine {step} text={stepViewsOf(step).summary(step, view, protocol)} /></span>
 {/snippet}
@@ -28,10 +30,12 @@
 <div class="card pad-4 stack-2 breaks">
   <ol aria-label={m.plan_title()}>
     {#each steps as step (step.id)}
-      {@const { contents } = stepViewsOf(step)}
-      {@const material = stepViewsOf(step).material(step)}
+      {const { contents } = $derived(stepViewsOf(step))}
+      {const material = $derived(stepViewsOf(step).material(step))}
       <li class="ruled">
-        {#if !contents && material.length === 0}{@render heading(step)}{:else}
+        {#if !contents && material.length === 0}
+          {@render heading(step)}
+        {:else}
           <details bind:open={unfolded[step.id]}>
             <summary>{@render heading(step)}</summary>
             {#if contents && unfolded[step.id]}{@render contents({ view, protocol, step })}{/if}

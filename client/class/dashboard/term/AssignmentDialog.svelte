@@ -107,7 +107,8 @@
     {#if model.may('co-instructor') && view.roster.length > 0 && !view.linksOnly}
       <p class="small muted">{m.assign_by_name()}</p>
     {/if}
-    {#if model.may('co-instructor')}<form class="line-2" novalidate onsubmit={(event) => void saveDeadline(event)}>
+    {#if model.may('co-instructor')}
+      <form class="line-2" novalidate onsubmit={(event) => void saveDeadline(event)}>
         <DeadlineField
           bind:this={deadline}
           stored={until}
@@ -123,8 +124,10 @@
         {view}
         value={assignment.meeting ?? null}
         onchange={(meeting: MeetingKey | null) =>
-          void model.teach({ type: 'move-assignment', assignment: number, meeting })}
-      />{/if}
+          void model.teach({ type: 'move-assignment', assignment: number, meeting })
+        }
+      />
+    {/if}
     {#if hasConflict}
       <p class="fault-text" role="alert">
         {until === null ? m.assign_until_theirs_none() : m.assign_until_theirs({ time: deadlineWords(until) })}
@@ -132,10 +135,8 @@
     {/if}
     <div class="line-2">
       <button class="button" onclick={onresults}>{m.assign_results()}</button>
-      {#if model.may('co-instructor')}<button
-          class="button"
-          onclick={() => (taking ? (asksToClose = true) : void set(true, isOver ? null : until))}
-        >
+      {#if model.may('co-instructor')}
+        <button class="button" onclick={() => (taking ? (asksToClose = true) : void set(true, isOver ? null : until))}>
           {taking ? m.assign_close() : isOver ? m.assign_reopen_unlimited() : m.assign_reopen()}
         </button>
         <SureButton
@@ -143,7 +144,8 @@
           onsure={() => void model.teach({ type: 'drop-assignment', assignment: number })}
         >
           {m.assign_drop()}
-        </SureButton>{/if}
+        </SureButton>
+      {/if}
     </div>
     {#if 'lesson' in assignment && attempts > 0}
       <div class="line-2">

@@ -70,7 +70,7 @@
     <TickBox label={m.dates_later()} bind:checked={movesLater} />
     <ol>
       {#each meetings as meeting, row (meeting.key)}
-        {@const title = meetingTitle(view, meeting)}
+        {const title = $derived(meetingTitle(view, meeting))}
         <li class="ruled line-2 breaks">
           <b class="stretched"><bdi>{title}</bdi></b>
           {#each groups as section, group (section)}

@@ -32,21 +32,25 @@
 
 <!-- An edit gives a draft a new id. Its line stays, so that the focus can return to it. -->
 {#each homework as one, at (at)}
-  {@const title = homeworkTitle(one)}
+  {const title = $derived(homeworkTitle(one))}
   <div>
-    {#if 'id' in one && !mayEdit}<b><bdi>{title}</bdi></b>{:else}
+    {#if 'id' in one && !mayEdit}
+      <b><bdi>{title}</bdi></b>
+    {:else}
       <button class="bare-button text-button bold" aria-haspopup="dialog" onclick={() => onopen(one, false)}>
         <bdi>{title}</bdi>
       </button>
     {/if}
     <p class="small muted line-1-2">
-      {#if 'id' in one && isDue && mayEdit}<button
+      {#if 'id' in one && isDue && mayEdit}
+        <button
           class="bare-button text-button"
           aria-label={m.assign_about({ what: m.draft_assign(), title })}
           onclick={() => onopen(one, true)}
         >
           {m.draft_assign()}
-        </button>{/if}
+        </button>
+      {/if}
       <span>{stateOf(one)}</span>
     </p>
     {#if 'id' in one && one.until !== null && one.until < Math.max(now, planned ?? 0)}

@@ -78,37 +78,47 @@
 {#if isRemoved}
   <p class="line-2" role="status">
     {m.refusal_unknown_meeting()}
-    {#if meeting !== null && mayEdit}<button class="button" onclick={() => void add(meeting, String(key))}>
+    {#if meeting !== null && mayEdit}
+      <button class="button" onclick={() => void add(meeting, String(key))}>
         {m.meetings_restore()}
-      </button>{/if}
+      </button>
+    {/if}
   </p>
 {:else if meeting === null}
   <p class="muted" role="status">{refusal === null ? m.keep_coming() : refusalWords(refusal)}</p>
 {:else}
-  {@const { number, steps } = meeting}
-  {@const { lecture, cast, outline } = loadedProtocolOf(protocols, meeting)}
-  {@const sequel = lecture?.sequel}
-  {@const { votes = [], sittings = [] } = answer?.meeting ?? {}}
+  {const { number, steps } = $derived(meeting)}
+  {const { lecture, cast, outline } = $derived(loadedProtocolOf(protocols, meeting))}
+  {const sequel = $derived(lecture?.sequel)}
+  {const votes = $derived(answer?.meeting?.votes ?? [])}
+  {const sittings = $derived(answer?.meeting?.sittings ?? [])}
   <div class="side-by-side">
     <div class="stack-3">
-      {#if mayEdit}<NameField
+      {#if mayEdit}
+        <NameField
           label={m.meetings_topic()}
           value={meeting.topic}
           onsave={(topic: string | null, seen: string | null) =>
-            model.teach({ type: 'set-topic', meeting: key, topic, seen })}
-        />{/if}
+            model.teach({ type: 'set-topic', meeting: key, topic, seen })
+          }
+        />
+      {/if}
       {#if mayEdit && number === null}
         <section class="card pad-4 stack-2">
           <h3 class="small muted">{m.meetings_prepared_plan()}</h3>
           <AgendaChoice {model} view={watched.view} />
         </section>
-      {:else}<p class="bold">
+      {:else}
+        <p class="bold">
           {sequel && hasSequelStep(steps, sequel.steps(), preparedAgendas(outline, [])) ? sequel.title() : cast.title()}
-        </p>{/if}
+        </p>
+      {/if}
       <p class="wrap-2">
-        {#if mayEdit}<button class="button" class:primary={number === null} onclick={() => (dialog = 'editor')}>
+        {#if mayEdit}
+          <button class={['button', { primary: number === null }]} onclick={() => (dialog = 'editor')}>
             {m.plan_edit()}
-          </button>{/if}
+          </button>
+        {/if}
         <button class="button plain" onclick={() => (dialog = 'sheet')}>{m.notes_all()}</button>
       </p>
       {#if storedEdits(view.code, meeting.key).value !== null}<p class="small bold">{m.plan_edit_unsaved()}</p>{/if}
@@ -133,7 +143,8 @@
             <SureButton
               sure={m.meetings_remove_sure()}
               onsure={() =>
-                void model.teach({ type: 'remove-meeting', meeting: String(key), replaces: digestOf(steps) })}
+                void model.teach({ type: 'remove-meeting', meeting: String(key), replaces: digestOf(steps) })
+              }
             >
               {m.meetings_remove()}
             </SureButton>
@@ -146,7 +157,9 @@
       {#if number !== null}<ReleaseKeys {model} {view} meeting={number} />{/if}
       {#if meeting.began === null && lastBegun > 0 && lastBegun < watched.view.meeting}
         <LastMeeting {model} view={watched.view} meeting={lastBegun} />
-      {:else if number !== null}<Diagnosis {model} {view} scope={{ meeting: number }} />{/if}
+      {:else if number !== null}
+        <Diagnosis {model} {view} scope={{ meeting: number }} />
+      {/if}
       {#if number === null}
         <AgendaOutline view={watched.view} />
       {:else}
@@ -156,8 +169,10 @@
         {#if mayEdit}<PastSittings {model} {view} meeting={number} />{/if}
         {#if puzzles.size > 0}<h2 class="heading-5">{m.meetings_puzzles()}</h2>{/if}
         {#each puzzles as puzzle (puzzle)}<PastPuzzle {puzzle} {students} />{/each}
-        {#if votes.length > 0}<h2 class="heading-5">{m.meetings_votes()}</h2>
-          <PastVotes {votes} protocol={meeting.protocol} />{/if}
+        {#if votes.length > 0}
+          <h2 class="heading-5">{m.meetings_votes()}</h2>
+          <PastVotes {votes} protocol={meeting.protocol} />
+        {/if}
       {/if}
     </div>
   </div>
@@ -170,9 +185,6 @@
   {/if}
   {#if dialog === 'sheet' && lecture}<AgendaSheet view={watched.view} {lecture} onclose={() => (dialog = null)} />{/if}
 {/if}
-{#if dialog === 'editor' && meeting !== null}<AgendaEditor
-    {model}
-    {view}
-    {meeting}
-    onclose={() => (dialog = null)}
-  />{/if}
+{#if dialog === 'editor' && meeting !== null}
+  <AgendaEditor {model} {view} {meeting} onclose={() => (dialog = null)} />
+{/if}

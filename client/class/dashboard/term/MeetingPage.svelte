@@ -72,7 +72,7 @@
   </button>
   <h2 class="heading-5 breaks no-outline" tabindex="-1" {@attach (heading: HTMLElement) => heading.focus()}>{title}</h2>
   {#if recap !== undefined}
-    {@const { sitting, sittings, came } = recap}
+    {const { sitting, sittings, came } = $derived(recap)}
     {#if sittings.length > 1}
       <select
         class="select"
@@ -84,7 +84,7 @@
         {/each}
       </select>
     {/if}
-    {@const about = sittings.length > 1 ? [] : [sitting.section, sitting.began && dayWords(sitting.began)]}
+    {const about = $derived(sittings.length > 1 ? [] : [sitting.section, sitting.began && dayWords(sitting.began)])}
     <p class="small muted"><bdi>{[...about, m.recap_came({ count: came })].filter(Boolean).join(' · ')}</bdi></p>
     {#if hasGames}<p class="headline heading-4">{headlineWords(recap, hidden.outcomes)}</p>{/if}
   {/if}
@@ -97,7 +97,8 @@
     </p>
   {/if}
 </header>
-{#if !showsRecap || hasNone}{@render details()}
+{#if !showsRecap || hasNone}
+  {@render details()}
 {:else if recap !== undefined}
   <Later part={loadRecap}>
     {#snippet children(Recap)}
@@ -109,7 +110,9 @@
 {:else if fetched.refusal !== null}
   <Fault of={fetched.refusal} />
   <p><button class="button" onclick={() => void fetched.refresh()}>{m.keep_again()}</button></p>
-{:else}<p class="muted waiting-note" role="status">{m.keep_coming()}</p>{/if}
+{:else}
+  <p class="muted waiting-note" role="status">{m.keep_coming()}</p>
+{/if}
 
 <style>
   header {

@@ -25,11 +25,13 @@
   const [hardest] = $derived(classNeeds(protocols, fetched.answer?.standings ?? {}));
 </script>
 
-{#if understanding !== null}<p>
+{#if understanding !== null}
+  <p>
     <span class="label small muted">{m.meetings_understanding()}</span> <b>{m.meetings_mean(understanding)}</b>
     <span class="small muted">{m.meetings_marked(understanding)}</span>
   </p>
-  <Meter part={understanding.mean} whole={100} />{/if}
+  <Meter part={understanding.mean} whole={100} />
+{/if}
 {#if hardest !== undefined}
   <span class="small muted">{m.meetings_revisit({ concept: conceptWords(hardest.concept) })}</span>
 {/if}

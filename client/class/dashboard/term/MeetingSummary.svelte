@@ -68,8 +68,7 @@
     <p class="wrap-2">
       {#each next as one, at (one.section)}
         <button
-          class="button breaks"
-          class:primary={!hasJustEnded && at === 0}
+          class={['button breaks', { primary: !hasJustEnded && at === 0 }]}
           onclick={({ detail }) => detail > 1 || model.teach({ type: 'hold-meeting', from: sittings.length, ...one })}
         >
           {m.meetings_start_of({ sitting: sittingWords(one) })}

@@ -91,9 +91,11 @@
   >
     <SessionsBoard {model} {view} {onlead} />
   </Fold>
-  {#if mayEdit}<Fold level={2} heading={m.desk_lesson_own()} beside={String(view.lessons.length)}>
+  {#if mayEdit}
+    <Fold level={2} heading={m.desk_lesson_own()} beside={String(view.lessons.length)}>
       <ClassLessons {model} {view} />
-    </Fold>{/if}
+    </Fold>
+  {/if}
   {#if mayCopy}<NextTerm bind:this={nextTerm} {model} {view} />{/if}
   {#if editsDates}<DatesDialog {model} {view} onclose={() => (editsDates = false)} />{/if}
 {/if}

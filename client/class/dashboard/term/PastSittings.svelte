@@ -24,7 +24,7 @@
   <div class="card pad-4 stack-2">
     <p class="bold">{m.meetings_held_for()}</p>
     {#each own as { sitting, section, began } (sitting)}
-      {@const label = began === null ? m.sitting_was_for() : dateWords(began)}
+      {const label = $derived(began === null ? m.sitting_was_for() : dateWords(began))}
       <p class="spread">
         <span aria-hidden="true">{label}</span>
         <SectionSelect

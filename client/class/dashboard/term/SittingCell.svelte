@@ -50,7 +50,11 @@
     {m.meetings_start()}
   </button>
 {/if}
-{#if standing === 'skipped'}<span class="small muted">{m.meetings_skipped()}</span>
-{:else if day !== null}<span class="small muted">{dayWords(day)}</span>{/if}
+{#if standing === 'skipped'}
+  <span class="small muted">{m.meetings_skipped()}</span>
+{:else if day !== null}
+  <span class="small muted">{dayWords(day)}</span>
+{/if}
 {#if standing === 'held' && book !== null && sparesAbsentees(book, sitting)}
-  <span class="small bold">{m.meetings_spared()}</span>{/if}
+  <span class="small bold">{m.meetings_spared()}</span>
+{/if}

@@ -42,9 +42,11 @@
         onchange={(one: Section | null) => (chosen = one)}
       />
     </div>
-    {#if chosen !== undefined}<p class="small muted">
+    {#if chosen !== undefined}
+      <p class="small muted">
         {chosen === null ? m.sitting_whole_words() : m.sitting_section_words()}
-      </p>{/if}
+      </p>
+    {/if}
   {/if}
   {#if !isUnstarted(view)}
     <p class="breaks">
@@ -52,7 +54,8 @@
     </p>
     <WhatCounts {model} {view} />
   {/if}
-  {#if sitting.meeting !== position}<p>{m.meetings_moves_up({ meeting: sitting.meeting })}</p>
+  {#if sitting.meeting !== position}
+    <p>{m.meetings_moves_up({ meeting: sitting.meeting })}</p>
   {:else if chosen !== undefined && ['held', 'live'].includes(sittingStatusOf(view, sitting))}
     <p class="breaks">{m.meetings_again({ sitting: sittingWords(sitting) })}</p>
   {/if}

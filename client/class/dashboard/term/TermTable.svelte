@@ -97,12 +97,12 @@
 {/snippet}
 
 {#snippet row(one: MeetingSummary, meeting: number)}
-  {@const { key, number, topic } = one}
-  {@const subject = protocolIn(protocols, one).cast.title()}
-  {@const games = view.played.filter((game) => game.meeting === number && !game.gone).length}
-  {@const hasBegun = sittings.some((sitting) => sitting.held && sitting.meeting === number)}
-  {@const day = one.began === null ? plannedDay(one, null) : heldMeetingTime(one.began, one.dates)}
-  {@const homework = homeworkAfter(view, key)}
+  {const { key, number, topic } = $derived(one)}
+  {const subject = $derived(protocolIn(protocols, one).cast.title())}
+  {const games = $derived(view.played.filter((game) => game.meeting === number && !game.gone).length)}
+  {const hasBegun = $derived(sittings.some((sitting) => sitting.held && sitting.meeting === number))}
+  {const day = $derived(one.began === null ? plannedDay(one, null) : heldMeetingTime(one.began, one.dates))}
+  {const homework = $derived(homeworkAfter(view, key))}
   <tr>
     <td class="number">
       <b>{meeting}</b>{#if day !== null}<span class="small muted">{dayWords(day)}</span>{/if}
@@ -119,16 +119,18 @@
       <p class="small muted line-1-2">
         <!-- Omit the protocol if the topic names it, because the topic may be more exact, as "Multi-Paxos" is. -->
         {#if topic?.includes(subject) === false}<span>{subject}</span>{/if}
-        {#if games > 0}<button class="bare-button text-button" onclick={() => onopen(key)}>
+        {#if games > 0}
+          <button class="bare-button text-button" onclick={() => onopen(key)}>
             {m.meetings_games({ count: games })}
-          </button>{/if}
+          </button>
+        {/if}
         {#if storedEdits(view.code, key).value !== null}<span>{m.meetings_unsaved()}</span>{/if}
       </p>
     </th>
     {#each columns as sections, i (i)}
       <td class="attendance">
         {#each sections as section (section)}
-          <div class="sitting line-0" class:shared={sections.length > 1}>
+          <div class={['sitting line-0', { shared: sections.length > 1 }]}>
             {#if section !== null}<bdi class="label small muted">{section}</bdi>{/if}
             <SittingCell
               {view}
@@ -160,9 +162,11 @@
           {mayEdit}
           onopen={openHomework}
         />
-        {#if homework.length === 0 && mayEdit}<p class="small muted">
+        {#if homework.length === 0 && mayEdit}
+          <p class="small muted">
             <button class="bare-button text-button" onclick={() => forms?.add(key)}>{m.homework_add()}</button>
-          </p>{/if}
+          </p>
+        {/if}
       </div>
     </td>
     <td class="more">
@@ -192,7 +196,9 @@
       <tr>
         <th scope="col" class="number">{m.meetings_number()}</th>
         <th scope="col">{m.meetings_topic()}</th>
-        {#each columns as sections, i (i)}<th scope="col"><bdi>{headingOf(sections)}</bdi></th>{/each}
+        {#each columns as sections, i (i)}
+          <th scope="col"><bdi>{headingOf(sections)}</bdi></th>
+        {/each}
         <th scope="col">{m.meetings_understanding()}</th>
         <th scope="col">{m.homework_heading()}</th>
         <td></td>
@@ -226,7 +232,7 @@
   />
 {/if}
 {#if starting !== null}
-  {@const { meeting, section, from } = starting}
+  {const { meeting, section, from } = $derived(starting)}
   <StartDialog
     {model}
     {view}

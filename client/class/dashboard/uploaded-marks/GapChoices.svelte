@@ -40,6 +40,7 @@
       onchange={(answer: MissingMarkChoice | undefined) => answer && onanswer(gap.key, answer)}
     />
     {#if gap.kind === 'unlisted' && unmatched > 0}
-      <p class="small fault-text">{m.upload_gap_unmatched({ count: unmatched })}</p>{/if}
+      <p class="small fault-text">{m.upload_gap_unmatched({ count: unmatched })}</p>
+    {/if}
   </div>
 {/each}

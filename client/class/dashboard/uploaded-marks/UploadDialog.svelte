@@ -174,9 +174,13 @@
     </div>
     <div class="line-2">
       <p class="bold" id="{uid}-status" role="status">
-        {#if !isRead}{m.upload_choose_column()}
-        {:else if lacksScale}{m.upload_ask_scale()}
-        {:else}{m.upload_summary({ count: given, skipped })}{/if}
+        {#if !isRead}
+          {m.upload_choose_column()}
+        {:else if lacksScale}
+          {m.upload_ask_scale()}
+        {:else}
+          {m.upload_summary({ count: given, skipped })}
+        {/if}
       </p>
       {#if lacksScale && target !== undefined}
         <button class="button" onclick={useLastScale}>{m.upload_same_scale({ outOf: lastOutOf })}</button>
@@ -184,7 +188,7 @@
     </div>
     {#if isRead}
       {#if plan.earlier > 0 && !lacksScale}
-        {@const scales = { count: plan.earlier, before: lastOutOf, outOf }}
+        {const scales = $derived({ count: plan.earlier, before: lastOutOf, outOf })}
         <Choice
           legend={(plan.hasTwoScales ? m.upload_two_scales : m.upload_earlier)(scales)}
           options={[

@@ -65,12 +65,15 @@
 <div class="scrolls" tabindex="0" role="region" aria-label={m.upload_preview()}>
   <table class="plain-table small breaks">
     <thead class="bold">
-      <tr><th scope="col">{m.upload_in_file()}</th><th scope="col">{m.upload_in_gradebook()}</th></tr>
+      <tr>
+        <th scope="col">{m.upload_in_file()}</th>
+        <th scope="col">{m.upload_in_gradebook()}</th>
+      </tr>
     </thead>
     <tbody>
       {#each sorted as match (match.line)}
-        {@const { line, student, problem, mark } = match}
-        {@const change = byRecord.get(student?.record ?? '')}
+        {const { line, student, problem, mark } = $derived(match)}
+        {const change = $derived(byRecord.get(student?.record ?? ''))}
         <tr>
           <td>
             <span class="quiet">{m.upload_line({ line })}</span>
@@ -97,13 +100,22 @@
                 {@attach (select: HTMLElement) => select.focus()}
               >
                 <option value="">{m.desk_choose()}</option>
-                {#each students.toSorted(byName) as one (one.record)}<option value={one.record}>
+                {#each students.toSorted(byName) as one (one.record)}
+                  <option value={one.record}>
                     {nameOf(one)}
-                  </option>{/each}
+                  </option>
+                {/each}
               </select>
-            {:else if isUsableMark(mark) ? needsLook(match) : missingMarkKind(match) !== null && (student === null || picked.has(line))}
-              {@const isRival = student !== null && (problem === 'conflict' || problem === 'repeated')}
-              <button class="button" onclick={() => (isRival ? onpick(line, student.record) : (choosing = line))}>
+            {:else if
+              isUsableMark(mark)
+                ? needsLook(match)
+                : missingMarkKind(match) !== null && (student === null || picked.has(line))
+            }
+              {const isRival = $derived(student !== null && (problem === 'conflict' || problem === 'repeated'))}
+              <button
+                class="button"
+                onclick={() => (isRival && student ? onpick(line, student.record) : (choosing = line))}
+              >
                 {isRival ? m.upload_use_row() : m.upload_choose_student()}<span class="hidden">
                   {m.upload_line({ line })}
                 </span>
@@ -115,9 +127,14 @@
     </tbody>
     {#if others.length > 0}
       <tbody>
-        <tr class="bold"><th colspan="2" scope="rowgroup">{m.upload_others({ count: others.length })}</th></tr>
+        <tr class="bold">
+          <th colspan="2" scope="rowgroup">{m.upload_others({ count: others.length })}</th>
+        </tr>
         {#each others as change (change.student.record)}
-          <tr><td><bdi>{nameOf(change.student)}</bdi></td><td>{@render outcome(change)}</td></tr>
+          <tr>
+            <td><bdi>{nameOf(change.student)}</bdi></td>
+            <td>{@render outcome(change)}</td>
+          </tr>
         {/each}
       </tbody>
     {/if}

@@ -45,9 +45,11 @@
 <section class="card pad-4 stack-3" aria-labelledby={uid}>
   <div class="spread wrap-0-3">
     <h2 class="heading-5" id={uid}>{here === all ? m.now_all_here({ here }) : m.now_here({ here, all })}</h2>
-    {#if model.may('co-instructor')}<a class="muted" href={withBase(`/desk/${view.code}?tab=students`)}>
+    {#if model.may('co-instructor')}
+      <a class="muted" href={withBase(`/desk/${view.code}?tab=students`)}>
         {m.now_roster()}
-      </a>{/if}
+      </a>
+    {/if}
   </div>
   {#if people.length === 0}
     <p class="muted">{m.now_nobody()}</p>
@@ -55,9 +57,9 @@
   {:else if hidden.names}
     <p><NamesSwitch /></p>
   {:else}
-    <ul class="wrap-2 breaks" class:many={people.length > 60}>
+    <ul class={['wrap-2 breaks', { many: people.length > 60 }]}>
       {#each people as { name, here: is, stranger }, i (i)}
-        <li class:is>
+        <li class={{ is }}>
           <bdi>{name}</bdi>
           {#if stranger}<small class="small">{m.desk_unlisted()}</small>{/if}
           {#if !is}<span class="hidden">{m.now_not_yet()}</span>{/if}

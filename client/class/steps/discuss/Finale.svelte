@@ -16,11 +16,13 @@
     blue > red ? m.finale_won() : blue < red ? m.finale_lost() : m.finale_drawn();
 </script>
 
-<div class="finale on-valley" class:won={score && score.blue > score.red}>
+<div class={['finale on-valley', { won: score && score.blue > score.red }]}>
   {#if score && score.blue + score.red > 0}
     <p>{verdict(score)}</p>
     <h1>{m.wall_score_class(score)} <span>{m.wall_score_red(score)}</span></h1>
-  {:else}<h1>{title}</h1>{/if}
+  {:else}
+    <h1>{title}</h1>
+  {/if}
   {#if needWork.length > 0}
     <section>
       <h2>{m.finale_missed()}</h2>
@@ -30,7 +32,9 @@
         </p>
       {/each}
     </section>
-  {:else}<p>{note}</p>{/if}
+  {:else}
+    <p>{note}</p>
+  {/if}
 </div>
 
 <style>

@@ -30,7 +30,9 @@
         <Later part={() => import('./GamePutRight.svelte')}>
           {#snippet children(GamePutRight)}<GamePutRight {model} {origin} />{/snippet}
         </Later>
-      {:else}<NightFilm {model} {film} {origin} />{/if}
+      {:else}
+        <NightFilm {model} {film} {origin} />
+      {/if}
     {/key}
   </div>
 </div>

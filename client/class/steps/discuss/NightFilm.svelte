@@ -33,17 +33,20 @@
 
 <Later part={open}>
   {#snippet children(game: ReplayedGame<FullSession>)}
-    {@const {
+    {const {
       session: { protocol, index },
       verdict,
       account,
       part,
-    } = game}
+    } = $derived(game)}
     {#if verdict !== null && account !== null}
-      {@const whole = part.story(account, { cast })}
+      {const whole = $derived(part.story(account, { cast }))}
       {#snippet board(until: number, battle: DawnBattle | null)}
-        {#if dawn && origin === null}<dawn.Seat {index} seat={film.seat} {until} />
-        {:else if dawn}<dawn.Board {index} {verdict} {account} reader={{ cast }} {until} {battle} />{/if}
+        {#if dawn && origin === null}
+          <dawn.Seat {index} seat={film.seat} {until} />
+        {:else if dawn}
+          <dawn.Board {index} {verdict} {account} reader={{ cast }} {until} {battle} />
+        {/if}
       {/snippet}
       <DawnFilm
         setting={index.header}

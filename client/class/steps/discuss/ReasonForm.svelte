@@ -87,7 +87,9 @@
   </form>
 {:else if receipt !== ''}
   <p class="muted" role="status">{receipt}</p>
-  {#if saved !== ''}<p><button class="button plain" onclick={withdraw}>{m.reason_withdraw()}</button></p>{/if}
+  {#if saved !== ''}
+    <p><button class="button plain" onclick={withdraw}>{m.reason_withdraw()}</button></p>
+  {/if}
   <Fault of={refusal} />
 {/if}
 

@@ -54,7 +54,7 @@
         <h4 class="bold">{m.reasons_for({ letter: optionLabel(protocols, question, option) })}</h4>
         <ul class="stack-2 one-column">
           {#each lines as line, i (`${line.student} ${line.isOutdated}`)}
-            <li class="stack-1 one-column" class:shown={line.isShown}>
+            <li class={['stack-1 one-column', { shown: line.isShown }]}>
               <p id="{id}-{group}-{i}"><bdi>{line.text}</bdi></p>
               {#if line.isOutdated}<p class="small bold">{m.reasons_outdated()}</p>{/if}
               <div class="line-2">

@@ -89,7 +89,7 @@
       {/if}
       <div class="stack-1" role="radiogroup" aria-labelledby="shortlist">
         {#each moments as entry (entry.id)}
-          {@const { id, asked } = entry}
+          {const { id, asked } = $derived(entry)}
           <label class="card">
             <input
               type="radio"
@@ -111,11 +111,13 @@
       </div>
     </div>
     {#if chosen !== undefined}
-      {@const { question, origin, game } = chosen}
+      {const { question, origin, game } = $derived(chosen)}
       <section class="card pad-4 stack-2 breaks" aria-label={m.discuss_preview()}>
         {#if game !== null && !origin?.similar}
-          {@const part = replayPartOf(protocolIn(played, view.settings.room))}
-          {@const { outcome } = part.story(part.account(game.verdict, null), { cast: namedCast(protocol.cast) })}
+          {const part = $derived(replayPartOf(protocolIn(played, view.settings.room)))}
+          {const { outcome } = $derived(
+            part.story(part.account(game.verdict, null), { cast: namedCast(protocol.cast) }),
+          )}
           <p class="small muted">{outcome}</p>
         {/if}
         <h3 class="heading-3">{questionWords(protocols, question)}</h3>

@@ -38,9 +38,9 @@
   </thead>
   <tbody>
     {#each options as { id, ...face }, i (id)}
-      {@const isKey = id === keyed?.key}
-      {@const belief = keyed?.explanation.misconceptions[id]}
-      <tr class:key={isKey}>
+      {const isKey = $derived(id === keyed?.key)}
+      {const belief = $derived(keyed?.explanation.misconceptions[id])}
+      <tr class={{ key: isKey }}>
         <th scope="row">
           <div class="item-line">
             <b class="letter">{optionLabel(protocols, question, id)}</b>
@@ -49,7 +49,9 @@
                 of={question}
                 text={isOwn(question) ? (question.options[i]?.text ?? '') : optionSpeech(face)}
               />
-              {#if isKey}<span class="chip soft-good"><Icon name="check" />{m.answers_right_answer()}</span>{/if}
+              {#if isKey}
+                <span class="chip soft-good"><Icon name="check" />{m.answers_right_answer()}</span>
+              {/if}
               {#if belief !== undefined}
                 <p class="small muted">{m.answers_belief({ belief: misconceptionWords(protocols, belief) })}</p>
               {/if}

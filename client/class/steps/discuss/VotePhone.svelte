@@ -56,10 +56,11 @@
 
 <section class="page-body narrow question-page one-column stack-3 breaks">
   <p class="valley-box on-valley bold" role="status">
-    {#if outcome === null}{stageWords(stage)}{:else}<AnswerText
-        of={question}
-        text={answerWords(protocols, outcome.question)}
-      />{/if}
+    {#if outcome === null}
+      {stageWords(stage)}
+    {:else}
+      <AnswerText of={question} text={answerWords(protocols, outcome.question)} />
+    {/if}
   </p>
   {#key `${number} ${stage}`}
     <AnswersInView isAnswered={round === null || vote !== null}>

@@ -112,10 +112,13 @@
       <div class="halves">
         {#if hasPosition}
           <div class="stack-2 one-column">
-            {#if outcome?.table}<WholeGame {question} whole={outcome.table} />
-            {:else}<PositionView {question} />{/if}
+            {#if outcome?.table}
+              <WholeGame {question} whole={outcome.table} />
+            {:else}
+              <PositionView {question} />
+            {/if}
             {#if film !== null}
-              {@const name = outcome === null ? m.discuss_lead_up() : m.discuss_play_on()}
+              {const name = $derived(outcome === null ? m.discuss_lead_up() : m.discuss_play_on())}
               <p>{@render press(name, { type: 'show-shot', discussion: number, shot: firstPictureIndex(film) })}</p>
             {/if}
           </div>
@@ -132,7 +135,12 @@
             />
           {/if}
           {#if stage === 'first-vote'}
-            {@const skip = { type: 'advance-discussion', discussion: number, stage: 'revealed', skip: true } as const}
+            {const skip = $derived({
+              type: 'advance-discussion',
+              discussion: number,
+              stage: 'revealed',
+              skip: true,
+            } as const)}
             <p class="reveal">{@render press(m.discuss_next_reveal(), skip)}</p>
           {/if}
           {#if discussion.seen && outcome === null}<p class="bold" role="status">{m.discuss_seen()}</p>{/if}

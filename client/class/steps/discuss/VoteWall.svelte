@@ -41,9 +41,9 @@
   });
 </script>
 
-<div class="paper breaks" class:paired={hasPosition}>
+<div class={['paper breaks', { paired: hasPosition }]}>
   {#if discussion !== null}
-    {@const { question, outcome, stage } = discussion}
+    {const { question, outcome, stage } = $derived(discussion)}
     <header class="full-row">
       <p class="muted">{sourceWords(discussion)}</p>
       <h1>{questionWords(protocols, question)}</h1>
@@ -54,7 +54,9 @@
     {#if hasPosition}
       <Fitted reflows>
         <!-- In a debrief, the real game follows, and an imagined one would be mistaken for it. -->
-        {#if outcome === null || (discussion.film !== null && isPutRight(discussion.film))}{@render position()}{:else}
+        {#if outcome === null || (discussion.film !== null && isPutRight(discussion.film))}
+          {@render position()}
+        {:else}
           <AnswerOutcome
             question={outcome.question}
             answer={commonestWrongOption(outcome)}
@@ -69,7 +71,9 @@
       {#if reasons.length > 0}
         <ul class="reasons" style:font-size="{reasonSize}em" aria-label={m.reasons_on_wall()}>
           {#each reasons as { option, text }, i (i)}
-            <li><b>{optionLabel(protocols, question, option)}</b> <q><bdi>{text}</bdi></q></li>
+            <li>
+              <b>{optionLabel(protocols, question, option)}</b> <q><bdi>{text}</bdi></q>
+            </li>
           {/each}
         </ul>
       {/if}
@@ -78,8 +82,8 @@
           <b>{stageWords(stage)}</b>{stage === 'talk' ? '' : votedWords(discussion, view.students)}
         </p>
       {:else}
-        {@const explanation = explanationWords(protocols, outcome.question)}
-        <div class:long={explanation.length > LONG || explanation.split('\n').length > 3}>
+        {const explanation = $derived(explanationWords(protocols, outcome.question))}
+        <div class={{ long: explanation.length > LONG || explanation.split('\n').length > 3 }}>
           <b><AnswerText of={question} text={answerWords(protocols, outcome.question)} /></b>
           <AnswerText of={question} text={explanation} />
         </div>

@@ -11,7 +11,7 @@
 </script>
 
 {#if !isOwn(question)}
-  {@const Table = presenterOf(protocols, question.concept)?.Table}
+  {const Table = $derived(presenterOf(protocols, question.concept)?.Table)}
   <figure class="stack-1 one-column">
     <figcaption class="small">{m.discuss_whole()}</figcaption>
     {#if Table}<Table {question} {whole} />{/if}

@@ -27,7 +27,9 @@
 </script>
 
 <div class="side-by-side">
-  <div class="stage" data-cuts><Fitted reflows={false}><SceneBoard {scene} /></Fitted></div>
+  <div class="stage" data-cuts>
+    <Fitted reflows={false}><SceneBoard {scene} /></Fitted>
+  </div>
   <div class="stack-2">
     <div class="wrap-2">
       {#each steps as { icon, label, to } (icon)}

@@ -40,7 +40,7 @@
     <button class="bare-button bold breaks" aria-haspopup="dialog" onclick={onopen}>
       {name}
     </button>
-    <span class="chip" class:soft-good={status === 'solved'}>{STANDINGS[status]()}</span>
+    <span class={['chip', { 'soft-good': status === 'solved' }]}>{STANDINGS[status]()}</span>
   </div>
   <div class="miniature" aria-hidden="true" inert data-cuts>
     {#if isNear && moves !== undefined}
@@ -48,8 +48,11 @@
     {/if}
   </div>
   <p class="spread muted small">
-    {#if moves !== undefined}<span>{m.puzzle_moves({ count: moves.length })}</span>
-    {:else if status !== 'not-begun'}<span>{m.attempts_unknown()}</span>{/if}
+    {#if moves !== undefined}
+      <span>{m.puzzle_moves({ count: moves.length })}</span>
+    {:else if status !== 'not-begun'}
+      <span>{m.attempts_unknown()}</span>
+    {/if}
     {#if hinted}<span>{m.attempts_hinted()}</span>{/if}
   </p>
 </li>

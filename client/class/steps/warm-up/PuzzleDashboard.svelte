@@ -80,8 +80,10 @@
 </script>
 
 {#snippet board(one: PersonInRoom)}
-  {@const moves = attempts.get(one.student)?.moves}
-  {#if moves === undefined}<p class="small">{m.attempts_none()}</p>{:else}
+  {const moves = $derived(attempts.get(one.student)?.moves)}
+  {#if moves === undefined}
+    <p class="small">{m.attempts_none()}</p>
+  {:else}
     <LiveAttempt {kit} {puzzle} {moves} onproject={(attempt: ShownAttempt) => void project(attempt)} />
   {/if}
 {/snippet}

@@ -26,8 +26,11 @@
   <div class="caption" role="status">
     <b class="count">{count}</b>
     <p>
-      {words}{sentenceGap()}{#if isWon}<b>{kit.puzzleWords(id).why}</b>
-      {:else if at === attempt.moves.length}<b>{m.attempts_unfinished()}</b>{/if}
+      {words}{sentenceGap()}{#if isWon}
+        <b>{kit.puzzleWords(id).why}</b>
+      {:else if at === attempt.moves.length}
+        <b>{m.attempts_unfinished()}</b>
+      {/if}
     </p>
   </div>
 </div>

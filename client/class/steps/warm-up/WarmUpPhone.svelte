@@ -34,9 +34,9 @@
 </script>
 
 {#snippet another(isNext: boolean)}
-  {@const next = extras[extras.indexOf(extra ?? '') + 1]}
+  {const next = $derived(extras[extras.indexOf(extra ?? '') + 1])}
   {#if isSolved && next !== undefined}
-    <button class="button" class:primary={isNext} onclick={() => open(next)}>{m.quiz_another_puzzle()}</button>
+    <button class={['button', { primary: isNext }]} onclick={() => open(next)}>{m.quiz_another_puzzle()}</button>
   {/if}
 {/snippet}
 
@@ -54,11 +54,7 @@
   />
 {:else}
   <!-- The moves are stored apart, or a later warm-up on this puzzle would restore the win and hand it in. -->
-  {#key extra}<PuzzleTask
-      {kit}
-      id={extra}
-      owner="{owner}/extra"
-      eyebrow={m.quiz_extra_puzzle()}
-      leave={another}
-    />{/key}
+  {#key extra}
+    <PuzzleTask {kit} id={extra} owner="{owner}/extra" eyebrow={m.quiz_extra_puzzle()} leave={another} />
+  {/key}
 {/if}

@@ -10,6 +10,8 @@
 
 <div class="callout stack-2">
   <p>{m.device_partial()}</p>
-  {#if view.provisional}<p><DeviceButton kind="apart" /></p>{/if}
+  {#if view.provisional}
+    <p><DeviceButton kind="apart" /></p>
+  {/if}
   <SignInButton purpose={{ kind: 'study', code: view.code }} />
 </div>

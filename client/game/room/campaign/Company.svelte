@@ -24,13 +24,15 @@
 {#if people.length > 1}
   <ul class="line-0" aria-label={m.watch_who()}>
     {#each people as { member, name, place, here } (member)}
-      {@const reaction = campaign.reactions[member]}
-      <li class:away={!here}>
+      {const reaction = $derived(campaign.reactions[member])}
+      <li class={{ away: !here }}>
         <PlaceBadge place={campaign.lineup?.[member] ?? place} />
         <span class="small bold one-line" data-cuts><PersonName {name} /></span>
         {#if campaign.ready.includes(member)}
           <span class="tick" role="img" aria-label={m.campaign_ready()}><Icon name="check" /></span>
-        {:else if !here}<span class="small muted">{m.lobby_away()}</span>{/if}
+        {:else if !here}
+          <span class="small muted">{m.lobby_away()}</span>
+        {/if}
         {#if reaction !== undefined}
           {#key reaction}
             <span class="reaction" role="img" aria-label={FACES[reaction][1]()}>{FACES[reaction][0]}</span>

@@ -61,11 +61,15 @@
     {#if isJudged}
       <p class="total" role="img" aria-label={m.campaign_total({ stars, most })}>★ {stars}<small>/{most}</small></p>
       <p class="rank heading-5">{rank.title}</p>
-      {#if march !== null}<p class="heading-4">
+      {#if march !== null}
+        <p class="heading-4">
           {m.march_total({ ...march, time: formatGameTime(march.length) })}
-        </p>{/if}
+        </p>
+      {/if}
       {#if isBest && campaign.best?.improved}<p class="best heading-4">{m.march_best_new()}</p>{/if}
-    {:else}<p role="status">{m.judging_short()}</p>{/if}
+    {:else}
+      <p role="status">{m.judging_short()}</p>
+    {/if}
   </header>
   <div class="stack-3 pad-4">
     <NightTrack {model} {view} {campaign} />
@@ -89,7 +93,7 @@
       </p>
     {/if}
     {#if march !== null && view.class === null}
-      {@const { road } = campaign}
+      {const { road } = $derived(campaign)}
       <ShareRoad road={march.road} lan={view.lan} />
       {#if view.you.host}
         <Choice
@@ -101,12 +105,17 @@
           value={road}
           onchange={(next: string | undefined) => editor.changeCampaign({ road: next })}
         />
-      {:else}<p role="status">{road === undefined ? m.march_road_next_new() : m.march_road_next({ road })}</p>{/if}
+      {:else}
+        <p role="status">{road === undefined ? m.march_road_next_new() : m.march_road_next({ road })}</p>
+      {/if}
     {/if}
-    {#if skipped > 0}<ComingNight {model} {view} {campaign} {seconds} />{:else}
+    {#if skipped > 0}
+      <ComingNight {model} {view} {campaign} {seconds} />
+    {:else}
       <PinnedBar>
         <ReadyCheck {model} {view} {campaign} {seconds} />
-      </PinnedBar>{/if}
+      </PinnedBar>
+    {/if}
     <Company {model} {view} {campaign} />
   </div>
 </section>

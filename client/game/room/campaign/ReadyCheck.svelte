@@ -70,11 +70,10 @@
       </button>
     {/if}
   {/if}
-  <div class="wrap-2" class:playing={plays}>
+  <div class={['wrap-2', { playing: plays }]}>
     {#if plays}
       <button
-        class="button main-button"
-        class:primary={!isReady}
+        class={['button main-button', { primary: !isReady }]}
         aria-pressed={isSolo || preview ? null : isReady}
         onclick={(event) => (preview ? preview.show() : send(event, { type: 'ready', on: !isReady }))}
       >
@@ -99,12 +98,15 @@
     {/if}
   </div>
   {#if !isSolo || seconds !== null}
-    <div class="waiting row-2" class:many={people.length > 3}>
+    <div class={['waiting row-2', { many: people.length > 3 }]}>
       <p class="muted breaks" role="status">
-        {#if campaign.ready.length === 0 && seconds === null}{m.campaign_when_ready()}
+        {#if campaign.ready.length === 0 && seconds === null}
+          {m.campaign_when_ready()}
         {:else if others.length > 0}
           {m.campaign_waiting({ names: listed(names) })}
-        {:else if awaited.length > 0}{m.campaign_waiting_you()}{/if}
+        {:else if awaited.length > 0}
+          {m.campaign_waiting_you()}
+        {/if}
       </p>
       {#if seconds !== null}<b class="heading-4" role="timer">{m.mission_next_in({ seconds })}</b>{/if}
     </div>

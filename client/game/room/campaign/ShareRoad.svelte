@@ -19,13 +19,9 @@
       <Icon name={canShare() ? 'share' : 'copy'} />{m.march_road_share()}
     </button>
   </div>
-  {#if copying.done !== null}<input
-      class="link-text"
-      bind:this={field}
-      readonly
-      value={address}
-      aria-label={m.march_road_link()}
-    />{/if}
+  {#if copying.done !== null}
+    <input class="link-text" bind:this={field} readonly value={address} aria-label={m.march_road_link()} />
+  {/if}
   <p class="small no-gap" role="status">
     {#if copying.done === 'yes'}{m.march_road_copied()}{:else if copying.done === 'no'}{m.room_copy_by_hand()}{/if}
   </p>

@@ -80,14 +80,18 @@
   {:else if of === 'room'}
     <p><b>{m.room_claim_asked()}</b></p>
     <p>{m.class_claim_wait()}</p>
-  {:else}<p>{m.join_joining()}</p>{/if}
+  {:else}
+    <p>{m.join_joining()}</p>
+  {/if}
 {/snippet}
 
 <JoinQuestion
   {questions}
-  taken={of === 'room'
-    ? { words: m.class_claim_question(), me: m.class_claim() }
-    : { words: m.door_taken(), me: m.door_confirm() }}
+  taken={
+    of === 'room'
+      ? { words: m.class_claim_question(), me: m.class_claim() }
+      : { words: m.door_taken(), me: m.door_confirm() }
+  }
   status={questions.isWaiting || refusal !== null ? status : undefined}
   onanswer={(answer: JoinAnswer) => {
     refusal = null;

@@ -38,7 +38,7 @@
   const action = $derived(canShare() ? m.room_share() : m.room_copy());
 </script>
 
-<div class="plate on-valley" class:share>
+<div class={['plate on-valley', { share }]}>
   <p>{words.about()}</p>
   <!-- Read out letter by letter, not as a word. -->
   <svelte:element

@@ -160,8 +160,10 @@
       {:else if 'room' in looked}
         <p class="heading-4">{roomWords(looked.room)}</p>
       {:else}
-        {@const { locked, rehearsal } = looked.class}
-        {#if looked.class.name}<p class="heading-4 breaks"><bdi>{looked.class.name}</bdi></p>{/if}
+        {const { locked, rehearsal } = $derived(looked.class)}
+        {#if looked.class.name}
+          <p class="heading-4 breaks"><bdi>{looked.class.name}</bdi></p>
+        {/if}
         {#if leadsWithHomework}{@render offer()}{/if}
         {#if rehearsal !== undefined}<p class="heading-4">{m.rehearsal_join()}</p>{/if}
         {#if locked || rehearsal === undefined}<p class="heading-4">{locked ? lockedWords() : m.class_open()}</p>{/if}
@@ -190,7 +192,7 @@
           <JoinRetryNotice again={backoff.again} />
         {:else if !isQuestioned || questions.current?.code === 'which-student'}
           <!-- Any other question has its own buttons. -->
-          <button class="button main-button" class:primary={!needsSignIn} data-early="join" aria-disabled={isJoining}>
+          <button class={['button main-button', { primary: !needsSignIn }]} data-early="join" aria-disabled={isJoining}>
             {isJoining ? m.join_joining() : words.button()}
           </button>
           {#if !needsSignIn}<p class="quiet small">{words.then()}</p>{/if}

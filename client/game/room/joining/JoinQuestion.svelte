@@ -24,7 +24,7 @@
 </script>
 
 {#if question !== null}
-  {@const { code, names } = question}
+  {const { code, names } = $derived(question)}
   <div class="callout stack-2 full-row">
     <div id="way-back" role="status">
       {#if status !== undefined}
@@ -52,7 +52,7 @@
       </button>
     {:else if !questions.isWaiting}
       {#each names as name (name)}
-        <button class="button breaks" class:primary={code === 'ask-host'} type="button" onclick={() => onme(name)}>
+        <button class={['button breaks', { primary: code === 'ask-host' }]} type="button" onclick={() => onme(name)}>
           {#if code === 'ask-host'}{m.room_knock()}{:else}{names.length > 1 ? m.door_i_am({ name }) : taken.me}{/if}
         </button>
       {/each}

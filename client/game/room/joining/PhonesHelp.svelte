@@ -17,7 +17,7 @@
   <Markdown text={opening} reflows />
   <div class="stack-2 one-column">
     {#each recipes as recipe (recipe)}
-      {@const [heading = '', ...lines] = recipe.split('\n')}
+      {const [heading = '', ...lines] = $derived(recipe.split('\n'))}
       <Fold {heading}><Markdown text={lines.join('\n')} reflows /></Fold>
     {/each}
   </div>

@@ -49,9 +49,11 @@
   {#if mayTry}
     <WithProtocol of={view} quiet>
       {#snippet children({ tryOut })}
-        {#if tryOut}<button class="button" class:primary={isPrimary} onclick={() => (isTrying = true)}>
+        {#if tryOut}
+          <button class={['button', { primary: isPrimary }]} onclick={() => (isTrying = true)}>
             {m.try_seat()}
-          </button>{/if}
+          </button>
+        {/if}
       {/snippet}
     </WithProtocol>
   {/if}
@@ -62,30 +64,38 @@
 {:else}
   <div class="lobby page-body stack-2 one-column">
     <div>
-      {#if seated}<SeatedHere {view} {number} />
+      {#if seated}
+        <SeatedHere {view} {number} />
       {:else if isGuest}
         <section class="card stack-2 pad-4" aria-labelledby="place-heading">
           <div class="row-2">
             <PlaceBadge {place} />
             <h1 class="heading-5" id="place-heading">
-              {#if place === null}{m.lobby_you_watch()}
-              {:else}{m.lobby_you_are({ who: place === 'red' ? m.lobby_red_seat() : cast.seat(place) })}{/if}
+              {#if place === null}
+                {m.lobby_you_watch()}
+              {:else}
+                {m.lobby_you_are({ who: place === 'red' ? m.lobby_red_seat() : cast.seat(place) })}
+              {/if}
             </h1>
           </div>
           {#if rules}<p>{rules}</p>{/if}
           {@render tryButton(true)}
         </section>
-      {:else if isSoloCode(view.code)}<h1 class="heading-5">{m.lobby_alone()}</h1>
-      {:else}<CodePlate code={view.code} share={view.class === null} lan={view.lan} />{/if}
+      {:else if isSoloCode(view.code)}
+        <h1 class="heading-5">{m.lobby_alone()}</h1>
+      {:else}
+        <CodePlate code={view.code} share={view.class === null} lan={view.lan} />
+      {/if}
     </div>
     <div class="stack-3">
       {#if view.class === null && view.lesson === null}<GameChoice {model} {view} />{/if}
-      {#if view.you.host}<StartGameButton {model} {view} main={false} />{:else if isGuest}<WaitingFor
-          {model}
-          {view}
-        />{/if}
+      {#if view.you.host}
+        <StartGameButton {model} {view} main={false} />
+      {:else if isGuest}
+        <WaitingFor {model} {view} />
+      {/if}
       {#if view.campaign !== null}
-        {@const { road, best } = view.campaign}
+        {const { road, best } = $derived(view.campaign)}
         <FirstNight {model} {view} />
         <NightTrack {model} {view} campaign={view.campaign} />
         {#if road !== undefined}<p class="small">{m.march_road_next({ road })}</p>{/if}

@@ -7,9 +7,13 @@
 </script>
 
 <span class="place">
-  {#if place === null}<span class="disc"><Icon name="eye" /></span>
-  {:else if place === 'red'}<span class="disc red"><Icon name="attack" /></span>
-  {:else}<Badge seat={place} />{/if}
+  {#if place === null}
+    <span class="disc"><Icon name="eye" /></span>
+  {:else if place === 'red'}
+    <span class="disc red"><Icon name="attack" /></span>
+  {:else}
+    <Badge seat={place} />
+  {/if}
 </span>
 
 <style>

@@ -20,7 +20,8 @@
   <div>
     <p class="line-1-2">
       <b class="title">{m.lobby_red()}</b>
-      {#if red === null}<span class="invite" aria-hidden="true">{m.lobby_sit()}</span>
+      {#if red === null}
+        <span class="invite" aria-hidden="true">{m.lobby_sit()}</span>
       {:else}
         <b class="one-line" data-cuts><PersonName name={red.name} /></b>
         {#if yours}<b class="chip">{m.lobby_you()}</b>{/if}
@@ -28,9 +29,9 @@
       {/if}
     </p>
     <p class="goal small" id={uid}>
-      {view.versus
-        ? m.lobby_red_versus()
-        : cast.redGoal()}{sentenceGap()}{#if view.campaign !== null}{m.lobby_red_rotates()}{/if}
+      {view.versus ? m.lobby_red_versus() : cast.redGoal()}{sentenceGap()}{#if view.campaign !== null}
+        {m.lobby_red_rotates()}
+      {/if}
     </p>
   </div>
   {#if red === null}

@@ -42,7 +42,7 @@
 {/snippet}
 
 <div class="seat-board">
-  <div class="camps" class:crowded={layout.width / layout.far.length < 100} style:--camps={layout.far.length}>
+  <div class={['camps', { crowded: layout.width / layout.far.length < 100 }]} style:--camps={layout.far.length}>
     {@render row(layout.far)}
     <div class="valley" style:padding-left="{redCamp + 36}px" bind:clientWidth={width} bind:clientHeight={height}>
       <Landscape {layout} redAt={redCamp / layout.width} fallen={false}><g></g></Landscape>
@@ -52,9 +52,13 @@
   </div>
   <div class="sum row-2">
     <p class="muted small" role="status">
-      {#if playing || (view.class !== null && bots > 0)}{m.lobby_bots_play({ bots, seats: view.seats.length })}
-      {:else if bots > 0}{m.lobby_bots_fill()}
-      {:else}{m.lobby_full()}{/if}
+      {#if playing || (view.class !== null && bots > 0)}
+        {m.lobby_bots_play({ bots, seats: view.seats.length })}
+      {:else if bots > 0}
+        {m.lobby_bots_fill()}
+      {:else}
+        {m.lobby_full()}
+      {/if}
     </p>
     {#if mayTakeSeat(cast.outline, view)}
       <button class="button primary" onclick={() => void model.arrange({ type: 'sit', seat: 'needed' })}>

@@ -28,18 +28,27 @@
   const isBot = $derived(one.member === null && ((one.bot && playing) || !free));
 </script>
 
-<li class="tile" class:yours class:vacant={one.member === null}>
-  {#key one.member}<span class="face"><Badge {seat} /></span>{/key}
+<li class={['tile', { yours, vacant: one.member === null }]}>
+  {#key one.member}
+    <span class="face"><Badge {seat} /></span>
+  {/key}
   <p class="sitter" data-cuts>
     {#if one.member !== null}
       {#if one.member === view.host}<Icon name="host" /><span class="hidden">{m.lobby_host()}</span>{/if}
       <PersonName name={one.name} />
-    {:else if !hasPart}<span class="small">{m.lobby_no_part()}</span>
-    {:else if isBot}<Icon name="bot" />{m.lobby_bot()}
-    {:else if maySit}<span class="invite" aria-hidden="true">{m.lobby_sit()}</span>
-    {:else}{m.lobby_empty()}{/if}
+    {:else if !hasPart}
+      <span class="small">{m.lobby_no_part()}</span>
+    {:else if isBot}
+      <Icon name="bot" />{m.lobby_bot()}
+    {:else if maySit}
+      <span class="invite" aria-hidden="true">{m.lobby_sit()}</span>
+    {:else}
+      {m.lobby_empty()}
+    {/if}
   </p>
-  <p class="role muted small">{who}<span class="term"><Term of={cast.term(seat)} /></span></p>
+  <p class="role muted small">
+    {who}<span class="term"><Term of={cast.term(seat)} /></span>
+  </p>
   {#if yours}<b class="chip you">{m.lobby_you()}</b>{/if}
   {#if one.member !== null}
     {#if one.program}<span class="chip">{m.lobby_program()}</span>{/if}

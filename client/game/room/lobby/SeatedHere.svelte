@@ -16,18 +16,32 @@
 </script>
 
 <div class="card stack-2 pad-4">
-  {#if number === null}<p class="eyebrow">{m.class_your_place()}</p>{:else}<h1 class="heading-6">
+  {#if number === null}
+    <p class="eyebrow">{m.class_your_place()}</p>
+  {:else}
+    <h1 class="heading-6">
       {m.desk_room({ number })}
-    </h1>{/if}
+    </h1>
+  {/if}
   <p class="heading-6 line-2">
     {#if seat !== null}
       <SeatName who={seat} />
       {#if role === 'partner'}<span class="chip">{m.class_place_partner()}</span>{/if}
-    {:else if role === 'red'}{m.class_place_red()}
-    {:else}{m.class_place_watcher()}{/if}
+    {:else if role === 'red'}
+      {m.class_place_red()}
+    {:else}
+      {m.class_place_watcher()}
+    {/if}
   </p>
   {#if typeof view.mission?.nextIn !== 'number'}
     <p class="muted">
-      {#if view.phase !== 'over'}{m.class_next_first()}{:else if more}{m.class_next_round()}{:else}{m.class_next_none()}{/if}
-    </p>{/if}
+      {#if view.phase !== 'over'}
+        {m.class_next_first()}
+      {:else if more}
+        {m.class_next_round()}
+      {:else}
+        {m.class_next_none()}
+      {/if}
+    </p>
+  {/if}
 </div>

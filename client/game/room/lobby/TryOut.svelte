@@ -36,7 +36,8 @@
   </div>
 {/snippet}
 {#snippet next()}
-  {#if following === undefined}<button class="button primary main-button" onclick={close}>{m.try_done()}</button>
+  {#if following === undefined}
+    <button class="button primary main-button" onclick={close}>{m.try_done()}</button>
   {:else}
     <button class="button primary main-button" onclick={() => (tried += 1)}>
       {m.try_next({ role: cast.role(following) })}
@@ -48,7 +49,9 @@
   {#snippet children({ tryOut })}
     {#if tryOut !== undefined}
       <Later part={tryOut}>
-        {#snippet children(Desk)}{#key seat}<Desk {seat} {top} {next} />{/key}{/snippet}
+        {#snippet children(Desk)}
+          {#key seat}<Desk {seat} {top} {next} />{/key}
+        {/snippet}
       </Later>
     {/if}
   {/snippet}

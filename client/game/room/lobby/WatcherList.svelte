@@ -16,13 +16,13 @@
         <li class="option">
           <Icon name={here ? 'eye' : 'away'} /><PersonName {name} />
           {#if member === view.you.member}<b class="chip">{m.lobby_you()}</b>{/if}
-          {#if member === view.host}<span class="chip"><Icon name="host" />{m.lobby_is_host()}</span>{/if}
+          {#if member === view.host}
+            <span class="chip"><Icon name="host" />{m.lobby_is_host()}</span>
+          {/if}
           {#if !here}<span class="chip soft-away">{m.lobby_away()}</span>{/if}
-          {#if view.class === null && view.you.host && member !== view.host}<RemoveButton
-              {model}
-              {member}
-              {name}
-            />{/if}
+          {#if view.class === null && view.you.host && member !== view.host}
+            <RemoveButton {model} {member} {name} />
+          {/if}
         </li>
       {/each}
     </ul>

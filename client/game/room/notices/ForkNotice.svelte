@@ -48,7 +48,7 @@
     {fork.seq === 0 ? m.fork_notice_start() : m.fork_notice()}
     {#await kept then found}
       {#if found !== null}
-        {@const atFort = found.fort === null ? '' : `&fort=${found.fort}`}
+        {const atFort = $derived(found.fort === null ? '' : `&fort=${found.fort}`)}
         <a class="tap-line" href={withBase(`/replay/${found.card.id}?at=${fork.seq}${atFort}`)}>
           {m.fork_notice_parent()}
         </a>

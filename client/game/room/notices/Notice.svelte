@@ -18,9 +18,11 @@
 <p class={['line-1-2', kind]}>
   <Icon name={icon} /><span class="words" data-notice={kind ?? ''}>{@render children()}</span>
   {@render action?.()}
-  {#if onclose}<button class="button plain square" aria-label={m.room_refusal_close()} onclick={onclose}>
+  {#if onclose}
+    <button class="button plain square" aria-label={m.room_refusal_close()} onclick={onclose}>
       <Icon name="close" />
-    </button>{/if}
+    </button>
+  {/if}
 </p>
 
 <style>

@@ -31,7 +31,9 @@
 
 {#if shown && name !== null}
   <Notice icon="person">
-    <span class="breaks">{m.class_waiting_as()} <b><bdi>{name}</bdi></b></span>
+    <span class="breaks">
+      {m.class_waiting_as()} <b><bdi>{name}</bdi></b>
+    </span>
     {#snippet action()}
       <button class="button" onclick={onswitch}>{m.door_switch()}</button>
       <button class="button" onclick={confirm}>{m.door_confirm()}</button>

@@ -50,13 +50,13 @@
           () => editor.chooseBattle(),
         )}
         {#if outline.story}
-          {@const { scenes } = outline.story}
+          {const { scenes } = $derived(outline.story)}
           {@render card('story', m.lobby_story(), m.lobby_story_length({ count: scenes.length }), () =>
             editor.chooseScene(scenes[0]),
           )}
         {/if}
         {#if campaign.outline.nights}
-          {@const length = m.lobby_campaign_length({ count: campaign.outline.nights.length })}
+          {const length = $derived(m.lobby_campaign_length({ count: campaign.outline.nights.length }))}
           {@render card('campaign', campaignName, length, () => editor.chooseCampaign())}
         {/if}
       </div>
@@ -73,11 +73,14 @@
   {/if}
   <p class="about muted" aria-live="polite">
     {#if !view.you.host && chosen !== null}
-      <b>{view.story !== null ? sceneTitle(view.story) : chosen === 'battle' ? m.lobby_battle() : campaignName}</b><br
-      />
+      <b>
+        {view.story !== null ? sceneTitle(view.story) : chosen === 'battle' ? m.lobby_battle() : campaignName}
+      </b><br />
     {/if}
-    {#if view.story !== null}{scenePremise(view.story)}
-    {:else if chosen === 'campaign'}{campaign.cast.campaignHint()}
+    {#if view.story !== null}
+      {scenePremise(view.story)}
+    {:else if chosen === 'campaign'}
+      {campaign.cast.campaignHint()}
     {:else if chosen === 'battle'}
       {outline.officerCampsAlone ? m.lobby_battle_of({ protocol: cast.title() }) : m.lobby_battle_hint()}
     {/if}

@@ -23,7 +23,13 @@
     <path class="road" d="M0 24Q16 40 32 32M88 32Q104 24 120 40" />
   {:else}
     <path class="road" d="M0 40Q30 32 60 38T120 32" />
-    {#each [[16, 43], [51, 42], [86, 40]] as [x, y] (x)}
+    {#each
+      [
+        [16, 43],
+        [51, 42],
+        [86, 40],
+      ] as [x, y] (x)
+    }
       <path class="paper" d="M{x} {y}v-19h4v4h3v-4h4v4h3v-4h4v19h-6v-5a3 3 0 0 0 -6 0v5z" />
     {/each}
   {/if}

@@ -20,9 +20,6 @@
   ]);
 </script>
 
-{#if cast.outline.campaignOf !== undefined}<Choice
-    legend={m.campaign_first_night()}
-    {options}
-    {value}
-    {onchange}
-  />{/if}
+{#if cast.outline.campaignOf !== undefined}
+  <Choice legend={m.campaign_first_night()} {options} {value} {onchange} />
+{/if}

@@ -66,7 +66,8 @@
     oninput={(event) => {
       text = event.currentTarget.value;
       applied = false;
-    }}></textarea>
+    }}
+  ></textarea>
   {#if faults.length > 0}
     <ul class="stack-1 fault-text breaks" id="{uid}-faults" role="alert">
       {#each faults as fault, i (i)}<li>{words(fault)}</li>{/each}

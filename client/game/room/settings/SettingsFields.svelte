@@ -32,7 +32,8 @@
 {/snippet}
 
 <WithProtocol of={draft.settings} full>
-  {#snippet children(protocol: PageProtocol)}{@const { outline, settingsFields: OwnFields } = protocol}
+  {#snippet children(protocol: PageProtocol)}
+    {const { outline, settingsFields: OwnFields } = $derived(protocol)}
     <div class="settings tiles">
       <TableFields
         {outline}
@@ -51,7 +52,8 @@
           ]}
           value={level}
           onchange={(to: string | null) =>
-            onchange({ level: to ?? 'coached', keepLevel: to === 'coached' || undefined })}
+            onchange({ level: to ?? 'coached', keepLevel: to === 'coached' || undefined })
+          }
         />
       {/if}
       <Choice
@@ -82,7 +84,8 @@
           </div>
         </Fold>
       </div>
-    </div>{/snippet}
+    </div>
+  {/snippet}
 </WithProtocol>
 
 <style>

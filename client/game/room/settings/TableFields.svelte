@@ -35,8 +35,8 @@
 
 {#each Object.entries(settingTableOf(outline)) as [name, row] (name)}
   {#if row.label !== undefined && shows(row)}
-    {@const value: unknown = Reflect.get(settings, name) ?? row.fallback}
-    {@const change = (to: unknown) => onchange({ [name]: to })}
+    {const value: unknown = $derived(Reflect.get(settings, name) ?? row.fallback)}
+    {const change = $derived((to: unknown) => onchange({ [name]: to }))}
     {#if row.is instanceof RegExp}
       <CodeSetting
         label={row.label}
@@ -47,9 +47,11 @@
     {:else if compact}
       <label class="row-2 small muted">
         {settingLabelWords(row.label)}<select class="select" bind:value={() => value, change}>
-          {#each optionsOf(row) as [option, words, hint] (words)}<option value={option} title={hint}>
+          {#each optionsOf(row) as [option, words, hint] (words)}
+            <option value={option} title={hint}>
               {words}
-            </option>{/each}
+            </option>
+          {/each}
         </select>
       </label>
     {:else}

@@ -30,12 +30,14 @@
   <h2 class="heading-5" id="events-heading">{m.watch_events()}</h2>
   <ol reversed>
     {#each worded.toReversed() as { seq, at, words, broken, chosen } (seq)}
-      <li class="item-line ruled" class:chosen>
+      <li class={['item-line ruled', { chosen }]}>
         <span class="quiet">{formatGameTime(at)}</span>
         <p class="line-1-2 breaks">
           {words}
           {#if chosen}
-            <b class="row-2"><svg class="icon" aria-hidden="true"><use href="#lozenge" /></svg>{m.watch_chosen()}</b>
+            <b class="row-2">
+              <svg class="icon" aria-hidden="true"><use href="#lozenge" /></svg>{m.watch_chosen()}
+            </b>
           {/if}
           {#each broken as rule (rule)}
             <span class="mark row-2 bold">

@@ -116,12 +116,14 @@
 {#snippet empty()}<Note>{goal === null ? m.watch_valley_empty() : m.red_waiting()}</Note>{/snippet}
 {#snippet pinned(seat: Seat)}
   <SeatStanding standing={statePart?.standing(watch.game.referee, seat) ?? null} />
-  {@const one = view.seats.find((place) => place.seat === seat)}
+  {const one = $derived(view.seats.find((place) => place.seat === seat))}
   {#if one !== undefined && one.member !== null && !over}
     {#if one.program && one.name !== null}<p class="presence small" data-cuts>{one.name}</p>{/if}
-    {#if one.bot || !one.here}<p class="presence small soft-away">
+    {#if one.bot || !one.here}
+      <p class="presence small soft-away">
         {one.bot ? m.lobby_bot_keeps() : m.lobby_away()}
-      </p>{/if}
+      </p>
+    {/if}
   {/if}
 {/snippet}
 {#snippet bar()}
@@ -134,7 +136,9 @@
 {#snippet panels()}
   <div class="panels stack-4">
     {@render aside?.()}
-    {#if !over}<div class="card pad-4"><HostControls {model} {view} /></div>{/if}
+    {#if !over}
+      <div class="card pad-4"><HostControls {model} {view} /></div>
+    {/if}
     {#if statePart !== undefined}<statePart.StatePanel referee={() => watch.game.referee} />{/if}
   </div>
 {/snippet}
@@ -151,7 +155,7 @@
 
 {#if !within}<h1 class="hidden">{goal === null ? m.watch_heading() : m.red_heading()}</h1>{/if}
 {#if goal === null}
-  <div class="watch page-body" class:within>
+  <div class={['watch page-body', { within }]}>
     <div class="stack-4 one-column">
       {#if statePart?.Table}<statePart.Table {watch} {pinned} />{/if}
       {@render board()}

@@ -26,7 +26,7 @@
 {#if road === undefined}
   <WatchGame {watch} {...rest} />
 {:else}
-  {@const header = road.headerOf(watch.header, fort)}
+  {const header = $derived(road.headerOf(watch.header, fort))}
   <road.Live
     header={watch.header}
     referee={() => watch.game.referee}

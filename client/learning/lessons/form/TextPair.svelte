@@ -29,8 +29,8 @@
 
 <div class="pair side-by-side" role="group" aria-label={label}>
   {#each LANGUAGES as [language, lang, words] (language)}
-    {@const at = `${path}.${language}`}
-    {@const fault = editing.faultAt(at) ?? whole}
+    {const at = $derived(`${path}.${language}`)}
+    {const fault = $derived(editing.faultAt(at) ?? whole)}
     <div class="stack-1">
       <label class="muted small" for="{uid}-{language}">{words({ what: label })}</label>
       <textarea
@@ -42,7 +42,8 @@
         aria-invalid={fault !== null}
         aria-describedby={fault === null ? null : `${uid}-${language}-fault`}
         value={editing.textAt(at)}
-        oninput={(event) => write(language, event.currentTarget.value)}></textarea>
+        oninput={(event) => write(language, event.currentTarget.value)}
+      ></textarea>
       {#if fault !== null}<p class="fault-text small" id="{uid}-{language}-fault">{fault}</p>{/if}
     </div>
   {/each}

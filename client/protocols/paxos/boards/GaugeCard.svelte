@@ -24,13 +24,15 @@
   <h2 class="heading-4" id="{uid}-heading">{m.board_gauge()}</h2>
   <ul class="stack-1">
     {#each values as value (value)}
-      {@const is = chosen.includes(value)}
-      <li class="row-2" class:chosen={is}>
-        {#if is}<svg class="icon" aria-hidden="true"><use href="#lozenge" /></svg>{/if}
+      {const is = $derived(chosen.includes(value))}
+      <li class={['row-2', { chosen: is }]}>
+        {#if is}
+          <svg class="icon" aria-hidden="true"><use href="#lozenge" /></svg>
+        {/if}
         {is ? m.board_gauge_is({ value }) : m.board_gauge_value({ value })}
       </li>
     {/each}
-    <li class="row-2" class:open>{openWords()}</li>
+    <li class={['row-2', { open }]}>{openWords()}</li>
   </ul>
 </section>
 

@@ -37,13 +37,17 @@
 {#snippet face()}
   {#if label !== undefined}<span class="hidden">{label}</span>{/if}
   <b aria-hidden={label !== undefined}>
-    {#if request !== undefined}<svg class="envelope" viewBox="-15 -11 30 22" aria-hidden="true">
+    {#if request !== undefined}
+      <svg class="envelope" viewBox="-15 -11 30 22" aria-hidden="true">
         <Messenger army={armyOf(request.from)} x={0} y={0} />
       </svg>
-    {:else if icon}<Icon name={icon} />{/if}<span class={{ word: icon }}>
+    {:else if icon}
+      <Icon name={icon} />
+    {/if}<span class={{ word: icon }}>
       {press?.title ?? title}
     </span>{#if arrivals > 1}
-      ×{arrivals}{/if}
+      ×{arrivals}
+    {/if}
   </b>
   {#if detail !== ''}
     <small class={['full', { blow: isBlow }]}>{detail}</small>

@@ -140,12 +140,12 @@
   <!-- The roles are spelt out because some browsers drop them from a table that is laid out as a grid. -->
   <!-- svelte-ignore a11y_no_redundant_roles -->
   <table role="table" aria-label={m.rounds_label()} hidden={table.length === 0}>
-    <thead role="rowgroup" class:hidden={!headed}>
+    <thead role="rowgroup" class={{ hidden: !headed }}>
       <tr role="row">
         <th role="columnheader" scope="col"><span class="hidden">{m.rounds_round()}</span></th>
         {#each generals as general (general)}
           <th role="columnheader" scope="col">
-            {#if headed}<Badge seat={general} />{/if}<span class:hidden={!headed || general !== you}>
+            {#if headed}<Badge seat={general} />{/if}<span class={{ hidden: !headed || general !== you }}>
               {nameOf(general) ?? cast.seat(general)}
             </span>
           </th>
@@ -156,18 +156,22 @@
     <tbody role="rowgroup">
       {#each lines as line, i ('row' in line ? rowKey(line.row) : i)}
         {#if 'row' in line}
-          {@const row = table.indexOf(line.row) < turned ? line.row : withUnknownCells(line.row)}
-          {@const { n, value, officer, verdict, broke } = row}
-          {@const fault = rowFaultWords(row)}
-          {@const tag = roundVerdictWords(row, table, (seat) => (seat === you ? m.valley_you() : cast.label(seat)))}
+          {const row = $derived(table.indexOf(line.row) < turned ? line.row : withUnknownCells(line.row))}
+          {const { n, value, officer, verdict, broke } = $derived(row)}
+          {const fault = $derived(rowFaultWords(row))}
+          {const tag = $derived(
+            roundVerdictWords(row, table, (seat) => (seat === you ? m.valley_you() : cast.label(seat))),
+          )}
           <tr role="row" class={[verdict, { pointed: n === pointed }]} data-round={n} {@attach n === focus && inSight}>
-            <th role="rowheader" scope="row" class:broke>
-              <span class="whose one-line" class:hidden={mini && !headed} data-cuts>
+            <th role="rowheader" scope="row" class={{ broke }}>
+              <span class={['whose one-line', { hidden: mini && !headed }]} data-cuts>
                 {ballotLabel(n)}
                 {#if officer !== null}
                   {#if nameOf(officer) === null}<Badge seat={officer} size="1rem" />{/if}
-                  <span class:hidden={nameOf(officer) === null}>{nameOf(officer) ?? cast.seat(officer)}</span>
-                {:else if live && you !== null && !isAcceptor(you)}{m.rounds_rival()}{/if}
+                  <span class={{ hidden: nameOf(officer) === null }}>{nameOf(officer) ?? cast.seat(officer)}</span>
+                {:else if live && you !== null && !isAcceptor(you)}
+                  {m.rounds_rival()}
+                {/if}
               </span>
               {#if value !== null}<b class="one-line">{value}</b>{/if}
             </th>
@@ -177,13 +181,21 @@
               </td>
             {/each}
             <td role="cell" class={mini || (tag === '' && fault === '' && row.blow !== 'raid') ? 'hidden' : 'tag'}>
-              {#if row.blow === 'raid'}<span><Icon name="attack" />{m.round_raided()}</span>{/if}
-              {#if fault !== ''}<span class="broke"><Icon name="warn" />{fault}</span>{/if}
-              {#if tag !== ''}<span>
-                  {#if verdict !== 'short' && verdict !== 'ruled-out'}<svg aria-hidden="true">
+              {#if row.blow === 'raid'}
+                <span><Icon name="attack" />{m.round_raided()}</span>
+              {/if}
+              {#if fault !== ''}
+                <span class="broke"><Icon name="warn" />{fault}</span>
+              {/if}
+              {#if tag !== ''}
+                <span>
+                  {#if verdict !== 'short' && verdict !== 'ruled-out'}
+                    <svg aria-hidden="true">
                       <use href="#lozenge" />
-                    </svg>{/if}{tag}
-                </span>{/if}
+                    </svg>
+                  {/if}{tag}
+                </span>
+              {/if}
             </td>
           </tr>
         {:else}

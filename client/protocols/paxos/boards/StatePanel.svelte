@@ -21,7 +21,9 @@
     <b class="chip">
       <svg class="icon" aria-hidden="true"><use href="#lozenge" /></svg>{m.watch_chosen_pair({ n, value })}
     </b>
-  {:else}<span class="chip">{m.watch_undecided()}</span>{/each}
+  {:else}
+    <span class="chip">{m.watch_undecided()}</span>
+  {/each}
 </section>
 <GaugeCard {reading} chosen={[...referee().chosenValues]} />
 

@@ -37,15 +37,17 @@
 {:else if slide === 'purpose'}
   <div class="picture"><NetworkPicture messages={broadcast(1, '06:00', () => 'delivered')} /></div>
 {:else if story !== undefined}
-  {@const moves = story.moves.slice(0, beat)}
-  {@const game = positionsOf(SETUP, movesNamed(SETUP, [...story.before, ...moves]))}
+  {const moves = $derived(story.moves.slice(0, beat))}
+  {const game = $derived(positionsOf(SETUP, movesNamed(SETUP, [...story.before, ...moves])))}
   {#key slide}
     <SlideBoard scene={sceneOf(SETUP, game)} />
     <div>
       <p class="card">{RULES[slide]?.()}</p>
       <ol aria-live="polite">
         {#each moves as _, i (i)}
-          <li class:muted={i + 1 < moves.length}>{turnWords(SETUP, game.slice(0, story.before.length + i + 2))}</li>
+          <li class={{ muted: i + 1 < moves.length }}>
+            {turnWords(SETUP, game.slice(0, story.before.length + i + 2))}
+          </li>
         {/each}
       </ol>
     </div>

@@ -49,7 +49,7 @@
     {#if refutation !== undefined}
       <RoundTable table={refutation.game} generals={GENERALS.map(acceptorOf)} headed />
     {:else if prediction !== undefined || index === PREDICTIONS.length}
-      {@const { rows, next } = prediction ?? PREDICTIONS[0]}
+      {const { rows, next } = $derived(prediction ?? PREDICTIONS[0])}
       <BallotGrid
         {rows}
         generals={GENERALS}
@@ -67,17 +67,18 @@
   {/snippet}
 
   <div class="no-gap" role="status">
-    {#if wrong !== null}<Note tone="bad">
+    {#if wrong !== null}
+      <Note tone="bad">
         {refutation?.words() ?? (wrong === WISH ? m.argument_own_why() : m.argument_old_why())}
-      </Note>{/if}
+      </Note>
+    {/if}
   </div>
   {#if prediction !== undefined}
     {#if wrong === null}<p>{prediction.question()}</p>{/if}
     <div class="equal-columns" role="group" aria-label={prediction.question()}>
       {#each TIMES as time (time)}
         <button
-          class="button"
-          class:tried={time === wrong}
+          class={['button', { tried: time === wrong }]}
           data-move={time}
           onclick={() => answer(time, time === prediction.next.value)}
         >
@@ -89,8 +90,7 @@
     <div class="claims stack-2 one-column" role="group" aria-label={heading}>
       {#each link.claims as claim (claim.id)}
         <button
-          class="button"
-          class:tried={claim.id === wrong}
+          class={['button', { tried: claim.id === wrong }]}
           data-move={claim.id}
           onclick={() => answer(claim.id, isRight(claim))}
         >
@@ -99,7 +99,7 @@
       {/each}
     </div>
   {:else}
-    <p class="row-2 bold">
+    <p class="row-2 bold" style:--star="1.75rem">
       <Star earned={missed.length === 0} />{missed.length === 0 ? m.argument_star() : m.argument_no_star()}
     </p>
     <NextInCourse after="argument" />

@@ -64,7 +64,9 @@
             <button class="button" aria-label={offerAt(at)} onclick={() => onpick(at)}>
               {at + 1}
             </button>
-          {:else}{at + 1}{/if}
+          {:else}
+            {at + 1}
+          {/if}
         </th>
       {/each}
     </tr>
@@ -74,7 +76,7 @@
       <tr>
         <th scope="row"><Badge seat={acceptorOf(general)} />{capitalised(seatLabel(acceptorOf(general)))}</th>
         {#each log as slot, at (at)}
-          {@const { state, text, n } = cellOf(slot, general)}
+          {const { state, text, n } = $derived(cellOf(slot, general))}
           <td>
             <span class="cell {state}">
               {text}
@@ -88,7 +90,9 @@
     {/each}
   </tbody>
   <tfoot>
-    <tr><th scope="rowgroup" colspan={log.length + 1} class="label">{m.log_trips()}</th></tr>
+    <tr>
+      <th scope="rowgroup" colspan={log.length + 1} class="label">{m.log_trips()}</th>
+    </tr>
     {#each PHASES as [phase, kind] (phase)}
       <tr>
         <th scope="row">{kindWords(kind)}</th>
@@ -96,8 +100,7 @@
           <td>
             {#if phase === 1 && trips.includes('onward')}
               <span
-                class="onward"
-                class:second={log.slice(0, at).some((slot) => slot.trips.includes('onward'))}
+                class={['onward', { second: log.slice(0, at).some((slot) => slot.trips.includes('onward')) }]}
                 style:--pages={log.length - at}
               >
                 {@render trip()}

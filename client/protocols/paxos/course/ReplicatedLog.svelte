@@ -210,10 +210,10 @@
       <div class="choices equal-columns" role="group" aria-label={m.log_orders()}>
         {#each ['march', 'scout', 'camp'] as order (order)}{@render choice(nameOf(order), () => send(order))}{/each}
       </div>
-    {:else if step === 'rival'}{@render button(m.log_outbid_button({ n: 4 }), () => outbid(4, 2, 'duel'))}
-    {:else if step === 'duel'}{@render button(m.log_resend_button({ order: nameOf(delayed) }), () =>
-        outbid(5, 4, 'elect'),
-      )}
+    {:else if step === 'rival'}
+      {@render button(m.log_outbid_button({ n: 4 }), () => outbid(4, 2, 'duel'))}
+    {:else if step === 'duel'}
+      {@render button(m.log_resend_button({ order: nameOf(delayed) }), () => outbid(5, 4, 'elect'))}
     {:else if step === 'elect' || step === 'higher' || step === 'pause'}
       <div class="choices equal-columns" role="group" aria-label={m.log_remedies()}>
         {#each FALSE_REMEDIES.filter(([remedy]) => !tried.includes(remedy)) as [remedy, label] (remedy)}
@@ -232,18 +232,24 @@
         {@render choice(kindWords('accept'), () => (step = 'early'))}
         {@render choice(kindWords('prepare'), prepareAhead)}
       </div>
-    {:else if step === 'raid'}{@render button(m.log_raid_button(), raid)}
-    {:else if step === 'succeed'}{@render button(m.log_succeed_button(successor), succeed)}
-    {:else if step === 'return'}{@render button(m.log_return_button(), overwrite)}
-    {:else if step === 'safe'}{@render button(m.log_safe_button(), leave)}
-    {:else if step === 'systems'}<div class="stack-3">
-        <NextInCourse after="replicated-log" /><LeadTheLog onleave={() => (isAway = true)} />
-      </div>{/if}
+    {:else if step === 'raid'}
+      {@render button(m.log_raid_button(), raid)}
+    {:else if step === 'succeed'}
+      {@render button(m.log_succeed_button(successor), succeed)}
+    {:else if step === 'return'}
+      {@render button(m.log_return_button(), overwrite)}
+    {:else if step === 'safe'}
+      {@render button(m.log_safe_button(), leave)}
+    {:else if step === 'systems'}
+      <div class="stack-3"><NextInCourse after="replicated-log" /><LeadTheLog onleave={() => (isAway = true)} /></div>
+    {/if}
   {/snippet}
 </Explorable>
-{#if asked}<Dialog title={asked.question()} low onclose={() => (asked = undefined)}>
+{#if asked}
+  <Dialog title={asked.question()} low onclose={() => (asked = undefined)}>
     <p>{asked.answer()}</p>
-  </Dialog>{/if}
+  </Dialog>
+{/if}
 
 <style>
   .choices {

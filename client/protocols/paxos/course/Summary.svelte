@@ -30,11 +30,17 @@
   </div>
   <table>
     <thead>
-      <tr><th scope="col">{m.compare_story()}</th><th scope="col">{m.compare_book()}</th></tr>
+      <tr>
+        <th scope="col">{m.compare_story()}</th>
+        <th scope="col">{m.compare_book()}</th>
+      </tr>
     </thead>
     <tbody>
       {#each ROWS as [name, story, book] (name)}
-        <tr><td class="muted">{story()}</td><td><b>{name()}</b> {book()}</td></tr>
+        <tr>
+          <td class="muted">{story()}</td>
+          <td><b>{name()}</b> {book()}</td>
+        </tr>
       {/each}
     </tbody>
   </table>

@@ -69,7 +69,8 @@
     onmove={isAsking ? pick : undefined}
   />
   {#snippet action()}
-    {#if question === undefined}<NextInCourse after="who-knows" />
+    {#if question === undefined}
+      <NextInCourse after="who-knows" />
     {:else if isAsking}
       <button class="button primary main-button" data-move="answer" onclick={answer}>{m.knows_answer()}</button>
     {:else}

@@ -117,7 +117,7 @@
       onnext={next}
     />
   {:else if step.id === 'dodge'}
-    {@const isBest = isQuorum && overlap.length === 1}
+    {const isBest = $derived(isQuorum && overlap.length === 1)}
     <p>{m.highest_dodge({ ...chosen, n })}</p>
     <Outcome text={dodgeWords()} right={isBest} onnext={isBest ? next : undefined} />
   {:else if step.id === 'promise'}
@@ -151,7 +151,9 @@
     />
   {:else}
     <ol class="stack-1">
-      {#each [m.highest_proof_overlap, m.highest_proof_promise, m.highest_proof_rows, m.highest_proof_next] as words (words)}
+      {#each
+        [m.highest_proof_overlap, m.highest_proof_promise, m.highest_proof_rows, m.highest_proof_next] as words (words)
+      }
         <li>{words(chosen)}</li>
       {/each}
     </ol>

@@ -252,10 +252,10 @@
 </script>
 
 {#snippet table(height: number, slack: number)}
-  {@const { objection } = submission}
-  {@const hinted = isHinting ? play.view.notebook.promised || play.view.proposer.highest : 0}
-  {@const pointed = objection === null ? hinted || (letter?.n ?? null) : roundWarnedOf(objection)}
-  {@const { marked } = desk}
+  {const { objection } = $derived(submission)}
+  {const hinted = $derived(isHinting ? play.view.notebook.promised || play.view.proposer.highest : 0)}
+  {const pointed = $derived(objection === null ? hinted || (letter?.n ?? null) : roundWarnedOf(objection))}
+  {const { marked } = $derived(desk)}
   <RoundTable
     table={marked ? withWrongMove(asides.table, seat, marked) : asides.table}
     {generals}
@@ -276,7 +276,8 @@
       <p class="title"><b class="heading-6">{battleTitle(header.trick)}</b> {trickWords(header.trick)}</p>
     {:else if header.redLimits !== undefined}
       <p class="title">
-        {#if room?.view?.red === null}<b class="heading-5">{m.versus_left()}</b>
+        {#if room?.view?.red === null}
+          <b class="heading-5">{m.versus_left()}</b>
         {:else}
           <b class="heading-5">{m.versus_title({ name: room?.view?.red.name ?? m.room_nameless() })}</b>
           {m.versus_words({ count: header.redLimits.moves })}
@@ -287,8 +288,11 @@
 {/snippet}
 
 {#snippet ownRules(explains: boolean)}
-  {#if desk.lesson || !isPaxos}<RuleCard {play} />
-  {:else}<Rules {agenda} warned={submission.objection?.rule} {explains} />{/if}
+  {#if desk.lesson || !isPaxos}
+    <RuleCard {play} />
+  {:else}
+    <Rules {agenda} warned={submission.objection?.rule} {explains} />
+  {/if}
 {/snippet}
 {#snippet rules()}
   {@render ownRules(true)}
@@ -306,13 +310,15 @@
 {/snippet}
 
 {#snippet more(close: () => void)}
-  {@const steps = isPaxos && !isGeneral && agenda.mayWrite ? (['ask', 'resend', 'propose', 'announce'] as const) : []}
-  {@const rows = [
+  {const steps = $derived(
+    isPaxos && !isGeneral && agenda.mayWrite ? (['ask', 'resend', 'propose', 'announce'] as const) : [],
+  )}
+  {const rows = $derived([
     ...steps.map((one) => stepOffers(agenda, one, null, submission, true)),
     letter ? [{ key: 'silence', title: m.stamp_silence(), onpress: () => (ignore(letter), close()) }] : dawn(close),
-  ]}
+  ])}
   {#each rows as row, i (i)}
-    {@const offers = row.map((offer) => ({ ...offer, disabled: desk.paused || offer.disabled === true }))}
+    {const offers = $derived(row.map((offer) => ({ ...offer, disabled: desk.paused || offer.disabled === true })))}
     {#if row.length > 0}<Stamps label={m.desk_moves()} {offers} hasKeys={false} />{/if}
   {/each}
   <p class="muted">{standingOrderWords(play.view)}</p>
@@ -321,18 +327,23 @@
 {/snippet}
 
 {#snippet announcement()}
-  {@const told = announcementsTo(play.view).at(-1)?.letter}
+  {const told = $derived(announcementsTo(play.view).at(-1)?.letter)}
   {#if told !== undefined}
     {#key told.id}<Slip from={told.from} kind={m.face_announce()} words={m.letter_announce_means(told)} />{/key}
   {:else if asides.answers.length > 0}
     <!-- The answers lie where the next letter will, so that its stamps never take their place. -->
     <div class="quiz"><Stamps label={line} offers={asides.answers} firstKey={7} /></div>
-  {:else if isGeneral}<Tray {room} value={asides.guessable} {quietSeconds} {raidSeconds} bind:sent={guess} />{/if}
+  {:else if isGeneral}
+    <Tray {room} value={asides.guessable} {quietSeconds} {raidSeconds} bind:sent={guess} />
+  {/if}
 {/snippet}
 
 {#snippet stamps()}
-  {#if retry?.next}{@render retry.next()}
-  {:else}<Stamps label={letter === null ? m.desk_moves() : m.desk_reply()} {offers} />{/if}
+  {#if retry?.next}
+    {@render retry.next()}
+  {:else}
+    <Stamps label={letter === null ? m.desk_moves() : m.desk_reply()} {offers} />
+  {/if}
 {/snippet}
 
 <PlayerBoard
@@ -343,13 +354,15 @@
   {words}
   far={isPaxos ? generals : proposersOf(header.armies).filter((one) => one !== seat)}
   table={isPaxos ? table : undefined}
-  pins={isPaxos
-    ? undefined
-    : (from: Seat) =>
-        lettersOf(play.view)
-          .filter((one) => one.from === from)
-          .slice(-1)
-          .map((one) => letterCardOf(one, cast.label(from)))}
+  pins={
+    isPaxos
+      ? undefined
+      : (from: Seat) =>
+          lettersOf(play.view)
+            .filter((one) => one.from === from)
+            .slice(-1)
+            .map((one) => letterCardOf(one, cast.label(from)))
+  }
   {scenery}
   prompt={cast.sentence(line)}
   {situation}
@@ -395,7 +408,7 @@
       <Stamps label={m.desk_remedies()} offers={remedies} firstKey={7} />
     {/if}
   {:else}
-    {@const tells = agenda.mayWrite && step.move?.type !== 'order'}
+    {const tells = $derived(agenda.mayWrite && step.move?.type !== 'order')}
     {#if offers.length > 0 || !tells}{@render stamps()}{/if}
     {#if tells}
       <Stamps label={m.desk_tell()} offers={tellOffers(agenda, shown, submission)} hasKeys={offers.length === 0} />

@@ -111,7 +111,7 @@
 </script>
 
 {#snippet token(line: keyof Page, title: string, hinted: boolean)}
-  {@const isWritten = sheet.entry[line] !== undefined}
+  {const isWritten = $derived(sheet.entry[line] !== undefined)}
   <Stamp
     title={isWritten ? m.desk_written({ entry: title }) : m.desk_write({ entry: title })}
     label={(line === 'promised' ? m.desk_write_promised : m.desk_write_accepted)({ entry: title })}
@@ -123,8 +123,8 @@
 {/snippet}
 
 {#snippet enclosure({ report, source }: ReportOption)}
-  {@const title = reportWords(report)}
-  {@const isEnclosed = sheet.report !== undefined && samePair(sheet.report, report)}
+  {const title = $derived(reportWords(report))}
+  {const isEnclosed = $derived(sheet.report !== undefined && samePair(sheet.report, report))}
   <Stamp
     title={m.desk_enclose_label({ entry: title })}
     aria-keyshortcuts={REPORT_KEYS[source]}
@@ -144,11 +144,11 @@
           <!-- The row is highlighted only before the first promise. After that, a highlight would hint that writing is right. -->
           <Row label={m.desk_write_row()} step={notebook.promised === 0 ? rowStep(progress, 'write') : undefined} bare>
             {#if letter.kind === 'prepare' || fillsBoth}
-              {@const isDue = due.promised === letter.n && notebook.promised !== letter.n}
+              {const isDue = $derived(due.promised === letter.n && notebook.promised !== letter.n)}
               {@render token('promised', ballotLabel(letter.n), isDue)}
             {/if}
             {#if letter.kind === 'accept'}
-              {@const pair = { n: letter.n, value: letter.value }}
+              {const pair = $derived({ n: letter.n, value: letter.value })}
               {@render token('accepted', pairSign(pair), !samePair(due.accepted, notebook.accepted))}
             {/if}
           </Row>
@@ -177,7 +177,7 @@
 {#if letter === null || isOneTap}
   {@render children()}
 {:else}
-  {@const kind = right === null ? '' : (right.reply?.kind ?? null)}
+  {const kind = $derived(right === null ? '' : (right.reply?.kind ?? null))}
   <Row label={m.desk_reply()} step={rowStep(progress, 'reply')} bare>
     {@render post?.()}
     <Stamp

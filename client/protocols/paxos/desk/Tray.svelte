@@ -43,7 +43,8 @@
       {/each}
     </div>
   {/if}
-  {#if raidSeconds !== null}<p class="small muted" role="timer">{m.desk_back_in({ seconds: raidSeconds })}</p>
+  {#if raidSeconds !== null}
+    <p class="small muted" role="timer">{m.desk_back_in({ seconds: raidSeconds })}</p>
   {:else if quietSeconds !== null && (own !== null || predictions === null || value === null)}
     <p class="small muted" role="timer">{m.desk_quiet_for({ time: formatGameTime(quietSeconds * 1000) })}</p>
   {/if}

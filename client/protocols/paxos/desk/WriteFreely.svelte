@@ -137,8 +137,11 @@
     {@render time(m.free_accepted_time(), form.accepted, form.accepted.n !== null)}
   {:else}
     {#if form.type !== 'announce' && form.type !== 'order'}{@render number(m.free_number(), form.own, true)}{/if}
-    {#if form.type === 'order'}{@render time(m.free_order_time(), form.own, false)}
-    {:else if form.type !== 'prepare'}{@render time(m.free_time(), form.own, true)}{/if}
+    {#if form.type === 'order'}
+      {@render time(m.free_order_time(), form.own, false)}
+    {:else if form.type !== 'prepare'}
+      {@render time(m.free_time(), form.own, true)}
+    {/if}
     {#if form.type === 'claim'}
       <Ticks
         legend={m.free_evidence()}

@@ -147,7 +147,8 @@
   data-scene={scene?.type}
 >
   <div class="banner">
-    {#if isRevealed}<ResultHeader
+    {#if isRevealed}
+      <ResultHeader
         headline={whatIf ? { ...(seat === null ? { won: null } : headline), words: questionWords(whatIf) } : headline}
       />
     {:else}
@@ -207,9 +208,11 @@
             {isAsked ? m.what_if_back() : questionWords(part.whatIf)}
           </button>
         {/if}
-        {#if part.mistake !== null && retry !== null && step === null}<a class="button plain" href={withBase(retry)}>
+        {#if part.mistake !== null && retry !== null && step === null}
+          <a class="button plain" href={withBase(retry)}>
             {m.retry_title()}
-          </a>{/if}
+          </a>
+        {/if}
       </div>
       <div class="stack-1 screen-only">{@render children()}</div>
     {/if}

@@ -91,10 +91,10 @@
 </script>
 
 {#snippet guess(seat: Seat)}
-  {@const own = predictions.find((one) => one.seat === seat)}
+  {const own = $derived(predictions.find((one) => one.seat === seat))}
   {#if own !== undefined}
-    {@const isJudged = !isTurning && account.outcome !== 'broken' && !account.isStopped}
-    {@const isRight = own.stands === (account.chosen[0]?.value === own.value)}
+    {const isJudged = $derived(!isTurning && account.outcome !== 'broken' && !account.isStopped)}
+    {const isRight = $derived(own.stands === (account.chosen[0]?.value === own.value))}
     <p class={['guess small', isJudged && (isRight ? 'right' : 'wrong')]}>
       {#if isJudged}<Icon name={isRight ? 'check' : 'close'} />{/if}
       {(own.stands ? m.guess_said_stands : m.guess_said_falls)(own)}
@@ -105,7 +105,8 @@
 
 <div class="dawn">
   <Board far={generals} near={proposersOf(armies)} {you} {sky} {isTaken} grand={laptop.current} camp={guess} farOnly>
-    {#snippet table(room, slack)}<RoundTable
+    {#snippet table(room, slack)}
+      <RoundTable
         table={rows}
         {generals}
         {you}
@@ -114,7 +115,8 @@
         turned={turning?.turned ?? Infinity}
         pointed={turning?.pointed ?? pointed}
         matters={({ n }: Round) => named.includes(n)}
-      />{/snippet}
+      />
+    {/snippet}
     {#snippet ground(layout)}
       {#if charge !== null}<Charge battle={charge} field={chargeGroundOf(layout)} charging={false} />{/if}
     {/snippet}
@@ -125,8 +127,10 @@
         <li>
           <Badge seat={proposerOf(army)} /><span class="hidden">{m.seat_army({ army })}</span>
           <p class="small" data-cuts>
-            {#if value === null}<b>{m.knows_no()}</b><span class="muted">{m.army_untold()}</span>
-            {:else if prover === null}<b>{m.replay_told({ value })}</b>
+            {#if value === null}
+              <b>{m.knows_no()}</b><span class="muted">{m.army_untold()}</span>
+            {:else if prover === null}
+              <b>{m.replay_told({ value })}</b>
             {:else}
               <b class="knows">{m.watch_knows({ value })}</b>
               <span class="muted">{m.army_proved({ who: telling.who(prover.seat, prover.seq) })}</span>
@@ -135,20 +139,22 @@
         </li>
       {/each}
     </ul>
-  {:else if turning === undefined && dawn.armies.some(({ army, value, hasErred }) => value !== null || hasErred || blowTo(army))}
+  {:else if
+    turning === undefined && dawn.armies.some(({ army, value, hasErred }) => value !== null || hasErred || blowTo(army))
+  }
     <ul
       class={['equal-columns', { many: armies > 3, ahead: stage !== 'orders' || !isOver }]}
       aria-label={m.dawn_armies()}
     >
       {#each dawn.armies as one, i (one.army)}
-        {@const { fate = 'stays', words = '' } = orders[i] ?? {}}
-        {@const isLost = battle !== null && fate === 'repelled'}
-        {@const isAlone = isLost && dawn.armies.filter(({ value }) => value === one.value).length === 1}
-        {@const blow = one.hasErred ? '' : blowTo(one.army)}
+        {const { fate, words } = $derived(orders[i] ?? { fate: 'stays', words: '' })}
+        {const isLost = $derived(battle !== null && fate === 'repelled')}
+        {const isAlone = $derived(isLost && dawn.armies.filter(({ value }) => value === one.value).length === 1)}
+        {const blow = $derived(one.hasErred ? '' : blowTo(one.army))}
         <li>
           <Badge seat={proposerOf(one.army)} /><span class="hidden">{m.seat_army(one)}</span>
           <p class="small" data-cuts>
-            <b class:fault-text={isLost}>
+            <b class={{ 'fault-text': isLost }}>
               {battle !== null || one.value === null ? words : m.army_attacks({ value: one.value })}
             </b>
             <span class={one.hasErred || blow !== '' ? 'fault-text' : 'muted'}>

@@ -104,7 +104,9 @@
         </p>
       {/each}
       {@render story()}
-      {#if answers.length > 0}<Fold heading={m.lesson_answers()} kept><AnswerLines {answers} /></Fold>{/if}
+      {#if answers.length > 0}
+        <Fold heading={m.lesson_answers()} kept><AnswerLines {answers} /></Fold>
+      {/if}
     {/snippet}
     {@render layout(headline, lead, more)}
   {/snippet}

@@ -23,13 +23,9 @@
 
 <div>
   <FogBoard {seat} far={generals} grand>
-    {#snippet table(room, slack)}<RoundTable
-        table={playerTable(view, 'letters')}
-        {generals}
-        you={seat}
-        {room}
-        {slack}
-      />{/snippet}
+    {#snippet table(room, slack)}
+      <RoundTable table={playerTable(view, 'letters')} {generals} you={seat} {room} {slack} />
+    {/snippet}
   </FogBoard>
   {#if isAcceptor(seat)}<Notebook lines={notebookLines(view.notebook)} />{/if}
 </div>

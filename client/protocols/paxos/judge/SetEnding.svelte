@@ -72,7 +72,7 @@
   <div class="head"><ResultHeader {headline} /></div>
   <ol>
     {#each set.battles as { session, trick, winner }, i (session)}
-      {@const battle = opened[i]}
+      {const battle = $derived(opened[i])}
       <li>
         <h3 class="row-2 spread">
           {battleTitle(trick)}
@@ -81,12 +81,14 @@
           </span>
         </h3>
         <div class="valley">
-          {#if battle}<RoundTable
+          {#if battle}
+            <RoundTable
               table={battle.table}
               generals={battle.generals}
               headed={laptop.current}
               mini={!laptop.current}
-            />{/if}
+            />
+          {/if}
         </div>
       </li>
     {/each}

@@ -39,7 +39,9 @@
         <svg viewBox="-36 -28 72 56" aria-hidden="true">
           <g class="ambush"><Troops army={null} /></g>
           <g transform="translate(0 8)">
-            {#if isCopied}<g class="copy"><Messenger army={armyOf(from)} x={7} y={7} /></g>{/if}
+            {#if isCopied}
+              <g class="copy"><Messenger army={armyOf(from)} x={7} y={7} /></g>
+            {/if}
             <g class="messenger"><Messenger army={armyOf(from)} x={0} y={0} /></g>
             {#if isCaptured}<path class="cross" d="M-12 -12l24 24m0 -24l-24 24" />{/if}
           </g>
@@ -49,8 +51,10 @@
     {/snippet}
     {#snippet gate(seat)}
       {#if raided.includes(seat)}
-        <figure class:near={seat === officer}>
-          <svg viewBox="-36 -24 72 44" aria-hidden="true"><g class="ambush"><Troops army={null} /></g></svg>
+        <figure class={{ near: seat === officer }}>
+          <svg viewBox="-36 -24 72 44" aria-hidden="true">
+            <g class="ambush"><Troops army={null} /></g>
+          </svg>
           <figcaption class="small">{redMoveWords(blow)}</figcaption>
         </figure>
       {/if}

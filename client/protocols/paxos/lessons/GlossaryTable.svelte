@@ -8,8 +8,8 @@
     <div class="ruled">
       <dt>
         <b class="heading-3 capital breaks">{army()}</b>
-        <span class="bold"><span class="hidden">{m.glossary_paxos()} </span>{paxos()}</span>
-        <code class="muted small breaks"><span class="hidden">{m.glossary_symbol()} </span>{symbol}</code>
+        <span class="bold"><span class="hidden">{m.glossary_paxos()}</span>{paxos()}</span>
+        <code class="muted small breaks"><span class="hidden">{m.glossary_symbol()}</span>{symbol}</code>
       </dt>
       <dd class="muted">{meaning()}</dd>
     </div>

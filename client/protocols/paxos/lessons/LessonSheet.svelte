@@ -29,7 +29,9 @@
   <h2>{m.lesson_take()}</h2>
   <p class="idea"><Said text={lesson.idea} /></p>
   <ul>
-    {#each lesson.cards as { text }, i (i)}<li><Said {text} /></li>{/each}
+    {#each lesson.cards as { text }, i (i)}
+      <li><Said {text} /></li>
+    {/each}
   </ul>
   <h2>{m.paper_notebook()}</h2>
   <table>
@@ -41,7 +43,13 @@
       </tr>
     </thead>
     <tbody>
-      {#each { length: ENTRIES }, i (i)}<tr><td></td><td></td><td></td></tr>{/each}
+      {#each { length: ENTRIES }, i (i)}
+        <tr>
+          <td></td>
+          <td></td>
+          <td></td>
+        </tr>
+      {/each}
     </tbody>
   </table>
   <h2 class="letters">{m.paper_letters()}</h2>

@@ -26,9 +26,13 @@
   <g class="keep">
     <path class="stone" d="M-7 0V-19h2.5v-2h3v2h3v-2h3v2H7V0z" />
     <path class="opening" d="M-3 0v-3a3 3 0 0 1 6 0v3z" />
-    {#if look === 'chosen'}<use href="#lozenge" x="-5.5" y="-18" width="11" height="11" />
-    {:else if look === 'lost'}<path d="M1 -19l-3 4.5l4 3l-3 3l1 3" />
-    {:else if army > 0}<use href="#emblem-{army}" x="-5.5" y="-18" width="11" height="11" />{/if}
+    {#if look === 'chosen'}
+      <use href="#lozenge" x="-5.5" y="-18" width="11" height="11" />
+    {:else if look === 'lost'}
+      <path d="M1 -19l-3 4.5l4 3l-3 3l1 3" />
+    {:else if army > 0}
+      <use href="#emblem-{army}" x="-5.5" y="-18" width="11" height="11" />
+    {/if}
   </g>
   {#each [-1, 1] as side (side)}
     <g transform="scale({side} 1)">
@@ -55,14 +59,12 @@
     <g class="envelope" transform="translate({count === null ? 11 : 7} -26)">
       <rect width="15" height="10.5" rx="1" />
       <path d="M.5 .5l7 5.5l7 -5.5" />
-      {#if count !== null}<circle cx="16" cy="5" r="6" /><text
-          x="16"
-          y="5"
-          dy=".35em"
-          font-size={count.length > 1 ? 7.5 : 9.5}
-        >
+      {#if count !== null}
+        <circle cx="16" cy="5" r="6" />
+        <text x="16" y="5" dy=".35em" font-size={count.length > 1 ? 7.5 : 9.5}>
           {count}
-        </text>{/if}
+        </text>
+      {/if}
     </g>
   {/if}
 </svg>

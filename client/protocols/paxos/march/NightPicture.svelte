@@ -56,12 +56,14 @@
 {#snippet arrow(d: string)}<path class="way" {d} marker-end="url(#{uid})" />{/snippet}
 
 {#snippet army(x: number)}
-  {#each [1, 2, 3] as one (one)}<path
+  {#each [1, 2, 3] as one (one)}
+    <path
       class="a{one}"
       d={SOLDIER_PATH}
       fill="currentcolor"
       transform="translate({x + 13 * (one - 2)} 135) scale(1.8)"
-    />{/each}
+    />
+  {/each}
 {/snippet}
 
 {#snippet camps()}
@@ -94,7 +96,13 @@
   {@render fort(26, { look: 'fallen', army: 1 })}
   {@render army(98)}
   {@render fort(210, { look: 'fallen', army: 3 })}
-  {#each [[2, 152], [1, 268], [3, 326]] as const as [officer, x] (x)}
+  {#each
+    [
+      [2, 152],
+      [1, 268],
+      [3, 326],
+    ] as const as [officer, x] (x)
+  }
     {@render arrow(`M${x} 36V74`)}
     {@render crest('seal', officer, x, 21)}
     {@render letter(officer, x, 53)}
@@ -124,7 +132,12 @@
 {/snippet}
 
 {#snippet raids()}
-  {#each [[1, 92, m.march_picture_only()], [2, 268, m.march_picture_raided()]] as const as [officer, x, label] (x)}
+  {#each
+    [
+      [1, 92, m.march_picture_only()],
+      [2, 268, m.march_picture_raided()],
+    ] as const as [officer, x, label] (x)
+  }
     <rect class="slip" x={x - 74} y="26" width="148" height="28" />
     {#each [-78, 72] as end (end)}<rect class="slip" x={x + end} y="23" width="6" height="34" rx="3" />{/each}
     {@render crest('seal', officer, x - 66, 19)}
@@ -142,7 +155,7 @@
 
 {#snippet turncoat()}
   {#each [m.march_picture_outbids(), m.march_picture_stalls(), m.march_picture_few()] as label, i (i)}
-    {@const x = 62 + 118 * i}
+    {const x = $derived(62 + 118 * i)}
     {@render crest('seal', i + 1, x, 28)}
     <text class="doubt" x={x + 26} y="28">?</text>
     <text {x} y="62">{label}</text>

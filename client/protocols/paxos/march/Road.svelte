@@ -80,9 +80,11 @@
     {#if tile.speech}<span class="speech">{tile.speech}</span>{/if}
   </span>
   <b>{tile.name}</b>
-  {#if !terse}<small class="one-line" data-cuts>
+  {#if !terse}
+    <small class="one-line" data-cuts>
       {tile.icon === 'slip' ? m.march_tile_letters({ count: Number(tile.note) }) : tile.note}
-    </small>{/if}
+    </small>
+  {/if}
 {/snippet}
 
 <div
@@ -92,7 +94,7 @@
 >
   <div class="forts" style:--narrow={rowOf(large ? 4 : 6)} style:--wide={large ? rowOf(6) : tiles.length}>
     {#each tiles as tile, i (i)}
-      {@const classes = ['fort', tile.look, { passed: i < run }]}
+      {const classes = $derived(['fort', tile.look, { passed: i < run }])}
       {#if onselect}
         <button
           class={[classes, 'bare-button']}

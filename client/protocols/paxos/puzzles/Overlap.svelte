@@ -42,7 +42,7 @@
       <polygon class="asked" points={pointsOf(asked)} />
     </svg>
     {#each GENERALS as general (general)}
-      {@const [x, y] = spotOf(general)}
+      {const [x, y] = $derived(spotOf(general))}
       <button
         class="bare-button"
         style:left="{x}%"
@@ -68,8 +68,11 @@
     {/if}
   </div>
   {#snippet actions()}
-    {#if hasTried}{@render children()}
-    {:else}<button class="button" aria-disabled="true">{m.puzzle_continue()}</button>{/if}
+    {#if hasTried}
+      {@render children()}
+    {:else}
+      <button class="button" aria-disabled="true">{m.puzzle_continue()}</button>
+    {/if}
   {/snippet}
 </Screen>
 

@@ -66,13 +66,13 @@
 <div class="consequence stack-2 one-column" aria-busy={found === 'searching'}>
   <p aria-live="polite">{words === '' ? '' : sentences([letter && m.question_if_answer({ letter }), words])}</p>
   {#if typeof found === 'object'}
-    {@const { table, record, seq, outcome } = found}
+    {const { table, record, seq, outcome } = $derived(found)}
     <GameTable {table} position={question.position} />
     {#if outcome.kind === 'alone'}
       <ul class="equal-columns small">
         {#each outcome.orders as { army, value } (army)}
-          {@const isAlone = value === outcome.fooled.value}
-          <li class:fault-text={isAlone} class:bold={isAlone}>
+          {const isAlone = $derived(value === outcome.fooled.value)}
+          <li class={{ 'fault-text': isAlone, bold: isAlone }}>
             <Emblem {army} />
             {value === null ? m.question_stays() : (isAlone ? m.question_attacks_alone : m.army_attacks)({ value })}
           </li>
@@ -96,7 +96,9 @@
         {/snippet}
       </Later>
     {/if}
-  {:else if found !== 'searching'}{@render otherwise()}{/if}
+  {:else if found !== 'searching'}
+    {@render otherwise()}
+  {/if}
 </div>
 
 <style>

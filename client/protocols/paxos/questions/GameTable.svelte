@@ -10,7 +10,7 @@
   const generals = $derived(acceptorsOf(position.armies));
 </script>
 
-<div class:many={generals.length > 3}>
+<div class={{ many: generals.length > 3 }}>
   {#if pointed === undefined}
     <RoundTable {table} {generals} headed you={position.seat} />
   {:else}

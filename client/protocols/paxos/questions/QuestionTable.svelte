@@ -12,5 +12,8 @@
   const n = $derived('n' in prompt ? prompt.n : (position.letters.findLast((letter) => 'n' in letter)?.n ?? null));
 </script>
 
-{#if whole}<GameTable table={whole as Table} {position} pointed={n} />
-{:else if position.letters.length > 1}<GameTable table={positionTable(position)} {position} />{/if}
+{#if whole}
+  <GameTable table={whole as Table} {position} pointed={n} />
+{:else if position.letters.length > 1}
+  <GameTable table={positionTable(position)} {position} />
+{/if}

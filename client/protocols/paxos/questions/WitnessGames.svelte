@@ -15,8 +15,11 @@
   {#each explanation.witnesses ?? [] as game, index (index)}
     <figure class="stack-1 one-column">
       <figcaption class="bold">{index === 0 ? m.question_game_yes() : m.question_game_no()}</figcaption>
-      {#if game.length === 0}<p class="muted">{m.question_game_empty()}</p>
-      {:else}<GameTable table={witnessTable(game, position.armies)} {position} />{/if}
+      {#if game.length === 0}
+        <p class="muted">{m.question_game_empty()}</p>
+      {:else}
+        <GameTable table={witnessTable(game, position.armies)} {position} />
+      {/if}
     </figure>
   {/each}
 </div>

@@ -37,14 +37,14 @@
 {/snippet}
 
 <div class="position">
-  <table class="notebooks" class:many={generals.length > 3} aria-label={m.replay_show_notebooks()}>
+  <table class={['notebooks', { many: generals.length > 3 }]} aria-label={m.replay_show_notebooks()}>
     <thead>
       <tr>
         <td></td>
         {#each generals as general (general)}
-          <th scope="col" data-seat={general} class:down={down.includes(general)}>
+          <th scope="col" data-seat={general} class={{ down: down.includes(general) }}>
             <Badge seat={general} size="1.375rem" />
-            <span class="one-line" class:hidden={generals.length > 3} data-cuts>
+            <span class={['one-line', { hidden: generals.length > 3 }]} data-cuts>
               {nameOf(general) ?? cast.sentence(cast.label(general))}
             </span>
             {#if down.includes(general)}<span class="hidden">{m.raid_down()}</span>{/if}
@@ -57,7 +57,7 @@
         <tr>
           <th scope="row">{m.notebooks_promised()}</th>
           {#each notebooks as notebook, i (i)}
-            <td class:fault={notebook?.look === 'fault'}>
+            <td class={{ fault: notebook?.look === 'fault' }}>
               {#if notebook?.promised}{ballotLabel(notebook.promised)}{:else}{@render blank(notebook)}{/if}
             </td>
           {/each}
@@ -66,8 +66,11 @@
           <th scope="row">{m.notebooks_accepted()}</th>
           {#each notebooks as notebook, i (i)}
             <td class={notebook?.look}>
-              {#if notebook?.accepted}<b>{ballotLabel(notebook.accepted.n)} {notebook.accepted.value}</b>
-              {:else}{@render blank(notebook)}{/if}
+              {#if notebook?.accepted}
+                <b>{ballotLabel(notebook.accepted.n)} {notebook.accepted.value}</b>
+              {:else}
+                {@render blank(notebook)}
+              {/if}
               {#if notebook?.look === 'chosen' || notebook?.look === 'conflict'}
                 <span class="hidden">{m.replay_chosen()}</span>
               {/if}
@@ -78,9 +81,12 @@
     {/if}
   </table>
   <div class="valley" bind:clientHeight={room}>
-    <RoundTable {...rounds} room={room || Infinity} dense />{#if rounds.table.length === 0}<p>
+    <RoundTable {...rounds} room={room || Infinity} dense />
+    {#if rounds.table.length === 0}
+      <p>
         {m.replay_no_rounds()}
-      </p>{/if}
+      </p>
+    {/if}
   </div>
 </div>
 

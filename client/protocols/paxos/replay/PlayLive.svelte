@@ -54,7 +54,7 @@
   <a class="button" href={withBase(`/replay/${encodeURIComponent(id)}/retry`)}><Icon name="duel" />{m.retry_title()}</a>
 {/if}
 {#if asked !== null}
-  {@const from = asked}
+  {const from = $derived(asked)}
   <Dialog title={m.fork_title()} onclose={() => (asked = null)}>
     <p>{m.fork_words()}</p>
     <Choice

@@ -74,5 +74,8 @@
   }
 </script>
 
-{#if valley}<RoundTable {table} {generals} room={valley.room} slack={valley.slack} {pointed} {press} low />
-{:else}<DenseTable {table} {generals} {notebookOf} down={valueAt(index.down, seq)} {pointed} {press} />{/if}
+{#if valley}
+  <RoundTable {table} {generals} room={valley.room} slack={valley.slack} {pointed} {press} low />
+{:else}
+  <DenseTable {table} {generals} {notebookOf} down={valueAt(index.down, seq)} {pointed} {press} />
+{/if}

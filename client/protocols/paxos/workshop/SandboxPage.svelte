@@ -72,9 +72,11 @@
 </script>
 
 {#snippet rulesButton()}<button class="button" onclick={() => (stage = 'rules')}>{m.sandbox_rules()}</button>{/snippet}
-{#snippet backButton()}<button class="button primary" onclick={() => (isSearching = false)}>
+{#snippet backButton()}
+  <button class="button primary" onclick={() => (isSearching = false)}>
     {m.sandbox_back()}
-  </button>{/snippet}
+  </button>
+{/snippet}
 {#snippet shareButton()}
   <button class="button square" aria-label={m.sandbox_share()} onclick={share}><Icon name="share" /></button>
 {/snippet}

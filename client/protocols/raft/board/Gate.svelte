@@ -42,13 +42,13 @@
 </script>
 
 <div class="gate" bind:clientWidth={width} bind:clientHeight={height}>
-  {#if drawn.length === 0}<div class="road" class:barred={isBarred}>
+  {#if drawn.length === 0}
+    <div class={['road', { barred: isBarred }]}>
       <Icon name={isBarred ? 'close' : 'leave'} />
-    </div>{/if}
+    </div>
+  {/if}
   <div
-    class="letters"
-    class:open={page > 0}
-    class:pile-below={isPileBelow}
+    class={['letters', { open: page > 0, 'pile-below': isPileBelow }]}
     style:--scale={scale}
     style:--columns={columns}
     role="group"
@@ -58,10 +58,13 @@
       <Letter {letter} sender={names[letter.from] ?? ''} isHinted={letter.id === hinted} {isSqueezed} {onpress} />
     {/each}
     {#if hasPile}
-      <button class="pile" class:live={live > 0} onclick={() => onturn(rest.length > 0 ? page + 1 : 0)}>
+      <button class={['pile', { live: live > 0 }]} onclick={() => onturn(rest.length > 0 ? page + 1 : 0)}>
         <Icon name={rest.length > 0 ? 'letters' : 'close'} />
-        {#if live > 0}{m.raft_board_more({ count: live })}
-        {:else}{m.raft_board_pile({ count: rest.length })}{/if}
+        {#if live > 0}
+          {m.raft_board_more({ count: live })}
+        {:else}
+          {m.raft_board_pile({ count: rest.length })}
+        {/if}
       </button>
     {/if}
   </div>

@@ -63,12 +63,13 @@
 {#snippet face()}
   <span class="head">
     <Crest id={from} name={sender} />
-    <b class:hidden={isHeadedByStep}>{title}</b>
+    <b class={{ hidden: isHeadedByStep }}>{title}</b>
     {#if isHeadedByStep}<b aria-hidden="true">{step}</b>{/if}
-    <span class="postage" class:long={term > 9} style:background={termColour(term)} aria-hidden="true">{term}</span>
+    <span class={['postage', { long: term > 9 }]} style:background={termColour(term)} aria-hidden="true">{term}</span>
     <span class="hidden">{m.raft_board_signature({ from: sender, term })}</span>
   </span>
-  {#if letter.kind === 'march'}<span class="goal">{placeName(letter.entry)}</span>
+  {#if letter.kind === 'march'}
+    <span class="goal">{placeName(letter.entry)}</span>
   {:else if entries.length > 0}
     {#if previous !== undefined}
       <span class="entry previous" style:background={termColour(previous)}>
@@ -81,16 +82,21 @@
         {#if entries.length <= MOST_ENTRIES || index === 0 || index === entries.length - 1}
           <span class="entry" style:background={termColour(entry.term)}>
             <span>{entries.length > 1 ? entry.term : m.raft_board_term(entry)}</span>
-            <b class:hidden={entries.length > 1}>{placeName(entry)}</b>
+            <b class={{ hidden: entries.length > 1 }}>{placeName(entry)}</b>
           </span>
-        {:else if index === 1}…{/if}
+        {:else if index === 1}
+          …
+        {/if}
       {/each}
     </span>
   {/if}
-  {#if state !== 'captured' || entries.length === 0}<small class:hidden={isHeadedByStep}>
+  {#if state !== 'captured' || entries.length === 0}
+    <small class={{ hidden: isHeadedByStep }}>
       {isCopy && step !== undefined ? m.raft_board_copy({ step }) : note}
-    </small>{/if}
-  {#if state === 'captured'}<small class="bold">{m.raft_board_captured()}</small>
+    </small>
+  {/if}
+  {#if state === 'captured'}
+    <small class="bold">{m.raft_board_captured()}</small>
   {:else if 'lastStep' in letter && letter.lastStep > 0}
     <span class="entry" style:background={termColour(letter.lastTerm)}>
       {m.raft_board_term({ term: letter.lastTerm })}
@@ -108,7 +114,9 @@
   >
     {@render face()}
   </button>
-{:else}<div class={look} style:--away={from - to}>{@render face()}</div>{/if}
+{:else}
+  <div class={look} style:--away={from - to}>{@render face()}</div>
+{/if}
 
 <style>
   /* The gradients draw the flap. */

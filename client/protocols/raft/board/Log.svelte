@@ -24,44 +24,46 @@
   const { log, route, outage, isLogPartial = false } = $derived(server);
 </script>
 
-<ol class="equal-columns" class:banded={route} class:down={outage === 'down'} class:tight={room < TERM}>
+<ol class={['equal-columns', { banded: route, down: outage === 'down', tight: room < TERM }]}>
   {#each steps as step, index (step)}
-    {@const entry = log[step - 1]}
-    {@const reached = route?.[step - 1]}
-    {@const isLast = step === route?.length}
+    {const entry = $derived(log[step - 1])}
+    {const reached = $derived(route?.[step - 1])}
+    {const isLast = $derived(step === route?.length)}
     <li aria-hidden={!entry && !reached && !isLogPartial}>
       <span class="hidden">{m.raft_board_step({ unit, step })}</span>
       {#key `${entry?.term} ${entry?.place}`}
         <p
-          class:entry
-          class:unknown={!entry && isLogPartial}
-          class:no-op={entry?.place === null}
+          class={{ entry, unknown: !entry && isLogPartial, 'no-op': entry?.place === null }}
           style:background-color={entry && termColour(entry.term)}
         >
           {#if entry}
-            <small class:hidden={room < TERM}>{m.raft_board_term({ term: entry.term })}</small>
+            <small class={{ hidden: room < TERM }}>{m.raft_board_term({ term: entry.term })}</small>
             {#if room < TERM}<strong aria-hidden="true">{entry.term}</strong>{/if}
-            <b class:hidden={room < PLACE}>{placeName(entry)}</b>
+            <b class={{ hidden: room < PLACE }}>{placeName(entry)}</b>
           {:else if isLogPartial}
             <b aria-hidden="true">?</b><span class="hidden">{m.raft_board_unknown()}</span>
           {/if}
         </p>
       {/key}
       {#if reached && (step === parting || reached.place !== entry?.place)}
-        {@const place = placeName(reached)}
-        <span class="band broken" class:parted={step === parting}>
-          <span class:hidden={room < WENT}>{m.raft_board_marched({ place })}</span>
+        {const place = $derived(placeName(reached))}
+        <span class={['band broken', { parted: step === parting }]}>
+          <span class={{ hidden: room < WENT }}>{m.raft_board_marched({ place })}</span>
           {#if room < WENT && room >= PLACE}<span aria-hidden="true">{place}</span>{/if}
         </span>
       {:else if reached}
-        {@const isCramped = (index + 1) * room < COMMITTED}
+        {const isCramped = $derived((index + 1) * room < COMMITTED)}
         <span class="band">
-          <span class:hidden={!isLast || (isCramped && room < TERM)} class:beyond={isLast && isCramped && room >= TERM}>
+          <span class={{ hidden: !isLast || (isCramped && room < TERM), beyond: isLast && isCramped && room >= TERM }}>
             {m.raft_board_committed()}
           </span>
         </span>
       {/if}
-      {#if isLast}<span class="commit-line"><svg aria-hidden="true"><use href="#lozenge" /></svg></span>{/if}
+      {#if isLast}
+        <span class="commit-line">
+          <svg aria-hidden="true"><use href="#lozenge" /></svg>
+        </span>
+      {/if}
     </li>
   {/each}
   {#if !isLogPartial && log.length > 0 && steps.every((step) => step > log.length)}

@@ -32,7 +32,9 @@
   });
 </script>
 
-<svg aria-hidden="true"><g transform="scale({scale})"><Hill {corners} seed={7} low /></g></svg>
+<svg aria-hidden="true">
+  <g transform="scale({scale})"><Hill {corners} seed={7} low /></g>
+</svg>
 
 <style>
   svg {

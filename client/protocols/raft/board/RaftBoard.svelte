@@ -79,37 +79,36 @@
   <span class="ruler" bind:clientWidth={pixels.ruler}></span>
   {#if hasValley && pixels.hill > 0}<Plateau width={pixels.hill} height={pixels.rows} {em} />{/if}
   <div
-    class="rows"
-    class:voting={servers.some(({ votedFor }) => votedFor !== undefined)}
-    class:logless={hidesLogs}
-    class:paired={mostPowers > 1}
+    class={[
+      'rows',
+      { voting: servers.some(({ votedFor }) => votedFor !== undefined), logless: hidesLogs, paired: mostPowers > 1 },
+    ]}
     bind:clientHeight={pixels.rows}
   >
     <div class="row">
       <div class="camp heads" bind:clientWidth={pixels.hill}>
         <div bind:clientWidth={pixels.log}>
-          {#if !hidesLogs}<StepHeads
-              {steps}
-              {room}
-              last={lastStep(servers)}
-              onturn={(step) => (chosen = { ...chosen, step })}
-            />{/if}
+          {#if !hidesLogs}
+            <StepHeads {steps} {room} last={lastStep(servers)} onturn={(step) => (chosen = { ...chosen, step })} />
+          {/if}
         </div>
       </div>
       {#if letters && onmove}<small class="limits">{view.limits}</small>{/if}
     </div>
     <ul aria-label={m.raft_board_logs()}>
       {#each servers as server, id (id)}
-        {@const isActive = picking?.isPicked(id) ?? ([last?.at, last?.alsoRefused].includes(id) && !dawn.ending)}
-        {@const answer = id === last?.alsoRefused ? 'refused' : last?.answer}
+        {const isActive = $derived(
+          picking?.isPicked(id) ?? ([last?.at, last?.alsoRefused].includes(id) && !dawn.ending),
+        )}
+        {const answer = $derived(id === last?.alsoRefused ? 'refused' : last?.answer)}
         <li class="row" data-server={id}>
-          <div class="camp" class:active={isActive} class:faulty={server.isFaulty}>
+          <div class={['camp', { active: isActive, faulty: server.isFaulty }]}>
             <Standing {id} {server} {names} answer={isActive && !picking ? answer : undefined} />
             {#if !hidesLogs}<Log {server} {steps} {room} {parting} />{/if}
             <div class="powers">
               {#each (onmove && server.powers) ?? [] as { id: move, title, label } (move)}
                 <button
-                  class:hinted={move === hinted}
+                  class={{ hinted: move === hinted }}
                   data-move={move}
                   aria-label={move === hinted ? m.puzzle_hinted({ move: label }) : label}
                   onclick={() => void press(move, id)}
@@ -133,7 +132,7 @@
             {/if}
           </div>
           {#if letters}
-            {@const lane = letters.filter(({ to }) => to === id)}
+            {const lane = $derived(letters.filter(({ to }) => to === id))}
             <Gate
               name={server.name}
               {names}

@@ -66,13 +66,15 @@
       {#each ways as { marched }, id (id)}<path class={layer} d={mapRoadPath(marched)} />{/each}
     {/each}
     <g transform="translate({start.x} {start.y})">
-      {#if skipped === 0}<path class="tents" d="M-2 3l7 -12l8 12zM-12 7l9 -15l9 15zM-5.5 7l2.5 -7l2.5 7" />
-      {:else}<text y="-6" text-anchor="middle">…</text>{/if}
+      {#if skipped === 0}
+        <path class="tents" d="M-2 3l7 -12l8 12zM-12 7l9 -15l9 15zM-5.5 7l2.5 -7l2.5 7" />
+      {:else}
+        <text y="-6" text-anchor="middle">…</text>
+      {/if}
     </g>
     {#each sites as site (`${site.step} ${site.place}`)}
       <g
-        class="site"
-        class:reached={site.isReached}
+        class={['site', { reached: site.isReached }]}
         transform="translate({site.x} {site.y})"
         style:color={termColour(site.term)}
       >

@@ -20,12 +20,16 @@
 <div class="standing">
   <span class="hidden">{m.raft_board_general({ who: name })}</span>
   <Crest {id} {name} />
-  {#if answer}<span class="answer"><Icon name={answer === 'refused' ? 'close' : 'check'} /></span>{/if}
+  {#if answer}
+    <span class="answer"><Icon name={answer === 'refused' ? 'close' : 'check'} /></span>
+  {/if}
   <p class="line-0">
     {#if role !== undefined}<b class={role}>{m.raft_board_role({ role })}</b>{/if}
-    {#if term !== undefined}<span class="term" style:background={termColour(term)}>
+    {#if term !== undefined}
+      <span class="term" style:background={termColour(term)}>
         {m.raft_board_term({ term })}
-      </span>{/if}
+      </span>
+    {/if}
     {#if outage !== undefined}
       <small class="outage">{outage === 'down' ? m.raft_board_down() : m.raft_board_cut_off()}</small>
     {:else if votedFor !== undefined}

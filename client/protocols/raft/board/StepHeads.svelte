@@ -25,7 +25,9 @@
     <button class="bare-button" aria-disabled={step === last} onclick={() => onturn(step)}>
       <span class="hidden">{m.raft_board_later()}</span>{step}{step < last ? '›' : ''}
     </button>
-  {:else}<small aria-hidden="true">{room < WORDY ? step : m.raft_board_step({ unit, step })}</small>{/if}
+  {:else}
+    <small aria-hidden="true">{room < WORDY ? step : m.raft_board_step({ unit, step })}</small>
+  {/if}
 {/each}
 
 <style>

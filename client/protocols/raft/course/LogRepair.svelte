@@ -72,10 +72,13 @@
       <b>{m.raft_board_letters_to({ name: NAMES[follower] })}</b>
       <ol>
         {#each { length: LETTER_BUDGETS[follower] }, index (index)}
-          {@const reply = replies[index]}
-          <li class:used={reply}>
-            {#if reply}{reply.step}<Icon name={reply.effect === 'refused' ? 'close' : 'check'} />
-            {:else}<Icon name="letters" />{/if}
+          {const reply = $derived(replies[index])}
+          <li class={{ used: reply }}>
+            {#if reply}
+              {reply.step}<Icon name={reply.effect === 'refused' ? 'close' : 'check'} />
+            {:else}
+              <Icon name="letters" />
+            {/if}
             <span class="hidden">{m.raft_repair_reply({ effect: reply?.effect ?? 'unsent' })}</span>
           </li>
         {/each}
@@ -86,8 +89,10 @@
     {/each}
   </div>
   {#snippet actions()}
-    {#if isOver}<NextInCourse after="log-repair" />
-    {:else if isRepaired}<button class="button primary" onclick={() => (follower = B)}>{m.puzzle_continue()}</button>
+    {#if isOver}
+      <NextInCourse after="log-repair" />
+    {:else if isRepaired}
+      <button class="button primary" onclick={() => (follower = B)}>{m.puzzle_continue()}</button>
     {:else if replies.length > 0}
       <button class={['button', { primary: isSpent }]} onclick={() => (appends = appends.slice(0, -replies.length))}>
         {m.puzzle_restart()}

@@ -74,5 +74,7 @@
 
 <Stage heading={CAPTIONS[step].heading()} line={CAPTIONS[step].words()}>
   <RaftBoard {view} {hinted} onmove={play} />
-  {#snippet actions()}{#if step === 'end'}<NextInCourse after="quiet-term" />{/if}{/snippet}
+  {#snippet actions()}
+    {#if step === 'end'}<NextInCourse after="quiet-term" />{/if}
+  {/snippet}
 </Stage>

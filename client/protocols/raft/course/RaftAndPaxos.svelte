@@ -44,11 +44,21 @@
     <h2 class="heading-4">{m.raft_beside_heading()}</h2>
     <p>{m.raft_beside_intro()}</p>
     <table>
-      <thead><tr><th scope="col">{m.term_raft()}</th><th scope="col">{m.protocol_paxos()}</th></tr></thead>
+      <thead>
+        <tr>
+          <th scope="col">{m.term_raft()}</th>
+          <th scope="col">{m.protocol_paxos()}</th>
+        </tr>
+      </thead>
       {#each ROWS as [question, raft, paxos] (question)}
         <tbody>
-          <tr><th scope="rowgroup" colspan="2">{question()}</th></tr>
-          <tr><td>{raft()}</td><td>{paxos()}</td></tr>
+          <tr>
+            <th scope="rowgroup" colspan="2">{question()}</th>
+          </tr>
+          <tr>
+            <td>{raft()}</td>
+            <td>{paxos()}</td>
+          </tr>
         </tbody>
       {/each}
     </table>

@@ -149,7 +149,8 @@
           {RULES[one]()}
         </button>
       {/each}
-    {:else if isSolved}<button class="button primary" onclick={goOn}>{m.puzzle_continue()}</button>
+    {:else if isSolved}
+      <button class="button primary" onclick={goOn}>{m.puzzle_continue()}</button>
     {:else if act === 'tune'}
       <button
         class={['button', { primary: !isRunning }]}

@@ -21,7 +21,7 @@
 
 <div class="timers">
   {#each GENERALS as id (id)}
-    {@const label = m.raft_split_timer({ who: NAMES[id] })}
+    {const label = $derived(m.raft_split_timer({ who: NAMES[id] }))}
     <Crest {id} name={NAMES[id]} />
     <div class="lane a{id + 1}">
       <span class="flight" style:left={share(first)} style:width={share(Math.min(FLIGHT, clock - first))}></span>
@@ -40,11 +40,15 @@
           oninput={({ currentTarget }) => onset(id, Number(currentTarget.value))}
         />
         <span class="grip" style:left={share(waits[id])} aria-hidden="true">‹›</span>
-      {:else}<span class="hidden">{label}</span>{/if}
+      {:else}
+        <span class="hidden">{label}</span>
+      {/if}
     </div>
     <span>{m.raft_split_ms({ wait: waits[id] })}</span>
   {/each}
-  <small class:unused={clock <= first} style:margin-right={share(span - first - FLIGHT)}>{m.raft_split_flight()}</small>
+  <small class={{ unused: clock <= first }} style:margin-right={share(span - first - FLIGHT)}>
+    {m.raft_split_flight()}
+  </small>
 </div>
 
 <style>

@@ -100,8 +100,10 @@
 </script>
 
 <Stage heading={isRewinding ? m.raft_endings_rewinding() : heading()} line={isRewinding ? '' : news || task()}>
-  {#if isRewinding}<RaftBoard view={boardViewOf(challenge, playFromFork(undoing).positions)} />
-  {:else if sought.length === 0}<RaftBoard view={withNoOps(view, 3)} />
+  {#if isRewinding}
+    <RaftBoard view={boardViewOf(challenge, playFromFork(undoing).positions)} />
+  {:else if sought.length === 0}
+    <RaftBoard view={withNoOps(view, 3)} />
   {:else}
     <RaftBoard
       view={withOfferedMoves(view, isOffered)}
@@ -110,7 +112,8 @@
     />
   {/if}
   {#snippet actions()}
-    {#if idea === 'empty'}<NextInCourse after="two-endings" />
+    {#if idea === 'empty'}
+      <NextInCourse after="two-endings" />
     {:else if idea !== null || reached || isRewinding}
       <button class="button primary" aria-disabled={isRewinding} onclick={() => isRewinding || rewind()}>
         <Icon name="first" />{m.raft_endings_rewind()}

@@ -67,7 +67,7 @@
           {m.raft_replay_next()}
         </button>
       </div>
-      <div class="beat breaks" class:broken={markOf(at)} role="status">
+      <div class={['beat breaks', { broken: markOf(at) }]} role="status">
         <p class="bold">{beat?.event} {@render mark(at)}</p>
         {#each beat?.actions ?? [] as action, i (i)}<p>{action}</p>{/each}
         {#if beat?.slip}<p>{beat.slip}</p>{/if}

@@ -78,16 +78,17 @@
       <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
         <polyline class="holders" points={pointsOf(entryHoldersIn(logs))} />
         {#each answers as granted, id (id)}
-          {#if granted !== undefined}<polyline class="request" class:granted points={pointsOf([candidate, id])} />{/if}
+          {#if granted !== undefined}
+            <polyline class={['request', { granted }]} points={pointsOf([candidate, id])} />
+          {/if}
         {/each}
       </svg>
       {#each SPOTS as [x, y], id (id)}
-        {@const name = FIVE_GENERALS[id] ?? ''}
-        {@const isAsked = asked.includes(id)}
-        {@const isCandidate = isAsked && id === candidate}
+        {const name = $derived(FIVE_GENERALS[id] ?? '')}
+        {const isAsked = $derived(asked.includes(id))}
+        {const isCandidate = $derived(isAsked && id === candidate)}
         <button
-          class="bare-button"
-          class:candidate={isCandidate}
+          class={['bare-button', { candidate: isCandidate }]}
           style:left="{x}%"
           style:top="{y}%"
           data-pick={id}
@@ -97,7 +98,8 @@
           <span class="hidden">{m.raft_board_general({ who: name })}</span>
           <span class="line">
             <Crest {id} {name} />
-            {#if isCandidate}<b>
+            {#if isCandidate}
+              <b>
                 {appends > 0 ? m.raft_board_role({ role: 'leader' }) : m.raft_complete_votes({ count: votes.length })}
               </b>
             {:else if answers[id] !== undefined}
@@ -117,9 +119,11 @@
     </div>
   {/snippet}
   {#snippet actions()}
-    {@const isReady = hasAskedMajority && !isElecting}
-    {#if isRepaired}{@render children()}
-    {:else if hasWon}<button class="button primary" onclick={() => (appends += 1)}>
+    {const isReady = $derived(hasAskedMajority && !isElecting)}
+    {#if isRepaired}
+      {@render children()}
+    {:else if hasWon}
+      <button class="button primary" onclick={() => (appends += 1)}>
         {appends === 0 ? m.raft_complete_send() : m.raft_complete_back_up()}
       </button>
     {:else}

@@ -10,9 +10,11 @@
 
 <div>
   <Workshop kit={raftWorkshopKit} task={raftWorkshopTask} {id} {homework}>
-    {#snippet lead()}<a class="button primary main-button" href={withBase('/lab/raft')}>
+    {#snippet lead()}
+      <a class="button primary main-button" href={withBase('/lab/raft')}>
         {m.raft_workshop_lab()}
-      </a>{/snippet}
+      </a>
+    {/snippet}
   </Workshop>
 </div>
 

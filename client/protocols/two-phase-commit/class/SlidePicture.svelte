@@ -30,7 +30,9 @@
 {#if slide === 'problem'}
   <SlideBoard scene={{ ...sceneOf(UNREADY, []), stops: [], red: m.term_red() }} />
 {:else if story !== undefined}
-  {@const game = GAME.positionsOf(SOUND, GAME.movesNamed(SOUND, [...story.before, ...story.moves.slice(0, beat)]))}
+  {const game = $derived(
+    GAME.positionsOf(SOUND, GAME.movesNamed(SOUND, [...story.before, ...story.moves.slice(0, beat)])),
+  )}
   {#key slide}
     <div class="story">
       <SlideBoard scene={{ ...sceneOf(SOUND, game), targets: undefined }} />
@@ -39,10 +41,20 @@
   {/key}
 {:else}
   <table>
-    <thead><tr><td></td><th scope="col">{cast.title()}</th><th scope="col">{m.protocol_paxos()}</th></tr></thead>
+    <thead>
+      <tr>
+        <td></td>
+        <th scope="col">{cast.title()}</th>
+        <th scope="col">{m.protocol_paxos()}</th>
+      </tr>
+    </thead>
     <tbody>
       {#each COMPARISON as [what, commit, paxos] (what)}
-        <tr><th scope="row">{what()}</th><td>{commit()}</td><td>{paxos()}</td></tr>
+        <tr>
+          <th scope="row">{what()}</th>
+          <td>{commit()}</td>
+          <td>{paxos()}</td>
+        </tr>
       {/each}
     </tbody>
   </table>

@@ -203,7 +203,7 @@
     {:else}
       {#key letter.id}<Slip from={letter.from} kind={kindWords(letter.kind)} words={meansWords(letter.kind)} />{/key}
     {/if}
-    {@const earlier = play.notebooks.findLast(({ state }) => state !== entry)}
+    {const earlier = $derived(play.notebooks.findLast(({ state }) => state !== entry))}
     <Notebook
       lines={[
         { label: m.tpc_notebook_state(), entry: stateWords(entry), struck: earlier && stateWords(earlier.state) },
@@ -219,10 +219,12 @@
             detail={letter === null ? entryWords(play.view, state) : ''}
             label={m.tpc_write_label({ state: stateWords(state) })}
             pressed={replies.length > 0 ? written === state : undefined}
-            hinted={shown !== null &&
+            hinted={
+              shown !== null &&
               shown.type !== 'send' &&
               shown.entry.state === state &&
-              (replies.length === 0 || state !== play.view.notebook.state)}
+              (replies.length === 0 || state !== play.view.notebook.state)
+            }
             onpress={() => write(state)}
           />
         {/each}

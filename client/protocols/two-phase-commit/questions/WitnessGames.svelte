@@ -22,8 +22,8 @@
     </thead>
     <tbody>
       {#each yes as { seat, state }, index (seat)}
-        {@const other = no[index]?.state ?? state}
-        <tr class:bold={other !== state}>
+        {const other = $derived(no[index]?.state ?? state)}
+        <tr class={{ bold: other !== state }}>
           <th scope="row" class="capital"><SeatName who={seat} /></th>
           <td>{stateWords(state)}</td>
           <td>{stateWords(other)}</td>

@@ -33,8 +33,11 @@
   </div>
   <p id="{uid}-note" class="small">{note}</p>
   <p class="said small bold" role="status">
-    {#if copying.done === 'yes'}{isCode ? m.share_code_copied() : m.share_copied()}
-    {:else if copying.done === 'no'}{m.room_copy_by_hand()}{/if}
+    {#if copying.done === 'yes'}
+      {isCode ? m.share_code_copied() : m.share_copied()}
+    {:else if copying.done === 'no'}
+      {m.room_copy_by_hand()}
+    {/if}
   </p>
   {#if isLoopback(siteAddress())}<p class="small notice">{m.share_alone({ host: new URL(siteAddress()).host })}</p>{/if}
 </div>

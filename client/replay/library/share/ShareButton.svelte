@@ -41,17 +41,17 @@
 </script>
 
 {#if whole !== null || place !== null}
-  <button class="button" onclick={() => (asked = true)}>
-    <Icon name="share" />{m.share_open()}
-  </button>
+  <button class="button" onclick={() => (asked = true)}><Icon name="share" />{m.share_open()}</button>
   {#if asked}
     <Later part={dialog}>
-      {#snippet children(ShareDialog)}<ShareDialog
+      {#snippet children(ShareDialog)}
+        <ShareDialog
           {whole}
           ownSeat={card?.seat ?? null}
           asking={card && place ? { ...place, session: instanceId(sessionOf(card), fort) } : null}
           onclose={() => (asked = false)}
-        />{/snippet}
+        />
+      {/snippet}
     </Later>
   {/if}
 {/if}

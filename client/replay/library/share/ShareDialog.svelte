@@ -171,13 +171,15 @@
       <p><button class="button" onclick={again}>{m.share_again()}</button></p>
     {:else if made.text === null}
       <p role="status">{m.share_too_long()}</p>
-      <p><button class="button primary" onclick={save}><Icon name="save" />{m.library_save()}</button></p>
+      <p>
+        <button class="button primary" onclick={save}><Icon name="save" />{m.library_save()}</button>
+      </p>
     {:else}
       <CopyField text={made.text} note={sentences(made.note)} isCode={made.way === 'embed'} takesFocus={!isUnfolded} />
     {/if}
   </div>
   {#if chosen !== null && ways.length > 0}
-    {@const { way, seat } = chosen}
+    {const { way, seat } = $derived(chosen)}
     <details bind:open={isUnfolded}>
       <summary>{m.share_more()}</summary>
       <div class="stack-3">
@@ -191,9 +193,11 @@
               onchange={({ currentTarget }) => choose(way, (currentTarget.value || null) as Seat | null)}
             >
               {#if offer.everything}<option value="">{m.share_everything()}</option>{/if}
-              {#each offer.seats as one (one)}<option value={one}>
+              {#each offer.seats as one (one)}
+                <option value={one}>
                   {m.share_view({ who: seatLabel(one) })}
-                </option>{/each}
+                </option>
+              {/each}
             </select>
           </label>
         {/if}

@@ -20,7 +20,7 @@
 <div role="status">
   <ul class="files stack-2" aria-label={m.own_lesson_brought()}>
     {#each intake.brought as one (one.number)}
-      {@const { name, fate } = one}
+      {const { name, fate } = $derived(one)}
       <li class="stack-2 breaks {fate.state}">
         <b>{name}</b>
         {#if fate.state === 'kept'}

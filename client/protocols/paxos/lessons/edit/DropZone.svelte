@@ -46,7 +46,7 @@
 />
 
 <section class="card pad-4 stack-2" aria-label={m.own_lesson_bring()}>
-  <label class="zone stack-1 pad-4" class:over>
+  <label class={['zone stack-1 pad-4', { over }]}>
     <input class="hidden" type="file" multiple aria-label={m.own_lesson_bring()} onchange={choose} />
     <Icon name="slip" />
     <strong class="heading-4">{over ? m.library_drop_now() : m.own_lesson_drop()}</strong>
@@ -62,7 +62,8 @@
         spellcheck="false"
         aria-label={m.own_lesson_paste_label()}
         aria-invalid={empty}
-        aria-describedby={empty ? 'paste-empty' : null}></textarea>
+        aria-describedby={empty ? 'paste-empty' : null}
+      ></textarea>
       {#if empty}<p id="paste-empty" class="small fault-text" role="alert">{m.own_lesson_paste_empty()}</p>{/if}
       <button class="button">{m.library_paste_keep()}</button>
     </form>

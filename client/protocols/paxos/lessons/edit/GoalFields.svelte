@@ -44,7 +44,7 @@
   fresh={fresh('clean')}
 >
   {#snippet children(path: string, i: number)}
-    {@const kind = editing.textAt(`${path}.kind`)}
+    {const kind = $derived(editing.textAt(`${path}.kind`))}
     <SelectField
       label={m.own_lesson_goal({ number: i + 1 })}
       path="{path}.kind"

@@ -32,7 +32,8 @@
     spellcheck="false"
     autocapitalize="off"
     aria-describedby="{uid}-hint"
-    aria-invalid={editing.lesson === null}></textarea>
+    aria-invalid={editing.lesson === null}
+  ></textarea>
 </div>
 
 <style>

@@ -58,7 +58,7 @@
     {:else if kind === 'ask'}
       <PickField {editing} path="{path}.topic" label={m.own_step_topic()} options={topicOptions()} />
     {:else if kind === 'rain' || kind === 'raid' || kind === 'recover'}
-      {@const seats = kind === 'rain' ? acceptorsOf(armies) : seatsOf(armies)}
+      {const seats = $derived(kind === 'rain' ? acceptorsOf(armies) : seatsOf(armies))}
       <PickField {editing} path="{path}.on" label={m.own_step_on()} options={seatOptions(seats)} />
     {/if}
   </div>
@@ -74,7 +74,7 @@
   {/if}
   {#if editing.faultAt(path) !== null}<p class="fault-text">{editing.faultAt(path)}</p>{/if}
   {#each narrated as seat (seat)}
-    {@const label = m.own_step_say({ who: seatLabel(seat) })}
+    {const label = $derived(m.own_step_say({ who: seatLabel(seat) }))}
     <div class="narration stack-1">
       <TextPair {editing} path="{path}.say.{seat}" {label} rows={2} />
       <button
@@ -141,9 +141,11 @@
               ]}
             />
           </div>
-          {#if editing.faultAt(`${rule}.match`) !== null}<p class="fault-text">
+          {#if editing.faultAt(`${rule}.match`) !== null}
+            <p class="fault-text">
               {editing.faultAt(`${rule}.match`)}
-            </p>{/if}
+            </p>
+          {/if}
         {/snippet}
       </ListOf>
     </div>

@@ -29,7 +29,12 @@
   </div>
   <TextPair {editing} path="title" label={m.own_lesson_title()} rows={1} />
   <TextPair {editing} path="idea" label={m.own_lesson_idea()} />
-  {#each [['before', m.own_lesson_before()], ['after', m.own_lesson_after()]] as const as [path, heading] (path)}
+  {#each
+    [
+      ['before', m.own_lesson_before()],
+      ['after', m.own_lesson_after()],
+    ] as const as [path, heading] (path)
+  }
     <ListOf {editing} {path} {heading} entry={paragraph} fresh={{}}>
       {#snippet children(place: string, i: number)}
         <TextPair {editing} path={place} label={paragraph(i + 1)} />

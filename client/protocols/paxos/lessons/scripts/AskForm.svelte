@@ -5,6 +5,7 @@
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import SeatName from '../../../../ui/parts/SeatName.svelte';
   import { scriptAnswerWords, askWords } from './script-words.ts';
+  import { withTick } from '../../../../ui/parts/ticks.ts';
 
   /** The answer buttons for a question. One press answers, except for the question of who knows a time. */
   let { ask, armies, onanswer }: { ask: FixedQuestionKind; armies: number; onanswer: (answer: OldAnswer) => void } =
@@ -24,7 +25,12 @@
     <div class="wrap-0-3">
       {#each seatsOf(armies) as seat (seat)}
         <label class="option">
-          <input class="small-tick-box" type="checkbox" value={seat} bind:group={known} /><SeatName who={seat} />
+          <input
+            class="small-tick-box"
+            type="checkbox"
+            value={seat}
+            bind:checked={() => known.includes(seat), (isOn) => (known = withTick(seatsOf(armies), known, seat, isOn))}
+          /><SeatName who={seat} />
         </label>
       {/each}
     </div>

@@ -99,9 +99,9 @@
         <!-- Screen readers announce a status only if its element exists before its text appears. -->
         <div class="no-gap stack-1" role="status">
           {#if graded !== null}
-            {@const key = fixedAnswerKey(game.view, graded.ask)}
+            {const key = $derived(fixedAnswerKey(game.view, graded.ask))}
             <p class="row-2 heading-4">
-              <span class="row-2" class:fault-text={!graded.right}>
+              <span class={['row-2', { 'fault-text': !graded.right }]}>
                 <Icon name={graded.right ? 'check' : 'warn'} />
               </span>
               {answerFeedbackWords(graded, key.answer)}

@@ -42,9 +42,11 @@
 </script>
 
 {#if treason}
-  <section class="treason card stack-2 breaks" class:won={treason.won}>
+  <section class={['treason card stack-2 breaks', { won: treason.won }]}>
     <h2 class="heading-4 row-2"><Badge seat={treason.seat} />{treason.title}</h2>
-    {#each treason.acts as { icon, words }, i (i)}<p class="row-2 small"><Icon name={icon} />{words}</p>{/each}
+    {#each treason.acts as { icon, words }, i (i)}
+      <p class="row-2 small"><Icon name={icon} />{words}</p>
+    {/each}
     <p class="small">{treason.trial}</p>
     <p><b>{treason.result}</b></p>
     <p class="muted small">{treason.lesson}</p>
@@ -53,10 +55,15 @@
 <EndingColumns>
   {#if isLast}{@render children?.()}{/if}
   <div class="stack-3">
-    {#if within}<h2 class="heading-5 breaks">{story.headline.words}</h2>
-    {:else}<ResultHeader headline={story.headline} />{/if}
+    {#if within}
+      <h2 class="heading-5 breaks">{story.headline.words}</h2>
+    {:else}
+      <ResultHeader headline={story.headline} />
+    {/if}
     <OwnSlip words={story.ownSlip} />
-    {#if story.bots}<p class="row-2 bold"><Icon name="bot" />{story.bots}</p>{/if}
+    {#if story.bots}
+      <p class="row-2 bold"><Icon name="bot" />{story.bots}</p>
+    {/if}
     {#if namesMultiPaxos}<LongLetters story={longLetters} explains />{/if}
     <div>
       <Road
@@ -81,7 +88,7 @@
       <h3 class="heading-3">{m.march_dawn_mistakes()}</h3>
       <ul class="mistakes stack-1 small">
         {#each mistakes as { words, isOwn, seqs }, i (i)}
-          <li class="breaks" class:bold={isOwn}>
+          <li class={['breaks', { bold: isOwn }]}>
             {words}{sentenceGap()}{seqs.length > 1 ? m.verdict_repeated({ count: seqs.length }) : ''}
           </li>
         {/each}
@@ -93,7 +100,7 @@
   {#if !isLast}{@render children?.()}{/if}
 </EndingColumns>
 {#if selected !== null}
-  {@const fort = selected}
+  {const fort = $derived(selected)}
   <FortSheet
     fort={atFort(story.forts, fort)}
     onopen={onopen && (() => void open(fort))}

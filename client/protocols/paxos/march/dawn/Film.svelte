@@ -55,12 +55,12 @@
   hurried={scene === 'march'}
   {onend}
 >
-  <div class="picture" class:long={tiles.length > 4} aria-hidden="true">
-    <div class="sky stack-3 one-column" class:unmasking>
+  <div class={['picture', { long: tiles.length > 4 }]} aria-hidden="true">
+    <div class={['sky stack-3 one-column', { unmasking }]}>
       {#if treason && unmasking}
         <div class={['suspects', scene]}>
           {#each proposersOf(story.armies) as seat, i (seat)}
-            <p class:guilty={scene === 'reveal' && seat === treason.seat} style:--turn={i}>
+            <p class={{ guilty: scene === 'reveal' && seat === treason.seat }} style:--turn={i}>
               <Badge {seat} size="3.5rem" /><span class="one-line" data-cuts>{cast.sentence(cast.label(seat))}</span>
             </p>
           {/each}

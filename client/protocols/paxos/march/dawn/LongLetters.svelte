@@ -18,7 +18,10 @@
     <b class="heading-5">{count}</b>
     <span class={['pile', { long: isLong }]} aria-hidden="true">
       {#each { length: Math.min(count, MOST_DRAWN) }, i (i)}
-        <svg viewBox="0 0 14 10"><path d="M.5 .5h13v9H.5z" /><path d="M.5 .5l6.5 5l6.5 -5" /></svg>
+        <svg viewBox="0 0 14 10">
+          <path d="M.5 .5h13v9H.5z" />
+          <path d="M.5 .5l6.5 5l6.5 -5" />
+        </svg>
       {/each}
     </span>
   </dd>
@@ -54,7 +57,9 @@
         </div>
         {#if story.leaders}<p class="small breaks" aria-hidden="true">{story.leaders}</p>{/if}
       {/if}
-      {#if story.duel}<p class="row-2 small breaks"><Icon name="duel" />{story.duel}</p>{/if}
+      {#if story.duel}
+        <p class="row-2 small breaks"><Icon name="duel" />{story.duel}</p>
+      {/if}
     </div>
   {/if}
 </section>

@@ -15,9 +15,11 @@
     {#each story.steps as { words, generals, chosen }, i (i)}
       <li class="row-2 ruled">
         <span class="generals">
-          {#each story.generals as seat (seat)}<span class:absent={!generals.includes(seat)}>
+          {#each story.generals as seat (seat)}
+            <span class={{ absent: !generals.includes(seat) }}>
               <Badge {seat} size="1.375rem" />
-            </span>{/each}
+            </span>
+          {/each}
         </span>
         <p class="breaks">
           {words}

@@ -27,7 +27,7 @@
 <p class="bold">{heading}</p>
 <div class="suspects">
   {#each proposersOf(play.header.armies).filter((seat) => seat !== play.seat) as seat (seat)}
-    {@const count = votesFor(seat)}
+    {const count = $derived(votesFor(seat))}
     <div class="stack-1">
       <button
         aria-pressed={play.view.votes.get(play.seat)?.seat === seat}

@@ -90,11 +90,13 @@
     </Slip>
     <Notebook
       lines={[]}
-      heading={reports.length > 0
-        ? m.march_long_reported({ count: reports.filter((one) => one.isEnclosed).length, of: reports.length })
-        : undefined}
+      heading={
+        reports.length > 0
+          ? m.march_long_reported({ count: reports.filter((one) => one.isEnclosed).length, of: reports.length })
+          : undefined
+      }
     >
-      <div class="pages" class:many={rows.length > 4} role="group" aria-label={m.desk_enclose()}>
+      <div class={['pages', { many: rows.length > 4 }]} role="group" aria-label={m.desk_enclose()}>
         {#each rows as { re, name, promised, accepted, isEnclosed } (re)}
           {#if promised <= n && accepted !== null}
             <Stamp
@@ -105,7 +107,7 @@
               onpress={() => toggle(`${re} report`)}
             />
           {:else}
-            <p class="small muted" class:barred={promised > n}>
+            <p class={['small muted', { barred: promised > n }]}>
               <b>{name}</b>
               {promised > n ? m.march_long_barred({ n: promised }) : m.march_long_blank()}
             </p>

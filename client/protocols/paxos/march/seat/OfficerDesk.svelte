@@ -87,12 +87,14 @@
 {#key turn.layout}
   {#if offers.length === 0}
     <p class="muted small">{turn.step === 'propose' ? m.desk_ask_first() : m.desk_propose_first()}</p>
-  {:else}<Stamps label={nameOf(turn.step)} {offers} step={isEarly ? 'ahead' : undefined} />{/if}
+  {:else}
+    <Stamps label={nameOf(turn.step)} {offers} step={isEarly ? 'ahead' : undefined} />
+  {/if}
 {/key}
 <!-- Each step can be opened at any time, so that a mistake stays possible. -->
 <ol class="small" aria-label={m.desk_steps()}>
   {#each STEPS as { step, name, key } (step)}
-    <li class:due={step === due && step !== turn.step}>
+    <li class={{ due: step === due && step !== turn.step }}>
       <button
         class="bare-button"
         type="button"

@@ -16,9 +16,10 @@
 </script>
 
 {#if play.header.march.night === 'storm'}<Weather kind="rain" />{/if}
-{#if flooded === play.seat}<Weather kind="flood" />
+{#if flooded === play.seat}
+  <Weather kind="flood" />
 {:else if flooded !== null && !isAcceptor(play.seat)}
-  {@const width = 100 / play.header.armies}
+  {const width = $derived(100 / play.header.armies)}
   <div class="lane" style:left="{(armyOf(flooded) - 1) * width}%" style:width="{width}%"><Weather kind="flood" /></div>
 {/if}
 {#if !isAcceptor(play.seat)}
@@ -29,8 +30,9 @@
     title={m.march_messengers({ count: home })}
   >
     {#each { length: messengersPerOfficer(play.header.armies) }, i (i)}
-      <svg class:away={i >= home} viewBox="0 0 12 20">
-        <circle cx="6" cy="3.2" r="2.4" /><path d="M3 7h6l1 6h-2l1 6h-2l-1-5l-1 5h-2l1-6h-2z" />
+      <svg class={{ away: i >= home }} viewBox="0 0 12 20">
+        <circle cx="6" cy="3.2" r="2.4" />
+        <path d="M3 7h6l1 6h-2l1 6h-2l-1-5l-1 5h-2l1-6h-2z" />
       </svg>
     {/each}
   </div>
@@ -39,18 +41,17 @@
   {#if news?.cheer !== undefined}
     <div class={['cheer', `a${news.army ?? 0}`]} aria-hidden="true">
       <svg viewBox="-50 -50 100 100">
-        {#each { length: 12 }, i (i)}<path
-            class="ray"
-            transform="rotate({30 * i})"
-            d="M0 -{i % 2 ? 30 : 34}v-12"
-          />{/each}
-        {#if news.cheer === 'star'}<path
-            class="star"
-            d="M0 -27l8 17l18 2l-13 13l3 18l-16 -9l-16 9l3 -18l-13 -13l18 -2z"
-          />
-        {:else}<circle r="22" /><svg x="-15" y="-15" width="30" height="30">
+        {#each { length: 12 }, i (i)}
+          <path class="ray" transform="rotate({30 * i})" d="M0 -{i % 2 ? 30 : 34}v-12" />
+        {/each}
+        {#if news.cheer === 'star'}
+          <path class="star" d="M0 -27l8 17l18 2l-13 13l3 18l-16 -9l-16 9l3 -18l-13 -13l18 -2z" />
+        {:else}
+          <circle r="22" />
+          <svg x="-15" y="-15" width="30" height="30">
             <use href="#emblem-{news.army}" />
-          </svg>{/if}
+          </svg>
+        {/if}
       </svg>
     </div>
   {/if}

@@ -233,18 +233,22 @@
   }
 </script>
 
-{#snippet rules()}<p class="bold">{briefing}</p>
+{#snippet rules()}
+  <p class="bold">{briefing}</p>
   {#if hasSecret}<SealedOrder {at} />{/if}
-  <HowToPlay {armies} />{/snippet}
+  <HowToPlay {armies} />
+{/snippet}
 {#snippet signals()}<Signals {at} />{/snippet}
-{#snippet accusation()}<Accusation
-    {at}
-    rule={sentences([m.march_accuse_vote(), m.march_accuse_words({ count: ARREST_PENALTY })])}
-  />{/snippet}
+{#snippet accusation()}
+  <Accusation {at} rule={sentences([m.march_accuse_vote(), m.march_accuse_words({ count: ARREST_PENALTY })])} />
+{/snippet}
 {#snippet newsList()}
   <ul class="stack-1 small breaks">
-    {#each told.toReversed() as { at: time, words } (`${time} ${words}`)}<li>{cast.sentence(words)}</li>
-    {:else}<li class="muted">{m.march_no_news()}</li>{/each}
+    {#each told.toReversed() as { at: time, words } (`${time} ${words}`)}
+      <li>{cast.sentence(words)}</li>
+    {:else}
+      <li class="muted">{m.march_no_news()}</li>
+    {/each}
   </ul>
 {/snippet}
 {#snippet newsDrawer()}<div class="growing">{@render newsList()}</div>{/snippet}
@@ -254,14 +258,17 @@
 
 {#snippet remark()}
   <span class="remark">
-    {#if headline !== undefined && showsNews}<span aria-hidden="true">{cast.sentence(headline.words)}</span>
+    {#if headline !== undefined && showsNews}
+      <span aria-hidden="true">{cast.sentence(headline.words)}</span>
     {:else if flooded !== null && showsFlood}
       {flooded === play.seat
         ? m.march_news_flooded()
         : cast.sentence(m.march_news_flood({ who: cast.label(flooded) }))}{sentenceGap()}<b aria-hidden="true">
         {m.room_seconds({ seconds: secondsTo(play.view.flood?.until ?? 0) })}
       </b>
-    {:else}{sentences([hasRefereeLeft && m.march_guide_alone(), guide && cast.sentence(guide)])}{/if}
+    {:else}
+      {sentences([hasRefereeLeft && m.march_guide_alone(), guide && cast.sentence(guide)])}
+    {/if}
   </span>
 {/snippet}
 
@@ -277,7 +284,8 @@
     onselect={select}
     terse={!laptop.current}
     keyed
-  />{/snippet}
+  />
+{/snippet}
 
 {#if isInCouncil}
   <Council {at} news={cast.sentence(headline?.words ?? '')} road={top} />
@@ -293,7 +301,8 @@
     {submission}
     {far}
     pins={(from: Seat) =>
-      officer && isAcceptor(from) ? officer.pinsOf(from, cast.label(from), isClosed || desk.paused) : []}
+      officer && isAcceptor(from) ? officer.pinsOf(from, cast.label(from), isClosed || desk.paused) : []
+    }
     partial={officer === null}
     waiting={general ? (from: Seat) => general.waiting(from, cast, isNew) : undefined}
     walkers={[...walkersOf(play.view, at.now, openedAt), ...arrivingMessengers(play.view, far, openedAt)]}
@@ -307,11 +316,13 @@
       <span class={['line', { steady: general !== null }]}>
         <!-- Screen readers are spared the ticking seconds, and get the news from the log. -->
         {#if play.view.down}
-          {@const seconds = march.night === 'raids' ? secondsTo((play.view.raidedAt ?? 0) + RAID_MS) : 0}
+          {const seconds = $derived(march.night === 'raids' ? secondsTo((play.view.raidedAt ?? 0) + RAID_MS) : 0)}
           <span>
-            {m.march_raided()}{sentenceGap()}{#if seconds > 0}<b aria-hidden="true">
+            {m.march_raided()}{sentenceGap()}{#if seconds > 0}
+              <b aria-hidden="true">
                 {m.room_seconds({ seconds })}
-              </b>{/if}
+              </b>
+            {/if}
           </span>
         {:else}
           <!-- Only the prompt names the fort and its move, so news and advice never replace it. -->
@@ -329,16 +340,11 @@
       {@render newsList()}
     {/snippet}
     {#if general !== null && letter !== null && isLong}
-      {#key letter.id}<LongLetter
-          {at}
-          {letter}
-          pages={general.pages}
-          {drafts}
-          {horse}
-          onanswer={general.answerPages}
-        />{/key}
+      {#key letter.id}
+        <LongLetter {at} {letter} pages={general.pages} {drafts} {horse} onanswer={general.answerPages} />
+      {/key}
     {:else if general !== null}
-      {@const { last } = general}
+      {const { last } = $derived(general)}
       <GeneralDesk
         play={{ view: page.view, notebooks: [page.view.notebook] }}
         {letter}
@@ -359,7 +365,11 @@
       >
         {#snippet instead()}
           <p class="idle muted small">
-            {#if isAwaited}{m.march_tap_letter()}{:else if hasMoved && !isFirstNight && !isDawn}{m.march_inbox_empty()}{/if}
+            {#if isAwaited}
+              {m.march_tap_letter()}
+            {:else if hasMoved && !isFirstNight && !isDawn}
+              {m.march_inbox_empty()}
+            {/if}
           </p>
         {/snippet}
         <Row label={m.desk_reply()} bare>
@@ -374,7 +384,8 @@
           {/if}
         </Row>
       </GeneralDesk>
-    {:else if page.order !== null}<p class="idle taken muted">{cast.sentence(atFort(tiles, at.fort).label)}</p>
+    {:else if page.order !== null}
+      <p class="idle taken muted">{cast.sentence(atFort(tiles, at.fort).label)}</p>
     {:else if officer !== null}
       <OfficerDesk {page} {officer} due={isClosed ? null : officer.due} />
     {/if}

@@ -91,8 +91,11 @@
 {/snippet}
 
 {#snippet next()}
-  {#if following}<button class="button primary main-button" onclick={() => go(following)}>{m.retry_next()}</button>
-  {:else}<a class="button primary main-button" href={withBase(replay)} onclick={leave}>{m.retry_leave()}</a>{/if}
+  {#if following}
+    <button class="button primary main-button" onclick={() => go(following)}>{m.retry_next()}</button>
+  {:else}
+    <a class="button primary main-button" href={withBase(replay)} onclick={leave}>{m.retry_leave()}</a>
+  {/if}
 {/snippet}
 
 {#await found}
@@ -104,7 +107,7 @@
       <p><a class="button primary" href={withBase('/replay')}>{m.replay_to_library()}</a></p>
     </ReplayNote>
   {:else}
-    {@const current = task}
+    {const current = $derived(task)}
     <WithProtocol of={{}}>
       {#key current}<RetrySeat task={current} onsolved={() => solve(current)} {menu} {top} {next} />{/key}
     </WithProtocol>

@@ -181,8 +181,11 @@
     <p class="fault-text no-gap" role="status">{remark}</p>
   {/if}
   <div class="wrap-2">
-    {#if view.down}{@render mishap('recover', m.if_recover())}
-    {:else}<button class="button primary" aria-disabled={typeof move === 'string'}>{m.if_make()}</button>{/if}
+    {#if view.down}
+      {@render mishap('recover', m.if_recover())}
+    {:else}
+      <button class="button primary" aria-disabled={typeof move === 'string'}>{m.if_make()}</button>
+    {/if}
     <button class="button" type="button" onclick={() => (analysis.seat = null)}>{m.if_cancel()}</button>
   </div>
   {#if !view.down}

@@ -57,11 +57,12 @@
 </script>
 
 {#snippet row({ key, seat, letter, copies, choices }: WhatIfRow, after?: number)}
-  {@const label = `${id}-${encodeURIComponent(key)}`}
-  <div class="row" class:arrived={letter?.to === seat} role="group" aria-labelledby={label}>
+  {const label = $derived(`${id}-${encodeURIComponent(key)}`)}
+  <div class={['row', { arrived: letter?.to === seat }]} role="group" aria-labelledby={label}>
     <Badge {seat} />
     <p class="breaks" id={label}>
-      {#if letter === undefined}<b>{cast.sentence(cast.label(seat))}</b>
+      {#if letter === undefined}
+        <b>{cast.sentence(cast.label(seat))}</b>
       {:else}
         <b>{letterLabel(letter)}{copies && copies > 1 ? ` ×${copies}` : ''}</b>
         <span class="muted">
@@ -72,8 +73,7 @@
     <div>
       {#each choices as { label, action, breaks } (label)}
         <button
-          class="button"
-          class:wrong={breaks}
+          class={['button', { wrong: breaks }]}
           title={breaks ? m.if_breaks({ name: ruleWords(breaks) }) : undefined}
           onclick={() => void analysis.play(action, after)}
         >
@@ -105,15 +105,18 @@
         </button>
       {/if}
     </div>
-    {#each letters as one (one.key)}{@render row(one)}
-    {:else}<p class="muted">{position.move === 0 ? m.if_first() : m.if_no_letters()}</p>{/each}
+    {#each letters as one (one.key)}
+      {@render row(one)}
+    {:else}
+      <p class="muted">{position.move === 0 ? m.if_first() : m.if_no_letters()}</p>
+    {/each}
     <h3>{m.if_officers()}</h3>
     {#each seatRows(board, seats) as one (one.key)}{@render row(one)}{/each}
     <div class="spread">
       <h3>{m.if_other()}</h3>
       <div>
         {#each seats as seat (seat)}
-          {@const name = m.if_other_by({ who: cast.label(seat) })}
+          {const name = $derived(m.if_other_by({ who: cast.label(seat) }))}
           <button class="button plain square" aria-label={name} title={name} onclick={() => (analysis.seat = seat)}>
             <Badge {seat} />
           </button>
