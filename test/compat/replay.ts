@@ -1,5 +1,5 @@
 /** Replays a release's transcript against today's server and lists everything that no longer matches. */
-import { onTestFinished } from 'vitest';
+import { onTestFinished, vi } from 'vitest';
 import { configFrom } from '../../server/config.ts';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import type { Store } from '../../shared/host/base/store.ts';
@@ -10,6 +10,7 @@ import { Driver, SEED } from './driver.ts';
 import { CAMPUS_VARIABLES } from './provider.ts';
 import { kindOf, parseLines, REMOVED, type Step } from './transcript.ts';
 import { ALL_PROTOCOLS, PROTOCOLS } from '../../shared/protocols/registry.ts';
+import { Situation } from '../../shared/protocols/paxos/cunning/field.ts';
 
 /** A transcript picks the options of the questions that it was asked, so new work must draw them from the same generator. */
 const RECORDED_PROTOCOLS = ALL_PROTOCOLS.map((protocol) =>
@@ -105,7 +106,14 @@ export async function drive({ store, start, wireVersion = WIRE_VERSION }: Visit)
   return driver;
 }
 
+/** A transcript answers each letter at the moment when it got it, so the red army must not keep letters back to fill a wait. */
+function keepRecordedPace(): void {
+  const mayStarve = vi.spyOn(Situation.prototype, 'mayStarve').mockReturnValue(false);
+  onTestFinished(() => mayStarve.mockRestore());
+}
+
 export async function replay(transcript: readonly Step[], visit: Visit): Promise<Replayed> {
+  keepRecordedPace();
   const driver = await drive(visit);
   const ids = new IdMap();
   const views: Step['views'] = {};

@@ -29,7 +29,7 @@ test('an officer weighs a copied, a stale and a lost reply, and a reload keeps t
   await expect(line(page)).toContainText('may already be chosen');
   await press(page, 'propose 4 07:00');
   await press(page, 'prove');
-  await expect(line(page)).toContainText('One acceptance chooses nothing');
+  await expect(line(page)).toContainText('Different numbers don’t add up');
   await press(page, 'wait');
   await press(page, 'prove');
   await expect(line(page)).toContainText('You know that 07:00 is chosen');

@@ -6,7 +6,7 @@ const PHONE = { viewport: { width: 390, height: 664 }, locale: 'en-US', colorSch
 
 test.use({ viewport: PHONE.viewport });
 
-test('a student fails to sell the seat twice, stalls the sale, and only then reads about leaders', async ({ page }) => {
+test('a student fails to sell the seat twice, stalls the sale, and ends the duel with a leader', async ({ page }) => {
   const button = (name) => page.getByRole('button', { name, exact: true });
   const line = page.locator('.say');
   async function play(ids) {
@@ -47,14 +47,28 @@ test('a student fails to sell the seat twice, stalls the sale, and only then rea
   await play('s10 d11 d12');
   await expect(page.getByText('leader')).toHaveCount(0);
   await play('d21');
-  await expect(line).toContainText('elect one as leader');
+  await expect(line).toContainText('leader');
   await look('stalled');
-  await button('Continue').click();
-  for (const text of ['You saved the seat', 'Spanner', 'Play Paxos in a battle'])
-    await expect(page.getByText(text)).toBeInViewport({ ratio: 1 });
+  await play('lead2');
+  await expect(page.locator('[data-move^=d1]')).toHaveCount(0);
+  await look('led');
+  await play('s20 d21 d22 d21 d22');
+  for (const text of ['You saved the seat', 'Spanner']) await expect(page.getByText(text)).toBeInViewport({ ratio: 1 });
   await look('end');
+  await page.reload();
+  await page.getByRole('link', { name: /Paxos on one page/ }).click();
   await button('Play Paxos in a battle').click();
   await expect(page.locator('.seat .desk')).toBeVisible();
   await page.goto('/course/one-seat');
   await expect(line).toContainText('Goal: sell the seat twice.');
+});
+
+test('a server that crashes halfway leaves a booking that the other server finishes', async ({ page }) => {
+  await page.goto('/course/one-seat');
+  for (const id of 'd11 d12 d11 c10'.split(' ')) await page.locator(`[data-move=${id}]`).click();
+  await expect(page.locator('[data-move^=d1]')).toHaveCount(0);
+  await lookAround(page, 'one-seat-server-down');
+  await change(page, PHONE);
+  for (const id of 'd21 d22 d21 d22'.split(' ')) await page.locator(`[data-move=${id}]`).click();
+  await expect(page.locator('[data-seat=P2]')).toContainText('Sorry Bob, sold out');
 });

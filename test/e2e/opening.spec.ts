@@ -46,13 +46,12 @@ test('the home page shows its main actions, and the course’s first page works 
 test('the course pages who-knows and replicated-log work by keyboard without scrolling', async ({ page }) => {
   const next = page.getByRole('link', { name: /^Next: / });
   await page.goto('/course/who-knows');
-  await press(page, /to general 1/, /to general 2/, 'my answer', /from general 1/, /from general 2/);
+  await press(page, 'my answer', 'Let the letters through');
   await page.getByRole('button', { name: 'officer 1' }).press('Space');
   expect(await violations(page)).toEqual([]);
-  await press(page, 'my answer', /to general 3/, /to general 2/, 'my answer');
-  await press(page, /accept #2.*general 2/, /accept #2.*general 3/);
+  await press(page, 'my answer', 'Let the letters through', 'officer 2', 'my answer');
   expect(await violations(page)).toEqual([]);
-  await press(page, /to general 1/, /to general 2/, /to general 3/);
+  await press(page, 'Let the letters through');
   await expect(next).toHaveAttribute('href', '/puzzles/memory-only');
 
   await page.goto('/course/replicated-log');

@@ -26,7 +26,7 @@ async function repair(page: Page, id: PuzzleId): Promise<void> {
   if (id === 'same-number') return move(page, 'same');
   if (id === 'first-report') await move(page, 'newer');
   await page.locator(`[data-choice=${PUZZLES[id].flaw.right}]`).click();
-  await page.locator('[data-guess]').first().click();
+  if (['one-reply', 'first-report'].includes(id)) await page.locator('[data-guess]').first().click();
 }
 
 /** The moves that overlap another, or that stick out of the window. */
@@ -64,8 +64,11 @@ test('offline, puzzles are solved in the target number of moves and repaired, an
       await expect(page.getByText('07:00 again!')).toBeVisible();
       continue;
     }
-    if (puzzle.repeats) await button(page, 'Skip to the result').click();
-    else {
+    if (puzzle.repeats) {
+      await button(page, 'Start').click();
+      await button(page, 'Skip to the result').click();
+    } else {
+      if (id === 'same-number') await page.locator('.actions .primary').click();
       await move(page, solutionOf(id));
       await expect(page.getByRole('heading', { name: 'Perfectly played!' })).toBeVisible();
     }
@@ -80,13 +83,6 @@ test('offline, puzzles are solved in the target number of moves and repaired, an
     if (id === 'one-reply') {
       await button(page, 'Continue').click();
       for (const general of [3, 4, 5]) await page.getByRole('button', { name: `General ${general}` }).click();
-    }
-    if (id === 'first-report') {
-      for (const n of [3, 4]) {
-        await button(page, 'Continue').click();
-        for (const general of [1, 2]) await button(page, `Ask general ${general}`).click();
-        await expect(page.getByText(`#${n} must carry 07:00.`)).toBeVisible();
-      }
     }
     await expect(page.locator('.next a.primary')).toBeVisible();
   }
@@ -117,6 +113,7 @@ test('a puzzle is solved by keyboard alone, on a short screen, with a mistake, h
     press(new RegExp(`from officer ${officer} to general ${general}`));
 
   await page.goto('/puzzles/no-report');
+  await press('Start');
   await press('Skip to the result');
   await press('Play it myself');
   await press('Start officer 2');
@@ -158,22 +155,26 @@ test('a puzzle is solved by keyboard alone, on a short screen, with a mistake, h
   await check(page, 'the choice of a repair');
   await picture('puzzle', page);
   await press('an earlier time');
-  await check(page, 'a prediction');
-  expect(await fits()).toBe(true);
-  await press('Refuse');
   await expect(page.getByText('That stops this attack')).toBeVisible();
   await press('Show me');
   await press('Skip to the result');
   await expect(page.getByText('This repair fails.')).toBeVisible();
   await press('Try another repair');
   await press('hold one already');
-  await press('Refuse');
   await expect(page.getByRole('heading', { name: 'Generals must be able to refuse' })).toBeVisible();
   await expect.poll(fits).toBe(true);
   await check(page, 'the end of a puzzle');
   await press('More options');
   await press('Other repairs');
   await expect(page.getByRole('heading', { name: 'Rewrite one line' })).toBeVisible();
+
+  await page.goto('/puzzles/one-reply');
+  await move(page, solutionOf('one-reply'));
+  await press('Repair the plan');
+  await page.locator(`[data-choice=${PUZZLES['one-reply'].flaw.right}]`).press('Enter');
+  await expect(page.locator('[data-guess]').first()).toBeVisible();
+  await check(page, 'a prediction');
+  expect(await fits()).toBe(true);
 });
 
 test('the sandbox’s search finds an attack on a flawed plan, and a shared link restores the position', async ({
@@ -305,7 +306,7 @@ for (const width of [390, 360]) {
   test(`at ${width} px, the word “announce” clears its envelope’s edges and badge`, async ({ page }) => {
     await page.setViewportSize({ width, height: 664 });
     await page.goto('/course/who-knows');
-    await move(page, '3 2 answer 3 2 P1 answer 3 2 P2 answer 3 2');
+    await move(page, 'answer onward P1 answer onward P2 answer');
     const letters = page.locator('.envelope', { hasText: 'announce' });
     await expect(letters.first()).toBeVisible();
     for (const letter of await letters.all()) {

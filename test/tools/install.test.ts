@@ -28,11 +28,15 @@ function runOn(version: string, env: NodeJS.ProcessEnv = {}, { isFresh = false, 
     'script.mjs': 'console.log("started", ...process.argv.slice(2));',
   };
   for (const [file, text] of Object.entries(standIns)) writeFileSync(path.join(clone, file), text);
-  return spawnSync(process.execPath, ['--require=./version.cjs', 'tools/run.mjs', 'script.mjs', ...args], {
-    cwd: clone,
-    env: { npm_execpath: path.join(clone, 'npm-cli.js'), ...env },
-    encoding: 'utf8',
-  });
+  return spawnSync(
+    process.execPath,
+    [`--require=${path.join(clone, 'version.cjs')}`, 'tools/run.mjs', 'script.mjs', ...args],
+    {
+      cwd: clone,
+      env: { npm_execpath: path.join(clone, 'npm-cli.js'), ...env },
+      encoding: 'utf8',
+    },
+  );
 }
 
 test.each(['26.0.0', '27.1.0'])('Node %s runs a script, and installs nothing if the packages are there', (version) => {

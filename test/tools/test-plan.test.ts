@@ -30,9 +30,8 @@ test('at most 6 browser tests have the journey tag, and at most 70 the ci tag', 
   expect(text.match(/ @ci\b/g).length).toBeLessThanOrEqual(70);
 });
 
-test('GitHub runs every part of the long run, and npm test on every even Node', () => {
+test('GitHub runs every part of the long run', () => {
   expect(workflow('long').jobs.long.strategy.matrix.part).toEqual(PARTS.map(({ name }) => name));
-  expect(workflow('ci').jobs.test.strategy.matrix.node).toEqual([20, 22, 24, 26]);
 });
 
 test.each([

@@ -46,10 +46,12 @@ export function unitMaterial(protocols: ClassPageProtocols): Material {
   };
   const warmUps = Object.values(plans).flatMap((plan) => plan.flatMap((step) => ('puzzle' in step ? step.puzzle : [])));
 
-  /** The core path of these chapters, without the exam and the puzzles that any meeting sets. */
+  /** The core path of these chapters, without the puzzles that any meeting sets. Pages can't be assigned, so a puzzle stands in for one. */
   function chapters(ids: readonly ChapterId[]): TaskInput {
     const items = CHAPTERS.filter(({ id }) => ids.includes(id)).flatMap((chapter) => chapter.items);
-    const left = items.filter(({ id, kind, core }) => core && kind !== 'page' && !warmUps.includes(id));
+    const left = items.filter(
+      ({ id, kind, core }) => (core ? kind !== 'page' : id === 'same-number') && !warmUps.includes(id),
+    );
     return courseTask(
       protocols,
       left.map(({ id }) => id),

@@ -72,8 +72,10 @@
   const waits = $derived(next !== undefined && (isHeld ? summary?.phase !== 'paused' : card.nextIn !== null));
 
   function takeFocusBack(button: HTMLElement): void {
-    if (card.wasOpen) takeIdleFocus(button);
-    card.wasOpen = false;
+    untrack(() => {
+      if (card.wasOpen) takeIdleFocus(button);
+      card.wasOpen = false;
+    });
   }
 </script>
 
@@ -108,7 +110,7 @@
           hidden.outcomes ? m.people_open_room({ number }) : m.board_open_room({ number, outcome: card.outcomeWords })
         }
         onclick={onopen}
-        {@attach (button) => untrack(() => takeFocusBack(button))}
+        {@attach takeFocusBack}
       >
         <span id="{uid}-name">{m.board_room({ number })}</span>
       </button>

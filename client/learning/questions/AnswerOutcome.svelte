@@ -25,7 +25,7 @@
   const protocols = offeredProtocols();
   const generated = $derived(isOwn(question) ? null : question);
   const presenter = $derived(generated && presenterOf(protocols, generated.concept));
-  const hasPair = $derived(children === undefined && generated?.explanation.witnesses !== undefined);
+  const hasPair = $derived(children === undefined && Boolean(generated?.explanation.witnesses));
 
   provideCast(() => (generated ? { protocol: protocolOfTopic(protocols, generated.concept).outline.id } : {}));
 </script>

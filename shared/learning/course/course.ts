@@ -305,12 +305,13 @@ export function trackProgressOf({ items }: Track, isDone: (id: string) => boolea
   const unfinished = items.filter(({ id }) => !isDone(id));
   const left = items.filter((item) => isStillRequired(item, isDone));
   const done = items.filter((item) => item.core && isDone(item.id)).length;
+  const isDoneElsewhere = (id: string): boolean =>
+    COURSE_ITEMS.some((other) => other.id === FORMER_IDS.get(id) && isDone(other.id));
   const end = items.findLastIndex(({ core }) => core);
   const onward = unfinished.find((item) => item.core || items.indexOf(item) > end);
   return {
     next: left[0] ?? onward ?? unfinished[0] ?? null,
-    // An item may be done only because another track's covers it.
-    started: items.some(({ id }) => isDone(id) && findItem(FORMER_IDS.get(id) ?? id)?.id === id),
+    started: items.some(({ id }) => isDone(id) && !isDoneElsewhere(id)),
     done,
     count: done + left.length,
     minutesLeft: minutesOf(left),

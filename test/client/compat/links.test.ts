@@ -107,7 +107,12 @@ describe.each(RELEASES)('a replay link from release $commit', ({ games, storage 
       URLSearchParams,
       window: {},
       addEventListener: () => undefined,
-      document: { documentElement: page, currentScript: { src: 'early.js' }, querySelectorAll: () => [] },
+      document: {
+        addEventListener: () => undefined,
+        documentElement: page,
+        currentScript: { src: 'early.js' },
+        querySelectorAll: () => [],
+      },
       CSS: { supports: () => false },
     });
     expect(page).toMatchObject({ lang: expect.stringContaining(options.language), dataset: { theme: options.theme } });

@@ -31,7 +31,7 @@ async function open(Page, game: object): Promise<void> {
   line.take('enterClass').answer({ ok: true, class: view, led: firstDebriefCursor(session) });
   await line.flush();
   await expect.poll(() => line.asked).toContain('debrief');
-  if (line.asked[0] === 'lead') line.take('lead');
+  while (line.asked[0] !== 'debrief') line.take(line.asked[0]);
   line.take('debrief').answer({ ok: true, session, text: exampleText(session) });
   await line.flush();
 }

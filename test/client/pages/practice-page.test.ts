@@ -47,13 +47,12 @@ describe('a question card', () => {
     expect(onanswer.mock.calls).toEqual([['no']]);
   });
 
-  test('after a wrong answer, shows the right one and a game in which the answer is false, and locks the options', async () => {
+  test('after a wrong answer, shows the right one and the two games that look the same, and locks the options', async () => {
     const onanswer = vi.fn<(id: string) => void>();
     render(QuestionCard, { question, answer: 'no', onanswer });
     const { textContent } = screen.getByRole('status');
     expect(textContent).toMatch(/^Not quite\. The right answer is ticked\. I can’t tell/);
-    await screen.findByText(/^This game fits all your letters, and in it .* has accepted/);
-    expect(screen.getAllByRole('table')).toHaveLength(1);
+    expect(await screen.findAllByRole('table')).toHaveLength(2);
     await press('Yes');
     expect(onanswer).not.toHaveBeenCalled();
   });

@@ -30,5 +30,5 @@ test('a stopping server closes idle connections instead of waiting for them', as
   const server = await startServer();
   const { socket } = await askAndStay(server.origin);
   await Promise.all([server.close(), once(socket, 'close')]);
-  expect(socket.readableEnded).toBe(true);
+  expect(socket.closed).toBe(true);
 });

@@ -148,6 +148,6 @@ test('on Windows, a .cmd file is started through cmd.exe, and taskkill ends its 
   const args = ['tools/run.mjs', 'test/support/programs/as-windows.ts', cwd, './run.cmd', 'a&b'];
   expect(spawnSync(process.execPath, args, { cwd: ROOT, env, encoding: 'utf8' }).stdout).toContain('"send":[]');
   const [pid, ...words] = readFileSync(path.join(cwd, 'cmd.exe.log'), 'utf8').trim().split(' ');
-  expect(words.join(' ')).toBe('/d /s /c "run.cmd ^"a^&b^""');
+  expect(words.join(' ')).toMatch(/ \/c "".*run\.cmd" "a&b""$/);
   expect(readFileSync(path.join(cwd, 'taskkill.log'), 'utf8')).toBe(`/pid ${pid} /T /F\n`);
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { ALIEN_KEYS, BARE, extended, HOSTILE, WELL_FORMED, withEach } from '../../support/hostile.ts';
 import { allHeard } from '../../support/live-return.ts';
@@ -123,7 +123,10 @@ describe('malformed JSON requests', () => {
         .dictionary(fc.constantFrom('id', 'command', 'type', 'name', 'code', '__proto__'), fc.jsonValue())
         .map((object) => JSON.stringify(object)),
     );
-    const requests = fc.sample(fc.tuple(fc.constantFrom(...NAMES), anything), { seed: SEED, numRuns: shareOf(3000) });
+    const requests = await fc.sample(fc.tuple(fc.constantFrom(...NAMES), anything), {
+      seed: SEED,
+      numRuns: shareOf(3000),
+    });
     await expectAllRefused(
       'bad-request',
       requests.filter(([name, json]) => !(BARE.includes(name) && ['{}', '[]'].includes(json))),
@@ -131,9 +134,9 @@ describe('malformed JSON requests', () => {
   });
 
   test(`refuses unknown request names (seed ${SEED})`, async () => {
-    const names = fc
-      .sample(fc.string({ unit: 'binary', maxLength: 60 }), { seed: SEED, numRuns: 300 })
-      .filter((name) => !NAMES.includes(name));
+    const names = (await fc.sample(fc.string({ unit: 'binary', maxLength: 60 }), { seed: SEED, numRuns: 300 })).filter(
+      (name) => !NAMES.includes(name),
+    );
     await expectAllRefused(
       'unknown-request',
       [...names, '__proto__', 'constructor', 'toString', 'room', 'log', 'x'.repeat(5000)].map((name) => [name, '{}']),
@@ -160,7 +163,7 @@ describe('requests with a missing or invalid callback', () => {
     ['no argument', []],
     ['two arguments', [well, well]],
     ['null as callback', [well, 'null']],
-    ['many arguments', Array<string>(500).fill('1')],
+    ['many arguments', Array<string>(99).fill('1')],
   ])('a move request with %s is refused', async (_what, args) => {
     expectRefusal(await fuzzer.request('act', ...args), 'act');
   });

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { withEntry, withoutEntry } from '../../../shared/class/collections.ts';
 
-test('every version of a map keeps the entries and the order that a copied map would have', () => {
+test('every version of a map keeps the entries and the order that a copied map would have', async () => {
   const step = fc.record({ key: fc.nat(90), kind: fc.nat(9), back: fc.constantFrom(0, 0, 0, 0, 0, 1) });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 200, maxLength: 300 }), (steps) => {
       const first = new Map(Array.from({ length: 30 }, (_, key) => [key, -1]));
       const versions = [{ map: first as ReadonlyMap<number, number>, copy: first }];

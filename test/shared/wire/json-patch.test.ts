@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isSameJson, patchBetween, applyJsonPatch } from '../../../shared/wire/json-patch.ts';
 import { shareOf } from '../../support/seeds.ts';
@@ -19,7 +19,7 @@ const { json } = fc.letrec((tie) => ({
   ),
 }));
 
-test('a patch turns any value into any other, and leaves the old one as it was', () => {
+test('a patch turns any value into any other, and leaves the old one as it was', async () => {
   const property = fc.property(json, json, (before, after) => {
     const own = sent(before);
     const result = applyJsonPatch(own, sent(patchBetween(before, after)));
@@ -27,7 +27,7 @@ test('a patch turns any value into any other, and leaves the old one as it was',
     expect(JSON.stringify(result)).toHaveLength(JSON.stringify(after).length);
     expect(JSON.stringify(own)).toBe(JSON.stringify(before));
   });
-  fc.assert(property, { seed: 1, numRuns: shareOf(10_000) });
+  await fc.assert(property, { seed: 1, numRuns: shareOf(10_000) });
 });
 
 test.each([

@@ -90,8 +90,8 @@
   {const { number, steps } = $derived(meeting)}
   {const { lecture, cast, outline } = $derived(loadedProtocolOf(protocols, meeting))}
   {const sequel = $derived(lecture?.sequel)}
-  {const votes = $derived(answer?.meeting?.votes ?? [])}
-  {const sittings = $derived(answer?.meeting?.sittings ?? [])}
+  {const votes = $derived(answer?.meeting.votes ?? [])}
+  {const sittings = $derived(answer?.meeting.sittings ?? [])}
   <div class="side-by-side">
     <div class="stack-3">
       {#if mayEdit}

@@ -1,6 +1,16 @@
 <script lang="ts" module>
   /** What was done on the form of the wrong kind of page, such as a room's for a class's code. */
-  let carried: { readonly name: string; readonly isPressed: boolean } | null = null;
+  interface Entry {
+    readonly name: string;
+    readonly isPressed: boolean;
+  }
+  let handedOver: Entry | null = null;
+
+  function takeEntry(): Entry | null {
+    const entry = handedOver;
+    handedOver = null;
+    return entry;
+  }
 </script>
 
 <script lang="ts">
@@ -72,10 +82,10 @@
   const earlier = untrack(() => credentials.all(code).toReversed());
 
   let looked = $state.raw<Reply<'look'> | null>(null);
+  const carried = takeEntry();
   let name = $state(carried?.name ?? (earlier.length === 0 ? recallName() : ''));
   /** The button was pressed while the code was being looked up. */
   let isPressed = $state(carried?.isPressed ?? false);
-  carried = null;
   let error = $state<(() => string) | null>(null);
   const questions = new JoinQuestions(() => name);
   const isQuestioned = $derived(questions.current !== null);
@@ -95,7 +105,7 @@
     if (reply === null) return;
     // The code may be a class's instead of a room's, or the reverse, and each kind has its own page.
     if (reply.ok && !(of in reply)) {
-      carried = { name, isPressed };
+      handedOver = { name, isPressed };
       void (of === 'room' ? goToClass(code) : goToRoom(code));
       return;
     }

@@ -20,7 +20,7 @@ import {
 import type { Option, Position, Prompt, Question } from '../../../../shared/protocols/paxos/questions/question.ts';
 import type { DrawExam } from '../../../learning/course/exam.ts';
 
-/** The exam has one question on each of these core items, in this order. */
+/** The exam has one question on each of these items, in this order. Their ids are part of a stored attempt's seeds. */
 const EXAMINED = {
   'one-reply': 'majorities',
   'no-promise': 'promising',

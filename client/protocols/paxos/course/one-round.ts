@@ -56,7 +56,7 @@ export const ONE_ROUND: Drill = {
       events: [...requests(SEAT, N, TIMES.reported), acceptance('A3')],
       move: CLAIM,
       waiting: 'right',
-      question: m.own_round_one,
+      question: () => m.own_round_one(TIMES),
       objection: () => m.own_round_one_wrong(),
     },
     {

@@ -38,9 +38,7 @@ describe('xlsx', () => {
   });
 
   test('a small file that unpacks to too much is refused', async () => {
-    const bytes = workbook({ A1: 'Ida' });
-    // The unpacked size of the last part, as the archive's directory declares it.
-    new DataView(bytes.buffer).setUint32(Buffer.from(bytes).lastIndexOf('PK\x01\x02') + 24, 30_000_001, true);
+    const bytes = zipSync({ 'xl/workbook.xml': new Uint8Array(30_000_001) }, { level: 1 });
     expect(await read(bytes)).toEqual({ refused: 'unpacks-too-large' });
     expect(await read(workbook({ A1: 'Ida', XFD1048576: 'x' }))).toEqual({ refused: 'unpacks-too-large' });
   });

@@ -4,7 +4,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import type { RoomModel } from '../../../../client/game/model/room-model.svelte.ts';
 import HostControls from '../../../../client/game/room/HostControls.svelte';
 import RoomNotices from '../../../../client/pages/RoomNotices.svelte';
-import LeaveButton from '../../../../client/game/room/LeaveButton.svelte';
+import LeaveButton from '../../../../client/game/seat/LeaveButton.svelte';
 import { roomView } from '../../support/rooms.ts';
 
 afterEach(cleanup);

@@ -15,12 +15,7 @@ import {
   reportedIn,
 } from '../../../../client/protocols/paxos/course/log.ts';
 import ReplicatedLog from '../../../../client/protocols/paxos/course/ReplicatedLog.svelte';
-import {
-  deliverLetterOf,
-  NOTHING_DELIVERED,
-  whoKnowsScene,
-  type DeliveredLetters,
-} from '../../../../client/protocols/paxos/course/who-knows.ts';
+import { MOMENTS, whoKnowsScene } from '../../../../client/protocols/paxos/course/who-knows.ts';
 import WhoKnows from '../../../../client/protocols/paxos/course/WhoKnows.svelte';
 import WhyHighest from '../../../../client/protocols/paxos/course/WhyHighest.svelte';
 
@@ -39,7 +34,7 @@ const caption = (): string => document.querySelector('.caption')?.textContent ??
 describe('a course page that is opened again', () => {
   test.each([
     ['the opening', Opening, [/^Send/, /Bob.* 2$/]],
-    ['who knows', WhoKnows, [/to general 3$/, /to general 1$/]],
+    ['who knows', WhoKnows, ['That’s my answer', 'Let the letters through']],
     ['the log', ReplicatedLog, ['Scout', 'March', 'Outbid with #4']],
     ['the proof', WhyHighest, ['#3, 06:00', 'Continue', 'Ask general 1']],
   ])('resumes where the student left it: %s', async (_, Page, moves) => {
@@ -94,113 +89,66 @@ test('the course’s first page draws an officer and a general for each of its t
 describe('the course page on who knows that a time is chosen', () => {
   const ANSWER = 'That’s my answer';
 
-  test('shows the generals’ replies in transit, but lets them be delivered only after the first question', async () => {
-    const replies = (selector = '') => document.querySelectorAll(`.envelope[data-from^=A] ${selector}`).length;
+  const ONWARD = 'Let the letters through';
+  const UNTIL_ASKED = [ANSWER, ONWARD, 'officer 1', ANSWER, ONWARD];
+  const cardOf = (seat) => document.querySelector(`[data-seat=${seat}]`).textContent;
+  const knowing = () => [...document.querySelectorAll('.known')].map((one) => one.closest('[data-seat]').dataset.seat);
+
+  test('opens on its first question, with the generals’ replies still in transit', () => {
     render(WhoKnows);
-    await press(/to general 1$/, /to general 2$/);
-    expect([replies(), replies('button')]).toEqual([2, 0]);
-    await press(ANSWER);
-    expect([replies(), replies('button')]).toEqual([2, 2]);
+    expect(caption()).toContain('Who knows?');
+    expect(document.querySelectorAll('.envelope[data-from^=A]')).toHaveLength(2);
   });
 
   test('asks who knows before any card shows it, and explains a wrong answer', async () => {
     render(WhoKnows);
-    await press(/to general 1$/, /to general 2$/);
     expect(document.body.textContent).not.toContain('doesn’t know');
     await press('general 2', ANSWER);
     expect(caption()).toContain('General 2 can’t see');
     await press('officer 1', ANSWER);
     expect(caption()).toContain('No reply has reached officer 1');
-    await press(ANSWER, /from general 1/, /from general 2/, ANSWER);
+    await press(ANSWER, ONWARD, ANSWER);
     expect(caption()).toContain('has proof');
   });
 
-  test.each([
-    [2, 'so officer 2 knows'],
-    [3, 'just one acceptance'],
-  ])(
-    'officer 2 knows only if both generals it asks have accepted: asking generals 1 and %i',
-    async (general, words) => {
-      render(WhoKnows);
-      await press(/to general 1$/, /to general 2$/, ANSWER, /from general 1/, /from general 2/, 'officer 1', ANSWER);
-      await press(/to general 1$/, new RegExp(`to general ${general}$`), 'officer 2', ANSWER);
-      expect(caption()).toContain(words);
-    },
-  );
-
-  const cardOf = (seat) => document.querySelector(`[data-seat=${seat}]`).textContent;
-  const knowing = () => [...document.querySelectorAll('.known')].map((one) => one.closest('[data-seat]').dataset.seat);
-  const UNTIL_ASKED = [
-    /to general 1$/,
-    /to general 2$/,
-    ANSWER,
-    /from general 1/,
-    /from general 2/,
-    'officer 1',
-    ANSWER,
-  ];
-
   test('the student’s guess that a seat knows is drawn as a guess, and is cleared if it is wrong', async () => {
     render(WhoKnows);
-    await press(...UNTIL_ASKED, /to general 1$/, /to general 3$/, 'officer 2');
-    expect([knowing(), cardOf('P2')]).toEqual([['P1'], expect.stringContaining('knows?')]);
+    await press(ANSWER, ONWARD, 'officer 1', ANSWER, ONWARD, 'general 3');
+    expect([knowing(), cardOf('A3')]).toEqual([['P1'], expect.stringContaining('knows?')]);
     await press(ANSWER);
-    expect([knowing(), cardOf('P2')]).toEqual([['P1'], expect.stringContaining('doesn’t know')]);
-    expect(screen.getByRole('button', { name: 'officer 2' }).getAttribute('aria-pressed')).toBe('false');
+    expect([knowing(), cardOf('A3')]).toEqual([['P1'], expect.stringContaining('doesn’t know')]);
+    expect(screen.getByRole('button', { name: 'general 3' }).getAttribute('aria-pressed')).toBe('false');
     expect(screen.queryByRole('button', { name: 'officer 1' })).toBeNull();
   });
 
   test('the seats’ cards show the promises, and label reports and acceptances differently', async () => {
     render(WhoKnows);
-    await press(...UNTIL_ASKED, /to general 1$/, /to general 3$/);
-    expect(['A1', 'A2', 'A3'].map((seat) => /promised\s*#(\d)/.exec(cardOf(seat))?.[1])).toEqual(['2', '1', '2']);
-    expect(cardOf('P1')).toMatch(/proposes\s*#1 06:00.*general 1\s*accepted.*general 2\s*accepted/s);
-    expect(cardOf('P2')).toMatch(/promised #2.*general 1\s*reports #1 06:00.*general 3\s*reports nothing/s);
+    await press(...UNTIL_ASKED);
+    expect(['A1', 'A2', 'A3'].map((seat) => /promised\s*#(\d)/.exec(cardOf(seat))?.[1])).toEqual(['1', '2', '2']);
+    expect(cardOf('P1')).toMatch(/proposes\s*#1 06:00.*general 3\s*accepted.*general 2\s*accepted/s);
+    expect(cardOf('P2')).toMatch(/promised #2.*general 3\s*reports #1 06:00.*general 2\s*reports #1 06:00/s);
   });
 
-  test('restores a position that an earlier release saved, before officer 2 could propose', () => {
+  test('starts afresh from a place that an earlier release saved', () => {
     const delivered = { accept: [1, 2], accepted: [1, 2], prepare: [3, 1, 2], announce: [] };
     tabStorage.remember('place:who-knows', JSON.stringify({ delivered }));
     render(WhoKnows);
-    expect(caption()).toContain('Tell the generals');
+    expect(caption()).toContain('Who knows?');
   });
 
-  /** Every way to play on, as the seats that know after each move. */
-  function plays(delivered: DeliveredLetters): readonly (readonly string[])[] {
-    const { far, near, campOf, stops } = whoKnowsScene(delivered);
-    const knowing = [...near, ...far].filter((seat) => campOf(seat).lines.at(-1)?.look === 'known').join();
-    const rests = stops.flatMap(({ letter }) =>
-      letter && !letter.isHeld ? plays(deliverLetterOf(delivered, Number(letter.id))) : [],
-    );
-    return rests.length === 0 ? [[knowing]] : rests.map((rest) => [knowing, ...rest]);
-  }
-
-  test('in any delivery order, an officer knows only after hearing of two acceptances, and a general only once told', () => {
-    const courses = plays(NOTHING_DELIVERED).map((play) => play.map((seats) => seats.replaceAll(/A\d/g, 'A')));
-    const told = ['P1,P2', 'P1,P2,A', 'P1,P2,A,A', 'P1,P2,A,A,A'];
-    expect(new Set(courses.map((play) => play.join(' ')))).toEqual(
-      new Set([
-        ['', '', '', '', 'P1', 'P1', ...told].join(' '),
-        ['', '', '', '', 'P1', 'P1', 'P1', 'P1', ...told].join(' '),
-      ]),
-    );
+  test('an officer knows only after hearing of two acceptances, and a general only once told', () => {
+    const knowers = MOMENTS.map((moment) => {
+      const { far, near, campOf } = whoKnowsScene(moment);
+      return [...near, ...far].filter((seat) => campOf(seat).lines.at(-1)?.look === 'known').join();
+    });
+    expect(knowers).toEqual(['', 'P1', 'P1,P2', 'P1,P2,A1,A2,A3']);
   });
 
-  test('officer 2, with only one report, learns the time by proposing it, and the page ends when everyone knows', async () => {
+  test('ends when everyone knows', async () => {
     render(WhoKnows);
-    await press(/to general 3$/, /to general 1$/);
-    await press(ANSWER, /from general 1/, /from general 3/, 'officer 1', ANSWER, /to general 2$/);
-    const card = () => document.querySelector('[data-seat=P2]').textContent;
-    expect(card()).toMatch(/general 2\s*reports nothing/);
-    await press(/to general 1$/, ANSWER, /accept #2 06:00.*general 1$/);
-    expect(card()).toContain('doesn’t know');
-    await press(/accept #2 06:00.*general 2$/);
-    expect(card()).toContain('knows 06:00');
-    await press(/to general 1$/, /to general 2$/);
-    expect(caption()).toContain('One general still doesn’t know');
-    expect(caption()).not.toContain('attack');
+    await press(...UNTIL_ASKED, 'officer 2', ANSWER);
     expect(progress.isDone('who-knows')).toBe(false);
-    await press(/to general 3$/);
+    await press(ONWARD);
     expect(caption()).toContain('or get an announcement');
     expect(progress.isDone('who-knows')).toBe(true);
   });

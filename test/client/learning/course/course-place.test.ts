@@ -31,11 +31,11 @@ async function open(Page, id: string) {
 }
 
 test.each([
-  ['replicas', CoursePage, '1 of 12 · Paxos'],
+  ['replicas', CoursePage, '1 of 14 · Paxos'],
   ['exam', CoursePage, '2 of 10 · Extras · The finished Paxos'],
-  ['workshop', CoursePage, '11 of 12 · Paxos'],
-  ['one-seat', CoursePage, '12 of 12 · Paxos'],
-  ['no-promise', PuzzlePage, '6 of 12 · Paxos'],
+  ['workshop', CoursePage, '12 of 14 · Paxos'],
+  ['one-seat', CoursePage, '13 of 14 · Paxos'],
+  ['no-promise', PuzzlePage, '6 of 14 · Paxos'],
   ['crossing', LessonPage, '2 of 2 · The story'],
   ['one-officer', LessonPage, '2 of 4 · Extras · Promises and reports'],
   ['quiet-term', CoursePage, '2 of 14 · Raft'],

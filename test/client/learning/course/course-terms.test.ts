@@ -25,6 +25,8 @@ const KEYS = {
   'no-promise': 'stale_',
   'first-report': 'silent_',
   'same-number': 'mixed_',
+  argument: 'argument_',
+  'one-round': 'own_round_',
   'one-seat': 'sale_',
   paxos: 'siege_',
   exam: 'exam_',
@@ -104,7 +106,9 @@ describe.each([
   test.each([
     ['an army has two seats', /Each has an officer, .* and a general/],
     ['a letter can be copied', /messages are lost, late or copied/],
-    ['replies count once, in their own round', /count replies: one per general, and only for this round/],
+    ['a copied reply counts once', /One is a copy/],
+    ['acceptances count only under one number', /Different numbers don’t add up/],
+    ['a reply counts only in its own round', /It is stale/],
     ['a raid can reset an officer’s number', /Officers store their numbers too, or a raid would reset them/],
   ])('teaches that %s before the workshop tests it', (_, sentence) => {
     const before = items.slice(
@@ -153,7 +157,7 @@ test('the rules shown in puzzles say that acceptances need the same number only 
 
 test('the puzzle “Almost chosen” opens with an officer who takes acceptances under different numbers for chosen', () => {
   language.choose('en');
-  expect(puzzleTexts('same-number')[0]).toContain('sees two 06:00s, and calls that chosen');
+  expect(puzzleTexts('same-number')[0]).toContain('heard of two 06:00s, and calls that chosen');
 });
 
 test.each(['prepare', 'accept'])(

@@ -109,9 +109,9 @@ test('a Raft track finished before the workshop was added stays finished, and of
   expect(['raft-paper', 'raft-workshop'].map((id) => progress.isDone(id))).toEqual([true, false]);
 });
 
-test('Paxos’s core path ends with the memory-only puzzle, the workshop, and the last seat again', () => {
+test('Paxos’s core path ends with one whole round, the workshop, the last seat again and the summary', () => {
   const core = FIRST_TRACK.items.filter((item) => item.core).map(({ id }) => id);
-  expect(core.slice(-3)).toEqual(['memory-only', 'workshop', 'one-seat']);
+  expect(core.slice(-4)).toEqual(['one-round', 'workshop', 'one-seat', 'summary']);
 });
 
 test('progress from 0.7.0 keeps its finished track, its finished replicated-log page and its exam score', () => {

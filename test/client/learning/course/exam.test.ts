@@ -47,7 +47,8 @@ describe('the questions', () => {
     const before = COURSE_ITEMS.slice(0, IDS.indexOf('exam')).flatMap(({ id, core }) => (core ? [id] : []));
     for (const [form, { item, draw }] of Object.entries(EXAM_COVERAGE)) {
       expect(withForm(form).length > 0, form).toBe(draw !== null);
-      expect(draw === null ? [...IDS, null] : before, form).toContain(item);
+      // The puzzle is optional, because the whole round teaches its point too.
+      expect(draw === null ? [...IDS, null] : [...before, 'same-number'], form).toContain(item);
     }
   });
 

@@ -36,6 +36,18 @@ describe('the steps that are left after the workshop', () => {
     expect(stepsLeft()).toEqual([]);
   });
 
+  test('are none for a student who finished the track in release 0.10.0', () => {
+    progress.add(readFileSync('test/compat/releases/86fd6c2f/progress-file.json', 'utf8'));
+    progress.add(JSON.stringify({ ...progress.kept, items: { 'one-seat-due': {}, 'one-seat': {} } }));
+    expect([stepsLeft(), progress.isDone('one-seat-due'), progress.isDone('argument')]).toEqual([[], true, false]);
+  });
+
+  test('include the steps before it that a student has skipped', () => {
+    const skipped = ['argument', 'one-round'];
+    for (const { id, core } of FIRST_TRACK.items) if (core && !skipped.includes(id)) progress.finish(id);
+    expect(stepsLeft()).toEqual(skipped);
+  });
+
   test('are the last seat for a student who wins it now, also after an export and an import', () => {
     for (const { id, core } of FIRST_TRACK.items) if (core && id !== 'one-seat') progress.finish(id);
     expect(stepsLeft()).toEqual(['one-seat']);

@@ -1,5 +1,5 @@
 /** What a slide takes from the clipboard. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readMarkdown } from '../../../../client/ui/parts/markdown/markdown-nodes.ts';
 import { pastedTableOf, isPastedPicture } from '../../../../client/learning/questions/pasted.ts';
@@ -36,11 +36,11 @@ test('pasted text with tabs is not turned into a table if its HTML has no table'
   expect(tableOf('mov\ta\nadd\tb', '<pre>mov a</pre>')).toBeNull();
 });
 
-test('Markdown characters in pasted cells are escaped, so each cell renders as it was copied', () => {
+test('Markdown characters in pasted cells are escaped, so each cell renders as it was copied', async () => {
   const unit = fc.constantFrom(...'a 5 $ $5 * _ | [ ] ( ) ! <b> &amp; # - `a \\a \\( 中'.split(' '), 'a b');
   const cell = fc.string({ unit, maxLength: 6 });
   const textOf = (node) => (typeof node === 'string' ? node : node.children.map(textOf).join(''));
-  fc.assert(
+  await fc.assert(
     fc.property(cell, cell, (a, b) => {
       const [table] = readMarkdown(tableOf(`a\tb\tc\n1\t${a}\t${b}`), { rich: true });
       expect(table.children[1].children[0].children.map(textOf)).toEqual(['1', a, b]);

@@ -226,14 +226,14 @@ describe('the workshop page', () => {
   });
 
   test.each([
-    [{ raise: 'no' }, 'General 3 switches from #2 07:00 to #1 06:00.'],
-    [{ accept: 'always' }, '06:00 is chosen.'],
-    [{ store: 'memory' }, /General \d is raided/],
-    [{ value: 'own' }, 'Officer 2 still proposes 07:00.'],
-    [{ value: 'first' }, 'Officer 3 adopts 06:00.'],
+    [{ raise: 'no' }, 'without raising the promise'],
+    [{ accept: 'always' }, 'then accepted a lower one'],
+    [{ store: 'memory' }, 'A raided general forgot'],
+    [{ value: 'own' }, 'proposed its own anyway'],
+    [{ value: 'first' }, 'adopted a leftover time'],
   ])(
-    'the attack on a plan with %o stops at its decisive move, with its letters still on the board',
-    async (changes, move) => {
+    'the attack on a plan with %o goes on until the second choice, and says what made it possible',
+    async (changes, reason) => {
       // There is no worker here.
       vi.spyOn(PuzzleSearch.prototype, 'start').mockImplementation(function (challenge) {
         this.result = { found: solve(challenge) };
@@ -243,8 +243,7 @@ describe('the workshop page', () => {
       render(Workshop, { id: 'workshop' });
       await tap(button('Face the red army'));
       await tap(button('Skip to the result'));
-      expect(document.querySelector('.say').textContent).toMatch(move);
-      expect(document.querySelector('.envelope')).not.toBeNull();
+      expect(document.querySelector('.say').textContent).toMatch(new RegExp(`is chosen too! Not safe.*${reason}`));
       button('Repair the plan');
     },
   );

@@ -21,7 +21,7 @@ async function outcomeOf(props) {
   const { container } = render(QuestionCard, props);
   await vi.dynamicImportSettled();
   await waitFor(() => expect(container.querySelector('[aria-busy=true]')).toBeNull(), { timeout: 10_000 });
-  return container.querySelector('.result').textContent;
+  return container.querySelector('.result').parentElement.textContent;
 }
 
 const replayButton = () => screen.queryByRole('button', { name: 'Replay this game' });

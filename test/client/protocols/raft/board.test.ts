@@ -1,6 +1,6 @@
 /** Raft's board, on positions that the puzzles' model can't reach. */
 import { fireEvent } from '@testing-library/svelte';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
 import {
   layOutMap,
@@ -101,9 +101,9 @@ test('a server’s collapsed pile of letters can be paged through in its own lan
   expect(onmove.mock.calls).toEqual([['old']]);
 });
 
-test('collapsing letters into a pile loses none, fits the available slots, and never hides the hinted one', () => {
+test('collapsing letters into a pile loses none, fits the available slots, and never hides the hinted one', async () => {
   const some = fc.array(fc.record({ term: fc.nat(4), state: fc.constantFrom(undefined, 'idle') }), { minLength: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(some, fc.integer({ min: 2, max: 6 }), (drafts, slots) => {
       const letters = drafts.map((draft, id) => ({ ...draft, id: `m${id}` }));
       const { shown, piled } = foldLetters(letters, slots, letters.at(-1).id);

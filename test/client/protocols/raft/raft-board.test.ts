@@ -1,6 +1,6 @@
 /** Raft on the puzzle board, and the words around it. */
 import { cleanup, fireEvent, screen } from '@testing-library/svelte';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, expect, test } from 'vitest';
 import { PuzzleAttack } from '../../../../client/learning/puzzles/attempt.svelte.ts';
 import { PuzzleRun } from '../../../../client/learning/puzzles/puzzle-run.svelte.ts';
@@ -47,7 +47,7 @@ async function expectToPart(challenge, attack) {
 
 test('attacks on sample designs, whether found by search or stored, can be played on the board', async () => {
   const lines = Object.entries(CHOICES).map(([line, all]) => [line, fc.constantFrom(all[0], all[0], ...all)]);
-  const sample = fc.sample(fc.record(Object.fromEntries(lines)), {
+  const sample = await fc.sample(fc.record(Object.fromEntries(lines)), {
     seed: 8,
     numRuns: isLong ? 120 : 12,
     unbiased: true,

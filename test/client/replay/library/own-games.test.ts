@@ -59,8 +59,7 @@ test('a player’s own log is kept when the game is over, and then its verdict',
   expect(kept?.card).toMatchObject({ origin: 'class', name: 'K7Q4MX', seat: 'P1', ended: true, quadrant: null });
   line.send('verdict', verdict());
   await line.flush();
-  await settled();
-  expect((await library.find('g1.P1'))?.card.quadrant).toBe('stuck');
+  await expect.poll(async () => (await library.find('g1.P1'))?.card.quadrant).toBe('stuck');
   expect(model.ownSession).toBe('g1.P1');
 });
 

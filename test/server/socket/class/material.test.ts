@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { hashToken, newToken } from '../../../../server/system/random-ids.ts';
 import { writeClassFile } from '../../../../shared/class/material/class-file.ts';
@@ -66,7 +66,7 @@ async function otherServer(limits = {}) {
 test.each(seedsFrom(1, 100))(
   'save, load and save give the same file, with no personal data (seed %i)',
   async (seed) => {
-    const [{ held, prepared, assigned, drafted, dropsLesson }] = fc.sample(anyTerm, { seed, numRuns: 1 });
+    const [{ held, prepared, assigned, drafted, dropsLesson }] = await fc.sample(anyTerm, { seed, numRuns: 1 });
     const { term, owner, invite, tokens, room, session } = await teamClass();
     const colleague = await invite('Tamsin', 'marker', ['Mon']);
     accepted(await uploadTo(term.origin, owner, dot.data));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { averageOf, cellOf } from '../../../../shared/class/marks/gradebook.ts';
 import { MARK_KINDS } from '../../../../shared/class/model/marks.ts';
@@ -127,7 +127,7 @@ test('changing one student’s answers changes no other student’s mark', async
     homework: answers(3),
   });
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.tuple(pace, pace, pace),
       fc.oneof(any, fc.constant(KEEN)),
       fc.oneof(any, fc.constant(IDLE)),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { gradeFile } from '../../../../client/class/dashboard/gradebook/grade-files.ts';
 import { readMarks } from '../../../../client/class/dashboard/uploaded-marks/marks-sheet.ts';
@@ -205,7 +205,7 @@ test('an upload changes exactly what its preview said, whatever the order of its
     gaps: fc.record({ '""': gap, '"b+"': gap, unlisted: gap }),
   });
   await fc.assert(
-    fc.asyncProperty(orders, fc.constantFrom(15, 20, 60, 425), answers, async ([sheet, shuffled], outOf, chosen) => {
+    fc.property(orders, fc.constantFrom(15, 20, 60, 425), answers, async ([sheet, shuffled], outOf, chosen) => {
       const plan = await preview(sheet, outOf, chosen);
       expect((await preview(shuffled, outOf, chosen)).sheet).toEqual(plan.sheet);
       fc.pre(plan.sheet !== null);

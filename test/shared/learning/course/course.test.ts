@@ -77,8 +77,8 @@ test.each(TRACKS.slice(0, 2))(
   'the manual counts the puzzles and the pages on the core path of $id',
   ({ id, items }) => {
     const numbers = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
-    // The manual names Paxos's last step separately.
-    const counted = items.filter((item) => item.core && item.id !== 'one-seat');
+    // The manual names Paxos's last two steps separately.
+    const counted = items.filter((item) => item.core && !['one-seat', 'summary'].includes(item.id));
     const count = (kind) => numbers[counted.filter((item) => item.kind === kind).length];
     const [row] = new RegExp(`track=${id}.*`).exec(readFileSync('docs/players/course.md', 'utf8'));
     expect(row.toLowerCase()).toContain(`${count('puzzle')} puzzles`);

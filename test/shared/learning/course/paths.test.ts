@@ -66,10 +66,10 @@ describe('the course’s Next button', () => {
     const steps = CORE.map((id) => ({ id, ...nextInCourse(id, doneOf(...coreBefore(id), id)) }));
     expect(steps.flatMap(({ id, finished }) => (finished ? [[id, finished.chapter?.id ?? 'all']] : []))).toEqual([
       ['one-reply', 'choosing'],
-      ['first-report', 'promises'],
+      ['argument', 'promises'],
       ['who-knows', 'knowing'],
       ['memory-only', 'systems'],
-      ['one-seat', 'all'],
+      ['summary', 'all'],
     ]);
     expect(steps.at(-1).next.id).toBe('replicated-log');
   });
@@ -104,7 +104,7 @@ describe('the course’s Next button', () => {
 
   test('leads from a scene back to the core path where it is listed, and otherwise to the other scene', () => {
     expect(nextInCourse('one-after-another', doneOf(...coreBefore('first-report'))).next.id).toBe('first-report');
-    expect(nextInCourse('crossing', doneOf(...coreBefore('same-number'))).next.id).toBe('same-number');
+    expect(nextInCourse('crossing', doneOf(...coreBefore('who-knows'))).next.id).toBe('who-knows');
     expect(nextInCourse('one-after-another', doneOf('replicas')).next.id).toBe('crossing');
   });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { runSearch, searchForWin } from '../../../../shared/learning/puzzles/search.ts';
 import { attackChallenge, ATTACK_LIMITS, storedAttack } from '../../../../shared/protocols/raft/attacks.ts';
@@ -31,7 +31,7 @@ test.each([
   expect(lengthOf(runSearch(searchForWin(model, attackChallenge({ ...RAFT, ...lines }))))).toBe(moves);
 });
 
-test('an independent reference model of Raft agrees with the game on every move of random games', () => {
+test('an independent reference model of Raft agrees with the game on every move of random games', async () => {
   const property = fc.property(designs, fc.array(fc.nat(), { minLength: 50, maxLength: 50 }), (design, dice) => {
     const challenge = attackChallenge(design);
     let position = game.opening(challenge);
@@ -51,28 +51,31 @@ test('an independent reference model of Raft agrees with the game on every move 
       expect(divergenceStep(position) !== null).toBe(plain.hasParted(world));
     }
   });
-  fc.assert(property, runs(150));
+  await fc.assert(property, runs(150));
 });
 
 test.each([
   [{ terms: 2, entries: 1 }, 'tA vAB1 vAC1 oA'],
   [{ terms: 2, entries: 2 }, 'tA vAB1 vAC1 oA oA aAB1-1 tC vCA2'],
-])('the reference model and the search find equally short attacks, or none, within %j after %s', (bound, script) => {
-  const lengths = fc.sample(designs, runs(12)).map((design) => {
-    const challenge = { ...attackChallenge(design), ...bound };
-    const ids = [];
-    for (const id of script.split(' ')) if (plain.movesIn(plainly(design, ids), bound).includes(id)) ids.push(id);
-    const start = game.positionsOf(challenge, game.movesNamed(challenge, ids)).at(-1);
-    const length = lengthOf(runSearch(searchForWin(model, challenge, start)));
-    expect(length, JSON.stringify(design)).toBe(plain.fewestMoves(design, bound, plainly(design, ids)));
-    return length;
-  });
-  expect(lengths).toContain(null);
-  expect(lengths.some(Boolean)).toBe(true);
-});
+])(
+  'the reference model and the search find equally short attacks, or none, within %j after %s',
+  async (bound, script) => {
+    const lengths = (await fc.sample(designs, runs(12))).map((design) => {
+      const challenge = { ...attackChallenge(design), ...bound };
+      const ids = [];
+      for (const id of script.split(' ')) if (plain.movesIn(plainly(design, ids), bound).includes(id)) ids.push(id);
+      const start = game.positionsOf(challenge, game.movesNamed(challenge, ids)).at(-1);
+      const length = lengthOf(runSearch(searchForWin(model, challenge, start)));
+      expect(length, JSON.stringify(design)).toBe(plain.fewestMoves(design, bound, plainly(design, ids)));
+      return length;
+    });
+    expect(lengths).toContain(null);
+    expect(lengths.some(Boolean)).toBe(true);
+  },
+);
 
-test('stored attacks break most designs, and make the servers diverge in the reference model too', () => {
-  const sample = fc.sample(designs, runs(100));
+test('stored attacks break most designs, and make the servers diverge in the reference model too', async () => {
+  const sample = await fc.sample(designs, runs(100));
   const broken = sample.filter((design) => {
     const attack = storedAttack(attackChallenge(design));
     if (attack !== undefined) expect(plain.hasParted(plainly(design, attack.map(moveId)))).toBe(true);
