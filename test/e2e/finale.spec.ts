@@ -109,8 +109,9 @@ test('a student fills in a blank protocol design, and repairs it until the red a
   for (const text of ['You have built Paxos', 'The last seat, again'])
     await expect(page.getByText(text)).toBeInViewport({ ratio: 1 });
   await check(page, 'the victory');
+  await expect(page.getByText('a Paxos of your own').first()).toBeVisible();
   await press('Your plan');
-  await expect(page.getByText('a Paxos of your own')).toBeVisible();
+  await expect(page.getByRole('dialog')).toContainText('exactly');
   await page.keyboard.press('Escape');
   const { items } = JSON.parse((await page.evaluate(() => localStorage.getItem('progress'))) ?? '');
   expect(items.workshop.stars).toEqual({ solved: true, par: true, unaided: false });

@@ -49,7 +49,9 @@ test('the course pages who-knows and replicated-log work by keyboard without scr
   await press(page, 'my answer', 'Let the letters through');
   await page.getByRole('button', { name: 'officer 1' }).press('Space');
   expect(await violations(page)).toEqual([]);
-  await press(page, 'my answer', 'Let the letters through', 'officer 2', 'my answer');
+  await press(page, 'my answer', 'Let the letters through');
+  await page.getByRole('button', { name: 'officer 2' }).press('Space');
+  await press(page, 'my answer');
   expect(await violations(page)).toEqual([]);
   await press(page, 'Let the letters through');
   await expect(next).toHaveAttribute('href', '/puzzles/memory-only');

@@ -64,11 +64,12 @@ test('offline, puzzles are solved in the target number of moves and repaired, an
       await expect(page.getByText('07:00 again!')).toBeVisible();
       continue;
     }
-    if (puzzle.repeats) {
-      await button(page, 'Start').click();
-      await button(page, 'Skip to the result').click();
-    } else {
-      if (id === 'same-number') await page.locator('.actions .primary').click();
+    if (puzzle.repeats) await button(page, 'Skip to the result').click();
+    else {
+      if (id === 'same-number') {
+        await button(page, 'Skip to the result').click();
+        await page.locator('.actions .primary').click();
+      }
       await move(page, solutionOf(id));
       await expect(page.getByRole('heading', { name: 'Perfectly played!' })).toBeVisible();
     }
@@ -113,7 +114,6 @@ test('a puzzle is solved by keyboard alone, on a short screen, with a mistake, h
     press(new RegExp(`from officer ${officer} to general ${general}`));
 
   await page.goto('/puzzles/no-report');
-  await press('Start');
   await press('Skip to the result');
   await press('Play it myself');
   await press('Start officer 2');
@@ -380,9 +380,19 @@ test('on a short phone, an answer’s explanation is scrolled clear of the pinne
   await page.setViewportSize({ width: 390, height: 540 });
   await page.goto('/practice?concept=reporting');
   await page.locator('[data-option]').first().click();
-  const result = page.locator('.question > .result > [role=status]');
+  const result = page.locator('.question .result[role=status]');
   const next = button(page, 'Next question');
   const bottomOf = ({ y, height }) => y + height;
   await expect.poll(async () => (await next.boundingBox()).y - bottomOf(await result.boundingBox())).toBeGreaterThan(0);
   await expect(result).toBeInViewport({ ratio: 0.99 });
+});
+
+test('a film that opens with a question waits for Start', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.clock.install();
+  await page.goto('/puzzles/no-report');
+  await expect(button(page, 'Start')).toBeVisible();
+  await page.clock.runFor(30_000);
+  await button(page, 'Start').click();
+  await expect(button(page, 'Pause')).toBeVisible();
 });

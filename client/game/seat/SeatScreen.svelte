@@ -241,7 +241,7 @@
     position: relative;
     display: grid;
     grid-template: 'top' auto 'field' 1fr 'desk' auto 'bar' auto / minmax(0, 1fr);
-    min-height: calc(100dvh - 3.25rem);
+    min-height: calc(100dvh - var(--above-seat, 3.25rem));
     touch-action: manipulation;
     -webkit-tap-highlight-color: transparent;
   }

@@ -162,7 +162,7 @@
         <Icon name="first" />
       </button>
       {@render onward()}
-    {:else if waits && frame === from && !isPlaying}
+    {:else if waits && frame === from && !isPlaying && !prefersReducedMotion.current}
       <button class="button primary" onclick={playOn}><Icon name="play" />{m.puzzle_film_start()}</button>
     {:else if isStopped}
       <button class="button square" aria-label={m.puzzle_film_back()} onclick={() => step(frame - 1)}>

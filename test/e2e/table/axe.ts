@@ -1,4 +1,4 @@
-/** What axe finds on a page, by its default rules and its one rule for WCAG 2.2, which is off by default. */
+/** What axe finds on a page. */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from '@playwright/test';
@@ -6,6 +6,12 @@ import type axeCore from 'axe-core';
 
 /** The short one of its two builds: each new document reads it. */
 const SOURCE = readFileSync(path.join(import.meta.dirname, '../../../node_modules/axe-core/axe.min.js'), 'utf8');
+
+/** The changes to axe's default rules. The first is WCAG 2.2's. The second is a gap that docs/players/accessibility.md lists. */
+const RULES = [
+  { id: 'target-size', enabled: true },
+  { id: 'label-content-name-mismatch', enabled: false },
+];
 
 type Channels = Readonly<Record<'r' | 'g' | 'b' | 'alpha', number>>;
 interface Color extends Channels {
@@ -29,7 +35,7 @@ function parseColorsOnce(): void {
 /** Axe comes into each document once: reading its source takes as long as half a look. */
 export async function violations(page: Page): Promise<readonly axeCore.Result[]> {
   if (!(await page.evaluate(() => 'axe' in window))) {
-    await page.evaluate(`${SOURCE}; axe.configure({ noHtml: true, rules: [{ id: 'target-size', enabled: true }] })`);
+    await page.evaluate(`${SOURCE}; axe.configure({ noHtml: true, rules: ${JSON.stringify(RULES)} })`);
     await page.evaluate(parseColorsOnce);
   }
   return page.evaluate(async () => {

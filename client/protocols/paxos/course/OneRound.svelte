@@ -16,12 +16,14 @@
   });
 </script>
 
-<WithProtocol of={{}}>
-  <DrillDesk drill={ONE_ROUND} bind:made>
-    {#snippet top()}<h1 class="small">{m.own_round_seat(TIMES)}</h1>{/snippet}
-    {#snippet next()}<NextInCourse after="one-round" />{/snippet}
-  </DrillDesk>
-</WithProtocol>
+<div style:--above-seat="3.5rem">
+  <WithProtocol of={{}}>
+    <DrillDesk drill={ONE_ROUND} bind:made>
+      {#snippet top()}<h1 class="small">{m.own_round_seat(TIMES)}</h1>{/snippet}
+      {#snippet next()}<NextInCourse after="one-round" />{/snippet}
+    </DrillDesk>
+  </WithProtocol>
+</div>
 
 <style>
   h1 {

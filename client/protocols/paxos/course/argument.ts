@@ -113,10 +113,7 @@ export const LINKS: readonly Link[] = [
         'ordered',
         m.argument_ordered,
         m.argument_ordered_why,
-        gameOf(
-          [CHOSEN, NONE, { state: 'accepted', broke: 'G3' }, ACCEPTS],
-          [RIVAL, reportsAndAccepts(null), reportsAndAccepts(null), NONE],
-        ),
+        gameOf([CHOSEN, NONE, ACCEPTS, ACCEPTS], [RIVAL, reportsAndAccepts(null), reportsAndAccepts(null), NONE]),
       ),
       wrong(
         'once',
