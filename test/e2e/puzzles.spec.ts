@@ -241,7 +241,7 @@ test('no move covers another or needs scrolling, on a phone held either way or o
     ] as const) {
       await page.setViewportSize({ width, height });
       await expect.poll(() => misplacedMoves(page), `${query} at ${width} px`).toEqual([]);
-      expect(await page.evaluate(() => document.documentElement.scrollHeight), `${width} px`).toBe(height);
+      await expect.poll(() => page.evaluate(() => document.documentElement.scrollHeight), `${width} px`).toBe(height);
     }
   }
 });
