@@ -2,7 +2,7 @@
 # Put COMPOSE_FILE=compose.https.yaml, DOMAIN and your settings in .env, then run: docker compose up -d
 services:
   three-armies:
-    extends: { file: compose.settings.yaml, service: server }
+    extends: { file: deploy/compose.settings.yaml, service: server }
     build: .
     environment:
       PUBLIC_URL: https://${DOMAIN:?Set DOMAIN in .env to the name of this machine, such as paxos.example.org}

@@ -1,7 +1,7 @@
 # Runs three servers behind nginx, sharing one PostgreSQL database. See docs/hosting/many-servers.md.
 # Put COMPOSE_FILE=compose.many.yaml and your settings in .env, then run: docker compose up -d
 x-server: &server
-  extends: { file: compose.settings.yaml, service: server }
+  extends: { file: deploy/compose.settings.yaml, service: server }
   build: .
   environment:
     DATABASE_URL: postgresql://postgres@postgres/postgres

@@ -2,7 +2,7 @@
 # Put COMPOSE_FILE=compose.yaml and your settings in .env, then run: docker compose up -d
 services:
   three-armies:
-    extends: { file: compose.settings.yaml, service: server }
+    extends: { file: deploy/compose.settings.yaml, service: server }
     build: .
     ports: ['3000:3000']
     volumes: ['games:/home/node/games', 'certificates:/certificates:ro']

@@ -4,8 +4,8 @@ import { defineConfig } from 'eslint/config';
 import globals from 'globals';
 import ts from 'typescript-eslint';
 import svelteConfig from './client/svelte.config.js';
-import { FENCES, RULES } from './lint-rules.js';
-import plain from './plain-statements.js';
+import { FENCES, RULES } from './tools/lint/rules.js';
+import plain from './tools/lint/plain-statements.js';
 
 const COMPONENTS = ['**/*.svelte', '**/*.svelte.ts'];
 

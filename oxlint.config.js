@@ -1,5 +1,5 @@
 import { defineConfig } from 'oxlint';
-import { FENCES, RULES } from './lint-rules.js';
+import { FENCES, RULES } from './tools/lint/rules.js';
 
 /** Oxlint has these as one with the rules of ESLint that they extend. */
 const ONE = ['no-array-constructor', 'no-unused-expressions', 'no-unused-vars'];
@@ -32,7 +32,7 @@ const UNWATCHED = {
 
 export default defineConfig({
   plugins: ['eslint', 'typescript'],
-  jsPlugins: ['./plain-statements.js'],
+  jsPlugins: ['./tools/lint/plain-statements.js'],
   categories: { correctness: 'off' },
   options: { typeAware: true, reportUnusedDisableDirectives: 'error' },
   // What is in public/ and site/ goes to the browser as it is, and the starters to students: plain scripts that no build and no type check sees.

@@ -1,9 +1,9 @@
-/** npm run --silent bench -- NAME [ARGUMENT…]: runs bench/NAME.ts. */
+/** npm run --silent bench -- NAME [ARGUMENT…]: runs tools/bench/NAME.ts. */
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 
-const folder = path.join(import.meta.dirname, '..', 'bench');
+const folder = path.join(import.meta.dirname, 'bench');
 const [, , name, ...rest] = process.argv;
 const file = path.join(folder, `${name}.ts`);
 

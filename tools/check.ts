@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { posix as path } from 'node:path';
 import { ROOT, runAll } from './command.ts';
-import { importsIn, type Import } from './imports.ts';
+import { importsIn, type Import } from './lint/imports.ts';
 import { lint } from './lint.ts';
 import { compileMessages } from './messages.ts';
 import { IN_NODE } from './test-plan.ts';
@@ -21,7 +21,7 @@ const ALSO_TESTED_IN: Readonly<Record<string, readonly string[]>> = {
   'shared/wire/': ['server/socket', 'server/trust'],
   'shared/simulation/': ['server/socket/class'],
   'examples/': [''],
-  'bench/': [''],
+  'tools/bench/': [''],
   'test/': [''],
 };
 
@@ -46,10 +46,7 @@ function foldersFor(file: string): readonly string[] {
 /** The tests that import a changed file directly, and those in its folders that reach it in any way. */
 export function testsFor(changed: readonly string[]): readonly string[] {
   const importers = new Map<string, string[]>();
-  for (const [from, to] of [
-    ...importsIn('shared', 'client', 'server', 'tools', 'bench', 'examples', 'test'),
-    ...STARTED,
-  ])
+  for (const [from, to] of [...importsIn('shared', 'client', 'server', 'tools', 'examples', 'test'), ...STARTED])
     importers.set(to, [...(importers.get(to) ?? []), from]);
   const selected = changed.flatMap((file) => {
     const reaching = new Set([file]);
@@ -78,7 +75,7 @@ async function check(): Promise<void> {
   ];
   if (changed.length === 0) return console.error(`Nothing has changed since ${since}.`);
   const code = changed.filter((file) => /\.(ts|mjs|js|svelte)$/.test(file));
-  const client = changed.some((file) => /^(client|shared|messages)\//.test(file));
+  const client = changed.some((file) => /^(client|shared)\//.test(file));
   compileMessages();
   const isClean = await runAll([
     ...(client ? [SVELTE_CHECK] : []),

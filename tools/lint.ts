@@ -1,6 +1,6 @@
 import { compileMessages } from './messages.ts';
 import { packageStep, runAll, type Step } from './command.ts';
-import { faultsIn, importsIn } from './imports.ts';
+import { faultsIn, importsIn } from './lint/imports.ts';
 
 /** Makes the parser treat components as TypeScript from the start. Otherwise it rebuilds its program for each one. */
 const COMPONENTS = { SVELTE_ESLINT_PARSER_EXPERIMENTAL_TS_SYS_HOOK: '1' };
@@ -8,7 +8,7 @@ const COMPONENTS = { SVELTE_ESLINT_PARSER_EXPERIMENTAL_TS_SYS_HOOK: '1' };
 const IMPORTS: Step = {
   name: 'imports',
   run() {
-    const faults = faultsIn(importsIn('shared', 'client', 'server', 'tools', 'bench'));
+    const faults = faultsIn(importsIn('shared', 'client', 'server', 'tools'));
     for (const fault of faults) console.error(fault);
     return Promise.resolve(Math.sign(faults.length));
   },

@@ -1,12 +1,12 @@
 /**
- * Compiles messages/ into client/platform/i18n/generated/: a catalogue for each language, and a type for each message, so
+ * Compiles shared/messages/ into client/platform/i18n/generated/: a catalogue for each language, and a type for each message, so
  * that the compiler finds a wrong key, a missing parameter, or a plural that isn't given a number. It also writes
  * the messages and lesson texts that read differently in the textbook's words.
  */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import compile from 'icu-minify/compile';
-import { readLessonTexts, readMessages, type Language, type LessonText } from '../messages/catalogue.ts';
+import { readLessonTexts, readMessages, type Language, type LessonText } from './message-catalogue.ts';
 import { builtInLessons } from '../shared/learning/lessons/built-in.ts';
 import { ROOT } from './command.ts';
 import { PROTOCOLS } from '../shared/protocols/registry.ts';

@@ -1,8 +1,8 @@
 import compile from 'icu-minify/compile';
-import errors from '../../messages/ui/words/errors/en.json' with { type: 'json' };
-import rules from '../../messages/ui/words/rules/en.json' with { type: 'json' };
-import { formatMessage, type Params } from '../../messages/format.ts';
-import { inVocabulary, type Vocabulary } from '../../messages/marks.ts';
+import errors from '../../shared/messages/ui/words/errors/en.json' with { type: 'json' };
+import rules from '../../shared/messages/ui/words/rules/en.json' with { type: 'json' };
+import { formatMessage, type Params } from '../../shared/messages/format.ts';
+import { inVocabulary, type Vocabulary } from '../../shared/messages/marks.ts';
 import type { Violation } from '../../shared/engine/game/verdict.ts';
 import { accountOf } from '../../shared/protocols/paxos/account/account.ts';
 import type { PlayerEvent } from '../../shared/protocols/paxos/play/redact.ts';

@@ -5,7 +5,7 @@
 import { once, type EventEmitter } from 'node:events';
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import { io, type Socket } from 'socket.io-client';
-import { fakeClock } from '../../bench/support/fake-clock.ts';
+import { fakeClock } from '../../tools/bench/support/fake-clock.ts';
 import { eventually } from '../support/eventually.ts';
 import { PATIENCE_MS } from '../support/patience.ts';
 import { startProvider, type Login, type Provider } from './provider.ts';

@@ -84,7 +84,7 @@ describe(`release ${release.number}`, () => {
     const { scripts } = JSON.parse(readFileSync(path.join(ROOT, 'package.json'), 'utf8')) as { scripts: object };
     expect(release.scripts.filter((script) => !(script in scripts))).toEqual([]);
     const benchmarks = release.benchmarks.filter((bench) => !WITHDRAWN_BENCHMARKS.includes(bench));
-    expect(benchmarks.filter((bench) => !existsSync(path.join(ROOT, 'bench', `${bench}.ts`)))).toEqual([]);
+    expect(benchmarks.filter((bench) => !existsSync(path.join(ROOT, 'tools/bench', `${bench}.ts`)))).toEqual([]);
   });
 
   test('its commands and their options still exist', async () => {

@@ -130,7 +130,7 @@ async function supplementOf(code: ReleaseCode): Promise<Supplement> {
   const explore = ['tools/run.mjs', 'tools/explore.ts', ...slip.split(' ')];
   return {
     scripts: Object.keys(scripts).filter((name) => !NPM_HOOKS.includes(name)),
-    benchmarks: fs.readdirSync(path.join(source, 'bench')).flatMap((file) => /^.*(?=\.ts$)/.exec(file) ?? []),
+    benchmarks: fs.readdirSync(path.join(source, 'tools/bench')).flatMap((file) => /^.*(?=\.ts$)/.exec(file) ?? []),
     lessons: code.builtInLessons(code.PROTOCOLS).map(({ id }) => id),
     course: code.COURSE_ITEMS.map(({ id }) => id),
     commands: await commandsIn(source),

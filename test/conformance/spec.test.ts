@@ -6,7 +6,7 @@ import { UNREPAIRED_RULES } from '../../shared/protocols/paxos/judge/repair.ts';
 import { RULES } from '../../shared/protocols/paxos/rules.ts';
 
 const root = path.join(import.meta.dirname, '../..');
-const spec = readFileSync(path.join(root, 'SPEC.md'), 'utf8');
+const spec = readFileSync(path.join(root, 'docs/SPEC.md'), 'utf8');
 
 function sourcesIn(folder: string): readonly string[] {
   return readdirSync(path.join(root, folder), { recursive: true, encoding: 'utf8' })
@@ -43,10 +43,9 @@ test('every heading that the code refers to exists', () => {
 });
 
 test('SPEC.md lists every error code for an invalid record', () => {
-  const messages = JSON.parse(readFileSync(path.join(root, 'messages/ui/words/errors/en.json'), 'utf8')) as Record<
-    string,
-    string
-  >;
+  const messages = JSON.parse(
+    readFileSync(path.join(root, 'shared/messages/ui/words/errors/en.json'), 'utf8'),
+  ) as Record<string, string>;
   const own = ['heading', 'line', 'what_now'];
   const codes = Object.keys(messages).flatMap((key) => /^flaw_(.*)$/.exec(key)?.[1] ?? []);
   for (const code of codes.filter((name) => !own.includes(name)))

@@ -1,10 +1,10 @@
 /** One person and five bots, on a phone, to a verdict: once with fingers only, once with the keyboard only. */
 import type { Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
-import { dawnOn } from './table/dawn.ts';
-import { announce, ask, propose } from './table/officer.ts';
-import { Person } from './table/person.ts';
-import { useScript } from './table/table.ts';
+import { dawnOn } from './support/dawn.ts';
+import { announce, ask, propose } from './support/officer.ts';
+import { Person } from './support/person.ts';
+import { useScript } from './support/table.ts';
 
 const PHONE = { width: 360, height: 780 };
 

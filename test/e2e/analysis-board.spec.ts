@@ -3,9 +3,9 @@ import { letterSentBy } from '../../shared/engine/game/events.ts';
 import { judgeRecord } from '../../shared/protocols/paxos/judge/judge.ts';
 import { readRecord } from '../../shared/protocols/paxos/play/record.ts';
 import { expect, test } from './fixtures.ts';
-import { LAPTOP, lookAround } from './table/look.ts';
-import { picture } from './table/picture.ts';
-import { fromMenu } from './table/replay.ts';
+import { LAPTOP, lookAround } from './support/look.ts';
+import { picture } from './support/picture.ts';
+import { fromMenu } from './support/replay.ts';
 
 test.use({ viewport: LAPTOP, locale: 'en-US', colorScheme: 'light' });
 

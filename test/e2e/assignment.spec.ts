@@ -3,11 +3,11 @@ import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import Papa from 'papaparse';
 import { expect, test } from './fixtures.ts';
-import { optionsOn, questionOn, verdictOn } from './table/lesson.ts';
-import { look, lookAround, NARROW } from './table/look.ts';
-import { read } from './table/officer.ts';
-import { Person } from './table/person.ts';
-import { confirmOption, instructorAt } from './table/class.ts';
+import { optionsOn, questionOn, verdictOn } from './support/lesson.ts';
+import { look, lookAround, NARROW } from './support/look.ts';
+import { read } from './support/officer.ts';
+import { Person } from './support/person.ts';
+import { confirmOption, instructorAt } from './support/class.ts';
 
 const PHONE = { viewport: { width: 360, height: 780 }, hasTouch: true, isMobile: true } as const;
 const NAME = '=李 2021001';

@@ -2,14 +2,14 @@
 import type { Browser } from '@playwright/test';
 import { lettersIn, storyLetters } from '../support/story-letters.ts';
 import { expect, test } from './fixtures.ts';
-import { dawnOn, skipDawn, explainDawn } from './table/dawn.ts';
-import { accept, preparePromise, promise, refuse } from './table/general.ts';
-import { inSight, NOT_PROSE, watchProse, wordsIn } from './table/in-sight.ts';
-import { lookAround } from './table/look.ts';
-import { announce, ask, read, propose } from './table/officer.ts';
-import { Person } from './table/person.ts';
-import { IPHONE, judgedTwice } from './table/table.ts';
-import { picture } from './table/picture.ts';
+import { dawnOn, skipDawn, explainDawn } from './support/dawn.ts';
+import { accept, preparePromise, promise, refuse } from './support/general.ts';
+import { inSight, NOT_PROSE, watchProse, wordsIn } from './support/in-sight.ts';
+import { lookAround } from './support/look.ts';
+import { announce, ask, read, propose } from './support/officer.ts';
+import { Person } from './support/person.ts';
+import { IPHONE, judgedTwice } from './support/table.ts';
+import { picture } from './support/picture.ts';
 
 const PHONE = { ...IPHONE, colorScheme: 'light', deviceScaleFactor: 1 } as const;
 

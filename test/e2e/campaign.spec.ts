@@ -4,9 +4,9 @@ import { outline } from '../../shared/protocols/paxos/outline.ts';
 import { honestBot } from '../../shared/protocols/paxos/play/bots/honest-bot.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { expect, test } from './fixtures.ts';
-import { promise } from './table/general.ts';
-import { check, PHONE } from './table/look.ts';
-import { Person } from './table/person.ts';
+import { promise } from './support/general.ts';
+import { check, PHONE } from './support/look.ts';
+import { Person } from './support/person.ts';
 
 test.use({ viewport: PHONE });
 

@@ -5,9 +5,9 @@ import { SimulatedStudent } from '../../shared/simulation/student.ts';
 import { WIRE_VERSION } from '../../shared/wire/wire.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { expect, test } from './fixtures.ts';
-import { attend, instructorAt, setSpeed } from './table/class.ts';
-import { lookAround, PHONE } from './table/look.ts';
-import { laptopPicture, picture } from './table/picture.ts';
+import { attend, instructorAt, setSpeed } from './support/class.ts';
+import { lookAround, PHONE } from './support/look.ts';
+import { laptopPicture, picture } from './support/picture.ts';
 
 /** Joins the class and makes every move correctly. Returns the function with which the student leaves. */
 function diligentStudent(origin: string, code: string, name: string): () => void {

@@ -3,9 +3,9 @@ import { AGENDAS } from '../../shared/class/model/agenda.ts';
 import { CLASS_DEFAULTS } from '../support/class-state.ts';
 import { LiveInstructor, LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { besideDesk, attend, instructorAt, setSpeed, openInstructorLink } from './table/class.ts';
-import { look, lookAround, PHONE } from './table/look.ts';
-import { Person } from './table/person.ts';
+import { besideDesk, attend, instructorAt, setSpeed, openInstructorLink } from './support/class.ts';
+import { look, lookAround, PHONE } from './support/look.ts';
+import { Person } from './support/person.ts';
 
 const steps = (['arrive', 'missions', 'end'] as const).map((kind) => ({ kind, minutes: 10 }));
 const TO_MISSIONS = { type: 'go', from: 0, to: 1 } as const;

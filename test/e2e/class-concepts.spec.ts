@@ -6,9 +6,9 @@ import { ALL_PROTOCOLS } from '../../shared/protocols/registry.ts';
 import { SimulatedStudent } from '../../shared/simulation/student.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { expect, test } from './fixtures.ts';
-import { attend, besideDesk, instructorAt, setSpeed } from './table/class.ts';
-import { look, PHONE } from './table/look.ts';
-import { laptopPicture } from './table/picture.ts';
+import { attend, besideDesk, instructorAt, setSpeed } from './support/class.ts';
+import { look, PHONE } from './support/look.ts';
+import { laptopPicture } from './support/picture.ts';
 
 const PROJECTOR = { width: 1280, height: 720 };
 const HABITS = {

@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { instructorAt, planOneGame, type Instructor } from './table/class.ts';
+import { instructorAt, planOneGame, type Instructor } from './support/class.ts';
 
 async function fill(instructor: Instructor, origin: string, count: number): Promise<readonly LiveStudent[]> {
   const students = Array.from({ length: count }, (_, i) => new LiveStudent(origin, `student ${i + 1}`));

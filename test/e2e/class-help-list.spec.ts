@@ -9,9 +9,9 @@ import { WIRE_VERSION } from '../../shared/wire/wire.ts';
 import { CLASS_DEFAULTS } from '../support/class-state.ts';
 import { LiveInstructor } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { openInstructorLink, setSpeed } from './table/class.ts';
-import { change, LAPTOP, look, lookAround, LOOKS } from './table/look.ts';
-import { Person } from './table/person.ts';
+import { openInstructorLink, setSpeed } from './support/class.ts';
+import { change, LAPTOP, look, lookAround, LOOKS } from './support/look.ts';
+import { Person } from './support/person.ts';
 
 const NAMES = 'Ada Ben Cem Dara Eli Fay Gus Hana Ivo Jun Kai'.split(' ');
 

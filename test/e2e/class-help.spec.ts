@@ -2,9 +2,9 @@
 import { CLASS_DEFAULTS } from '../support/class-state.ts';
 import { LiveInstructor, studentsAt } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { openInstructorLink, setSpeed } from './table/class.ts';
-import { lookAround } from './table/look.ts';
-import { Person } from './table/person.ts';
+import { openInstructorLink, setSpeed } from './support/class.ts';
+import { lookAround } from './support/look.ts';
+import { Person } from './support/person.ts';
 
 const steps = [
   { kind: 'arrive', minutes: null },

@@ -2,9 +2,9 @@
 import type { Browser, BrowserContextOptions, Page } from '@playwright/test';
 import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { planDiscussion, startVote, planOneGame, setSpeed, useClicker } from './table/class.ts';
-import { look, lookAround, NARROW, PHONE, type Looks } from './table/look.ts';
-import { variantsFor } from './table/sample.ts';
+import { planDiscussion, startVote, planOneGame, setSpeed, useClicker } from './support/class.ts';
+import { look, lookAround, NARROW, PHONE, type Looks } from './support/look.ts';
+import { variantsFor } from './support/sample.ts';
 
 const LIGHT = { locale: 'en-US', colorScheme: 'light' } as const;
 const LOOKS: readonly Looks[] = [

@@ -1,8 +1,8 @@
 /** From one meeting's exit ticket to practice, and to the opening of the next meeting. */
 import { LiveInstructor, LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { LAPTOP, look, PHONE } from './table/look.ts';
-import { laptopPicture } from './table/picture.ts';
+import { LAPTOP, look, PHONE } from './support/look.ts';
+import { laptopPicture } from './support/picture.ts';
 
 const NAMES = 'Ada Ben Cem Dara Eli Fay Gus Hana Ivo Jun Kai Lea'.split(' ');
 /** Every third student misses picking the time, and every fourth misses reporting. */

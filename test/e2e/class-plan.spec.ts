@@ -5,10 +5,10 @@ import type { Seat } from '../../shared/engine/game/seats.ts';
 import { LiveInstructor, LiveStudent } from '../support/live-class.ts';
 import { playRound } from '../support/live-round.ts';
 import { expect, test } from './fixtures.ts';
-import { attend, instructorAt, useClicker, openInstructorLink } from './table/class.ts';
-import { look, PHONE } from './table/look.ts';
-import type { Person } from './table/person.ts';
-import { variantsFor } from './table/sample.ts';
+import { attend, instructorAt, useClicker, openInstructorLink } from './support/class.ts';
+import { look, PHONE } from './support/look.ts';
+import type { Person } from './support/person.ts';
+import { variantsFor } from './support/sample.ts';
 
 const BROWSERS = 2;
 const SIMULATED = 40;

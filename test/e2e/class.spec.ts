@@ -5,9 +5,9 @@ import { judge } from '../../shared/engine/judge/judge.ts';
 import { PROTOCOLS } from '../../shared/protocols/registry.ts';
 import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { ask } from './table/officer.ts';
-import { Person } from './table/person.ts';
-import { attend, instructorAt, keepMessengersWalking } from './table/class.ts';
+import { ask } from './support/officer.ts';
+import { Person } from './support/person.ts';
+import { attend, instructorAt, keepMessengersWalking } from './support/class.ts';
 
 const NAMES = ['Ann', 'Bo', '王小明', 'Chen', 'Dina', 'Eli', 'Fay', 'Gus', 'Hana', 'Ivo', 'Jun', 'Kim'];
 /** Those whose pages are looked at. Programs sit where the others would. */

@@ -1,7 +1,7 @@
 /** A wrong answer's game, from the question to its replay and back. */
 import { generateQuestion } from '../../shared/protocols/paxos/questions/generate.ts';
 import { expect, test } from './fixtures.ts';
-import { look } from './table/look.ts';
+import { look } from './support/look.ts';
 
 /** A value of `Math.random` for which practice asks to adopt a reported time, and the option that ignores the report. */
 function adoption() {

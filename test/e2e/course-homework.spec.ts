@@ -1,7 +1,7 @@
 /** A chapter of the course and the instructor's own question, from the form to the gradebook. */
 import { expect, test } from './fixtures.ts';
-import { attend, instructorAt, confirmOption } from './table/class.ts';
-import { LAPTOP, look } from './table/look.ts';
+import { attend, instructorAt, confirmOption } from './support/class.ts';
+import { LAPTOP, look } from './support/look.ts';
 
 test('an instructor assigns the workshop, a lesson and a custom question, and a student does them', async ({
   page,

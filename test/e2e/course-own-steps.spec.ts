@@ -1,6 +1,6 @@
 /** The course's whole round, its argument and its summary. */
 import { expect, test } from './fixtures.ts';
-import { change, look, lookAround, LOOKS } from './table/look.ts';
+import { change, look, lookAround, LOOKS } from './support/look.ts';
 
 test.use({ viewport: { width: 390, height: 664 } });
 

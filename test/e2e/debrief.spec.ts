@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
-import { skipDawn } from './table/dawn.ts';
-import { look } from './table/look.ts';
-import { Person } from './table/person.ts';
-import { attend, instructorAt, setSpeed, useClicker, type Instructor } from './table/class.ts';
-import { fromMenu } from './table/replay.ts';
+import { skipDawn } from './support/dawn.ts';
+import { look } from './support/look.ts';
+import { Person } from './support/person.ts';
+import { attend, instructorAt, setSpeed, useClicker, type Instructor } from './support/class.ts';
+import { fromMenu } from './support/replay.ts';
 
 const PHONE = { viewport: { width: 360, height: 780 }, hasTouch: true } as const;
 

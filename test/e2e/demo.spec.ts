@@ -1,6 +1,6 @@
 /** The demo, which is also the manual's picture of a class. */
 import { expect, test } from './fixtures.ts';
-import { picture } from './table/picture.ts';
+import { picture } from './support/picture.ts';
 
 test.use({ locale: 'en-US', colorScheme: 'light', viewport: { width: 1280, height: 880 }, deviceScaleFactor: 1.5 });
 

@@ -1,7 +1,7 @@
 /** Where an instructor is on the dashboard: other tabs, going back and a reload lose nothing of it. */
 import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { instructorAt } from './table/class.ts';
+import { instructorAt } from './support/class.ts';
 
 test('the dashboard remembers its tab, open room and hidden outcomes, and Back leaves a room @ci', async ({
   page,

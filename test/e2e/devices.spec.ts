@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { besideDesk, instructorAt } from './table/class.ts';
+import { besideDesk, instructorAt } from './support/class.ts';
 
 const LANDSCAPE = { width: 740, height: 300 };
 

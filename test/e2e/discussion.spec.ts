@@ -3,8 +3,8 @@ import type { Page } from '@playwright/test';
 import { LiveInstructor, QUICK, studentsAt } from '../support/live-class.ts';
 import { promise } from '../support/live-round.ts';
 import { expect, test } from './fixtures.ts';
-import { look, lookAround } from './table/look.ts';
-import { picture } from './table/picture.ts';
+import { look, lookAround } from './support/look.ts';
+import { picture } from './support/picture.ts';
 
 /** The explanation, the rule, the verdict, the tallies and the names. The key is "Only 06:00". */
 const GIVEAWAYS =

@@ -1,7 +1,7 @@
 /** A link to a room or a class takes a name before the app has loaded, and the app keeps what was done. */
 import { LiveInstructor } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { Person } from './table/person.ts';
+import { Person } from './support/person.ts';
 
 async function classCode(baseURL) {
   const instructor = new LiveInstructor(baseURL, 'instructor');

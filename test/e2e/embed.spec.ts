@@ -2,8 +2,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import type { Page, TestInfo } from '@playwright/test';
 import { expect, NO_NETWORK, test } from './fixtures.ts';
-import { violations } from './table/axe.ts';
-import { serveFolder, serveSite, untilCached, type StaticHost } from './table/site.ts';
+import { violations } from './support/axe.ts';
+import { serveFolder, serveSite, untilCached, type StaticHost } from './support/site.ts';
 
 test.use({ locale: 'en-US', viewport: { width: 1280, height: 800 } });
 

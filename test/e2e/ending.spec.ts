@@ -2,11 +2,11 @@
 import { LivePlayer } from '../support/live-player.ts';
 import { settingsWith } from '../support/live-table.ts';
 import { expect, test } from './fixtures.ts';
-import { isWhollyInSight } from './table/in-sight.ts';
-import { endNow, startLesson } from './table/lesson.ts';
-import { change, look, NARROW } from './table/look.ts';
-import { Person } from './table/person.ts';
-import { IPHONE, takeOver } from './table/table.ts';
+import { isWhollyInSight } from './support/in-sight.ts';
+import { endNow, startLesson } from './support/lesson.ts';
+import { change, look, NARROW } from './support/look.ts';
+import { Person } from './support/person.ts';
+import { IPHONE, takeOver } from './support/table.ts';
 
 const PHONE = IPHONE.viewport;
 

@@ -1,16 +1,16 @@
 /** Each kind of ending, scene by scene, on a phone and on a laptop. `npm run screens -- endings` saves the pictures. */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { BattleTable, playBattle } from '../../bench/support/battle-table.ts';
-import { Commander } from '../../bench/support/commander.ts';
+import { BattleTable, playBattle } from '../../tools/bench/support/battle-table.ts';
+import { Commander } from '../../tools/bench/support/commander.ts';
 import { judgeRecord } from '../../shared/protocols/paxos/judge/judge.ts';
 import { readRecord } from '../../shared/protocols/paxos/play/record.ts';
 import { parseScene } from '../support/scene/parse.ts';
 import { playScene } from '../support/scene/play.ts';
 import { expect, test } from './fixtures.ts';
-import { openBarePage } from './table/bare-page.ts';
-import { overflowing } from './table/overflow.ts';
-import { coveredScenery } from './table/scenery.ts';
+import { openBarePage } from './support/bare-page.ts';
+import { overflowing } from './support/overflow.ts';
+import { coveredScenery } from './support/scenery.ts';
 
 const TWO = { P1: 'Ann', A2: 'Ben' };
 const SIX = { ...TWO, P2: 'Cat', P3: 'Dev', A1: 'Eve', A3: 'Maximilian' };

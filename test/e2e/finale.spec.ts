@@ -4,8 +4,8 @@ import { blankSavedWork } from '../../client/learning/workshop/stored-work.ts';
 import { examQuestions } from '../../client/protocols/paxos/course/exam.ts';
 import { CHOICES } from '../../shared/protocols/paxos/puzzles/design.ts';
 import { expect, test } from './fixtures.ts';
-import { check, PHONE } from './table/look.ts';
-import { picture } from './table/picture.ts';
+import { check, PHONE } from './support/look.ts';
+import { picture } from './support/picture.ts';
 
 test.use({ viewport: PHONE, locale: 'en-US' });
 

@@ -1,10 +1,10 @@
 /** The first screen of each lesson: its page, where the way in is in sight, and its table, with little on it. */
 import { ALL_LESSONS, LADDER } from '../support/built-in-lessons.ts';
 import { expect, test } from './fixtures.ts';
-import { inSight, isWhollyInSight, misfits } from './table/in-sight.ts';
-import { startLesson } from './table/lesson.ts';
-import { change, LAPTOP, NARROW } from './table/look.ts';
-import { variantsFor } from './table/sample.ts';
+import { inSight, isWhollyInSight, misfits } from './support/in-sight.ts';
+import { startLesson } from './support/lesson.ts';
+import { change, LAPTOP, NARROW } from './support/look.ts';
+import { variantsFor } from './support/sample.ts';
 
 const PHONE = { width: 390, height: 844 };
 const SMALL = { width: 360, height: 640 };

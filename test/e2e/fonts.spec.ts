@@ -1,6 +1,6 @@
 /** Names in other alphabets are drawn in the page's own faces, whose further files load only for them. */
 import { expect, test } from './fixtures.ts';
-import { goOffline, serveSite, untilCached } from './table/site.ts';
+import { goOffline, serveSite, untilCached } from './support/site.ts';
 
 const NAMES = 'Nguyễn Thị Hường, Łucja Wiśniewska, Şebnem Yılmaz, Čeněk, Γιώργος, Андрій Әлихан';
 const FURTHER = /latin-ext|vietnamese|greek|cyrillic/;

@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { unzipSync } from 'fflate';
 import { playedNight } from '../support/played-night.ts';
 import { expect, test } from './fixtures.ts';
-import { lookAround } from './table/look.ts';
-import { Person } from './table/person.ts';
-import { expiringLink, fromMenu } from './table/replay.ts';
+import { lookAround } from './support/look.ts';
+import { Person } from './support/person.ts';
+import { expiringLink, fromMenu } from './support/replay.ts';
 
 const fort = (page, number) => page.locator(`[data-fort="${number}"]`).filter({ visible: true });
 

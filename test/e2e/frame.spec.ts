@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { LivePlayer } from '../support/live-player.ts';
 import { expect, test } from './fixtures.ts';
-import { skipDawn } from './table/dawn.ts';
-import { Person } from './table/person.ts';
-import { fromMenu } from './table/replay.ts';
+import { skipDawn } from './support/dawn.ts';
+import { Person } from './support/person.ts';
+import { fromMenu } from './support/replay.ts';
 
 /** By the link that the host has sent. */
 async function followLink({ page, name }: Person, code: string): Promise<void> {

@@ -1,12 +1,12 @@
 /** Four friends play a set, watch its dawns together, and then take turns as the red army. */
 import { expect, test } from './fixtures.ts';
-import { playByTheRules } from './table/battle-player.ts';
-import { dawnOn, skipDawn } from './table/dawn.ts';
-import { callOff, verdictOn } from './table/lesson.ts';
-import { check, look } from './table/look.ts';
-import { Person } from './table/person.ts';
-import { coveredScenery } from './table/scenery.ts';
-import { IPHONE } from './table/table.ts';
+import { playByTheRules } from './support/battle-player.ts';
+import { dawnOn, skipDawn } from './support/dawn.ts';
+import { callOff, verdictOn } from './support/lesson.ts';
+import { check, look } from './support/look.ts';
+import { Person } from './support/person.ts';
+import { coveredScenery } from './support/scenery.ts';
+import { IPHONE } from './support/table.ts';
 
 const PHONE = { ...IPHONE, reducedMotion: 'no-preference', deviceScaleFactor: 1 } as const;
 const BATTLE_MS = 240_000;

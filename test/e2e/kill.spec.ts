@@ -7,9 +7,9 @@ import type { Acceptor } from '../../shared/engine/game/seats.ts';
 import { freePort } from '../../tools/free-port.ts';
 import { PATIENT_SERVER } from '../support/patience.ts';
 import { expect, NO_NETWORK, test as base } from './fixtures.ts';
-import { accept, preparePromise, promise } from './table/general.ts';
-import { announceOnly, ask, propose } from './table/officer.ts';
-import { endGame, goHome, judgedTwice, sitDown, sixPeople } from './table/table.ts';
+import { accept, preparePromise, promise } from './support/general.ts';
+import { announceOnly, ask, propose } from './support/officer.ts';
+import { endGame, goHome, judgedTwice, sitDown, sixPeople } from './support/table.ts';
 
 const ALL: readonly Acceptor[] = ['A1', 'A2', 'A3'];
 const ROOT = path.join(import.meta.dirname, '../..');

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { expect, NO_NETWORK, test } from './fixtures.ts';
-import { lookAround } from './table/look.ts';
+import { lookAround } from './support/look.ts';
 
 test.use({ locale: 'en-US' });
 

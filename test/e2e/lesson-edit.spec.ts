@@ -5,9 +5,9 @@ import { oneOfficer } from '../../shared/protocols/paxos/lessons/ladder/one-offi
 import type { Lesson } from '../../shared/learning/lessons/lesson.ts';
 import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { planOneGame } from './table/class.ts';
-import { lookAround, NARROW } from './table/look.ts';
-import { laptopPicture } from './table/picture.ts';
+import { planOneGame } from './support/class.ts';
+import { lookAround, NARROW } from './support/look.ts';
+import { laptopPicture } from './support/picture.ts';
 import { parseLesson } from '../../shared/protocols/paxos/lessons/files/parse.ts';
 
 const OWN: Lesson = { ...oneOfficer, id: 'our-own', title: { en: 'Our own lesson', zh: '我们自己的一课' } };

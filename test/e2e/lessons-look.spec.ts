@@ -1,7 +1,7 @@
 /** The pages of the lessons, each size and language in one of the themes; and the lesson without a seat. */
 import { expect, test } from './fixtures.ts';
-import { lookAround, NARROW } from './table/look.ts';
-import { laptopPicture } from './table/picture.ts';
+import { lookAround, NARROW } from './support/look.ts';
+import { laptopPicture } from './support/picture.ts';
 
 test.use(NARROW);
 

@@ -1,9 +1,9 @@
 import { expect, test } from './fixtures.ts';
 import { DAMAGED, FATAL, SOUND } from './records.ts';
-import { violations } from './table/axe.ts';
-import { skipDawn } from './table/dawn.ts';
-import { change, check, LAPTOP, lookAround, NARROW, PHONE, type Looks } from './table/look.ts';
-import { variantsFor } from './table/sample.ts';
+import { violations } from './support/axe.ts';
+import { skipDawn } from './support/dawn.ts';
+import { change, check, LAPTOP, lookAround, NARROW, PHONE, type Looks } from './support/look.ts';
+import { variantsFor } from './support/sample.ts';
 
 /** Each size in each language and theme. */
 const EVERY: readonly Looks[] = [PHONE, LAPTOP].flatMap((viewport) =>

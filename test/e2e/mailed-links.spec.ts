@@ -1,9 +1,9 @@
 /** Links that went through mail, and pages that were left open. */
 import { LiveInstructor } from '../support/live-class.ts';
 import { expect, NO_NETWORK, test } from './fixtures.ts';
-import { attend } from './table/class.ts';
-import { look } from './table/look.ts';
-import { serveSite } from './table/site.ts';
+import { attend } from './support/class.ts';
+import { look } from './support/look.ts';
+import { serveSite } from './support/site.ts';
 
 const PHONE = { width: 390, height: 664 };
 

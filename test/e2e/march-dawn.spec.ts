@@ -1,8 +1,8 @@
 /** A march from a friend's link to its finale, on the host's phone. Bots make the moves. */
 import { LivePlayer } from '../support/live-player.ts';
 import { expect, test } from './fixtures.ts';
-import { check } from './table/look.ts';
-import { IPHONE } from './table/table.ts';
+import { check } from './support/look.ts';
+import { IPHONE } from './support/table.ts';
 
 test.use({ viewport: IPHONE.viewport });
 

@@ -5,11 +5,11 @@ import { outline } from '../../shared/protocols/paxos/march/outline.ts';
 import { campaignSettings } from '../../shared/engine/room/campaign.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { expect, test } from './fixtures.ts';
-import { inSight, misfits, watchForShifts } from './table/in-sight.ts';
-import { change, check, lookAround } from './table/look.ts';
-import { Person } from './table/person.ts';
-import { IPHONE, takeOver } from './table/table.ts';
-import { picture } from './table/picture.ts';
+import { inSight, misfits, watchForShifts } from './support/in-sight.ts';
+import { change, check, lookAround } from './support/look.ts';
+import { Person } from './support/person.ts';
+import { IPHONE, takeOver } from './support/table.ts';
+import { picture } from './support/picture.ts';
 
 test.use({ viewport: IPHONE.viewport });
 

@@ -2,10 +2,10 @@
 import { honestBot } from '../../shared/protocols/paxos/play/bots/honest-bot.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { expect, test } from './fixtures.ts';
-import { playByTheRules } from './table/battle-player.ts';
-import { dawnOn } from './table/dawn.ts';
-import { change, lookAround } from './table/look.ts';
-import { Person } from './table/person.ts';
+import { playByTheRules } from './support/battle-player.ts';
+import { dawnOn } from './support/dawn.ts';
+import { change, lookAround } from './support/look.ts';
+import { Person } from './support/person.ts';
 
 const PHONE = { viewport: { width: 360, height: 664 }, locale: 'en-US', colorScheme: 'light' } as const;
 const NAMES = ['Ben', 'Catherine Montgomery', '王小明', 'Eve', 'Farid'];

@@ -3,9 +3,9 @@ import { newToken } from '../../server/system/random-ids.ts';
 import { paxos } from '../../shared/protocols/paxos/index.ts';
 import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { besideDesk, instructorAt } from './table/class.ts';
-import { change, LAPTOP, look, lookAround } from './table/look.ts';
-import { picture } from './table/picture.ts';
+import { besideDesk, instructorAt } from './support/class.ts';
+import { change, LAPTOP, look, lookAround } from './support/look.ts';
+import { picture } from './support/picture.ts';
 
 const NAMES = 'Ada Ben Cem Dara Eli Fay Gus Hana'.split(' ');
 const LIGHT = { viewport: LAPTOP, locale: 'en-US', colorScheme: 'light' } as const;

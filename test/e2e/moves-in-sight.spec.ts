@@ -1,7 +1,7 @@
 /** Every offered move is inside a small phone's screen, in every seat. seats/play.ts plays the games in the page. */
 import { seedsFrom } from '../support/seeds.ts';
 import { expect, test } from './fixtures.ts';
-import { openBarePage } from './table/bare-page.ts';
+import { openBarePage } from './support/bare-page.ts';
 
 // The seeds take these numbers of armies in turn, so the first two have the usual game and the largest.
 const UP_TO_FIVE = [3, 5, 4];

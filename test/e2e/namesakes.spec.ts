@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 import { LiveInstructor } from '../support/live-class.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { expect, test } from './fixtures.ts';
-import { look } from './table/look.ts';
+import { look } from './support/look.ts';
 
 test.use({ viewport: { width: 390, height: 844 } });
 

@@ -1,8 +1,8 @@
 /** Somebody who has never heard of Paxos, alone with a phone, in Chinese: from the first lesson to the end of the second. */
 import { expect, test } from './fixtures.ts';
-import { optionsOn, questionOn, recordGame, rightOption } from './table/lesson.ts';
-import { look } from './table/look.ts';
-import { Person } from './table/person.ts';
+import { optionsOn, questionOn, recordGame, rightOption } from './support/lesson.ts';
+import { look } from './support/look.ts';
+import { Person } from './support/person.ts';
 
 test.use({
   viewport: { width: 360, height: 780 },

@@ -7,8 +7,8 @@ import { outline } from '../../shared/protocols/paxos/outline.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { seatTable } from '../support/live-table.ts';
 import { expect, NO_NETWORK, test } from './fixtures.ts';
-import { check } from './table/look.ts';
-import { IPHONE, takeOver } from './table/table.ts';
+import { check } from './support/look.ts';
+import { IPHONE, takeOver } from './support/table.ts';
 
 const SCREENS = { phone: IPHONE, laptop: { viewport: { width: 1280, height: 800 } } };
 const NEEDED = '.seat :is(.name, .cell, .desk h2, .controls, .stamp, nav button), .secret';

@@ -3,8 +3,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parseAst } from 'vite';
 import { expect, NO_NETWORK, test } from './fixtures.ts';
-import { instructorAt } from './table/class.ts';
-import { Person } from './table/person.ts';
+import { instructorAt } from './support/class.ts';
+import { Person } from './support/person.ts';
 
 const SCRIPTS = path.join(import.meta.dirname, '../../dist/client/assets');
 

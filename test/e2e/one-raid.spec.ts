@@ -1,10 +1,10 @@
 /** The last lesson: one raid under each protocol, and then both replays side by side. */
 import { sameRaid } from '../../shared/protocols/paxos/lessons/ladder/same-raid.ts';
 import { expect, test } from './fixtures.ts';
-import { optionsOn, questionOn, recordGame, rightOption, startLesson, verdictOn } from './table/lesson.ts';
-import { lookAround } from './table/look.ts';
-import { Person } from './table/person.ts';
-import { RuleFollower } from './table/rule-follower.ts';
+import { optionsOn, questionOn, recordGame, rightOption, startLesson, verdictOn } from './support/lesson.ts';
+import { lookAround } from './support/look.ts';
+import { Person } from './support/person.ts';
+import { RuleFollower } from './support/rule-follower.ts';
 
 /** Names that survive minifying: from two-phase commit's rules, view and table, its lessons and its verdict. */
 const TWO_PHASE_COMMIT = ['sentBeforeRaid', 'Blocked, and right to wait', 'tpc_prompt_obey()', 'tpc_story_blocked()'];

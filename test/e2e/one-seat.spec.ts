@@ -1,6 +1,6 @@
 /** The course's last step on a phone. */
 import { expect, test } from './fixtures.ts';
-import { change, lookAround } from './table/look.ts';
+import { change, lookAround } from './support/look.ts';
 
 const PHONE = { viewport: { width: 390, height: 664 }, locale: 'en-US', colorScheme: 'light' } as const;
 

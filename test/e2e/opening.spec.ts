@@ -1,7 +1,7 @@
 /** The course's opening, and the other pages with one picture, on a phone with its browser bars showing. */
 import type { Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
-import { violations } from './table/axe.ts';
+import { violations } from './support/axe.ts';
 
 test.use({ viewport: { width: 390, height: 664 }, locale: 'en-US' });
 

@@ -7,8 +7,8 @@ import { isInstalled, onPath } from '../../tools/programs.ts';
 import { LiveStudent } from '../support/live-class.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { startServer } from '../support/live-server.ts';
-import { overflowing } from './table/overflow.ts';
-import { drive, type DrivenBrowser } from './table/webdriver.ts';
+import { overflowing } from './support/overflow.ts';
+import { drive, type DrivenBrowser } from './support/webdriver.ts';
 
 /** Runs before the page's own scripts, because WebDriver has no access to the console. The list outlives a navigation. */
 function watchForTrouble(): void {

@@ -6,9 +6,9 @@ import type { Page } from '@playwright/test';
 import { LESSONS } from '../support/built-in-lessons.ts';
 import { expect, test } from './fixtures.ts';
 import { DAMAGED, FATAL, SOUND } from './records.ts';
-import { change, NARROW, smallFields } from './table/look.ts';
-import { overflowing } from './table/overflow.ts';
-import { variantsFor } from './table/sample.ts';
+import { change, NARROW, smallFields } from './support/look.ts';
+import { overflowing } from './support/overflow.ts';
+import { variantsFor } from './support/sample.ts';
 
 const LOCALES = ['en-US', 'zh-CN'] as const;
 const RECORDS = Object.entries({ FATAL, SOUND, DAMAGED }).map(([name, text]) => ({

@@ -1,8 +1,8 @@
 /** An instructor adds their own material, goes back from every step, and passes the plan on to another class. */
 import type { Locator, Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
-import { attend, besideDesk, instructorAt, confirmOption } from './table/class.ts';
-import { LAPTOP, lookAround, LOOKS, PHONE } from './table/look.ts';
+import { attend, besideDesk, instructorAt, confirmOption } from './support/class.ts';
+import { LAPTOP, lookAround, LOOKS, PHONE } from './support/look.ts';
 
 const SLIDE = '# Quorums <b>overlap</b>\n\n```\nif (n < promised && x) reject<T>();\n```';
 const STEPS = [

@@ -3,8 +3,8 @@ import { campaignSettings } from '../../shared/engine/room/campaign.ts';
 import { outline } from '../../shared/protocols/paxos/outline.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { expect, test } from './fixtures.ts';
-import { lookAround, PHONE } from './table/look.ts';
-import { Person } from './table/person.ts';
+import { lookAround, PHONE } from './support/look.ts';
+import { Person } from './support/person.ts';
 
 test.use({ viewport: PHONE });
 

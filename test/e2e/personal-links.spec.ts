@@ -1,7 +1,7 @@
 /** One student on two devices and under two names. */
 import { expect, test } from './fixtures.ts';
-import { attend, besideDesk, instructorAt } from './table/class.ts';
-import { look } from './table/look.ts';
+import { attend, besideDesk, instructorAt } from './support/class.ts';
+import { look } from './support/look.ts';
 
 test('a personal link signs in on two devices, and a nickname is merged with a roster entry and unmerged @ci', async ({
   page,

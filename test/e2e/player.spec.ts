@@ -3,11 +3,11 @@ import path from 'node:path';
 import type { Page } from '@playwright/test';
 import { LivePlayer } from '../support/live-player.ts';
 import { expect, test } from './fixtures.ts';
-import { endBattle } from './table/dawn.ts';
-import { isWhollyInSight } from './table/in-sight.ts';
-import { endNow, startLesson } from './table/lesson.ts';
-import { Person } from './table/person.ts';
-import { expiringLink } from './table/replay.ts';
+import { endBattle } from './support/dawn.ts';
+import { isWhollyInSight } from './support/in-sight.ts';
+import { endNow, startLesson } from './support/lesson.ts';
+import { Person } from './support/person.ts';
+import { expiringLink } from './support/replay.ts';
 
 test.use({ locale: 'en-US', viewport: { width: 390, height: 664 } });
 

@@ -1,12 +1,12 @@
 /** A battle and a vote on lecture-hall Wi-Fi. Nobody reloads a page or presses anything twice. */
 import { expect, NO_NETWORK, test } from './fixtures.ts';
-import { skipDawn } from './table/dawn.ts';
-import { AccessPoint } from './table/access-point.ts';
-import { besideDesk, Instructor } from './table/class.ts';
-import { accept, preparePromise, promise, refuse } from './table/general.ts';
-import { announceOnly, ask, propose } from './table/officer.ts';
-import { Person } from './table/person.ts';
-import { IPHONE, judgedTwice } from './table/table.ts';
+import { skipDawn } from './support/dawn.ts';
+import { AccessPoint } from './support/access-point.ts';
+import { besideDesk, Instructor } from './support/class.ts';
+import { accept, preparePromise, promise, refuse } from './support/general.ts';
+import { announceOnly, ask, propose } from './support/officer.ts';
+import { Person } from './support/person.ts';
+import { IPHONE, judgedTwice } from './support/table.ts';
 
 const question = { text: 'Is a time chosen?', options: ['Certainly', 'Not yet'], answer: 0 };
 const STEPS = [{ kind: 'arrive' }, { kind: 'vote', question }].map((step) => ({ ...step, minutes: null }));

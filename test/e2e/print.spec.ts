@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
-import { endNow, startLesson } from './table/lesson.ts';
-import { variantsFor } from './table/sample.ts';
+import { endNow, startLesson } from './support/lesson.ts';
+import { variantsFor } from './support/sample.ts';
 
 const STUBBORN = readFileSync(path.join(import.meta.dirname, '../../examples/story-stubborn.jsonl'));
 /** A4 between its margins, in pixels. */

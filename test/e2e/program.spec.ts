@@ -5,8 +5,8 @@ import { generalBot } from '../../shared/protocols/paxos/play/bots/general-bot.t
 import { LivePlayer } from '../support/live-player.ts';
 import { settingsWith } from '../support/live-table.ts';
 import { expect, test } from './fixtures.ts';
-import { lookAround } from './table/look.ts';
-import { Person } from './table/person.ts';
+import { lookAround } from './support/look.ts';
+import { Person } from './support/person.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
 

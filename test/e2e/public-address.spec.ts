@@ -11,12 +11,12 @@ import { LiveStudent } from '../support/live-class.ts';
 import { PATIENT_SERVER } from '../support/patience.ts';
 import { CLI, readyAt } from '../support/server-process.ts';
 import { expect, NO_NETWORK, test as watched } from './fixtures.ts';
-import { besideDesk, instructorAt } from './table/class.ts';
-import { skipDawn } from './table/dawn.ts';
-import { LAPTOP, lookAround, LOOKS } from './table/look.ts';
-import { Person } from './table/person.ts';
-import { expiringLink } from './table/replay.ts';
-import { IPHONE } from './table/table.ts';
+import { besideDesk, instructorAt } from './support/class.ts';
+import { skipDawn } from './support/dawn.ts';
+import { LAPTOP, lookAround, LOOKS } from './support/look.ts';
+import { Person } from './support/person.ts';
+import { expiringLink } from './support/replay.ts';
+import { IPHONE } from './support/table.ts';
 
 const test = watched.extend({
   // eslint-disable-next-line no-empty-pattern

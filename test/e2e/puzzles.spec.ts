@@ -5,9 +5,9 @@ import { HEAD_STARTS, PUZZLE_IDS, PUZZLES, type PuzzleId } from '../../shared/pr
 import { shortestWin } from '../support/puzzles.ts';
 import { isLong } from '../support/seeds.ts';
 import { expect, test } from './fixtures.ts';
-import { check, lookAround } from './table/look.ts';
-import { goOffline, serveSite } from './table/site.ts';
-import { picture } from './table/picture.ts';
+import { check, lookAround } from './support/look.ts';
+import { goOffline, serveSite } from './support/site.ts';
+import { picture } from './support/picture.ts';
 
 test.use({ locale: 'en-US', viewport: { width: 390, height: 844 }, reducedMotion: 'reduce' });
 

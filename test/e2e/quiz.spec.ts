@@ -7,9 +7,9 @@ import { PAXOS_QUESTIONS } from '../support/class-state.ts';
 import { shortestWin } from '../support/puzzles.ts';
 import { LiveInstructor, LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { attend, besideDesk, instructorAt, confirmOption } from './table/class.ts';
-import { LAPTOP, look } from './table/look.ts';
-import { laptopPicture } from './table/picture.ts';
+import { attend, besideDesk, instructorAt, confirmOption } from './support/class.ts';
+import { LAPTOP, look } from './support/look.ts';
+import { laptopPicture } from './support/picture.ts';
 
 const PHONE = { viewport: { width: 390, height: 844 } };
 const KINDS = ['arrive', 'warm-up', 'ticket', 'end'] as const;

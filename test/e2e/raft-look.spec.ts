@@ -4,8 +4,8 @@ import { runSearch, searchForWin } from '../../shared/learning/puzzles/search.ts
 import { outline } from '../../shared/protocols/raft/outline.ts';
 import { puzzles, CORE_PUZZLE_IDS } from '../../shared/protocols/raft/puzzles.ts';
 import { expect, test } from './fixtures.ts';
-import { change, LAPTOP, look } from './table/look.ts';
-import { variantsFor } from './table/sample.ts';
+import { change, LAPTOP, look } from './support/look.ts';
+import { variantsFor } from './support/sample.ts';
 
 const SMALL = { width: 360, height: 640 };
 const LOOKS = [

@@ -1,5 +1,5 @@
 import { expect, test } from './fixtures.ts';
-import { look } from './table/look.ts';
+import { look } from './support/look.ts';
 
 test.use({ locale: 'en-US', viewport: { width: 390, height: 664 }, reducedMotion: 'reduce' });
 

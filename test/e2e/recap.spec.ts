@@ -1,7 +1,7 @@
 /** The replay of a whole meeting, from the demonstration to a debrief on the projector. */
 import { expect, test } from './fixtures.ts';
-import { change, lookAround, LOOKS } from './table/look.ts';
-import { picture } from './table/picture.ts';
+import { change, lookAround, LOOKS } from './support/look.ts';
+import { picture } from './support/picture.ts';
 
 test.use({ locale: 'en-US', colorScheme: 'light', viewport: { width: 1280, height: 840 }, deviceScaleFactor: 1.5 });
 

@@ -1,10 +1,10 @@
 /** The red army's lesson, played by a person alone: messengers are captured by hand until a minute has passed. */
 import type { Locator, Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
-import { startLesson, verdictOn } from './table/lesson.ts';
-import { look } from './table/look.ts';
-import { Person } from './table/person.ts';
-import { startOnStoppedClock } from './table/solo-clock.ts';
+import { startLesson, verdictOn } from './support/lesson.ts';
+import { look } from './support/look.ts';
+import { Person } from './support/person.ts';
+import { startOnStoppedClock } from './support/solo-clock.ts';
 
 test.use({ locale: 'en-US' });
 

@@ -1,7 +1,7 @@
 /** A student who commands the red army: sees who walks and lays hands on them, and never learns what they carry. */
 import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { attend, instructorAt, keepMessengersWalking } from './table/class.ts';
+import { attend, instructorAt, keepMessengersWalking } from './support/class.ts';
 
 const NAMES = ['Ann', 'Bo', 'Chen', 'Dina', 'Eli', 'Fay'];
 const NUMBER = 97;

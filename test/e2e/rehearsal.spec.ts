@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import { oneOfficer } from '../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { expect, test } from './fixtures.ts';
-import { attend, besideDesk, instructorAt } from './table/class.ts';
+import { attend, besideDesk, instructorAt } from './support/class.ts';
 
 test.use({ locale: 'en-US' });
 

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from './fixtures.ts';
-import { LAPTOP, lookAround, NARROW } from './table/look.ts';
-import { picture } from './table/picture.ts';
+import { LAPTOP, lookAround, NARROW } from './support/look.ts';
+import { picture } from './support/picture.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
 const STUBBORN = readFileSync(path.join(ROOT, 'examples/story-stubborn.jsonl'));

@@ -1,14 +1,14 @@
 /** The replay's layouts: nothing is clipped at any moment, and a phone reaches everything in one press. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { playBattle } from '../../bench/support/battle-table.ts';
+import { playBattle } from '../../tools/bench/support/battle-table.ts';
 import { RECORD_FORMAT } from '../../shared/engine/game/header.ts';
 import { writeRecord } from '../../shared/engine/game/record.ts';
 import { randomGame } from '../support/random-game.ts';
 import { expect, test } from './fixtures.ts';
-import { clippedAtEachMove } from './table/clipped.ts';
-import { LAPTOP, look } from './table/look.ts';
-import { picture } from './table/picture.ts';
+import { clippedAtEachMove } from './support/clipped.ts';
+import { LAPTOP, look } from './support/look.ts';
+import { picture } from './support/picture.ts';
 
 const PHONE = { width: 390, height: 664 };
 const SIZES = [{ width: 360, height: 640 }, PHONE, { width: 844, height: 390 }, { width: 768, height: 1024 }, LAPTOP];

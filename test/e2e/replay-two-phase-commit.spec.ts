@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from './fixtures.ts';
-import { lookAround } from './table/look.ts';
-import { Person } from './table/person.ts';
-import { expiringLink } from './table/replay.ts';
+import { lookAround } from './support/look.ts';
+import { Person } from './support/person.ts';
+import { expiringLink } from './support/replay.ts';
 
 const file = (name: string) => ({
   name: `${path.basename(name)}.jsonl`,

@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
 import { DAMAGED } from './records.ts';
-import { fromMenu } from './table/replay.ts';
+import { fromMenu } from './support/replay.ts';
 
 const example = (name: string) => readFileSync(path.join(import.meta.dirname, `../../examples/${name}.jsonl`), 'utf8');
 const file = (name: string, text: string) => ({ name, mimeType: 'application/jsonl', buffer: Buffer.from(text) });

@@ -7,9 +7,9 @@ import { LESSONS } from '../support/built-in-lessons.ts';
 import { isLong } from '../support/seeds.ts';
 import type { LessonRole } from '../../shared/learning/lessons/goals.ts';
 import { expect, test } from './fixtures.ts';
-import { endNow, optionsOn, recordGame, rightOption, startLesson, verdictOn } from './table/lesson.ts';
-import { Person } from './table/person.ts';
-import { RuleFollower } from './table/rule-follower.ts';
+import { endNow, optionsOn, recordGame, rightOption, startLesson, verdictOn } from './support/lesson.ts';
+import { Person } from './support/person.ts';
+import { RuleFollower } from './support/rule-follower.ts';
 
 test.use({ locale: 'en-US', viewport: { width: 390, height: 844 } });
 

@@ -2,9 +2,9 @@
 import { CLASS_DEFAULTS } from '../support/class-state.ts';
 import { instructorAt, studentsAt } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { attend } from './table/class.ts';
-import { skipDawn } from './table/dawn.ts';
-import { Person } from './table/person.ts';
+import { attend } from './support/class.ts';
+import { skipDawn } from './support/dawn.ts';
+import { Person } from './support/person.ts';
 
 test('a guest’s replay survives a reload, and the next battle recalls them from it or from a game forked from it @ci', async ({
   browser,

@@ -1,8 +1,8 @@
 /** The stubborn officer, played by a person in the saboteur's seat, with nothing but what the page offers. */
 import { expect, test } from './fixtures.ts';
-import { recordGame, rightOption, startLesson, verdictOn } from './table/lesson.ts';
-import { announce, ask, propose } from './table/officer.ts';
-import { Person } from './table/person.ts';
+import { recordGame, rightOption, startLesson, verdictOn } from './support/lesson.ts';
+import { announce, ask, propose } from './support/officer.ts';
+import { Person } from './support/person.ts';
 
 const NOT_TOLERATED = 'These rules are called Paxos.';
 

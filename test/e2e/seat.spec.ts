@@ -4,12 +4,12 @@ import { acceptorsOf, proposerOf, type Acceptor } from '../../shared/engine/game
 import { generalBot } from '../../shared/protocols/paxos/play/bots/general-bot.ts';
 import { seatTable, settingsWith, type LiveTable } from '../support/live-table.ts';
 import { expect, test } from './fixtures.ts';
-import { preparePromise, promise } from './table/general.ts';
-import { misfits } from './table/in-sight.ts';
-import { change, check } from './table/look.ts';
-import type { Person } from './table/person.ts';
-import { variantsFor } from './table/sample.ts';
-import { IPHONE, takeOver } from './table/table.ts';
+import { preparePromise, promise } from './support/general.ts';
+import { misfits } from './support/in-sight.ts';
+import { change, check } from './support/look.ts';
+import type { Person } from './support/person.ts';
+import { variantsFor } from './support/sample.ts';
+import { IPHONE, takeOver } from './support/table.ts';
 
 /** Two phones upright, and two on their sides. */
 const SIZES = [

@@ -1,8 +1,8 @@
 /** One name on a phone and on a laptop: the same student's, or a classmate's. */
 import { LiveInstructor } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { attend, besideDesk, confirmOption, instructorAt } from './table/class.ts';
-import { LAPTOP, look } from './table/look.ts';
+import { attend, besideDesk, confirmOption, instructorAt } from './support/class.ts';
+import { LAPTOP, look } from './support/look.ts';
 
 const PHONE = { width: 390, height: 664 };
 const HOMEWORK = {

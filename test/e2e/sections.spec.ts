@@ -1,8 +1,8 @@
 /** Two sections, from the roster to one column of the gradebook. */
 import { expect, test } from './fixtures.ts';
-import { attend, besideDesk, instructorAt, useClicker, confirmOption } from './table/class.ts';
-import { change, LAPTOP, look, lookAround } from './table/look.ts';
-import { picture } from './table/picture.ts';
+import { attend, besideDesk, instructorAt, useClicker, confirmOption } from './support/class.ts';
+import { change, LAPTOP, look, lookAround } from './support/look.ts';
+import { picture } from './support/picture.ts';
 
 test('a meeting is held for one section, with a guest from the other @picture', async ({ page, browser }) => {
   await page.setViewportSize(LAPTOP);

@@ -1,10 +1,10 @@
 /** Links to replays: made by whoever played or watched, opened by a stranger who has nothing else. */
 import type { Browser, Locator, Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
-import { skipDawn } from './table/dawn.ts';
-import { lookAround, NARROW } from './table/look.ts';
-import { Person } from './table/person.ts';
-import { expiringLink } from './table/replay.ts';
+import { skipDawn } from './support/dawn.ts';
+import { lookAround, NARROW } from './support/look.ts';
+import { Person } from './support/person.ts';
+import { expiringLink } from './support/replay.ts';
 
 /** A host who watches, a general, bots on all other seats, and a game that is over. */
 async function played(browser: Browser, host: Person): Promise<Person> {

@@ -15,7 +15,7 @@ import { PATIENT_SERVER } from '../support/patience.ts';
 import { newCluster } from '../support/postgres.ts';
 import { readyAt } from '../support/server-process.ts';
 import { expect, test as watched } from './fixtures.ts';
-import { lookAround, LOOKS } from './table/look.ts';
+import { lookAround, LOOKS } from './support/look.ts';
 
 const PEOPLE = {
   prof: verified('Prof Lamport', 'prof@staff.example.edu'),

@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { LiveInstructor } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { lookAround } from './table/look.ts';
+import { lookAround } from './support/look.ts';
 
 const press = (page, name) => page.getByRole('button', { name, exact: true }).click();
 

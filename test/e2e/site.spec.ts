@@ -5,12 +5,12 @@ import { LADDER } from '../support/built-in-lessons.ts';
 import type { Page } from '@playwright/test';
 import { CLI } from '../support/server-process.ts';
 import { expect, test } from './fixtures.ts';
-import { violations } from './table/axe.ts';
-import { recordGame } from './table/lesson.ts';
-import { Person } from './table/person.ts';
-import { RuleFollower } from './table/rule-follower.ts';
-import { goOffline, serveSite } from './table/site.ts';
-import { judgedTwice } from './table/table.ts';
+import { violations } from './support/axe.ts';
+import { recordGame } from './support/lesson.ts';
+import { Person } from './support/person.ts';
+import { RuleFollower } from './support/rule-follower.ts';
+import { goOffline, serveSite } from './support/site.ts';
+import { judgedTwice } from './support/table.ts';
 
 test.use({ locale: 'en-US', viewport: { width: 390, height: 844 } });
 

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { ANIMATIONS, EXECUTABLE, png, SCRIPTED_SVG } from '../support/pictures.ts';
 import { expect, test } from './fixtures.ts';
-import { instructorAt } from './table/class.ts';
+import { instructorAt } from './support/class.ts';
 
 async function pastePhoto(field: HTMLElement): Promise<void> {
   const canvas = new OffscreenCanvas(4032, 3024);

@@ -2,13 +2,13 @@
 import type { Page } from '@playwright/test';
 import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { promise } from './table/general.ts';
-import { optionsOn, startLesson } from './table/lesson.ts';
-import { heardOn, listen } from './table/listening.ts';
-import { attend, besideDesk, instructorAt, planDiscussion, startVote } from './table/class.ts';
-import { check, PHONE } from './table/look.ts';
-import { announce, ask, propose } from './table/officer.ts';
-import { Person } from './table/person.ts';
+import { promise } from './support/general.ts';
+import { optionsOn, startLesson } from './support/lesson.ts';
+import { heardOn, listen } from './support/listening.ts';
+import { attend, besideDesk, instructorAt, planDiscussion, startVote } from './support/class.ts';
+import { check, PHONE } from './support/look.ts';
+import { announce, ask, propose } from './support/officer.ts';
+import { Person } from './support/person.ts';
 
 test.use({ locale: 'en-US' });
 

@@ -2,10 +2,10 @@
 import { settingsWith } from '../support/live-table.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { expect, NO_NETWORK, test } from './fixtures.ts';
-import { lookAround, LOOKS, NARROW, PHONE } from './table/look.ts';
-import { read } from './table/officer.ts';
-import type { Person } from './table/person.ts';
-import { takeOver } from './table/table.ts';
+import { lookAround, LOOKS, NARROW, PHONE } from './support/look.ts';
+import { read } from './support/officer.ts';
+import type { Person } from './support/person.ts';
+import { takeOver } from './support/table.ts';
 
 const NAMES = { P1: 'Olga', P2: 'Omar', P3: 'Otto', A1: 'Ann', A2: 'Bo', A3: 'Cem' };
 

@@ -1,8 +1,8 @@
 /** An owner invites an assistant, whose change to a mark is signed, revokes the link, and deletes the class. */
 import { expect, test } from './fixtures.ts';
-import { besideDesk, instructorAt, openInstructorLink } from './table/class.ts';
-import { lookAround, LOOKS } from './table/look.ts';
-import { picture } from './table/picture.ts';
+import { besideDesk, instructorAt, openInstructorLink } from './support/class.ts';
+import { lookAround, LOOKS } from './support/look.ts';
+import { picture } from './support/picture.ts';
 
 test('an assistant marks their own section until the link is revoked @picture', async ({ page, context }) => {
   const { code } = await instructorAt(page);

@@ -2,9 +2,9 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { expect, NO_NETWORK, test } from './fixtures.ts';
-import { attend, besideDesk, instructorAt, confirmOption } from './table/class.ts';
-import { LAPTOP, look } from './table/look.ts';
-import { picture } from './table/picture.ts';
+import { attend, besideDesk, instructorAt, confirmOption } from './support/class.ts';
+import { LAPTOP, look } from './support/look.ts';
+import { picture } from './support/picture.ts';
 
 const PHONE = { viewport: { width: 390, height: 844 } };
 /** The shortest plan that gives marks. The other tests of a class play its games. */

@@ -1,6 +1,6 @@
 /** The switch for the textbook's terms, which the page fetches only when they are wanted. */
 import { expect, test } from './fixtures.ts';
-import { check, NARROW } from './table/look.ts';
+import { check, NARROW } from './support/look.ts';
 
 test.use({ ...NARROW, locale: 'en-US' });
 

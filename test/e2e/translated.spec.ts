@@ -1,9 +1,9 @@
 /** The page while the browser translates it: each text is taken out, and a <font> with other words is put there. */
 import type { Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
-import { skipDawn } from './table/dawn.ts';
-import { ask } from './table/officer.ts';
-import { Person } from './table/person.ts';
+import { skipDawn } from './support/dawn.ts';
+import { ask } from './support/officer.ts';
+import { Person } from './support/person.ts';
 
 /** As Chrome does it, whatever comes later included. The words stay the same, so that a test can find them. */
 async function translate(page: Page): Promise<void> {

@@ -2,10 +2,10 @@
 import path from 'node:path';
 import type { Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
-import { skipDawn } from './table/dawn.ts';
-import { propose } from './table/officer.ts';
-import { Person } from './table/person.ts';
-import { fromMenu } from './table/replay.ts';
+import { skipDawn } from './support/dawn.ts';
+import { propose } from './support/officer.ts';
+import { Person } from './support/person.ts';
+import { fromMenu } from './support/replay.ts';
 
 const STUBBORN = path.join(import.meta.dirname, '../../examples/story-stubborn.jsonl');
 

@@ -3,8 +3,8 @@ import { BATTLE_AGENDAS } from '../../shared/class/model/agenda.ts';
 import { CLASS_DEFAULTS } from '../support/class-state.ts';
 import { LiveInstructor } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { change, look, lookAround, LOOKS } from './table/look.ts';
-import { Person } from './table/person.ts';
+import { change, look, lookAround, LOOKS } from './support/look.ts';
+import { Person } from './support/person.ts';
 
 const PHONE = { viewport: { width: 390, height: 664 } };
 const stored = (page) => page.evaluate(() => JSON.stringify([{ ...localStorage }, { ...sessionStorage }]));

@@ -1,8 +1,8 @@
 /** An instructor edits the gradebook in a browser while a colleague changes it. */
 import { newToken } from '../../server/system/random-ids.ts';
 import { expect, test } from './fixtures.ts';
-import { besideDesk, instructorAt } from './table/class.ts';
-import { look } from './table/look.ts';
+import { besideDesk, instructorAt } from './support/class.ts';
+import { look } from './support/look.ts';
 
 test('neither a stale dialog nor a merge discards what a colleague entered', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });

@@ -2,13 +2,13 @@
 import { readFileSync } from 'node:fs';
 import { settingsWith } from '../support/live-table.ts';
 import { expect, test } from './fixtures.ts';
-import { inSight, watchForChores } from './table/in-sight.ts';
-import { optionsOn, startLesson, verdictOn } from './table/lesson.ts';
-import { change, look, LOOKS, lookAround } from './table/look.ts';
-import { Person } from './table/person.ts';
-import { goOffline, serveSite } from './table/site.ts';
-import { onPhones } from './table/table.ts';
-import { fromMenu } from './table/replay.ts';
+import { inSight, watchForChores } from './support/in-sight.ts';
+import { optionsOn, startLesson, verdictOn } from './support/lesson.ts';
+import { change, look, LOOKS, lookAround } from './support/look.ts';
+import { Person } from './support/person.ts';
+import { goOffline, serveSite } from './support/site.ts';
+import { onPhones } from './support/table.ts';
+import { fromMenu } from './support/replay.ts';
 
 const [ENGLISH] = LOOKS;
 

@@ -11,8 +11,8 @@ import { settingsWith } from '../support/live-table.ts';
 import { writeSite } from '../../server/commands/site.ts';
 import { readBuiltFiles } from '../../server/system/package-root.ts';
 import { expect, NO_NETWORK, test as base } from './fixtures.ts';
-import { Person } from './table/person.ts';
-import { goOffline, serveFolder, untilCached, type StaticHost } from './table/site.ts';
+import { Person } from './support/person.ts';
+import { goOffline, serveFolder, untilCached, type StaticHost } from './support/site.ts';
 
 const OLD_FILE = /status of 404.*\/assets\//;
 

@@ -1,7 +1,7 @@
 import { expect, test } from './fixtures.ts';
-import { besideDesk, instructorAt } from './table/class.ts';
-import { look } from './table/look.ts';
-import { picture } from './table/picture.ts';
+import { besideDesk, instructorAt } from './support/class.ts';
+import { look } from './support/look.ts';
+import { picture } from './support/picture.ts';
 
 test('lab marks are previewed, uploaded again without losing an override, renamed and removed @picture', async ({
   page,

@@ -1,8 +1,8 @@
 /** An instructor's tables and code keep their words whole: they scroll on a phone, and shrink on the projector. */
 import type { Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
-import { attend, besideDesk, instructorAt } from './table/class.ts';
-import { check, LAPTOP, PHONE } from './table/look.ts';
+import { attend, besideDesk, instructorAt } from './support/class.ts';
+import { check, LAPTOP, PHONE } from './support/look.ts';
 
 const TEXT = String.raw`What does $\bar{v}_{1} = \bar{v}_{2}$ tell you?
 

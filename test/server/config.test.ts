@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { configFrom } from '../../server/config.ts';
 
-const PASSED_BY_COMPOSE = parse(readFileSync('compose.settings.yaml', 'utf8')).services.server.environment;
+const PASSED_BY_COMPOSE = parse(readFileSync('deploy/compose.settings.yaml', 'utf8')).services.server.environment;
 
 function config(env) {
   const { trustsProxy, ...settings } = configFrom(env, '/');

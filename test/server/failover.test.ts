@@ -7,7 +7,7 @@ import path from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { pino } from 'pino';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { fakeClock } from '../../bench/support/fake-clock.ts';
+import { fakeClock } from '../../tools/bench/support/fake-clock.ts';
 import { LIMITS } from '../../server/limits/limits.ts';
 import { openPostgres } from '../../server/store/open-postgres.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';

@@ -42,7 +42,7 @@ test.runIf(isInstalled('Caddy'))(
     const options = ['admin off', 'skip_install_trust', 'default_bind 127.0.0.1', 'auto_https disable_redirects'];
     writeFileSync(
       path.join(folder, 'Caddyfile'),
-      `{\n${options.join('\n')}\n}\nimport ${path.join(ROOT, 'Caddyfile')}\n`,
+      `{\n${options.join('\n')}\n}\nimport ${path.join(ROOT, 'deploy/Caddyfile')}\n`,
     );
     const home = { HOME: folder, XDG_DATA_HOME: folder, XDG_CONFIG_HOME: folder };
     const caddy = spawn('caddy', ['run'], {

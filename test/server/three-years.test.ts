@@ -1,7 +1,7 @@
 /** A term on a data folder, opened again three years later. */
 import path from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { InProcessServer } from '../../bench/support/in-process-server.ts';
+import { InProcessServer } from '../../tools/bench/support/in-process-server.ts';
 import { LIMITS } from '../../server/limits/limits.ts';
 import { backUp, restoreBackup } from '../../server/store/backup.ts';
 import { heartbeatIn } from '../../server/store/heartbeat-file.ts';

@@ -12,7 +12,7 @@ import { seatsOf } from '../../shared/engine/game/seats.ts';
 import type { RoomSettings } from '../../shared/engine/room/settings.ts';
 import type { LogFrame } from '../../shared/wire/wire.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
-import type { FakeClock } from '../../bench/support/fake-clock.ts';
+import type { FakeClock } from '../../tools/bench/support/fake-clock.ts';
 import type { Protocols } from '../../shared/full-protocol.ts';
 
 /** What the page or a test takes of shared/host. */

@@ -1,5 +1,5 @@
 /** A night of the march in the engine alone, with each seat's log as it would be sent. */
-import { fakeClock } from '../../bench/support/fake-clock.ts';
+import { fakeClock } from '../../tools/bench/support/fake-clock.ts';
 import { sha256 } from '../../shared/engine/game/chance.ts';
 import { Dice } from '../../shared/engine/game/dice.ts';
 import { seatsOf } from '../../shared/engine/game/seats.ts';

@@ -1,5 +1,5 @@
 /** Time that passes at a live table: in steps, so that everybody acts and hears in between. */
-import type { FakeClock } from '../../bench/support/fake-clock.ts';
+import type { FakeClock } from '../../tools/bench/support/fake-clock.ts';
 import type { LivePlayer } from './live-player.ts';
 import { allHeard } from './live-return.ts';
 

@@ -1,4 +1,4 @@
-import { greyPng } from '../../bench/support/photo.ts';
+import { greyPng } from '../../tools/bench/support/photo.ts';
 import { readPicture, type UploadedPicture } from '../../shared/class/pictures.ts';
 
 /** One grey pixel, whatever size the header claims. */

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
-import { readMessages } from '../../messages/catalogue.ts';
+import { readMessages } from '../../tools/message-catalogue.ts';
 import { buildIfStale } from '../../tools/build.ts';
 
 const en = readMessages('en');

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { readLessonTexts, readMessages } from '../../messages/catalogue.ts';
+import { readLessonTexts, readMessages } from '../../tools/message-catalogue.ts';
 
 function folderWith(files: Readonly<Record<string, string>>): string {
   const root = mkdtempSync(path.join(tmpdir(), 'messages-'));

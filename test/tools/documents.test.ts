@@ -9,15 +9,14 @@ import { WIRE_VERSION } from '../../shared/wire/wire.ts';
 import { deadLinks } from '../support/dead-links.ts';
 
 const root = path.join(import.meta.dirname, '../..');
-const FOLDERS = ['bench', 'client', 'docs', 'examples', 'messages', 'server', 'shared', 'test', 'tools'];
+const FOLDERS = ['client', 'deploy', 'docs', 'examples', 'server', 'shared', 'test', 'tools'];
 const files = FOLDERS.flatMap((folder) =>
   readdirSync(path.join(root, folder), { recursive: true, encoding: 'utf8' }).map((file) => `/${folder}/${file}`),
 ).concat(readdirSync(root).map((file) => `/${file}`));
 const markdown = files.filter((file) => file.endsWith('.md'));
 const documents = markdown.filter((file) => file.startsWith('/docs/') || path.dirname(file) === '/');
 /** `folder/file.ts`, `file.ts` or `folder/`. A name that begins with a capital may be a placeholder. */
-const NAMED =
-  /`((?:[\w-]+\/)*[a-z][\w.-]*\.(?:ts|mjs|svelte)|(?:bench|client|server|shared|test|tools)\/[\w/-]*(?:\.md)?)`/g;
+const NAMED = /`((?:[\w-]+\/)*[a-z][\w.-]*\.(?:ts|mjs|svelte)|(?:client|server|shared|test|tools)\/[\w/-]*(?:\.md)?)`/g;
 
 test.each(documents)('every source file and folder that %s names exists', (document) => {
   const names = [...readFileSync(path.join(root, document), 'utf8').matchAll(NAMED)].map(([, name = '']) => name);
@@ -59,7 +58,7 @@ test('the last row of the releases table has the current format versions, and a 
 });
 
 test('SECURITY.md has the defaults of how long data is kept', () => {
-  const page = readFileSync(path.join(root, 'SECURITY.md'), 'utf8');
+  const page = readFileSync(path.join(root, 'docs/SECURITY.md'), 'utf8');
   const said = [...page.matchAll(/(\d+) days[^.]*\(`(\w+Days)`\)/g)].map(([, days, name = '']) => [name, Number(days)]);
   const { unfinishedDays, finishedDays, linkDays } = LIMITS;
   expect(Object.fromEntries(said)).toEqual({ unfinishedDays, finishedDays, linkDays });

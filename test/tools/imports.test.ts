@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { faultsIn, importsIn, importsOf } from '../../tools/imports.ts';
+import { faultsIn, importsIn, importsOf } from '../../tools/lint/imports.ts';
 
 const faultOf = (from, to) => faultsIn([[`${from}/a.ts`, `${to}/b.ts`]]).join();
 
 test('the source keeps to its layers, and no files import each other in a circle', () => {
-  const imports = importsIn('shared', 'client', 'server', 'tools', 'bench');
+  const imports = importsIn('shared', 'client', 'server', 'tools');
   expect(imports.length).toBeGreaterThan(5000);
   expect(faultsIn(imports)).toEqual([]);
 });

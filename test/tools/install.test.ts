@@ -109,7 +109,7 @@ test.runIf(existsSync(path.join(ROOT, '.git')))(
     const git = (...args: string[]) =>
       spawnSync('git', ['-c', 'core.autocrlf=true', ...args], { cwd: ROOT, encoding: 'latin1' }).stdout;
     const [crlf] = /(?<=^i\/crlf.*\t).*/m.exec(git('ls-files', '--eol', 'test/client'));
-    for (const file of ['.ci/run', 'SPEC.md', git('ls-files', 'test/conformance/scenarios').split('\n')[0], crlf])
+    for (const file of ['.ci/run', 'docs/SPEC.md', git('ls-files', 'test/conformance/scenarios').split('\n')[0], crlf])
       expect(git('cat-file', '--filters', `:${file}`), file).toBe(git('cat-file', 'blob', `:${file}`));
   },
 );

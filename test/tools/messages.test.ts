@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { PUZZLES as PAXOS_PUZZLES } from '../../shared/protocols/paxos/puzzles/puzzles.ts';
-import { readMessages } from '../../messages/catalogue.ts';
+import { readMessages } from '../../tools/message-catalogue.ts';
 import { DECISION_ACTS } from '../../shared/protocols/paxos/lessons/lesson.ts';
 import { MISCONCEPTIONS } from '../../shared/protocols/paxos/questions/concepts.ts';
 import { MISCONCEPTIONS as RAFT_MISCONCEPTIONS } from '../../shared/protocols/raft/concepts.ts';

@@ -43,7 +43,7 @@ test.each([
   ['server/store/sqlite-thread.ts', 'server/store/store-in-thread'],
   ['test/support/seeds.ts', 'shared/host/battle'],
   ['test/conformance/scenarios/story-crossing.scene', 'conformance/scenarios/scenes'],
-  ['messages/pages/en.json', 'tools/messages'],
+  ['shared/messages/pages/en.json', 'tools/messages'],
 ])('after a change to %s, npm run check runs test/%s', (source, name) => {
   const selected = testsFor([source]);
   expect(selected).toContain(`test/${name}.test.ts`);

@@ -1,7 +1,7 @@
 /** One word for each thing, in every message and lesson. docs/contributors/words.md has the terms. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { readLessonTexts, readMessages } from '../../messages/catalogue.ts';
+import { readLessonTexts, readMessages } from '../../tools/message-catalogue.ts';
 import { LESSON_TEXTS } from '../../tools/messages.ts';
 
 const en = readMessages('en');
@@ -105,16 +105,18 @@ test('Chinese has neither “时间时” nor a space after its punctuation', ()
 });
 
 test('Chinese gives the English name of a Paxos letter only to explain the term', () => {
-  const paxos = Object.entries(readMessages('zh', 'story', 'messages/protocols/paxos'));
+  const paxos = Object.entries(readMessages('zh', 'story', 'shared/messages/protocols/paxos'));
   const texts = paxos.flatMap(([key, text]) => (/^terms?_/.test(key) ? [] : text));
-  const lessons = readLessonTexts(LESSON_TEXTS, 'messages/protocols/paxos').map(({ story }) => story.zh);
+  const lessons = readLessonTexts(LESSON_TEXTS, 'shared/messages/protocols/paxos').map(({ story }) => story.zh);
   expect([...texts, ...lessons].filter((text) => /(?<!（)\b(prepare|commit)\b(?! \{)/.test(text))).toEqual([]);
 });
 
 test('two-phase commit’s Chinese has no English but proper names and the textbook’s terms in brackets', () => {
   const isAboutIt = (key) => /^(tpc_|(rule|remark|wrong_move)_T\d|def_|compare_|(lesson_)?goal_)/.test(key);
   const texts = Object.entries(zh).flatMap(([key, text]) => (isAboutIt(key) ? text : []));
-  const lessons = readLessonTexts(LESSON_TEXTS, 'messages/protocols/two-phase-commit').map(({ story }) => story.zh);
+  const lessons = readLessonTexts(LESSON_TEXTS, 'shared/messages/protocols/two-phase-commit').map(
+    ({ story }) => story.zh,
+  );
   const english = (text) =>
     /[a-z]{2}/i.test(text.replaceAll(/\{\w+(, \w+,)?|\w+ \{|（[a-z -]+）|Paxos|Google|Spanner/g, ''));
   expect([...texts, ...lessons].filter(english)).toEqual([]);

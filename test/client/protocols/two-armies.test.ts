@@ -1,7 +1,7 @@
 /** The smallest protocol in the real room page. It supplies only its title, its desk and the words for its letters. */
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
-import { fakeClock } from '../../../bench/support/fake-clock.ts';
+import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { Lazy } from '../../../client/platform/browser/lazy.svelte.ts';
 import { m } from '../../../client/platform/i18n/generated/messages.js';
 import { library } from '../../../client/replay/library/library.ts';

@@ -1,6 +1,6 @@
 /** The pages' real models and the server's real sessions, joined by poor lines, in simulated time. It needs fake timers. */
 import { expect, vi } from 'vitest';
-import { InProcessServer } from '../../../bench/support/in-process-server.ts';
+import { InProcessServer } from '../../../tools/bench/support/in-process-server.ts';
 import { ClassModel } from '../../../client/class/model/class-model.svelte.ts';
 import { RoomModel } from '../../../client/game/model/room-model.svelte.ts';
 import { Connection } from '../../../client/platform/net/connection.svelte.ts';

@@ -17,7 +17,7 @@ import type { Lesson } from '../../../shared/learning/lessons/lesson.ts';
 import { lessonRoomSettings } from '../../../shared/learning/lessons/settings-of.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
-import { fakeClock } from '../../../bench/support/fake-clock.ts';
+import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { testHost } from '../../support/host-table.ts';
 import { builtIn } from './lessons.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';

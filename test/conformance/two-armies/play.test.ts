@@ -1,7 +1,7 @@
 /** A protocol that no registry lists is handed to the real server, and played over a socket. */
 import * as v from 'valibot';
 import { expect, onTestFinished, test } from 'vitest';
-import { fakeClock } from '../../../bench/support/fake-clock.ts';
+import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { newToken } from '../../../server/system/random-ids.ts';
 import { CALM_VALLEY } from '../../../shared/engine/game/network.ts';
 import { writeRecord } from '../../../shared/engine/game/record.ts';

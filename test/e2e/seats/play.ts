@@ -4,7 +4,7 @@ import '../../../client/ui/styles/tokens.css';
 import '../../../client/ui/styles/base.css';
 import '../../../client/ui/styles/parts.css';
 import '../../../client/platform/i18n/preloaded.ts';
-import { fakeClock } from '../../../bench/support/fake-clock.ts';
+import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { LivePlayerGame } from '../../../client/game/model/live-player-game.svelte.ts';
 import { RedArmyGame } from '../../../client/game/model/red-army-game.svelte.ts';
 import RedTable from '../../../client/game/red-army/RedTable.svelte';

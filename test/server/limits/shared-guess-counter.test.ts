@@ -6,7 +6,7 @@ import { newRateLimits } from '../../../server/limits/rate-limiters.ts';
 import type { Clock } from '../../../shared/host/base/clock.ts';
 import { openPostgres } from '../../../server/store/open-postgres.ts';
 import { isInstalled } from '../../../tools/programs.ts';
-import { fakeClock } from '../../../bench/support/fake-clock.ts';
+import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { TEST_LIMITS } from '../../support/patience.ts';
 import { newDatabase } from '../../support/postgres.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fakeClock } from '../../../bench/support/fake-clock.ts';
+import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { ThrottleQueue, type Client } from '../../../server/limits/queueing-throttle.ts';
 
 const PAUSE_MS = 200;

@@ -1,6 +1,6 @@
 /** The lessons of two-phase commit on a real server: in a room, and as assignments. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { fakeClock, type FakeClock } from '../../../bench/support/fake-clock.ts';
+import { fakeClock, type FakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { newToken } from '../../../server/system/random-ids.ts';
 import { cuedQuestion } from '../../../shared/learning/lessons/scene-questions.ts';
 import { lessonRoomSettings } from '../../../shared/learning/lessons/settings-of.ts';

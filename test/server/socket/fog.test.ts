@@ -3,7 +3,7 @@ import type { Viewer, ViewEvent } from '../../../shared/engine/game/redact.ts';
 import { armyOf, isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import type { LogFrame } from '../../../shared/wire/wire.ts';
-import { fakeClock, type FakeClock } from '../../../bench/support/fake-clock.ts';
+import { fakeClock, type FakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { botMove } from '../../support/any-game.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { endAndRead, type LiveRecord } from '../../support/live-record.ts';

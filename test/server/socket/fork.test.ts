@@ -7,7 +7,7 @@ import { sessionIndexOf } from '../../../shared/protocols/paxos/replay/session-i
 import { perspectiveOf } from '../../../shared/engine/replay/perspective.ts';
 import { seatsOf } from '../../../shared/engine/game/seats.ts';
 import { exampleText } from '../../support/example-text.ts';
-import { fakeClock, type FakeClock } from '../../../bench/support/fake-clock.ts';
+import { fakeClock, type FakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { openFork, postFork, upTo } from '../../support/forking.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { endAndRead } from '../../support/live-record.ts';

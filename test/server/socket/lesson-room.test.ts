@@ -5,7 +5,7 @@ import type { LessonScript } from '../../../shared/protocols/paxos/lessons/scrip
 import type { LessonForPlayers } from '../../../shared/learning/lessons/for-players.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
-import { fakeClock, type FakeClock } from '../../../bench/support/fake-clock.ts';
+import { fakeClock, type FakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { endAndRead } from '../../support/live-record.ts';
 import { allHeard, comeBack } from '../../support/live-return.ts';

@@ -1,6 +1,6 @@
 /** Rooms of each protocol over the wire, and raids in them. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { fakeClock } from '../../../bench/support/fake-clock.ts';
+import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { newToken } from '../../../server/system/random-ids.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import { judgeText } from '../../../shared/engine/judge/judge.ts';

@@ -9,7 +9,7 @@ import { retryLesson } from '../../../shared/protocols/paxos/lessons/ladder/retr
 import { lessonRoomSettings } from '../../../shared/learning/lessons/settings-of.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
-import { fakeClock, type FakeClock } from '../../../bench/support/fake-clock.ts';
+import { fakeClock, type FakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { openFork } from '../../support/forking.ts';
 import { instructorAt, ONE_GAME, studentsAt } from '../../support/live-class.ts';
 import { LivePlayer } from '../../support/live-player.ts';

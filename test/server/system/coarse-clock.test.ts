@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fakeClock } from '../../../bench/support/fake-clock.ts';
+import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { coarseClock } from '../../../server/system/coarse-clock.ts';
 
 /** `timers` counts the system's timers that are set and not cancelled. */

@@ -8,7 +8,7 @@ import type { ClassCommand } from '../../../shared/class/model/class.ts';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
 import type { RequestName, Requests } from '../../../shared/wire/schemas.ts';
 import { eventually } from '../../support/eventually.ts';
-import { fakeClock } from '../../../bench/support/fake-clock.ts';
+import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { instructorAt, LiveStudent, ONE_GAME, studentsAt, type LiveInstructor } from '../../support/live-class.ts';
 import { listed } from '../../support/listed.ts';
 import type { LivePlayer } from '../../support/live-player.ts';

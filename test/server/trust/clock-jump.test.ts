@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
-import { fakeClock } from '../../../bench/support/fake-clock.ts';
+import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { endAndRead } from '../../support/live-record.ts';
 import { allHeard } from '../../support/live-return.ts';
 import { promise } from '../../support/live-round.ts';

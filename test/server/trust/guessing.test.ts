@@ -3,7 +3,7 @@ import { LIMITS } from '../../../server/limits/limits.ts';
 import { networkOf } from '../../../server/system/client-address.ts';
 import { newToken } from '../../../server/system/random-ids.ts';
 import { eventually } from '../../support/eventually.ts';
-import { fakeClock } from '../../../bench/support/fake-clock.ts';
+import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { instructorAt, LiveStudent } from '../../support/live-class.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { RawSocket, type RawAnswer } from '../../support/raw-socket.ts';

@@ -3,8 +3,8 @@ import { spawn } from 'node:child_process';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { HostileClient } from '../../../bench/support/hostile-client.ts';
-import { PlayingClass } from '../../../bench/support/playing-class.ts';
+import { HostileClient } from '../../../tools/bench/support/hostile-client.ts';
+import { PlayingClass } from '../../../tools/bench/support/playing-class.ts';
 import { LIMITS } from '../../../server/limits/limits.ts';
 import { SHARES } from '../../../shared/wire/shares.ts';
 import { PATIENCE_MS } from '../../support/patience.ts';
@@ -46,7 +46,7 @@ test('while a hostile client is served every kind of request, no move of a class
 test('under a lasting attack, memory and disk stay bounded, and no move of the class is refused', async () => {
   const { data, port, pid, playing } = await classOnSmallServer();
   // In its own process, so that it doesn't slow down the class's clients.
-  const args = ['tools/run.mjs', 'bench/hostile.ts', '--hostile', String(port), playing.code];
+  const args = ['tools/run.mjs', 'tools/bench/hostile.ts', '--hostile', String(port), playing.code];
   const hostile = spawn(process.execPath, args, { stdio: 'ignore' });
   onTestFinished(() => void hostile.kill('SIGKILL'));
   await playing.play(isLong ? 120 : 20, 1000);

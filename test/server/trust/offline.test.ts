@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { LIMITS } from '../../../server/limits/limits.ts';
 import { eventually } from '../../support/eventually.ts';
-import { fakeClock } from '../../../bench/support/fake-clock.ts';
+import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { comeBack, secondTab } from '../../support/live-return.ts';
 import { startServer } from '../../support/live-server.ts';

@@ -4,7 +4,7 @@ import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../shared/host/base/store.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import { eventually, metricAt } from '../../support/eventually.ts';
-import { fakeClock, type FakeClock } from '../../../bench/support/fake-clock.ts';
+import { fakeClock, type FakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { endAndRead } from '../../support/live-record.ts';
 import { allHeard, comeBack, wholeLog } from '../../support/live-return.ts';

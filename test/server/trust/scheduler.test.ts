@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { fakeClock } from '../../../bench/support/fake-clock.ts';
+import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { LIMITS } from '../../../server/limits/limits.ts';
 import { RequestQueue } from '../../../server/limits/request-queue.ts';
 import { newRateLimits } from '../../../server/limits/rate-limiters.ts';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { eventually } from '../../support/eventually.ts';
-import { fakeClock, type FakeClock } from '../../../bench/support/fake-clock.ts';
+import { fakeClock, type FakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { allHeard, wholeLog } from '../../support/live-return.ts';
 import { promise } from '../../support/live-round.ts';

@@ -8,7 +8,7 @@ import { honestBot } from '../../../shared/protocols/paxos/play/bots/honest-bot.
 import { judge } from '../../../shared/engine/judge/judge.ts';
 import { readRecord } from '../../../shared/protocols/paxos/play/record.ts';
 import { seatsOf, type Seat } from '../../../shared/engine/game/seats.ts';
-import { fakeClock } from '../../../bench/support/fake-clock.ts';
+import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { hostTable, type HostModule } from '../../support/host-table.ts';
 import { endAndRead } from '../../support/live-record.ts';

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { describe, expect, it } from 'vitest';
-import { Friend, gather, pass } from '../../../bench/support/friend.ts';
-import { SimulatedHost } from '../../../bench/support/simulated-host.ts';
+import { Friend, gather, pass } from '../../../tools/bench/support/friend.ts';
+import { SimulatedHost } from '../../../tools/bench/support/simulated-host.ts';
 import { isAcceptor, isProposer, seatsOf } from '../../../shared/engine/game/seats.ts';
 import { outline as march } from '../../../shared/protocols/paxos/march/outline.ts';
 import { accountOf } from '../../../shared/protocols/paxos/account/account.ts';

@@ -6,7 +6,7 @@ import type { LessonScript } from '../../../shared/protocols/paxos/lessons/scrip
 import { gameHeader } from '../../../shared/engine/room/settings.ts';
 import { newView, viewEvent } from '../../../shared/protocols/paxos/play/view.ts';
 import { botPolicy } from '../../../shared/protocols/paxos/room/bot-policy.ts';
-import { fakeClock } from '../../../bench/support/fake-clock.ts';
+import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { settingsWith } from '../../support/live-table.ts';
 import { scriptPolicy } from '../../../shared/protocols/paxos/lessons/scripts/hosting.ts';
 import { paxos } from '../../../shared/protocols/paxos/index.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { gather, pass, type Friend, type Habits } from '../../../bench/support/friend.ts';
-import { muster } from '../../../bench/support/marcher.ts';
-import { SimulatedHost } from '../../../bench/support/simulated-host.ts';
+import { gather, pass, type Friend, type Habits } from '../../../tools/bench/support/friend.ts';
+import { muster } from '../../../tools/bench/support/marcher.ts';
+import { SimulatedHost } from '../../../tools/bench/support/simulated-host.ts';
 import { CALM_VALLEY } from '../../../shared/engine/game/network.ts';
 import { countStars } from '../../../shared/engine/game/verdict.ts';
 import { campaignSettings, MAX_READY_WAIT_MS, READY_WAIT_MS } from '../../../shared/engine/room/campaign.ts';

@@ -7,7 +7,7 @@ import {
 } from '../../../shared/host/class/class-presence.ts';
 import type { Clock } from '../../../shared/host/base/clock.ts';
 import type { ClassView } from '../../../shared/wire/class-view.ts';
-import { fakeClock, type FakeClock } from '../../../bench/support/fake-clock.ts';
+import { fakeClock, type FakeClock } from '../../../tools/bench/support/fake-clock.ts';
 
 let clock: FakeClock;
 let hall: ClassPresence;

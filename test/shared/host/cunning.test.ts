@@ -6,8 +6,8 @@ import {
   lettersIn,
   longestSilence,
   secondsOf,
-} from '../../../bench/support/battle-figures.ts';
-import { BattleTable, MISCONCEPTIONS, playBattle } from '../../../bench/support/battle-table.ts';
+} from '../../../tools/bench/support/battle-figures.ts';
+import { BattleTable, MISCONCEPTIONS, playBattle } from '../../../tools/bench/support/battle-table.ts';
 import { Dice } from '../../../shared/engine/game/dice.ts';
 import { evolve, newGame, newRedactor } from '../../../shared/engine/game/evolve.ts';
 import { acceptorsOf, isAcceptor, seatsOf } from '../../../shared/engine/game/seats.ts';

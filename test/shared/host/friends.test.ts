@@ -1,8 +1,8 @@
 /** What pages ask for among friends, on the real host: drawn sets, a friend as the red army, predictions and standing orders. */
 import { describe, expect, it } from 'vitest';
-import { featsOf, gameIn, isParted, MOMENTS, predictionsIn } from '../../../bench/support/battle-figures.ts';
-import { BattleTable } from '../../../bench/support/battle-table.ts';
-import { Commander, TACTICS } from '../../../bench/support/commander.ts';
+import { featsOf, gameIn, isParted, MOMENTS, predictionsIn } from '../../../tools/bench/support/battle-figures.ts';
+import { BattleTable } from '../../../tools/bench/support/battle-table.ts';
+import { Commander, TACTICS } from '../../../tools/bench/support/commander.ts';
 import { actingSeatOf } from '../../../shared/class/marks/acts-spreadsheet.ts';
 import { isProposer } from '../../../shared/engine/game/seats.ts';
 import { friendsSettings } from '../../../shared/engine/room/battle.ts';

@@ -3,7 +3,7 @@ import { IdempotentRequests } from '../../../shared/host/base/idempotent-request
 import { newToken } from '../../../server/system/random-ids.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
-import { fakeClock } from '../../../bench/support/fake-clock.ts';
+import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { startServer } from '../../support/live-server.ts';
 

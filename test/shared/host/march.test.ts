@@ -1,7 +1,7 @@
 /** Marches on the real host, in simulated time. */
 import { expect, test } from 'vitest';
-import { march, muster } from '../../../bench/support/marcher.ts';
-import { SimulatedHost } from '../../../bench/support/simulated-host.ts';
+import { march, muster } from '../../../tools/bench/support/marcher.ts';
+import { SimulatedHost } from '../../../tools/bench/support/simulated-host.ts';
 import { nextMarchMove } from '../../../shared/protocols/paxos/march/bots.ts';
 import { outline } from '../../../shared/protocols/paxos/march/outline.ts';
 import { campaignSettings } from '../../../shared/engine/room/campaign.ts';

@@ -1,9 +1,9 @@
 /** A match among friends on the real host: who commands, how a turn is timed, and what the defenders can't gain. */
 import { describe, expect, it } from 'vitest';
-import { majoritiesIn } from '../../../bench/support/battle-figures.ts';
-import { BattleTable } from '../../../bench/support/battle-table.ts';
-import { Commander } from '../../../bench/support/commander.ts';
-import { Friend } from '../../../bench/support/friend.ts';
+import { majoritiesIn } from '../../../tools/bench/support/battle-figures.ts';
+import { BattleTable } from '../../../tools/bench/support/battle-table.ts';
+import { Commander } from '../../../tools/bench/support/commander.ts';
+import { Friend } from '../../../tools/bench/support/friend.ts';
 import { isAcceptor, isProposer } from '../../../shared/engine/game/seats.ts';
 import { friendsSettings } from '../../../shared/engine/room/battle.ts';
 import { outline } from '../../../shared/protocols/paxos/outline.ts';

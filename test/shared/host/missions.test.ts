@@ -6,7 +6,7 @@ import { isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
 import { READY_WAIT_MS } from '../../../shared/engine/room/campaign.ts';
 import type { RoomCommand } from '../../../shared/engine/room/commands.ts';
 import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
-import { SimulatedHost } from '../../../bench/support/simulated-host.ts';
+import { SimulatedHost } from '../../../tools/bench/support/simulated-host.ts';
 import { prngOf } from '../../support/prng.ts';
 import { ROOM_DEFAULTS } from '../../../shared/protocols/paxos/room/settings.ts';
 

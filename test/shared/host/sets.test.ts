@@ -1,7 +1,7 @@
 /** Sets of four battles on the real host: the tricks, the parts that go round, the score and programs. */
 import { describe, expect, it } from 'vitest';
-import * as figures from '../../../bench/support/battle-figures.ts';
-import { BattleTable } from '../../../bench/support/battle-table.ts';
+import * as figures from '../../../tools/bench/support/battle-figures.ts';
+import { BattleTable } from '../../../tools/bench/support/battle-table.ts';
 import { accountOf } from '../../../shared/protocols/paxos/account/account.ts';
 import { dawnSummaryOf } from '../../../shared/protocols/paxos/account/dawn.ts';
 import { creditsIn } from '../../../shared/protocols/paxos/account/feats.ts';

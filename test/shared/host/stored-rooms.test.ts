@@ -1,7 +1,7 @@
 /** Rooms whose logs an earlier release wrote, in modes that are no longer played. */
 import { expect, test } from 'vitest';
-import { pass } from '../../../bench/support/friend.ts';
-import { SimulatedHost } from '../../../bench/support/simulated-host.ts';
+import { pass } from '../../../tools/bench/support/friend.ts';
+import { SimulatedHost } from '../../../tools/bench/support/simulated-host.ts';
 import { campaignSettings } from '../../../shared/engine/room/campaign.ts';
 import { gameHeader } from '../../../shared/engine/room/settings.ts';
 import { roomStream, sessionStream } from '../../../shared/host/base/stream-names.ts';

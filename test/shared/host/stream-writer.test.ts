@@ -7,7 +7,7 @@ import { StreamWriter } from '../../../shared/host/base/stream-writer.ts';
 import type { Refused } from '../../../shared/wire/refusal.ts';
 import { LIMITS } from '../../../server/limits/limits.ts';
 import { eventually } from '../../support/eventually.ts';
-import { fakeClock } from '../../../bench/support/fake-clock.ts';
+import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { moodyStore } from '../../support/moody-store.ts';
 
 interface Said {

@@ -1,6 +1,6 @@
 /** A room whose host has gone. */
 import { expect, test } from 'vitest';
-import { SimulatedHost } from '../../../bench/support/simulated-host.ts';
+import { SimulatedHost } from '../../../tools/bench/support/simulated-host.ts';
 import { campaignSettings } from '../../../shared/engine/room/campaign.ts';
 import { outline as march } from '../../../shared/protocols/paxos/march/outline.ts';
 import { ROOM_DEFAULTS } from '../../../shared/protocols/paxos/room/settings.ts';

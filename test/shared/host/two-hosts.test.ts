@@ -11,7 +11,7 @@ import type { Room } from '../../../shared/host/room/room.ts';
 import { sha256 } from '../../../shared/engine/game/chance.ts';
 import type { GameEvent } from '../../../shared/protocols/paxos/play/events.ts';
 import { LIMITS } from '../../../server/limits/limits.ts';
-import { fakeClock } from '../../../bench/support/fake-clock.ts';
+import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { settingsWith } from '../../support/live-table.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 

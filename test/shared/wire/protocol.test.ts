@@ -74,7 +74,9 @@ describe('refusals', () => {
   });
 
   test('every code that the client has a message for is listed, except "offline"', () => {
-    const messages = JSON.parse(readFileSync(path.join(root, 'messages/ui/words/errors/en.json'), 'utf8')) as object;
+    const messages = JSON.parse(
+      readFileSync(path.join(root, 'shared/messages/ui/words/errors/en.json'), 'utf8'),
+    ) as object;
     const known = Object.keys(messages).flatMap((key) => /^refusal_(.*)$/.exec(key)?.[1]?.replaceAll('_', '-') ?? []);
     expect(known.length).toBeGreaterThan(50);
     expect(known.filter((code) => !codes.includes(code))).toEqual(['offline']);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { growthOf, type Sample } from '../../../bench/support/growth.ts';
+import { growthOf, type Sample } from '../../../tools/bench/support/growth.ts';
 
 /** Games of all ages take turns on a machine that is up to five times slower in one round than in another. */
 function samples(costAt: (age: number) => number): readonly Sample[] {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { targetLines } from '../../../bench/support/targets.ts';
+import { targetLines } from '../../../tools/bench/support/targets.ts';
 
 const verdictOf = (path, target) =>
   targetLines({ drops: 0, seats: { P1: { ms: 40 }, A2: { ms: 60 } } }, { [path]: { ...target, about: 'Why.' } })[0];

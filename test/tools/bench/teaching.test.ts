@@ -1,6 +1,6 @@
 /** A small simulated class, from arrival to homework. `bench -- teaching` measures larger ones. */
 import { expect, test } from 'vitest';
-import { teachClass } from '../../../bench/support/simulated-class.ts';
+import { teachClass } from '../../../tools/bench/support/simulated-class.ts';
 
 test('in a simulated class, a student who understands gets higher marks than one who guesses, relies on help or idles', async () => {
   const students = await teachClass(['correct', 'guesser', 'help-only', 'idle', 'choosing', 'leaves'], 'small', 20);

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Params } from '../../../../messages/format.ts';
+  import type { Params } from '../../../../shared/messages/format.ts';
   import { ruleOfFault } from '../../../../shared/protocols/raft/programs/faults.ts';
   import { narrateMoves, explainFault, type LabTranslator } from '../../../../shared/protocols/raft/programs/story.ts';
   import type { Trial } from '../../../../shared/protocols/raft/programs/trial.ts';

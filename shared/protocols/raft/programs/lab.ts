@@ -1,7 +1,7 @@
 /** Raft's lab: how a failure is scored, and what `check` prints about it. */
 import compile from 'icu-minify/compile';
-import { formatMessage, type Params } from '../../../../messages/format.ts';
-import english from '../../../../messages/protocols/raft/lab/en.json' with { type: 'json' };
+import { formatMessage, type Params } from '../../../messages/format.ts';
+import english from '../../../messages/protocols/raft/lab/en.json' with { type: 'json' };
 import type { Observer } from '../../../learning/lab/breakdown.ts';
 import { explainIgnored } from '../../../learning/lab/ignored-fields.ts';
 import type { Lab, Role } from '../../../learning/lab/role.ts';

@@ -1,6 +1,6 @@
 /** Who is listed as idle in each kind of game, when one player never moves and the others play correctly. */
 import { expect, test } from 'vitest';
-import { fakeClock } from '../../../../bench/support/fake-clock.ts';
+import { fakeClock } from '../../../../tools/bench/support/fake-clock.ts';
 import { studentStatuses } from '../../../../client/class/rooms/people.ts';
 import { updateSummary, newSummaryFold, roomSummaryOf } from '../../../../client/class/rooms/room-summary.ts';
 import { newWatchedGame, watchEvent } from '../../../../shared/engine/diagram/watched-game.ts';

@@ -1,7 +1,7 @@
 /** What the dawn of a battle or a scene tells each player. */
 import { beforeEach, describe, expect, test } from 'vitest';
-import { gather, pass } from '../../../../bench/support/friend.ts';
-import { SimulatedHost } from '../../../../bench/support/simulated-host.ts';
+import { gather, pass } from '../../../../tools/bench/support/friend.ts';
+import { SimulatedHost } from '../../../../tools/bench/support/simulated-host.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import { narrationOf } from '../../../../client/protocols/paxos/desk/narration.ts';
 import * as words from '../../../../client/protocols/paxos/judge/dawn-words.ts';

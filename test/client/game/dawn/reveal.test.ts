@@ -1,9 +1,9 @@
 /** The reveal that every page plays at a battle's dawn, and what it says of a friend's moves. */
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { BattleTable } from '../../../../bench/support/battle-table.ts';
-import { Commander } from '../../../../bench/support/commander.ts';
-import { gather, pass } from '../../../../bench/support/friend.ts';
-import { SimulatedHost } from '../../../../bench/support/simulated-host.ts';
+import { BattleTable } from '../../../../tools/bench/support/battle-table.ts';
+import { Commander } from '../../../../tools/bench/support/commander.ts';
+import { gather, pass } from '../../../../tools/bench/support/friend.ts';
+import { SimulatedHost } from '../../../../tools/bench/support/simulated-host.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import {
   dawnCaptionsOf,

@@ -4,7 +4,7 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import { WORKSHOP_TASKS } from '../../../../client/protocols/paxos/workshop/kit.ts';
 import GlossaryPage from '../../../../client/pages/GlossaryPage.svelte';
-import { readMessages } from '../../../../messages/catalogue.ts';
+import { readMessages } from '../../../../tools/message-catalogue.ts';
 import { FIRST_TRACK, trackWith, type Item } from '../../../../shared/learning/course/course.ts';
 import { ALL_LESSONS } from '../../../support/built-in-lessons.ts';
 

@@ -10,7 +10,7 @@ import { progress } from '../../../../client/learning/progress/progress.svelte.t
 import LessonsPage from '../../../../client/pages/LessonsPage.svelte';
 import QuietTerm from '../../../../client/protocols/raft/course/QuietTerm.svelte';
 import RaftAndPaxos from '../../../../client/protocols/raft/course/RaftAndPaxos.svelte';
-import { readMessages } from '../../../../messages/catalogue.ts';
+import { readMessages } from '../../../../tools/message-catalogue.ts';
 import { FIRST_TRACK, trackProgressOf, trackWith } from '../../../../shared/learning/course/course.ts';
 import { CORE_PUZZLE_IDS } from '../../../../shared/protocols/raft/puzzles.ts';
 

@@ -6,7 +6,7 @@ import { PuzzleAttack } from '../../../../client/learning/puzzles/attempt.svelte
 import { PuzzleRun } from '../../../../client/learning/puzzles/puzzle-run.svelte.ts';
 import SceneBoard from '../../../../client/learning/puzzles/SceneBoard.svelte';
 import kit from '../../../../client/protocols/raft/puzzles/kit.ts';
-import { readMessages } from '../../../../messages/catalogue.ts';
+import { readMessages } from '../../../../tools/message-catalogue.ts';
 import { runSearch, searchForWin } from '../../../../shared/learning/puzzles/search.ts';
 import { attackChallenge, storedAttack } from '../../../../shared/protocols/raft/attacks.ts';
 import { CHOICES, RAFT } from '../../../../shared/protocols/raft/design.ts';

@@ -11,7 +11,7 @@ import { gapOfLine } from '../../../../client/learning/workshop/kit.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import kit from '../../../../client/protocols/raft/puzzles/kit.ts';
 import { raftWorkshopKit, raftWorkshopTask } from '../../../../client/protocols/raft/workshop/kit.ts';
-import { readMessages } from '../../../../messages/catalogue.ts';
+import { readMessages } from '../../../../tools/message-catalogue.ts';
 import { Dice } from '../../../../shared/engine/game/dice.ts';
 import { trackWith } from '../../../../shared/learning/course/course.ts';
 import { solvesPuzzle } from '../../../../shared/learning/puzzles/puzzles.ts';

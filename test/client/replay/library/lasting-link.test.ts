@@ -4,7 +4,7 @@ import { deflateSync } from 'fflate';
 import { Marked } from 'marked';
 import { inflateRawSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
-import { playBattle } from '../../../../bench/support/battle-table.ts';
+import { playBattle } from '../../../../tools/bench/support/battle-table.ts';
 import { openLinkedGame, openLinkedSelection } from '../../../../client/pages/board/open-link.ts';
 import { isPlayableProtocol } from '../../../../client/protocol.ts';
 import { OFFERED_PROTOCOLS } from '../../../../client/protocols/registry.ts';

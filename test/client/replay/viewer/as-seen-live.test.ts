@@ -2,7 +2,7 @@
 import { cleanup } from '@testing-library/svelte';
 import { flushSync } from 'svelte';
 import { afterEach, expect, test } from 'vitest';
-import { playBattle } from '../../../../bench/support/battle-table.ts';
+import { playBattle } from '../../../../tools/bench/support/battle-table.ts';
 import Desk from '../../../../client/protocols/paxos/desk/Desk.svelte';
 import { anonymise } from '../../../../client/replay/library/share/anonymise.ts';
 import { writeRecord } from '../../../../shared/engine/game/record.ts';

@@ -2,7 +2,7 @@
 import { cleanup, fireEvent, screen } from '@testing-library/svelte';
 import { flushSync } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { playBattle } from '../../../../bench/support/battle-table.ts';
+import { playBattle } from '../../../../tools/bench/support/battle-table.ts';
 import { RECORD_FORMAT } from '../../../../shared/engine/game/header.ts';
 import { writeRecord } from '../../../../shared/engine/game/record.ts';
 import { perspectiveOf } from '../../../../shared/engine/replay/perspective.ts';

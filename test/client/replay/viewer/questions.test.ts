@@ -1,6 +1,6 @@
 /** "What if?": the questions that a replay offers, and the titles of the lines that answer them. */
 import { afterEach, expect, test } from 'vitest';
-import { playBattle } from '../../../../bench/support/battle-table.ts';
+import { playBattle } from '../../../../tools/bench/support/battle-table.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import { sideLineQuestion } from '../../../../client/replay/viewer/questions.ts';
 import { WhatIfSuggester } from '../../../../client/replay/viewer/suggester.ts';

@@ -14,7 +14,7 @@ import { pictureOf } from '../../../../shared/engine/diagram/picture.ts';
 import { wholeViewport } from '../../../../shared/engine/diagram/viewport.ts';
 import { drawn, exampleGame } from '../../../support/witnessed-game.ts';
 import { exampleSession } from '../../support/replays.ts';
-import { longRecord } from '../../../../bench/support/long-record.ts';
+import { longRecord } from '../../../../tools/bench/support/long-record.ts';
 
 const replay = { index: exampleSession('story-crossing').index, seq: 0, moment: 0 };
 const long = { ...replay, index: paxos.replay.index(longRecord(1000)) };

@@ -1,6 +1,6 @@
 /** One room of a class goes from night to night, with simulated students over the wire. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openSimulatedClass } from '../../../../bench/support/simulated-class.ts';
+import { openSimulatedClass } from '../../../../tools/bench/support/simulated-class.ts';
 
 const STEPS = ['arrive', 'missions', 'discuss', 'missions', 'ticket'].map((kind) => ({ kind, minutes: null }));
 const HABITS = ['correct', 'correct', 'correct', 'correct', 'correct', 'guesser'];

@@ -1,6 +1,6 @@
 /** A class of simulated students goes back and forth through its agenda on a real server. */
 import { expect, onTestFinished, test } from 'vitest';
-import { openSimulatedClass } from '../../../../bench/support/simulated-class.ts';
+import { openSimulatedClass } from '../../../../tools/bench/support/simulated-class.ts';
 
 const HABITS = ['correct', 'correct', 'correct', 'correct', 'correct', 'guesser'];
 

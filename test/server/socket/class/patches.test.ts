@@ -1,6 +1,6 @@
 /** Two dashboards watch the same class: one is sent whole views, and the other patches. */
 import { expect, test } from 'vitest';
-import { InProcessServer, type Line } from '../../../../bench/support/in-process-server.ts';
+import { InProcessServer, type Line } from '../../../../tools/bench/support/in-process-server.ts';
 import { newToken } from '../../../../server/system/random-ids.ts';
 import type { ClassCommand } from '../../../../shared/class/model/class.ts';
 import { isTeachable } from '../../../../shared/class/protocol.ts';

@@ -1,6 +1,6 @@
 /** Following and projecting attempts at a meeting's puzzle. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { openSimulatedClass } from '../../../../bench/support/simulated-class.ts';
+import { openSimulatedClass } from '../../../../tools/bench/support/simulated-class.ts';
 import { shortestSolution } from '../../../../shared/learning/puzzles/puzzles.ts';
 import { ALL_PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 

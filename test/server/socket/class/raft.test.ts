@@ -1,6 +1,6 @@
 /** The prepared Raft class, with simulated students over the wire. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openSimulatedClass } from '../../../../bench/support/simulated-class.ts';
+import { openSimulatedClass } from '../../../../tools/bench/support/simulated-class.ts';
 import { AGENDAS, minutesOf, presetAgendas } from '../../../../shared/class/model/agenda.ts';
 import { questionSet } from '../../../../shared/class/state/assignments.ts';
 import { outline } from '../../../../shared/protocols/raft/outline.ts';

@@ -1,6 +1,6 @@
 /** How a student takes their work to another device without the instructor: by a code, a personal link or a campus account. */
 import { describe, expect, test } from 'vitest';
-import { fakeClock } from '../../../../bench/support/fake-clock.ts';
+import { fakeClock } from '../../../../tools/bench/support/fake-clock.ts';
 import { newToken } from '../../../../server/system/random-ids.ts';
 import { MARKING_SCHEME } from '../../../../shared/class/model/marks.ts';
 import { withDevices } from '../../../../shared/class/students/devices.ts';

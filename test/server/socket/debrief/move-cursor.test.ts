@@ -3,7 +3,7 @@ import { moveCursor, type DebriefAccess } from '../../../../server/socket/handle
 import { DebriefPresenter } from '../../../../shared/host/base/debrief-presenter.ts';
 import type { Refused } from '../../../../shared/wire/refusal.ts';
 import type { DebriefCursor } from '../../../../shared/wire/debrief.ts';
-import { fakeClock } from '../../../../bench/support/fake-clock.ts';
+import { fakeClock } from '../../../../tools/bench/support/fake-clock.ts';
 
 const at = (session: string): DebriefCursor => ({ session, seq: 1, at: 0, eyes: 'all' });
 

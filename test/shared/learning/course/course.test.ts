@@ -62,7 +62,7 @@ describe('the estimated minutes', () => {
     const { minutesLeft } = trackProgressOf(FIRST_TRACK, () => false);
     for (const [file, words] of [
       ['README.md', `core path of about ${minutesLeft} minutes`],
-      ['README.zh.md', `主线约 ${minutesLeft} 分钟`],
+      ['docs/README.zh.md', `主线约 ${minutesLeft} 分钟`],
       ...TRACKS.map((track) => [
         'docs/players/course.md',
         `track=${track.id}\` | ${trackProgressOf(track, () => false).minutesLeft} |`,

@@ -47,7 +47,7 @@ describe('the text of a built-in lesson', () => {
     },
   );
 
-  const spec = readFileSync(path.join(import.meta.dirname, '../../../../SPEC.md'), 'utf8');
+  const spec = readFileSync(path.join(import.meta.dirname, '../../../../docs/SPEC.md'), 'utf8');
   /** Where SPEC.md says what it means. */
   const places: Readonly<Record<Exclude<Citation, (typeof RULES)[number]['id']>, RegExp>> = {
     quorum: /A \*\*quorum\*\* is any/,

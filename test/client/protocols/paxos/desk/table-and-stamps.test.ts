@@ -1,7 +1,7 @@
 /** In battles on the real host, officers tap correct stamps at random, and so often overlook a proof. */
 import { afterAll, describe, expect, test } from 'vitest';
-import { BattleTable } from '../../../../../bench/support/battle-table.ts';
-import { Commander, TACTICS } from '../../../../../bench/support/commander.ts';
+import { BattleTable } from '../../../../../tools/bench/support/battle-table.ts';
+import { Commander, TACTICS } from '../../../../../tools/bench/support/commander.ts';
 import { LocalDeskActions } from '../../../../../client/protocols/paxos/desk/asides.svelte.ts';
 import { hasOrdered } from '../../../../../client/protocols/paxos/desk/officer.ts';
 import { deskPromptOf } from '../../../../../client/protocols/paxos/desk/prompt.ts';

@@ -1,6 +1,6 @@
 /** What dawn claims about a player's move is checked against the side line's record, as the judge reads it from text. */
 import { describe, expect, test } from 'vitest';
-import { playBattle } from '../../../../../bench/support/battle-table.ts';
+import { playBattle } from '../../../../../tools/bench/support/battle-table.ts';
 import { seatsOf } from '../../../../../shared/engine/game/seats.ts';
 import { perspectiveOf } from '../../../../../shared/engine/replay/perspective.ts';
 import { keyMoveIn, loneAttackRisk } from '../../../../../shared/protocols/paxos/account/own-move.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { readMessages } from '../../../../../messages/catalogue.ts';
+import { readMessages } from '../../../../../tools/message-catalogue.ts';
 import type { PlayerCommand } from '../../../../../shared/protocols/paxos/play/commands.ts';
 import { hintsOn } from '../../../../../shared/protocols/paxos/play/help.ts';
 import { HINT_SENTENCES, type Hint } from '../../../../../shared/protocols/paxos/play/hint.ts';

@@ -1,6 +1,6 @@
 /** Side lines of every kind of game, checked as the judge reads them from their files. */
 import { describe, expect, test } from 'vitest';
-import { playBattle } from '../../../../../bench/support/battle-table.ts';
+import { playBattle } from '../../../../../tools/bench/support/battle-table.ts';
 import { RECORD_FORMAT } from '../../../../../shared/engine/game/header.ts';
 import { writeRecord } from '../../../../../shared/engine/game/record.ts';
 import { isProposer, seatsOf } from '../../../../../shared/engine/game/seats.ts';

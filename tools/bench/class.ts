@@ -1,0 +1,129 @@
+/**
+ * npm run --silent bench -- class [--students N] [--seconds N] [--busy] [--beside CHECKOUT]
+ *
+ * A class joins from one address, plays battles and goes on to a discussion, under the server's default limits. Prints
+ * tables, then one line of JSON.
+ *
+ * The stages last until everyone has joined (`atOnce`), has a battle (`start`), has played for `--seconds` (`play`), until the
+ * dashboard has the shortlist (`discuss`), and until everyone has the first question (`ask`) and has voted (`vote`). `small` has the
+ * same for a class of 40. `--busy` puts five busy processes on the server's core.
+ */
+import { parseArgs } from 'node:util';
+import { LIMITS } from '../../server/limits/limits.ts';
+import { BATTLE_AGENDAS } from '../../shared/class/model/agenda.ts';
+import { buildIfStale } from '../build.ts';
+import { ROOT } from '../command.ts';
+import { FullHall } from './support/full-hall.ts';
+import { keepCoreBusy, requireBuilt, startCheckout } from './support/server-process.ts';
+import { rounded } from './support/speed.ts';
+import { temporaryFolders } from './support/temporary-folders.ts';
+import { report, type Targets } from './support/targets.ts';
+
+const TARGETS: Targets = {
+  'atOnce.allInSeconds': {
+    most: 10,
+    about: 'Until everyone has joined. After ten seconds, a student would reload the page.',
+  },
+  'start.seconds': {
+    most: 5,
+    about: 'Until everyone has a battle. An instructor needs about five seconds to say what comes next.',
+  },
+  'discuss.shortlistMs': {
+    most: 5000,
+    about: 'Until every game is marked and the dashboard has the shortlist, for the same reason.',
+  },
+  joinGrowth: {
+    most: 5,
+    about: 'The bytes sent while 400 join gradually, relative to 100. In step with the class, it would be 4.',
+  },
+  drops: { most: 0, about: 'Connections that were lost, also with --busy.' },
+  peakMB: { most: 400, about: 'The server’s highest resident memory.' },
+};
+
+const { values } = parseArgs({
+  options: {
+    students: { type: 'string' },
+    seconds: { type: 'string', default: '180' },
+    busy: { type: 'boolean', default: false },
+    beside: { type: 'string' },
+  },
+});
+const STUDENTS = Number(values.students ?? LIMITS.students);
+const SECONDS = Number(values.seconds);
+const SMALL_CLASS = 40;
+const BUSY_PROCESSES = 5;
+/** In a gradual join, this many students arrive in a second. */
+const ARRIVALS = 400 / 30;
+
+if (![STUDENTS, SECONDS].every((number) => Number.isInteger(number) && number >= 1) || STUDENTS > LIMITS.students) {
+  console.error(`--students takes a whole number from 1 to ${LIMITS.students}, and --seconds one from 1.`);
+  process.exit(2);
+}
+
+const newFolder = temporaryFolders('bench-class-');
+
+/** Returns a function that runs `use` on a new server of this checkout. */
+function hallsIn(checkout: string) {
+  return async <Figures>(use: (hall: FullHall) => Promise<Figures>): Promise<Figures> => {
+    const { server, version } = await startCheckout(checkout, { DATA: newFolder() });
+    const stopBusy = keepCoreBusy(values.busy ? BUSY_PROCESSES : 0);
+    const hall = new FullHall(server, version, BATTLE_AGENDAS.free);
+    try {
+      return await use(hall);
+    } finally {
+      stopBusy();
+      hall.close();
+      await server.stop();
+    }
+  };
+}
+
+/** Prints a stage's figures as soon as it is over. */
+async function shown<Figures>(name: string, stage: Promise<Figures>): Promise<Figures> {
+  const figures = await stage;
+  console.table({ [name]: figures });
+  return figures;
+}
+
+const meeting = (title: string, students: number) => async (hall: FullHall) => {
+  console.log(`${title}, ${students} students`);
+  return {
+    atOnce: await shown('atOnce', hall.join(students, 0)),
+    start: await shown('start', hall.start()),
+    play: await shown('play', hall.play(SECONDS)),
+    discuss: await shown('discuss', hall.discuss()),
+    ask: await shown('ask', hall.ask()),
+    vote: await shown('vote', hall.vote()),
+    drops: hall.drops,
+    peakMB: Math.round(hall.server.memory('VmHWM') / 1024),
+  };
+};
+
+/** The bytes that are sent while 400 students join gradually, relative to 100 who come at the same pace. */
+async function joinGrowthIn(inHall: ReturnType<typeof hallsIn>) {
+  const bytesFor = (students: number) => inHall((hall) => hall.bytesToJoin(students, students / ARRIVALS));
+  const few = await bytesFor(100);
+  const many = await bytesFor(400);
+  return { joinMB: { 100: rounded(few / 1e6), 400: rounded(many / 1e6) }, joinGrowth: rounded(many / few) };
+}
+
+if (values.beside !== undefined) requireBuilt(values.beside);
+const inOther = values.beside === undefined ? null : hallsIn(values.beside);
+await buildIfStale();
+const inOurs = hallsIn(ROOT);
+
+const others = values.students === undefined && {
+  overHalfAMinute: await inOurs((hall) => shown('overHalfAMinute', hall.join(STUDENTS, 30))),
+  ...(await shown('joinGrowth', joinGrowthIn(inOurs))),
+  small: await inOurs(meeting('This checkout', SMALL_CLASS)),
+};
+const ours = await inOurs(meeting('This checkout', STUDENTS));
+const beside = await inOther?.(meeting('Beside it', STUDENTS));
+const ratios = beside && {
+  joinPerBeside: rounded(ours.atOnce.serverCpuMs / beside.atOnce.serverCpuMs),
+  startPerBeside: rounded(ours.start.serverCpuMs / beside.start.serverCpuMs),
+  playPerBeside: rounded(ours.play.serverCpuMs / beside.play.serverCpuMs),
+  discussPerBeside: rounded(ours.discuss.serverCpuMs / beside.discuss.serverCpuMs),
+};
+report({ busy: values.busy, ...ours, ...ratios, ...others, beside }, TARGETS);
+process.exit(0);

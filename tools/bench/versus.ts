@@ -1,0 +1,124 @@
+/**
+ * npm run --silent bench -- versus [GAMES] [SLOWNESS]
+ *
+ * Simulated friends take turns to command the red army, and the others play correctly. Each size of group plays this many games
+ * against each tactic, and then matches between a good commander and random ones. Prints a table of the red army's wins, then one line of JSON.
+ *
+ * A commander needs 1.5 s to react. Officers resend a request after 20 s of silence, and an announcement after 12 s. Four tactics
+ * strike at the reply that would complete a majority, and the fifth moves at random. `repeated` counts turns that are played again,
+ * although nobody cheats.
+ */
+import { isAcceptor } from '../../shared/engine/game/seats.ts';
+import { isParted, majoritiesIn, secondsOf } from './support/battle-figures.ts';
+import { BattleTable } from './support/battle-table.ts';
+import { Commander, TACTICS, type Tactic } from './support/commander.ts';
+import { report, type Targets } from './support/targets.ts';
+
+const TARGETS: Targets = {
+  best: {
+    least: 0.3,
+    most: 0.5,
+    about: 'The red army’s share of the wins with its best tactic. Five seconds on a deadline can move it by 0.2.',
+  },
+  random: { most: 0.15, about: 'The same with random moves.' },
+  parted: { most: 0, about: 'Games in which armies attack at different times.' },
+  personInMajority: {
+    least: 0.85,
+    about: 'Officers’ majorities that include a person’s reply, in the group where that is rarest.',
+  },
+  beatsRandom: { least: 0.8, about: 'Matches in which a good commander finishes above a given random one.' },
+};
+
+const [GAMES = 48, slowness = 1] = process.argv.slice(2).map(Number);
+const GROUPS = [2, 3, 4, 5, 6];
+/** A room's friends sit down in this order. */
+const SEATS = ['P1', 'A2', 'P3', 'A1', 'P2', 'A3'] as const;
+
+/** A room of friends, and a function that plays its next turn with the tactic of whoever commands. */
+async function openRoom(seed: string, size: number, tacticOf: (member: string) => Tactic) {
+  let commander: Commander | undefined;
+  const table = await BattleTable.open({
+    seed,
+    seats: SEATS.slice(0, size),
+    slowness,
+    settings: { versus: true },
+    command: (event, friend) => commander?.see(event, friend),
+  });
+  async function playTurn() {
+    await table.world.settle();
+    commander = new Commander(tacticOf(table.friends[0]?.view?.versus?.next ?? ''), 3, table.world);
+    return table.playVersus();
+  }
+  return { table, playTurn };
+}
+
+async function gamesOf(size: number, tactic: Tactic) {
+  const { table, playTurn } = await openRoom(`versus ${size}`, size, () => tactic);
+  const games = [];
+  for (let i = 0; i < GAMES; i += 1) {
+    const battle = await playTurn();
+    const { versus, match, chairs } = table.room.state;
+    const hasGeneral = [...chairs].some(([seat, { member }]) => isAcceptor(seat) && member !== null);
+    games.push({
+      size,
+      tactic,
+      isRedsWin: versus?.winner === 'red',
+      isParted: isParted(battle),
+      isRepeated: match?.turns.at(-1)?.counts === false,
+      majorities: hasGeneral ? majoritiesIn(battle) : [],
+      seconds: secondsOf(battle),
+    });
+  }
+  await table.world.host.stop();
+  return games;
+}
+
+/** For each match: whether the commander with this tactic finished above the next player, who moves at random like the rest. */
+async function matchesOf(size: number, tactic: Tactic): Promise<boolean[]> {
+  const { table, playTurn } = await openRoom(`match ${size}`, size, (member) => (member === 'm1' ? tactic : 'random'));
+  const results = [];
+  while (results.length < GAMES / 2) {
+    await playTurn();
+    const { ladder = [], isOver = false } = table.friends[0]?.view?.versus?.match ?? {};
+    const placeOf = (member: string): number => ladder.find((rung) => rung.member === member)?.place ?? NaN;
+    if (isOver) results.push(placeOf('m1') < placeOf('m2'));
+  }
+  await table.world.host.stop();
+  return results;
+}
+
+const games: Awaited<ReturnType<typeof gamesOf>> = [];
+for (const size of GROUPS) for (const tactic of TACTICS) games.push(...(await gamesOf(size, tactic)));
+
+const share = (values: readonly boolean[]): number =>
+  Math.round((100 * values.filter(Boolean).length) / values.length) / 100;
+const median = (values: readonly number[]): number =>
+  Math.round(values.toSorted((a, b) => a - b)[values.length >> 1] ?? NaN);
+
+function figuresOf(some: typeof games): Record<string, number> {
+  const wins = TACTICS.map((tactic) => share(some.flatMap((one) => (one.tactic === tactic ? one.isRedsWin : []))));
+  return {
+    ...Object.fromEntries(TACTICS.map((tactic, i) => [tactic, wins[i] ?? NaN])),
+    best: Math.max(...wins),
+    parted: share(some.map((one) => one.isParted)),
+    repeated: share(some.map((one) => one.isRepeated)),
+    personInMajority: share(some.flatMap((one) => one.majorities)),
+    medianS: median(some.map(({ seconds }) => seconds)),
+  };
+}
+
+const overall = figuresOf(games);
+const bestTactic = TACTICS.find((tactic) => overall[tactic] === overall['best']) ?? TACTICS[0];
+const groups: Record<number, Record<string, number>> = {};
+const matches: boolean[] = [];
+for (const size of GROUPS) {
+  const played = await matchesOf(size, bestTactic);
+  matches.push(...played);
+  groups[size] = { ...figuresOf(games.filter((one) => one.size === size)), beatsRandom: share(played) };
+}
+
+// Two people have no general, and so no figure.
+const inMajority = Object.values(groups).map((group) => group['personInMajority'] ?? NaN);
+const all = { ...overall, personInMajority: Math.min(...inMajority.filter(isFinite)), beatsRandom: share(matches) };
+console.table({ ...groups, all });
+report({ games: GAMES, ...all, groups }, TARGETS);

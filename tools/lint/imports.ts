@@ -1,0 +1,80 @@
+/** Checks every import against layers.js, and looks for circles. Types, `import()` and components count as imports. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { posix as path } from 'node:path';
+import { ENTRY_POINTS, LAB_USERS, LAYERS } from './layers.js';
+import { ROOT } from '../command.ts';
+
+export type Import = readonly [from: string, to: string];
+
+/** A worker's URL doesn't count, because it brings none of the worker's code. */
+export function importsOf(file: string, text: string): readonly Import[] {
+  return [...text.matchAll(/\b(?:from|import)\s*\(?\s*['"](\.[^'"?]+)(?=['"]|\?(?!worker&url))/g)].map(
+    ([, to = '']) => [file, path.join(path.dirname(file), to)],
+  );
+}
+
+export function importsIn(...trees: readonly string[]): readonly Import[] {
+  return trees
+    .flatMap((tree) =>
+      readdirSync(`${ROOT}/${tree}`, { recursive: true, encoding: 'utf8' }).map(
+        (file) => `${tree}/${file.replaceAll('\\', '/')}`,
+      ),
+    )
+    .filter((file) => /\.(ts|svelte)$/.test(file) && !file.includes('/generated/'))
+    .flatMap((file) => importsOf(file, readFileSync(`${ROOT}/${file}`, 'utf8')));
+}
+
+/** A file that lies directly in a layered folder, such as `client/protocol.ts`, joins its layers and belongs to none. */
+function againstLayers([from, to]: Import): string | undefined {
+  const own = path.dirname(from).split('/');
+  const other = path.dirname(to).split('/');
+  const depth = own.findIndex((name, i) => name !== other[i]);
+  const names = [own[depth], other[depth]];
+  const order = (LAYERS as Record<string, string>)[own.slice(0, depth).join('/') || '.'];
+  if (order === undefined || names.some((name) => [undefined, '.'].includes(name))) return undefined;
+  const [above = -1, below = -1] = names.map((name = '') =>
+    order.split(' < ').findIndex((layer) => layer === '*' || layer.split(' ').includes(name)),
+  );
+  if (above < 0 || below < 0) return `Add ${names[above < 0 ? 0 : 1]} to layers.js.`;
+  return above > below ? undefined : `In layers.js, ${names[0]} is not above ${names[1]}.`;
+}
+
+function intoProtocol([from, to]: Import): string | undefined {
+  const [own, other] = [from, to].map((file) => /^\w+\/protocols\/([^/]+)/.exec(file)?.[1]);
+  const isFree =
+    !/^(client|server|shared)\//.test(from) ||
+    own === 'registry.ts' ||
+    own === 'labs.ts' ||
+    (other === 'labs.ts' && LAB_USERS.some((one) => from.startsWith(one)));
+  if (other === undefined || own === other || isFree || ENTRY_POINTS.some((one) => from.startsWith(one)))
+    return undefined;
+  return 'Only an entry point reaches a protocol. Elsewhere, take it as an argument.';
+}
+
+/** Every import that leads back to where it began, between the things that `nodeOf` names. */
+function circlesIn(imports: readonly Import[], nodeOf: (file: string) => string): readonly Import[] {
+  const edges = imports.filter(([from, to]) => nodeOf(from) !== nodeOf(to));
+  const reached = new Map(edges.map(([from]) => [nodeOf(from), new Set<string>()]));
+  for (const [from, to] of edges) reached.get(nodeOf(from))?.add(nodeOf(to));
+  const direct = structuredClone(reached);
+  for (const found of reached.values())
+    for (const one of found) for (const next of direct.get(one) ?? []) found.add(next);
+  return edges.filter(([from, to]) => reached.get(nodeOf(to))?.has(nodeOf(from)));
+}
+
+/** The interface to protocols and their bundles gather from many folders. */
+const GATHERS = /^client\/(protocol|protocols\/(registry|[^/]+(\/march)?\/(index|live|viewer)))\.ts$/;
+const hasOwnFolder = (file: string): boolean => /^(client|server)\//.test(file) && !GATHERS.test(file);
+
+export function faultsIn(imports: readonly Import[]): readonly string[] {
+  const say = ([from, to]: Import, why: string | undefined): string[] =>
+    why === undefined ? [] : [`${from} imports ${to}. ${why}`];
+  const betweenFolders = imports.filter((files) => files.every(hasOwnFolder));
+  return [
+    ...imports.flatMap((one) => say(one, intoProtocol(one) ?? againstLayers(one))),
+    ...circlesIn(imports, (file) => file).flatMap((one) => say(one, 'That is part of a circle of files.')),
+    ...circlesIn(betweenFolders, (file) => path.dirname(file)).flatMap((one) =>
+      say(one, 'That is part of a circle of folders.'),
+    ),
+  ];
+}
