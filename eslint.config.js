@@ -1,11 +1,14 @@
 /** Components alone: Oxlint, which reads all the rest, does not know the types in them. */
-import svelte from 'eslint-plugin-svelte';
 import { defineConfig } from 'eslint/config';
 import globals from 'globals';
 import ts from 'typescript-eslint';
 import svelteConfig from './client/svelte.config.js';
 import { FENCES, RULES } from './tools/lint/rules.js';
 import plain from './tools/lint/plain-statements.js';
+
+// Makes the parser treat components as TypeScript from the start. Otherwise it rebuilds its program for each one.
+process.env['SVELTE_ESLINT_PARSER_EXPERIMENTAL_TS_SYS_HOOK'] = '1';
+const { default: svelte } = await import('eslint-plugin-svelte');
 
 const COMPONENTS = ['**/*.svelte', '**/*.svelte.ts'];
 

@@ -5,6 +5,8 @@ import { licenses } from './tools/licenses.ts';
 import { messageChunks } from './tools/message-chunks.ts';
 
 const notices = licenses();
+/** Rooms need our server, so run `npm start` beside `npm run dev`. */
+const target = `http://127.0.0.1:${process.env['SERVER_PORT'] || 3000}`;
 
 export default defineConfig({
   root: 'client',
@@ -35,6 +37,11 @@ export default defineConfig({
       output: { codeSplitting: { groups: [{ name: 'worker', tags: ['$initial'] }] } },
     },
   },
-  // The examples are served from the repository's own folder.
-  server: { fs: { allow: ['..'] } },
+  server: {
+    port: Number(process.env['PORT'] || 5173),
+    // The examples are served from the repository's own folder.
+    fs: { allow: ['..'] },
+    // The proxy passes on the page's origin, because the server requires it.
+    proxy: { '/socket.io': { target, ws: true }, '/forks': { target }, '/pictures': { target }, '/shared': { target } },
+  },
 });

@@ -2,7 +2,6 @@ import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vitest/config';
 import { partsAtOnce } from './test/support/parts-at-once.ts';
 import { PATIENCE_MS } from './test/support/patience.ts';
-import { SHORT_RUN } from './tools/command.ts';
 
 const files = (...names: readonly string[]): string[] => names.map((name) => `test/${name}.test.ts`);
 
@@ -14,7 +13,6 @@ const LONGEST_MS = 5 * PATIENCE_MS;
 
 export default defineConfig({
   test: {
-    execArgv: SHORT_RUN,
     testTimeout: LONGEST_MS,
     hookTimeout: LONGEST_MS,
     // By default one core is left idle: of two that is half.

@@ -1,14 +1,12 @@
 /** npm run check: lints, type-checks and tests what has changed since main. It runs no browser or long-run test. */
 import { spawnSync } from 'node:child_process';
 import { posix as path } from 'node:path';
-import { ROOT, runAll } from './command.ts';
+import { ROOT, run, runAll, runPackage, scriptStep, type Step } from './command.ts';
 import { importsIn, type Import } from './lint/imports.ts';
-import { lint } from './lint.ts';
 import { compileMessages } from './messages.ts';
 import { IN_NODE } from './test-plan.ts';
 import { failure } from './test-reports.ts';
 import { conclude, runTests } from './test.ts';
-import { SVELTE_CHECK, TSC } from './types.ts';
 
 /** Where code is tested, apart from the folder that mirrors it. Nearly every test imports the core, so imports alone select too much. */
 const ALSO_TESTED_IN: Readonly<Record<string, readonly string[]>> = {
@@ -66,6 +64,25 @@ const git = (...args: readonly string[]): readonly string[] =>
     .stdout.split('\n')
     .filter((line) => line !== '');
 
+/** `npm run lint`, with the two linters given only these files. */
+const lint = (files: readonly string[]): readonly Step[] => [
+  { name: 'imports', run: (label) => run(process.execPath, ['tools/lint/imports.ts'], {}, label) },
+  {
+    name: 'eslint',
+    run: (label) => runPackage('eslint/bin/eslint.js', [...files, '--max-warnings=0', '--no-warn-ignored'], {}, label),
+  },
+  {
+    name: 'oxlint',
+    run: (label) =>
+      runPackage(
+        'oxlint/bin/oxlint',
+        ['-c', 'oxlint.config.js', '--no-error-on-unmatched-pattern', ...files],
+        {},
+        label,
+      ),
+  },
+];
+
 async function check(): Promise<void> {
   // Without a main branch, check the uncommitted changes.
   const [since = 'HEAD'] = git('merge-base', 'HEAD', 'main');
@@ -75,12 +92,8 @@ async function check(): Promise<void> {
   ];
   if (changed.length === 0) return console.error(`Nothing has changed since ${since}.`);
   const code = changed.filter((file) => /\.(ts|mjs|js|svelte)$/.test(file));
-  const client = changed.some((file) => /^(client|shared)\//.test(file));
   compileMessages();
-  const isClean = await runAll([
-    ...(client ? [SVELTE_CHECK] : []),
-    ...(code.length > 0 ? [...lint(...code), ...TSC] : []),
-  ]);
+  const isClean = await runAll([scriptStep('types'), ...(code.length > 0 ? lint(code) : [])]);
   const results = await runTests({ name: 'check', files: testsFor(changed) }, false);
   conclude(isClean ? results : [...results, failure('Lint or the type check failed. See above.')]);
 }

@@ -1,5 +1,5 @@
 /** Runs other programs, alone or side by side, and shows their output as it comes. */
-import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
+import { spawn, type ChildProcess } from 'node:child_process';
 import { constants } from 'node:os';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
@@ -56,14 +56,6 @@ export async function run(
   });
 }
 
-/** Node flags for programs that run for about a minute on busy cores. They save about a tenth of the CPU time. */
-export const SHORT_RUN = [
-  '--no-turbo-inlining',
-  '--single-threaded-gc',
-  '--max-semi-space-size=64',
-  '--initial-old-space-size=512',
-];
-
 /** Runs an installed package's script with the current Node. It needs no PATH or shell, so it works on every system. */
 export async function runPackage(
   file: string,
@@ -71,7 +63,7 @@ export async function runPackage(
   env: NodeJS.ProcessEnv = {},
   label?: string,
 ): Promise<number> {
-  return run(process.execPath, [...SHORT_RUN, path.join(ROOT, 'node_modules', file), ...args], env, label);
+  return run(process.execPath, [path.join(ROOT, 'node_modules', file), ...args], env, label);
 }
 
 export interface Step {
@@ -79,9 +71,10 @@ export interface Step {
   readonly run: (label?: string) => Promise<number>;
 }
 
-export const packageStep = (name: string, file: string, args: readonly string[], env?: NodeJS.ProcessEnv): Step => ({
+/** Runs one of package.json's scripts. */
+export const scriptStep = (name: string): Step => ({
   name,
-  run: (label) => runPackage(file, args, env, label),
+  run: (label) => run(process.execPath, ['--run', name], {}, label),
 });
 
 /**
@@ -89,8 +82,6 @@ export const packageStep = (name: string, file: string, args: readonly string[],
  * problem, and sets the exit code.
  */
 export async function runAll(steps: readonly Step[]): Promise<boolean> {
-  // Batch scheduling makes Linux switch tasks less often, which saves about 5%. Other systems have no chrt.
-  spawnSync('chrt', ['--batch', '--pid', '0', String(process.pid)]);
   const waiting = steps.values();
   const codes: number[] = [];
   const runLane = async (): Promise<void> => {

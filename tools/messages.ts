@@ -90,3 +90,5 @@ export function compileMessages(): Compiled {
   write('messages.d.ts', `export declare const m: {\n${entriesOf('en').map(declaration).join('')}};\n`);
   return compiled;
 }
+
+if (import.meta.main) compileMessages();

@@ -20,4 +20,4 @@ if (taken.length > 0) {
   console.error(`npm has kept --${taken[0]} for itself. Put -- before the options, as in: npm start -- --port 3001`);
   console.error("In PowerShell, put it in quotes: npm start '--' --port 3001");
   process.exitCode = 2;
-} else await runAsScript('start', command);
+} else await runAsScript('start', command, process.argv.slice(2));

@@ -4,7 +4,7 @@
  * themes, languages and failures. Without a name, it runs lint, the type check and all parts.
  */
 import { parseArgs } from 'node:util';
-import { run } from './command.ts';
+import { scriptStep } from './command.ts';
 import { CI_RUNS, PARTS } from './test-plan.ts';
 import { failure, type TestResult } from './test-reports.ts';
 import { conclude, runTests } from './test.ts';
@@ -20,7 +20,7 @@ if (named.length < new Set(names).size || (named.length > 0 && !isLong)) {
 
 const results: TestResult[] = [];
 for (const script of named.length > 0 ? [] : ['lint', 'types']) {
-  const code = await run(process.execPath, ['tools/run.mjs', `tools/${script}.ts`]);
+  const code = await scriptStep(script).run();
   if (code !== 0) results.push(failure(`npm run ${script} failed. See above.`));
 }
 

@@ -1,4 +1,4 @@
-# Runs each part of `npm run verify -- --long` once a week.
+# Runs each part of `npm run verify -- --long`, and `npm audit`, once a week.
 # This workflow passes actionlint, but has not been run on GitHub yet.
 name: Long run
 
@@ -35,3 +35,16 @@ jobs:
           path: test-results
           if-no-files-found: ignore
           retention-days: 7
+
+  # The server's packages are bundled, so a vulnerability in one needs a new release.
+  audit:
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 26
+      - run: npm audit

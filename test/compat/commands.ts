@@ -29,7 +29,7 @@ export function gradedIn(root: string, folder: string, options: readonly string[
     mkdirSync(path.dirname(target), { recursive: true });
     writeFileSync(target, text);
   }
-  const command = ['tools/run.mjs', 'tools/grade.ts', 'submissions', ...options];
+  const command = ['tools/run.mjs', 'tools/npm-script.ts', 'grade', 'submissions', ...options];
   execFileSync(process.execPath, command, { cwd: root, env: { ...process.env, INIT_CWD: folder }, stdio: 'pipe' });
   return Papa.parse<object>(readFileSync(path.join(folder, 'grades.csv'), 'utf8'), {
     header: true,

@@ -10,6 +10,6 @@ test.each([
 ])('under %s, paths start from the folder in which the command was typed', async (_, env) => {
   for (const [name, value] of Object.entries(env)) vi.stubEnv(name, value);
   const run = vi.fn();
-  await runAsScript('judge', { usage: '', options: {}, run });
+  await runAsScript('judge', { usage: '', options: {}, run }, []);
   expect(run.mock.calls[0][2].cwd).toBe('/clone/mine');
 });

@@ -78,3 +78,9 @@ export function faultsIn(imports: readonly Import[]): readonly string[] {
     ),
   ];
 }
+
+if (import.meta.main) {
+  const faults = faultsIn(importsIn('shared', 'client', 'server', 'tools'));
+  for (const fault of faults) console.error(fault);
+  process.exitCode = Math.sign(faults.length);
+}

@@ -32,7 +32,11 @@ function judgeWith(input: string | Buffer, ...args: string[]) {
 test('npm run judge reads files from the folder where it was typed, and names itself in its usage', () => {
   const env = { ...process.env, INIT_CWD: path.dirname(good) };
   const run = (arg) =>
-    spawnSync(process.execPath, ['tools/run.mjs', 'tools/judge.ts', arg], { cwd: root, env, encoding: 'utf8' });
+    spawnSync(process.execPath, ['tools/run.mjs', 'tools/npm-script.ts', 'judge', arg], {
+      cwd: root,
+      env,
+      encoding: 'utf8',
+    });
   expect(JSON.parse(run(path.basename(good)).stdout)).toMatchObject({ record: 'story-stubborn' });
   expect(run('--help').stdout).toMatch(/^usage: npm run judge -- /);
 });

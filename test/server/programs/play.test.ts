@@ -372,7 +372,7 @@ describe('errors', () => {
   test('the command takes a link to the room, and Ctrl+C frees the seat', async () => {
     const host = await hostOf();
     const args = [`${server.origin}/room/${host.code}`, host.code.toLowerCase(), 'a1', '--name', 'Ada', '--', ...PAXOS];
-    const command = spawn(process.execPath, ['tools/run.mjs', 'tools/play.ts', ...args], {
+    const command = spawn(process.execPath, ['tools/run.mjs', 'tools/npm-script.ts', 'play', ...args], {
       cwd: ROOT,
       stdio: 'ignore',
     });

@@ -1,3 +1,0 @@
-import { runPackage } from './command.ts';
-
-process.exitCode = await runPackage('oxfmt/bin/oxfmt', []);

@@ -1,4 +1,0 @@
-import { passwordCommand } from '../server/commands/password.ts';
-import { runAsScript } from './npm-script.ts';
-
-await runAsScript('password', passwordCommand);

@@ -1,4 +1,0 @@
-import { starterCommand } from '../server/commands/starter.ts';
-import { runAsScript } from './npm-script.ts';
-
-await runAsScript('starter', starterCommand);
