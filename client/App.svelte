@@ -3,7 +3,7 @@
   import { BASE_PATH } from './platform/browser/base.ts';
   import { focusContent } from './platform/browser/keep-focus.ts';
   import { pendingPage } from './platform/browser/late-page.svelte.ts';
-  import { m } from './platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { language } from './platform/i18n/language.svelte.ts';
   import PageNotices from './PageNotices.svelte';
 

@@ -2,7 +2,7 @@
   import { moveNoticesToSlot } from './platform/browser/notice-place.svelte.ts';
   import { failedSaves, type RescueKind } from './platform/browser/unsaved.svelte.ts';
   import { appUpdate } from './platform/browser/update.svelte.ts';
-  import { m } from './platform/i18n/generated/messages.js';
+  import { m } from '#messages';
 
   /** This component shows the notices that any page can have: data that couldn't be stored, and a new version. */
   const DOWNLOADS: Readonly<Record<RescueKind, () => string>> = {

@@ -3,9 +3,9 @@
  * log resolves conflicts between them, and the load balancer routes the clients.
  */
 import { ServerResponse, STATUS_CODES, type IncomingMessage } from 'node:http';
-import { every } from '../shared/host/base/clock.ts';
-import type { Log } from '../shared/host/base/deps.ts';
-import type { Host } from '../shared/host/host.ts';
+import { every } from '#shared/host/base/clock.ts';
+import type { Log } from '#shared/host/base/deps.ts';
+import type { Host } from '#shared/host/host.ts';
 import type { Sockets, SocketsOptions } from './socket/socket-server.ts';
 
 export interface ClusterReadiness {

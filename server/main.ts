@@ -11,12 +11,12 @@ import { systemClock, wallTime } from './system/system-clock.ts';
 import { judgeDesignsInThread, judgeInThread } from './judge/judge-in-thread.ts';
 import { sharedGuessCounter } from './limits/shared-guess-counter.ts';
 import { configFrom, type Config } from './config.ts';
-import { memoryStore } from '../shared/host/base/memory-store.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
 import { openPostgres } from './store/open-postgres.ts';
 import { openDataFolder } from './store/open-data-folder.ts';
 import { storedPassword } from './store/server-password.ts';
-import type { ServerStore } from '../shared/host/base/store.ts';
-import { ALL_PROTOCOLS } from '../shared/protocols/registry.ts';
+import type { ServerStore } from '#shared/host/base/store.ts';
+import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
 import { signInReport } from './sign-in/settings.ts';
 import { makesOwnPassword } from './socket/class-password.ts';
 

@@ -9,10 +9,10 @@ import { MOST_NUMBERS, SETTINGS } from './explorers/paxos/setting.ts';
 import { isSlipId, SLIPS, type SlipId } from './explorers/paxos/slips/id.ts';
 import { shortestBreak } from './explorers/paxos/slips/shortest-break.ts';
 import { checkDesign, SUBJECTS } from './explorers/designs.ts';
-import { readDesign, type Design } from '../shared/learning/puzzles/workshop.ts';
-import { RECORD_FORMAT } from '../shared/engine/game/header.ts';
-import type { Header } from '../shared/protocols/paxos/play/header.ts';
-import { writeRecord } from '../shared/engine/game/record.ts';
+import { readDesign, type Design } from '#shared/learning/puzzles/workshop.ts';
+import { RECORD_FORMAT } from '#shared/engine/game/header.ts';
+import type { Header } from '#shared/protocols/paxos/play/header.ts';
+import { writeRecord } from '#shared/engine/game/record.ts';
 import { explore as exploreTwoPhase } from './explorers/two-phase-commit.ts';
 
 const DESIGN_LINES = Object.values(SUBJECTS).map(({ name, workshop }) =>

@@ -2,8 +2,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { visit } from 'jsonc-parser';
-import { inVocabulary, type Vocabulary } from '../shared/messages/marks.ts';
-import { PROTOCOL_TERMS, TERMS, type Terms } from '../shared/messages/terms.ts';
+import { inVocabulary, type Vocabulary } from '#shared/messages/marks.ts';
+import { PROTOCOL_TERMS, TERMS, type Terms } from '#shared/messages/terms.ts';
 
 const MESSAGES = path.join(import.meta.dirname, '../shared/messages');
 

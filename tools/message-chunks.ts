@@ -15,7 +15,7 @@ const BY_LABEL = /\blabel: '(\w+_\w+)'/g;
 /** Any other way to reach a message: an index, an alias, or a key that is made elsewhere. */
 const UNTRACEABLE =
   /\bm\[|\bm as \w|(?:[=(]\s*|\.\.\.)m\s*[;,)}]|\bmessageFor\b(?!\(\s*(?:`[^`\n]*`|'[\w-]*')\s*[,)]|(?:,[\w\s,]*|\s*)\} from)/;
-const IMPORTS_MESSAGES = /\/messages\.js'|\bmessageFor\b/;
+const IMPORTS_MESSAGES = /'#messages'|\bmessageFor\b/;
 /** The definitions of `messageFor` and `settingLabelWords`, whose callers name the keys. */
 const LOOKUPS = /^export function (?:messageFor|settingLabelWords)\b.*?^\}/gms;
 

@@ -7,9 +7,9 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import compile from 'icu-minify/compile';
 import { readLessonTexts, readMessages, type Language, type LessonText } from './message-catalogue.ts';
-import { builtInLessons } from '../shared/learning/lessons/built-in.ts';
+import { builtInLessons } from '#shared/learning/lessons/built-in.ts';
 import { ROOT } from './command.ts';
-import { PROTOCOLS } from '../shared/protocols/registry.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 
 const FOLDER = path.join(ROOT, 'client/platform/i18n/generated');
 

@@ -1,7 +1,7 @@
 /** Runs a command of `three-armies` from source, as an npm script with a clone's defaults. */
 import path from 'node:path';
-import { runCommand, type CliCommand } from '../server/commands/command.ts';
-import { COMMANDS } from '../server/commands/command-list.ts';
+import { runCommand, type CliCommand } from '#server/commands/command.ts';
+import { COMMANDS } from '#server/commands/command-list.ts';
 import { buildIfStale } from './build.ts';
 import { ROOT } from './command.ts';
 

@@ -5,7 +5,7 @@
 import { pathToFileURL } from 'node:url';
 import { buildIfStale, BUILT_SERVER } from './build.ts';
 import { runAsScript } from './npm-script.ts';
-import { serveCommand } from '../server/commands/serve.ts';
+import { serveCommand } from '#server/commands/serve.ts';
 
 const command = serveCommand(async () => {
   await buildIfStale();

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { plainText } from '../../shared/engine/room/typed-text.ts';
-  import { m } from '../platform/i18n/generated/messages.js';
-  import { findJoinCode } from '../../shared/wire/altered-links.ts';
+  import { plainText } from '#shared/engine/room/typed-text.ts';
+  import { m } from '#messages';
+  import { findJoinCode } from '#shared/wire/altered-links.ts';
   import { route } from '../platform/browser/navigation.ts';
   import OpenAssignment from '../class/student/OpenAssignment.svelte';
   import StudentIdentity, { type IdentityControls } from '../class/student/StudentIdentity.svelte';

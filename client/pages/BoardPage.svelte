@@ -1,6 +1,6 @@
 <script lang="ts">
   import { withBase } from '../platform/browser/base.ts';
-  import { m } from '../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { playableProtocols } from '../protocol.ts';
   import ReplayNote from '../replay/viewer/ReplayNote.svelte';
   import LinkedGame from './LinkedGame.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { m } from '../platform/i18n/generated/messages.js';
-  import { findJoinCode } from '../../shared/wire/altered-links.ts';
-  import type { OpenHomework } from '../../shared/wire/class-view.ts';
+  import { m } from '#messages';
+  import { findJoinCode } from '#shared/wire/altered-links.ts';
+  import type { OpenHomework } from '#shared/wire/class-view.ts';
   import { formatCode } from '../platform/net/credentials.ts';
   import Later from '../ui/parts/Later.svelte';
   import { route } from '../platform/browser/navigation.ts';

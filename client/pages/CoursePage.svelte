@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Component } from 'svelte';
-  import { findItem, type PageId } from '../../shared/learning/course/course.ts';
+  import { findItem, type PageId } from '#shared/learning/course/course.ts';
   import { trackInQuery } from '../platform/browser/asked-track.ts';
   import { route } from '../platform/browser/navigation.ts';
   import CourseBar from '../learning/course/CourseBar.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { showNewScreen } from '../platform/browser/keep-focus.ts';
-  import { m } from '../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Notice from '../game/room/notices/Notice.svelte';
   import type { DebriefFollower } from '../platform/net/debrief-follow.svelte.ts';
   import Later from '../ui/parts/Later.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { BASE_PATH, withBase } from '../platform/browser/base.ts';
-  import { m } from '../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { playableProtocols } from '../protocol.ts';
   import ByFort from '../replay/viewer/ByFort.svelte';
   import EmbeddedGame from '../replay/viewer/EmbeddedGame.svelte';

@@ -1,16 +1,16 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { COMMIT_DEFINITIONS, DEFINITIONS, type Definition } from '../../shared/learning/lessons/lesson.ts';
+  import { COMMIT_DEFINITIONS, DEFINITIONS, type Definition } from '#shared/learning/lessons/lesson.ts';
   import { withBase } from '../platform/browser/base.ts';
   import { showFragment } from '../platform/browser/navigation.ts';
-  import { m } from '../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Page from '../ui/parts/Page.svelte';
   import PrintButton from '../ui/parts/PrintButton.svelte';
   import { definitionName, definitionWords } from '../ui/words/definitions.ts';
   import GlossaryTable from '../protocols/paxos/lessons/GlossaryTable.svelte';
   import RuleLines from '../learning/lessons/RuleLines.svelte';
   import { playableProtocols } from '../protocol.ts';
-  import { selectableProtocols } from '../../shared/engine/game/outline.ts';
+  import { selectableProtocols } from '#shared/engine/game/outline.ts';
 
   type Entries = readonly (readonly [name: () => string, means: () => string])[];
 

@@ -6,7 +6,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
-  import { m } from '../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import CourseStart from '../learning/course/CourseStart.svelte';
   import Valley from './home/Valley.svelte';
   import { recallName } from '../platform/net/credentials.ts';
@@ -24,13 +24,13 @@
   import { recallAccount } from '../platform/net/campus-account.ts';
   import OpenClass from '../class/dashboard/OpenClass.svelte';
   import Story from './home/Story.svelte';
-  import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
-  import { friendsSettings } from '../../shared/engine/room/battle.ts';
-  import { campaignSettings } from '../../shared/engine/room/campaign.ts';
-  import type { RoomSettings } from '../../shared/engine/room/settings.ts';
-  import { normalizeCode } from '../../shared/engine/room/typed-text.ts';
+  import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+  import { friendsSettings } from '#shared/engine/room/battle.ts';
+  import { campaignSettings } from '#shared/engine/room/campaign.ts';
+  import type { RoomSettings } from '#shared/engine/room/settings.ts';
+  import { normalizeCode } from '#shared/engine/room/typed-text.ts';
   import TextField from '../ui/parts/TextField.svelte';
-  import { campaignOutline } from '../../shared/engine/game/outline.ts';
+  import { campaignOutline } from '#shared/engine/game/outline.ts';
 
   /** On a phone the messengers are too small to be worth animating. */
   const wide = new MediaQuery('min-width: 62rem', true);

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { RecordError } from '../../shared/engine/game/record-error.ts';
-  import { hasMove } from '../../shared/engine/game/record.ts';
+  import type { RecordError } from '#shared/engine/game/record-error.ts';
+  import { hasMove } from '#shared/engine/game/record.ts';
   import { readText } from '../platform/browser/read-file.ts';
-  import { m } from '../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import FlawNote from '../replay/judge/FlawNote.svelte';
   import { judgeInWorker } from '../replay/judge/judge-in-worker.ts';
   import { library } from '../replay/library/library.ts';

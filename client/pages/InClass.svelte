@@ -2,7 +2,7 @@
   import { untrack } from 'svelte';
   import { focusContent } from '../platform/browser/keep-focus.ts';
   import OwnTerm from '../class/student/OwnTerm.svelte';
-  import { m } from '../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Later from '../ui/parts/Later.svelte';
   import { connectTo } from '../platform/net/kept-connections.ts';
   import { formatCode, type Credential } from '../platform/net/credentials.ts';

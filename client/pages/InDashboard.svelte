@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
-  import type { DebriefPosition } from '../../shared/wire/debrief.ts';
+  import type { DebriefPosition } from '#shared/wire/debrief.ts';
   import { keepFocusNear } from '../platform/browser/keep-focus.ts';
   import { ClassModel } from '../class/model/class-model.svelte.ts';
   import { hidden } from '../class/model/hidden.svelte.ts';
@@ -19,7 +19,7 @@
   import StudentsTab from '../class/dashboard/students/StudentsTab.svelte';
   import Gradebook from '../class/dashboard/gradebook/Gradebook.svelte';
   import StoredSheets from '../class/dashboard/gradebook/StoredSheets.svelte';
-  import { m } from '../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Later from '../ui/parts/Later.svelte';
   import { Connection } from '../platform/net/connection.svelte.ts';
   import { openDashboardSocket } from '../platform/net/patched-socket.ts';
@@ -49,10 +49,10 @@
   import MeetingsTab from '../class/dashboard/term/MeetingsTab.svelte';
   import MeetingSummary from '../class/dashboard/term/MeetingSummary.svelte';
   import { fullDayWords } from '../ui/words/dates.ts';
-  import type { MeetingWithSteps } from '../../shared/wire/meeting-view.ts';
+  import type { MeetingWithSteps } from '#shared/wire/meeting-view.ts';
   import DashboardNotices from '../class/dashboard/students/DashboardNotices.svelte';
-  import { FOR_GOOD } from '../../shared/class/state/games.ts';
-  import { splitInstanceId } from '../../shared/engine/judge/instances.ts';
+  import { FOR_GOOD } from '#shared/class/state/games.ts';
+  import { splitInstanceId } from '#shared/engine/judge/instances.ts';
 
   interface Props {
     place: Credential;

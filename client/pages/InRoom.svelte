@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import CourseBar from '../learning/course/CourseBar.svelte';
-  import { m } from '../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import CodeAndStatus from '../ui/parts/CodeAndStatus.svelte';
   import Later from '../ui/parts/Later.svelte';
   import { isSoloCode } from '../platform/net/solo-room-code.ts';

@@ -11,7 +11,7 @@
   import { keepAwake } from '../platform/browser/wake-lock.ts';
   import { ClassModel } from '../class/model/class-model.svelte.ts';
   import { projectedNames, withRosterNames } from '../class/model/roster-names.ts';
-  import { m } from '../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { Connection } from '../platform/net/connection.svelte.ts';
   import { openDashboardSocket } from '../platform/net/patched-socket.ts';
   import { formatCode, type Credential } from '../platform/net/credentials.ts';
@@ -27,7 +27,7 @@
   import SittingDialog from '../class/meetings/SittingDialog.svelte';
   import WallSeats from '../class/projector/WallSeats.svelte';
   import { provideCast } from '../ui/parts/cast.ts';
-  import { splitInstanceId } from '../../shared/engine/judge/instances.ts';
+  import { splitInstanceId } from '#shared/engine/judge/instances.ts';
   import { withFortName } from '../replay/viewer/forts.ts';
 
   /** The projector view for the class. It shows no controls, but responds to a presentation clicker. */

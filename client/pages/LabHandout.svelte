@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { PACKAGE_FILE } from '../../shared/wire/page-addresses.ts';
+  import { PACKAGE_FILE } from '#shared/wire/page-addresses.ts';
   import { withBase } from '../platform/browser/base.ts';
-  import { m } from '../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { language } from '../platform/i18n/language.svelte.ts';
   import Markdown from '../ui/parts/markdown/Markdown.svelte';
   import Page from '../ui/parts/Page.svelte';

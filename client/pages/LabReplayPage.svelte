@@ -1,6 +1,6 @@
 <script lang="ts">
   import { BASE_PATH } from '../platform/browser/base.ts';
-  import { m } from '../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { terms } from '../platform/i18n/terms.svelte.ts';
   import { playableProtocols } from '../protocol.ts';
   import ReplayNote from '../replay/viewer/ReplayNote.svelte';
@@ -12,7 +12,7 @@
   async function open() {
     const response = await fetch(`${BASE_PATH}/lab/record.jsonl`);
     const text = await response.text();
-    const { recordedGame } = await import('../../shared/protocols/raft/programs/saved-game.ts');
+    const { recordedGame } = await import('#shared/protocols/raft/programs/saved-game.ts');
     const trial = await recordedGame(text);
     if (trial !== null) {
       // Switches to the textbook's terms, which the terminal also uses for this game.

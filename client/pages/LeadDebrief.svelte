@@ -1,12 +1,12 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
-  import { m } from '../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { refusalWords } from '../ui/words/refusals.ts';
   import DebriefBar from '../replay/debrief/DebriefBar.svelte';
   import { firstDebriefCursor, type DebriefFollower } from '../platform/net/debrief-follow.svelte.ts';
   import LeadReplay from '../replay/debrief/LeadReplay.svelte';
   import OpenDebrief from '../replay/debrief/OpenDebrief.svelte';
-  import { instanceId, splitInstanceId } from '../../shared/engine/judge/instances.ts';
+  import { instanceId, splitInstanceId } from '#shared/engine/judge/instances.ts';
   import { withFortName } from '../replay/viewer/forts.ts';
 
   /** The presenter's page of a debrief. Leaving the page ends the debrief. Reloading it does not. */

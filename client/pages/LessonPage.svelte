@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { lessonItem } from '../../shared/learning/course/course.ts';
-  import { protocolOfLesson } from '../../shared/learning/course/lesson-outlines.ts';
-  import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
-  import type { LessonRole } from '../../shared/learning/lessons/goals.ts';
+  import { lessonItem } from '#shared/learning/course/course.ts';
+  import { protocolOfLesson } from '#shared/learning/course/lesson-outlines.ts';
+  import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+  import type { LessonRole } from '#shared/learning/lessons/goals.ts';
   import CourseBar from '../learning/course/CourseBar.svelte';
   import { withBase } from '../platform/browser/base.ts';
-  import { m } from '../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Icon from '../ui/parts/Icon.svelte';
   import Page from '../ui/parts/Page.svelte';
   import RoomNote from '../ui/parts/RoomNote.svelte';

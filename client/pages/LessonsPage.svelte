@@ -1,20 +1,13 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import {
-    findItem,
-    trackProgressOf,
-    STORY,
-    trackOf,
-    type Item,
-    type Track,
-  } from '../../shared/learning/course/course.ts';
+  import { findItem, trackProgressOf, STORY, trackOf, type Item, type Track } from '#shared/learning/course/course.ts';
   import { withBase } from '../platform/browser/base.ts';
   import { trackInQuery } from '../platform/browser/asked-track.ts';
   import { showFragment, showTrack } from '../platform/browser/navigation.ts';
   import CourseItem from '../learning/course/CourseItem.svelte';
   import CourseStart from '../learning/course/CourseStart.svelte';
   import TrackChoice from '../learning/course/TrackChoice.svelte';
-  import { m } from '../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Fold from '../ui/parts/Fold.svelte';
   import Icon from '../ui/parts/Icon.svelte';
   import Page from '../ui/parts/Page.svelte';

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { SvelteSet } from 'svelte/reactivity';
-  import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
+  import { protocolIn } from '#shared/engine/game/protocol-id.ts';
   import SureButton from '../ui/parts/SureButton.svelte';
   import { withBase } from '../platform/browser/base.ts';
-  import { m } from '../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Page from '../ui/parts/Page.svelte';
   import { deleteGames } from '../replay/library/delete-games.ts';
   import { library } from '../replay/library/library.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { provideShownGame } from '../replay/library/on-screen.ts';
   import ShareButton from '../replay/library/share/ShareButton.svelte';
   import DownloadButton from '../replay/viewer/DownloadButton.svelte';

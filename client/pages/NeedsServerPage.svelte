@@ -1,6 +1,6 @@
 <script lang="ts">
   import { withBase } from '../platform/browser/base.ts';
-  import { m } from '../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import NeedsServer from '../ui/parts/NeedsServer.svelte';
   import Page from '../ui/parts/Page.svelte';
 </script>

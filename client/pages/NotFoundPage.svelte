@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Page from '../ui/parts/Page.svelte';
   import RoomNote from '../ui/parts/RoomNote.svelte';
 

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { BlockedMove } from '../../shared/class/marks/blocked-moves.ts';
+  import type { BlockedMove } from '#shared/class/marks/blocked-moves.ts';
   import { withBase } from '../platform/browser/base.ts';
-  import { m } from '../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Page from '../ui/parts/Page.svelte';
   import { goBack, pushReplayAddress, replayOrigin } from '../platform/browser/navigation.ts';
   import { placeAt } from '../platform/net/recent-places.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { withBase } from '../platform/browser/base.ts';
-  import { m } from '../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { formatCode, type Credential } from '../platform/net/credentials.ts';
   import { goToDashboard } from '../platform/browser/navigation.ts';
   import DashboardNote from '../class/dashboard/DashboardNote.svelte';

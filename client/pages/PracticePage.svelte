@@ -1,11 +1,11 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
-  import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
-  import { protocolOfTopic, allConcepts, type Concept } from '../../shared/learning/questions/concepts.ts';
-  import { generateQuestion, type Question, type QuestionSources } from '../../shared/learning/questions/question.ts';
+  import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+  import { protocolOfTopic, allConcepts, type Concept } from '#shared/learning/questions/concepts.ts';
+  import { generateQuestion, type Question, type QuestionSources } from '#shared/learning/questions/question.ts';
   import { withBase } from '../platform/browser/base.ts';
   import { queryParam } from '../platform/browser/navigation.ts';
-  import { m } from '../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { keepPageState } from '../learning/course/keep-place.svelte.ts';
   import { progress } from '../learning/progress/progress.svelte.ts';
   import Icon from '../ui/parts/Icon.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { protocolOfPuzzle, allPuzzles } from '../../shared/learning/puzzles/puzzles.ts';
+  import { protocolOfPuzzle, allPuzzles } from '#shared/learning/puzzles/puzzles.ts';
   import { bestLoadedBundle } from '../platform/browser/lazy.svelte.ts';
   import { route, queryParam } from '../platform/browser/navigation.ts';
   import Later from '../ui/parts/Later.svelte';

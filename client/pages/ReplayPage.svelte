@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Seat } from '../../shared/engine/game/seats.ts';
-  import { perspectiveOf } from '../../shared/engine/replay/perspective.ts';
+  import type { Seat } from '#shared/engine/game/seats.ts';
+  import { perspectiveOf } from '#shared/engine/replay/perspective.ts';
   import { findFullestGame } from '../replay/library/whole-game.ts';
-  import { m } from '../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import FlawNote from '../replay/judge/FlawNote.svelte';
   import { withLessonTitle } from '../replay/library/lesson-title.ts';
   import { library } from '../replay/library/library.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { m } from '../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { withBase } from '../platform/browser/base.ts';
   import { isSoloCode } from '../platform/net/solo-room-code.ts';
   import StallNotice from '../game/room/notices/StallNotice.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { m } from '../platform/i18n/generated/messages.js';
-  import { findJoinCode } from '../../shared/wire/altered-links.ts';
+  import { m } from '#messages';
+  import { findJoinCode } from '#shared/wire/altered-links.ts';
   import {
     formatCode,
     forgetPlace,

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
+  import { protocolIn } from '#shared/engine/game/protocol-id.ts';
   import { whenUserIdle } from '../platform/browser/at-rest.ts';
   import { showNewScreen } from '../platform/browser/keep-focus.ts';
-  import { m } from '../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Later from '../ui/parts/Later.svelte';
   import WithProtocol from '../ui/parts/WithProtocol.svelte';
   import LessonBar from '../learning/lessons/LessonBar.svelte';

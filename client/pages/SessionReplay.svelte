@@ -1,15 +1,15 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import { itemAddress } from '../../shared/learning/course/course.ts';
-  import { nextInCourse } from '../../shared/learning/course/paths.ts';
-  import { isMistake } from '../../shared/engine/game/verdict.ts';
+  import { itemAddress } from '#shared/learning/course/course.ts';
+  import { nextInCourse } from '#shared/learning/course/paths.ts';
+  import { isMistake } from '#shared/engine/game/verdict.ts';
   import { withBase } from '../platform/browser/base.ts';
   import { goBack } from '../platform/browser/navigation.ts';
   import Icon from '../ui/parts/Icon.svelte';
-  import { m } from '../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { progress } from '../learning/progress/progress.svelte.ts';
   import { replayPlaceIn } from '../replay/viewer/address.ts';
-  import type { BlockedMove } from '../../shared/class/marks/blocked-moves.ts';
+  import type { BlockedMove } from '#shared/class/marks/blocked-moves.ts';
   import { puzzleIdOfGame } from '../replay/viewer/plan-game.ts';
   import ReplayScreen from '../replay/viewer/ReplayScreen.svelte';
   import { sessionSeats, type Session } from '../replay/viewer/open-session.ts';

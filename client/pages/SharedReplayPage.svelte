@@ -1,6 +1,6 @@
 <script lang="ts">
   import { withBase } from '../platform/browser/base.ts';
-  import { m } from '../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { refusalWords } from '../ui/words/refusals.ts';
   import { openReplayLink } from '../platform/net/replay-links.ts';
   import { hashWithLines } from '../replay/viewer/address.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { m } from '../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { requireFreshSignIn } from '../platform/net/campus-account.ts';
   import type { Failure } from '../platform/net/retry-when-busy.ts';
   import { continueSignIn, endVisit, recallVisit, takeSignInResponse } from '../platform/net/sign-in.ts';

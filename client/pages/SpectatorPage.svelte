@@ -1,6 +1,6 @@
 <script lang="ts">
   import NightTrack from '../game/room/NightTrack.svelte';
-  import { m } from '../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { wantsSeat } from '../platform/net/wanted-seat.ts';
   import LeaveButton from '../game/seat/LeaveButton.svelte';
   import type { RoomProps } from '../game/model/room-model.svelte.ts';

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
-  import type { ScreenReport, StuckReport, StudentView } from '../../shared/wire/class-view.ts';
+  import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+  import type { ScreenReport, StuckReport, StudentView } from '#shared/wire/class-view.ts';
   import { showNewScreen } from '../platform/browser/keep-focus.ts';
   import { tabStorage } from '../platform/browser/storage.ts';
-  import { m } from '../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { isPlayableProtocol, offeredProtocols } from '../protocol.ts';
   import Phone from '../class/steps/Phone.svelte';
   import { formatCode } from '../platform/net/credentials.ts';
@@ -20,7 +20,7 @@
   import type { ClassModel } from '../class/model/class-model.svelte.ts';
   import NewSeat from '../class/student/NewSeat.svelte';
   import NudgeNotice from '../class/student/NudgeNotice.svelte';
-  import { newStuckReporter } from '../../shared/wire/stumbles.ts';
+  import { newStuckReporter } from '#shared/wire/stumbles.ts';
   import WaitingRoom from '../class/student/WaitingRoom.svelte';
   import ApartNotice from '../class/student/devices/ApartNotice.svelte';
 

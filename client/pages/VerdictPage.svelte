@@ -1,11 +1,11 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
-  import type { Verdict } from '../../shared/engine/game/verdict.ts';
-  import { TRICKS } from '../../shared/engine/room/battle-set.ts';
+  import type { Verdict } from '#shared/engine/game/verdict.ts';
+  import { TRICKS } from '#shared/engine/room/battle-set.ts';
   import { pageProtocol } from '../protocol.ts';
   import { focusContent } from '../platform/browser/keep-focus.ts';
   import { tabStorage } from '../platform/browser/storage.ts';
-  import { m } from '../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import AttemptOver from '../class/student/AttemptOver.svelte';
   import RoomDawn from '../game/dawn/RoomDawn.svelte';
   import { lastPlayedLesson, willSeatsRotate } from '../game/model/room-view.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { m } from '../platform/i18n/generated/messages.js';
-  import { findJoinCode } from '../../shared/wire/altered-links.ts';
+  import { m } from '#messages';
+  import { findJoinCode } from '#shared/wire/altered-links.ts';
   import { formatCode, type Credential } from '../platform/net/credentials.ts';
   import { route } from '../platform/browser/navigation.ts';
   import { recallOwnClass } from '../platform/net/instructor-credentials.ts';

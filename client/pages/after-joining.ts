@@ -1,5 +1,5 @@
 /** Prefetches the code that is needed after a join form. It loads while the visitor types, and the form doesn't wait for it. */
-import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 import type { Playable } from '../protocol.ts';
 import { Lazy } from '../platform/browser/lazy.svelte.ts';
 

@@ -1,4 +1,4 @@
-import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 import { BASE_PATH, HAS_SIGN_IN } from '../platform/browser/base.ts';
 import { loadWithRetry } from '../platform/browser/late-page.svelte.ts';
 import type { Lazy } from '../platform/browser/lazy.svelte.ts';

@@ -1,7 +1,7 @@
 /** The protocols that the page offers. Only the page's entry points import this: everything else is handed what it needs. */
-import { outline as paxos } from '../../shared/protocols/paxos/outline.ts';
-import { outline as raft } from '../../shared/protocols/raft/outline.ts';
-import { outline as twoPhaseCommit } from '../../shared/protocols/two-phase-commit/outline.ts';
+import { outline as paxos } from '#shared/protocols/paxos/outline.ts';
+import { outline as raft } from '#shared/protocols/raft/outline.ts';
+import { outline as twoPhaseCommit } from '#shared/protocols/two-phase-commit/outline.ts';
 import { Lazy } from '../platform/browser/lazy.svelte.ts';
 import { cast as paxosCast } from './paxos/words/cast.ts';
 import type { Offered, Playable } from '../protocol.ts';

@@ -1,7 +1,7 @@
 /** The `check` command. docs/reference/programs.md describes what it plays and what it prints. */
 import path from 'node:path';
-import type { CheckReport } from '../../shared/learning/lab/check.ts';
-import { cut, listed } from '../../shared/learning/lab/phrases.ts';
+import type { CheckReport } from '#shared/learning/lab/check.ts';
+import { cut, listed } from '#shared/learning/lab/phrases.ts';
 import {
   areasOf,
   noScores,
@@ -9,8 +9,8 @@ import {
   type SavedGame,
   type AreaScores,
   type Trial,
-} from '../../shared/learning/lab/role.ts';
-import { LABS, LAB_ROLES } from '../../shared/protocols/labs.ts';
+} from '#shared/learning/lab/role.ts';
+import { LABS, LAB_ROLES } from '#shared/protocols/labs.ts';
 import { writeGradescope } from '../programs/gradescope.ts';
 import { missingProgramFile } from '../programs/grading/command-words.ts';
 import { ProgramRun } from '../programs/program-run.ts';

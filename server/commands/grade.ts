@@ -2,8 +2,8 @@
 import { existsSync, mkdtempSync, realpathSync, statSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import path from 'node:path';
-import type { Lab, Role } from '../../shared/learning/lab/role.ts';
-import { labOf, LABS, LAB_ROLES } from '../../shared/protocols/labs.ts';
+import type { Lab, Role } from '#shared/learning/lab/role.ts';
+import { labOf, LABS, LAB_ROLES } from '#shared/protocols/labs.ts';
 import { ArchiveError } from '../programs/grading/archive-members.ts';
 import { withSlashes } from '../programs/grading/command-words.ts';
 import { openDownload, type Entry } from '../programs/grading/download.ts';

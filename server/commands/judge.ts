@@ -4,18 +4,18 @@ import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import path from 'node:path';
 import compile from 'icu-minify/compile';
-import messages from '../../shared/messages/ui/words/errors/en.json' with { type: 'json' };
-import { formatMessage, type Params } from '../../shared/messages/format.ts';
-import { inVocabulary } from '../../shared/messages/marks.ts';
-import { decodeJsonFile } from '../../shared/files/file-kind.ts';
-import { FILE_LIMITS, sizeFault, type FileText } from '../../shared/files/text-file.ts';
-import type { SessionRecord } from '../../shared/engine/game/record.ts';
-import type { RecordError } from '../../shared/engine/game/record-error.ts';
-import { readRecordFile } from '../../shared/engine/judge/judge.ts';
-import { PROTOCOLS } from '../../shared/protocols/registry.ts';
+import messages from '#shared/messages/ui/words/errors/en.json' with { type: 'json' };
+import { formatMessage, type Params } from '#shared/messages/format.ts';
+import { inVocabulary } from '#shared/messages/marks.ts';
+import { decodeJsonFile } from '#shared/files/file-kind.ts';
+import { FILE_LIMITS, sizeFault, type FileText } from '#shared/files/text-file.ts';
+import type { SessionRecord } from '#shared/engine/game/record.ts';
+import type { RecordError } from '#shared/engine/game/record-error.ts';
+import { readRecordFile } from '#shared/engine/judge/judge.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { packageRoot } from '../system/package-root.ts';
 import { UsageError, type CliCommand } from './command.ts';
-import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 
 const options = { timeline: { type: 'boolean' } } as const;
 

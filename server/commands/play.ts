@@ -1,8 +1,8 @@
 /** The `play` command: seats a student's program in a live room. */
-import { MAX_ARMIES, seatsOf, type Seat } from '../../shared/engine/game/seats.ts';
-import { LONGEST_NAME, tidyName } from '../../shared/engine/room/names.ts';
-import { JOIN_CODE_PATTERN, normalizeCode } from '../../shared/engine/room/typed-text.ts';
-import { readOutput, type Input, type Output } from '../../shared/protocols/paxos/programs/lines.ts';
+import { MAX_ARMIES, seatsOf, type Seat } from '#shared/engine/game/seats.ts';
+import { LONGEST_NAME, tidyName } from '#shared/engine/room/names.ts';
+import { JOIN_CODE_PATTERN, normalizeCode } from '#shared/engine/room/typed-text.ts';
+import { readOutput, type Input, type Output } from '#shared/protocols/paxos/programs/lines.ts';
 import { LivePlay } from '../programs/live-play.ts';
 import { Program } from '../programs/program.ts';
 import { SeatError, type SeatAddress } from '../programs/room-connection.ts';

@@ -1,14 +1,14 @@
-import { DamagedStream } from '../../shared/host/base/store.ts';
+import { DamagedStream } from '#shared/host/base/store.ts';
 import {
   listClasses,
   readRoom,
   recoverClass,
   summariseClass,
   type StoredClassSummary,
-} from '../../shared/host/class/recovery.ts';
-import type { ReadingDeps } from '../../shared/host/class/snapshots.ts';
-import { ALL_PROTOCOLS } from '../../shared/protocols/registry.ts';
-import { findJoinCode } from '../../shared/wire/altered-links.ts';
+} from '#shared/host/class/recovery.ts';
+import type { ReadingDeps } from '#shared/host/class/snapshots.ts';
+import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
+import { findJoinCode } from '#shared/wire/altered-links.ts';
 import type { Config } from '../config.ts';
 import { hashToken, newToken } from '../system/random-ids.ts';
 import { systemClock, utcMinute } from '../system/system-clock.ts';

@@ -3,8 +3,8 @@ import { createHash } from 'node:crypto';
 import { mkdtempSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { decodeFile, sizeFault } from '../../shared/files/text-file.ts';
-import type { Role, SavedGame } from '../../shared/learning/lab/role.ts';
+import { decodeFile, sizeFault } from '#shared/files/text-file.ts';
+import type { Role, SavedGame } from '#shared/learning/lab/role.ts';
 import { UsageError } from './command.ts';
 
 /** The name depends on the content, so parallel runs in one folder don't overwrite each other's records. */

@@ -1,6 +1,6 @@
 /** The settings and the store of a server, for the commands that its operator runs beside it. */
 import { existsSync } from 'node:fs';
-import type { Store } from '../../shared/host/base/store.ts';
+import type { Store } from '#shared/host/base/store.ts';
 import { configFrom, type Config } from '../config.ts';
 import { databaseFileIn, openDataFolder } from '../store/open-data-folder.ts';
 import { describeDatabase, openPostgres } from '../store/open-postgres.ts';

@@ -3,13 +3,13 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { itemAddress, FORMER_IDS, COURSE_ITEMS } from '../../shared/learning/course/course.ts';
-import { builtInLessons } from '../../shared/learning/lessons/built-in.ts';
-import { PACKAGE_FILE, PAGE_ADDRESSES } from '../../shared/wire/page-addresses.ts';
+import { itemAddress, FORMER_IDS, COURSE_ITEMS } from '#shared/learning/course/course.ts';
+import { builtInLessons } from '#shared/learning/lessons/built-in.ts';
+import { PACKAGE_FILE, PAGE_ADDRESSES } from '#shared/wire/page-addresses.ts';
 import { readBuiltFiles } from '../system/package-root.ts';
 import { packageTar } from '../system/package-tar.ts';
 import { CommandError, UsageError, type CliCommand } from './command.ts';
-import { PROTOCOLS } from '../../shared/protocols/registry.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 
 /** Marks a folder as one that this command may overwrite. */
 const MARK = '.three-armies-site';

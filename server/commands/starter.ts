@@ -1,7 +1,7 @@
 /** The `starter` command, which copies the lab's starter programs and its handout into a student's folder. */
 import { constants, copyFileSync, existsSync, mkdirSync } from 'node:fs';
 import path from 'node:path';
-import { LABS } from '../../shared/protocols/labs.ts';
+import { LABS } from '#shared/protocols/labs.ts';
 import { labFiles, LANGUAGES } from '../system/lab-files.ts';
 import { packageRoot } from '../system/package-root.ts';
 import { CommandError, shellQuote, UsageError, type CliCommand } from './command.ts';

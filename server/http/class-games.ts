@@ -2,17 +2,17 @@
  * A class's games, for Past games. These are plain requests, because entering the class would mark a student as present,
  * and count as an instructor's visit, which delays the class's expiry.
  */
-import { findClassGame } from '../../shared/class/state/games.ts';
-import { teacherByToken } from '../../shared/class/state/students.ts';
-import { nameIn } from '../../shared/class/students/records.ts';
-import { personSeated, type Seated } from '../../shared/engine/game/events.ts';
-import type { GameHeader } from '../../shared/engine/game/header.ts';
-import { hasMove, timesIn } from '../../shared/engine/game/record.ts';
-import { gameLabelIn } from '../../shared/engine/room/battle-set.ts';
-import { playedGames } from '../../shared/host/class/class-views.ts';
-import { storedRecord } from '../../shared/host/room/verdict-cache.ts';
-import type { PlayedGame } from '../../shared/wire/class-view.ts';
-import { refused, type Refused } from '../../shared/wire/refusal.ts';
+import { findClassGame } from '#shared/class/state/games.ts';
+import { teacherByToken } from '#shared/class/state/students.ts';
+import { nameIn } from '#shared/class/students/records.ts';
+import { personSeated, type Seated } from '#shared/engine/game/events.ts';
+import type { GameHeader } from '#shared/engine/game/header.ts';
+import { hasMove, timesIn } from '#shared/engine/game/record.ts';
+import { gameLabelIn } from '#shared/engine/room/battle-set.ts';
+import { playedGames } from '#shared/host/class/class-views.ts';
+import { storedRecord } from '#shared/host/room/verdict-cache.ts';
+import type { PlayedGame } from '#shared/wire/class-view.ts';
+import { refused, type Refused } from '#shared/wire/refusal.ts';
 import type {
   ClassGame,
   ClassGames,
@@ -20,7 +20,7 @@ import type {
   SharedLog,
   ListedGame,
   ShareRequests,
-} from '../../shared/wire/shares.ts';
+} from '#shared/wire/shares.ts';
 import { hashToken } from '../system/random-ids.ts';
 import { gameAccessFor, finishedGameView, type ShareDeps } from './replay-links.ts';
 

@@ -1,13 +1,13 @@
 /** Uploading a picture, and serving it to whoever knows its id (ADR 43). */
 import type { RequestHandler } from 'express';
 import type * as v from 'valibot';
-import { readPicture } from '../../shared/class/pictures.ts';
-import type { Store } from '../../shared/host/base/store.ts';
-import { pictureStream } from '../../shared/host/base/stream-names.ts';
-import { storedPicture } from '../../shared/host/class/class-pictures.ts';
-import type { Classes } from '../../shared/host/class/classes.ts';
-import { refused, type Refused } from '../../shared/wire/refusal.ts';
-import type { PICTURE_UPLOAD } from '../../shared/wire/schemas.ts';
+import { readPicture } from '#shared/class/pictures.ts';
+import type { Store } from '#shared/host/base/store.ts';
+import { pictureStream } from '#shared/host/base/stream-names.ts';
+import { storedPicture } from '#shared/host/class/class-pictures.ts';
+import type { Classes } from '#shared/host/class/classes.ts';
+import { refused, type Refused } from '#shared/wire/refusal.ts';
+import type { PICTURE_UPLOAD } from '#shared/wire/schemas.ts';
 import type { DiskBudget } from '../limits/disk-budget.ts';
 import type { Limits } from '../limits/limits.ts';
 import type { RateLimits } from '../limits/rate-limiters.ts';

@@ -1,12 +1,12 @@
-import type { GameEvent } from '../../shared/engine/game/events.ts';
-import type { GameHeader } from '../../shared/engine/game/header.ts';
-import { stripPseudonyms, type RecordEvent } from '../../shared/engine/game/record.ts';
-import type { PlayerEvent } from '../../shared/engine/game/redact.ts';
-import type { Seat } from '../../shared/engine/game/seats.ts';
-import { findClassGame } from '../../shared/class/state/games.ts';
-import { DAY_MS } from '../../shared/host/class/retention-policy.ts';
-import { memberWith } from '../../shared/engine/room/state.ts';
-import { refused, type Refused } from '../../shared/wire/refusal.ts';
+import type { GameEvent } from '#shared/engine/game/events.ts';
+import type { GameHeader } from '#shared/engine/game/header.ts';
+import { stripPseudonyms, type RecordEvent } from '#shared/engine/game/record.ts';
+import type { PlayerEvent } from '#shared/engine/game/redact.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import { findClassGame } from '#shared/class/state/games.ts';
+import { DAY_MS } from '#shared/host/class/retention-policy.ts';
+import { memberWith } from '#shared/engine/room/state.ts';
+import { refused, type Refused } from '#shared/wire/refusal.ts';
 import {
   SHARE_DAYS,
   type SharedLog,
@@ -14,22 +14,22 @@ import {
   type ShareOptions,
   type OpenedShare,
   type ShareRequests,
-} from '../../shared/wire/shares.ts';
-import type { Classes } from '../../shared/host/class/classes.ts';
+} from '#shared/wire/shares.ts';
+import type { Classes } from '#shared/host/class/classes.ts';
 import type { Limits } from '../limits/limits.ts';
-import { replayFor } from '../../shared/host/room/catch-up.ts';
-import type { Rooms } from '../../shared/host/room/rooms.ts';
+import { replayFor } from '#shared/host/room/catch-up.ts';
+import type { Rooms } from '#shared/host/room/rooms.ts';
 import { hashToken } from '../system/random-ids.ts';
-import type { Clock } from '../../shared/host/base/clock.ts';
-import { inSteps } from '../../shared/host/base/time-slicing.ts';
-import type { Store } from '../../shared/host/base/store.ts';
+import type { Clock } from '#shared/host/base/clock.ts';
+import { inSteps } from '#shared/host/base/time-slicing.ts';
+import type { Store } from '#shared/host/base/store.ts';
 import { verifyLink, signLink } from './signed-link.ts';
-import { roomAsOfGame } from '../../shared/host/room/room-as-of-game.ts';
-import type { Protocol } from '../../shared/engine/game/protocol.ts';
-import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
-import { storedRecord, type VerdictCache } from '../../shared/host/room/verdict-cache.ts';
-import { splitInstanceId } from '../../shared/engine/judge/instances.ts';
-import { teacherByToken } from '../../shared/class/state/students.ts';
+import { roomAsOfGame } from '#shared/host/room/room-as-of-game.ts';
+import type { Protocol } from '#shared/engine/game/protocol.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+import { storedRecord, type VerdictCache } from '#shared/host/room/verdict-cache.ts';
+import { splitInstanceId } from '#shared/engine/judge/instances.ts';
+import { teacherByToken } from '#shared/class/state/students.ts';
 
 export interface ShareDeps {
   readonly protocols: readonly Protocol[];

@@ -2,14 +2,14 @@
 import express, { Router, type ErrorRequestHandler, type Response } from 'express';
 import type { Logger } from 'pino';
 import * as v from 'valibot';
-import { decodeFile } from '../../shared/files/text-file.ts';
-import { NewerStream } from '../../shared/host/base/log-version.ts';
-import { DamagedStream, type Store } from '../../shared/host/base/store.ts';
-import type { Forks } from '../../shared/host/room/fork.ts';
-import { tidyName } from '../../shared/engine/room/names.ts';
-import { refused, type Refused } from '../../shared/wire/refusal.ts';
-import { FIRST_FAULT, FORK_REQUEST, PICTURE_UPLOAD } from '../../shared/wire/schemas.ts';
-import { SHARES, type ShareAnswers, type ShareRequests } from '../../shared/wire/shares.ts';
+import { decodeFile } from '#shared/files/text-file.ts';
+import { NewerStream } from '#shared/host/base/log-version.ts';
+import { DamagedStream, type Store } from '#shared/host/base/store.ts';
+import type { Forks } from '#shared/host/room/fork.ts';
+import { tidyName } from '#shared/engine/room/names.ts';
+import { refused, type Refused } from '#shared/wire/refusal.ts';
+import { FIRST_FAULT, FORK_REQUEST, PICTURE_UPLOAD } from '#shared/wire/schemas.ts';
+import { SHARES, type ShareAnswers, type ShareRequests } from '#shared/wire/shares.ts';
 import type { DiskBudget } from '../limits/disk-budget.ts';
 import type { Limits } from '../limits/limits.ts';
 import type { RateLimits, SuccessLimiter } from '../limits/rate-limiters.ts';
@@ -18,8 +18,8 @@ import { peerOf, type ClientAddressOf } from '../system/client-address.ts';
 import { listGames, openGame } from './class-games.ts';
 import { makeLink, shareOfferFor, openSignedLink, type ShareDeps } from './replay-links.ts';
 import { servePictures, uploadPicture } from './pictures.ts';
-import { PICTURE_LIMITS } from '../../shared/files/picture.ts';
-import type { Classes } from '../../shared/host/class/classes.ts';
+import { PICTURE_LIMITS } from '#shared/files/picture.ts';
+import type { Classes } from '#shared/host/class/classes.ts';
 
 export interface RoutesOptions {
   readonly store: Store;

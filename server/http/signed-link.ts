@@ -1,6 +1,6 @@
 /** A replay link holds a grant and its signature. It names no person. Verifying it needs no lookup. */
 import { createHmac, timingSafeEqual, randomBytes } from 'node:crypto';
-import type { Seat } from '../../shared/engine/game/seats.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
 import { storedKey, type KeyStore } from '../store/stored-key.ts';
 
 export interface LinkGrant {

@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { createBirpc, type BirpcReturn } from 'birpc';
-import type { JudgeGame } from '../../shared/host/base/judge-game.ts';
+import type { JudgeGame } from '#shared/host/base/judge-game.ts';
 import { threadChannel } from '../system/thread-channel.ts';
 import type { JudgeDesign } from './design-checks.ts';
 import type { JudgeThread } from './judge-thread.ts';

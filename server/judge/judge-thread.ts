@@ -1,10 +1,10 @@
 import { parentPort } from 'node:worker_threads';
-import { protocolOfItem } from '../../shared/class/course-work.ts';
+import { protocolOfItem } from '#shared/class/course-work.ts';
 import { createBirpc } from 'birpc';
-import { judgeGame } from '../../shared/host/base/judge-game.ts';
-import { designPasses } from '../../shared/learning/puzzles/workshop.ts';
+import { judgeGame } from '#shared/host/base/judge-game.ts';
+import { designPasses } from '#shared/learning/puzzles/workshop.ts';
 import { threadChannel } from '../system/thread-channel.ts';
-import { ALL_PROTOCOLS, PROTOCOLS } from '../../shared/protocols/registry.ts';
+import { ALL_PROTOCOLS, PROTOCOLS } from '#shared/protocols/registry.ts';
 
 const FUNCTIONS = {
   judgeGame: (text: string) => judgeGame(PROTOCOLS, text),

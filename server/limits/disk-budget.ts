@@ -1,6 +1,6 @@
 /** The disk budget. Near it, nothing new is opened. At it, only classes go on, in the tenth that is reserved for them. */
-import type { Log } from '../../shared/host/base/deps.ts';
-import type { DiskUse } from '../../shared/host/base/store.ts';
+import type { Log } from '#shared/host/base/deps.ts';
+import type { DiskUse } from '#shared/host/base/store.ts';
 
 const NEARLY_FULL = 0.9;
 

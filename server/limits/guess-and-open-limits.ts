@@ -9,7 +9,7 @@
  *
  * Codes in use at the attacker's own address are answered at once. Every two tries at those cost a new connection.
  */
-import { refused, type Refused } from '../../shared/wire/refusal.ts';
+import { refused, type Refused } from '#shared/wire/refusal.ts';
 import type { Limits } from './limits.ts';
 import type { RateLimits } from './rate-limiters.ts';
 import type { QueueingThrottle, CountsAgainstLimit, Client } from './queueing-throttle.ts';

@@ -1,5 +1,5 @@
 /** The server's limits. The defaults suit a classroom. LIMITS='{"requestsPerSecond":50}' overrides single values. */
-import { MESSAGE_BYTES } from '../../shared/wire/wire.ts';
+import { MESSAGE_BYTES } from '#shared/wire/wire.ts';
 
 export const LIMITS = {
   /** Requests per socket: average rate and burst. Above these, the socket is told to wait. */

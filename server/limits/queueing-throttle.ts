@@ -1,6 +1,6 @@
 /** Allows each client some operations without delay, and queues the rest. No client is refused because of another. */
 import { RateLimiterMemory } from 'rate-limiter-flexible';
-import type { Clock } from '../../shared/host/base/clock.ts';
+import type { Clock } from '#shared/host/base/clock.ts';
 import { consumeQuota, TEN_MINUTES_S } from './consume-quota.ts';
 import type { SharedGuessCounter } from './shared-guess-counter.ts';
 

@@ -1,6 +1,6 @@
 /** Rate limiters against guessing and flooding. They count wrong guesses and opened rooms, among other things. */
 import { RateLimiterMemory } from 'rate-limiter-flexible';
-import type { Clock } from '../../shared/host/base/clock.ts';
+import type { Clock } from '#shared/host/base/clock.ts';
 import { secondsUntilQuota, consumeQuota, TEN_MINUTES_S } from './consume-quota.ts';
 import type { SharedGuessCounter } from './shared-guess-counter.ts';
 import type { Limits } from './limits.ts';

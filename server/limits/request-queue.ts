@@ -1,7 +1,7 @@
 /** The waiting requests of one connection. Their priority depends on their kind, and on whether a person could have sent so many. */
-import type { Clock } from '../../shared/host/base/clock.ts';
-import { takeTokens, type TokenBucket } from '../../shared/host/base/token-bucket.ts';
-import type { RequestName } from '../../shared/wire/schemas.ts';
+import type { Clock } from '#shared/host/base/clock.ts';
+import { takeTokens, type TokenBucket } from '#shared/host/base/token-bucket.ts';
+import type { RequestName } from '#shared/wire/schemas.ts';
 import type { Limits } from './limits.ts';
 import type { RateLimits } from './rate-limiters.ts';
 import type { ConnectionLane, Priority } from './scheduler.ts';

@@ -5,7 +5,7 @@
  * Most of a request's cost comes later, in commits, broadcasts and garbage collection. So background work is paced by how
  * busy the whole event loop has been, rather than by timing each request.
  */
-import type { Clock } from '../../shared/host/base/clock.ts';
+import type { Clock } from '#shared/host/base/clock.ts';
 
 /** `urgent` starts at once, `normal` within a short slice of each event loop turn, and `background` in spare time. */
 export type Priority = 'urgent' | 'normal' | 'background';

@@ -2,8 +2,8 @@
  * The write quota of one address, across all its rooms and classes. Opening a new room does not add quota. When it is
  * used up, each connection still has enough for one person. So writes by others block nobody.
  */
-import type { Clock } from '../../shared/host/base/clock.ts';
-import { takeTokens, type TokenBucket } from '../../shared/host/base/token-bucket.ts';
+import type { Clock } from '#shared/host/base/clock.ts';
+import { takeTokens, type TokenBucket } from '#shared/host/base/token-bucket.ts';
 import type { Limits } from './limits.ts';
 
 /** A connection can save up unused quota for this many seconds. */

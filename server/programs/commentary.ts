@@ -1,18 +1,18 @@
 import compile from 'icu-minify/compile';
-import errors from '../../shared/messages/ui/words/errors/en.json' with { type: 'json' };
-import rules from '../../shared/messages/ui/words/rules/en.json' with { type: 'json' };
-import { formatMessage, type Params } from '../../shared/messages/format.ts';
-import { inVocabulary, type Vocabulary } from '../../shared/messages/marks.ts';
-import type { Violation } from '../../shared/engine/game/verdict.ts';
-import { accountOf } from '../../shared/protocols/paxos/account/account.ts';
-import type { PlayerEvent } from '../../shared/protocols/paxos/play/redact.ts';
-import type { Verdict } from '../../shared/protocols/paxos/judge/verdict.ts';
-import type { Letter, Pair } from '../../shared/protocols/paxos/letters.ts';
-import { RULES } from '../../shared/protocols/paxos/rules.ts';
-import type { Seat } from '../../shared/engine/game/seats.ts';
-import type { Input } from '../../shared/protocols/paxos/programs/lines.ts';
-import type { ProgramMove } from '../../shared/protocols/paxos/programs/seat.ts';
-import type { Refused } from '../../shared/wire/refusal.ts';
+import errors from '#shared/messages/ui/words/errors/en.json' with { type: 'json' };
+import rules from '#shared/messages/ui/words/rules/en.json' with { type: 'json' };
+import { formatMessage, type Params } from '#shared/messages/format.ts';
+import { inVocabulary, type Vocabulary } from '#shared/messages/marks.ts';
+import type { Violation } from '#shared/engine/game/verdict.ts';
+import { accountOf } from '#shared/protocols/paxos/account/account.ts';
+import type { PlayerEvent } from '#shared/protocols/paxos/play/redact.ts';
+import type { Verdict } from '#shared/protocols/paxos/judge/verdict.ts';
+import type { Letter, Pair } from '#shared/protocols/paxos/letters.ts';
+import { RULES } from '#shared/protocols/paxos/rules.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import type { Input } from '#shared/protocols/paxos/programs/lines.ts';
+import type { ProgramMove } from '#shared/protocols/paxos/programs/seat.ts';
+import type { Refused } from '#shared/wire/refusal.ts';
 
 const MESSAGES: Readonly<Record<string, string>> = { ...errors, ...rules };
 

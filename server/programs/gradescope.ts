@@ -1,8 +1,8 @@
 /** Writes Gradescope's results.json: https://gradescope-autograders.readthedocs.io/en/latest/specs/ */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { areasOf, type Role, type AreaScores } from '../../shared/learning/lab/role.ts';
-import { LAB_ROLES } from '../../shared/protocols/labs.ts';
+import { areasOf, type Role, type AreaScores } from '#shared/learning/lab/role.ts';
+import { LAB_ROLES } from '#shared/protocols/labs.ts';
 
 interface Test {
   readonly name: string;

@@ -1,19 +1,19 @@
 /** Plays a student's program in a live room, game after game, until it is stopped or loses its seat. */
-import type { Verdict } from '../../shared/protocols/paxos/judge/verdict.ts';
-import type { PlayerHeader } from '../../shared/protocols/paxos/play/header.ts';
-import type { PlayerEvent } from '../../shared/protocols/paxos/play/redact.ts';
-import { isAcceptor } from '../../shared/engine/game/seats.ts';
-import { outline } from '../../shared/protocols/paxos/outline.ts';
-import { protocolIdOf } from '../../shared/engine/game/protocol-id.ts';
-import { explainIgnored } from '../../shared/learning/lab/ignored-fields.ts';
-import { OUTPUT_FIELDS, type Input, type Output } from '../../shared/protocols/paxos/programs/lines.ts';
-import { ProgramSeat, type ProgramMove, type ProgramTurn } from '../../shared/protocols/paxos/programs/seat.ts';
-import type { RoomView } from '../../shared/wire/room-view.ts';
-import type { LogFrame, VerdictFrame } from '../../shared/wire/wire.ts';
+import type { Verdict } from '#shared/protocols/paxos/judge/verdict.ts';
+import type { PlayerHeader } from '#shared/protocols/paxos/play/header.ts';
+import type { PlayerEvent } from '#shared/protocols/paxos/play/redact.ts';
+import { isAcceptor } from '#shared/engine/game/seats.ts';
+import { outline } from '#shared/protocols/paxos/outline.ts';
+import { protocolIdOf } from '#shared/engine/game/protocol-id.ts';
+import { explainIgnored } from '#shared/learning/lab/ignored-fields.ts';
+import { OUTPUT_FIELDS, type Input, type Output } from '#shared/protocols/paxos/programs/lines.ts';
+import { ProgramSeat, type ProgramMove, type ProgramTurn } from '#shared/protocols/paxos/programs/seat.ts';
+import type { RoomView } from '#shared/wire/room-view.ts';
+import type { LogFrame, VerdictFrame } from '#shared/wire/wire.ts';
 import { eventCommentary, inputWords, refusedMoveWords, verdictWords } from './commentary.ts';
 import type { Program } from './program.ts';
 import { OTHER_PROTOCOL_ERROR, RoomConnection, SeatError, type SeatAddress } from './room-connection.ts';
-import type { SeatInstructions } from '../../shared/protocols/paxos/play/stage.ts';
+import type { SeatInstructions } from '#shared/protocols/paxos/play/stage.ts';
 
 /** How often an idle proposer checks whether its round has stalled. */
 const POLL_MS = 250;

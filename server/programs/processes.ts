@@ -1,8 +1,8 @@
 /** The processes of a student's program, one for each node of a game. Each starts when it is first asked. */
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
-import { Breakdown, InvalidAnswer, type Input, type TestedProgram } from '../../shared/learning/lab/breakdown.ts';
-import type { Role } from '../../shared/learning/lab/role.ts';
+import { Breakdown, InvalidAnswer, type Input, type TestedProgram } from '#shared/learning/lab/breakdown.ts';
+import type { Role } from '#shared/learning/lab/role.ts';
 import { HangTracker } from './hangs.ts';
 import { Program, ProgramError, type AnswerTimeouts } from './program.ts';
 import { errorMessageIn, StderrTails, stderrExcerpt, verboseWriter } from './stderr.ts';

@@ -1,7 +1,7 @@
 /** Takes a student's program through a whole check, or through one saved game. */
-import { Breakdown, type TestedProgram } from '../../shared/learning/lab/breakdown.ts';
-import { checkProgram, type CheckReport } from '../../shared/learning/lab/check.ts';
-import { noScores, type SavedGame, type AreaScores, type Trial } from '../../shared/learning/lab/role.ts';
+import { Breakdown, type TestedProgram } from '#shared/learning/lab/breakdown.ts';
+import { checkProgram, type CheckReport } from '#shared/learning/lab/check.ts';
+import { noScores, type SavedGame, type AreaScores, type Trial } from '#shared/learning/lab/role.ts';
 import { ProgramProcesses, type RunOptions } from './processes.ts';
 import { ProgramError } from './program.ts';
 

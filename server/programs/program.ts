@@ -1,9 +1,9 @@
 /** A student's program as a child process. It is asked one line at a time, and never outlives this process. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
-import type { Input } from '../../shared/learning/lab/breakdown.ts';
-import { writeInput } from '../../shared/learning/lab/lines.ts';
-import type { Role, Trial } from '../../shared/learning/lab/role.ts';
+import type { Input } from '#shared/learning/lab/breakdown.ts';
+import { writeInput } from '#shared/learning/lab/lines.ts';
+import type { Role, Trial } from '#shared/learning/lab/role.ts';
 import { HangTracker } from './hangs.ts';
 import { launchProcess, type LaunchedProcess } from './launch.ts';
 import { bannerAdvice, spawnErrorWords, fileFault, printable } from './start-advice.ts';

@@ -1,19 +1,13 @@
 /** A program's connection to a live room. It joins, sits, follows the seat's log, and reconnects by itself. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { io, type Socket } from 'socket.io-client';
-import type { Seat } from '../../shared/engine/game/seats.ts';
-import { outline } from '../../shared/protocols/paxos/outline.ts';
-import { protocolIdOf } from '../../shared/engine/game/protocol-id.ts';
-import { RETRY_CODES, type Refused } from '../../shared/wire/refusal.ts';
-import type { RoomView } from '../../shared/wire/room-view.ts';
-import type { RequestName, Requests, WireCommand } from '../../shared/wire/schemas.ts';
-import {
-  WIRE_VERSION,
-  type Answer,
-  type LogFrame,
-  type EjectReason,
-  type VerdictFrame,
-} from '../../shared/wire/wire.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import { outline } from '#shared/protocols/paxos/outline.ts';
+import { protocolIdOf } from '#shared/engine/game/protocol-id.ts';
+import { RETRY_CODES, type Refused } from '#shared/wire/refusal.ts';
+import type { RoomView } from '#shared/wire/room-view.ts';
+import type { RequestName, Requests, WireCommand } from '#shared/wire/schemas.ts';
+import { WIRE_VERSION, type Answer, type LogFrame, type EjectReason, type VerdictFrame } from '#shared/wire/wire.ts';
 import { newToken } from '../system/random-ids.ts';
 import { refusalCommentary } from './commentary.ts';
 

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import path from 'node:path';
 import express from 'express';
-import { PAGE_ADDRESSES } from '../../shared/wire/page-addresses.ts';
+import { PAGE_ADDRESSES } from '#shared/wire/page-addresses.ts';
 import { readBuiltFiles } from '../system/package-root.ts';
 
 /** The page loads its parts on demand, so it needs the server while it is open. A script must not wait that long. */

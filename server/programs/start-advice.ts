@@ -2,7 +2,7 @@
 import { closeSync, existsSync, openSync, readSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import { cut } from '../../shared/learning/lab/phrases.ts';
+import { cut } from '#shared/learning/lab/phrases.ts';
 
 /** Control characters in a program's output must not reach the terminal. */
 export const printable = (text: string): string =>

@@ -1,7 +1,7 @@
 /** Reads a person's identity and rights from a provider's claims, under the operator's settings. */
-import type { CampusUser } from '../../shared/class/model/people.ts';
-import { sameIdentifier } from '../../shared/class/students/accounts.ts';
-import { tidyText } from '../../shared/engine/room/names.ts';
+import type { CampusUser } from '#shared/class/model/people.ts';
+import { sameIdentifier } from '#shared/class/students/accounts.ts';
+import { tidyText } from '#shared/engine/room/names.ts';
 import type { ClaimCondition, ProviderSettings } from './settings.ts';
 
 export type Claims = Readonly<Record<string, unknown>>;

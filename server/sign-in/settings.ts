@@ -1,6 +1,6 @@
 /** Reads the OIDC_ variables. A fault in them turns sign-in off with a message, but never stops the server. */
-import { IDENTIFIERS, type Identifiers } from '../../shared/class/students/roster.ts';
-import { SIGN_IN_PAGE } from '../../shared/wire/page-addresses.ts';
+import { IDENTIFIERS, type Identifiers } from '#shared/class/students/roster.ts';
+import { SIGN_IN_PAGE } from '#shared/wire/page-addresses.ts';
 
 interface Site {
   readonly base: string;

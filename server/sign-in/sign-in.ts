@@ -4,10 +4,10 @@
  */
 import { createCipheriv, createDecipheriv, createHmac, randomBytes } from 'node:crypto';
 import type { Logger } from 'pino';
-import type { CampusUser } from '../../shared/class/model/people.ts';
-import { SIGN_IN_PAGE } from '../../shared/wire/page-addresses.ts';
-import { refused, type Refused } from '../../shared/wire/refusal.ts';
-import type { Answer } from '../../shared/wire/wire.ts';
+import type { CampusUser } from '#shared/class/model/people.ts';
+import { SIGN_IN_PAGE } from '#shared/wire/page-addresses.ts';
+import { refused, type Refused } from '#shared/wire/refusal.ts';
+import type { Answer } from '#shared/wire/wire.ts';
 import { hashToken } from '../system/random-ids.ts';
 import { accountIn, isInTenant, isOldLogin, mayStartClass } from './claims.ts';
 import { classifySignInError, OidcProvider, type AuthFlowChecks } from './provider.ts';

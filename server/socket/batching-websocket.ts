@@ -5,7 +5,7 @@
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { WebSocket, WebSocketServer, type ServerOptions } from 'ws';
-import { MESSAGE_BYTES } from '../../shared/wire/wire.ts';
+import { MESSAGE_BYTES } from '#shared/wire/wire.ts';
 import { MessageCompression, type DeflateParams } from './message-compression.ts';
 
 type Callback = (error?: Error) => void;

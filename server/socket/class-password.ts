@@ -1,7 +1,7 @@
 /** Who needs the server password to start a class. */
 import { timingSafeEqual } from 'node:crypto';
-import type { ClassKind } from '../../shared/host/class/classes.ts';
-import { refused, type Refused } from '../../shared/wire/refusal.ts';
+import type { ClassKind } from '#shared/host/class/classes.ts';
+import { refused, type Refused } from '#shared/wire/refusal.ts';
 import type { GuessAndOpenLimits } from '../limits/guess-and-open-limits.ts';
 import type { SignInSettings } from '../sign-in/settings.ts';
 import { storedPassword } from '../store/server-password.ts';

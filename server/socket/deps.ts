@@ -1,15 +1,15 @@
 import type { Logger } from 'pino';
-import type { Classes } from '../../shared/host/class/classes.ts';
-import type { Rooms } from '../../shared/host/room/rooms.ts';
-import type { VerdictCache } from '../../shared/host/room/verdict-cache.ts';
+import type { Classes } from '#shared/host/class/classes.ts';
+import type { Rooms } from '#shared/host/room/rooms.ts';
+import type { VerdictCache } from '#shared/host/room/verdict-cache.ts';
 import type { DiskBudget } from '../limits/disk-budget.ts';
 import type { Limits } from '../limits/limits.ts';
 import type { Metrics } from '../system/metrics.ts';
-import type { Clock } from '../../shared/host/base/clock.ts';
+import type { Clock } from '#shared/host/base/clock.ts';
 import type { RateLimits } from '../limits/rate-limiters.ts';
 import type { ClientAddressOf } from '../system/client-address.ts';
-import type { BaseProtocols } from '../../shared/full-protocol.ts';
-import type { Refused } from '../../shared/wire/refusal.ts';
+import type { BaseProtocols } from '#shared/full-protocol.ts';
+import type { Refused } from '#shared/wire/refusal.ts';
 import type { SignIn } from '../sign-in/sign-in.ts';
 import type { ClassPassword } from './class-password.ts';
 

@@ -1,6 +1,6 @@
 /** A faster encoder for Socket.IO's format. It skips the search for binary data, and inserts serialized JSON unchanged. */
 import { Decoder, type Packet } from 'socket.io-parser';
-import { jsonOf } from '../../shared/host/base/json-text.ts';
+import { jsonOf } from '#shared/host/base/json-text.ts';
 
 class Encoder {
   encode({ type, nsp, id, data }: Packet): readonly [string] {

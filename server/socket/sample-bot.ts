@@ -2,10 +2,10 @@
  * Release 0.10.0 shipped an `examples/bot.ts` that names wire version 2, and people may have copied it. It is served as a
  * program of today's version that plays only Paxos.
  */
-import { protocolIdOf, type Named } from '../../shared/engine/game/protocol-id.ts';
-import { refused, type Refused } from '../../shared/wire/refusal.ts';
-import type { RequestName } from '../../shared/wire/schemas.ts';
-import type { Room } from '../../shared/host/room/room.ts';
+import { protocolIdOf, type Named } from '#shared/engine/game/protocol-id.ts';
+import { refused, type Refused } from '#shared/wire/refusal.ts';
+import type { RequestName } from '#shared/wire/schemas.ts';
+import type { Room } from '#shared/host/room/room.ts';
 import { newToken } from '../system/random-ids.ts';
 import { Caller, type CallerDeps, type Handlers } from './caller.ts';
 import type { Socket } from './subscriber.ts';

@@ -1,7 +1,7 @@
 import type { IncomingMessage, Server as HttpServer } from 'node:http';
 import { Server } from 'socket.io';
-import { every, type Clock } from '../../shared/host/base/clock.ts';
-import { OLDEST_WIRE_VERSION, PING_MS, type ClientToServer, type ServerToClient } from '../../shared/wire/wire.ts';
+import { every, type Clock } from '#shared/host/base/clock.ts';
+import { OLDEST_WIRE_VERSION, PING_MS, type ClientToServer, type ServerToClient } from '#shared/wire/wire.ts';
 import { isSameOrigin } from '../limits/same-origin.ts';
 import { peerOf } from '../system/client-address.ts';
 import { BatchingServer } from './batching-websocket.ts';

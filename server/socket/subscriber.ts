@@ -1,15 +1,15 @@
 /** Sends the frames of rooms and classes to one socket, as long as the client keeps reading. */
 import type { Socket as BareSocket } from 'socket.io';
-import type { Member } from '../../shared/engine/room/events.ts';
-import type { FollowerCounts, DebriefCursor } from '../../shared/wire/debrief.ts';
-import type { RoomView } from '../../shared/wire/room-view.ts';
-import type { LastViews } from '../../shared/wire/view-patches.ts';
-import type { ClientToServer, LogFrame, EjectReason, ServerToClient, VerdictFrame } from '../../shared/wire/wire.ts';
+import type { Member } from '#shared/engine/room/events.ts';
+import type { FollowerCounts, DebriefCursor } from '#shared/wire/debrief.ts';
+import type { RoomView } from '#shared/wire/room-view.ts';
+import type { LastViews } from '#shared/wire/view-patches.ts';
+import type { ClientToServer, LogFrame, EjectReason, ServerToClient, VerdictFrame } from '#shared/wire/wire.ts';
 import { isAtServer } from '../system/network-addresses.ts';
-import type { RawJson } from '../../shared/host/base/json-text.ts';
-import type { RoomSubscriber } from '../../shared/host/room/room-presence.ts';
-import type { ClassSubscriber } from '../../shared/host/class/class-presence.ts';
-import type { DeputyHost } from '../../shared/host/room/room-view.ts';
+import type { RawJson } from '#shared/host/base/json-text.ts';
+import type { RoomSubscriber } from '#shared/host/room/room-presence.ts';
+import type { ClassSubscriber } from '#shared/host/class/class-presence.ts';
+import type { DeputyHost } from '#shared/host/room/room-view.ts';
 
 export type Socket = BareSocket<ClientToServer, ServerToClient>;
 

@@ -1,7 +1,7 @@
 /** Corrects a row in which one bit has flipped. The row's CRC-32 says which bit it is, so this needs no second copy. */
 import { crc32 } from 'node:zlib';
-import type { Log } from '../../shared/host/base/deps.ts';
-import { CACHE_KINDS } from '../../shared/host/base/stream-names.ts';
+import type { Log } from '#shared/host/base/deps.ts';
+import { CACHE_KINDS } from '#shared/host/base/stream-names.ts';
 import { nameChecksum, type NameRow } from './row-checksum.ts';
 
 export type OnDamage = (stream: string, outcome: 'corrected' | 'damaged') => void;

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { readFile, rename, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import type { Heartbeat } from '../../shared/host/base/store.ts';
+import type { Heartbeat } from '#shared/host/base/store.ts';
 import { PRIVATE_FILE } from '../system/private-files.ts';
 
 const RESTORED = 'restored';

@@ -1,8 +1,8 @@
 /** Opens the store in a folder that only this server uses. On failure, returns a message with the cause and a fix. */
 import { stat, statfs } from 'node:fs/promises';
 import path from 'node:path';
-import type { Log } from '../../shared/host/base/deps.ts';
-import type { DiskUse, ServerStore } from '../../shared/host/base/store.ts';
+import type { Log } from '#shared/host/base/deps.ts';
+import type { DiskUse, ServerStore } from '#shared/host/base/store.ts';
 import { damageLogger } from './correct-row.ts';
 import { lockFolder } from './folder-lock.ts';
 import { driverFailure } from './sqlite-driver.ts';

@@ -1,8 +1,8 @@
 /** Opens the store in PostgreSQL. On failure, returns a message with the cause and a fix. */
 import { Pool } from 'pg';
-import type { Log } from '../../shared/host/base/deps.ts';
-import { LOG_VERSION } from '../../shared/host/base/log-version.ts';
-import type { ServerStore } from '../../shared/host/base/store.ts';
+import type { Log } from '#shared/host/base/deps.ts';
+import { LOG_VERSION } from '#shared/host/base/log-version.ts';
+import type { ServerStore } from '#shared/host/base/store.ts';
 import { damageLogger } from './correct-row.ts';
 import { prepareTables } from './postgres-schema.ts';
 import { postgresStore, PG_TYPE_PARSERS } from './postgres-store.ts';

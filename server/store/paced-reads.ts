@@ -1,7 +1,7 @@
 /** Limits the number of concurrent log reads, so that a commit does not wait behind all of them. */
-import type { Clock } from '../../shared/host/base/clock.ts';
-import { charsBeingRead } from '../../shared/host/base/time-slicing.ts';
-import type { ServerStore } from '../../shared/host/base/store.ts';
+import type { Clock } from '#shared/host/base/clock.ts';
+import { charsBeingRead } from '#shared/host/base/time-slicing.ts';
+import type { ServerStore } from '#shared/host/base/store.ts';
 
 const AT_ONCE = 4;
 

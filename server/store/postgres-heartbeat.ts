@@ -3,7 +3,7 @@
  * wrote it. If PostgreSQL says that another one did, the database has been restored.
  */
 import type { Pool } from 'pg';
-import type { Heartbeat } from '../../shared/host/base/store.ts';
+import type { Heartbeat } from '#shared/host/base/store.ts';
 
 const LAST = 'SELECT at, xmin::text::bigint = writer & 4294967295 AS original FROM three_armies.heartbeat';
 const BEAT = `

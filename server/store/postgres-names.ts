@@ -1,6 +1,6 @@
 /** The `names` table in PostgreSQL. A row with a flipped bit is corrected before its stream is read or erased. */
 import type { Pool } from 'pg';
-import { CACHE_KINDS, isCache } from '../../shared/host/base/stream-names.ts';
+import { CACHE_KINDS, isCache } from '#shared/host/base/stream-names.ts';
 import { BEYOND_REPAIR, correctedName, streamsOneBitAway, type OnDamage, type RawNameRow } from './correct-row.ts';
 import { NAME_CHECKSUM_SQL } from './postgres-schema.ts';
 import { isIntactName, nameChecksum, type NameRow } from './row-checksum.ts';

@@ -1,6 +1,6 @@
 /** Stores streams in PostgreSQL, which many servers may share. `postgres-schema.ts` has the layout. */
 import { types, type CustomTypesConfig, type Pool, type PoolClient } from 'pg';
-import { NewerStream } from '../../shared/host/base/log-version.ts';
+import { NewerStream } from '#shared/host/base/log-version.ts';
 import {
   checkAppends,
   appendGroupsOf,
@@ -9,8 +9,8 @@ import {
   type AppendResult,
   type ServerStore,
   type StoredChunk,
-} from '../../shared/host/base/store.ts';
-import { isKey } from '../../shared/host/base/stream-names.ts';
+} from '#shared/host/base/store.ts';
+import { isKey } from '#shared/host/base/stream-names.ts';
 import { wallTime } from '../system/system-clock.ts';
 import { correctedKey, type OnDamage } from './correct-row.ts';
 import { namesTable, pagesToScrub } from './postgres-names.ts';

@@ -10,7 +10,7 @@
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import Database from 'better-sqlite3';
-import { LOG_VERSION } from '../../shared/host/base/log-version.ts';
+import { LOG_VERSION } from '#shared/host/base/log-version.ts';
 import { createPrivateFile, PRIVATE_FOLDER } from '../system/private-files.ts';
 import { headChecksum, isIntactRow, nameChecksum, rowChecksum } from './row-checksum.ts';
 

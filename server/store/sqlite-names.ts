@@ -1,6 +1,6 @@
 /** The `names` table of a SQLite file. A row with a flipped bit is corrected before its stream is read or erased. */
 import type Database from 'better-sqlite3';
-import { isCache, serverStream } from '../../shared/host/base/stream-names.ts';
+import { isCache, serverStream } from '#shared/host/base/stream-names.ts';
 import { BEYOND_REPAIR, correctedName, streamsOneBitAway, type OnDamage, type RawNameRow } from './correct-row.ts';
 import { isIntactName, nameChecksum, type NameRow } from './row-checksum.ts';
 import { NAMES_TABLE_SQL } from './sqlite-file.ts';

@@ -9,7 +9,7 @@ import {
   type Head,
   type StreamRow,
 } from './row-checksum.ts';
-import { isClassLog, isKey } from '../../shared/host/base/stream-names.ts';
+import { isClassLog, isKey } from '#shared/host/base/stream-names.ts';
 import { correctedKey, type OnDamage } from './correct-row.ts';
 import { namesTable } from './sqlite-names.ts';
 import { openSqliteFile } from './sqlite-file.ts';
@@ -22,7 +22,7 @@ import {
   type AppendResult,
   type ServerStore,
   type StoredChunk,
-} from '../../shared/host/base/store.ts';
+} from '#shared/host/base/store.ts';
 
 interface LinkedRow extends StreamRow {
   readonly prev: number | null;

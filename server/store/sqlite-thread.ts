@@ -1,7 +1,7 @@
 /** The worker thread that holds the SQLite file. store-in-thread.ts starts it. It serves calls in their order. */
 import { parentPort, workerData } from 'node:worker_threads';
 import { createBirpc, type BirpcReturn } from 'birpc';
-import { DamagedStream, type ServerStore } from '../../shared/host/base/store.ts';
+import { DamagedStream, type ServerStore } from '#shared/host/base/store.ts';
 import { threadChannel } from '../system/thread-channel.ts';
 import type { OnDamage } from './correct-row.ts';
 import { repairFile, type FileRepair } from './sqlite-repair.ts';

@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { createBirpc } from 'birpc';
-import type { ServerStore, StoredChunk } from '../../shared/host/base/store.ts';
+import type { ServerStore, StoredChunk } from '#shared/host/base/store.ts';
 import { threadChannel } from '../system/thread-channel.ts';
 import type { OnDamage } from './correct-row.ts';
 import type { FileRepair } from './sqlite-repair.ts';

@@ -1,5 +1,5 @@
 /** The server's own secrets. Each is the only line of its stream. */
-import type { Store } from '../../shared/host/base/store.ts';
+import type { Store } from '#shared/host/base/store.ts';
 
 export type KeyStore = Pick<Store, 'read' | 'commit'>;
 

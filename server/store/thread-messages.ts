@@ -1,5 +1,5 @@
 /** What passes between the server and the store's thread: streams in chunks, and errors. */
-import { DamagedStream, type StoredChunk } from '../../shared/host/base/store.ts';
+import { DamagedStream, type StoredChunk } from '#shared/host/base/store.ts';
 
 /** A part of a long stream. It is a few long strings, so it unpacks fast. */
 export interface Chunk {

@@ -5,7 +5,7 @@
  * The system's monotonic clock runs on through sleep on some systems, and stands still on others. The wall clock always runs
  * on. So a standstill shows as a gap between two readings, which are otherwise never more than a heartbeat apart.
  */
-import { every, type Clock, type HostDowntime } from '../../shared/host/base/clock.ts';
+import { every, type Clock, type HostDowntime } from '#shared/host/base/clock.ts';
 
 const HEARTBEAT_MS = 1000;
 /** A shorter gap may be a busy moment, and is too short to cost anybody a seat or a mark. */

@@ -2,7 +2,7 @@
  * A clock whose long timers fire together, on a grid. In a class, most events come from timers, such as a letter's arrival
  * or a bot's move. Each would otherwise wake the server and make a commit of its own.
  */
-import type { Clock } from '../../shared/host/base/clock.ts';
+import type { Clock } from '#shared/host/base/clock.ts';
 
 const STEP_MS = 100;
 

@@ -1,5 +1,5 @@
 /** The files that a lab gives to students. `starter` and the package that they download both read this list. */
-import type { Lab } from '../../shared/learning/lab/role.ts';
+import type { Lab } from '#shared/learning/lab/role.ts';
 
 /** `.mjs` makes a file an ES module, whatever a package.json above it says. */
 export const LANGUAGES = [

@@ -1,6 +1,6 @@
 import { isIPv4, type Socket } from 'node:net';
 import { networkInterfaces } from 'node:os';
-import type { Clock } from '../../shared/host/base/clock.ts';
+import type { Clock } from '#shared/host/base/clock.ts';
 import type { Peer } from './client-address.ts';
 import { isForwarded } from './request-source.ts';
 

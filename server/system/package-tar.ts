@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { createSync, WriteEntry } from 'tar';
-import { LABS } from '../../shared/protocols/labs.ts';
+import { LABS } from '#shared/protocols/labs.ts';
 import { labFiles, LANGUAGES } from './lab-files.ts';
 import { readBuiltFiles, packageRoot } from './package-root.ts';
 

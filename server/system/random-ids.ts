@@ -1,6 +1,6 @@
 /** Generates codes, session ids, seeds and tokens from the operating system's random source. */
 import { createHash, hash, randomBytes, randomInt } from 'node:crypto';
-import type { Ids } from '../../shared/host/base/deps.ts';
+import type { Ids } from '#shared/host/base/deps.ts';
 
 /** Easy to read aloud and to type: nothing that sounds or looks like something else. */
 const CODE_LETTERS = '23456789ABCDEFGHJKMNPQRSTVWXYZ';

@@ -1,5 +1,5 @@
 import { performance } from 'node:perf_hooks';
-import type { Clock } from '../../shared/host/base/clock.ts';
+import type { Clock } from '#shared/host/base/clock.ts';
 
 /** The longest delay that setTimeout accepts. */
 const LONGEST = 2 ** 31 - 1;

@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { cellOf } from '../../shared/class/marks/gradebook.ts';
-import { judgeGame } from '../../shared/host/base/judge-game.ts';
-import { PROTOCOLS } from '../../shared/protocols/registry.ts';
+import { cellOf } from '#shared/class/marks/gradebook.ts';
+import { judgeGame } from '#shared/host/base/judge-game.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { instructorAt } from '../support/live-class.ts';
 import { startServer } from '../support/live-server.ts';
 import { RETURN_VISIT } from './driver.ts';

@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import Papa from 'papaparse';
-import type { CliCommand } from '../../server/commands/command.ts';
+import type { CliCommand } from '#server/commands/command.ts';
 
 /** The options of each `three-armies` command in the checkout at `root`. */
 export async function commandsIn(root: string): Promise<Record<string, CliCommand['options']>> {

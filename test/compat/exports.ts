@@ -1,7 +1,7 @@
 /** Builds the dashboard's CSV files from a release's stored classes, as the instructor's buttons do. */
-import type { DashboardView } from '../../shared/wire/class-view.ts';
-import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
-import type { Answer } from '../../shared/wire/wire.ts';
+import type { DashboardView } from '#shared/wire/class-view.ts';
+import type { RequestName, Requests } from '#shared/wire/schemas.ts';
+import type { Answer } from '#shared/wire/wire.ts';
 import type * as todaysPage from './todays-page.ts';
 import type { Action, Step } from './transcript.ts';
 

@@ -1,7 +1,7 @@
 /** Where today's code is meant to differ from a release. Any other difference fails the tests. */
 import type { Difference } from './replay.ts';
 import { isWithdrawnField } from './withdrawn.ts';
-import { CONCEPTS } from '../../shared/protocols/paxos/questions/concepts.ts';
+import { CONCEPTS } from '#shared/protocols/paxos/questions/concepts.ts';
 
 /** `wire` is the first visit, and `stored` the return visit. */
 type Check = 'wire' | 'stored' | 'exports' | 'progress';

@@ -1,7 +1,7 @@
 /** Exports all the marks of the class in `scenario-marks.ts`, as the dashboard's buttons do. */
-import type { DashboardView } from '../../shared/wire/class-view.ts';
-import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
-import type { Answer } from '../../shared/wire/wire.ts';
+import type { DashboardView } from '#shared/wire/class-view.ts';
+import type { RequestName, Requests } from '#shared/wire/schemas.ts';
+import type { Answer } from '#shared/wire/wire.ts';
 import { RETURN_VISIT, type Driver } from './driver.ts';
 import type { ExportCode } from './exports.ts';
 import { tokenOf } from './recording.ts';

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import Papa from 'papaparse';
 import { describe, expect, test } from 'vitest';
-import { WIRE_VERSION } from '../../shared/wire/wire.ts';
+import { WIRE_VERSION } from '#shared/wire/wire.ts';
 import { startServer } from '../support/live-server.ts';
 import { expectSumsToGiveMarks } from '../support/shown-sums.ts';
 import { Driver } from './driver.ts';
@@ -12,11 +12,11 @@ import { ROSTER } from './scenario-marks.ts';
 import { folderWith, openFolder, useEnglishBrowser } from './stored-data.ts';
 import * as todaysPage from './todays-page.ts';
 import { MARKS_FOLDER, readReleases } from './transcript.ts';
-import { shownSteps } from '../../shared/class/state/shown-agenda.ts';
-import { FALLBACK_STEPS } from '../../shared/class/model/agenda.ts';
-import { classStream } from '../../shared/host/base/stream-names.ts';
+import { shownSteps } from '#shared/class/state/shown-agenda.ts';
+import { FALLBACK_STEPS } from '#shared/class/model/agenda.ts';
+import { classStream } from '#shared/host/base/stream-names.ts';
 import { BREAKDOWN } from './known-differences.ts';
-import { columnTraits } from '../../shared/class/marks/gradebook.ts';
+import { columnTraits } from '#shared/class/marks/gradebook.ts';
 
 type Row = Record<string, string>;
 

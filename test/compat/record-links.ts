@@ -1,7 +1,7 @@
 /** Makes permanent links with a release's own code, and notes what each of them shows. */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 import { answerIn } from './exports.ts';
 import { source, storage, type ReleaseCode } from './release.ts';
 import type { Links, LinkedGame, Step } from './transcript.ts';

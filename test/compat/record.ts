@@ -6,7 +6,7 @@
 import { execFileSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import path from 'node:path';
-import type { Store } from '../../shared/host/base/store.ts';
+import type { Store } from '#shared/host/base/store.ts';
 import { PATIENCE_MS } from '../support/patience.ts';
 import { newCluster } from '../support/postgres.ts';
 import { commandsIn, gradedIn } from './commands.ts';

@@ -1,16 +1,16 @@
 /** Replays a release's transcript against today's server and lists everything that no longer matches. */
 import { onTestFinished, vi } from 'vitest';
-import { configFrom } from '../../server/config.ts';
-import { judgeGame } from '../../shared/host/base/judge-game.ts';
-import type { Store } from '../../shared/host/base/store.ts';
-import { WIRE_VERSION } from '../../shared/wire/wire.ts';
+import { configFrom } from '#server/config.ts';
+import { judgeGame } from '#shared/host/base/judge-game.ts';
+import type { Store } from '#shared/host/base/store.ts';
+import { WIRE_VERSION } from '#shared/wire/wire.ts';
 import { startServer } from '../support/live-server.ts';
 import { PATIENCE_MS } from '../support/patience.ts';
 import { Driver, SEED } from './driver.ts';
 import { CAMPUS_VARIABLES } from './provider.ts';
 import { kindOf, parseLines, REMOVED, type Step } from './transcript.ts';
-import { ALL_PROTOCOLS, PROTOCOLS } from '../../shared/protocols/registry.ts';
-import { Situation } from '../../shared/protocols/paxos/cunning/field.ts';
+import { ALL_PROTOCOLS, PROTOCOLS } from '#shared/protocols/registry.ts';
+import { Situation } from '#shared/protocols/paxos/cunning/field.ts';
 
 /** A transcript picks the options of the questions that it was asked, so new work must draw them from the same generator. */
 const RECORDED_PROTOCOLS = ALL_PROTOCOLS.map((protocol) =>

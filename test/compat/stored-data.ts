@@ -1,8 +1,8 @@
 /** Opens copies of the stored databases, so that the fixtures stay as their releases wrote them. */
 import { cpSync } from 'node:fs';
 import { onTestFinished, vi } from 'vitest';
-import { databaseFileIn, openDataFolder } from '../../server/store/open-data-folder.ts';
-import type { Store } from '../../shared/host/base/store.ts';
+import { databaseFileIn, openDataFolder } from '#server/store/open-data-folder.ts';
+import type { Store } from '#shared/host/base/store.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 /** A data folder with a copy of this SQLite file, until the test ends. */

@@ -2,12 +2,12 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { judgeText } from '../../shared/engine/judge/judge.ts';
-import { memoryStore } from '../../shared/host/base/memory-store.ts';
-import type { Store } from '../../shared/host/base/store.ts';
-import { classStream, sessionStream } from '../../shared/host/base/stream-names.ts';
-import { shortestSolution } from '../../shared/learning/puzzles/puzzles.ts';
-import { ALL_PROTOCOLS, PROTOCOLS } from '../../shared/protocols/registry.ts';
+import { judgeText } from '#shared/engine/judge/judge.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import type { Store } from '#shared/host/base/store.ts';
+import { classStream, sessionStream } from '#shared/host/base/stream-names.ts';
+import { shortestSolution } from '#shared/learning/puzzles/puzzles.ts';
+import { ALL_PROTOCOLS, PROTOCOLS } from '#shared/protocols/registry.ts';
 import { RETURN_VISIT } from './driver.ts';
 import type { StoredMarks } from './marks-files.ts';
 import { clientsOf, conversationWith, PROMISE, type Client } from './recording.ts';

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { judgeText } from '../../shared/engine/judge/judge.ts';
-import { PROTOCOLS } from '../../shared/protocols/registry.ts';
+import { judgeText } from '#shared/engine/judge/judge.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { openCopy } from './stored-data.ts';
 import { DATABASES, verdictsIn, VERDICTS_FILE, type Verdicts } from './verdicts.ts';
 

@@ -1,9 +1,9 @@
 /** Judges every finished game in the stored databases, for `record-verdicts.ts` and its test. */
 import { globSync } from 'node:fs';
 import path from 'node:path';
-import type { JudgeResult } from '../../shared/engine/judge/judge.ts';
-import type { Store } from '../../shared/host/base/store.ts';
-import { sessionStream } from '../../shared/host/base/stream-names.ts';
+import type { JudgeResult } from '#shared/engine/judge/judge.ts';
+import type { Store } from '#shared/host/base/store.ts';
+import { sessionStream } from '#shared/host/base/stream-names.ts';
 
 export const VERDICTS_FILE = path.join(import.meta.dirname, 'verdicts.json');
 

@@ -4,11 +4,11 @@
  */
 import { isDeepStrictEqual as same } from 'node:util';
 import { describe, expect, test } from 'vitest';
-import { judgeRecord } from '../../shared/protocols/paxos/judge/judge.ts';
-import { timeline } from '../../shared/protocols/paxos/judge/timeline.ts';
-import { RECORD_FORMAT } from '../../shared/engine/game/header.ts';
-import { readRecord, type SessionRecord } from '../../shared/protocols/paxos/play/record.ts';
-import { writeRecord } from '../../shared/engine/game/record.ts';
+import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
+import { timeline } from '#shared/protocols/paxos/judge/timeline.ts';
+import { RECORD_FORMAT } from '#shared/engine/game/header.ts';
+import { readRecord, type SessionRecord } from '#shared/protocols/paxos/play/record.ts';
+import { writeRecord } from '#shared/engine/game/record.ts';
 import { naiveBlame } from './naive/blame.ts';
 import { naiveTimeline, naiveVerdict } from './naive/referee.ts';
 import { randomGame, type RandomGame, type RandomGameOptions } from '../support/random-game.ts';

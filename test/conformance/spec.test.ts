@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { UNREPAIRED_RULES } from '../../shared/protocols/paxos/judge/repair.ts';
-import { RULES } from '../../shared/protocols/paxos/rules.ts';
+import { UNREPAIRED_RULES } from '#shared/protocols/paxos/judge/repair.ts';
+import { RULES } from '#shared/protocols/paxos/rules.ts';
 
 const root = path.join(import.meta.dirname, '../..');
 const spec = readFileSync(path.join(root, 'docs/SPEC.md'), 'utf8');

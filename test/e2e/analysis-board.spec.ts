@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
-import { letterSentBy } from '../../shared/engine/game/events.ts';
-import { judgeRecord } from '../../shared/protocols/paxos/judge/judge.ts';
-import { readRecord } from '../../shared/protocols/paxos/play/record.ts';
+import { letterSentBy } from '#shared/engine/game/events.ts';
+import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
+import { readRecord } from '#shared/protocols/paxos/play/record.ts';
 import { expect, test } from './fixtures.ts';
 import { LAPTOP, lookAround } from './support/look.ts';
 import { picture } from './support/picture.ts';

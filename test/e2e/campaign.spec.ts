@@ -1,7 +1,7 @@
 /** A campaign of Paxos, which only a program can open, as a guest on a phone sees it. */
-import { campaignSettings } from '../../shared/engine/room/campaign.ts';
-import { outline } from '../../shared/protocols/paxos/outline.ts';
-import { honestBot } from '../../shared/protocols/paxos/play/bots/honest-bot.ts';
+import { campaignSettings } from '#shared/engine/room/campaign.ts';
+import { outline } from '#shared/protocols/paxos/outline.ts';
+import { honestBot } from '#shared/protocols/paxos/play/bots/honest-bot.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { expect, test } from './fixtures.ts';
 import { promise } from './support/general.ts';

@@ -1,8 +1,8 @@
 /** The scene that the dashboard is for: a class plays a battle, and its instructor finds who has stalled. */
-import { newToken } from '../../server/system/random-ids.ts';
-import { ALL_PROTOCOLS } from '../../shared/protocols/registry.ts';
-import { SimulatedStudent } from '../../shared/simulation/student.ts';
-import { WIRE_VERSION } from '../../shared/wire/wire.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
+import { SimulatedStudent } from '#shared/simulation/student.ts';
+import { WIRE_VERSION } from '#shared/wire/wire.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { expect, test } from './fixtures.ts';
 import { attend, instructorAt, setSpeed } from './support/class.ts';

@@ -1,9 +1,9 @@
 /** From battles to homework: the instructor sees who has understood, and a student practises until they have. */
-import { newToken } from '../../server/system/random-ids.ts';
-import { BATTLE_AGENDAS, presetAgendas, withIds } from '../../shared/class/model/agenda.ts';
-import { outline } from '../../shared/protocols/paxos/outline.ts';
-import { ALL_PROTOCOLS } from '../../shared/protocols/registry.ts';
-import { SimulatedStudent } from '../../shared/simulation/student.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { BATTLE_AGENDAS, presetAgendas, withIds } from '#shared/class/model/agenda.ts';
+import { outline } from '#shared/protocols/paxos/outline.ts';
+import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
+import { SimulatedStudent } from '#shared/simulation/student.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { expect, test } from './fixtures.ts';
 import { attend, besideDesk, instructorAt, setSpeed } from './support/class.ts';

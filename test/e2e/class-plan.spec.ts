@@ -1,7 +1,7 @@
 /** A class of forty-two is led through its plan by one button. The wall and every phone follow. */
 import type { Page } from '@playwright/test';
 import { CLASS_DEFAULTS } from '../support/class-state.ts';
-import type { Seat } from '../../shared/engine/game/seats.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
 import { LiveInstructor, LiveStudent } from '../support/live-class.ts';
 import { playRound } from '../support/live-round.ts';
 import { expect, test } from './fixtures.ts';

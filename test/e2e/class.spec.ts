@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { unzipSync } from 'fflate';
-import { readRecord } from '../../shared/protocols/paxos/play/record.ts';
-import { judge } from '../../shared/engine/judge/judge.ts';
-import { PROTOCOLS } from '../../shared/protocols/registry.ts';
+import { readRecord } from '#shared/protocols/paxos/play/record.ts';
+import { judge } from '#shared/engine/judge/judge.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
 import { ask } from './support/officer.ts';

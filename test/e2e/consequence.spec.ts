@@ -1,5 +1,5 @@
 /** A wrong answer's game, from the question to its replay and back. */
-import { generateQuestion } from '../../shared/protocols/paxos/questions/generate.ts';
+import { generateQuestion } from '#shared/protocols/paxos/questions/generate.ts';
 import { expect, test } from './fixtures.ts';
 import { look } from './support/look.ts';
 

@@ -1,6 +1,6 @@
 /** The advertised minutes rest on stored counts. If this fails, run `npm run bench -- course --write`. */
 import { PHONE, walkCourse } from '../../tools/bench/support/course-walk.ts';
-import { CORE_PATH_EFFORT } from '../../shared/learning/course/core-counts.ts';
+import { CORE_PATH_EFFORT } from '#shared/learning/course/core-counts.ts';
 import { expect, test } from './fixtures.ts';
 
 test.use(PHONE);

@@ -1,8 +1,8 @@
 /** The proof, the exam and the workshop, by keyboard alone. */
 import type { Locator, Page } from '@playwright/test';
-import { blankSavedWork } from '../../client/learning/workshop/stored-work.ts';
-import { examQuestions } from '../../client/protocols/paxos/course/exam.ts';
-import { CHOICES } from '../../shared/protocols/paxos/puzzles/design.ts';
+import { blankSavedWork } from '#client/learning/workshop/stored-work.ts';
+import { examQuestions } from '#client/protocols/paxos/course/exam.ts';
+import { CHOICES } from '#shared/protocols/paxos/puzzles/design.ts';
 import { expect, test } from './fixtures.ts';
 import { check, PHONE } from './support/look.ts';
 import { picture } from './support/picture.ts';

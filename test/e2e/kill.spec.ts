@@ -3,7 +3,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import type { Acceptor } from '../../shared/engine/game/seats.ts';
+import type { Acceptor } from '#shared/engine/game/seats.ts';
 import { freePort } from '../../tools/free-port.ts';
 import { PATIENT_SERVER } from '../support/patience.ts';
 import { expect, NO_NETWORK, test as base } from './fixtures.ts';

@@ -1,14 +1,14 @@
 /** An instructor's own lesson: brought with faults, mended, tried with bots, saved in a class, played by its rooms. */
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { oneOfficer } from '../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
-import type { Lesson } from '../../shared/learning/lessons/lesson.ts';
+import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
+import type { Lesson } from '#shared/learning/lessons/lesson.ts';
 import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
 import { planOneGame } from './support/class.ts';
 import { lookAround, NARROW } from './support/look.ts';
 import { laptopPicture } from './support/picture.ts';
-import { parseLesson } from '../../shared/protocols/paxos/lessons/files/parse.ts';
+import { parseLesson } from '#shared/protocols/paxos/lessons/files/parse.ts';
 
 const OWN: Lesson = { ...oneOfficer, id: 'our-own', title: { en: 'Our own lesson', zh: '我们自己的一课' } };
 const FAULTY = { ...OWN, minutes: 0, armies: 12, level: 'easy', pace: [5, 1], mood: 'good' };

@@ -1,8 +1,8 @@
 /** The march as a guest on a phone plays it, with scripted friends. */
-import { seatsOf } from '../../shared/engine/game/seats.ts';
-import { nextMarchMove, DEFAULT_STRATEGY } from '../../shared/protocols/paxos/march/bots.ts';
-import { outline } from '../../shared/protocols/paxos/march/outline.ts';
-import { campaignSettings } from '../../shared/engine/room/campaign.ts';
+import { seatsOf } from '#shared/engine/game/seats.ts';
+import { nextMarchMove, DEFAULT_STRATEGY } from '#shared/protocols/paxos/march/bots.ts';
+import { outline } from '#shared/protocols/paxos/march/outline.ts';
+import { campaignSettings } from '#shared/engine/room/campaign.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { expect, test } from './fixtures.ts';
 import { inSight, misfits, watchForShifts } from './support/in-sight.ts';

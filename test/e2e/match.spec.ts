@@ -1,5 +1,5 @@
 /** A match on the host's phone. The friends are scripted, and time runs at eight times its speed. */
-import { honestBot } from '../../shared/protocols/paxos/play/bots/honest-bot.ts';
+import { honestBot } from '#shared/protocols/paxos/play/bots/honest-bot.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { expect, test } from './fixtures.ts';
 import { playByTheRules } from './support/battle-player.ts';

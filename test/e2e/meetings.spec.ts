@@ -1,6 +1,6 @@
 /** The term on one screen: the unit with dates for two sections, a meeting with its homework, and next term's copy. */
-import { newToken } from '../../server/system/random-ids.ts';
-import { paxos } from '../../shared/protocols/paxos/index.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
 import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
 import { besideDesk, instructorAt } from './support/class.ts';

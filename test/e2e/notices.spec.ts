@@ -1,9 +1,9 @@
 /** At a seat, a notice covers nothing that a decision needs, and moves no control. */
 import type { Page } from '@playwright/test';
-import { newToken } from '../../server/system/random-ids.ts';
-import { acceptorsOf, proposersOf } from '../../shared/engine/game/seats.ts';
-import { battleSettings } from '../../shared/engine/room/battle.ts';
-import { outline } from '../../shared/protocols/paxos/outline.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { acceptorsOf, proposersOf } from '#shared/engine/game/seats.ts';
+import { battleSettings } from '#shared/engine/room/battle.ts';
+import { outline } from '#shared/protocols/paxos/outline.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { seatTable } from '../support/live-table.ts';
 import { expect, NO_NETWORK, test } from './fixtures.ts';

@@ -1,5 +1,5 @@
 /** The last lesson: one raid under each protocol, and then both replays side by side. */
-import { sameRaid } from '../../shared/protocols/paxos/lessons/ladder/same-raid.ts';
+import { sameRaid } from '#shared/protocols/paxos/lessons/ladder/same-raid.ts';
 import { expect, test } from './fixtures.ts';
 import { optionsOn, questionOn, recordGame, rightOption, startLesson, verdictOn } from './support/lesson.ts';
 import { lookAround } from './support/look.ts';

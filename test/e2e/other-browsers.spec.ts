@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test as base } from '@playwright/test';
-import { readBuiltFiles } from '../../server/system/package-root.ts';
+import { readBuiltFiles } from '#server/system/package-root.ts';
 import { isInstalled, onPath } from '../../tools/programs.ts';
 import { LiveStudent } from '../support/live-class.ts';
 import { LivePlayer } from '../support/live-player.ts';

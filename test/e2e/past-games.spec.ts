@@ -1,6 +1,6 @@
 /** A guest finds a campaign's nights under Past games, and goes back to their seat. */
-import { campaignSettings } from '../../shared/engine/room/campaign.ts';
-import { outline } from '../../shared/protocols/paxos/outline.ts';
+import { campaignSettings } from '#shared/engine/room/campaign.ts';
+import { outline } from '#shared/protocols/paxos/outline.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { expect, test } from './fixtures.ts';
 import { lookAround, PHONE } from './support/look.ts';

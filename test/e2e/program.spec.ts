@@ -1,7 +1,7 @@
 /** The built `three-armies play` seats a program beside people. */
 import { spawn } from 'node:child_process';
 import path from 'node:path';
-import { generalBot } from '../../shared/protocols/paxos/play/bots/general-bot.ts';
+import { generalBot } from '#shared/protocols/paxos/play/bots/general-bot.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { settingsWith } from '../support/live-table.ts';
 import { expect, test } from './fixtures.ts';

@@ -1,7 +1,7 @@
 /** The puzzles and the sandbox, played through the page on a phone. */
 import type { Page } from '@playwright/test';
-import { moveId } from '../../shared/protocols/paxos/puzzles/moves.ts';
-import { HEAD_STARTS, PUZZLE_IDS, PUZZLES, type PuzzleId } from '../../shared/protocols/paxos/puzzles/puzzles.ts';
+import { moveId } from '#shared/protocols/paxos/puzzles/moves.ts';
+import { HEAD_STARTS, PUZZLE_IDS, PUZZLES, type PuzzleId } from '#shared/protocols/paxos/puzzles/puzzles.ts';
 import { shortestWin } from '../support/puzzles.ts';
 import { isLong } from '../support/seeds.ts';
 import { expect, test } from './fixtures.ts';

@@ -1,8 +1,8 @@
 /** A student's own work on a phone: the warm-up, the exit ticket and generated homework. */
 import type { Page } from '@playwright/test';
-import type { StepKind } from '../../shared/class/model/agenda.ts';
-import { moveId } from '../../shared/protocols/paxos/puzzles/moves.ts';
-import { PUZZLES } from '../../shared/protocols/paxos/puzzles/puzzles.ts';
+import type { StepKind } from '#shared/class/model/agenda.ts';
+import { moveId } from '#shared/protocols/paxos/puzzles/moves.ts';
+import { PUZZLES } from '#shared/protocols/paxos/puzzles/puzzles.ts';
 import { PAXOS_QUESTIONS } from '../support/class-state.ts';
 import { shortestWin } from '../support/puzzles.ts';
 import { LiveInstructor, LiveStudent } from '../support/live-class.ts';

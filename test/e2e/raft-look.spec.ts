@@ -1,8 +1,8 @@
 /** Raft's puzzles fit a small phone and a laptop. `npm run screens -- raft-look` checks and pictures all of them. */
-import { startIn } from '../../shared/learning/puzzles/part.ts';
-import { runSearch, searchForWin } from '../../shared/learning/puzzles/search.ts';
-import { outline } from '../../shared/protocols/raft/outline.ts';
-import { puzzles, CORE_PUZZLE_IDS } from '../../shared/protocols/raft/puzzles.ts';
+import { startIn } from '#shared/learning/puzzles/part.ts';
+import { runSearch, searchForWin } from '#shared/learning/puzzles/search.ts';
+import { outline } from '#shared/protocols/raft/outline.ts';
+import { puzzles, CORE_PUZZLE_IDS } from '#shared/protocols/raft/puzzles.ts';
 import { expect, test } from './fixtures.ts';
 import { change, LAPTOP, look } from './support/look.ts';
 import { variantsFor } from './support/sample.ts';

@@ -1,6 +1,6 @@
 /** An instructor rehearses alone, with simulated students. */
 import type { Page } from '@playwright/test';
-import { oneOfficer } from '../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
+import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { expect, test } from './fixtures.ts';
 import { attend, besideDesk, instructorAt } from './support/class.ts';
 

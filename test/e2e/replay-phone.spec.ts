@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { playBattle } from '../../tools/bench/support/battle-table.ts';
-import { RECORD_FORMAT } from '../../shared/engine/game/header.ts';
-import { writeRecord } from '../../shared/engine/game/record.ts';
+import { RECORD_FORMAT } from '#shared/engine/game/header.ts';
+import { writeRecord } from '#shared/engine/game/record.ts';
 import { randomGame } from '../support/random-game.ts';
 import { expect, test } from './fixtures.ts';
 import { clippedAtEachMove } from './support/clipped.ts';

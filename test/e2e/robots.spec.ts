@@ -5,7 +5,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { LESSONS } from '../support/built-in-lessons.ts';
 import { isLong } from '../support/seeds.ts';
-import type { LessonRole } from '../../shared/learning/lessons/goals.ts';
+import type { LessonRole } from '#shared/learning/lessons/goals.ts';
 import { expect, test } from './fixtures.ts';
 import { endNow, optionsOn, recordGame, rightOption, startLesson, verdictOn } from './support/lesson.ts';
 import { Person } from './support/person.ts';

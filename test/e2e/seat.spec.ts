@@ -1,7 +1,7 @@
 /** A seat's screen under a thumb: controls keep their places, a stray tap does nothing, and five armies fit. */
 import type { Locator } from '@playwright/test';
-import { acceptorsOf, proposerOf, type Acceptor } from '../../shared/engine/game/seats.ts';
-import { generalBot } from '../../shared/protocols/paxos/play/bots/general-bot.ts';
+import { acceptorsOf, proposerOf, type Acceptor } from '#shared/engine/game/seats.ts';
+import { generalBot } from '#shared/protocols/paxos/play/bots/general-bot.ts';
 import { seatTable, settingsWith, type LiveTable } from '../support/live-table.ts';
 import { expect, test } from './fixtures.ts';
 import { preparePromise, promise } from './support/general.ts';

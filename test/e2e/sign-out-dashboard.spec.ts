@@ -1,5 +1,5 @@
 /** Teachers sign out of a shared computer, and get back in. */
-import { newToken } from '../../server/system/random-ids.ts';
+import { newToken } from '#server/system/random-ids.ts';
 import { expect, NO_NETWORK, test } from './fixtures.ts';
 import { besideDesk, instructorAt, openInstructorLink } from './support/class.ts';
 import { lookAround, LOOKS } from './support/look.ts';

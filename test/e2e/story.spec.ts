@@ -1,8 +1,8 @@
 /** The story's scenes, played by six people at six browsers, with nothing but what the page offers. */
-import type { ScriptLine } from '../../shared/engine/game/network.ts';
-import type { Acceptor } from '../../shared/engine/game/seats.ts';
-import { lessonRoomSettings } from '../../shared/learning/lessons/settings-of.ts';
-import { crossingLesson } from '../../shared/protocols/paxos/lessons/ladder/crossing.ts';
+import type { ScriptLine } from '#shared/engine/game/network.ts';
+import type { Acceptor } from '#shared/engine/game/seats.ts';
+import { lessonRoomSettings } from '#shared/learning/lessons/settings-of.ts';
+import { crossingLesson } from '#shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { expect, test } from './fixtures.ts';
 import { dawnOn } from './support/dawn.ts';
 import { accept, promise, refuse } from './support/general.ts';
@@ -12,7 +12,7 @@ import { check } from './support/look.ts';
 import { announce, announceOnly, ask, propose, writeFreely } from './support/officer.ts';
 import type { Person } from './support/person.ts';
 import { endGame, judgedTwice, onPhones, sitDown, sixPeople } from './support/table.ts';
-import { paxos } from '../../shared/protocols/paxos/index.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
 
 const ALL: readonly Acceptor[] = ['A1', 'A2', 'A3'];
 const CAPTURES: readonly ScriptLine[] = [

@@ -1,5 +1,5 @@
 /** An instructor edits the gradebook in a browser while a colleague changes it. */
-import { newToken } from '../../server/system/random-ids.ts';
+import { newToken } from '#server/system/random-ids.ts';
 import { expect, test } from './fixtures.ts';
 import { besideDesk, instructorAt } from './support/class.ts';
 import { look } from './support/look.ts';

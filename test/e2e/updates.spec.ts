@@ -2,14 +2,14 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from '@playwright/test';
-import { memoryStore } from '../../shared/host/base/memory-store.ts';
-import { WIRE_VERSION } from '../../shared/wire/wire.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import { WIRE_VERSION } from '#shared/wire/wire.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { endAndRead } from '../support/live-record.ts';
 import { startServer } from '../support/live-server.ts';
 import { settingsWith } from '../support/live-table.ts';
-import { writeSite } from '../../server/commands/site.ts';
-import { readBuiltFiles } from '../../server/system/package-root.ts';
+import { writeSite } from '#server/commands/site.ts';
+import { readBuiltFiles } from '#server/system/package-root.ts';
 import { expect, NO_NETWORK, test as base } from './fixtures.ts';
 import { Person } from './support/person.ts';
 import { goOffline, serveFolder, untilCached, type StaticHost } from './support/site.ts';

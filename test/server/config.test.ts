@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { configFrom } from '../../server/config.ts';
+import { configFrom } from '#server/config.ts';
 
 const PASSED_BY_COMPOSE = parse(readFileSync('deploy/compose.settings.yaml', 'utf8')).services.server.environment;
 

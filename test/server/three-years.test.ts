@@ -2,11 +2,11 @@
 import path from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { InProcessServer } from '../../tools/bench/support/in-process-server.ts';
-import { LIMITS } from '../../server/limits/limits.ts';
-import { backUp, restoreBackup } from '../../server/store/backup.ts';
-import { heartbeatIn } from '../../server/store/heartbeat-file.ts';
-import { databaseFileIn } from '../../server/store/open-data-folder.ts';
-import { sqliteStore } from '../../server/store/sqlite-store.ts';
+import { LIMITS } from '#server/limits/limits.ts';
+import { backUp, restoreBackup } from '#server/store/backup.ts';
+import { heartbeatIn } from '#server/store/heartbeat-file.ts';
+import { databaseFileIn } from '#server/store/open-data-folder.ts';
+import { sqliteStore } from '#server/store/sqlite-store.ts';
 import { BattleClass } from '../support/battle-class.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 

@@ -2,11 +2,11 @@
 import path from 'node:path';
 import { pino } from 'pino';
 import { expect, onTestFinished, test } from 'vitest';
-import { openPostgres } from '../../server/store/open-postgres.ts';
-import { LOG_VERSION, NewerStream } from '../../shared/host/base/log-version.ts';
-import { memoryStore } from '../../shared/host/base/memory-store.ts';
-import { roomStream } from '../../shared/host/base/stream-names.ts';
-import { WIRE_VERSION } from '../../shared/wire/wire.ts';
+import { openPostgres } from '#server/store/open-postgres.ts';
+import { LOG_VERSION, NewerStream } from '#shared/host/base/log-version.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import { roomStream } from '#shared/host/base/stream-names.ts';
+import { WIRE_VERSION } from '#shared/wire/wire.ts';
 import { isInstalled } from '../../tools/programs.ts';
 import { instructorAt, studentsAt } from '../support/live-class.ts';
 import { LivePlayer } from '../support/live-player.ts';

@@ -1,8 +1,8 @@
 /** Random games as their players gave them: each act as the command that it came from, with what its player saw before. */
-import type { PlayerCommand } from '../../shared/protocols/paxos/play/commands.ts';
-import type { ProtocolEvent, SentLetter } from '../../shared/protocols/paxos/events.ts';
-import type { Reply } from '../../shared/protocols/paxos/letters.ts';
-import type { Seat } from '../../shared/engine/game/seats.ts';
+import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import type { ProtocolEvent, SentLetter } from '#shared/protocols/paxos/events.ts';
+import type { Reply } from '#shared/protocols/paxos/letters.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
 import type { RandomGame } from './random-game.ts';
 import { WatchedGame } from './watched-game.ts';
 

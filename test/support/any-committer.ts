@@ -1,11 +1,11 @@
 /** A student of two-phase commit, who may make any move that a table can send. */
-import { isProposer } from '../../shared/engine/game/seats.ts';
-import type { PlayerCommand } from '../../shared/protocols/two-phase-commit/events.ts';
-import { advisedAnswer, hintsOn, unansweredLetters } from '../../shared/protocols/two-phase-commit/help.ts';
-import { isDecision, kindsSentBy, REPLIES, writableStates } from '../../shared/protocols/two-phase-commit/letters.ts';
-import { outline } from '../../shared/protocols/two-phase-commit/outline.ts';
-import { moveForCue, type Cue } from '../../shared/protocols/two-phase-commit/scenes.ts';
-import type { PlayerView } from '../../shared/protocols/two-phase-commit/view.ts';
+import { isProposer } from '#shared/engine/game/seats.ts';
+import type { PlayerCommand } from '#shared/protocols/two-phase-commit/events.ts';
+import { advisedAnswer, hintsOn, unansweredLetters } from '#shared/protocols/two-phase-commit/help.ts';
+import { isDecision, kindsSentBy, REPLIES, writableStates } from '#shared/protocols/two-phase-commit/letters.ts';
+import { outline } from '#shared/protocols/two-phase-commit/outline.ts';
+import { moveForCue, type Cue } from '#shared/protocols/two-phase-commit/scenes.ts';
+import type { PlayerView } from '#shared/protocols/two-phase-commit/view.ts';
 import { isMistake } from './any-player.ts';
 import type { Prng } from './prng.ts';
 

@@ -1,12 +1,12 @@
 /** Plays a game of any protocol through the engine, with the bots that a room would seat. */
-import { decide } from '../../shared/engine/game/decide.ts';
-import { nextDeadline } from '../../shared/engine/game/delivery.ts';
-import { evolve, newGame, newRedactor } from '../../shared/engine/game/evolve.ts';
-import { hasEnded } from '../../shared/engine/game/state.ts';
-import { defaultSettings, gameHeader } from '../../shared/engine/room/settings.ts';
-import { PROTOCOLS as BUILT_IN, PROTOCOLS as ALL } from '../../shared/protocols/registry.ts';
-import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
-import { selectableProtocols } from '../../shared/engine/game/outline.ts';
+import { decide } from '#shared/engine/game/decide.ts';
+import { nextDeadline } from '#shared/engine/game/delivery.ts';
+import { evolve, newGame, newRedactor } from '#shared/engine/game/evolve.ts';
+import { hasEnded } from '#shared/engine/game/state.ts';
+import { defaultSettings, gameHeader } from '#shared/engine/room/settings.ts';
+import { PROTOCOLS as BUILT_IN, PROTOCOLS as ALL } from '#shared/protocols/registry.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+import { selectableProtocols } from '#shared/engine/game/outline.ts';
 
 /** Those that play a single game. test/shared/protocols/paxos/march has the same checks for the march. */
 export const PROTOCOLS = selectableProtocols(ALL)

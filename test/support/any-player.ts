@@ -1,21 +1,16 @@
 /** A seeded student who makes any rule-abiding move at any speed, and in the end does what the table asks. */
-import { correctAnswerTo, unansweredRequests } from '../../shared/protocols/paxos/play/bots/general-bot.ts';
-import { claimOf, nextNumber } from '../../shared/protocols/paxos/play/bots/officer-bot.ts';
-import { commandFor } from '../../shared/protocols/paxos/lessons/scripts/script-bot.ts';
-import type { PlayerCommand } from '../../shared/protocols/paxos/play/commands.ts';
-import { adviceForOfficer, hintsOn } from '../../shared/protocols/paxos/play/help.ts';
-import { promptedMove } from '../../shared/protocols/paxos/play/scene/moves.ts';
-import {
-  answerCue,
-  dueCue,
-  isScriptOver,
-  type Part,
-} from '../../shared/protocols/paxos/lessons/scripts/script-progress.ts';
-import type { PlayerView } from '../../shared/protocols/paxos/play/view.ts';
-import { isRequest } from '../../shared/protocols/paxos/letters.ts';
-import { ownNumbers } from '../../shared/protocols/paxos/own-numbers.ts';
-import { acceptorsOf, isAcceptor, proposersOf, seatsOf } from '../../shared/engine/game/seats.ts';
-import type { Severity } from '../../shared/engine/game/verdict.ts';
+import { correctAnswerTo, unansweredRequests } from '#shared/protocols/paxos/play/bots/general-bot.ts';
+import { claimOf, nextNumber } from '#shared/protocols/paxos/play/bots/officer-bot.ts';
+import { commandFor } from '#shared/protocols/paxos/lessons/scripts/script-bot.ts';
+import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import { adviceForOfficer, hintsOn } from '#shared/protocols/paxos/play/help.ts';
+import { promptedMove } from '#shared/protocols/paxos/play/scene/moves.ts';
+import { answerCue, dueCue, isScriptOver, type Part } from '#shared/protocols/paxos/lessons/scripts/script-progress.ts';
+import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
+import { isRequest } from '#shared/protocols/paxos/letters.ts';
+import { ownNumbers } from '#shared/protocols/paxos/own-numbers.ts';
+import { acceptorsOf, isAcceptor, proposersOf, seatsOf } from '#shared/engine/game/seats.ts';
+import type { Severity } from '#shared/engine/game/verdict.ts';
 import type { Prng } from './prng.ts';
 
 const TIMES = ['06:00', '07:00', '08:00', '23:15'] as const;

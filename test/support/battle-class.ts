@@ -1,10 +1,10 @@
 /** A class at a step of battles, on the real handlers and in simulated time. Its students come, go and play as a test says. */
 import { InProcessServer, type Line, type Message } from '../../tools/bench/support/in-process-server.ts';
 import { SimulatedDashboard } from '../../tools/bench/support/simulated-dashboard.ts';
-import { newToken } from '../../server/system/random-ids.ts';
-import { isTeachable } from '../../shared/class/protocol.ts';
-import { PROTOCOLS } from '../../shared/protocols/registry.ts';
-import { SimulatedStudent } from '../../shared/simulation/student.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { isTeachable } from '#shared/class/protocol.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { SimulatedStudent } from '#shared/simulation/student.ts';
 import { mortalStore } from './mortal-store.ts';
 
 const untimed = (kind) => ({ kind, minutes: null, id: kind });

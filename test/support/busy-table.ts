@@ -1,6 +1,6 @@
 /** A table at which everybody acts all the time, whatever becomes of the server. */
-import { generalBot } from '../../shared/protocols/paxos/play/bots/general-bot.ts';
-import { acceptorsOf, armyOf, isAcceptor, seatsOf, type Seat } from '../../shared/engine/game/seats.ts';
+import { generalBot } from '#shared/protocols/paxos/play/bots/general-bot.ts';
+import { acceptorsOf, armyOf, isAcceptor, seatsOf, type Seat } from '#shared/engine/game/seats.ts';
 import { eventually } from './eventually.ts';
 import { wholeLog } from './live-return.ts';
 import { seatTable, settingsWith } from './live-table.ts';

@@ -1,7 +1,7 @@
 /** A class on a server with campus sign-in. */
 import { onTestFinished } from 'vitest';
-import { signInSettingsFrom } from '../../server/sign-in/settings.ts';
-import type { Store } from '../../shared/host/base/store.ts';
+import { signInSettingsFrom } from '#server/sign-in/settings.ts';
+import type { Store } from '#shared/host/base/store.ts';
 import { logIn, startCampus, verified, type CampusOptions } from './campus.ts';
 import { accepted, TermClass } from './term-class.ts';
 

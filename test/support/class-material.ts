@@ -1,11 +1,11 @@
 /** Saves and loads a class on a real server, with the page's own code. */
 import { onTestFinished } from 'vitest';
-import { inLocalTime, shiftDatesTo } from '../../client/class/meetings/dates.ts';
-import { fetchMaterial, fillClass } from '../../client/class/material/transfer.ts';
-import { newToken } from '../../server/system/random-ids.ts';
-import { readClassFile, writeClassFile } from '../../shared/class/material/class-file.ts';
-import { picturesIn } from '../../shared/files/picture.ts';
-import { ALL_PROTOCOLS } from '../../shared/protocols/registry.ts';
+import { inLocalTime, shiftDatesTo } from '#client/class/meetings/dates.ts';
+import { fetchMaterial, fillClass } from '#client/class/material/transfer.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { readClassFile, writeClassFile } from '#shared/class/material/class-file.ts';
+import { picturesIn } from '#shared/files/picture.ts';
+import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
 import { LiveInstructor } from './live-class.ts';
 import { accepted } from './term-class.ts';
 

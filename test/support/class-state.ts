@@ -1,11 +1,11 @@
 /** The state of a class, for tests of its decisions and its fold. */
-import type { ClassSettings } from '../../shared/class/parts/rooms.ts';
-import { questionSet } from '../../shared/class/state/assignments.ts';
-import { evolveClass } from '../../shared/class/class.ts';
-import { outline } from '../../shared/protocols/paxos/outline.ts';
-import { conceptsOf } from '../../shared/learning/questions/concepts.ts';
-import { defaultSettings } from '../../shared/engine/room/settings.ts';
-import { outline as twoPhaseCommit } from '../../shared/protocols/two-phase-commit/outline.ts';
+import type { ClassSettings } from '#shared/class/parts/rooms.ts';
+import { questionSet } from '#shared/class/state/assignments.ts';
+import { evolveClass } from '#shared/class/class.ts';
+import { outline } from '#shared/protocols/paxos/outline.ts';
+import { conceptsOf } from '#shared/learning/questions/concepts.ts';
+import { defaultSettings } from '#shared/engine/room/settings.ts';
+import { outline as twoPhaseCommit } from '#shared/protocols/two-phase-commit/outline.ts';
 
 export const CLASS_DEFAULTS: ClassSettings = { room: defaultSettings(outline), leftovers: 'bots' };
 

@@ -2,7 +2,7 @@
  * A second opinion on the workshop's designs, which shares no code with the board. It is the usual model of Paxos as a
  * growing set of messages: any letter that was ever sent may arrive at any time, any number of times.
  */
-import type { Design } from '../../shared/protocols/paxos/puzzles/design.ts';
+import type { Design } from '#shared/protocols/paxos/puzzles/design.ts';
 
 const GENERALS = [0, 1, 2];
 const MOST_RAIDS = 3;

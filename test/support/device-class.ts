@@ -1,6 +1,6 @@
 /** A class with a roster and two homeworks, for tests about its students' devices. */
 import { onTestFinished } from 'vitest';
-import { newToken } from '../../server/system/random-ids.ts';
+import { newToken } from '#server/system/random-ids.ts';
 import { accepted, entry, TermClass } from './term-class.ts';
 
 export const RIGHT = [true, true, true];

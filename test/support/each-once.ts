@@ -1,7 +1,7 @@
 /** Nothing that was acknowledged is lost, and nothing is done twice. */
 import { expect } from 'vitest';
-import type { GameEvent } from '../../shared/protocols/paxos/play/events.ts';
-import type { Seat } from '../../shared/engine/game/seats.ts';
+import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
 import type { StubbornPlayer } from './stubborn-player.ts';
 
 /** What each acknowledged act left behind, by whoever did it: letters for a prepare, an answer for an answer. */

@@ -3,7 +3,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import path from 'node:path';
 import { onTestFinished } from 'vitest';
-import { LIMITS } from '../../server/limits/limits.ts';
+import { LIMITS } from '#server/limits/limits.ts';
 import type { Cluster } from '../../tools/local-postgres.ts';
 import { freePort } from '../../tools/free-port.ts';
 import { badLineTo, type BadLine } from './bad-line.ts';

@@ -1,6 +1,6 @@
 /** Asking for a fork as the page does: by a plain request. */
-import { newToken } from '../../server/system/random-ids.ts';
-import type { Seat } from '../../shared/engine/game/seats.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
 import { LivePlayer } from './live-player.ts';
 import type { LiveServer } from './live-server.ts';
 

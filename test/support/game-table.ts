@@ -2,14 +2,14 @@
  * The table on which a random game is played: the log, the letters on their way, and what each player would remember.
  * It keeps its own books as the game goes, apart from every referee, and lets nobody do what is impossible.
  */
-import type { ProtocolEvent, SentLetter } from '../../shared/protocols/paxos/events.ts';
-import type { Letter, Pair, Reply, Request } from '../../shared/protocols/paxos/letters.ts';
-import { isRequest, samePair } from '../../shared/protocols/paxos/letters.ts';
-import type { Notebook } from '../../shared/protocols/paxos/notebook.ts';
-import { EMPTY_NOTEBOOK } from '../../shared/protocols/paxos/notebook.ts';
-import type { Acceptor, Proposer, Seat } from '../../shared/engine/game/seats.ts';
-import { acceptorOf, acceptorsOf, armyOf, proposersOf, quorumOf } from '../../shared/engine/game/seats.ts';
-import type { RuleSettings } from '../../shared/protocols/paxos/settings.ts';
+import type { ProtocolEvent, SentLetter } from '#shared/protocols/paxos/events.ts';
+import type { Letter, Pair, Reply, Request } from '#shared/protocols/paxos/letters.ts';
+import { isRequest, samePair } from '#shared/protocols/paxos/letters.ts';
+import type { Notebook } from '#shared/protocols/paxos/notebook.ts';
+import { EMPTY_NOTEBOOK } from '#shared/protocols/paxos/notebook.ts';
+import type { Acceptor, Proposer, Seat } from '#shared/engine/game/seats.ts';
+import { acceptorOf, acceptorsOf, armyOf, proposersOf, quorumOf } from '#shared/engine/game/seats.ts';
+import type { RuleSettings } from '#shared/protocols/paxos/settings.ts';
 import type { Prng } from './prng.ts';
 
 export interface GeneralMind {

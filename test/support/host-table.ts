@@ -1,19 +1,19 @@
 /** People and bots at a table of a host that runs in this very process: no server and no socket is between them. */
-import { NO_METRICS } from '../../shared/host/base/deps.ts';
-import type { createHost, Host } from '../../shared/host/host.ts';
-import type { RawJson } from '../../shared/host/base/json-text.ts';
-import type { memoryStore } from '../../shared/host/base/memory-store.ts';
-import type { JudgedGame } from '../../shared/host/base/judge-game.ts';
-import type { PlayerCommand } from '../../shared/protocols/paxos/play/commands.ts';
-import type { PlayerEvent } from '../../shared/protocols/paxos/play/redact.ts';
-import { newView, viewEvent, type PlayerView } from '../../shared/protocols/paxos/play/view.ts';
-import type { Seat } from '../../shared/engine/game/seats.ts';
-import { seatsOf } from '../../shared/engine/game/seats.ts';
-import type { RoomSettings } from '../../shared/engine/room/settings.ts';
-import type { LogFrame } from '../../shared/wire/wire.ts';
-import type { Refused } from '../../shared/wire/refusal.ts';
+import { NO_METRICS } from '#shared/host/base/deps.ts';
+import type { createHost, Host } from '#shared/host/host.ts';
+import type { RawJson } from '#shared/host/base/json-text.ts';
+import type { memoryStore } from '#shared/host/base/memory-store.ts';
+import type { JudgedGame } from '#shared/host/base/judge-game.ts';
+import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import type { PlayerEvent } from '#shared/protocols/paxos/play/redact.ts';
+import { newView, viewEvent, type PlayerView } from '#shared/protocols/paxos/play/view.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import { seatsOf } from '#shared/engine/game/seats.ts';
+import type { RoomSettings } from '#shared/engine/room/settings.ts';
+import type { LogFrame } from '#shared/wire/wire.ts';
+import type { Refused } from '#shared/wire/refusal.ts';
 import type { FakeClock } from '../../tools/bench/support/fake-clock.ts';
-import type { Protocols } from '../../shared/full-protocol.ts';
+import type { Protocols } from '#shared/full-protocol.ts';
 
 /** What the page or a test takes of shared/host. */
 export interface HostModule {

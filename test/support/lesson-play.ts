@@ -1,14 +1,14 @@
 /** Plays lessons as the server does: bots in all seats, at the lesson's pace; the same seed gives the same game. */
-import { judgeRecord } from '../../shared/protocols/paxos/judge/judge.ts';
-import type { Verdict } from '../../shared/protocols/paxos/judge/verdict.ts';
-import { lessonRoomSettings } from '../../shared/learning/lessons/settings-of.ts';
-import type { Lesson } from '../../shared/learning/lessons/lesson.ts';
-import { armyOf, type Seat } from '../../shared/engine/game/seats.ts';
-import { gameHeader } from '../../shared/engine/room/settings.ts';
+import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
+import type { Verdict } from '#shared/protocols/paxos/judge/verdict.ts';
+import { lessonRoomSettings } from '#shared/learning/lessons/settings-of.ts';
+import type { Lesson } from '#shared/learning/lessons/lesson.ts';
+import { armyOf, type Seat } from '#shared/engine/game/seats.ts';
+import { gameHeader } from '#shared/engine/room/settings.ts';
 import { newPlay, type Play } from './play.ts';
 import { prngOf } from './prng.ts';
 import { playStage, type StageTable } from './stage.ts';
-import { paxos } from '../../shared/protocols/paxos/index.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
 
 export interface PlayedLesson {
   readonly play: Play;

@@ -1,11 +1,11 @@
 /** A class on a real server: its instructor and its students, each with a socket. */
 import { setTimeout } from 'node:timers/promises';
-import { newToken } from '../../server/system/random-ids.ts';
-import type { ClassCommand } from '../../shared/class/model/class.ts';
-import type { ClassSettings } from '../../shared/class/parts/rooms.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import type { ClassCommand } from '#shared/class/model/class.ts';
+import type { ClassSettings } from '#shared/class/parts/rooms.ts';
 import { CLASS_DEFAULTS } from './class-state.ts';
-import type { DashboardView, StudentView } from '../../shared/wire/class-view.ts';
-import type { Answer } from '../../shared/wire/wire.ts';
+import type { DashboardView, StudentView } from '#shared/wire/class-view.ts';
+import type { Answer } from '#shared/wire/wire.ts';
 import { LivePlayer, type LineOptions } from './live-player.ts';
 import type { LiveServer } from './live-server.ts';
 import { PATIENCE_MS } from './patience.ts';

@@ -1,18 +1,18 @@
 /** A player at the other end of a real socket: what it sends, and everything that it receives. */
 import { io, type Socket } from 'socket.io-client';
-import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
-import type { PlayerCommand } from '../../shared/protocols/paxos/play/commands.ts';
-import type { PlayerEvent, ViewEvent } from '../../shared/protocols/paxos/play/redact.ts';
-import type { PlayerView } from '../../shared/protocols/paxos/play/view.ts';
-import type { Seat } from '../../shared/engine/game/seats.ts';
-import { PROTOCOLS } from '../../shared/protocols/registry.ts';
-import type { RoomCommand } from '../../shared/engine/room/commands.ts';
-import type { RoomSettings } from '../../shared/engine/room/settings.ts';
-import type { ClassView } from '../../shared/wire/class-view.ts';
-import type { RoomView } from '../../shared/wire/room-view.ts';
-import type { RequestName, Requests, WireCommand } from '../../shared/wire/schemas.ts';
-import { WIRE_VERSION, type Answer, type LogFrame, type VerdictFrame } from '../../shared/wire/wire.ts';
-import { newToken } from '../../server/system/random-ids.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import type { PlayerEvent, ViewEvent } from '#shared/protocols/paxos/play/redact.ts';
+import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import type { RoomCommand } from '#shared/engine/room/commands.ts';
+import type { RoomSettings } from '#shared/engine/room/settings.ts';
+import type { ClassView } from '#shared/wire/class-view.ts';
+import type { RoomView } from '#shared/wire/room-view.ts';
+import type { RequestName, Requests, WireCommand } from '#shared/wire/schemas.ts';
+import { WIRE_VERSION, type Answer, type LogFrame, type VerdictFrame } from '#shared/wire/wire.ts';
+import { newToken } from '#server/system/random-ids.ts';
 import { PATIENCE_MS } from './patience.ts';
 
 /** Everything in the order in which it came, as it came. */

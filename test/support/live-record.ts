@@ -1,8 +1,8 @@
 /** The record of a live game, once it has ended. */
-import type { GameEvent } from '../../shared/protocols/paxos/play/events.ts';
-import { readRecord } from '../../shared/engine/judge/judge.ts';
-import type { GameHeader } from '../../shared/protocols/paxos/play/header.ts';
-import { PROTOCOLS } from '../../shared/protocols/registry.ts';
+import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
+import { readRecord } from '#shared/engine/judge/judge.ts';
+import type { GameHeader } from '#shared/protocols/paxos/play/header.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import type { LivePlayer } from './live-player.ts';
 
 export interface LiveRecord {

@@ -1,6 +1,6 @@
 /** Further sockets for a place that somebody has in a room already. */
-import type { GameEvent } from '../../shared/protocols/paxos/play/events.ts';
-import { RETRY_CODES } from '../../shared/wire/refusal.ts';
+import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
+import { RETRY_CODES } from '#shared/wire/refusal.ts';
 import { ConnectionError, LivePlayer } from './live-player.ts';
 
 /** Another tab: it holds nothing yet. */

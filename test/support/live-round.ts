@@ -1,5 +1,5 @@
 /** Rounds of Paxos played by hand at a live table, to the book. */
-import { acceptorsOf, type Acceptor, type Proposer } from '../../shared/engine/game/seats.ts';
+import { acceptorsOf, type Acceptor, type Proposer } from '#shared/engine/game/seats.ts';
 import type { LiveTable } from './live-table.ts';
 
 /** Whoever sits where. */

@@ -1,16 +1,16 @@
 /** The real server on a free port of this machine, with a store and a clock of the test's own. */
 import type { AddressInfo } from 'node:net';
 import { pino, type Logger } from 'pino';
-import { createApplication, type Application, type ApplicationOptions } from '../../server/application.ts';
-import type { Clock } from '../../shared/host/base/clock.ts';
-import { judgeDesignsInThread, judgeInThread } from '../../server/judge/judge-in-thread.ts';
-import { LIMITS, type Limits } from '../../server/limits/limits.ts';
-import { trustedProxies } from '../../server/system/client-address.ts';
-import { memoryStore } from '../../shared/host/base/memory-store.ts';
-import type { Store } from '../../shared/host/base/store.ts';
-import { WIRE_VERSION } from '../../shared/wire/wire.ts';
+import { createApplication, type Application, type ApplicationOptions } from '#server/application.ts';
+import type { Clock } from '#shared/host/base/clock.ts';
+import { judgeDesignsInThread, judgeInThread } from '#server/judge/judge-in-thread.ts';
+import { LIMITS, type Limits } from '#server/limits/limits.ts';
+import { trustedProxies } from '#server/system/client-address.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import type { Store } from '#shared/host/base/store.ts';
+import { WIRE_VERSION } from '#shared/wire/wire.ts';
 import { TEST_LIMITS } from './patience.ts';
-import { ALL_PROTOCOLS } from '../../shared/protocols/registry.ts';
+import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
 
 export interface LiveServer {
   readonly origin: string;

@@ -1,11 +1,11 @@
 /** A room with somebody on every seat, and a game that has begun. */
-import type { Seat } from '../../shared/engine/game/seats.ts';
-import { ROOM_DEFAULTS } from '../../shared/protocols/paxos/room/settings.ts';
-import { defaultSettings, type RoomSettings } from '../../shared/engine/room/settings.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import { ROOM_DEFAULTS } from '#shared/protocols/paxos/room/settings.ts';
+import { defaultSettings, type RoomSettings } from '#shared/engine/room/settings.ts';
 import type { LiveServer } from './live-server.ts';
 import { LivePlayer } from './live-player.ts';
-import { PROTOCOLS } from '../../shared/protocols/registry.ts';
-import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 
 export interface LiveTable {
   readonly host: LivePlayer;

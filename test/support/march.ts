@@ -1,13 +1,13 @@
 /** A night of the march in the engine alone, with each seat's log as it would be sent. */
 import { fakeClock } from '../../tools/bench/support/fake-clock.ts';
-import { sha256 } from '../../shared/engine/game/chance.ts';
-import { Dice } from '../../shared/engine/game/dice.ts';
-import { seatsOf } from '../../shared/engine/game/seats.ts';
-import { RunningGame } from '../../shared/host/room/game.ts';
-import { nextMarchMove } from '../../shared/protocols/paxos/march/bots.ts';
-import { hosted } from '../../shared/protocols/paxos/march/hosted.ts';
-import { campaignSettings } from '../../shared/engine/room/campaign.ts';
-import { gameHeader } from '../../shared/engine/room/settings.ts';
+import { sha256 } from '#shared/engine/game/chance.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
+import { seatsOf } from '#shared/engine/game/seats.ts';
+import { RunningGame } from '#shared/host/room/game.ts';
+import { nextMarchMove } from '#shared/protocols/paxos/march/bots.ts';
+import { hosted } from '#shared/protocols/paxos/march/hosted.ts';
+import { campaignSettings } from '#shared/engine/room/campaign.ts';
+import { gameHeader } from '#shared/engine/room/settings.ts';
 
 export class Night {
   clock = fakeClock();

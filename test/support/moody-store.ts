@@ -1,6 +1,6 @@
 /** A store in memory that can be told to refuse, or to take its time; it tells whatever was written to it. */
-import { memoryStore } from '../../shared/host/base/memory-store.ts';
-import type { Append, Store } from '../../shared/host/base/store.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import type { Append, Store } from '#shared/host/base/store.ts';
 
 export interface MoodyStore extends Store {
   /** While true, every commit is rejected. */

@@ -1,4 +1,4 @@
-import { memoryStore } from '../../shared/host/base/memory-store.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
 
 const WRITES = ['setName', 'setNames', 'forgetName', 'remove', 'setDue'];
 

@@ -1,23 +1,23 @@
 /** Plays whole games through the one door: commands are decided, events evolved, views folded from redacted logs. */
-import type { Actor } from '../../shared/engine/game/commands.ts';
-import type * as Engine from '../../shared/engine/game/events.ts';
-import type { Command, PlayerCommand } from '../../shared/protocols/paxos/play/commands.ts';
-import { honestBot } from '../../shared/protocols/paxos/play/bots/honest-bot.ts';
-import { nextDeadline } from '../../shared/engine/game/delivery.ts';
-import { decide, evolve, newGame } from '../../shared/protocols/paxos/play/game.ts';
-import type { GameEvent } from '../../shared/protocols/paxos/play/events.ts';
-import { RECORD_FORMAT } from '../../shared/engine/game/header.ts';
-import { playerHeader, type GameHeader } from '../../shared/protocols/paxos/play/header.ts';
-import { redactForPlayer, type PlayerEvent, type RedactionContext } from '../../shared/protocols/paxos/play/redact.ts';
-import * as director from '../../shared/engine/game/scene/director.ts';
-import { hasEnded } from '../../shared/engine/game/state.ts';
-import type { GameState } from '../../shared/protocols/paxos/play/state.ts';
-import { CALM_VALLEY, type NetworkSettings } from '../../shared/engine/game/network.ts';
-import { newView, viewEvent, type PlayerView } from '../../shared/protocols/paxos/play/view.ts';
-import { armyOf, seatsOf, type Seat } from '../../shared/engine/game/seats.ts';
-import { generalIn } from '../../shared/protocols/paxos/referee.ts';
-import { protocol } from '../../shared/protocols/paxos/protocol.ts';
-import { letterOf } from '../../shared/engine/game/message-log.ts';
+import type { Actor } from '#shared/engine/game/commands.ts';
+import type * as Engine from '#shared/engine/game/events.ts';
+import type { Command, PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import { honestBot } from '#shared/protocols/paxos/play/bots/honest-bot.ts';
+import { nextDeadline } from '#shared/engine/game/delivery.ts';
+import { decide, evolve, newGame } from '#shared/protocols/paxos/play/game.ts';
+import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
+import { RECORD_FORMAT } from '#shared/engine/game/header.ts';
+import { playerHeader, type GameHeader } from '#shared/protocols/paxos/play/header.ts';
+import { redactForPlayer, type PlayerEvent, type RedactionContext } from '#shared/protocols/paxos/play/redact.ts';
+import * as director from '#shared/engine/game/scene/director.ts';
+import { hasEnded } from '#shared/engine/game/state.ts';
+import type { GameState } from '#shared/protocols/paxos/play/state.ts';
+import { CALM_VALLEY, type NetworkSettings } from '#shared/engine/game/network.ts';
+import { newView, viewEvent, type PlayerView } from '#shared/protocols/paxos/play/view.ts';
+import { armyOf, seatsOf, type Seat } from '#shared/engine/game/seats.ts';
+import { generalIn } from '#shared/protocols/paxos/referee.ts';
+import { protocol } from '#shared/protocols/paxos/protocol.ts';
+import { letterOf } from '#shared/engine/game/message-log.ts';
 
 export interface Play {
   readonly header: GameHeader;

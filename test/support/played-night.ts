@@ -1,5 +1,5 @@
 import { Night } from './march.ts';
-import { nextMarchMove } from '../../shared/protocols/paxos/march/bots.ts';
+import { nextMarchMove } from '#shared/protocols/paxos/march/bots.ts';
 
 /**
  * Plays a night to its end, with a person in every seat who moves as a bot would. The `idle` seats do nothing, and

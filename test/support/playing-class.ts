@@ -1,11 +1,11 @@
 /** Students of a class, in as many rooms as they need. They act all the time, until they are told that it is enough. */
 import { setTimeout } from 'node:timers/promises';
 import { expect } from 'vitest';
-import { generalBot } from '../../shared/protocols/paxos/play/bots/general-bot.ts';
-import { readRecord } from '../../shared/protocols/paxos/play/record.ts';
-import { judge } from '../../shared/engine/judge/judge.ts';
-import { acceptorsOf, armyOf, isAcceptor, type Seat } from '../../shared/engine/game/seats.ts';
-import { PROTOCOLS } from '../../shared/protocols/registry.ts';
+import { generalBot } from '#shared/protocols/paxos/play/bots/general-bot.ts';
+import { readRecord } from '#shared/protocols/paxos/play/record.ts';
+import { judge } from '#shared/engine/judge/judge.ts';
+import { acceptorsOf, armyOf, isAcceptor, type Seat } from '#shared/engine/game/seats.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { expectEachOnce } from './each-once.ts';
 import { LiveInstructor, studentsAt } from './live-class.ts';
 import { AS_A_PAGE, ConnectionError } from './live-player.ts';

@@ -1,10 +1,10 @@
 /** Ways to play puzzles in tests. */
-import { startPosition, type Challenge } from '../../shared/protocols/paxos/puzzles/challenge.ts';
-import { legalMove, play } from '../../shared/protocols/paxos/puzzles/moves.ts';
-import type { Move, Position } from '../../shared/protocols/paxos/puzzles/position.ts';
-import { puzzles as model } from '../../shared/protocols/paxos/puzzles/model.ts';
-import { startIn, type Model, type Types } from '../../shared/learning/puzzles/part.ts';
-import { searchForWin, type SearchResult } from '../../shared/learning/puzzles/search.ts';
+import { startPosition, type Challenge } from '#shared/protocols/paxos/puzzles/challenge.ts';
+import { legalMove, play } from '#shared/protocols/paxos/puzzles/moves.ts';
+import type { Move, Position } from '#shared/protocols/paxos/puzzles/position.ts';
+import { puzzles as model } from '#shared/protocols/paxos/puzzles/model.ts';
+import { startIn, type Model, type Types } from '#shared/learning/puzzles/part.ts';
+import { searchForWin, type SearchResult } from '#shared/learning/puzzles/search.ts';
 import { prngOf } from './prng.ts';
 
 export function finish<Result>(steps: Generator<unknown, Result>): Result {

@@ -2,11 +2,11 @@
  * Whole games by chance, each given by its seed: every act is possible, most are right, and some are slips of every kind.
  * With `slips: 0` all play is right, in all the variety that the rules leave.
  */
-import type { ProtocolEvent } from '../../shared/protocols/paxos/events.ts';
-import type { Letter } from '../../shared/protocols/paxos/letters.ts';
-import type { Seat } from '../../shared/engine/game/seats.ts';
-import { armiesOf, acceptorOf, proposerOf } from '../../shared/engine/game/seats.ts';
-import type { RuleSettings } from '../../shared/protocols/paxos/settings.ts';
+import type { ProtocolEvent } from '#shared/protocols/paxos/events.ts';
+import type { Letter } from '#shared/protocols/paxos/letters.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import { armiesOf, acceptorOf, proposerOf } from '#shared/engine/game/seats.ts';
+import type { RuleSettings } from '#shared/protocols/paxos/settings.ts';
 import { GameTable } from './game-table.ts';
 import type { Prng } from './prng.ts';
 import { prngOf } from './prng.ts';

@@ -1,8 +1,8 @@
 /** A general that mostly answers right, from its notebook or from memory, and at times slips in any of the known ways. */
-import type { AcceptLetter, Pair, PrepareLetter, Reply, Request } from '../../shared/protocols/paxos/letters.ts';
-import { samePair } from '../../shared/protocols/paxos/letters.ts';
-import type { Notebook } from '../../shared/protocols/paxos/notebook.ts';
-import { EMPTY_NOTEBOOK } from '../../shared/protocols/paxos/notebook.ts';
+import type { AcceptLetter, Pair, PrepareLetter, Reply, Request } from '#shared/protocols/paxos/letters.ts';
+import { samePair } from '#shared/protocols/paxos/letters.ts';
+import type { Notebook } from '#shared/protocols/paxos/notebook.ts';
+import { EMPTY_NOTEBOOK } from '#shared/protocols/paxos/notebook.ts';
 import type { GameTable, GeneralMind } from './game-table.ts';
 import type { Prng } from './prng.ts';
 import { randomTime } from './random-time.ts';

@@ -1,13 +1,13 @@
 /** A random night of the march, whose players choose freely, or also slip. */
-import { outline } from '../../shared/protocols/paxos/march/outline.ts';
-import { Dice } from '../../shared/engine/game/dice.ts';
-import { acceptorsOf, isAcceptor, proposersOf } from '../../shared/engine/game/seats.ts';
-import { nextMarchMove, DEFAULT_STRATEGY } from '../../shared/protocols/paxos/march/bots.ts';
-import { SIGNALS } from '../../shared/protocols/paxos/march/events.ts';
-import { hasLongLetters } from '../../shared/protocols/paxos/march/header.ts';
-import { TIMES } from '../../shared/protocols/paxos/march/nights.ts';
-import { newNumber, prepareFor } from '../../shared/protocols/paxos/march/view.ts';
-import { advisedAnswer } from '../../shared/protocols/paxos/play/help.ts';
+import { outline } from '#shared/protocols/paxos/march/outline.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
+import { acceptorsOf, isAcceptor, proposersOf } from '#shared/engine/game/seats.ts';
+import { nextMarchMove, DEFAULT_STRATEGY } from '#shared/protocols/paxos/march/bots.ts';
+import { SIGNALS } from '#shared/protocols/paxos/march/events.ts';
+import { hasLongLetters } from '#shared/protocols/paxos/march/header.ts';
+import { TIMES } from '#shared/protocols/paxos/march/nights.ts';
+import { newNumber, prepareFor } from '#shared/protocols/paxos/march/view.ts';
+import { advisedAnswer } from '#shared/protocols/paxos/play/help.ts';
 import { Night } from './march.ts';
 
 /** Within the rules, but not what a bot would do. */

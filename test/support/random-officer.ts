@@ -1,6 +1,6 @@
 /** An officer that mostly proposes right, and at times slips in any of the known ways. */
-import type { Pair } from '../../shared/protocols/paxos/letters.ts';
-import type { Acceptor, Proposer } from '../../shared/engine/game/seats.ts';
+import type { Pair } from '#shared/protocols/paxos/letters.ts';
+import type { Acceptor, Proposer } from '#shared/engine/game/seats.ts';
 import type { GameTable, OfficerMind } from './game-table.ts';
 import { randomTime } from './random-time.ts';
 

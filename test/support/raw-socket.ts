@@ -1,6 +1,6 @@
 /** A program that writes Socket.IO's own frames by hand, so that whatever could be sent really travels. */
 import { WebSocket, type ClientOptions } from 'ws';
-import { WIRE_VERSION } from '../../shared/wire/wire.ts';
+import { WIRE_VERSION } from '#shared/wire/wire.ts';
 import { PATIENCE_MS } from './patience.ts';
 
 export interface RawAnswer {

@@ -1,10 +1,10 @@
 /** When somebody in a room commands something, then … */
 import { expect } from 'vitest';
-import type { RoomCommand, RoomRefusal } from '../../shared/engine/room/commands.ts';
-import type { RoomEvent } from '../../shared/engine/room/events.ts';
-import type { RoomState } from '../../shared/engine/room/state.ts';
-import { paxos } from '../../shared/protocols/paxos/index.ts';
-import { decideRoom } from '../../shared/engine/room/decide.ts';
+import type { RoomCommand, RoomRefusal } from '#shared/engine/room/commands.ts';
+import type { RoomEvent } from '#shared/engine/room/events.ts';
+import type { RoomState } from '#shared/engine/room/state.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
+import { decideRoom } from '#shared/engine/room/decide.ts';
 
 const decide = (room, command, by) => decideRoom(paxos.outline, room, command, by, 'next');
 

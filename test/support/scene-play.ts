@@ -1,19 +1,19 @@
 /** Plays a scene of any protocol on a simulated clock. The director plays the bots, and `first` plays the people. */
-import type { Actor, Command } from '../../shared/engine/game/commands.ts';
-import { decide } from '../../shared/engine/game/decide.ts';
-import { nextDeadline } from '../../shared/engine/game/delivery.ts';
-import type { GameEvent } from '../../shared/engine/game/events.ts';
-import { evolve, newGame } from '../../shared/engine/game/evolve.ts';
-import type { GameHeader } from '../../shared/engine/game/header.ts';
-import { directScene, playPrologue } from '../../shared/engine/game/scene/director.ts';
-import type { Seat } from '../../shared/engine/game/seats.ts';
-import { hasEnded, type GameState } from '../../shared/engine/game/state.ts';
-import type { PlayerView } from '../../shared/engine/game/view.ts';
-import type { Lesson } from '../../shared/learning/lessons/lesson.ts';
-import { lessonRoomSettings } from '../../shared/learning/lessons/settings-of.ts';
-import { gameHeader } from '../../shared/engine/room/settings.ts';
-import { PROTOCOLS } from '../../shared/protocols/registry.ts';
-import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
+import type { Actor, Command } from '#shared/engine/game/commands.ts';
+import { decide } from '#shared/engine/game/decide.ts';
+import { nextDeadline } from '#shared/engine/game/delivery.ts';
+import type { GameEvent } from '#shared/engine/game/events.ts';
+import { evolve, newGame } from '#shared/engine/game/evolve.ts';
+import type { GameHeader } from '#shared/engine/game/header.ts';
+import { directScene, playPrologue } from '#shared/engine/game/scene/director.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import { hasEnded, type GameState } from '#shared/engine/game/state.ts';
+import type { PlayerView } from '#shared/engine/game/view.ts';
+import type { Lesson } from '#shared/learning/lessons/lesson.ts';
+import { lessonRoomSettings } from '#shared/learning/lessons/settings-of.ts';
+import { gameHeader } from '#shared/engine/room/settings.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 
 export interface ScenePlay {
   readonly header: GameHeader;

@@ -1,22 +1,22 @@
 /** A scene that a test plays move by move. After each move, the game runs on until it needs a person. */
-import type { Actor, ChooseCommand } from '../../shared/engine/game/commands.ts';
-import type { Command, PlayerCommand } from '../../shared/protocols/paxos/play/commands.ts';
-import { nextArrival } from '../../shared/engine/game/delivery.ts';
-import type { GameEvent } from '../../shared/protocols/paxos/play/events.ts';
-import type { GameHeader } from '../../shared/protocols/paxos/play/header.ts';
-import { promptedMove } from '../../shared/protocols/paxos/play/scene/moves.ts';
-import type { Scene } from '../../shared/protocols/paxos/play/scene/scene.ts';
-import type { LessonScript } from '../../shared/protocols/paxos/lessons/scripts/script.ts';
-import { hasEnded } from '../../shared/engine/game/state.ts';
-import type { PlayerView } from '../../shared/protocols/paxos/play/view.ts';
-import type { Lesson } from '../../shared/learning/lessons/lesson.ts';
-import { cuedQuestion } from '../../shared/learning/lessons/scene-questions.ts';
-import { lessonRoomSettings } from '../../shared/learning/lessons/settings-of.ts';
-import { seatsOf, type Seat } from '../../shared/engine/game/seats.ts';
-import { gameHeader } from '../../shared/engine/room/settings.ts';
+import type { Actor, ChooseCommand } from '#shared/engine/game/commands.ts';
+import type { Command, PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import { nextArrival } from '#shared/engine/game/delivery.ts';
+import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
+import type { GameHeader } from '#shared/protocols/paxos/play/header.ts';
+import { promptedMove } from '#shared/protocols/paxos/play/scene/moves.ts';
+import type { Scene } from '#shared/protocols/paxos/play/scene/scene.ts';
+import type { LessonScript } from '#shared/protocols/paxos/lessons/scripts/script.ts';
+import { hasEnded } from '#shared/engine/game/state.ts';
+import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
+import type { Lesson } from '#shared/learning/lessons/lesson.ts';
+import { cuedQuestion } from '#shared/learning/lessons/scene-questions.ts';
+import { lessonRoomSettings } from '#shared/learning/lessons/settings-of.ts';
+import { seatsOf, type Seat } from '#shared/engine/game/seats.ts';
+import { gameHeader } from '#shared/engine/room/settings.ts';
 import { act, headerFor, newPlay, take, viewOf, direct, playPrologue, type Play } from './play.ts';
-import { PROTOCOLS } from '../../shared/protocols/registry.ts';
-import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 
 export const sceneHeader = (scene: Scene, further: Partial<GameHeader> = {}): GameHeader =>
   headerFor('scene', { walk: [1000, 1000] }, { scene, ...further });

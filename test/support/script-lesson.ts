@@ -1,8 +1,8 @@
 /** Lessons in the first format, as release 0.2.0 shipped them. */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import type { ScriptLesson } from '../../shared/protocols/paxos/lessons/scripts/format.ts';
-import { parseLesson } from '../../shared/protocols/paxos/lessons/files/parse.ts';
+import type { ScriptLesson } from '#shared/protocols/paxos/lessons/scripts/format.ts';
+import { parseLesson } from '#shared/protocols/paxos/lessons/files/parse.ts';
 
 export function scriptLesson(id: 'one-after-another' | 'lost-notebook'): ScriptLesson {
   const read = parseLesson(

@@ -1,8 +1,8 @@
 /** Asking for links to replays, and opening them, as the page does: by plain requests. */
-import type { Seat } from '../../shared/engine/game/seats.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
 import type { LivePlayer } from './live-player.ts';
 import type { LiveServer } from './live-server.ts';
-import type { PlayerLog } from '../../shared/engine/replay/perspective.ts';
+import type { PlayerLog } from '#shared/engine/replay/perspective.ts';
 
 type Server = Pick<LiveServer, 'origin'>;
 

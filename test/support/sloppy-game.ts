@@ -1,8 +1,8 @@
 /** Whole games of any protocol by chance: with slips, lost and copied letters, raids, and bots that cover for people. */
-import { nextDeadline } from '../../shared/engine/game/delivery.ts';
-import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
-import { PROTOCOLS } from '../../shared/protocols/registry.ts';
-import { hasEnded } from '../../shared/engine/game/state.ts';
+import { nextDeadline } from '#shared/engine/game/delivery.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { hasEnded } from '#shared/engine/game/state.ts';
 import { AnyGame, CLOCK, headerOf, player, randomRaids, RED } from './any-game.ts';
 import { prngOf } from './prng.ts';
 import { randomGame } from './random-game.ts';

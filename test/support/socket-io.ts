@@ -2,9 +2,9 @@
 import { createServer } from 'node:http';
 import type { AddressInfo, Socket as TcpSocket } from 'node:net';
 import { Server } from 'socket.io';
-import { BatchingServer } from '../../server/socket/batching-websocket.ts';
-import { parser } from '../../server/socket/packet-encoder.ts';
-import type { Socket } from '../../server/socket/subscriber.ts';
+import { BatchingServer } from '#server/socket/batching-websocket.ts';
+import { parser } from '#server/socket/packet-encoder.ts';
+import type { Socket } from '#server/socket/subscriber.ts';
 
 export interface SocketIo {
   readonly origin: string;

@@ -1,26 +1,26 @@
 /** Plays the games of lessons: like `playWithBots`, with a cue for whoever has a part. */
-import { honestBot } from '../../shared/protocols/paxos/play/bots/honest-bot.ts';
-import { scriptBotMove } from '../../shared/protocols/paxos/lessons/scripts/script-bot.ts';
-import type { ChooseCommand } from '../../shared/engine/game/commands.ts';
-import type { PlayerCommand } from '../../shared/protocols/paxos/play/commands.ts';
-import type { GameEvent } from '../../shared/protocols/paxos/play/events.ts';
-import { promptedMove } from '../../shared/protocols/paxos/play/scene/moves.ts';
-import { cuedQuestion } from '../../shared/learning/lessons/scene-questions.ts';
-import { adviceForOfficer } from '../../shared/protocols/paxos/play/help.ts';
-import { nextDeadline } from '../../shared/engine/game/delivery.ts';
+import { honestBot } from '#shared/protocols/paxos/play/bots/honest-bot.ts';
+import { scriptBotMove } from '#shared/protocols/paxos/lessons/scripts/script-bot.ts';
+import type { ChooseCommand } from '#shared/engine/game/commands.ts';
+import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
+import { promptedMove } from '#shared/protocols/paxos/play/scene/moves.ts';
+import { cuedQuestion } from '#shared/learning/lessons/scene-questions.ts';
+import { adviceForOfficer } from '#shared/protocols/paxos/play/help.ts';
+import { nextDeadline } from '#shared/engine/game/delivery.ts';
 import {
   advanceScripts,
   isScriptOver,
   newProgressBySeat,
   type ProgressBySeat,
-} from '../../shared/protocols/paxos/lessons/scripts/script-progress.ts';
-import type { LessonScript } from '../../shared/protocols/paxos/lessons/scripts/script.ts';
-import { hasEnded } from '../../shared/engine/game/state.ts';
-import { armyOf, isAcceptor, seatsOf, type Proposer, type Seat } from '../../shared/engine/game/seats.ts';
-import { letterOf } from '../../shared/engine/game/message-log.ts';
+} from '#shared/protocols/paxos/lessons/scripts/script-progress.ts';
+import type { LessonScript } from '#shared/protocols/paxos/lessons/scripts/script.ts';
+import { hasEnded } from '#shared/engine/game/state.ts';
+import { armyOf, isAcceptor, seatsOf, type Proposer, type Seat } from '#shared/engine/game/seats.ts';
+import { letterOf } from '#shared/engine/game/message-log.ts';
 import { act, take, viewOf, direct, playPrologue, type Play } from './play.ts';
-import { PROTOCOLS } from '../../shared/protocols/registry.ts';
-import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 
 export interface StageTable {
   /** Which seats bots play; all by default. */

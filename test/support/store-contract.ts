@@ -1,9 +1,9 @@
 /** What every store must do, whatever it keeps its streams in. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { NO_CLASS } from '../../shared/class/class.ts';
-import { readClass, writeSnapshot } from '../../shared/host/class/snapshots.ts';
-import type { Append, Store } from '../../shared/host/base/store.ts';
-import { PROTOCOLS } from '../../shared/protocols/registry.ts';
+import { NO_CLASS } from '#shared/class/class.ts';
+import { readClass, writeSnapshot } from '#shared/host/class/snapshots.ts';
+import type { Append, Store } from '#shared/host/base/store.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 
 /** An append after so many lines, of lines that each say where they belong. */
 export function append(stream: string, after: number, count = 1, commands: readonly string[] = []): Append {

@@ -6,7 +6,7 @@
  */
 import { once } from 'node:events';
 import { writeSync } from 'node:fs';
-import { sqliteStore } from '../../server/store/sqlite-store.ts';
+import { sqliteStore } from '#server/store/sqlite-store.ts';
 
 const [, , file = '', writer = '', streams = '', commits = ''] = process.argv;
 const names = Array.from({ length: Number(streams) }, (_, i) => `stream-${i}`);

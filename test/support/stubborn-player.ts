@@ -3,10 +3,10 @@
  * This is what the page does, without the page.
  */
 import { setTimeout } from 'node:timers/promises';
-import type { PlayerCommand } from '../../shared/protocols/paxos/play/commands.ts';
-import type { ViewEvent } from '../../shared/protocols/paxos/play/redact.ts';
-import { RETRY_CODES } from '../../shared/wire/refusal.ts';
-import type { WireCommand } from '../../shared/wire/schemas.ts';
+import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import type { ViewEvent } from '#shared/protocols/paxos/play/redact.ts';
+import { RETRY_CODES } from '#shared/wire/refusal.ts';
+import type { WireCommand } from '#shared/wire/schemas.ts';
 import { ConnectionError, type LivePlayer } from './live-player.ts';
 import { tryToComeBack } from './live-return.ts';
 

@@ -1,9 +1,9 @@
 /** A class that has had one meeting, in which half of the students have a misconception. */
-import { newToken } from '../../server/system/random-ids.ts';
-import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
-import { defaultSettings } from '../../shared/engine/room/settings.ts';
-import { conceptsOf } from '../../shared/learning/questions/concepts.ts';
-import { PROTOCOLS } from '../../shared/protocols/registry.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+import { defaultSettings } from '#shared/engine/room/settings.ts';
+import { conceptsOf } from '#shared/learning/questions/concepts.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { BattleClass } from './battle-class.ts';
 
 export const GAMES = {

@@ -1,7 +1,7 @@
 /** A class with two sections in mid-term, for tests about its teaching team. */
 import { onTestFinished } from 'vitest';
-import { newToken } from '../../server/system/random-ids.ts';
-import type { Store } from '../../shared/host/base/store.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import type { Store } from '#shared/host/base/store.ts';
 import { LiveInstructor } from './live-class.ts';
 import { accepted, entry, TermClass } from './term-class.ts';
 

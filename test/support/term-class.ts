@@ -1,18 +1,18 @@
 /** A class on a real server that runs exit tickets and homework, for tests about students' records and marks. */
 import { pino } from 'pino';
 import { expect } from 'vitest';
-import { newToken } from '../../server/system/random-ids.ts';
-import type { ClassCommand } from '../../shared/class/model/class.ts';
-import { SHORTEST_ACTIVITY_MS } from '../../shared/class/marks/counting.ts';
-import { cellOf } from '../../shared/class/marks/gradebook.ts';
-import type { QuizView } from '../../shared/class/questions/quiz.ts';
-import type { RecordCommand } from '../../shared/class/students/records.ts';
-import type { RosterEntry } from '../../shared/class/students/roster.ts';
-import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
-import { memoryStore } from '../../shared/host/base/memory-store.ts';
-import type { Store } from '../../shared/host/base/store.ts';
-import { PROTOCOLS } from '../../shared/protocols/registry.ts';
-import type { Requests } from '../../shared/wire/schemas.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import type { ClassCommand } from '#shared/class/model/class.ts';
+import { SHORTEST_ACTIVITY_MS } from '#shared/class/marks/counting.ts';
+import { cellOf } from '#shared/class/marks/gradebook.ts';
+import type { QuizView } from '#shared/class/questions/quiz.ts';
+import type { RecordCommand } from '#shared/class/students/records.ts';
+import type { RosterEntry } from '#shared/class/students/roster.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import type { Store } from '#shared/host/base/store.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import type { Requests } from '#shared/wire/schemas.ts';
 import { instructorAt, LiveStudent, type LiveInstructor } from './live-class.ts';
 import { startServer, type LiveOptions, type LiveServer } from './live-server.ts';
 

@@ -1,13 +1,13 @@
 /** A random game with every player watching: each one's view, folded from what is redacted for it. */
-import type { GameEvent } from '../../shared/protocols/paxos/play/events.ts';
-import { RECORD_FORMAT } from '../../shared/engine/game/header.ts';
-import type { PlayerHeader } from '../../shared/protocols/paxos/play/header.ts';
-import { redactForPlayer, type RedactionContext } from '../../shared/protocols/paxos/play/redact.ts';
-import { newView, viewEvent, type PlayerView } from '../../shared/protocols/paxos/play/view.ts';
-import type { ProtocolEvent } from '../../shared/protocols/paxos/events.ts';
-import { advance, generalIn, newReferee, type Referee } from '../../shared/protocols/paxos/referee.ts';
-import { isProposer, seatsOf, type Seat } from '../../shared/engine/game/seats.ts';
-import { letterOf } from '../../shared/engine/game/message-log.ts';
+import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
+import { RECORD_FORMAT } from '#shared/engine/game/header.ts';
+import type { PlayerHeader } from '#shared/protocols/paxos/play/header.ts';
+import { redactForPlayer, type RedactionContext } from '#shared/protocols/paxos/play/redact.ts';
+import { newView, viewEvent, type PlayerView } from '#shared/protocols/paxos/play/view.ts';
+import type { ProtocolEvent } from '#shared/protocols/paxos/events.ts';
+import { advance, generalIn, newReferee, type Referee } from '#shared/protocols/paxos/referee.ts';
+import { isProposer, seatsOf, type Seat } from '#shared/engine/game/seats.ts';
+import { letterOf } from '#shared/engine/game/message-log.ts';
 import type { RandomGame } from './random-game.ts';
 
 export class WatchedGame {

@@ -1,12 +1,12 @@
 /** What a watcher makes of a game: its events as the referee saw them, and the space-time diagram folded from them. */
-import { drawEvent, newSpaceTime, type SpaceTime } from '../../shared/engine/diagram/space-time.ts';
-import { paxos } from '../../shared/protocols/paxos/index.ts';
-import { newEventJudge, type JudgedEvent } from '../../shared/protocols/paxos/judged-event.ts';
-import type { GameEvent } from '../../shared/protocols/paxos/play/events.ts';
-import { readRecord } from '../../shared/protocols/paxos/play/record.ts';
-import { newReferee } from '../../shared/protocols/paxos/referee.ts';
-import { notation } from '../../shared/protocols/paxos/notation.ts';
-import type { RuleSettings } from '../../shared/protocols/paxos/settings.ts';
+import { drawEvent, newSpaceTime, type SpaceTime } from '#shared/engine/diagram/space-time.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
+import { newEventJudge, type JudgedEvent } from '#shared/protocols/paxos/judged-event.ts';
+import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
+import { readRecord } from '#shared/protocols/paxos/play/record.ts';
+import { newReferee } from '#shared/protocols/paxos/referee.ts';
+import { notation } from '#shared/protocols/paxos/notation.ts';
+import type { RuleSettings } from '#shared/protocols/paxos/settings.ts';
 import { exampleText } from './example-text.ts';
 
 export interface WitnessedGame {

@@ -2,10 +2,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { LIMITS } from '../../server/limits/limits.ts';
-import { SCHEMA_VERSION } from '../../server/store/sqlite-file.ts';
-import { LOG_VERSION } from '../../shared/host/base/log-version.ts';
-import { WIRE_VERSION } from '../../shared/wire/wire.ts';
+import { LIMITS } from '#server/limits/limits.ts';
+import { SCHEMA_VERSION } from '#server/store/sqlite-file.ts';
+import { LOG_VERSION } from '#shared/host/base/log-version.ts';
+import { WIRE_VERSION } from '#shared/wire/wire.ts';
 import { deadLinks } from '../support/dead-links.ts';
 
 const root = path.join(import.meta.dirname, '../..');

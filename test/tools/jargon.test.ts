@@ -1,8 +1,8 @@
 /** A player reads rules by name, and never meets a rule's id, "claim" or "par". docs/contributors/words.md has the words to use. */
 import { describe, expect, test } from 'vitest';
 import { readMessages } from '../../tools/message-catalogue.ts';
-import type { Lesson, Text } from '../../shared/learning/lessons/lesson.ts';
-import { PROTOCOLS } from '../../shared/protocols/registry.ts';
+import type { Lesson, Text } from '#shared/learning/lessons/lesson.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { ALL_LESSONS } from '../support/built-in-lessons.ts';
 
 const en = readMessages('en');

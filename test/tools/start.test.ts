@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
-import { LIMITS } from '../../server/limits/limits.ts';
+import { LIMITS } from '#server/limits/limits.ts';
 import { freePort } from '../../tools/free-port.ts';
 import { isLong } from '../support/seeds.ts';
 import { readyAt } from '../support/server-process.ts';

@@ -1,7 +1,7 @@
 /** The marks for the textbook's terms. docs/contributors/words.md says what to do if a new message fails here. */
 import { describe, expect, test } from 'vitest';
 import { readLessonTexts, readMessages } from '../../tools/message-catalogue.ts';
-import { inVocabulary } from '../../shared/messages/marks.ts';
+import { inVocabulary } from '#shared/messages/marks.ts';
 import { LESSON_TEXTS, parametersOf } from '../../tools/messages.ts';
 
 test.each([

@@ -10,9 +10,9 @@
  * `unchosen` counts correct battles in which an officer follows a report that wasn't chosen, `silenceP90S` is a player's longest
  * wait for a letter, and `later.firstWins` counts battles in which the first time proposed is chosen.
  */
-import { Dice } from '../../shared/engine/game/dice.ts';
-import { acceptorsOf, isAcceptor, isProposer, proposersOf } from '../../shared/engine/game/seats.ts';
-import { TRICKS } from '../../shared/engine/room/battle-set.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
+import { acceptorsOf, isAcceptor, isProposer, proposersOf } from '#shared/engine/game/seats.ts';
+import { TRICKS } from '#shared/engine/room/battle-set.ts';
 import { featsOf, firstLetterAt, followsUnchosen, gameIn, isParted, longestSilence } from './support/battle-figures.ts';
 import { MOMENTS, predictionsIn, refutedFor, secondsOf, SHORTCUTS } from './support/battle-figures.ts';
 import { BattleTable, MISCONCEPTIONS, type Company, type Misconception } from './support/battle-table.ts';

@@ -9,8 +9,8 @@
  * same for a class of 40. `--busy` puts five busy processes on the server's core.
  */
 import { parseArgs } from 'node:util';
-import { LIMITS } from '../../server/limits/limits.ts';
-import { BATTLE_AGENDAS } from '../../shared/class/model/agenda.ts';
+import { LIMITS } from '#server/limits/limits.ts';
+import { BATTLE_AGENDAS } from '#shared/class/model/agenda.ts';
 import { buildIfStale } from '../build.ts';
 import { ROOT } from '../command.ts';
 import { FullHall } from './support/full-hall.ts';

@@ -7,9 +7,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { chromium } from '@playwright/test';
-import { CORE_PATH_EFFORT } from '../../shared/learning/course/core-counts.ts';
-import { FIRST_TRACK, trackOf, COURSE_ITEMS, TRACKS } from '../../shared/learning/course/course.ts';
-import { minutesFor } from '../../shared/learning/course/duration.ts';
+import { CORE_PATH_EFFORT } from '#shared/learning/course/core-counts.ts';
+import { FIRST_TRACK, trackOf, COURSE_ITEMS, TRACKS } from '#shared/learning/course/course.ts';
+import { minutesFor } from '#shared/learning/course/duration.ts';
 import { BUILT_SERVER, buildIfStale } from '../build.ts';
 import { chromiumPath } from '../chromium.ts';
 import { PHONE, walkCourse } from './support/course-walk.ts';

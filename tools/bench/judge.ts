@@ -9,12 +9,12 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { performance } from 'node:perf_hooks';
-import { readRecord } from '../../shared/protocols/paxos/play/record.ts';
-import { writeRecord } from '../../shared/engine/game/record.ts';
-import { judge } from '../../shared/engine/judge/judge.ts';
-import { judgeRecord } from '../../shared/protocols/paxos/judge/judge.ts';
-import { timeline } from '../../shared/protocols/paxos/judge/timeline.ts';
-import { PROTOCOLS } from '../../shared/protocols/registry.ts';
+import { readRecord } from '#shared/protocols/paxos/play/record.ts';
+import { writeRecord } from '#shared/engine/game/record.ts';
+import { judge } from '#shared/engine/judge/judge.ts';
+import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
+import { timeline } from '#shared/protocols/paxos/judge/timeline.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { longRecord } from './support/long-record.ts';
 
 const ROUNDS = 5;

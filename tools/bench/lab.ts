@@ -13,7 +13,7 @@ import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { MEGABYTE } from '../../shared/files/text-file.ts';
+import { MEGABYTE } from '#shared/files/text-file.ts';
 import { buildIfStale } from '../build.ts';
 import { ROOT } from '../command.ts';
 import { report, type Targets } from './support/targets.ts';

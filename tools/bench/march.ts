@@ -11,29 +11,24 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { writeRecord } from '../../shared/engine/game/record.ts';
-import { isAcceptor } from '../../shared/engine/game/seats.ts';
-import { readRecord } from '../../shared/engine/judge/judge.ts';
-import { isRequest } from '../../shared/protocols/paxos/letters.ts';
+import { writeRecord } from '#shared/engine/game/record.ts';
+import { isAcceptor } from '#shared/engine/game/seats.ts';
+import { readRecord } from '#shared/engine/judge/judge.ts';
+import { isRequest } from '#shared/protocols/paxos/letters.ts';
 import {
   isPointlessToAnswer,
   nextMarchMove,
   DEFAULT_STRATEGY,
   type Strategy,
-} from '../../shared/protocols/paxos/march/bots.ts';
-import { mayAccuse } from '../../shared/protocols/paxos/march/decide.ts';
-import {
-  isVanguards,
-  fortStepsOf,
-  type MarchMove,
-  type PageAnswer,
-} from '../../shared/protocols/paxos/march/events.ts';
-import { atFort, fortOwner } from '../../shared/protocols/paxos/march/header.ts';
-import { outline } from '../../shared/protocols/paxos/march/outline.ts';
-import { protocol } from '../../shared/protocols/paxos/march/protocol.ts';
-import { firstOpenFort, type MarchView } from '../../shared/protocols/paxos/march/view.ts';
-import { advisedAnswer, hintsOn } from '../../shared/protocols/paxos/play/help.ts';
-import { campaignSettings } from '../../shared/engine/room/campaign.ts';
+} from '#shared/protocols/paxos/march/bots.ts';
+import { mayAccuse } from '#shared/protocols/paxos/march/decide.ts';
+import { isVanguards, fortStepsOf, type MarchMove, type PageAnswer } from '#shared/protocols/paxos/march/events.ts';
+import { atFort, fortOwner } from '#shared/protocols/paxos/march/header.ts';
+import { outline } from '#shared/protocols/paxos/march/outline.ts';
+import { protocol } from '#shared/protocols/paxos/march/protocol.ts';
+import { firstOpenFort, type MarchView } from '#shared/protocols/paxos/march/view.ts';
+import { advisedAnswer, hintsOn } from '#shared/protocols/paxos/play/help.ts';
+import { campaignSettings } from '#shared/engine/room/campaign.ts';
 import { march, muster, type Habits } from './support/marcher.ts';
 import { SimulatedHost } from './support/simulated-host.ts';
 import { report, type Targets } from './support/targets.ts';

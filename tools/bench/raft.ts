@@ -8,9 +8,9 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { chromium } from '@playwright/test';
-import { blankSavedWork } from '../../client/learning/workshop/stored-work.ts';
-import { Dice } from '../../shared/engine/game/dice.ts';
-import { CHOICES } from '../../shared/protocols/raft/design.ts';
+import { blankSavedWork } from '#client/learning/workshop/stored-work.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
+import { CHOICES } from '#shared/protocols/raft/design.ts';
 import { BUILT_SERVER, buildIfStale } from '../build.ts';
 import { chromiumPath } from '../chromium.ts';
 import { PHONE } from './support/course-walk.ts';

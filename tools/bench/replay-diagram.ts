@@ -5,16 +5,16 @@
  * a table, then one line of JSON.
  */
 import { performance } from 'node:perf_hooks';
-import { pictureOf } from '../../shared/engine/diagram/picture.ts';
-import type { PictureWords } from '../../shared/engine/diagram/picture-labels.ts';
-import { drawEvent, newSpaceTime, ballotNumberOf, type SpaceTime } from '../../shared/engine/diagram/space-time.ts';
-import { VIEWPORT_MS, wholeViewport } from '../../shared/engine/diagram/viewport.ts';
-import { newWatchedGame, watchEvent } from '../../shared/engine/diagram/watched-game.ts';
-import type { GameEvent } from '../../shared/engine/game/events.ts';
-import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
-import { paxos } from '../../shared/protocols/paxos/index.ts';
-import { notation } from '../../shared/protocols/paxos/notation.ts';
-import { PROTOCOLS } from '../../shared/protocols/registry.ts';
+import { pictureOf } from '#shared/engine/diagram/picture.ts';
+import type { PictureWords } from '#shared/engine/diagram/picture-labels.ts';
+import { drawEvent, newSpaceTime, ballotNumberOf, type SpaceTime } from '#shared/engine/diagram/space-time.ts';
+import { VIEWPORT_MS, wholeViewport } from '#shared/engine/diagram/viewport.ts';
+import { newWatchedGame, watchEvent } from '#shared/engine/diagram/watched-game.ts';
+import type { GameEvent } from '#shared/engine/game/events.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
+import { notation } from '#shared/protocols/paxos/notation.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { longRecord } from './support/long-record.ts';
 
 const WORDS: PictureWords = {

@@ -12,13 +12,13 @@
 import { setTimeout } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { chromium, type Page } from '@playwright/test';
-import { newToken } from '../../server/system/random-ids.ts';
-import type { Seat } from '../../shared/engine/game/seats.ts';
-import { outline } from '../../shared/protocols/paxos/march/outline.ts';
-import { campaignSettings } from '../../shared/engine/room/campaign.ts';
-import { asBattle } from '../../shared/engine/room/battle.ts';
-import { defaultSettings, type RoomSettings } from '../../shared/engine/room/settings.ts';
-import { outline as paxos } from '../../shared/protocols/paxos/outline.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import { outline } from '#shared/protocols/paxos/march/outline.ts';
+import { campaignSettings } from '#shared/engine/room/campaign.ts';
+import { asBattle } from '#shared/engine/room/battle.ts';
+import { defaultSettings, type RoomSettings } from '#shared/engine/room/settings.ts';
+import { outline as paxos } from '#shared/protocols/paxos/outline.ts';
 import { buildIfStale, BUILT_SERVER } from '../build.ts';
 import { chromiumPath } from '../chromium.ts';
 import { ours } from './support/our-board.ts';
@@ -28,7 +28,7 @@ import { rounded, spreadOf } from './support/speed.ts';
 import { temporaryFolders } from './support/temporary-folders.ts';
 import { forcedLayouts, tapCosts, threadTime, traceMainThreads } from './support/main-thread.ts';
 import { report, type Targets } from './support/targets.ts';
-import { WIRE_VERSION } from '../../shared/wire/wire.ts';
+import { WIRE_VERSION } from '#shared/wire/wire.ts';
 
 const TARGETS: Targets = {
   tapMs: {

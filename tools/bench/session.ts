@@ -10,9 +10,9 @@
 import { setTimeout } from 'node:timers/promises';
 import { chromium } from '@playwright/test';
 import { io } from 'socket.io-client';
-import { databaseFileIn } from '../../server/store/open-data-folder.ts';
-import { sqliteStore } from '../../server/store/sqlite-store.ts';
-import { digestsStream } from '../../shared/host/base/stream-names.ts';
+import { databaseFileIn } from '#server/store/open-data-folder.ts';
+import { sqliteStore } from '#server/store/sqlite-store.ts';
+import { digestsStream } from '#shared/host/base/stream-names.ts';
 import { buildIfStale } from '../build.ts';
 import { chromiumPath } from '../chromium.ts';
 import { startCheckout } from './support/server-process.ts';

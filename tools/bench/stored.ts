@@ -7,10 +7,10 @@
  * A restart lasts from the signal until the new server listens. A move is a commit that is made while a sweep runs.
  */
 import { statSync } from 'node:fs';
-import type { ServerStore } from '../../shared/host/base/store.ts';
-import { databaseFileIn } from '../../server/store/open-data-folder.ts';
-import { sqliteStore } from '../../server/store/sqlite-store.ts';
-import { storeInThread } from '../../server/store/store-in-thread.ts';
+import type { ServerStore } from '#shared/host/base/store.ts';
+import { databaseFileIn } from '#server/store/open-data-folder.ts';
+import { sqliteStore } from '#server/store/sqlite-store.ts';
+import { storeInThread } from '#server/store/store-in-thread.ts';
 import { InProcessServer } from './support/in-process-server.ts';
 import { startCheckout } from './support/server-process.ts';
 import { storedClass } from './support/stored-class.ts';

@@ -9,14 +9,14 @@
  * to show. The `listed` figures are the shares who are listed for help after the battles: of those who are lost, have one
  * misconception, or are sound.
  */
-import { CONCEPTS } from '../../shared/protocols/paxos/questions/concepts.ts';
-import { outline } from '../../shared/protocols/paxos/outline.ts';
+import { CONCEPTS } from '#shared/protocols/paxos/questions/concepts.ts';
+import { outline } from '#shared/protocols/paxos/outline.ts';
 import { practise } from './support/practice.ts';
 import { teachClass, type Behaviour, type StudentResult } from './support/simulated-class.ts';
 import { searchFigures } from './support/consequences.ts';
-import { isOneButton, ONE_BUTTON } from '../../shared/simulation/habits.ts';
-import { conceptsNeedingWork, type ConceptStanding } from '../../shared/class/marks/standing.ts';
-import { NEWEST_GENERATOR } from '../../shared/learning/questions/question.ts';
+import { isOneButton, ONE_BUTTON } from '#shared/simulation/habits.ts';
+import { conceptsNeedingWork, type ConceptStanding } from '#shared/class/marks/standing.ts';
+import { NEWEST_GENERATOR } from '#shared/learning/questions/question.ts';
 import { report, type Targets } from './support/targets.ts';
 
 const TARGETS: Targets = {

@@ -7,7 +7,7 @@
  * Each meeting has ten new pictures of 480 kB, and is held for each of four sections. The server restarts in between, and the
  * benchmark fails unless every student ends with all of their marks. Each time to open is the best of eleven.
  */
-import { MessageCompression } from '../../server/socket/message-compression.ts';
+import { MessageCompression } from '#server/socket/message-compression.ts';
 import type { FrozenClass } from './support/frozen-class.ts';
 import type { Message } from './support/in-process-server.ts';
 import { SimulatedTerm } from './support/simulated-term.ts';

@@ -8,7 +8,7 @@
  * strike at the reply that would complete a majority, and the fifth moves at random. `repeated` counts turns that are played again,
  * although nobody cheats.
  */
-import { isAcceptor } from '../../shared/engine/game/seats.ts';
+import { isAcceptor } from '#shared/engine/game/seats.ts';
 import { isParted, majoritiesIn, secondsOf } from './support/battle-figures.ts';
 import { BattleTable } from './support/battle-table.ts';
 import { Commander, TACTICS, type Tactic } from './support/commander.ts';

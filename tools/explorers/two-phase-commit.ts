@@ -2,17 +2,17 @@
  * Visits every reachable state of Gray and Lamport's TwoPhase, and checks the referee against it (docs/reference/two-phase-commit.md,
  * "Verification"). The model is written from the TLA+ specification and knows nothing of the rules.
  */
-import { acceptorsOf, type Seat } from '../../shared/engine/game/seats.ts';
-import type { ProtocolAct } from '../../shared/protocols/two-phase-commit/events.ts';
+import { acceptorsOf, type Seat } from '#shared/engine/game/seats.ts';
+import type { ProtocolAct } from '#shared/protocols/two-phase-commit/events.ts';
 import {
   STATE_OF,
   type Decision,
   type NotebookState,
   type SentKind,
-} from '../../shared/protocols/two-phase-commit/letters.ts';
-import { OFFICER } from '../../shared/protocols/two-phase-commit/outline.ts';
-import { RECORD } from '../../shared/protocols/two-phase-commit/record.ts';
-import { advance, newReferee, seatIn, type Referee } from '../../shared/protocols/two-phase-commit/referee.ts';
+} from '#shared/protocols/two-phase-commit/letters.ts';
+import { OFFICER } from '#shared/protocols/two-phase-commit/outline.ts';
+import { RECORD } from '#shared/protocols/two-phase-commit/record.ts';
+import { advance, newReferee, seatIn, type Referee } from '#shared/protocols/two-phase-commit/referee.ts';
 
 /** The variables of TwoPhase. `yes` and `decisions` together are its `msgs`, and the state "init" is `working`. */
 interface State {

@@ -1,16 +1,22 @@
 /** Checks every import against layers.js, and looks for circles. Types, `import()` and components count as imports. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { posix as path } from 'node:path';
+import manifest from '../../package.json' with { type: 'json' };
 import { ENTRY_POINTS, LAB_USERS, LAYERS } from './layers.js';
 import { ROOT } from '../command.ts';
 
 export type Import = readonly [from: string, to: string];
 
+/** The path from the top folder. A specifier that begins with `#` is one of the `imports` in package.json. */
+function resolve(file: string, specifier: string): string {
+  if (specifier === '#messages') return manifest.imports[specifier].slice('./'.length);
+  return specifier.startsWith('#') ? specifier.slice(1) : path.join(path.dirname(file), specifier);
+}
+
 /** A worker's URL doesn't count, because it brings none of the worker's code. */
 export function importsOf(file: string, text: string): readonly Import[] {
-  return [...text.matchAll(/\b(?:from|import)\s*\(?\s*['"](\.[^'"?]+)(?=['"]|\?(?!worker&url))/g)].map(
-    ([, to = '']) => [file, path.join(path.dirname(file), to)],
-  );
+  const found = text.matchAll(/\b(?:from|import)\s*\(?\s*['"]([.#][^'"?]+)(?=['"]|\?(?!worker&url))/g);
+  return [...found].map(([, specifier = '']) => [file, resolve(file, specifier)]);
 }
 
 export function importsIn(...trees: readonly string[]): readonly Import[] {

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { DashboardView } from '../../../shared/wire/class-view.ts';
+  import type { DashboardView } from '#shared/wire/class-view.ts';
   import { withBase } from '../../platform/browser/base.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import CodeAndStatus from '../../ui/parts/CodeAndStatus.svelte';
   import Emblem from '../../ui/parts/Emblem.svelte';
   import Icon from '../../ui/parts/Icon.svelte';

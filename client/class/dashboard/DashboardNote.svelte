@@ -2,8 +2,8 @@
   import { tick, type Snippet } from 'svelte';
   import { HAS_SIGN_IN, withBase } from '../../platform/browser/base.ts';
   import { isAtPublicUrl } from '../../platform/browser/public-url.svelte.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
-  import { findJoinCode } from '../../../shared/wire/altered-links.ts';
+  import { m } from '#messages';
+  import { findJoinCode } from '#shared/wire/altered-links.ts';
   import { formatCode, type Credential } from '../../platform/net/credentials.ts';
   import { secretIn } from '../../platform/net/link-secrets.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';

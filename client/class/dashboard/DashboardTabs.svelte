@@ -1,6 +1,6 @@
 <script lang="ts">
   import { pressedKey } from '../../platform/browser/keyboard.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
   import { TABS, type DashboardTab } from './dashboard-address.ts';
 

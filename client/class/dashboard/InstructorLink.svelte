@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { formatCode } from '../../platform/net/credentials.ts';
   import { adoptLink, recallOwnClass } from '../../platform/net/instructor-credentials.ts';
   import { forgetOpenedLink, takeOpenedLink, type OpenedLink } from '../../platform/net/link-secrets.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { isAtPublicUrl, siteConfig } from '../../platform/browser/public-url.svelte.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import type { Credential } from '../../platform/net/credentials.ts';
   import { linkOf } from '../../platform/net/instructor-credentials.ts';
 

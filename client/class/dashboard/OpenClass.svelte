@@ -2,7 +2,7 @@
   import { tick } from 'svelte';
   import { openClass } from '../../platform/net/instructor-credentials.ts';
   import { openDemo } from '../../platform/net/demo-class.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { refusalWords } from '../../ui/words/refusals.ts';
   import type { Reply } from '../../platform/net/response.ts';
   import TextField from '../../ui/parts/TextField.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { recallAccount } from '../../platform/net/campus-account.ts';
   import { tellOtherTabs } from '../../platform/net/other-tabs.ts';
   import { signOutAccount } from '../../platform/net/sign-in.ts';

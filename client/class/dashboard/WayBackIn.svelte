@@ -1,6 +1,6 @@
 <script lang="ts">
   import { withBase } from '../../platform/browser/base.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { isTiedHere } from '../../platform/net/campus-account.ts';
   import type { Credential } from '../../platform/net/credentials.ts';
   import { isLinkSaved } from '../../platform/net/instructor-credentials.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { assignableItems } from '../../../shared/class/course-work.ts';
-  import { CHAPTERS, type Item } from '../../../shared/learning/course/course.ts';
+  import { assignableItems } from '#shared/class/course-work.ts';
+  import { CHAPTERS, type Item } from '#shared/learning/course/course.ts';
   import { classProtocols } from '../model/class-protocols.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { chapterTitle, itemKindWords, itemTitle } from '../../ui/words/course.ts';
   import TickBox from '../../ui/parts/TickBox.svelte';
   import { withTick } from '../../ui/parts/ticks.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Outline } from '../../../shared/engine/game/outline.ts';
-  import { conceptsOf, type Concept } from '../../../shared/learning/questions/concepts.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Outline } from '#shared/engine/game/outline.ts';
+  import { conceptsOf, type Concept } from '#shared/learning/questions/concepts.ts';
+  import { m } from '#messages';
   import Fold from '../../ui/parts/Fold.svelte';
   import { conceptWords } from '../../ui/words/by-id.ts';
   import { classProtocols, type ClassPageProtocol } from '../model/class-protocols.ts';

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { HomeworkDraft } from '../../../shared/class/model/homework.ts';
-  import { conceptsTaught } from '../../../shared/class/questions/ticket-contents.ts';
-  import { masterySet } from '../../../shared/class/state/assignments.ts';
-  import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
-  import type { DashboardView, HomeworkDraftView } from '../../../shared/wire/class-view.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { HomeworkDraft } from '#shared/class/model/homework.ts';
+  import { conceptsTaught } from '#shared/class/questions/ticket-contents.ts';
+  import { masterySet } from '#shared/class/state/assignments.ts';
+  import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+  import type { DashboardView, HomeworkDraftView } from '#shared/wire/class-view.ts';
+  import { m } from '#messages';
   import { conceptWords } from '../../ui/words/by-id.ts';
   import { deadlineWords } from '../../ui/words/dates.ts';
   import { homeworkTitle, homeworkWords } from '../../ui/words/homework.ts';
@@ -16,7 +16,7 @@
   import HomeworkForms from './HomeworkForms.svelte';
   import HomeworkProgress from './HomeworkProgress.svelte';
   import LaptopNote from './LaptopNote.svelte';
-  import { isOnlyPlay } from '../../../shared/class/steps/traits.ts';
+  import { isOnlyPlay } from '#shared/class/steps/traits.ts';
 
   /** A meeting's homework. One press assigns its draft, or else questions on its concepts. */
   interface Props extends DashboardProps {

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { homeworkColumnId } from '../../../shared/class/marks/gradebook.ts';
-  import { isAssignmentOpen } from '../../../shared/class/state/assignments.ts';
-  import type { AssignmentView } from '../../../shared/wire/class-view.ts';
+  import { homeworkColumnId } from '#shared/class/marks/gradebook.ts';
+  import { isAssignmentOpen } from '#shared/class/state/assignments.ts';
+  import type { AssignmentView } from '#shared/wire/class-view.ts';
   import { withBase } from '../../platform/browser/base.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { LiveQuery } from '../../platform/net/fetched.svelte.ts';
   import { deadlineWords } from '../../ui/words/dates.ts';
   import { homeworkTitle } from '../../ui/words/homework.ts';

@@ -7,7 +7,7 @@
 
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { isOnServerMachine } from '../../platform/net/invite-address.svelte.ts';
 
   /** Warns an instructor who runs the server on their own computer that homework depends on that computer. */

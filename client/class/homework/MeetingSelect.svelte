@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { MeetingKey } from '../../../shared/class/model/meetings.ts';
-  import { positionIn } from '../../../shared/class/state/meeting-list.ts';
-  import type { DashboardView } from '../../../shared/wire/class-view.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { MeetingKey } from '#shared/class/model/meetings.ts';
+  import { positionIn } from '#shared/class/state/meeting-list.ts';
+  import type { DashboardView } from '#shared/wire/class-view.ts';
+  import { m } from '#messages';
   import { meetingTitle } from '../meetings/meeting-list.ts';
 
   interface Props {

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { AssignmentView } from '../../../shared/wire/class-view.ts';
+  import type { AssignmentView } from '#shared/wire/class-view.ts';
   import Notice from '../../game/room/notices/Notice.svelte';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { deadlineWords } from '../../ui/words/dates.ts';
   import { homeworkTitle } from '../../ui/words/homework.ts';
   import type { DashboardProps } from '../model/class-model.svelte.ts';

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { Practice } from '../../../shared/class/model/homework.ts';
-  import type { RecordId } from '../../../shared/class/model/people.ts';
-  import type { RecordView } from '../../../shared/class/students/records.ts';
-  import type { Concept } from '../../../shared/learning/questions/concepts.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Practice } from '#shared/class/model/homework.ts';
+  import type { RecordId } from '#shared/class/model/people.ts';
+  import type { RecordView } from '#shared/class/students/records.ts';
+  import type { Concept } from '#shared/learning/questions/concepts.ts';
+  import { m } from '#messages';
   import TickBox from '../../ui/parts/TickBox.svelte';
   import { conceptWords } from '../../ui/words/by-id.ts';
   import StudentChoice from './StudentChoice.svelte';

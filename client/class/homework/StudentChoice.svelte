@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { RecordId } from '../../../shared/class/model/people.ts';
-  import type { RecordView } from '../../../shared/class/students/records.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { RecordId } from '#shared/class/model/people.ts';
+  import type { RecordView } from '#shared/class/students/records.ts';
+  import { m } from '#messages';
   import TickBox from '../../ui/parts/TickBox.svelte';
   import { studentRecordLabel } from '../../ui/words/identities.ts';
   import { byName } from '../model/by-name.ts';

@@ -1,6 +1,6 @@
 <script lang="ts" module>
-  import { deadlineFor, isAcceptingWork } from '../../../shared/class/state/assignments.ts';
-  import type { AssignmentView, DashboardView } from '../../../shared/wire/class-view.ts';
+  import { deadlineFor, isAcceptingWork } from '#shared/class/state/assignments.ts';
+  import type { AssignmentView, DashboardView } from '#shared/wire/class-view.ts';
 
   /** The two newest assignments that are open to the students in the room. More QR codes would be too small to scan. */
   export function projectedHomework({ assignments, recess, sittings }: DashboardView): readonly AssignmentView[] {
@@ -13,7 +13,7 @@
 </script>
 
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { inviteAddress, joinLink } from '../../platform/net/invite-address.svelte.ts';
   import QrCode from '../../ui/parts/QrCode.svelte';
   import { deadlineWords } from '../../ui/words/dates.ts';

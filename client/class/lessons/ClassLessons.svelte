@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { Lesson } from '../../../shared/learning/lessons/lesson.ts';
+  import type { Lesson } from '#shared/learning/lessons/lesson.ts';
   import type { DashboardProps } from '../model/class-model.svelte.ts';
   import { classProtocols } from '../model/class-protocols.ts';
   import { withBase } from '../../platform/browser/base.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { writeJson } from '../../learning/lessons/json-text.ts';
   import { exportLesson, jsonIn, ownLessons } from '../../learning/lessons/own-lessons.svelte.ts';
   import { localized } from '../../ui/words/lesson-texts.ts';

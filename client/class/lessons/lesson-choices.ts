@@ -1,7 +1,7 @@
-import { inCourseOrder } from '../../../shared/learning/course/course.ts';
-import type { Lesson, Text } from '../../../shared/learning/lessons/lesson.ts';
-import type { RoomLesson } from '../../../shared/engine/game/setting-table.ts';
-import type { DashboardView } from '../../../shared/wire/class-view.ts';
+import { inCourseOrder } from '#shared/learning/course/course.ts';
+import type { Lesson, Text } from '#shared/learning/lessons/lesson.ts';
+import type { RoomLesson } from '#shared/engine/game/setting-table.ts';
+import type { DashboardView } from '#shared/wire/class-view.ts';
 import type { ClassPageProtocols } from '../model/class-protocols.ts';
 import { localized } from '../../ui/words/lesson-texts.ts';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { NO_MATERIAL } from '../../../shared/class/model/material.ts';
-  import { digestOf, digestOfTopics } from '../../../shared/class/agenda-edits.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { NO_MATERIAL } from '#shared/class/model/material.ts';
+  import { digestOf, digestOfTopics } from '#shared/class/agenda-edits.ts';
+  import { m } from '#messages';
   import { newId } from '../../platform/net/new-id.ts';
   import { currentKey } from '../meetings/meeting-list.ts';
   import type { ClassModel, DashboardProps } from '../model/class-model.svelte.ts';

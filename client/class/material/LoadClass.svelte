@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { readClassFile, type ClassFile } from '../../../shared/class/material/class-file.ts';
-  import { sizeFault } from '../../../shared/files/text-file.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { readClassFile, type ClassFile } from '#shared/class/material/class-file.ts';
+  import { sizeFault } from '#shared/files/text-file.ts';
+  import { m } from '#messages';
   import { agendaFaultWords } from '../../ui/words/agenda-faults.ts';
   import { classProtocols } from '../model/class-protocols.ts';
   import NewClassDialog from './NewClassDialog.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { playableProtocols } from '../../protocol.ts';
   import Later from '../../ui/parts/Later.svelte';
   import FileButton from './FileButton.svelte';

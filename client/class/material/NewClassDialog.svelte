@@ -1,13 +1,13 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
-  import type { ClassFile } from '../../../shared/class/material/class-file.ts';
-  import { LONGEST_TOPIC } from '../../../shared/class/model/meetings.ts';
-  import { isLongPassphrase, MIN_PASSPHRASE_LENGTH } from '../../../shared/class/model/people.ts';
-  import { tidyText } from '../../../shared/engine/room/names.ts';
-  import { picturesIn } from '../../../shared/files/picture.ts';
+  import type { ClassFile } from '#shared/class/material/class-file.ts';
+  import { LONGEST_TOPIC } from '#shared/class/model/meetings.ts';
+  import { isLongPassphrase, MIN_PASSPHRASE_LENGTH } from '#shared/class/model/people.ts';
+  import { tidyText } from '#shared/engine/room/names.ts';
+  import { picturesIn } from '#shared/files/picture.ts';
   import { localTime } from '../../platform/browser/local-time.ts';
   import { goToDashboard } from '../../platform/browser/navigation.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { recallClassNote } from '../../platform/net/class-notes.ts';
   import { ownClasses } from '../../platform/net/instructor-credentials.ts';
   import type { Failure } from '../../platform/net/retry-when-busy.ts';

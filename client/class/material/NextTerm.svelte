@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { writeClassFile, type ClassFile } from '../../../shared/class/material/class-file.ts';
-  import { MOST_MEETINGS } from '../../../shared/class/model/meetings.ts';
-  import { FILE_LIMITS, sizeFault } from '../../../shared/files/text-file.ts';
+  import { writeClassFile, type ClassFile } from '#shared/class/material/class-file.ts';
+  import { MOST_MEETINGS } from '#shared/class/model/meetings.ts';
+  import { FILE_LIMITS, sizeFault } from '#shared/files/text-file.ts';
   import { saveText } from '../../platform/browser/save-file.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { downloadPictures } from '../../platform/net/pictures.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
   import type { DashboardProps } from '../model/class-model.svelte.ts';

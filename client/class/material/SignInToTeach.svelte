@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { allowUntiedClass } from '../../platform/net/campus-account.ts';
   import type { Failure } from '../../platform/net/retry-when-busy.ts';
   import SignInButton from '../../ui/parts/SignInButton.svelte';

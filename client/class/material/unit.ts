@@ -1,15 +1,15 @@
 /** The five-week unit of docs/instructors/term.md, in the reader's language. */
-import { courseTask } from '../../../shared/class/course-work.ts';
-import type { TaskInput } from '../../../shared/class/model/homework.ts';
-import type { Material } from '../../../shared/class/model/material.ts';
-import type { MeetingSummary } from '../../../shared/class/model/meetings.ts';
-import { BATTLE_AGENDAS, type MeetingStep } from '../../../shared/class/model/agenda.ts';
-import { questionSet } from '../../../shared/class/state/assignments.ts';
-import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
-import { CHAPTERS, type ChapterId } from '../../../shared/learning/course/course.ts';
-import { allConcepts, type Concept } from '../../../shared/learning/questions/concepts.ts';
-import type { DashboardView } from '../../../shared/wire/class-view.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import { courseTask } from '#shared/class/course-work.ts';
+import type { TaskInput } from '#shared/class/model/homework.ts';
+import type { Material } from '#shared/class/model/material.ts';
+import type { MeetingSummary } from '#shared/class/model/meetings.ts';
+import { BATTLE_AGENDAS, type MeetingStep } from '#shared/class/model/agenda.ts';
+import { questionSet } from '#shared/class/state/assignments.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+import { CHAPTERS, type ChapterId } from '#shared/learning/course/course.ts';
+import { allConcepts, type Concept } from '#shared/learning/questions/concepts.ts';
+import type { DashboardView } from '#shared/wire/class-view.ts';
+import { m } from '#messages';
 import { nearestAgenda } from '../meetings/meeting-list.ts';
 import type { ClassPageProtocols } from '../model/class-protocols.ts';
 

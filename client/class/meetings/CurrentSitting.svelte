@@ -1,11 +1,11 @@
 <script lang="ts">
-  import type { DashboardView } from '../../../shared/wire/class-view.ts';
+  import type { DashboardView } from '#shared/wire/class-view.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import SectionSelect from './SectionSelect.svelte';
   import { hasHeldMeeting, meetingDue, ownSections } from './sections.ts';
   import { meetingSections } from './term.ts';
-  import type { Section } from '../../../shared/class/model/sections.ts';
+  import type { Section } from '#shared/class/model/sections.ts';
 
   /** Asks which section is meeting. Shown until the first step is taken or a room is opened, or longer if unanswered. */
   let { model, view }: { model: Pick<ClassModel, 'teach' | 'may' | 'needsSitting'>; view: DashboardView } = $props();

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { LATEST_TIME, localTime } from '../../platform/browser/local-time.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import TextField from '../../ui/parts/TextField.svelte';
   import { zoneWords } from '../../ui/words/dates.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { DashboardView } from '../../../shared/wire/class-view.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { DashboardView } from '#shared/wire/class-view.ts';
+  import { m } from '#messages';
   import { recapPath } from './recap-path.ts';
   import { withBase } from '../../platform/browser/base.ts';
 

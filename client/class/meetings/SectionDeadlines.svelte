@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Section } from '../../../shared/class/model/sections.ts';
-  import type { AssignmentView } from '../../../shared/wire/class-view.ts';
+  import type { Section } from '#shared/class/model/sections.ts';
+  import type { AssignmentView } from '#shared/wire/class-view.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { deadlineWords } from '../../ui/words/dates.ts';
   import DeadlineField from './DeadlineField.svelte';
   import SectionSelect from './SectionSelect.svelte';

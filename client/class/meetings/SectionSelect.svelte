@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Section } from '../../../shared/class/model/sections.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Section } from '#shared/class/model/sections.ts';
+  import { m } from '#messages';
 
   interface Props {
     sections: readonly Section[];

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Section } from '../../../shared/class/model/sections.ts';
+  import type { Section } from '#shared/class/model/sections.ts';
   import type { DashboardProps } from '../model/class-model.svelte.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Dialog from '../../ui/parts/Dialog.svelte';
   import { hasHeldMeeting, meetingDue, ownSections } from './sections.ts';
 

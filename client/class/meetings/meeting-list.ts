@@ -1,12 +1,12 @@
-import type { MeetingKey, MeetingSummary } from '../../../shared/class/model/meetings.ts';
-import { minutesOf, presetAgendas, type MeetingStep } from '../../../shared/class/model/agenda.ts';
-import { digestOf } from '../../../shared/class/agenda-edits.ts';
-import { positionIn } from '../../../shared/class/state/meeting-list.ts';
-import { currentTraits, traitsOf } from '../../../shared/class/steps/traits.ts';
-import type { Outline } from '../../../shared/engine/game/outline.ts';
-import { protocolIdOf } from '../../../shared/engine/game/protocol-id.ts';
-import type { DashboardView } from '../../../shared/wire/class-view.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import type { MeetingKey, MeetingSummary } from '#shared/class/model/meetings.ts';
+import { minutesOf, presetAgendas, type MeetingStep } from '#shared/class/model/agenda.ts';
+import { digestOf } from '#shared/class/agenda-edits.ts';
+import { positionIn } from '#shared/class/state/meeting-list.ts';
+import { currentTraits, traitsOf } from '#shared/class/steps/traits.ts';
+import type { Outline } from '#shared/engine/game/outline.ts';
+import { protocolIdOf } from '#shared/engine/game/protocol-id.ts';
+import type { DashboardView } from '#shared/wire/class-view.ts';
+import { m } from '#messages';
 import type { Lecture } from '../model/protocol-parts.ts';
 
 const USUAL_MINUTES = 50;

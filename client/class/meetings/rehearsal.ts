@@ -2,11 +2,11 @@
  * A rehearsal is a separate class, so that its simulated students never appear among the real ones. The server knows that it
  * is a rehearsal. Only this browser knows which class it rehearses.
  */
-import type { RehearsalStatus } from '../../../shared/class/parts/team.ts';
-import type { MeetingStep } from '../../../shared/class/model/agenda.ts';
-import type { Outline } from '../../../shared/engine/game/outline.ts';
-import { defaultSettings } from '../../../shared/engine/room/settings.ts';
-import type { DashboardView } from '../../../shared/wire/class-view.ts';
+import type { RehearsalStatus } from '#shared/class/parts/team.ts';
+import type { MeetingStep } from '#shared/class/model/agenda.ts';
+import type { Outline } from '#shared/engine/game/outline.ts';
+import { defaultSettings } from '#shared/engine/room/settings.ts';
+import type { DashboardView } from '#shared/wire/class-view.ts';
 import { forget, recall, remember } from '../../platform/browser/storage.ts';
 import { rehearsedMeeting, rehearsedSteps } from '../model/unsaved-agenda.ts';
 import type { Credential } from '../../platform/net/credentials.ts';
@@ -16,8 +16,8 @@ import { newToken } from '../../platform/net/new-token.ts';
 import { openSocket } from '../../platform/net/open-socket.ts';
 import type { Reply } from '../../platform/net/response.ts';
 import { currentKey } from './meeting-list.ts';
-import { traitsOf } from '../../../shared/class/steps/traits.ts';
-import { withoutDebriefs } from '../../../shared/class/model/agenda.ts';
+import { traitsOf } from '#shared/class/steps/traits.ts';
+import { withoutDebriefs } from '#shared/class/model/agenda.ts';
 
 const RENEW_MS = 2000;
 /** A silent tab counts as crashed after this long. A background tab may run its timers only once a minute. */

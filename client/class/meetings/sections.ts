@@ -1,5 +1,5 @@
-import type { Section, Sitting } from '../../../shared/class/model/sections.ts';
-import type { DashboardView, SittingView } from '../../../shared/wire/class-view.ts';
+import type { Section, Sitting } from '#shared/class/model/sections.ts';
+import type { DashboardView, SittingView } from '#shared/wire/class-view.ts';
 import { safeName } from '../../platform/browser/save-file.ts';
 
 export function ownSections({ sections = [], you }: Pick<DashboardView, 'sections' | 'you'>): readonly Section[] {

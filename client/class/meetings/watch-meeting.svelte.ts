@@ -1,10 +1,10 @@
 /** One meeting with its agenda, which a page keeps showing while colleagues edit, move, begin or remove it. */
-import type { MeetingKey } from '../../../shared/class/model/meetings.ts';
-import { findMeeting } from '../../../shared/class/state/meeting-list.ts';
-import { protocolIn, protocolIdOf } from '../../../shared/engine/game/protocol-id.ts';
-import { defaultSettings } from '../../../shared/engine/room/settings.ts';
-import type { DashboardView } from '../../../shared/wire/class-view.ts';
-import type { MeetingWithSteps } from '../../../shared/wire/meeting-view.ts';
+import type { MeetingKey } from '#shared/class/model/meetings.ts';
+import { findMeeting } from '#shared/class/state/meeting-list.ts';
+import { protocolIn, protocolIdOf } from '#shared/engine/game/protocol-id.ts';
+import { defaultSettings } from '#shared/engine/room/settings.ts';
+import type { DashboardView } from '#shared/wire/class-view.ts';
+import type { MeetingWithSteps } from '#shared/wire/meeting-view.ts';
 import { LiveQuery } from '../../platform/net/fetched.svelte.ts';
 import type { ClassModel } from '../model/class-model.svelte.ts';
 import { classProtocols } from '../model/class-protocols.ts';

@@ -1,7 +1,7 @@
 /** The protocols of an instructor's pages. The router loads the playable ones, and a meeting loads its own. */
-import { defineBaseProtocol } from '../../../shared/full-protocol.ts';
-import { selectableProtocols } from '../../../shared/engine/game/outline.ts';
-import { protocolIn, type Named } from '../../../shared/engine/game/protocol-id.ts';
+import { defineBaseProtocol } from '#shared/full-protocol.ts';
+import { selectableProtocols } from '#shared/engine/game/outline.ts';
+import { protocolIn, type Named } from '#shared/engine/game/protocol-id.ts';
 import {
   isPlayableProtocol,
   offeredProtocols,

@@ -1,5 +1,5 @@
 /** Whether the Teach tab shows the concept grid. This survives a visit to a replay, but not a change of step. */
-import type { DashboardView } from '../../../shared/wire/class-view.ts';
+import type { DashboardView } from '#shared/wire/class-view.ts';
 
 let openAt = $state('');
 

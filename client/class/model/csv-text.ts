@@ -1,6 +1,6 @@
 /** Writes CSV text for spreadsheets. Column names are part of the file format, so they are not translated. */
 import Papa from 'papaparse';
-import { BYTE_ORDER_MARK, escapeFormulas, needsQuotes } from '../../../shared/files/csv.ts';
+import { BYTE_ORDER_MARK, escapeFormulas, needsQuotes } from '#shared/files/csv.ts';
 
 /** `language`: the language of the user who opens the file. */
 export function csvText<Column extends string>(

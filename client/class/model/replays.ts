@@ -6,7 +6,7 @@ import { goToReplay } from '../../platform/browser/navigation.ts';
 import { withRetry } from '../../platform/net/retry-when-busy.ts';
 import { refusalWords } from '../../ui/words/refusals.ts';
 import type { ClassModel } from './class-model.svelte.ts';
-import { splitInstanceId } from '../../../shared/engine/judge/instances.ts';
+import { splitInstanceId } from '#shared/engine/judge/instances.ts';
 
 /** Opens a game at an event, and resolves to an error message or null. */
 type Open = (seq: number) => Promise<string | null>;

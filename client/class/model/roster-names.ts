@@ -1,9 +1,9 @@
 /** The dashboard calls a student by the name on their record, whatever they typed. So does the projector, where it can. */
-import { grouped } from '../../../shared/class/collections.ts';
-import { isIdentifierOf, isRespelling } from '../../../shared/class/students/identify.ts';
-import { nameKey, withoutNumber } from '../../../shared/engine/room/names.ts';
-import type { ClassView, DashboardView } from '../../../shared/wire/class-view.ts';
-import type { NightView, RoomView } from '../../../shared/wire/room-view.ts';
+import { grouped } from '#shared/class/collections.ts';
+import { isIdentifierOf, isRespelling } from '#shared/class/students/identify.ts';
+import { nameKey, withoutNumber } from '#shared/engine/room/names.ts';
+import type { ClassView, DashboardView } from '#shared/wire/class-view.ts';
+import type { NightView, RoomView } from '#shared/wire/room-view.ts';
 import { allStudents, rosterByKey, rosterLabels } from '../../ui/words/identities.ts';
 
 /** Roster names by typed name, which is unique within a class. Includes only the names that differ. */

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { DashboardView } from '../../../shared/wire/class-view.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { DashboardView } from '#shared/wire/class-view.ts';
+  import { m } from '#messages';
   import { formatCode } from '../../platform/net/credentials.ts';
   import { asTyped, inviteAddress, joinLink } from '../../platform/net/invite-address.svelte.ts';
   import QrCode from '../../ui/parts/QrCode.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { nameFontSize, SOFT_HYPHEN, splitAtBreaks } from './name-size.ts';
 
   /** A name at the largest size that fits its cell. It is never truncated. */

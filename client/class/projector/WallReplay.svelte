@@ -1,9 +1,9 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { EMPTY_FILTER } from '../../../shared/engine/diagram/filter.ts';
+  import { EMPTY_FILTER } from '#shared/engine/diagram/filter.ts';
   import OverviewDiagram from '../../ui/diagram/OverviewDiagram.svelte';
   import ScrollingDiagram from '../../ui/diagram/ScrollingDiagram.svelte';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import type { DebriefFollower } from '../../platform/net/debrief-follow.svelte.ts';
   import type { FullSession } from '../../replay/viewer/open-session.ts';
   import Player from '../../replay/viewer/Player.svelte';

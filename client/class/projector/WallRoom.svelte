@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { armyOf, isAcceptor, proposerOf, proposersOf } from '../../../shared/engine/game/seats.ts';
-  import type { SeatView } from '../../../shared/wire/room-view.ts';
+  import { armyOf, isAcceptor, proposerOf, proposersOf } from '#shared/engine/game/seats.ts';
+  import type { SeatView } from '#shared/wire/room-view.ts';
   import SetScore from '../../game/seat/SetScore.svelte';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { takesCamp } from '../../ui/board/battle.ts';
   import Charge from '../../ui/board/Charge.svelte';
   import { chargeGroundOf } from '../../ui/board/layout.ts';

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
-  import { countStars } from '../../../shared/engine/game/verdict.ts';
-  import { nightOf } from '../../../shared/engine/room/campaign.ts';
-  import type { DashboardView } from '../../../shared/wire/class-view.ts';
-  import type { NightView } from '../../../shared/wire/room-view.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+  import { countStars } from '#shared/engine/game/verdict.ts';
+  import { nightOf } from '#shared/engine/room/campaign.ts';
+  import type { DashboardView } from '#shared/wire/class-view.ts';
+  import type { NightView } from '#shared/wire/room-view.ts';
+  import { m } from '#messages';
   import { offeredProtocols } from '../../protocol.ts';
   import { STARS_A_NIGHT } from '../../game/room/campaign/score.ts';
   import { roomRanksOf, type RoomProgress } from '../rooms/mission-progress.ts';

@@ -1,5 +1,5 @@
-import type { BattleSetView } from '../../../shared/wire/room-view.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import type { BattleSetView } from '#shared/wire/room-view.ts';
+import { m } from '#messages';
 import { takesCamp, type DawnBattle } from '../../ui/board/battle.ts';
 import { battleTitle } from '../../ui/words/story.ts';
 import type { RoomCardModel } from '../rooms/room-card-model.svelte.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { ActivityView } from '../../../shared/class/marks/activities.ts';
-  import type { Activity } from '../../../shared/class/model/evidence.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { ActivityView } from '#shared/class/marks/activities.ts';
+  import type { Activity } from '#shared/class/model/evidence.ts';
+  import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
   import { formatGameTime } from '../../ui/words/events.ts';
   import ActivityName, { activityName } from '../rooms/ActivityName.svelte';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { rightOptions } from '../../../shared/class/model/questions.ts';
-  import type { AskedQuestion } from '../../../shared/class/questions/ticket-answers.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { rightOptions } from '#shared/class/model/questions.ts';
+  import type { AskedQuestion } from '#shared/class/questions/ticket-answers.ts';
+  import { m } from '#messages';
   import Dialog from '../../ui/parts/Dialog.svelte';
   import { sentences } from '../../ui/words/text.ts';
   import { offeredProtocols } from '../../protocol.ts';

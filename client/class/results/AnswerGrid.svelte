@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Student } from '../../../shared/wire/class-view.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Student } from '#shared/wire/class-view.ts';
+  import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
   import { byMostWrong, cellsInColumn, countAnswers, type AnswerCell, type AnswerRow } from './answer-rows.ts';
   import Meter from './Meter.svelte';

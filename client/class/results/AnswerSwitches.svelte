@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import NamesSwitch from '../rooms/NamesSwitch.svelte';
 
   /** Answers start hidden, because the class may be looking at a mirror of this screen. */

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Practice } from '../../../shared/class/model/homework.ts';
-  import type { Scope } from '../../../shared/class/model/evidence.ts';
+  import type { Practice } from '#shared/class/model/homework.ts';
+  import type { Scope } from '#shared/class/model/evidence.ts';
   import type { DashboardProps } from '../model/class-model.svelte.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { withRetry } from '../../platform/net/retry-when-busy.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
   import AssignDialog from '../homework/AssignDialog.svelte';

@@ -5,10 +5,10 @@
     type Gradebook,
     type GradebookColumn,
     type GradebookRow,
-  } from '../../../shared/class/marks/gradebook.ts';
-  import { MARK_KINDS } from '../../../shared/class/model/marks.ts';
-  import type { StudentMarksView } from '../../../shared/wire/marks-view.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  } from '#shared/class/marks/gradebook.ts';
+  import { MARK_KINDS } from '#shared/class/model/marks.ts';
+  import type { StudentMarksView } from '#shared/wire/marks-view.ts';
+  import { m } from '#messages';
   import { cellWordsInFull } from '../../ui/words/gradebook.ts';
   import { markKindWords } from '../../ui/words/marks.ts';
   import { sumsOfCell } from './cell-sums.ts';

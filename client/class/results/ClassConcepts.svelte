@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { Dice } from '../../../shared/engine/game/dice.ts';
-  import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
-  import { conceptsOf, type Concept } from '../../../shared/learning/questions/concepts.ts';
+  import { Dice } from '#shared/engine/game/dice.ts';
+  import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+  import { conceptsOf, type Concept } from '#shared/learning/questions/concepts.ts';
   import { takeIdleFocus } from '../../platform/browser/keep-focus.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Fault from '../../ui/parts/Fault.svelte';
   import type { DashboardProps } from '../model/class-model.svelte.ts';
   import { showConceptsGrid } from '../model/concepts-grid.svelte.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Standings } from '../../../shared/class/marks/standing.ts';
-  import type { Marks } from '../../../shared/class/model/marks.ts';
-  import type { Concept } from '../../../shared/learning/questions/concepts.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Standings } from '#shared/class/marks/standing.ts';
+  import type { Marks } from '#shared/class/model/marks.ts';
+  import type { Concept } from '#shared/learning/questions/concepts.ts';
+  import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
   import { conceptWords } from '../../ui/words/by-id.ts';
   import { STANDING_WORDS } from './standing-words.ts';

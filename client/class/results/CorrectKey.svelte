@@ -1,12 +1,12 @@
 <script lang="ts">
-  import { correctedOptions } from '../../../shared/class/state/answer-keys.ts';
-  import type { Scope } from '../../../shared/class/model/evidence.ts';
-  import { rightOptions, type KeyedOwn } from '../../../shared/class/model/questions.ts';
-  import { countPicks } from '../../../shared/class/questions/ticket-contents.ts';
-  import type { Refused } from '../../../shared/wire/refusal.ts';
+  import { correctedOptions } from '#shared/class/state/answer-keys.ts';
+  import type { Scope } from '#shared/class/model/evidence.ts';
+  import { rightOptions, type KeyedOwn } from '#shared/class/model/questions.ts';
+  import { countPicks } from '#shared/class/questions/ticket-contents.ts';
+  import type { Refused } from '#shared/wire/refusal.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import { LiveQuery } from '../../platform/net/fetched.svelte.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { refusalWords } from '../../ui/words/refusals.ts';
   import AnswerText from '../../learning/questions/AnswerText.svelte';
   import TickBox from '../../ui/parts/TickBox.svelte';

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { classNeeds } from '../../../shared/class/marks/class-needs.ts';
-  import type { Scope } from '../../../shared/class/model/evidence.ts';
+  import { classNeeds } from '#shared/class/marks/class-needs.ts';
+  import type { Scope } from '#shared/class/model/evidence.ts';
   import type { DashboardProps } from '../model/class-model.svelte.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import AssignPractice from './AssignPractice.svelte';
   import { offeredProtocols } from '../../protocol.ts';
   import Fault from '../../ui/parts/Fault.svelte';

@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { SvelteSet } from 'svelte/reactivity';
-  import { isOwn, type KeyedOwn, rightOptions, type ClassQuestion } from '../../../shared/class/model/questions.ts';
-  import type { AttemptOutcome } from '../../../shared/class/marks/marks.ts';
-  import type { EvidenceView } from '../../../shared/wire/marks-view.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { isOwn, type KeyedOwn, rightOptions, type ClassQuestion } from '#shared/class/model/questions.ts';
+  import type { AttemptOutcome } from '#shared/class/marks/marks.ts';
+  import type { EvidenceView } from '#shared/wire/marks-view.ts';
+  import { m } from '#messages';
   import Fold from '../../ui/parts/Fold.svelte';
   import Icon from '../../ui/parts/Icon.svelte';
   import { offeredProtocols } from '../../protocol.ts';

@@ -1,5 +1,5 @@
 <script lang="ts" generics="Row">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import type { Cohort, GridColumn, RowOrder } from './row-order.ts';
 
   /** The headings of a grid of marks, and its means. Each heading sorts the rows, and a second press reverses them. */

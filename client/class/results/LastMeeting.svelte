@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { digestOf } from '../../../shared/class/agenda-edits.ts';
-  import { classNeeds } from '../../../shared/class/marks/class-needs.ts';
-  import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
-  import { conceptsOf } from '../../../shared/learning/questions/concepts.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { digestOf } from '#shared/class/agenda-edits.ts';
+  import { classNeeds } from '#shared/class/marks/class-needs.ts';
+  import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+  import { conceptsOf } from '#shared/learning/questions/concepts.ts';
+  import { m } from '#messages';
   import { newId } from '../../platform/net/new-id.ts';
   import { offeredProtocols } from '../../protocol.ts';
   import { conceptWords } from '../../ui/words/by-id.ts';

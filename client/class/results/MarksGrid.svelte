@@ -1,10 +1,10 @@
 <script lang="ts" generics="Row extends GridRow">
   import type { Snippet } from 'svelte';
-  import { grouped } from '../../../shared/class/collections.ts';
-  import { identifiersOf } from '../../../shared/class/students/roster.ts';
-  import { plainKey } from '../../../shared/engine/room/names.ts';
+  import { grouped } from '#shared/class/collections.ts';
+  import { identifiersOf } from '#shared/class/students/roster.ts';
+  import { plainKey } from '#shared/engine/room/names.ts';
   import { recall, remember } from '../../platform/browser/storage.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Choice from '../../ui/parts/Choice.svelte';
   import PersonName from '../../game/room/PersonName.svelte';
   import GridHeadings from './GridHeadings.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { rightOptions } from '../../../shared/class/model/questions.ts';
+  import { rightOptions } from '#shared/class/model/questions.ts';
   import type { DashboardProps } from '../model/class-model.svelte.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
   import { offeredProtocols } from '../../protocol.ts';
   import AnswerText from '../../learning/questions/AnswerText.svelte';

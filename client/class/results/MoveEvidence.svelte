@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { MoveSource } from '../../../shared/class/model/evidence.ts';
-  import { isMistakeIn } from '../../../shared/engine/game/outline.ts';
-  import { protocolOfTopic, type Concept } from '../../../shared/learning/questions/concepts.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { MoveSource } from '#shared/class/model/evidence.ts';
+  import { isMistakeIn } from '#shared/engine/game/outline.ts';
+  import { protocolOfTopic, type Concept } from '#shared/learning/questions/concepts.ts';
+  import { m } from '#messages';
   import { provideCast } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { offeredProtocols } from '../../protocol.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { ClassNeed } from '../../../shared/class/marks/class-needs.ts';
+  import type { ClassNeed } from '#shared/class/marks/class-needs.ts';
   import { misconceptionWords } from '../../learning/questions/words.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { offeredProtocols } from '../../protocol.ts';
   import { conceptWords } from '../../ui/words/by-id.ts';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Scope } from '../../../shared/class/model/evidence.ts';
-  import type { Concept } from '../../../shared/learning/questions/concepts.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Scope } from '#shared/class/model/evidence.ts';
+  import type { Concept } from '#shared/learning/questions/concepts.ts';
+  import { m } from '#messages';
   import { conceptWords } from '../../ui/words/by-id.ts';
   import type { DashboardProps } from '../model/class-model.svelte.ts';
   import type { GridRow } from './row-order.ts';

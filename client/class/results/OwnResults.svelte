@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
-  import { rightOptions } from '../../../shared/class/model/questions.ts';
-  import type { TicketView } from '../../../shared/class/questions/quiz.ts';
-  import { countPicks } from '../../../shared/class/questions/ticket-contents.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { rightOptions } from '#shared/class/model/questions.ts';
+  import type { TicketView } from '#shared/class/questions/quiz.ts';
+  import { countPicks } from '#shared/class/questions/ticket-contents.ts';
+  import { m } from '#messages';
   import { offeredProtocols } from '../../protocol.ts';
   import CorrectKey from './CorrectKey.svelte';
   import AnswerText from '../../learning/questions/AnswerText.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import SureButton from '../../ui/parts/SureButton.svelte';
   import type { DashboardProps } from '../model/class-model.svelte.ts';
 

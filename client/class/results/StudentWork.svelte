@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { grouped } from '../../../shared/class/collections.ts';
-  import type { Scope } from '../../../shared/class/model/evidence.ts';
-  import { splitInstanceId } from '../../../shared/engine/judge/instances.ts';
-  import { allConcepts, type Concept } from '../../../shared/learning/questions/concepts.ts';
-  import type { EvidenceView, StudentWorkView } from '../../../shared/wire/marks-view.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { grouped } from '#shared/class/collections.ts';
+  import type { Scope } from '#shared/class/model/evidence.ts';
+  import { splitInstanceId } from '#shared/engine/judge/instances.ts';
+  import { allConcepts, type Concept } from '#shared/learning/questions/concepts.ts';
+  import type { EvidenceView, StudentWorkView } from '#shared/wire/marks-view.ts';
+  import { m } from '#messages';
   import { LiveQuery } from '../../platform/net/fetched.svelte.ts';
   import { offeredProtocols } from '../../protocol.ts';
   import Dialog from '../../ui/parts/Dialog.svelte';
@@ -16,7 +16,7 @@
   import EvidenceList from './EvidenceList.svelte';
   import type { GridRow } from './row-order.ts';
   import { standingSummary } from './standing-words.ts';
-  import { conceptsNeedingWork } from '../../../shared/class/marks/standing.ts';
+  import { conceptsNeedingWork } from '#shared/class/marks/standing.ts';
 
   /** The moves and answers behind where a student stands, on one concept or on all. */
   interface Props extends DashboardProps {

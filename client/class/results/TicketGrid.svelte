@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Student } from '../../../shared/wire/class-view.ts';
+  import type { Student } from '#shared/wire/class-view.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import type { Reply } from '../../platform/net/response.ts';
   import { withRetry } from '../../platform/net/retry-when-busy.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';

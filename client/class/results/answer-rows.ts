@@ -1,6 +1,6 @@
-import { Dice } from '../../../shared/engine/game/dice.ts';
-import type { Student, StudentOfClass } from '../../../shared/wire/class-view.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import { Dice } from '#shared/engine/game/dice.ts';
+import type { Student, StudentOfClass } from '#shared/wire/class-view.ts';
+import { m } from '#messages';
 import { byName } from '../model/by-name.ts';
 
 export interface AnswerCell {

@@ -1,7 +1,7 @@
 /** The columns of a grid of students and concepts. */
-import type { Standing, Standings } from '../../../shared/class/marks/standing.ts';
-import type { Concept } from '../../../shared/learning/questions/concepts.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import type { Standing, Standings } from '#shared/class/marks/standing.ts';
+import type { Concept } from '#shared/learning/questions/concepts.ts';
+import { m } from '#messages';
 import { conceptWords } from '../../ui/words/by-id.ts';
 import type { GridColumn } from './row-order.ts';
 

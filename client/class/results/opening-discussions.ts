@@ -1,7 +1,7 @@
 /** The discussions with which a meeting picks up what the class still needs. */
-import { minutesOf, type MeetingStep } from '../../../shared/class/model/agenda.ts';
-import { traitsOf } from '../../../shared/class/steps/traits.ts';
-import type { Concept } from '../../../shared/learning/questions/concepts.ts';
+import { minutesOf, type MeetingStep } from '#shared/class/model/agenda.ts';
+import { traitsOf } from '#shared/class/steps/traits.ts';
+import type { Concept } from '#shared/learning/questions/concepts.ts';
 
 const MOST_OPENERS = 2;
 /** An opener takes a tenth of the meeting, within these bounds. */

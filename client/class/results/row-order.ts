@@ -1,5 +1,5 @@
 /** The order of the gradebook's rows on the screen. Exported files keep the roster's order. */
-import type { GradebookRow } from '../../../shared/class/marks/gradebook.ts';
+import type { GradebookRow } from '#shared/class/marks/gradebook.ts';
 import { byFamilyName, byName } from '../model/by-name.ts';
 
 export type GridRow = Pick<GradebookRow, 'record' | 'name'> & Partial<GradebookRow>;

@@ -1,6 +1,6 @@
 /** The words for where a student stands, which are the same on the dashboard and on their phone. */
-import type { ConceptStanding, Standing } from '../../../shared/class/marks/standing.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import type { ConceptStanding, Standing } from '#shared/class/marks/standing.ts';
+import { m } from '#messages';
 import { capitalised } from '../../ui/words/text.ts';
 
 export const STANDING_WORDS: Readonly<Record<Standing, () => string>> = {

@@ -1,7 +1,7 @@
 /** The current meeting's exit ticket as the dashboard shows it. It is kept current while the calling component is mounted. */
-import { TICKET_CELLS, type TicketColumn } from '../../../shared/class/questions/ticket-answers.ts';
-import type { DashboardView } from '../../../shared/wire/class-view.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import { TICKET_CELLS, type TicketColumn } from '#shared/class/questions/ticket-answers.ts';
+import type { DashboardView } from '#shared/wire/class-view.ts';
+import { m } from '#messages';
 import { LiveQuery } from '../../platform/net/fetched.svelte.ts';
 import { conceptWords } from '../../ui/words/by-id.ts';
 import type { ClassModel } from '../model/class-model.svelte.ts';

@@ -1,4 +1,4 @@
-import type { DashboardView } from '../../../shared/wire/class-view.ts';
+import type { DashboardView } from '#shared/wire/class-view.ts';
 import { LiveQuery } from '../../platform/net/fetched.svelte.ts';
 import type { ClassModel } from '../model/class-model.svelte.ts';
 import { isMeetingRunning } from './running-meeting.ts';

@@ -1,6 +1,6 @@
 <script lang="ts" module>
-  import type { ActivityDetail } from '../../../shared/class/model/evidence.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { ActivityDetail } from '#shared/class/model/evidence.ts';
+  import { m } from '#messages';
 
   export function activityName(activity: ActivityDetail, among: readonly ActivityDetail[]): string {
     const alike = among.filter(({ kind }) => kind === activity.kind);

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { SeatView } from '../../../shared/wire/room-view.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { SeatView } from '#shared/wire/room-view.ts';
+  import { m } from '#messages';
   import Badge from '../../ui/parts/Badge.svelte';
   import Icon from '../../ui/parts/Icon.svelte';
   import { formatGameTime } from '../../ui/words/events.ts';

@@ -17,7 +17,7 @@
 
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Seat } from '../../../shared/engine/game/seats.ts';
+  import type { Seat } from '#shared/engine/game/seats.ts';
   import RedCamp from '../../ui/board/RedCamp.svelte';
   import type { RoomCardModel } from './room-card-model.svelte.ts';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import PhonesHelpButton from '../../game/room/joining/PhonesHelpButton.svelte';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { isOnServerMachine } from '../../platform/net/invite-address.svelte.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { listed } from '../../ui/words/text.ts';

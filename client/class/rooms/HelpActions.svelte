@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import type { Failure } from '../../platform/net/retry-when-busy.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { refusalWords } from '../../ui/words/refusals.ts';
@@ -7,7 +7,7 @@
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import type { PersonInRoom } from './people.ts';
   import type { RoomCardModel } from './room-card-model.svelte.ts';
-  import { HINT_NOTE_LENGTH } from '../../../shared/wire/class-view.ts';
+  import { HINT_NOTE_LENGTH } from '#shared/wire/class-view.ts';
 
   /** What the instructor can do for one student. The most useful action comes first, and the rest are folded away. */
   interface Props {

@@ -1,6 +1,6 @@
 <!-- The button that hides or shows students' names. It is also shown in place of anything that is useless without names. -->
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { hidden, setHiddenOnScreen } from '../model/hidden.svelte.ts';
 </script>
 

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { isHeldBack } from '../../../shared/class/model/agenda.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { isHeldBack } from '#shared/class/model/agenda.ts';
+  import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
   import type { DashboardProps } from '../model/class-model.svelte.ts';
   import type { RoomCardModel } from './room-card-model.svelte.ts';

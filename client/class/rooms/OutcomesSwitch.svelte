@@ -1,6 +1,6 @@
 <!-- The button that hides or shows mistakes and results, for when the class can see the dashboard. -->
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { hidden, setHiddenOnScreen } from '../model/hidden.svelte.ts';
 </script>
 

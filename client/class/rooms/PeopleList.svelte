@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { offeredProtocols } from '../../protocol.ts';
   import Badge from '../../ui/parts/Badge.svelte';
   import NeedChip from './NeedChip.svelte';

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Snippet } from 'svelte';
-  import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
-  import { isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
+  import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+  import { isAcceptor, type Seat } from '#shared/engine/game/seats.ts';
   import { takeIdleFocus } from '../../platform/browser/keep-focus.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { provideCast } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { offeredProtocols } from '../../protocol.ts';

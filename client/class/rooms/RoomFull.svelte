@@ -4,7 +4,7 @@
   import { measureTop } from '../../platform/browser/page-top.ts';
   import type { DashboardProps } from '../model/class-model.svelte.ts';
   import { dashboardProtocols } from '../model/class-protocols.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import WithProtocol from '../../ui/parts/WithProtocol.svelte';
   import RecordButtons from '../../game/room/RecordButtons.svelte';
   import WatchRoom from '../../game/room/watching/WatchRoom.svelte';

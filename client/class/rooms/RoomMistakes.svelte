@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { grouped } from '../../../shared/class/collections.ts';
-  import type { RoomView } from '../../../shared/wire/room-view.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { grouped } from '#shared/class/collections.ts';
+  import type { RoomView } from '#shared/wire/room-view.ts';
+  import { m } from '#messages';
   import { useCast } from '../../ui/parts/cast.ts';
   import { ruleWords } from '../../ui/words/by-id.ts';
   import { listed } from '../../ui/words/text.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { STARS_A_NIGHT, totalStars } from '../../game/room/campaign/score.ts';
   import type { RoomProgress } from './mission-progress.ts';
 

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import { grouped } from '../../../shared/class/collections.ts';
-  import { FEWEST_IN_NEW_ROOM } from '../../../shared/class/state/seating.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { grouped } from '#shared/class/collections.ts';
+  import { FEWEST_IN_NEW_ROOM } from '#shared/class/state/seating.ts';
+  import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
   import type { DashboardProps } from '../model/class-model.svelte.ts';
   import { dashboardProtocols } from '../model/class-protocols.ts';
@@ -18,7 +18,7 @@
   import { waitingStudents } from './seat-options.ts';
   import StepLayout from './StepLayout.svelte';
   import OutcomesSwitch from './OutcomesSwitch.svelte';
-  import { isHeldBack } from '../../../shared/class/model/agenda.ts';
+  import { isHeldBack } from '#shared/class/model/agenda.ts';
 
   interface Props extends DashboardProps {
     heading?: string | undefined;

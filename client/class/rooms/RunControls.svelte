@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { SPEEDS } from '../../../shared/engine/room/settings.ts';
-  import type { Refused } from '../../../shared/wire/refusal.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { SPEEDS } from '#shared/engine/room/settings.ts';
+  import type { Refused } from '#shared/wire/refusal.ts';
+  import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
   import MoreMenu from './MoreMenu.svelte';
   import SureButton from '../../ui/parts/SureButton.svelte';

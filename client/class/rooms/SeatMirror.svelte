@@ -1,11 +1,11 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { GameHeader } from '../../../shared/engine/game/header.ts';
-  import type { Seat } from '../../../shared/engine/game/seats.ts';
-  import { perspectiveOf } from '../../../shared/engine/replay/perspective.ts';
-  import type { ScreenReport } from '../../../shared/wire/class-view.ts';
+  import type { GameHeader } from '#shared/engine/game/header.ts';
+  import type { Seat } from '#shared/engine/game/seats.ts';
+  import { perspectiveOf } from '#shared/engine/replay/perspective.ts';
+  import type { ScreenReport } from '#shared/wire/class-view.ts';
   import { LivePlayerGame } from '../../game/model/live-player-game.svelte.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { providePresence } from '../../ui/board/absence.ts';
   import { provideCast } from '../../ui/parts/cast.ts';
   import WithProtocol from '../../ui/parts/WithProtocol.svelte';

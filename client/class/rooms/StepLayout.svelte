@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ComponentProps, Snippet } from 'svelte';
-  import { currentTraits } from '../../../shared/class/steps/traits.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { currentTraits } from '#shared/class/steps/traits.ts';
+  import { m } from '#messages';
   import { showConceptsGrid } from '../model/concepts-grid.svelte.ts';
   import GoAndSee from './GoAndSee.svelte';
   import WhatCounts from './WhatCounts.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { offeredProtocols } from '../../protocol.ts';
   import Dialog from '../../ui/parts/Dialog.svelte';
   import type { DashboardProps } from '../model/class-model.svelte.ts';

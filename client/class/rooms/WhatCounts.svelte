@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Activity } from '../../../shared/class/model/evidence.ts';
-  import type { DashboardView } from '../../../shared/wire/class-view.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Activity } from '#shared/class/model/evidence.ts';
+  import type { DashboardView } from '#shared/wire/class-view.ts';
+  import { m } from '#messages';
   import SureButton from '../../ui/parts/SureButton.svelte';
   import { PolledValue } from '../../ui/parts/ticking.svelte.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';

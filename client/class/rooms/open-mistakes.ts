@@ -1,10 +1,10 @@
 /** Follows a student's mistakes and an instructor's hint through the game that is on. */
-import { makesUpFor, type Decision } from '../../../shared/class/marks/open-mistake.ts';
-import type { Outlined } from '../../../shared/engine/game/outline.ts';
-import type { Seat } from '../../../shared/engine/game/seats.ts';
-import type { RuleId } from '../../../shared/engine/game/verdict.ts';
-import { conceptOfRule, type Concept } from '../../../shared/learning/questions/concepts.ts';
-import type { StudentOfClass } from '../../../shared/wire/class-view.ts';
+import { makesUpFor, type Decision } from '#shared/class/marks/open-mistake.ts';
+import type { Outlined } from '#shared/engine/game/outline.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import type { RuleId } from '#shared/engine/game/verdict.ts';
+import { conceptOfRule, type Concept } from '#shared/learning/questions/concepts.ts';
+import type { StudentOfClass } from '#shared/wire/class-view.ts';
 import type { RoomSummary } from './room-summary.ts';
 
 /** The seat that a student plays, in a game that isn't over. */

@@ -1,8 +1,8 @@
 /** Texts for a student's activity or trouble. Each call reads the current language. */
-import type { Struggle } from '../../../shared/class/marks/diagnosis.ts';
+import type { Struggle } from '#shared/class/marks/diagnosis.ts';
 import { hidden } from '../model/hidden.svelte.ts';
 import type { ClassPageProtocol } from '../model/class-protocols.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import { m } from '#messages';
 import { helpNeedOf, type SeatActivity, type HelpNeed, type PersonInRoom, type StudentTrouble } from './people.ts';
 import type { Offered } from '../../protocol.ts';
 import { misconceptionWords } from '../../learning/questions/words.ts';

@@ -1,16 +1,16 @@
 /** A summary of a finished game for the instructor. The account has the facts, and the protocol's story puts them into words. */
-import type { PlayerHeader, Setting } from '../../../shared/engine/game/header.ts';
-import type { SessionRecord } from '../../../shared/engine/game/record.ts';
-import type { Verdict } from '../../../shared/engine/game/verdict.ts';
-import { gameTimesOf, isRoomGoalMet } from '../../../shared/learning/lessons/goals.ts';
-import type { Goal } from '../../../shared/learning/lessons/lesson.ts';
-import type { Account } from '../../../shared/engine/replay/account.ts';
-import { DEBRIEF_START, type DebriefPosition } from '../../../shared/wire/debrief.ts';
+import type { PlayerHeader, Setting } from '#shared/engine/game/header.ts';
+import type { SessionRecord } from '#shared/engine/game/record.ts';
+import type { Verdict } from '#shared/engine/game/verdict.ts';
+import { gameTimesOf, isRoomGoalMet } from '#shared/learning/lessons/goals.ts';
+import type { Goal } from '#shared/learning/lessons/lesson.ts';
+import type { Account } from '#shared/engine/replay/account.ts';
+import { DEBRIEF_START, type DebriefPosition } from '#shared/wire/debrief.ts';
 import type { DashboardProtocol } from '../model/class-protocols.ts';
 import { replayPartOf } from '../../replay/viewer/replay-part.ts';
 import type { Reader, Story } from '../../replay/viewer/story.ts';
 import { namedCast } from '../../ui/words/named-cast.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import { m } from '#messages';
 
 export interface InstructorReview {
   readonly account: Account;

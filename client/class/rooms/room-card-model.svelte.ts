@@ -1,26 +1,26 @@
 /** The state of a room's card. The log may grow a hundred times a second, so the card reads it only at intervals. */
 import { untrack } from 'svelte';
-import type { WholeTable } from '../../../shared/class/model/discussion.ts';
-import { isWaitingItsTurn, progressAt } from '../../../shared/engine/diagram/messenger-progress.ts';
-import type { Letter } from '../../../shared/engine/game/message-log.ts';
-import type { BaseHeader } from '../../../shared/engine/game/header.ts';
-import type { Seat } from '../../../shared/engine/game/seats.ts';
-import { gameTimesOf, isRoomGoalMet } from '../../../shared/learning/lessons/goals.ts';
-import type { Goal } from '../../../shared/learning/lessons/lesson.ts';
-import { seatingAt } from '../../../shared/engine/replay/account.ts';
-import type { RoomView } from '../../../shared/wire/room-view.ts';
-import type { DashboardView } from '../../../shared/wire/class-view.ts';
+import type { WholeTable } from '#shared/class/model/discussion.ts';
+import { isWaitingItsTurn, progressAt } from '#shared/engine/diagram/messenger-progress.ts';
+import type { Letter } from '#shared/engine/game/message-log.ts';
+import type { BaseHeader } from '#shared/engine/game/header.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import { gameTimesOf, isRoomGoalMet } from '#shared/learning/lessons/goals.ts';
+import type { Goal } from '#shared/learning/lessons/lesson.ts';
+import { seatingAt } from '#shared/engine/replay/account.ts';
+import type { RoomView } from '#shared/wire/room-view.ts';
+import type { DashboardView } from '#shared/wire/class-view.ts';
 import { hidden } from '../model/hidden.svelte.ts';
 import { roomWithNames, rosterNames, type RosterNames } from '../model/roster-names.ts';
 import type { ClassModel } from '../model/class-model.svelte.ts';
 import type { DashboardProtocols, DashboardProtocol } from '../model/class-protocols.ts';
 import type { SeatSummary } from '../model/protocol-parts.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import { m } from '#messages';
 import { lastPlayedLesson } from '../../game/model/room-view.ts';
 import { redCommanderName, namesByPseudonym } from '../../replay/library/players-of.ts';
 import { instructorReviewOf, type InstructorReview } from './review.ts';
 import type { RoomModel } from '../../game/model/room-model.svelte.ts';
-import type { WatchedGame } from '../../../shared/engine/diagram/watched-game.ts';
+import type { WatchedGame } from '#shared/engine/diagram/watched-game.ts';
 import {
   roomSummaryOf,
   updateSummary,
@@ -29,7 +29,7 @@ import {
   type SeatMistake,
   type SummaryFold,
 } from './room-summary.ts';
-import { protocolIdOf, protocolIn } from '../../../shared/engine/game/protocol-id.ts';
+import { protocolIdOf, protocolIn } from '#shared/engine/game/protocol-id.ts';
 
 const LOOK_MS = 500;
 

@@ -1,12 +1,12 @@
 /** Computes the summary on a room's card from the room's view and a `SummaryFold`, which follows the game's log. */
-import { actingSeatOf } from '../../../shared/class/marks/acts-spreadsheet.ts';
-import { isWaitingItsTurn } from '../../../shared/engine/diagram/messenger-progress.ts';
-import type { WatchedGame } from '../../../shared/engine/diagram/watched-game.ts';
-import type { Seat } from '../../../shared/engine/game/seats.ts';
-import { protocolField, type Named } from '../../../shared/engine/game/protocol-id.ts';
-import type { RuleId } from '../../../shared/engine/game/verdict.ts';
-import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
-import type { RoomView } from '../../../shared/wire/room-view.ts';
+import { actingSeatOf } from '#shared/class/marks/acts-spreadsheet.ts';
+import { isWaitingItsTurn } from '#shared/engine/diagram/messenger-progress.ts';
+import type { WatchedGame } from '#shared/engine/diagram/watched-game.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import { protocolField, type Named } from '#shared/engine/game/protocol-id.ts';
+import type { RuleId } from '#shared/engine/game/verdict.ts';
+import type { RoomSettings } from '#shared/engine/room/settings.ts';
+import type { RoomView } from '#shared/wire/room-view.ts';
 import type { WrongMove } from '../../ui/words/wrong-move.ts';
 import {
   type GameReader,
@@ -15,8 +15,8 @@ import {
   type SeatTask,
   type RoomCardsPart,
 } from '../model/protocol-parts.ts';
-import type { Decision } from '../../../shared/class/marks/open-mistake.ts';
-import { personSeated } from '../../../shared/engine/game/events.ts';
+import type { Decision } from '#shared/class/marks/open-mistake.ts';
+import { personSeated } from '#shared/engine/game/events.ts';
 
 /** The instructor is told of an overdue move after this long, which is well before a bot takes over. */
 export const MOVE_OVERDUE_MS = 40_000;

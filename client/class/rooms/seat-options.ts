@@ -1,9 +1,9 @@
-import type { ClassCommand } from '../../../shared/class/model/class.ts';
-import type { SeatPlace } from '../../../shared/class/model/people.ts';
-import { seatsIn } from '../../../shared/class/state/seating.ts';
-import type { DashboardView, StudentOfClass } from '../../../shared/wire/class-view.ts';
-import type { SeatView } from '../../../shared/wire/room-view.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import type { ClassCommand } from '#shared/class/model/class.ts';
+import type { SeatPlace } from '#shared/class/model/people.ts';
+import { seatsIn } from '#shared/class/state/seating.ts';
+import type { DashboardView, StudentOfClass } from '#shared/wire/class-view.ts';
+import type { SeatView } from '#shared/wire/room-view.ts';
+import { m } from '#messages';
 import type { Cast } from '../../ui/words/protocol-words.ts';
 
 interface OptionGroup {

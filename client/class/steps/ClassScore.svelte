@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { BattleScore } from '../../../shared/engine/room/battle-set.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { BattleScore } from '#shared/engine/room/battle-set.ts';
+  import { m } from '#messages';
 
   let { score }: { score: BattleScore } = $props();
 </script>

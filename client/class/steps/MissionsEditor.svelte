@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { campaignOutline } from '../../../shared/engine/game/outline.ts';
-  import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
-  import { campaignSettings } from '../../../shared/engine/room/campaign.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { campaignOutline } from '#shared/engine/game/outline.ts';
+  import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+  import { campaignSettings } from '#shared/engine/room/campaign.ts';
+  import { m } from '#messages';
   import { offeredProtocols } from '../../protocol.ts';
   import NightChoice from '../../game/room/settings/NightChoice.svelte';
   import TableFields from '../../game/room/settings/TableFields.svelte';

@@ -1,19 +1,19 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { unansweredSkips } from '../../../shared/class/model/questions.ts';
-  import type { StudentView } from '../../../shared/wire/class-view.ts';
+  import { unansweredSkips } from '#shared/class/model/questions.ts';
+  import type { StudentView } from '#shared/wire/class-view.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import HomeworkList from '../student/HomeworkList.svelte';
   import MeetingMarks from '../student/MeetingMarks.svelte';
   import Quiz from '../student/Quiz.svelte';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import WithAnyProtocol from '../../ui/parts/WithAnyProtocol.svelte';
   import Later from '../../ui/parts/Later.svelte';
   import ClassScore from './ClassScore.svelte';
   import VotePhone from './discuss/VotePhone.svelte';
   import PhoneSlide from './PhoneSlide.svelte';
   import WarmUpPhone from './warm-up/WarmUpPhone.svelte';
-  import type { StepKind } from '../../../shared/class/model/agenda.ts';
+  import type { StepKind } from '#shared/class/model/agenda.ts';
 
   /** What a student sees at each step. It is separate from the steps' modules, so phones load no dashboard code. */
   interface Props {

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { StudentView } from '../../../shared/wire/class-view.ts';
+  import type { StudentView } from '#shared/wire/class-view.ts';
   import { showNewScreen } from '../../platform/browser/keep-focus.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { provideCast } from '../../ui/parts/cast.ts';
   import Later from '../../ui/parts/Later.svelte';
   import WithAnyProtocol from '../../ui/parts/WithAnyProtocol.svelte';

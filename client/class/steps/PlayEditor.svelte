@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { PlayStep } from '../../../shared/class/model/agenda.ts';
-  import { defaultSettings } from '../../../shared/engine/room/settings.ts';
+  import type { PlayStep } from '#shared/class/model/agenda.ts';
+  import { defaultSettings } from '#shared/engine/room/settings.ts';
   import ClassLessons from '../lessons/ClassLessons.svelte';
   import { choicesOf, lessonTitleById } from '../lessons/lesson-choices.ts';
   import LessonOptions from '../lessons/LessonOptions.svelte';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Said from '../../ui/parts/Said.svelte';
   import Fold from '../../ui/parts/Fold.svelte';
   import { offeredProtocols } from '../../protocol.ts';

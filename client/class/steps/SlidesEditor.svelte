@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { SLIDE_LIMITS } from '../../../shared/class/model/agenda.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { SLIDE_LIMITS } from '#shared/class/model/agenda.ts';
+  import { m } from '#messages';
   import { showFormulaErrors } from '../../ui/parts/Formula.svelte';
   import Icon from '../../ui/parts/Icon.svelte';
   import LimitedField from '../../ui/parts/LimitedField.svelte';

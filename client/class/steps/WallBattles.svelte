@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { dashboardProtocols } from '../model/class-protocols.ts';
   import { projectedNames } from '../model/roster-names.ts';
   import { watchRooms } from '../rooms/room-card-model.svelte.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { dashboardProtocols } from '../model/class-protocols.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { roomLessonTitle } from '../lessons/lesson-choices.ts';
   import { watchRooms } from '../rooms/room-card-model.svelte.ts';
   import { missionProgress, roomRanksOf } from '../rooms/mission-progress.ts';
@@ -8,7 +8,7 @@
   import NightCard from '../../ui/parts/NightCard.svelte';
   import { awaitsFirstNight } from '../../game/model/room-view.ts';
   import type { ProjectorProps } from './step-views.ts';
-  import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
+  import { protocolIn } from '#shared/engine/game/protocol-id.ts';
   import { sentences } from '../../ui/words/text.ts';
 
   /** Shows the task and the rooms. Players can see it, so it never says how a room's running game stands. */

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { DashboardView } from '../../../shared/wire/class-view.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { DashboardView } from '#shared/wire/class-view.ts';
+  import { m } from '#messages';
   import { formatCode } from '../../platform/net/credentials.ts';
   import { asTyped, inviteAddress } from '../../platform/net/invite-address.svelte.ts';
   import WallHomework, { projectedHomework } from '../homework/WallHomework.svelte';

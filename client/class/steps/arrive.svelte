@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import WallCode from '../projector/WallCode.svelte';
   import StepLayout from '../rooms/StepLayout.svelte';
   import WhoIsHere from './arrive/WhoIsHere.svelte';

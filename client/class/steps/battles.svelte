@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import RoomsBoard from '../rooms/RoomsBoard.svelte';
   import FlagBox from './FlagBox.svelte';
   import { gameWarnings } from './game-warnings.ts';

@@ -1,8 +1,8 @@
 <script lang="ts" module>
-  import type { DashboardDiscussion } from '../../../shared/class/questions/discussion-views.ts';
-  import type { DiscussStep } from '../../../shared/class/model/agenda.ts';
-  import { conceptsOf } from '../../../shared/learning/questions/concepts.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { DashboardDiscussion } from '#shared/class/questions/discussion-views.ts';
+  import type { DiscussStep } from '#shared/class/model/agenda.ts';
+  import { conceptsOf } from '#shared/learning/questions/concepts.ts';
+  import { m } from '#messages';
   import { conceptWords } from '../../ui/words/by-id.ts';
   import StepLayout from '../rooms/StepLayout.svelte';
   import FlagBox from './FlagBox.svelte';

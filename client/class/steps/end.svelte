@@ -1,17 +1,17 @@
 <script lang="ts" module>
-  import type { DashboardView } from '../../../shared/wire/class-view.ts';
+  import type { DashboardView } from '#shared/wire/class-view.ts';
   import HomeworkOffer from '../homework/HomeworkOffer.svelte';
   import WallHomework, { projectedHomework } from '../homework/WallHomework.svelte';
   import { lectureFor } from '../meetings/meeting-list.ts';
   import RecapLink from '../meetings/RecapLink.svelte';
   import StepLayout from '../rooms/StepLayout.svelte';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Said from '../../ui/parts/Said.svelte';
   import ClassScore from './ClassScore.svelte';
   import Finale from './discuss/Finale.svelte';
   import type { StepPanelProps, ProjectorProps, StepInfo } from './step-views.ts';
   import { projector as ticketProjector, termsTable, ticketResults } from './ticket.svelte';
-  import { isOnlyPlay, traitsOf } from '../../../shared/class/steps/traits.ts';
+  import { isOnlyPlay, traitsOf } from '#shared/class/steps/traits.ts';
 
   /** How many students are still on the ticket. Key points reveal answers, so they wait for these students or Next. */
   const finishing = ({ agenda, ticket }: DashboardView): number => (agenda.slide === 0 ? ticket.finishing : 0);

@@ -1,4 +1,4 @@
-import { m } from '../../platform/i18n/generated/messages.js';
+import { m } from '#messages';
 import type { StepContext } from './step-views.ts';
 
 type AtGames = StepContext<'battles'> | StepContext<'missions'> | StepContext<'play'>;

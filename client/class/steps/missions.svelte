@@ -1,7 +1,7 @@
 <script lang="ts" module>
   import { missionAdvice, missionProgress } from '../rooms/mission-progress.ts';
   import RoomsBoard from '../rooms/RoomsBoard.svelte';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { PolledValue } from '../../ui/parts/ticking.svelte.ts';
   import { listed } from '../../ui/words/text.ts';
   import { gameWarnings, gamesUnderWay } from './game-warnings.ts';

@@ -1,6 +1,6 @@
 <script lang="ts" module>
   import RoomsBoard from '../rooms/RoomsBoard.svelte';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { lessonTitleById } from '../lessons/lesson-choices.ts';
   import { gameWarnings } from './game-warnings.ts';
   import PlayEditor from './PlayEditor.svelte';

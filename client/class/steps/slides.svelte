@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { firstLine } from '../../ui/words/first-line.ts';
   import StepLayout from '../rooms/StepLayout.svelte';
   import OwnSlide from './OwnSlide.svelte';

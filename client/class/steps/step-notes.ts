@@ -1,7 +1,7 @@
 /** A step's notes: the built-in ones, and the instructor's own text that replaces them. */
-import type { MeetingStep } from '../../../shared/class/model/agenda.ts';
+import type { MeetingStep } from '#shared/class/model/agenda.ts';
 import type { TeachingNotes } from '../model/protocol-parts.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import { m } from '#messages';
 import { sentences } from '../../ui/words/text.ts';
 
 export interface StepNotes {

@@ -1,5 +1,5 @@
 /** The instructor's views of every kind of step. A kind or a view that is missing here is a compile error. */
-import type { MeetingStep, StepKind } from '../../../shared/class/model/agenda.ts';
+import type { MeetingStep, StepKind } from '#shared/class/model/agenda.ts';
 import { agendaStepName } from '../../ui/words/by-id.ts';
 import * as arrive from './arrive.svelte';
 import * as battles from './battles.svelte';
@@ -13,7 +13,7 @@ import type { StepModule } from './step-views.ts';
 import * as ticket from './ticket.svelte';
 import * as vote from './vote.svelte';
 import * as warmUp from './warm-up.svelte';
-import type { DashboardView } from '../../../shared/wire/class-view.ts';
+import type { DashboardView } from '#shared/wire/class-view.ts';
 import { lectureFor } from '../meetings/meeting-list.ts';
 import type { Lecture, TeachingNotes } from '../model/protocol-parts.ts';
 import { withOwnNotes, type StepNotes } from './step-notes.ts';

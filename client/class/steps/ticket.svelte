@@ -1,7 +1,7 @@
 <script lang="ts" module>
-  import { QUESTION_LIMITS, type OwnQuestion } from '../../../shared/class/model/questions.ts';
-  import { conceptsOf } from '../../../shared/learning/questions/concepts.ts';
-  import type { DashboardView } from '../../../shared/wire/class-view.ts';
+  import { QUESTION_LIMITS, type OwnQuestion } from '#shared/class/model/questions.ts';
+  import { conceptsOf } from '#shared/learning/questions/concepts.ts';
+  import type { DashboardView } from '#shared/wire/class-view.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import ConceptChoice from '../homework/ConceptChoice.svelte';
   import { isAnsweredCell } from '../results/answer-rows.ts';
@@ -15,7 +15,7 @@
   import type { Lecture } from '../model/protocol-parts.ts';
   import { formatMinutes } from '../model/step-times.ts';
   import Diagnosis from '../results/Diagnosis.svelte';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import QuestionList from '../../learning/questions/QuestionList.svelte';
   import { conceptWords } from '../../ui/words/by-id.ts';
   import { firstLine } from '../../ui/words/first-line.ts';

@@ -1,6 +1,6 @@
 <script lang="ts" module>
-  import type { OwnQuestion } from '../../../shared/class/model/questions.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { OwnQuestion } from '#shared/class/model/questions.ts';
+  import { m } from '#messages';
   import { BLANK_QUESTION } from '../../learning/questions/question-draft.ts';
   import QuestionForm from '../../learning/questions/QuestionForm.svelte';
   import { firstLine } from '../../ui/words/first-line.ts';

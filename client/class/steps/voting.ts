@@ -1,8 +1,8 @@
 /** Vote, talk, vote again and reveal: the presses that a discussion shares with an instructor's own question. */
-import type { DiscussionStage } from '../../../shared/class/model/discussion.ts';
-import type { StepKind } from '../../../shared/class/model/agenda.ts';
-import { stageAfter } from '../../../shared/class/state/discussion.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import type { DiscussionStage } from '#shared/class/model/discussion.ts';
+import type { StepKind } from '#shared/class/model/agenda.ts';
+import { stageAfter } from '#shared/class/state/discussion.ts';
+import { m } from '#messages';
 import type { StepContext, StepAction } from './step-views.ts';
 
 type At = Pick<StepContext<StepKind>, 'model' | 'view'>;

@@ -1,6 +1,6 @@
 <script lang="ts" module>
-  import { classPuzzlesOf } from '../../../shared/learning/puzzles/puzzles.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { classPuzzlesOf } from '#shared/learning/puzzles/puzzles.ts';
+  import { m } from '#messages';
   import { puzzleTitle } from '../../ui/words/by-id.ts';
   import type { StepContext, StepPanelProps, StepAction, ProjectorProps, StepInfo, EditorProps } from './step-views.ts';
   import { atMove } from './warm-up/attempt-frame.ts';

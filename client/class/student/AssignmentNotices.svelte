@@ -1,6 +1,6 @@
 <script lang="ts">
   import { withBase } from '../../platform/browser/base.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Notice from '../../game/room/notices/Notice.svelte';
   import { timeWords } from '../../ui/words/dates.ts';
   import { sentenceGap } from '../../ui/words/text.ts';

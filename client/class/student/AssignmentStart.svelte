@@ -1,11 +1,11 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
-  import type { LessonRole } from '../../../shared/learning/lessons/goals.ts';
-  import { sameName } from '../../../shared/engine/room/names.ts';
-  import type { AssignmentCard } from '../../../shared/wire/class-view.ts';
+  import type { LessonRole } from '#shared/learning/lessons/goals.ts';
+  import { sameName } from '#shared/engine/room/names.ts';
+  import type { AssignmentCard } from '#shared/wire/class-view.ts';
   import { deadlineWords } from '../../ui/words/dates.ts';
   import { HAS_SIGN_IN, withBase } from '../../platform/browser/base.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import LessonIntro from '../../learning/lessons/LessonIntro.svelte';
   import RoleChoice from '../../learning/lessons/RoleChoice.svelte';
   import { homeworkTitle, homeworkWords, taskRulesWords } from '../../ui/words/homework.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { withBase } from '../../platform/browser/base.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
   import Later from '../../ui/parts/Later.svelte';
   import { withRetry } from '../../platform/net/retry-when-busy.ts';

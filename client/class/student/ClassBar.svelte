@@ -1,6 +1,6 @@
 <script lang="ts">
   import { goHome } from '../../platform/browser/navigation.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { formatCode } from '../../platform/net/credentials.ts';
   import { offerToDeleteData } from '../../replay/library/LeftBehind.svelte';
   import CodeAndStatus from '../../ui/parts/CodeAndStatus.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { WorksheetCommand } from '../../../shared/class/model/homework.ts';
-  import { findItem } from '../../../shared/learning/course/course.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { WorksheetCommand } from '#shared/class/model/homework.ts';
+  import { findItem } from '#shared/learning/course/course.ts';
+  import { m } from '#messages';
   import { progress } from '../../learning/progress/progress.svelte.ts';
   import { solutionTo } from '../../learning/progress/solutions.ts';
   import type { Failure } from '../../platform/net/retry-when-busy.ts';

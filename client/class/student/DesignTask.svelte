@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { SubmitDesign } from '../../../shared/class/model/homework.ts';
-  import type { Item } from '../../../shared/learning/course/course.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { SubmitDesign } from '#shared/class/model/homework.ts';
+  import type { Item } from '#shared/learning/course/course.ts';
+  import { m } from '#messages';
   import type { Failure } from '../../platform/net/retry-when-busy.ts';
   import Later from '../../ui/parts/Later.svelte';
   import type { BasePageProtocol } from '../../protocol.ts';

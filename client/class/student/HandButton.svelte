@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { StudentView } from '../../../shared/wire/class-view.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { StudentView } from '#shared/wire/class-view.ts';
+  import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
   import type { ClassModel } from '../model/class-model.svelte.ts';
 

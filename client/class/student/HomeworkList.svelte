@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { StudentView } from '../../../shared/wire/class-view.ts';
+  import type { StudentView } from '#shared/wire/class-view.ts';
   import { withBase } from '../../platform/browser/base.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { carryNameToHomework } from '../../platform/net/student-credentials.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { deadlineWords } from '../../ui/words/dates.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { masteredIn, type Mastery } from '../../../shared/class/questions/mastery.ts';
-  import type { Concept } from '../../../shared/learning/questions/concepts.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { masteredIn, type Mastery } from '#shared/class/questions/mastery.ts';
+  import type { Concept } from '#shared/learning/questions/concepts.ts';
+  import { m } from '#messages';
   import { conceptWords } from '../../ui/words/by-id.ts';
 
   /** For each concept, a dot for each right answer needed in a row. The concept of the question on screen is named. */

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { StudentView } from '../../../shared/wire/class-view.ts';
+  import type { StudentView } from '#shared/wire/class-view.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import PartialMarks from './devices/PartialMarks.svelte';
   import OwnMarks from './OwnMarks.svelte';

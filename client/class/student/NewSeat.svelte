@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { Seat } from '../../../shared/engine/game/seats.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Seat } from '#shared/engine/game/seats.ts';
+  import { m } from '#messages';
   import Badge from '../../ui/parts/Badge.svelte';
   import { provideCast } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
-  import { protocolIn, type Named } from '../../../shared/engine/game/protocol-id.ts';
+  import { protocolIn, type Named } from '#shared/engine/game/protocol-id.ts';
   import { playableProtocols } from '../../protocol.ts';
   import { sentenceGap } from '../../ui/words/text.ts';
 

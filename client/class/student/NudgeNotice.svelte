@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Notice from '../../game/room/notices/Notice.svelte';
 
   /** Shows the instructor's nudge to make a move. Recreate it for each game, because earlier nudges were about the previous one. */

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { lookAtAssignment } from '../../platform/net/student-requests.ts';
   import type { Reply } from '../../platform/net/response.ts';
   import { JoinBackoff } from '../../platform/net/join-backoff.svelte.ts';

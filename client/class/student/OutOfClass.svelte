@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { StudentView } from '../../../shared/wire/class-view.ts';
+  import type { StudentView } from '#shared/wire/class-view.ts';
   import { withBase } from '../../platform/browser/base.ts';
   import { showNewScreen } from '../../platform/browser/keep-focus.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { formatCode } from '../../platform/net/credentials.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import Later from '../../ui/parts/Later.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { playableProtocols } from '../../protocol.ts';
   import { fetchAwaited } from '../../replay/library/fetch-game.ts';
   import type { PastGame } from '../../replay/library/games.ts';

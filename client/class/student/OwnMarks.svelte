@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { allConcepts } from '../../../shared/learning/questions/concepts.ts';
-  import type { EvidenceView, StudentMarksView } from '../../../shared/wire/marks-view.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { allConcepts } from '#shared/learning/questions/concepts.ts';
+  import type { EvidenceView, StudentMarksView } from '#shared/wire/marks-view.ts';
+  import { m } from '#messages';
   import Fold from '../../ui/parts/Fold.svelte';
   import { offeredProtocols } from '../../protocol.ts';
   import QuestionCard from '../../learning/questions/QuestionCard.svelte';

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { averageOf } from '../../../shared/class/marks/gradebook.ts';
-  import type { StudentView } from '../../../shared/wire/class-view.ts';
+  import { averageOf } from '#shared/class/marks/gradebook.ts';
+  import type { StudentView } from '#shared/wire/class-view.ts';
   import { HAS_SIGN_IN } from '../../platform/browser/base.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import SignInButton from '../../ui/parts/SignInButton.svelte';
   import { markKindWords } from '../../ui/words/marks.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';

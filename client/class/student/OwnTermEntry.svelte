@@ -6,11 +6,11 @@
     type GradebookColumn,
     type GradebookRow,
     type HomeworkColumn,
-  } from '../../../shared/class/marks/gradebook.ts';
-  import { MARK_KINDS } from '../../../shared/class/model/marks.ts';
-  import type { StudentView } from '../../../shared/wire/class-view.ts';
+  } from '#shared/class/marks/gradebook.ts';
+  import { MARK_KINDS } from '#shared/class/model/marks.ts';
+  import type { StudentView } from '#shared/wire/class-view.ts';
   import { withBase } from '../../platform/browser/base.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { LiveQuery } from '../../platform/net/fetched.svelte.ts';
   import Fault from '../../ui/parts/Fault.svelte';
   import Fold from '../../ui/parts/Fold.svelte';

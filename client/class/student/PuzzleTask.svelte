@@ -1,9 +1,9 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import { MOST_MOVES, type SolveCommand, type TryCommand } from '../../../shared/class/model/puzzle-attempts.ts';
-  import type { PuzzleId } from '../../../shared/learning/puzzles/puzzles.ts';
+  import { MOST_MOVES, type SolveCommand, type TryCommand } from '#shared/class/model/puzzle-attempts.ts';
+  import type { PuzzleId } from '#shared/learning/puzzles/puzzles.ts';
   import { tabStorage } from '../../platform/browser/storage.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import type { Failure } from '../../platform/net/retry-when-busy.ts';
   import AttackScreen from '../../learning/puzzles/AttackScreen.svelte';
   import { PuzzleAttack } from '../../learning/puzzles/attempt.svelte.ts';

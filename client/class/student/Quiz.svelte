@@ -1,9 +1,9 @@
 <script lang="ts">
   import { tick, untrack, type Snippet } from 'svelte';
-  import { unansweredSkips, type QuizCommand } from '../../../shared/class/model/questions.ts';
-  import { masteredIn } from '../../../shared/class/questions/mastery.ts';
-  import type { QuizView } from '../../../shared/class/questions/quiz.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { unansweredSkips, type QuizCommand } from '#shared/class/model/questions.ts';
+  import { masteredIn } from '#shared/class/questions/mastery.ts';
+  import type { QuizView } from '#shared/class/questions/quiz.ts';
+  import { m } from '#messages';
   import type { Failure } from '../../platform/net/retry-when-busy.ts';
   import { offeredProtocols } from '../../protocol.ts';
   import AnswersInView from '../../learning/questions/AnswersInView.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { RehearsalStatus } from '../../../shared/class/parts/team.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { RehearsalStatus } from '#shared/class/parts/team.ts';
+  import { m } from '#messages';
 
   /** Sits on the edge of the screen, so that it is always in sight and takes no space from a game. */
   let { rehearsal }: { rehearsal: RehearsalStatus | undefined } = $props();

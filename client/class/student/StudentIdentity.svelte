@@ -14,9 +14,9 @@
 
 <script lang="ts">
   import { onDestroy, onMount, untrack, type Snippet } from 'svelte';
-  import type { TypedWork } from '../../../shared/wire/wire.ts';
+  import type { TypedWork } from '#shared/wire/wire.ts';
   import { onStorageChange } from '../../platform/browser/storage.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { requireFreshSignIn } from '../../platform/net/campus-account.ts';
   import { formatCode } from '../../platform/net/credentials.ts';
   import { previewLink, signIn } from '../../platform/net/student-requests.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { findProtocol } from '../../../shared/engine/game/protocol-id.ts';
-  import type { StudentView } from '../../../shared/wire/class-view.ts';
+  import { findProtocol } from '#shared/engine/game/protocol-id.ts';
+  import type { StudentView } from '#shared/wire/class-view.ts';
   import { withBase } from '../../platform/browser/base.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { formatCode } from '../../platform/net/credentials.ts';
   import Emblem from '../../ui/parts/Emblem.svelte';
   import Icon from '../../ui/parts/Icon.svelte';

@@ -1,12 +1,12 @@
 <script lang="ts">
   import { onDestroy, untrack, type Snippet } from 'svelte';
-  import { protocolOfItem } from '../../../shared/class/course-work.ts';
-  import { contentsOf, type Task, type WorksheetCommand } from '../../../shared/class/model/homework.ts';
-  import type { WorksheetView } from '../../../shared/class/questions/worksheets.ts';
-  import { findItem } from '../../../shared/learning/course/course.ts';
-  import { roleInLesson } from '../../../shared/learning/course/lesson-outlines.ts';
+  import { protocolOfItem } from '#shared/class/course-work.ts';
+  import { contentsOf, type Task, type WorksheetCommand } from '#shared/class/model/homework.ts';
+  import type { WorksheetView } from '#shared/class/questions/worksheets.ts';
+  import { findItem } from '#shared/learning/course/course.ts';
+  import { roleInLesson } from '#shared/learning/course/lesson-outlines.ts';
   import { goToRoom } from '../../platform/browser/navigation.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { connectTo } from '../../platform/net/kept-connections.ts';
   import { withRetry, type Failure } from '../../platform/net/retry-when-busy.ts';
   import { beginAttempt } from '../../platform/net/student-requests.ts';

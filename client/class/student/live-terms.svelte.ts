@@ -4,7 +4,7 @@
  */
 import { untrack } from 'svelte';
 import { on } from 'svelte/events';
-import type { AssignmentCard, DeadlineView } from '../../../shared/wire/class-view.ts';
+import type { AssignmentCard, DeadlineView } from '#shared/wire/class-view.ts';
 import { onWakeFromSleep } from '../../platform/browser/waking.ts';
 import { lookAtAssignment } from '../../platform/net/student-requests.ts';
 import { PolledValue } from '../../ui/parts/ticking.svelte.ts';

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Setting } from '../../../shared/engine/game/header.ts';
-  import { isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
-  import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
-  import { valueAt } from '../../../shared/engine/replay/value-timeline.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Setting } from '#shared/engine/game/header.ts';
+  import { isAcceptor, type Seat } from '#shared/engine/game/seats.ts';
+  import type { SessionIndex } from '#shared/engine/replay/session-index.ts';
+  import { valueAt } from '#shared/engine/replay/value-timeline.ts';
+  import { m } from '#messages';
   import Battlefield from '../../ui/board/Battlefield.svelte';
   import Badge from '../../ui/parts/Badge.svelte';
   import { useCast } from '../../ui/parts/cast.ts';

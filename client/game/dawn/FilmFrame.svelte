@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
   import { pressedKey } from '../../platform/browser/keyboard.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
 
   /** The frame of every dawn film: a progress bar, a stage from which the fog lifts, and a caption. */

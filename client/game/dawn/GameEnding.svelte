@@ -8,8 +8,8 @@
 
 <script lang="ts">
   import { prefersReducedMotion } from 'svelte/motion';
-  import type { PlayerHeader } from '../../../shared/engine/game/header.ts';
-  import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
+  import type { PlayerHeader } from '#shared/engine/game/header.ts';
+  import type { SessionIndex } from '#shared/engine/replay/session-index.ts';
   import { useCast } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { pageProtocol } from '../../protocol.ts';

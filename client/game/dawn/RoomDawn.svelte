@@ -6,11 +6,11 @@
 <script lang="ts">
   import { tick, untrack, type Snippet } from 'svelte';
   import { prefersReducedMotion } from 'svelte/motion';
-  import type { Verdict } from '../../../shared/engine/game/verdict.ts';
-  import type { GameView, RoomView } from '../../../shared/wire/room-view.ts';
+  import type { Verdict } from '#shared/engine/game/verdict.ts';
+  import type { GameView, RoomView } from '#shared/wire/room-view.ts';
   import type { DawnBattle } from '../../ui/board/battle.ts';
   import { focusContent } from '../../platform/browser/keep-focus.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { lastPlayedLesson } from '../model/room-view.ts';
   import { stoppedMovesIn } from '../model/stopped-moves.ts';
   import { useCast } from '../../ui/parts/cast.ts';

@@ -1,4 +1,4 @@
-import { m } from '../../platform/i18n/generated/messages.js';
+import { m } from '#messages';
 import type { StoppedMove } from '../../ui/board/player-game.ts';
 import { sentences } from '../../ui/words/text.ts';
 import { wrongMoveWords } from '../../ui/words/wrong-move.ts';

@@ -1,5 +1,5 @@
 /** The film's timeline. It depends only on the story, so every phone shows the same moment. */
-import { MOST_TURNING_POINTS } from '../../../shared/engine/replay/account.ts';
+import { MOST_TURNING_POINTS } from '#shared/engine/replay/account.ts';
 
 // Milliseconds.
 const FOG = 2000;

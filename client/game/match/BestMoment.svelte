@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Rung } from '../../../shared/engine/room/match.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Rung } from '#shared/engine/room/match.ts';
+  import { m } from '#messages';
   import { pageProtocol } from '../../protocol.ts';
   import { namesByPseudonym } from '../../replay/library/players-of.ts';
   import { sessionFrom, type FullSession } from '../../replay/viewer/open-session.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { MatchView } from '../../../shared/wire/room-view.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { MatchView } from '#shared/wire/room-view.ts';
+  import { m } from '#messages';
   import { listed, sentenceGap } from '../../ui/words/text.ts';
   import ResultHeader from '../dawn/ResultHeader.svelte';
   import type { RoomProps } from '../model/room-model.svelte.ts';

@@ -1,12 +1,12 @@
 /** The game as one player's browser holds it: the state computed from that player's own log, and nothing else. */
-import type { Move } from '../../../shared/engine/game/commands.ts';
-import type { PlayerHeader } from '../../../shared/engine/game/header.ts';
-import type { PlayerEvent } from '../../../shared/engine/game/redact.ts';
-import type { Seat } from '../../../shared/engine/game/seats.ts';
-import type { PlayerView } from '../../../shared/engine/game/view.ts';
-import type { RuleId } from '../../../shared/engine/game/verdict.ts';
-import type { PlayerHelp } from '../../../shared/engine/room/events.ts';
-import type { ScreenReport } from '../../../shared/wire/class-view.ts';
+import type { Move } from '#shared/engine/game/commands.ts';
+import type { PlayerHeader } from '#shared/engine/game/header.ts';
+import type { PlayerEvent } from '#shared/engine/game/redact.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import type { PlayerView } from '#shared/engine/game/view.ts';
+import type { RuleId } from '#shared/engine/game/verdict.ts';
+import type { PlayerHelp } from '#shared/engine/room/events.ts';
+import type { ScreenReport } from '#shared/wire/class-view.ts';
 import { ReactiveBox } from './in-place.svelte.ts';
 import {
   appendNotebook,

@@ -1,8 +1,8 @@
 /** What a match's screens say. */
-import type { Member } from '../../../shared/engine/room/events.ts';
-import type { Turn } from '../../../shared/engine/room/match.ts';
-import type { MatchView, RoomView } from '../../../shared/wire/room-view.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import type { Member } from '#shared/engine/room/events.ts';
+import type { Turn } from '#shared/engine/room/match.ts';
+import type { MatchView, RoomView } from '#shared/wire/room-view.ts';
+import { m } from '#messages';
 import { formatGameTime } from '../../ui/words/events.ts';
 import type { Headline } from '../../ui/words/protocol-words.ts';
 import { capitalised, listed } from '../../ui/words/text.ts';

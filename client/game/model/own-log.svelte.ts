@@ -1,17 +1,17 @@
 /** This member's own log of one game, folded as far as received. Each seat, role and game has its own log. */
 import { untrack } from 'svelte';
-import type { GameEvent } from '../../../shared/engine/game/events.ts';
-import type { Protocol } from '../../../shared/engine/game/protocol.ts';
-import type { PlayerLog } from '../../../shared/engine/replay/perspective.ts';
-import type { GameView, OwnMemberView } from '../../../shared/wire/room-view.ts';
-import type { LogFrame } from '../../../shared/wire/wire.ts';
+import type { GameEvent } from '#shared/engine/game/events.ts';
+import type { Protocol } from '#shared/engine/game/protocol.ts';
+import type { PlayerLog } from '#shared/engine/replay/perspective.ts';
+import type { GameView, OwnMemberView } from '#shared/wire/room-view.ts';
+import type { LogFrame } from '#shared/wire/wire.ts';
 import type { Lazy } from '../../platform/browser/lazy.svelte.ts';
 import { RedArmyGame } from './red-army-game.svelte.ts';
 import { HostView } from './host-view.svelte.ts';
 import { LivePlayerGame } from './live-player-game.svelte.ts';
-import type { RedEvent } from '../../../shared/engine/game/redact.ts';
-import type { PlayerHeader } from '../../../shared/engine/game/header.ts';
-import type { Seat } from '../../../shared/engine/game/seats.ts';
+import type { RedEvent } from '#shared/engine/game/redact.ts';
+import type { PlayerHeader } from '#shared/engine/game/header.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
 
 export class OwnLog {
   readonly session: string;

@@ -1,5 +1,5 @@
-import type { SeatOrRed } from '../../../shared/engine/room/state.ts';
-import type { RoomView, WatcherView } from '../../../shared/wire/room-view.ts';
+import type { SeatOrRed } from '#shared/engine/room/state.ts';
+import type { RoomView, WatcherView } from '#shared/wire/room-view.ts';
 
 export interface RoomMember extends WatcherView {
   /** Null for somebody who watches. */

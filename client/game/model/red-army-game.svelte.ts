@@ -1,4 +1,4 @@
-import type { RedEvent } from '../../../shared/engine/game/redact.ts';
+import type { RedEvent } from '#shared/engine/game/redact.ts';
 import { ReactiveBox } from './in-place.svelte.ts';
 import { applyRedEvent, newRedView, type RedView } from './red-army-view.ts';
 

@@ -1,8 +1,8 @@
 /** The red army's view, folded from its own log: walking and captured messengers, but never their letters' content. */
-import { RED_MOVES, redMoveIn } from '../../../shared/engine/game/commands.ts';
-import type { RedEvent } from '../../../shared/engine/game/redact.ts';
-import { CALM_VALLEY } from '../../../shared/engine/game/network.ts';
-import type { Seat } from '../../../shared/engine/game/seats.ts';
+import { RED_MOVES, redMoveIn } from '#shared/engine/game/commands.ts';
+import type { RedEvent } from '#shared/engine/game/redact.ts';
+import { CALM_VALLEY } from '#shared/engine/game/network.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
 
 export interface SeenMessenger {
   readonly key: string;

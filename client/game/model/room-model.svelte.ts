@@ -2,15 +2,15 @@
  * This browser's model of a room: the server's room view, and the fold of this member's own log. It enters the room. It
  * enters again with its log position after a reconnect, a missing frame, or a seat or role change.
  */
-import { isEngineCommand } from '../../../shared/engine/game/commands.ts';
-import { protocolIn, type Named } from '../../../shared/engine/game/protocol-id.ts';
-import type { LessonForPlayers } from '../../../shared/learning/lessons/for-players.ts';
-import type { RoomCommand } from '../../../shared/engine/room/commands.ts';
-import type { PlayerHelp } from '../../../shared/engine/room/events.ts';
-import type { Refused } from '../../../shared/wire/refusal.ts';
-import type { RoomView } from '../../../shared/wire/room-view.ts';
-import type { Requests, WireCommand } from '../../../shared/wire/schemas.ts';
-import type { Answer, PendingEnding, LogFrame, VerdictFrame } from '../../../shared/wire/wire.ts';
+import { isEngineCommand } from '#shared/engine/game/commands.ts';
+import { protocolIn, type Named } from '#shared/engine/game/protocol-id.ts';
+import type { LessonForPlayers } from '#shared/learning/lessons/for-players.ts';
+import type { RoomCommand } from '#shared/engine/room/commands.ts';
+import type { PlayerHelp } from '#shared/engine/room/events.ts';
+import type { Refused } from '#shared/wire/refusal.ts';
+import type { RoomView } from '#shared/wire/room-view.ts';
+import type { Requests, WireCommand } from '#shared/wire/schemas.ts';
+import type { Answer, PendingEnding, LogFrame, VerdictFrame } from '#shared/wire/wire.ts';
 import { library } from '../../replay/library/library.ts';
 import { RoomGameSaver, type RoomProtocols } from '../../replay/library/room-games.ts';
 import { isSoloCode } from '../../platform/net/solo-room-code.ts';

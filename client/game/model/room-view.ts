@@ -1,9 +1,9 @@
-import { lessonItem, type Item } from '../../../shared/learning/course/course.ts';
-import type { Seat } from '../../../shared/engine/game/seats.ts';
-import type { LessonForPlayers } from '../../../shared/learning/lessons/for-players.ts';
-import type { Lessons } from '../../../shared/learning/lessons/part.ts';
-import type { LessonView, CampaignView, RoomView } from '../../../shared/wire/room-view.ts';
-import type { LessonRole } from '../../../shared/learning/lessons/goals.ts';
+import { lessonItem, type Item } from '#shared/learning/course/course.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import type { LessonForPlayers } from '#shared/learning/lessons/for-players.ts';
+import type { Lessons } from '#shared/learning/lessons/part.ts';
+import type { LessonView, CampaignView, RoomView } from '#shared/wire/room-view.ts';
+import type { LessonRole } from '#shared/learning/lessons/goals.ts';
 import { isSoloCode } from '../../platform/net/solo-room-code.ts';
 
 /** A built-in lesson, or the host's own. Null if the room plays none, or one that isn't among `lessons`. */

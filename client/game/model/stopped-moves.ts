@@ -1,5 +1,5 @@
 /** The moves that the referee stopped in this tab's latest game. They are in no record, so only their player's ending tells of them. */
-import type { Seat } from '../../../shared/engine/game/seats.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
 import { tabStorage } from '../../platform/browser/storage.ts';
 import type { StoppedMove } from '../../ui/board/player-game.ts';
 

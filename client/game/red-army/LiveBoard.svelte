@@ -1,13 +1,13 @@
 <script lang="ts">
   import { flushSync, tick, type Snippet } from 'svelte';
-  import { RAID_MS, RED_MOVE_MS, RED_MOVES } from '../../../shared/engine/game/commands.ts';
-  import type { Seat } from '../../../shared/engine/game/seats.ts';
-  import type { RoomView } from '../../../shared/wire/room-view.ts';
+  import { RAID_MS, RED_MOVE_MS, RED_MOVES } from '#shared/engine/game/commands.ts';
+  import type { Seat } from '#shared/engine/game/seats.ts';
+  import type { RoomView } from '#shared/wire/room-view.ts';
   import Board from '../../ui/board/Board.svelte';
   import { sidesOf } from '../../ui/board/layout.ts';
   import Stamp from '../../ui/board/Stamp.svelte';
   import { measureTop } from '../../platform/browser/page-top.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { useCast } from '../../ui/parts/cast.ts';
   import type { RoomModel } from '../model/room-model.svelte.ts';
   import { fromToWords } from '../../ui/words/named-cast.ts';

@@ -16,11 +16,11 @@
 </script>
 
 <script lang="ts">
-  import type { Seat } from '../../../shared/engine/game/seats.ts';
+  import type { Seat } from '#shared/engine/game/seats.ts';
   import Badge from '../../ui/parts/Badge.svelte';
   import { useCast } from '../../ui/parts/cast.ts';
   import { placeInLanes, type LanePlacement } from './lanes.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
 
   interface Props {
     far: readonly Seat[];

@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Goal } from '../../../shared/learning/lessons/lesson.ts';
-  import type { RoomView } from '../../../shared/wire/room-view.ts';
-  import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
+  import type { Goal } from '#shared/learning/lessons/lesson.ts';
+  import type { RoomView } from '#shared/wire/room-view.ts';
+  import { protocolIn } from '#shared/engine/game/protocol-id.ts';
   import { offeredProtocols } from '../../protocol.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
   import SureButton from '../../ui/parts/SureButton.svelte';
   import type { RoomModel } from '../model/room-model.svelte.ts';

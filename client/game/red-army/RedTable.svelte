@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { RED_MOVE_MS, RED_MOVES, type RedMove } from '../../../shared/engine/game/commands.ts';
-  import type { Seat } from '../../../shared/engine/game/seats.ts';
-  import type { RoomView } from '../../../shared/wire/room-view.ts';
-  import type { WireCommand } from '../../../shared/wire/schemas.ts';
+  import { RED_MOVE_MS, RED_MOVES, type RedMove } from '#shared/engine/game/commands.ts';
+  import type { Seat } from '#shared/engine/game/seats.ts';
+  import type { RoomView } from '#shared/wire/room-view.ts';
+  import type { WireCommand } from '#shared/wire/schemas.ts';
   import Note from '../../ui/board/Note.svelte';
   import Stamp from '../../ui/board/Stamp.svelte';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import type { RoomModel } from '../model/room-model.svelte.ts';
   import { PolledValue } from '../../ui/parts/ticking.svelte.ts';
   import { estimateProgress, stopsBefore, type MessengerUpdate, type SeenMessenger } from '../model/red-army-view.ts';

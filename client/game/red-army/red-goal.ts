@@ -1,6 +1,6 @@
-import type { LessonForPlayers } from '../../../shared/learning/lessons/for-players.ts';
-import type { Goal } from '../../../shared/learning/lessons/lesson.ts';
-import type { RoomView } from '../../../shared/wire/room-view.ts';
+import type { LessonForPlayers } from '#shared/learning/lessons/for-players.ts';
+import type { Goal } from '#shared/learning/lessons/lesson.ts';
+import type { RoomView } from '#shared/wire/room-view.ts';
 import { lessonRoleIn } from '../model/room-view.ts';
 
 /** The goal that a lesson sets this member as the red army. Null if its goals are meant for the blue armies. */

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { PlayerHeader } from '../../../shared/engine/game/header.ts';
-  import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { PlayerHeader } from '#shared/engine/game/header.ts';
+  import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+  import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
   import SureButton from '../../ui/parts/SureButton.svelte';
   import type { RoomProps } from '../model/room-model.svelte.ts';

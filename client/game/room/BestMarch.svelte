@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { CampaignView } from '../../../shared/wire/room-view.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { CampaignView } from '#shared/wire/room-view.ts';
+  import { m } from '#messages';
   import { formatGameTime } from '../../ui/words/events.ts';
 
   let { best }: { best: CampaignView['best'] } = $props();

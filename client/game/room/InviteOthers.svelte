@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
-  import { storySettings } from '../../../shared/engine/room/battle.ts';
+  import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+  import { storySettings } from '#shared/engine/room/battle.ts';
   import { goToRoom } from '../../platform/browser/navigation.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { openFork, type ForkReply } from '../../platform/net/fork-game.ts';
   import { openRoom } from '../../platform/net/join-requests.ts';
   import SureButton from '../../ui/parts/SureButton.svelte';

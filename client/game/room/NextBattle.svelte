@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { SeriesView } from '../../../shared/wire/room-view.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { SeriesView } from '#shared/wire/room-view.ts';
+  import { m } from '#messages';
   import { PolledValue } from '../../ui/parts/ticking.svelte.ts';
   import type { RoomProps } from '../model/room-model.svelte.ts';
   import SetScore from '../seat/SetScore.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { CampaignView, NightView } from '../../../shared/wire/room-view.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { CampaignView, NightView } from '#shared/wire/room-view.ts';
+  import { m } from '#messages';
   import NightStars from '../../replay/library/NightStars.svelte';
   import { useCast } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Seat } from '../../../shared/engine/game/seats.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Seat } from '#shared/engine/game/seats.ts';
+  import { m } from '#messages';
   import ChargeList from '../../replay/viewer/ChargeList.svelte';
   import { useCast } from '../../ui/parts/cast.ts';
   import Fold from '../../ui/parts/Fold.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
 
   /** A name may contain any characters. It is deleted after a while, and is then null. */
   let { name }: { name: string | null } = $props();

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { withBase } from '../../platform/browser/base.ts';
   import { goToTour } from '../../platform/browser/navigation.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
   import type { RoomProps } from '../model/room-model.svelte.ts';
   import { openReplay, replayOpener } from './open-replay.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount, tick, untrack } from 'svelte';
   import { focusContent } from '../../platform/browser/keep-focus.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { library } from '../../replay/library/library.ts';
   import { openStored } from '../../replay/library/store-session.ts';
   import ShareButton from '../../replay/library/share/ShareButton.svelte';

@@ -1,7 +1,7 @@
 /** Opens the replay of a room's finished game. The record is first stored in this browser. */
-import type { NightView, RoomView } from '../../../shared/wire/room-view.ts';
+import type { NightView, RoomView } from '#shared/wire/room-view.ts';
 import { goToReplay } from '../../platform/browser/navigation.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import { m } from '#messages';
 import { hasOtherPlayers } from '../model/room-view.ts';
 import { refusalWords } from '../../ui/words/refusals.ts';
 import { isSameGamePhase, type RoomModel } from '../model/room-model.svelte.ts';

@@ -1,18 +1,18 @@
 /** What a protocol supplies to a room's pages, besides its live bundle. */
 import type { Component, Snippet } from 'svelte';
-import type { Seat } from '../../../shared/engine/game/seats.ts';
-import type { Referee } from '../../../shared/engine/game/state.ts';
-import type { Verdict } from '../../../shared/engine/game/verdict.ts';
-import type { LessonForPlayers } from '../../../shared/learning/lessons/for-players.ts';
-import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
-import type { RoomView, BattleSetView } from '../../../shared/wire/room-view.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import type { Referee } from '#shared/engine/game/state.ts';
+import type { Verdict } from '#shared/engine/game/verdict.ts';
+import type { LessonForPlayers } from '#shared/learning/lessons/for-players.ts';
+import type { RoomSettings } from '#shared/engine/room/settings.ts';
+import type { RoomView, BattleSetView } from '#shared/wire/room-view.ts';
 import type { HostView } from '../model/host-view.svelte.ts';
 import type { RoomModel } from '../model/room-model.svelte.ts';
 import type { ReplayedGame } from '../../replay/viewer/game.svelte.ts';
 import type { FullSession } from '../../replay/viewer/open-session.ts';
 import type { SeatCard } from '../../replay/viewer/replay-part.ts';
-import type { Account } from '../../../shared/engine/replay/account.ts';
-import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
+import type { Account } from '#shared/engine/replay/account.ts';
+import type { SessionIndex } from '#shared/engine/replay/session-index.ts';
 import type { DawnBattle } from '../../ui/board/battle.ts';
 import type { Reader, Story } from '../../replay/viewer/story.ts';
 import type { Headline } from '../../ui/words/protocol-words.ts';

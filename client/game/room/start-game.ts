@@ -1,6 +1,6 @@
-import type { PlayerHeader } from '../../../shared/engine/game/header.ts';
-import type { Outline } from '../../../shared/engine/game/outline.ts';
-import type { RoomCommand } from '../../../shared/engine/room/commands.ts';
+import type { PlayerHeader } from '#shared/engine/game/header.ts';
+import type { Outline } from '#shared/engine/game/outline.ts';
+import type { RoomCommand } from '#shared/engine/room/commands.ts';
 import type { RoomModel } from '../model/room-model.svelte.ts';
 
 type Start = Extract<RoomCommand, { type: 'start' }>;

@@ -1,4 +1,4 @@
-import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 import type { RoomModel } from '../model/room-model.svelte.ts';
 import type { Playable } from '../../protocol.ts';
 

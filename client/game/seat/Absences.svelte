@@ -1,6 +1,6 @@
 <script lang="ts">
   import { useAbsence } from '../../ui/board/absence.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { useCast } from '../../ui/parts/cast.ts';
   import { PolledValue } from '../../ui/parts/ticking.svelte.ts';
   import { listed } from '../../ui/words/text.ts';

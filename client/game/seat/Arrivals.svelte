@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { useCast } from '../../ui/parts/cast.ts';
   import type { PlayerGame } from '../../ui/board/player-game.ts';
   import type { Words } from '../../ui/words/protocol-words.ts';

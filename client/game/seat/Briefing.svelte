@@ -5,7 +5,7 @@
 
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { PlayerHeader } from '../../../shared/engine/game/header.ts';
+  import type { PlayerHeader } from '#shared/engine/game/header.ts';
   import Note from '../../ui/board/Note.svelte';
   import { useCast } from '../../ui/parts/cast.ts';
   import { nightTitle } from '../../ui/words/nights.ts';

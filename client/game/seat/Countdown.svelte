@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
   import { PolledValue } from '../../ui/parts/ticking.svelte.ts';
   import { formatGameTime } from '../../ui/words/events.ts';

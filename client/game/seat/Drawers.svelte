@@ -12,7 +12,7 @@
 </script>
 
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Dialog from '../../ui/parts/Dialog.svelte';
   import Icon from '../../ui/parts/Icon.svelte';
 

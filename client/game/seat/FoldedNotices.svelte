@@ -1,6 +1,6 @@
 <script lang="ts">
   import { seatNotices } from '../../platform/browser/notice-place.svelte.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
 
   /** Opens the notices that don't fit in the valley. The button covers the seat's `secret`, so it repeats it. */

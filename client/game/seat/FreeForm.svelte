@@ -1,6 +1,6 @@
 <script lang="ts" generics="Kind extends string">
   import type { Snippet } from 'svelte';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import type { MoveSubmitter } from './submission.svelte.ts';
 
   /** The frame of Write freely: a kind of move, its fields, and a button. The browser validates the fields. */

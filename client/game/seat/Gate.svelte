@@ -1,7 +1,7 @@
 <script lang="ts">
   import Card from '../../ui/board/Card.svelte';
   import type { PinnedCard } from '../../ui/board/pieces.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { StableSlots } from './places.svelte.ts';
 
   /**

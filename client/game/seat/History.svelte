@@ -1,7 +1,7 @@
 <script lang="ts" generics="L extends Letter">
-  import type { Letter } from '../../../shared/engine/game/message-log.ts';
-  import type { PlayerView } from '../../../shared/engine/game/view.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Letter } from '#shared/engine/game/message-log.ts';
+  import type { PlayerView } from '#shared/engine/game/view.ts';
+  import { m } from '#messages';
   import Badge from '../../ui/parts/Badge.svelte';
   import { useCast } from '../../ui/parts/cast.ts';
   import type { Words } from '../../ui/words/protocol-words.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { forgetPlace } from '../../platform/net/credentials.ts';
   import SureButton from '../../ui/parts/SureButton.svelte';
   import { goHome } from '../../platform/browser/navigation.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { countStars } from '../../../shared/engine/game/verdict.ts';
-  import type { CampaignView } from '../../../shared/wire/room-view.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { countStars } from '#shared/engine/game/verdict.ts';
+  import type { CampaignView } from '#shared/wire/room-view.ts';
+  import { m } from '#messages';
   import type { RoomModel } from '../model/room-model.svelte.ts';
   import Countdown from './Countdown.svelte';
 

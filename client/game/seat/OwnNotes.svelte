@@ -23,7 +23,7 @@
 </script>
 
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Fold from '../../ui/parts/Fold.svelte';
   import type { PlayerGame } from '../../ui/board/player-game.ts';
 

@@ -10,13 +10,13 @@
 
 <script lang="ts" generics="L extends Letter, View extends PlayerView<L>, Command extends Move">
   import { untrack, type Snippet } from 'svelte';
-  import type { Move } from '../../../shared/engine/game/commands.ts';
-  import type { Letter } from '../../../shared/engine/game/message-log.ts';
-  import type { Seat } from '../../../shared/engine/game/seats.ts';
-  import type { PlayerView } from '../../../shared/engine/game/view.ts';
+  import type { Move } from '#shared/engine/game/commands.ts';
+  import type { Letter } from '#shared/engine/game/message-log.ts';
+  import type { Seat } from '#shared/engine/game/seats.ts';
+  import type { PlayerView } from '#shared/engine/game/view.ts';
   import type { PinnedCard, Walker } from '../../ui/board/pieces.ts';
   import { seatNotices } from '../../platform/browser/notice-place.svelte.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Said from '../../ui/parts/Said.svelte';
   import { useCast } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { keepFocusNear } from '../../platform/browser/keep-focus.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import type { MoveSubmitter } from './submission.svelte.ts';
 
   let { submission }: { submission: Pick<MoveSubmitter, 'dismiss' | 'insist'> } = $props();

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { RoomView } from '../../../shared/wire/room-view.ts';
+  import type { RoomView } from '#shared/wire/room-view.ts';
   import { untrack } from 'svelte';
   import { soundSettingIn } from './sound.svelte.ts';
 

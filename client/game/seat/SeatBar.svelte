@@ -9,7 +9,7 @@
 
 <script lang="ts">
   import CoursePlace from '../../ui/parts/CoursePlace.svelte';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Badge from '../../ui/parts/Badge.svelte';
   import { provideCast, useCast } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';

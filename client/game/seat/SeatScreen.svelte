@@ -1,16 +1,16 @@
 <script lang="ts" generics="View extends PlayerView, Command extends Move">
   import { tick, untrack, type ComponentProps, type Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
-  import type { Move } from '../../../shared/engine/game/commands.ts';
-  import type { Seat } from '../../../shared/engine/game/seats.ts';
-  import type { PlayerView } from '../../../shared/engine/game/view.ts';
-  import type { ScreenReport } from '../../../shared/wire/class-view.ts';
+  import type { Move } from '#shared/engine/game/commands.ts';
+  import type { Seat } from '#shared/engine/game/seats.ts';
+  import type { PlayerView } from '#shared/engine/game/view.ts';
+  import type { ScreenReport } from '#shared/wire/class-view.ts';
   import FogBoard from '../../ui/board/FogBoard.svelte';
   import type { PinnedCard } from '../../ui/board/pieces.ts';
   import Weather from '../../ui/board/Weather.svelte';
   import { pressedKey } from '../../platform/browser/keyboard.ts';
   import { attachNoticeSlot } from '../../platform/browser/notice-place.svelte.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Badge from '../../ui/parts/Badge.svelte';
   import Icon from '../../ui/parts/Icon.svelte';
   import Absences from './Absences.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { scoreOf, TRICKS } from '../../../shared/engine/room/battle-set.ts';
-  import type { BattleSetView } from '../../../shared/wire/room-view.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { scoreOf, TRICKS } from '#shared/engine/room/battle-set.ts';
+  import type { BattleSetView } from '#shared/wire/room-view.ts';
+  import { m } from '#messages';
 
   interface Props {
     set: Pick<BattleSetView, 'battles'>;

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { RoomView } from '../../../shared/wire/room-view.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { RoomView } from '#shared/wire/room-view.ts';
+  import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
   import { soundSettingIn } from './sound.svelte.ts';
 

@@ -1,10 +1,10 @@
 import type { Snippet } from 'svelte';
-import type { Move } from '../../../shared/engine/game/commands.ts';
-import type { Seat } from '../../../shared/engine/game/seats.ts';
-import type { RuleId, Severity } from '../../../shared/engine/game/verdict.ts';
-import type { PlayerView } from '../../../shared/engine/game/view.ts';
-import type { LessonForPlayers } from '../../../shared/learning/lessons/for-players.ts';
-import type { ScreenReport } from '../../../shared/wire/class-view.ts';
+import type { Move } from '#shared/engine/game/commands.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import type { RuleId, Severity } from '#shared/engine/game/verdict.ts';
+import type { PlayerView } from '#shared/engine/game/view.ts';
+import type { LessonForPlayers } from '#shared/learning/lessons/for-players.ts';
+import type { ScreenReport } from '#shared/wire/class-view.ts';
 import type { ReplayedDesk, PlayerGame, SendCommand } from '../../ui/board/player-game.ts';
 import type { WrongMove } from '../../ui/words/wrong-move.ts';
 import type { RoomModel } from '../model/room-model.svelte.ts';

@@ -1,7 +1,7 @@
 /** Decides which letter lies open on a desk. Letters that call for an answer come to it one at a time, oldest first. */
 import { SvelteSet } from 'svelte/reactivity';
-import type { Letter } from '../../../shared/engine/game/message-log.ts';
-import type { PlayerView, Received } from '../../../shared/engine/game/view.ts';
+import type { Letter } from '#shared/engine/game/message-log.ts';
+import type { PlayerView, Received } from '#shared/engine/game/view.ts';
 import type { ReplayedDesk } from '../../ui/board/player-game.ts';
 import type { MoveDrafts } from './drafts.svelte.ts';
 

@@ -1,5 +1,5 @@
 /** Short chimes and vibrations. They are synthesised, so nothing is fetched, and they stay silent where audio is blocked. */
-import type { RoomView } from '../../../shared/wire/room-view.ts';
+import type { RoomView } from '#shared/wire/room-view.ts';
 import { recall, remember } from '../../platform/browser/storage.ts';
 import { isOnlyPlayer } from '../model/room-view.ts';
 

@@ -3,11 +3,11 @@
  * wrong. Coached warns and lets the player continue. Exam gives no hints.
  */
 import { tick } from 'svelte';
-import type { Move } from '../../../shared/engine/game/commands.ts';
-import { isBlocked, isWarnedOf, type HelpLevel } from '../../../shared/engine/game/header.ts';
-import { isMistake, type RuleId, type Warning } from '../../../shared/engine/game/verdict.ts';
-import type { PlayerView } from '../../../shared/engine/game/view.ts';
-import type { Refused } from '../../../shared/wire/refusal.ts';
+import type { Move } from '#shared/engine/game/commands.ts';
+import { isBlocked, isWarnedOf, type HelpLevel } from '#shared/engine/game/header.ts';
+import { isMistake, type RuleId, type Warning } from '#shared/engine/game/verdict.ts';
+import type { PlayerView } from '#shared/engine/game/view.ts';
+import type { Refused } from '#shared/wire/refusal.ts';
 import type { StoppedMove } from '../../ui/board/player-game.ts';
 import { hintWords } from '../../ui/words/by-id.ts';
 import type { DeskProps, MoveWarning } from './desk-props.ts';

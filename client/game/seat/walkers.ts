@@ -1,6 +1,6 @@
 /** The messengers that cross a seat's valley. They follow from the player's own letters, and so show nothing of any letter's fate. */
-import type { PlayerView } from '../../../shared/engine/game/view.ts';
-import type { Seat } from '../../../shared/engine/game/seats.ts';
+import type { PlayerView } from '#shared/engine/game/view.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
 import type { Walker } from '../../ui/board/pieces.ts';
 
 /** Only this many recent letters are considered, because earlier messengers have long since arrived. */

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { courseAddress, type Item } from '../../../shared/learning/course/course.ts';
+  import { courseAddress, type Item } from '#shared/learning/course/course.ts';
   import { withBase } from '../../platform/browser/base.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import CoursePlace from '../../ui/parts/CoursePlace.svelte';
 
   /** The header's link to the course, with this page's position in it. `item` is null outside the course. */

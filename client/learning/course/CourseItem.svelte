@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { itemAddress, isFinale, STORY, type Item } from '../../../shared/learning/course/course.ts';
-  import { protocolOfLesson, roleInLesson } from '../../../shared/learning/course/lesson-outlines.ts';
-  import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
+  import { itemAddress, isFinale, STORY, type Item } from '#shared/learning/course/course.ts';
+  import { protocolOfLesson, roleInLesson } from '#shared/learning/course/lesson-outlines.ts';
+  import { protocolIn } from '#shared/engine/game/protocol-id.ts';
   import { withBase } from '../../platform/browser/base.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { progress } from '../progress/progress.svelte.ts';
   import Said from '../../ui/parts/Said.svelte';
   import { earnedStarsOf } from '../progress/stored-progress.ts';

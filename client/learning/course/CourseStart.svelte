@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { itemAddress, FIRST_TRACK, trackProgressOf, type Track } from '../../../shared/learning/course/course.ts';
+  import { itemAddress, FIRST_TRACK, trackProgressOf, type Track } from '#shared/learning/course/course.ts';
   import { withBase } from '../../platform/browser/base.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { progress } from '../progress/progress.svelte.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { itemTitle, trackTitle } from '../../ui/words/course.ts';

@@ -1,26 +1,26 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import { itemAddress, courseAddress, findItem } from '../../../shared/learning/course/course.ts';
-  import { nextInCourse } from '../../../shared/learning/course/paths.ts';
-  import type { Verdict } from '../../../shared/engine/game/verdict.ts';
-  import { findBuiltInLesson } from '../../../shared/learning/lessons/built-in.ts';
-  import { isAsExpected } from '../../../shared/learning/lessons/expectation.ts';
-  import type { LessonForPlayers } from '../../../shared/learning/lessons/for-players.ts';
+  import { itemAddress, courseAddress, findItem } from '#shared/learning/course/course.ts';
+  import { nextInCourse } from '#shared/learning/course/paths.ts';
+  import type { Verdict } from '#shared/engine/game/verdict.ts';
+  import { findBuiltInLesson } from '#shared/learning/lessons/built-in.ts';
+  import { isAsExpected } from '#shared/learning/lessons/expectation.ts';
+  import type { LessonForPlayers } from '#shared/learning/lessons/for-players.ts';
   import {
     goalsReached,
     ownMistakes,
     type OwnContribution,
     type GoalResult,
     type LessonRole,
-  } from '../../../shared/learning/lessons/goals.ts';
-  import type { GameTimes } from '../../../shared/learning/lessons/part.ts';
-  import type { RoomView } from '../../../shared/wire/room-view.ts';
+  } from '#shared/learning/lessons/goals.ts';
+  import type { GameTimes } from '#shared/learning/lessons/part.ts';
+  import type { RoomView } from '#shared/wire/room-view.ts';
   import { withBase } from '../../platform/browser/base.ts';
   import NextInCourse from '../lessons/NextInCourse.svelte';
   import { pageProtocol } from '../../protocol.ts';
   import { replayPartOf } from '../../replay/viewer/replay-part.ts';
   import { isComparedLesson, rememberRaidRecord } from './one-raid.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
   import type { RoomModel } from '../../game/model/room-model.svelte.ts';
   import ReplayButton from '../../game/room/ReplayButton.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { onStorageChange, recall, remember } from '../../platform/browser/storage.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { progress } from '../progress/progress.svelte.ts';
   import PracticeSet from '../practice/PracticeSet.svelte';
   import { parseExamAttempt, newExamAttempt, type ExamAttempt, type DrawExam } from './exam.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { itemAddress, findItem } from '../../../shared/learning/course/course.ts';
+  import { itemAddress, findItem } from '#shared/learning/course/course.ts';
   import { withBase } from '../../platform/browser/base.ts';
   import { focusScreenHeading } from '../../platform/browser/keep-focus.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import NextInCourse from '../lessons/NextInCourse.svelte';
   import { offeredProtocols } from '../../protocol.ts';
   import QuestionCard from '../questions/QuestionCard.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import type { Point } from '../../ui/board/hill.ts';
   import { OPENING_CLIENTS, REPLICAS, replicaValue, type Message } from './opening-messages.ts';
 

@@ -1,17 +1,17 @@
 <script lang="ts">
-  import { RAID_LESSONS } from '../../../shared/learning/course/course.ts';
-  import { protocolOfLesson } from '../../../shared/learning/course/lesson-outlines.ts';
-  import { writeRecord } from '../../../shared/engine/game/record.ts';
-  import { findBuiltInLesson } from '../../../shared/learning/lessons/built-in.ts';
-  import { playByBots } from '../../../shared/learning/lessons/by-bots.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { RAID_LESSONS } from '#shared/learning/course/course.ts';
+  import { protocolOfLesson } from '#shared/learning/course/lesson-outlines.ts';
+  import { writeRecord } from '#shared/engine/game/record.ts';
+  import { findBuiltInLesson } from '#shared/learning/lessons/built-in.ts';
+  import { playByBots } from '#shared/learning/lessons/by-bots.ts';
+  import { m } from '#messages';
   import { progress } from '../progress/progress.svelte.ts';
   import Later from '../../ui/parts/Later.svelte';
   import { playableProtocols } from '../../protocol.ts';
   import SideBySide from '../../replay/viewer/SideBySide.svelte';
   import NextInCourse from '../lessons/NextInCourse.svelte';
   import { recallRaidRecord } from './one-raid.ts';
-  import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
+  import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 
   /** Ends the lesson "One raid, two protocols" with what makes the difference, and both replays. */
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { quorumOf } from '../../../shared/engine/game/seats.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { quorumOf } from '#shared/engine/game/seats.ts';
+  import { m } from '#messages';
   import { progress } from '../progress/progress.svelte.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import PuzzleBoard from '../puzzles/PuzzleBoard.svelte';

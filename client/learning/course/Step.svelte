@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { focusScreenHeading } from '../../platform/browser/keep-focus.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
 
   interface Props {
     /** Counts from 0. */

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { trackProgressOf, TRACKS, type Track } from '../../../shared/learning/course/course.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { trackProgressOf, TRACKS, type Track } from '#shared/learning/course/course.ts';
+  import { m } from '#messages';
   import { progress } from '../progress/progress.svelte.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { trackTitle } from '../../ui/words/course.ts';

@@ -1,6 +1,6 @@
 /** The course's exam: what a protocol supplies to it, and an attempt as the browser stores it. */
-import type { Item } from '../../../shared/learning/course/course.ts';
-import { NEWEST_GENERATOR, type Question } from '../../../shared/learning/questions/question.ts';
+import type { Item } from '#shared/learning/course/course.ts';
+import { NEWEST_GENERATOR, type Question } from '#shared/learning/questions/question.ts';
 
 export interface ExamEntry {
   readonly question: Question;

@@ -1,5 +1,5 @@
 import { onDestroy } from 'svelte';
-import type { Item } from '../../../shared/learning/course/course.ts';
+import type { Item } from '#shared/learning/course/course.ts';
 import { tabStorage } from '../../platform/browser/storage.ts';
 
 interface Place<State> {

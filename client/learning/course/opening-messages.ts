@@ -1,6 +1,6 @@
 /** The messages in the course's opening: from a client to a replica, or from an officer to a general. */
-import { acceptorOf, armyOf, isAcceptor, proposerOf, quorumOf } from '../../../shared/engine/game/seats.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import { acceptorOf, armyOf, isAcceptor, proposerOf, quorumOf } from '#shared/engine/game/seats.ts';
+import { m } from '#messages';
 import type { BoardCamp, BoardScene, RoadSpot } from '../puzzles/scene.ts';
 
 export const REPLICAS: readonly number[] = [1, 2, 3];

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Concept } from '../../../shared/learning/questions/concepts.ts';
-  import { newQuestion } from '../../../shared/learning/questions/question.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Concept } from '#shared/learning/questions/concepts.ts';
+  import { newQuestion } from '#shared/learning/questions/question.ts';
+  import { m } from '#messages';
   import { offeredProtocols, pageProtocol } from '../../protocol.ts';
   import QuestionCard from '../questions/QuestionCard.svelte';
   import { conceptWords } from '../../ui/words/by-id.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { LessonForPlayers } from '../../../shared/learning/lessons/for-players.ts';
-  import type { RoomView } from '../../../shared/wire/room-view.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { LessonForPlayers } from '#shared/learning/lessons/for-players.ts';
+  import type { RoomView } from '#shared/wire/room-view.ts';
+  import { m } from '#messages';
   import Dialog from '../../ui/parts/Dialog.svelte';
   import Icon from '../../ui/parts/Icon.svelte';
   import { lessonChapterTitle } from '../../ui/words/course.ts';

@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
-  import type { LessonForPlayers } from '../../../shared/learning/lessons/for-players.ts';
-  import type { LessonRole } from '../../../shared/learning/lessons/goals.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+  import type { LessonForPlayers } from '#shared/learning/lessons/for-players.ts';
+  import type { LessonRole } from '#shared/learning/lessons/goals.ts';
+  import { m } from '#messages';
   import { terms } from '../../platform/i18n/terms.svelte.ts';
   import { offeredProtocols } from '../../protocol.ts';
   import Said from '../../ui/parts/Said.svelte';

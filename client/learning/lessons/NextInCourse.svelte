@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { itemAddress, type Item } from '../../../shared/learning/course/course.ts';
-  import { nextInCourse } from '../../../shared/learning/course/paths.ts';
+  import { itemAddress, type Item } from '#shared/learning/course/course.ts';
+  import { nextInCourse } from '#shared/learning/course/paths.ts';
   import { withBase } from '../../platform/browser/base.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { isFromExam } from './from-exam.ts';
   import { progress } from '../progress/progress.svelte.ts';
   import Icon from '../../ui/parts/Icon.svelte';

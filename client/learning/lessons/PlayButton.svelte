@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Seat } from '../../../shared/engine/game/seats.ts';
-  import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
+  import type { Seat } from '#shared/engine/game/seats.ts';
+  import type { RoomSettings } from '#shared/engine/room/settings.ts';
   import { goToRoom, preloadRoomPage } from '../../platform/browser/navigation.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { startSoloWorker } from '../../platform/net/solo-worker-socket.ts';
   import { recallName } from '../../platform/net/credentials.ts';
   import { playWithBots } from '../../platform/net/join-requests.ts';

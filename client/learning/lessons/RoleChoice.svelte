@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { LessonRole } from '../../../shared/learning/lessons/goals.ts';
-  import { protocolIn, type Named } from '../../../shared/engine/game/protocol-id.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { LessonRole } from '#shared/learning/lessons/goals.ts';
+  import { protocolIn, type Named } from '#shared/engine/game/protocol-id.ts';
+  import { m } from '#messages';
   import Term from '../../ui/parts/Term.svelte';
   import { offeredProtocols } from '../../protocol.ts';
   import { roleWords } from '../../ui/words/lessons.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { RuleId } from '../../../shared/engine/game/verdict.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { RuleId } from '#shared/engine/game/verdict.ts';
+  import { m } from '#messages';
   import { ruleWords } from '../../ui/words/by-id.ts';
 
   /** Lists the referee's rules. Each rule's id is a link anchor. */

@@ -1,11 +1,11 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { cuedQuestion } from '../../../shared/learning/lessons/scene-questions.ts';
-  import { isAboutOwnGame } from '../../../shared/learning/questions/concepts.ts';
-  import type { Question } from '../../../shared/learning/questions/question.ts';
-  import type { Refused } from '../../../shared/wire/refusal.ts';
+  import { cuedQuestion } from '#shared/learning/lessons/scene-questions.ts';
+  import { isAboutOwnGame } from '#shared/learning/questions/concepts.ts';
+  import type { Question } from '#shared/learning/questions/question.ts';
+  import type { Refused } from '#shared/wire/refusal.ts';
   import { showNewScreen } from '../../platform/browser/keep-focus.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import type { RoomModel } from '../../game/model/room-model.svelte.ts';
   import AnswersInView from '../questions/AnswersInView.svelte';
   import QuestionCard from '../questions/QuestionCard.svelte';

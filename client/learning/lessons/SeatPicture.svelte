@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { Setting } from '../../../shared/engine/game/header.ts';
-  import { isAcceptor } from '../../../shared/engine/game/seats.ts';
-  import type { LessonRole } from '../../../shared/learning/lessons/goals.ts';
+  import type { Setting } from '#shared/engine/game/header.ts';
+  import { isAcceptor } from '#shared/engine/game/seats.ts';
+  import type { LessonRole } from '#shared/learning/lessons/goals.ts';
   import Board from '../../ui/board/Board.svelte';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { provideCast, useCast } from '../../ui/parts/cast.ts';
 
   let { setting, role }: { setting: Setting; role: LessonRole | null } = $props();

@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
-  import type { LessonRole } from '../../../shared/learning/lessons/goals.ts';
-  import type { Lesson } from '../../../shared/learning/lessons/lesson.ts';
-  import { lessonRoomSettings } from '../../../shared/learning/lessons/settings-of.ts';
+  import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+  import type { LessonRole } from '#shared/learning/lessons/goals.ts';
+  import type { Lesson } from '#shared/learning/lessons/lesson.ts';
+  import { lessonRoomSettings } from '#shared/learning/lessons/settings-of.ts';
   import { loadWithRetry } from '../../platform/browser/late-page.svelte.ts';
   import { playableProtocols } from '../../protocol.ts';
   import PlayButton from './PlayButton.svelte';

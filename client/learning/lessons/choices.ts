@@ -1,10 +1,10 @@
 /** Stores whether the player's decisions and answers in a lesson were right at the first attempt. */
-import type { Move } from '../../../shared/engine/game/commands.ts';
-import type { PlayerView } from '../../../shared/engine/game/view.ts';
-import { decisionAt } from '../../../shared/learning/lessons/decisions.ts';
-import type { KeyDecision } from '../../../shared/learning/lessons/lesson.ts';
-import type { Lessons } from '../../../shared/learning/lessons/part.ts';
-import type { Concept } from '../../../shared/learning/questions/concepts.ts';
+import type { Move } from '#shared/engine/game/commands.ts';
+import type { PlayerView } from '#shared/engine/game/view.ts';
+import { decisionAt } from '#shared/learning/lessons/decisions.ts';
+import type { KeyDecision } from '#shared/learning/lessons/lesson.ts';
+import type { Lessons } from '#shared/learning/lessons/part.ts';
+import type { Concept } from '#shared/learning/questions/concepts.ts';
 import { GameNotes, type ResultNote } from './game-notes.ts';
 
 interface SceneAnswer extends ResultNote {

@@ -1,4 +1,4 @@
-import type { RuleId } from '../../../shared/engine/game/verdict.ts';
+import type { RuleId } from '#shared/engine/game/verdict.ts';
 import type { Playable } from '../../protocol.ts';
 import type { StoredProgress } from '../progress/stored-progress.ts';
 

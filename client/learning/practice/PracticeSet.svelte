@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Question } from '../../../shared/learning/questions/question.ts';
+  import type { Question } from '#shared/learning/questions/question.ts';
   import { focusScreenHeading } from '../../platform/browser/keep-focus.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { offeredProtocols } from '../../protocol.ts';
   import { questionWords } from '../questions/words.ts';
   import AnswersInView from '../questions/AnswersInView.svelte';

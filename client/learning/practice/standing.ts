@@ -1,6 +1,6 @@
 /** How well a learner knows each concept, and which concepts to practise next. */
-import type { Outline } from '../../../shared/engine/game/outline.ts';
-import { conceptsOf, type Concept } from '../../../shared/learning/questions/concepts.ts';
+import type { Outline } from '#shared/engine/game/outline.ts';
+import { conceptsOf, type Concept } from '#shared/learning/questions/concepts.ts';
 import type { StoredProgress } from '../progress/stored-progress.ts';
 
 export const PRACTICE_SET_SIZE = 5;

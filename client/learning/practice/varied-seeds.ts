@@ -1,11 +1,11 @@
-import { sidesOf, type Concept } from '../../../shared/learning/questions/concepts.ts';
+import { sidesOf, type Concept } from '#shared/learning/questions/concepts.ts';
 import {
   generateQuestion,
   NEWEST_GENERATOR,
   versionedSeed,
   type Question,
   type QuestionSources,
-} from '../../../shared/learning/questions/question.ts';
+} from '#shared/learning/questions/question.ts';
 
 /** How many questions are drawn for each place in a set. */
 const CANDIDATES = 12;

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { wrongKindFault } from '../../../shared/files/file-kind.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { wrongKindFault } from '#shared/files/file-kind.ts';
+  import { m } from '#messages';
   import { readText } from '../../platform/browser/read-file.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import SureButton from '../../ui/parts/SureButton.svelte';

@@ -12,10 +12,10 @@ import {
   trackWith,
   type Item,
   type Track,
-} from '../../../shared/learning/course/course.ts';
-import { nextTrack } from '../../../shared/learning/course/paths.ts';
-import type { RuleId } from '../../../shared/engine/game/verdict.ts';
-import type { Concept } from '../../../shared/learning/questions/concepts.ts';
+} from '#shared/learning/course/course.ts';
+import { nextTrack } from '#shared/learning/course/paths.ts';
+import type { RuleId } from '#shared/engine/game/verdict.ts';
+import type { Concept } from '#shared/learning/questions/concepts.ts';
 import { saveText } from '../../platform/browser/save-file.ts';
 import { askToPersist, forget, onStorageChange, recall, remember } from '../../platform/browser/storage.ts';
 import { failedSaves } from '../../platform/browser/unsaved.svelte.ts';

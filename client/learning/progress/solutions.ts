@@ -1,5 +1,5 @@
 /** The solutions that a learner has found in the course, kept so that they can be handed in as homework. */
-import { COURSE_ITEMS } from '../../../shared/learning/course/course.ts';
+import { COURSE_ITEMS } from '#shared/learning/course/course.ts';
 import { forget, recall, remember } from '../../platform/browser/storage.ts';
 
 const keyOf = (id: string): string => `solution:${id}`;

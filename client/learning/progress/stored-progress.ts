@@ -1,7 +1,7 @@
 /** The format of a learner's progress, in storage and in files. It is anonymous, and parsing keeps only valid data. */
-import { dueIdOf, FOLLOW_UPS, FORMER_IDS, COURSE_ITEMS } from '../../../shared/learning/course/course.ts';
-import type { RuleId } from '../../../shared/engine/game/verdict.ts';
-import type { Concept } from '../../../shared/learning/questions/concepts.ts';
+import { dueIdOf, FOLLOW_UPS, FORMER_IDS, COURSE_ITEMS } from '#shared/learning/course/course.ts';
+import type { RuleId } from '#shared/engine/game/verdict.ts';
+import type { Concept } from '#shared/learning/questions/concepts.ts';
 
 export const PROGRESS_FORMAT = 'three-armies.progress/1';
 

@@ -1,7 +1,7 @@
 <script lang="ts" generics="T extends Types">
   import { untrack, type Snippet } from 'svelte';
-  import type { Types } from '../../../shared/learning/puzzles/part.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Types } from '#shared/learning/puzzles/part.ts';
+  import { m } from '#messages';
   import type { EarnedStars } from '../progress/stored-progress.ts';
   import { playableProtocols } from '../../protocol.ts';
   import InstructorHint from '../../ui/parts/InstructorHint.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Seat } from '../../../shared/engine/game/seats.ts';
+  import type { Seat } from '#shared/engine/game/seats.ts';
   import Card from '../../ui/board/Card.svelte';
   import Badge from '../../ui/parts/Badge.svelte';
   import type { BoardLetter } from './scene.ts';

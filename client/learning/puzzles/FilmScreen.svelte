@@ -1,8 +1,8 @@
 <script lang="ts" generics="T extends Types">
   import { untrack, type Snippet } from 'svelte';
   import { prefersReducedMotion } from 'svelte/motion';
-  import type { Types } from '../../../shared/learning/puzzles/part.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Types } from '#shared/learning/puzzles/part.ts';
+  import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
   import { playableProtocols } from '../../protocol.ts';
   import { puzzleEndingOf } from './ending.ts';

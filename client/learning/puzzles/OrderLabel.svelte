@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { isProposer } from '../../../shared/engine/game/seats.ts';
+  import { isProposer } from '#shared/engine/game/seats.ts';
   import type { ArmyAtDawn } from '../../ui/board/battle.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
 
   /** The label for an army's order at dawn. It is placed at the gate of the seat that gave the order, or was told to give it. */
   let { order, isTold = false }: { order: ArmyAtDawn; isTold?: boolean | undefined } = $props();

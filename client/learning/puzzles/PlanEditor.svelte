@@ -2,7 +2,7 @@
   import { tick, type Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { pressedKey } from '../../platform/browser/keyboard.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
   import type { PlanLine, PlanSection } from '../../ui/parts/plan-sections.ts';
   import PlanCard from '../../ui/parts/PlanCard.svelte';

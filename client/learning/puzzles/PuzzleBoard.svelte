@@ -2,12 +2,12 @@
   import { tick, untrack } from 'svelte';
   import { prefersReducedMotion, Tween } from 'svelte/motion';
   import { MediaQuery } from 'svelte/reactivity';
-  import type { Seat } from '../../../shared/engine/game/seats.ts';
+  import type { Seat } from '#shared/engine/game/seats.ts';
   import Board from '../../ui/board/Board.svelte';
   import Charge from '../../ui/board/Charge.svelte';
   import { chargeGroundOf, roadPath } from '../../ui/board/layout.ts';
   import Stamp from '../../ui/board/Stamp.svelte';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { useCast } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import CampLines from './CampLines.svelte';

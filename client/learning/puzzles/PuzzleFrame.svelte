@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { courseAddress, findItem } from '../../../shared/learning/course/course.ts';
+  import { courseAddress, findItem } from '#shared/learning/course/course.ts';
   import CoursePlace from '../../ui/parts/CoursePlace.svelte';
   import { withBase } from '../../platform/browser/base.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
   import Page from '../../ui/parts/Page.svelte';
 

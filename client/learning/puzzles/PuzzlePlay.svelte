@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { protocolOfPuzzle, type PuzzleId } from '../../../shared/learning/puzzles/puzzles.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { protocolOfPuzzle, type PuzzleId } from '#shared/learning/puzzles/puzzles.ts';
+  import { m } from '#messages';
   import { progress } from '../progress/progress.svelte.ts';
   import { provideCast } from '../../ui/parts/cast.ts';
   import { offeredProtocols } from '../../protocol.ts';

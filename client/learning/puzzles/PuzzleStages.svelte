@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { protocolOfPuzzle } from '../../../shared/learning/puzzles/puzzles.ts';
-  import { conceptOfPuzzle } from '../../../shared/learning/questions/concepts.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { protocolOfPuzzle } from '#shared/learning/puzzles/puzzles.ts';
+  import { conceptOfPuzzle } from '#shared/learning/questions/concepts.ts';
+  import { m } from '#messages';
   import NextInCourse from '../lessons/NextInCourse.svelte';
   import { progress } from '../progress/progress.svelte.ts';
   import { offeredProtocols } from '../../protocol.ts';

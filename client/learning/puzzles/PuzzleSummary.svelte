@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { PlanFlaw } from '../../../shared/learning/puzzles/part.ts';
+  import type { PlanFlaw } from '#shared/learning/puzzles/part.ts';
   import { withBase } from '../../platform/browser/base.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { isFromExam } from '../lessons/from-exam.ts';
   import NextInCourse from '../lessons/NextInCourse.svelte';
   import Icon from '../../ui/parts/Icon.svelte';

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { Dice } from '../../../shared/engine/game/dice.ts';
-  import type { PlanFlaw } from '../../../shared/learning/puzzles/part.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { Dice } from '#shared/engine/game/dice.ts';
+  import type { PlanFlaw } from '#shared/learning/puzzles/part.ts';
+  import { m } from '#messages';
   import PlanEditor from './PlanEditor.svelte';
   import type { PuzzleRun } from './puzzle-run.svelte.ts';
   import Screen from './Screen.svelte';
-  import { conceptOfPuzzle } from '../../../shared/learning/questions/concepts.ts';
+  import { conceptOfPuzzle } from '#shared/learning/questions/concepts.ts';
   import { offeredProtocols } from '../../protocol.ts';
   import { progress } from '../progress/progress.svelte.ts';
 

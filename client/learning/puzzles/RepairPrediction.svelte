@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import type { PuzzleRun } from './puzzle-run.svelte.ts';
   import Screen from './Screen.svelte';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import AttackScreen from './AttackScreen.svelte';
   import { PuzzleAttack } from './attempt.svelte.ts';
   import FilmScreen from './FilmScreen.svelte';

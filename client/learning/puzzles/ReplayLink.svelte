@@ -1,10 +1,10 @@
 <script lang="ts" generics="T extends Types">
-  import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
-  import { writeRecord, type SessionRecord } from '../../../shared/engine/game/record.ts';
-  import { judgeText } from '../../../shared/engine/judge/judge.ts';
-  import type { Types } from '../../../shared/learning/puzzles/part.ts';
+  import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+  import { writeRecord, type SessionRecord } from '#shared/engine/game/record.ts';
+  import { judgeText } from '#shared/engine/judge/judge.ts';
+  import type { Types } from '#shared/learning/puzzles/part.ts';
   import { goToReplay } from '../../platform/browser/navigation.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { library } from '../../replay/library/library.ts';
   import { storeRecord } from '../../replay/library/store-session.ts';
   import { playableProtocols } from '../../protocol.ts';

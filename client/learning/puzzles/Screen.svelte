@@ -2,7 +2,7 @@
   import { onMount, tick, type ComponentProps, type Snippet } from 'svelte';
   import { prefersReducedMotion } from 'svelte/motion';
   import { MediaQuery } from 'svelte/reactivity';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { useCast } from '../../ui/parts/cast.ts';
   import PlanCard from '../../ui/parts/PlanCard.svelte';
   import { listed } from '../../ui/words/text.ts';

@@ -1,7 +1,7 @@
 <script lang="ts" generics="T extends Types">
-  import type { Types } from '../../../shared/learning/puzzles/part.ts';
-  import { MOST_POSITIONS } from '../../../shared/learning/puzzles/search.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Types } from '#shared/learning/puzzles/part.ts';
+  import { MOST_POSITIONS } from '#shared/learning/puzzles/search.ts';
+  import { m } from '#messages';
   import Note from './Note.svelte';
   import type { PuzzleSearch } from './search.svelte.ts';
 

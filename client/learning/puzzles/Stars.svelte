@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { PUZZLE_STARS, type EarnedStars } from '../progress/stored-progress.ts';
   import Star from '../../ui/parts/Star.svelte';
 

@@ -1,5 +1,5 @@
 /** A student's attack on a plan: the moves so far, and the positions that they lead through. */
-import { startIn, type Types } from '../../../shared/learning/puzzles/part.ts';
+import { startIn, type Types } from '#shared/learning/puzzles/part.ts';
 import type { EarnedStars } from '../progress/stored-progress.ts';
 import type { PuzzleKit } from './kit.ts';
 

@@ -1,6 +1,6 @@
 /** Plays the ending of a puzzle's game: dawn comes, and the armies charge, one wave for each hour. */
 import { prefersReducedMotion } from 'svelte/motion';
-import { armyOf, proposerOf } from '../../../shared/engine/game/seats.ts';
+import { armyOf, proposerOf } from '#shared/engine/game/seats.ts';
 import { attackWaves, takesCamp, type DawnBattle } from '../../ui/board/battle.ts';
 import type { PuzzleEnding, BoardScene } from './scene.ts';
 

@@ -1,6 +1,6 @@
 /** Works out how a puzzle's game ends. It uses the replay's judge and wording, so that the two can't disagree. */
-import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
-import type { Types } from '../../../shared/learning/puzzles/part.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+import type { Types } from '#shared/learning/puzzles/part.ts';
 import type { Playable } from '../../protocol.ts';
 import { replayPartOf } from '../../replay/viewer/replay-part.ts';
 import { namedCast } from '../../ui/words/named-cast.ts';

@@ -1,5 +1,5 @@
-import type { Types } from '../../../shared/learning/puzzles/part.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import type { Types } from '#shared/learning/puzzles/part.ts';
+import { m } from '#messages';
 import type { PuzzleKit } from './kit.ts';
 
 export function puzzleFaultWords<T extends Types>(kit: PuzzleKit<T>, id: string): readonly string[] {

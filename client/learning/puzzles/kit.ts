@@ -1,6 +1,6 @@
 import type { Component, Snippet } from 'svelte';
-import type { SessionRecord } from '../../../shared/engine/game/record.ts';
-import type { Model, Types } from '../../../shared/learning/puzzles/part.ts';
+import type { SessionRecord } from '#shared/engine/game/record.ts';
+import type { Model, Types } from '#shared/learning/puzzles/part.ts';
 import type { PlanSection } from '../../ui/parts/plan-sections.ts';
 import type { ChosenNews, OwnScene, BoardScene } from './scene.ts';
 

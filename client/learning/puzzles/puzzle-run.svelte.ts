@@ -3,11 +3,11 @@
  * browser remembers it, so a reload or a visit to the replay loses nothing.
  */
 import type { Component, Snippet } from 'svelte';
-import type { Puzzle, Rematch } from '../../../shared/learning/puzzles/part.ts';
-import type { PuzzleId } from '../../../shared/learning/puzzles/puzzles.ts';
-import { runSearch, searchForWin } from '../../../shared/learning/puzzles/search.ts';
+import type { Puzzle, Rematch } from '#shared/learning/puzzles/part.ts';
+import type { PuzzleId } from '#shared/learning/puzzles/puzzles.ts';
+import { runSearch, searchForWin } from '#shared/learning/puzzles/search.ts';
 import { recall, remember } from '../../platform/browser/storage.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import { m } from '#messages';
 import { progress } from '../progress/progress.svelte.ts';
 import { keepSolution } from '../progress/solutions.ts';
 import { changedPlanLines } from '../../ui/parts/plan-sections.ts';

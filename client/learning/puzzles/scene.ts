@@ -1,6 +1,6 @@
 /** A position with nothing hidden, as plain data for `PuzzleBoard`. Each protocol describes its own positions. */
 import type { Component } from 'svelte';
-import type { Seat } from '../../../shared/engine/game/seats.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
 import type { DawnBattle } from '../../ui/board/battle.ts';
 import type { IconName } from '../../ui/parts/drawings.ts';
 import type { LetterFace } from '../../ui/words/protocol-words.ts';

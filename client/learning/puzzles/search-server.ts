@@ -1,7 +1,7 @@
 /** Runs the puzzles' search in a worker, so that the page stays usable. */
 import { createBirpc } from 'birpc';
-import { startIn, type Model, type Types } from '../../../shared/learning/puzzles/part.ts';
-import { analyse, type PuzzleAnalysis, type SearchProgress } from '../../../shared/learning/puzzles/search.ts';
+import { startIn, type Model, type Types } from '#shared/learning/puzzles/part.ts';
+import { analyse, type PuzzleAnalysis, type SearchProgress } from '#shared/learning/puzzles/search.ts';
 import { rpcChannelTo } from '../../platform/browser/worker-channel.ts';
 
 export interface SearchListener {

@@ -1,6 +1,6 @@
 import type { BirpcReturn } from 'birpc';
-import type { Types } from '../../../shared/learning/puzzles/part.ts';
-import type { PuzzleAnalysis, SearchProgress } from '../../../shared/learning/puzzles/search.ts';
+import type { Types } from '#shared/learning/puzzles/part.ts';
+import type { PuzzleAnalysis, SearchProgress } from '#shared/learning/puzzles/search.ts';
 import { startWorkerRpc } from '../../platform/browser/worker-calls.ts';
 import type { PuzzleKit } from './kit.ts';
 import type { SearchListener, SearchWorker } from './search-server.ts';

@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { isOwn, type PosedClassQuestion } from '../../../shared/class/model/questions.ts';
+  import { isOwn, type PosedClassQuestion } from '#shared/class/model/questions.ts';
   import Notebook from '../../ui/board/Notebook.svelte';
   import Stamp from '../../ui/board/Stamp.svelte';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
   import { offeredProtocols } from '../../protocol.ts';
   import { optionLabel, optionSpeech, optionFaces } from './words.ts';

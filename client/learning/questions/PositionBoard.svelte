@@ -2,7 +2,7 @@
   import Card from '../../ui/board/Card.svelte';
   import Notebook from '../../ui/board/Notebook.svelte';
   import Slip from '../../ui/board/Slip.svelte';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Badge from '../../ui/parts/Badge.svelte';
   import { useCast } from '../../ui/parts/cast.ts';
   import { capitalised, listed, sentences } from '../../ui/words/text.ts';

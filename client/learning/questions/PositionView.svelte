@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { isOwn, type PosedClassQuestion } from '../../../shared/class/model/questions.ts';
-  import { protocolOfTopic } from '../../../shared/learning/questions/concepts.ts';
+  import { isOwn, type PosedClassQuestion } from '#shared/class/model/questions.ts';
+  import { protocolOfTopic } from '#shared/learning/questions/concepts.ts';
   import { provideCast } from '../../ui/parts/cast.ts';
   import Later from '../../ui/parts/Later.svelte';
   import WithAnyProtocol from '../../ui/parts/WithAnyProtocol.svelte';

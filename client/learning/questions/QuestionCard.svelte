@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { rightOptions, type ClassQuestion, type PosedClassQuestion } from '../../../shared/class/model/questions.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { rightOptions, type ClassQuestion, type PosedClassQuestion } from '#shared/class/model/questions.ts';
+  import { m } from '#messages';
   import { offeredProtocols } from '../../protocol.ts';
   import { beliefWords, explanationWords, optionSpeech, optionFaces } from './words.ts';
   import OptionStamps from './OptionStamps.svelte';

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
-  import { keyOwnQuestion, QUESTION_LIMITS, type OwnQuestion } from '../../../shared/class/model/questions.ts';
-  import { protocolIn, type Named } from '../../../shared/engine/game/protocol-id.ts';
-  import { conceptsOf } from '../../../shared/learning/questions/concepts.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { keyOwnQuestion, QUESTION_LIMITS, type OwnQuestion } from '#shared/class/model/questions.ts';
+  import { protocolIn, type Named } from '#shared/engine/game/protocol-id.ts';
+  import { conceptsOf } from '#shared/learning/questions/concepts.ts';
+  import { m } from '#messages';
   import { showFormulaErrors } from '../../ui/parts/Formula.svelte';
   import Icon from '../../ui/parts/Icon.svelte';
   import LimitedField from '../../ui/parts/LimitedField.svelte';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import type { OwnQuestion } from '../../../shared/class/model/questions.ts';
-  import type { Named } from '../../../shared/engine/game/protocol-id.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { OwnQuestion } from '#shared/class/model/questions.ts';
+  import type { Named } from '#shared/engine/game/protocol-id.ts';
+  import { m } from '#messages';
   import SureButton from '../../ui/parts/SureButton.svelte';
   import { BLANK_QUESTION } from './question-draft.ts';
   import QuestionForm from './QuestionForm.svelte';

@@ -1,11 +1,11 @@
 <script lang="ts">
   import { flushSync, type Snippet } from 'svelte';
-  import type { PictureFault } from '../../../shared/files/picture.ts';
-  import { refused } from '../../../shared/wire/refusal.ts';
+  import type { PictureFault } from '#shared/files/picture.ts';
+  import { refused } from '#shared/wire/refusal.ts';
   import { pressedKey } from '../../platform/browser/keyboard.ts';
   import type { PictureFormat } from '../../platform/browser/picture-formats.ts';
   import { scalePicture, type PictureChange } from '../../platform/browser/scale-picture.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { base64Of, getPictureUploader } from '../../platform/net/pictures.ts';
   import LimitedField from '../../ui/parts/LimitedField.svelte';
   import OwnPicture from '../../ui/parts/OwnPicture.svelte';

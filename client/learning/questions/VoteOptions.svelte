@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { DiscussionView } from '../../../shared/class/questions/discussion-views.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { DiscussionView } from '#shared/class/questions/discussion-views.ts';
+  import { m } from '#messages';
   import OptionStamps from './OptionStamps.svelte';
 
   interface Props {

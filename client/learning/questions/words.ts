@@ -4,18 +4,18 @@ import {
   type ClassQuestion,
   type PosedClassQuestion,
   type PosedOwnQuestion,
-} from '../../../shared/class/model/questions.ts';
-import type { Outline } from '../../../shared/engine/game/outline.ts';
+} from '#shared/class/model/questions.ts';
+import type { Outline } from '#shared/engine/game/outline.ts';
 import {
   conceptOfMisconception,
   protocolOfTopic,
   type Misconception,
   type Concept,
-} from '../../../shared/learning/questions/concepts.ts';
-import type { Question } from '../../../shared/learning/questions/question.ts';
+} from '#shared/learning/questions/concepts.ts';
+import type { Question } from '#shared/learning/questions/question.ts';
 import type { Lazy } from '../../platform/browser/lazy.svelte.ts';
 import { isolated } from '../../platform/i18n/direction.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import { m } from '#messages';
 import { sentences } from '../../ui/words/text.ts';
 import { optionLetter } from '../../ui/words/discussion.ts';
 import { firstLine } from '../../ui/words/first-line.ts';

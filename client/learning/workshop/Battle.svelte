@@ -1,10 +1,10 @@
 <script lang="ts" generics="T extends Types, D extends Design">
   import { untrack, type Snippet } from 'svelte';
   import { prefersReducedMotion } from 'svelte/motion';
-  import { Dice } from '../../../shared/engine/game/dice.ts';
-  import type { Types } from '../../../shared/learning/puzzles/part.ts';
-  import type { Design } from '../../../shared/learning/puzzles/workshop.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { Dice } from '#shared/engine/game/dice.ts';
+  import type { Types } from '#shared/learning/puzzles/part.ts';
+  import type { Design } from '#shared/learning/puzzles/workshop.ts';
+  import { m } from '#messages';
   import { PuzzleAttack } from '../puzzles/attempt.svelte.ts';
   import FilmScreen from '../puzzles/FilmScreen.svelte';
   import Note from '../puzzles/Note.svelte';

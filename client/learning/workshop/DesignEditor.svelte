@@ -1,7 +1,7 @@
 <script lang="ts" generics="T extends Types, D extends Design">
-  import { Dice } from '../../../shared/engine/game/dice.ts';
-  import type { Types } from '../../../shared/learning/puzzles/part.ts';
-  import type { DesignChoices, Design } from '../../../shared/learning/puzzles/workshop.ts';
+  import { Dice } from '#shared/engine/game/dice.ts';
+  import type { Types } from '#shared/learning/puzzles/part.ts';
+  import type { DesignChoices, Design } from '#shared/learning/puzzles/workshop.ts';
   import type { PlanLine } from '../../ui/parts/plan-sections.ts';
   import PlanEditor from '../puzzles/PlanEditor.svelte';
   import { gapOfLine, designPlanOf, type WorkshopKit } from './kit.ts';

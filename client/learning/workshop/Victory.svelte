@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { acceptorsOf } from '../../../shared/engine/game/seats.ts';
+  import { acceptorsOf } from '#shared/engine/game/seats.ts';
   import { focusScreenHeading } from '../../platform/browser/keep-focus.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Charge from '../../ui/board/Charge.svelte';
   import { chargeGroundOf } from '../../ui/board/layout.ts';
   import Board from '../../ui/board/Board.svelte';

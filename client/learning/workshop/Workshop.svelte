@@ -1,8 +1,8 @@
 <script lang="ts" generics="T extends Types, D extends Design">
   import { untrack, type Snippet } from 'svelte';
-  import type { Types } from '../../../shared/learning/puzzles/part.ts';
-  import { changedLines, writeDesign, type Design } from '../../../shared/learning/puzzles/workshop.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Types } from '#shared/learning/puzzles/part.ts';
+  import { changedLines, writeDesign, type Design } from '#shared/learning/puzzles/workshop.ts';
+  import { m } from '#messages';
   import SureButton from '../../ui/parts/SureButton.svelte';
   import NextInCourse from '../lessons/NextInCourse.svelte';
   import { progress } from '../progress/progress.svelte.ts';

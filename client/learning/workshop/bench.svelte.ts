@@ -1,6 +1,6 @@
 /** A student's work on one task. The browser remembers it, so a reload or a visit to the replay loses nothing. */
-import type { Types } from '../../../shared/learning/puzzles/part.ts';
-import { readDesign, writeDesign, type Design } from '../../../shared/learning/puzzles/workshop.ts';
+import type { Types } from '#shared/learning/puzzles/part.ts';
+import { readDesign, writeDesign, type Design } from '#shared/learning/puzzles/workshop.ts';
 import { recall, remember } from '../../platform/browser/storage.ts';
 import type { EarnedStars } from '../progress/stored-progress.ts';
 import {

@@ -1,6 +1,6 @@
 /** How a protocol shows its workshop, and what a task leaves to the student. */
-import type { Types } from '../../../shared/learning/puzzles/part.ts';
-import type { DesignChoices, WorkshopDemands, Design, Workshop } from '../../../shared/learning/puzzles/workshop.ts';
+import type { Types } from '#shared/learning/puzzles/part.ts';
+import type { DesignChoices, WorkshopDemands, Design, Workshop } from '#shared/learning/puzzles/workshop.ts';
 import type { Gap, PlanSection } from '../../ui/parts/plan-sections.ts';
 import type { PuzzleKit } from '../puzzles/kit.ts';
 import type { DesignFault, SavedWork } from './stored-work.ts';

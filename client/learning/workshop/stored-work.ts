@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { hasChoice, type DesignChoices, type Design } from '../../../shared/learning/puzzles/workshop.ts';
+import { hasChoice, type DesignChoices, type Design } from '#shared/learning/puzzles/workshop.ts';
 
 /** The line that the red army exploited, and whether it made the armies disagree or stopped them. */
 const FAULT = v.object({ line: v.optional(v.string()), goal: v.picklist(['split', 'outage']) });

@@ -1,7 +1,7 @@
-import { RECORD_FORMAT } from '../../../shared/engine/game/header.ts';
-import { writeRecord } from '../../../shared/engine/game/record.ts';
-import { isSideLine, type SideLine } from '../../../shared/engine/replay/side-line.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import { RECORD_FORMAT } from '#shared/engine/game/header.ts';
+import { writeRecord } from '#shared/engine/game/record.ts';
+import { isSideLine, type SideLine } from '#shared/engine/replay/side-line.ts';
+import { m } from '#messages';
 import { areLinesTooLong, unpackFragment } from '../../replay/library/packing.ts';
 import { DAMAGED_LINK, unpackRecord, type LinkRefusal } from '../../replay/library/share/lasting-link.ts';
 import { hashWithLines, packedLinesIn } from '../../replay/viewer/address.ts';

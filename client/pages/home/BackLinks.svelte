@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { HAS_SERVER, withBase } from '../../platform/browser/base.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { isSoloCode } from '../../platform/net/solo-room-code.ts';
   import { ownClasses } from '../../platform/net/instructor-credentials.ts';
   import { lookUpCode } from '../../platform/net/join-requests.ts';

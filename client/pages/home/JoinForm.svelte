@@ -1,9 +1,9 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
-  import { plainText } from '../../../shared/engine/room/typed-text.ts';
-  import { findJoinCode, decodeLink } from '../../../shared/wire/altered-links.ts';
-  import type { ClassCard } from '../../../shared/wire/class-view.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { plainText } from '#shared/engine/room/typed-text.ts';
+  import { findJoinCode, decodeLink } from '#shared/wire/altered-links.ts';
+  import type { ClassCard } from '#shared/wire/class-view.ts';
+  import { m } from '#messages';
   import { rememberName } from '../../platform/net/credentials.ts';
   import { secretIn } from '../../platform/net/link-secrets.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';

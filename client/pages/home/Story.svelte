@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
 
   const SCENES = [
     { scene: 'together', words: m.home_story_together },

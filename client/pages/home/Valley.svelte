@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Camp from '../../ui/board/Camp.svelte';
   import Hill from '../../ui/board/Hill.svelte';
   import RedCamp from '../../ui/board/RedCamp.svelte';

@@ -1,5 +1,5 @@
 /** Interprets key presses under any keyboard layout and input method. Every key handler goes through here. */
-import { plainText } from '../../../shared/engine/room/typed-text.ts';
+import { plainText } from '#shared/engine/room/typed-text.ts';
 
 /** The key code of a press that an input method has handled. */
 const PROCESSED = 229;

@@ -1,8 +1,8 @@
 /** The current address, and navigation to others. pages/ decides which page an address shows. */
 import { tick, type Component } from 'svelte';
 import { createRouter, serializeSearch, type HooksContext, type RouterApi } from 'sv-router';
-import { repairAddress } from '../../../shared/wire/altered-links.ts';
-import type { PageAddress, SIGN_IN_PAGE } from '../../../shared/wire/page-addresses.ts';
+import { repairAddress } from '#shared/wire/altered-links.ts';
+import type { PageAddress, SIGN_IN_PAGE } from '#shared/wire/page-addresses.ts';
 import { BASE_PATH } from './base.ts';
 import { nextTask } from './frame-queue.ts';
 import { focusContent } from './keep-focus.ts';

@@ -1,4 +1,4 @@
-import type { PictureSize } from '../../../shared/files/picture.ts';
+import type { PictureSize } from '#shared/files/picture.ts';
 
 /** Red, green, blue and opacity, row by row, as in `ImageData`. */
 interface Pixels extends PictureSize {

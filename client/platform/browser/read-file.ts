@@ -1,5 +1,5 @@
-import { decodeJsonFile } from '../../../shared/files/file-kind.ts';
-import { sizeFault, type FileKind, type FileText } from '../../../shared/files/text-file.ts';
+import { decodeJsonFile } from '#shared/files/file-kind.ts';
+import { sizeFault, type FileKind, type FileText } from '#shared/files/text-file.ts';
 
 /** The text of a chosen JSON file, or pasted text under the same size limit. Rejects if the browser can't read the file. */
 export async function readText(content: Blob | string, kind: FileKind): Promise<FileText> {

@@ -1,6 +1,6 @@
 /** Turns a pasted or dropped file into a picture that a class accepts. Drawing it anew also drops a photo's location. */
-import { inspectPicture, PICTURE_LIMITS, type PictureFault, type PictureSize } from '../../../shared/files/picture.ts';
-import { sizeFault } from '../../../shared/files/text-file.ts';
+import { inspectPicture, PICTURE_LIMITS, type PictureFault, type PictureSize } from '#shared/files/picture.ts';
+import { sizeFault } from '#shared/files/text-file.ts';
 import { pictureFormatOf, isAnimated, type PictureFormat } from './picture-formats.ts';
 import { backdropFor, BACKDROPS, shrink, type PixelTile } from './picture-pixels.ts';
 import { nextTask } from './frame-queue.ts';

@@ -1,5 +1,5 @@
 /** A function per message: `m.hill({ army: 2 })` formats `Hill {army}`. generated/messages.js exports it with types. */
-import { formatMessage, type Params } from '../../../shared/messages/format.ts';
+import { formatMessage, type Params } from '#shared/messages/format.ts';
 import { catalogues } from './catalogues.ts';
 import { isolated } from './direction.ts';
 import { language } from './language.svelte.ts';

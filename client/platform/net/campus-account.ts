@@ -1,5 +1,5 @@
 /** What campus sign-in stores in this browser. For a student, that is only their personal link and the sign-out URL. */
-import type { AccountClass } from '../../../shared/wire/wire.ts';
+import type { AccountClass } from '#shared/wire/wire.ts';
 import { HAS_SIGN_IN } from '../browser/base.ts';
 import { forget, recall, remember, tabStorage } from '../browser/storage.ts';
 import type { Credential } from './credentials.ts';

@@ -1,7 +1,7 @@
 /** The page's connection to the server, and its status. Every request resolves, with a response or with `offline`. */
 import { untrack } from 'svelte';
-import type { RequestName, Requests } from '../../../shared/wire/schemas.ts';
-import { PING_MS } from '../../../shared/wire/wire.ts';
+import type { RequestName, Requests } from '#shared/wire/schemas.ts';
+import { PING_MS } from '#shared/wire/wire.ts';
 import { onWakeFromSleep } from '../browser/waking.ts';
 import type { ServerFrames, ClientSocket } from './socket-interface.ts';
 import { OFFLINE, type Reply } from './response.ts';

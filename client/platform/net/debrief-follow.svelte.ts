@@ -3,7 +3,7 @@
  * presenter's page sends the cursor at most a few times a second. It always sends the last move, and sends it again
  * after re-entering.
  */
-import { RETRY_CODES, type Refused } from '../../../shared/wire/refusal.ts';
+import { RETRY_CODES, type Refused } from '#shared/wire/refusal.ts';
 import {
   DEBRIEF_START,
   type FollowerCounts,
@@ -12,7 +12,7 @@ import {
   type DebriefFrame,
   type DebriefPosition,
   type FollowerState,
-} from '../../../shared/wire/debrief.ts';
+} from '#shared/wire/debrief.ts';
 import type { Requester } from './connection.svelte.ts';
 import type { Reply } from './response.ts';
 import { sleepMs } from '../browser/reachable.ts';

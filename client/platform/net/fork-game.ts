@@ -1,6 +1,6 @@
 /** Continues a game from a chosen moment, in this browser or on the server. A record is large, so it is sent by HTTP. */
-import type { Seat } from '../../../shared/engine/game/seats.ts';
-import type { Refused } from '../../../shared/wire/refusal.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import type { Refused } from '#shared/wire/refusal.ts';
 import { forkSoloGame } from './solo-worker-socket.ts';
 import { newToken } from './new-token.ts';
 import { rememberName, rememberPlace, type Credential } from './credentials.ts';

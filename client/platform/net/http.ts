@@ -1,5 +1,5 @@
 /** Sends HTTP requests, for payloads that are too large for a socket or need no socket. */
-import { refused, type Refused } from '../../../shared/wire/refusal.ts';
+import { refused, type Refused } from '#shared/wire/refusal.ts';
 import { BASE_PATH } from '../browser/base.ts';
 import { OFFLINE, type Offline } from './response.ts';
 

@@ -1,9 +1,9 @@
 /** Requests that are sent before entering a room or a class. */
-import type { SelfIdentification } from '../../../shared/class/students/identify.ts';
-import type { Seat } from '../../../shared/engine/game/seats.ts';
-import type { RoomCommand } from '../../../shared/engine/room/commands.ts';
-import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
-import { nameTakenRefusal } from '../../../shared/wire/refusal.ts';
+import type { SelfIdentification } from '#shared/class/students/identify.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import type { RoomCommand } from '#shared/engine/room/commands.ts';
+import type { RoomSettings } from '#shared/engine/room/settings.ts';
+import { nameTakenRefusal } from '#shared/wire/refusal.ts';
 import { classCredentials, credentialsNamed } from './student-credentials.ts';
 import { Connection } from './connection.svelte.ts';
 import { soloSocket } from './solo-worker-socket.ts';
@@ -21,7 +21,7 @@ import {
   type CredentialStore,
   type NamedCredential,
 } from './credentials.ts';
-import { isNamesake, nameKey, sameName, withoutNumber } from '../../../shared/engine/room/names.ts';
+import { isNamesake, nameKey, sameName, withoutNumber } from '#shared/engine/room/names.ts';
 import type { Offline, Reply } from './response.ts';
 import type { Failure } from './retry-when-busy.ts';
 import { wantSeat } from './wanted-seat.ts';

@@ -1,6 +1,6 @@
 /** Holds the secret of a personal or an instructor's link, from reading the URL until the user decides to use it. */
 import { COPY } from '../browser/game-copy.ts';
-import { decodeLink } from '../../../shared/wire/altered-links.ts';
+import { decodeLink } from '#shared/wire/altered-links.ts';
 import { keysUnder, tabStorage } from '../browser/storage.ts';
 import type { Failure } from './retry-when-busy.ts';
 

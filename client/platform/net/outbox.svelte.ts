@@ -2,7 +2,7 @@
  * Commands that the server has not acknowledged yet, in order. Each keeps its original id, in memory and in the
  * browser's storage. So a command is retried until it is answered, but takes effect at most once.
  */
-import { RETRY_CODES, type Refused } from '../../../shared/wire/refusal.ts';
+import { RETRY_CODES, type Refused } from '#shared/wire/refusal.ts';
 import { showBusyUntil } from '../browser/waiting-button.ts';
 import { newId } from './new-id.ts';
 import type { Offline } from './response.ts';

@@ -1,7 +1,7 @@
 /** The socket of a dashboard or a projector. It asks the server for patches, and hands on whole views. */
-import { LastViews } from '../../../shared/wire/view-patches.ts';
-import type { Requests } from '../../../shared/wire/schemas.ts';
-import type { Answer, ResponseCallback } from '../../../shared/wire/wire.ts';
+import { LastViews } from '#shared/wire/view-patches.ts';
+import type { Requests } from '#shared/wire/schemas.ts';
+import type { Answer, ResponseCallback } from '#shared/wire/wire.ts';
 import { balancerKeyOf } from './balancer-key.ts';
 import { connectSocket, type ClientSocket, type SocketEvents } from './socket-interface.ts';
 

@@ -1,6 +1,6 @@
 /** Sends pictures to the class whose dashboard is open, and fetches them for a file. Both are in base64. */
 import { getContext, setContext } from 'svelte';
-import { picturesIn } from '../../../shared/files/picture.ts';
+import { picturesIn } from '#shared/files/picture.ts';
 import { BASE_PATH } from '../browser/base.ts';
 import { post } from './http.ts';
 import type { Credential } from './credentials.ts';

@@ -2,9 +2,9 @@
  * Keeps a page entered in a room or a class. It enters on every new connection, retries after temporary failures, and holds
  * back other requests until the server knows who sends them.
  */
-import type { Refused } from '../../../shared/wire/refusal.ts';
-import type { RequestName, Requests } from '../../../shared/wire/schemas.ts';
-import type { Answer } from '../../../shared/wire/wire.ts';
+import type { Refused } from '#shared/wire/refusal.ts';
+import type { RequestName, Requests } from '#shared/wire/schemas.ts';
+import type { Answer } from '#shared/wire/wire.ts';
 import { showBusyUntil } from '../browser/waiting-button.ts';
 import { RECONNECT_WAIT_MS, type Connection, type Requester } from './connection.svelte.ts';
 import { OFFLINE, type Reply } from './response.ts';

@@ -1,7 +1,7 @@
 /** Replay links. The link is in the URL fragment (after #), which browsers do not send to servers. */
-import { decodeLink } from '../../../shared/wire/altered-links.ts';
-import type { Refused } from '../../../shared/wire/refusal.ts';
-import type { ShareOptions, ShareAnswers, ShareRequests } from '../../../shared/wire/shares.ts';
+import { decodeLink } from '#shared/wire/altered-links.ts';
+import type { Refused } from '#shared/wire/refusal.ts';
+import type { ShareOptions, ShareAnswers, ShareRequests } from '#shared/wire/shares.ts';
 import { balancerKeyOf } from './balancer-key.ts';
 import { post } from './http.ts';
 import type { Offline } from './response.ts';

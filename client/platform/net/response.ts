@@ -1,7 +1,7 @@
-import type { RecordErrorCode } from '../../../shared/engine/game/record-error.ts';
-import type { WireRefusal } from '../../../shared/wire/refusal.ts';
-import type { RequestName } from '../../../shared/wire/schemas.ts';
-import type { Answer } from '../../../shared/wire/wire.ts';
+import type { RecordErrorCode } from '#shared/engine/game/record-error.ts';
+import type { WireRefusal } from '#shared/wire/refusal.ts';
+import type { RequestName } from '#shared/wire/schemas.ts';
+import type { Answer } from '#shared/wire/wire.ts';
 
 /** The client creates this result itself. The request may or may not have been carried out. */
 export interface Offline {

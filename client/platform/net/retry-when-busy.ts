@@ -1,4 +1,4 @@
-import type { Refused } from '../../../shared/wire/refusal.ts';
+import type { Refused } from '#shared/wire/refusal.ts';
 import type { Offline } from './response.ts';
 
 export type Failure = Refused | Offline;

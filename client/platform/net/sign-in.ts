@@ -1,6 +1,6 @@
 /** Campus sign-in: redirects to the identity provider, and completes the sign-in when this tab returns. */
 import { forgetClassNote } from './class-notes.ts';
-import { refused } from '../../../shared/wire/refusal.ts';
+import { refused } from '#shared/wire/refusal.ts';
 import { askToPersist, forget, tabStorage } from '../browser/storage.ts';
 import {
   requireFreshSignIn,

@@ -3,8 +3,8 @@ import type { Socket } from 'socket.io-client';
 import { BASE_PATH } from '../browser/base.ts';
 import { tabStorage } from '../browser/storage.ts';
 import { reloadIfUpgraded } from '../browser/update.svelte.ts';
-import type { RequestName, Requests } from '../../../shared/wire/schemas.ts';
-import { RECONNECTION, WIRE_VERSION, type ResponseCallback, type ServerToClient } from '../../../shared/wire/wire.ts';
+import type { RequestName, Requests } from '#shared/wire/schemas.ts';
+import { RECONNECTION, WIRE_VERSION, type ResponseCallback, type ServerToClient } from '#shared/wire/wire.ts';
 
 interface OwnEvents {
   readonly connect: () => void;

@@ -1,7 +1,7 @@
 /** A socket to the games that run in this browser. It has the same interface as a socket to the server. */
-import { sessionStream } from '../../../shared/host/base/stream-names.ts';
-import type { ForkOptions, OpenedFork } from '../../../shared/host/room/fork.ts';
-import type { Refused } from '../../../shared/wire/refusal.ts';
+import { sessionStream } from '#shared/host/base/stream-names.ts';
+import type { ForkOptions, OpenedFork } from '#shared/host/room/fork.ts';
+import type { Refused } from '#shared/wire/refusal.ts';
 import { loadWorker } from '../browser/assets.ts';
 import { saveFile, FILE_TYPES } from '../browser/save-file.ts';
 import { failedSaves } from '../browser/unsaved.svelte.ts';

@@ -1,5 +1,5 @@
 /** This browser's student credentials for classes. Each is a device to the server, and a personal link's secret is one too. */
-import { isNamesake } from '../../../shared/engine/room/names.ts';
+import { isNamesake } from '#shared/engine/room/names.ts';
 import { forget, keysUnder, recall, remember, tabStorage } from '../browser/storage.ts';
 import { balancerKeyOf } from './balancer-key.ts';
 import {

@@ -1,6 +1,6 @@
 /** The requests with which a student signs in, adds a device or begins homework. The home page needs none of them. */
-import { withoutNumber } from '../../../shared/engine/room/names.ts';
-import type { Requests } from '../../../shared/wire/schemas.ts';
+import { withoutNumber } from '#shared/engine/room/names.ts';
+import type { Requests } from '#shared/wire/schemas.ts';
 import { rememberBalancerKey } from './balancer-key.ts';
 import { rememberName, rememberPlace } from './credentials.ts';
 import { withJoinToken } from './join-requests.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { quorumOf } from '../../../shared/engine/game/seats.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { quorumOf } from '#shared/engine/game/seats.ts';
+  import { m } from '#messages';
 
   let { armies }: { armies: number } = $props();
 </script>

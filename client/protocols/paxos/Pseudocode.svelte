@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
-  import type { Plan } from '../../../shared/protocols/paxos/puzzles/plan.ts';
+  import type { Plan } from '#shared/protocols/paxos/puzzles/plan.ts';
   import PlanCard from '../../ui/parts/PlanCard.svelte';
   import { planSections } from './words/plan.ts';
 

@@ -1,12 +1,12 @@
 <script lang="ts">
-  import { armyOf, proposersOf } from '../../../shared/engine/game/seats.ts';
-  import { areDefaultWishes, SETTINGS } from '../../../shared/protocols/paxos/settings.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { armyOf, proposersOf } from '#shared/engine/game/seats.ts';
+  import { areDefaultWishes, SETTINGS } from '#shared/protocols/paxos/settings.ts';
+  import { m } from '#messages';
   import { parseTypedTime } from './words/typed-time.ts';
   import Emblem from '../../ui/parts/Emblem.svelte';
   import { seatLabel } from '../../ui/words/seats.ts';
   import type { EditableSettings } from '../../game/room/settings/settings-editor.svelte.ts';
-  import type { RoomSettings } from '../../../shared/protocols/paxos/room/settings.ts';
+  import type { RoomSettings } from '#shared/protocols/paxos/room/settings.ts';
 
   let { draft }: { draft: EditableSettings<RoomSettings> } = $props();
 

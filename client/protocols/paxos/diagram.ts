@@ -1,7 +1,7 @@
-import type { Letter } from '../../../shared/protocols/paxos/letters.ts';
-import { notation, type Mark, type SpaceTime } from '../../../shared/protocols/paxos/notation.ts';
+import type { Letter } from '#shared/protocols/paxos/letters.ts';
+import { notation, type Mark, type SpaceTime } from '#shared/protocols/paxos/notation.ts';
 import type { DiagramPart } from '../../ui/diagram/diagram-part.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import { m } from '#messages';
 import type { Cast } from '../../ui/words/protocol-words.ts';
 import { ballotLabel, kindWords, letterLabel, pairLabel } from './words/letters.ts';
 import words from './words/words.ts';

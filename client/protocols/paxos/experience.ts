@@ -1,7 +1,7 @@
 /** Remembers which ideas this browser's player has met in battles, so that the desk and dawn explain each only once. */
-import type { CoachingHistory } from '../../../shared/protocols/paxos/account/own-move.ts';
+import type { CoachingHistory } from '#shared/protocols/paxos/account/own-move.ts';
 import { recall, remember, tabStorage } from '../../platform/browser/storage.ts';
-import type { PlayerHeader } from '../../../shared/protocols/paxos/play/header.ts';
+import type { PlayerHeader } from '#shared/protocols/paxos/play/header.ts';
 
 const MET = 'battles/met';
 // These two keys hold data about the tab's latest game.

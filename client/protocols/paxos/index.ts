@@ -1,4 +1,4 @@
-import { paxos } from '../../../shared/protocols/paxos/index.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
 import { definePage } from '../../protocol.ts';
 import { puzzleFaultWords } from '../../learning/puzzles/fault-words.ts';
 import state from './boards/state.ts';

@@ -1,5 +1,5 @@
-import type { PlayerCommand } from '../../../shared/protocols/paxos/play/commands.ts';
-import type { PlayerView } from '../../../shared/protocols/paxos/play/view.ts';
+import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
 import type { MoveSubmitter } from '../../game/seat/submission.svelte.ts';
 import type * as Any from '../../ui/board/player-game.ts';
 

@@ -1,4 +1,4 @@
-import { protocol } from '../../../shared/protocols/paxos/protocol.ts';
+import { protocol } from '#shared/protocols/paxos/protocol.ts';
 import { defineViewer } from '../../protocol.ts';
 import diagram from './diagram.ts';
 import replay from './replay/replay.ts';

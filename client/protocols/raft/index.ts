@@ -1,4 +1,4 @@
-import { raft } from '../../../shared/protocols/raft/index.ts';
+import { raft } from '#shared/protocols/raft/index.ts';
 import { defineBasePageProtocol } from '../../protocol.ts';
 import { lecture } from './class/lecture.ts';
 import slide from './class/SlidePicture.svelte';

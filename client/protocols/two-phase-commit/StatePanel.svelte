@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { outcomeOf, type Referee } from '../../../shared/protocols/two-phase-commit/referee.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { outcomeOf, type Referee } from '#shared/protocols/two-phase-commit/referee.ts';
+  import { m } from '#messages';
   import type { TrueStateProps } from '../../game/room/protocol-parts.ts';
   import { commitOutcomeWords } from './words.ts';
 

@@ -1,7 +1,7 @@
-import { armyOf, isAcceptor, isProposer } from '../../../shared/engine/game/seats.ts';
-import type { PlayerHeader } from '../../../shared/protocols/two-phase-commit/header.ts';
-import { outline } from '../../../shared/protocols/two-phase-commit/outline.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import { armyOf, isAcceptor, isProposer } from '#shared/engine/game/seats.ts';
+import type { PlayerHeader } from '#shared/protocols/two-phase-commit/header.ts';
+import { outline } from '#shared/protocols/two-phase-commit/outline.ts';
+import { m } from '#messages';
 import { seatLabel, seatSign } from '../../ui/words/seats.ts';
 import { defineCast } from '../../ui/words/protocol-words.ts';
 

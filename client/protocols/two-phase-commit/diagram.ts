@@ -1,7 +1,7 @@
-import type { SpaceTime } from '../../../shared/engine/diagram/space-time.ts';
-import { notation, type Mark } from '../../../shared/protocols/two-phase-commit/notation.ts';
+import type { SpaceTime } from '#shared/engine/diagram/space-time.ts';
+import { notation, type Mark } from '#shared/protocols/two-phase-commit/notation.ts';
 import type { DiagramPart } from '../../ui/diagram/diagram-part.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import { m } from '#messages';
 import type { Cast } from '../../ui/words/protocol-words.ts';
 import { listed, sentences } from '../../ui/words/text.ts';
 import words from './words.ts';

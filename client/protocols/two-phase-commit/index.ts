@@ -1,4 +1,4 @@
-import { twoPhaseCommit } from '../../../shared/protocols/two-phase-commit/index.ts';
+import { twoPhaseCommit } from '#shared/protocols/two-phase-commit/index.ts';
 import { definePage } from '../../protocol.ts';
 import dashboard from './class/dashboard.ts';
 import { lecture } from './class/lecture.ts';

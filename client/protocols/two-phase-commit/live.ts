@@ -1,8 +1,8 @@
-import { isAcceptor } from '../../../shared/engine/game/seats.ts';
-import { countNewLetters } from '../../../shared/engine/game/view.ts';
-import type { PlayerView } from '../../../shared/protocols/two-phase-commit/view.ts';
-import { lessons } from '../../../shared/protocols/two-phase-commit/lessons/lessons.ts';
-import { protocol } from '../../../shared/protocols/two-phase-commit/protocol.ts';
+import { isAcceptor } from '#shared/engine/game/seats.ts';
+import { countNewLetters } from '#shared/engine/game/view.ts';
+import type { PlayerView } from '#shared/protocols/two-phase-commit/view.ts';
+import { lessons } from '#shared/protocols/two-phase-commit/lessons/lessons.ts';
+import { protocol } from '#shared/protocols/two-phase-commit/protocol.ts';
 import { defineLive } from '../../protocol.ts';
 import classWords from './class/class-words.ts';
 import desk from './desk/Desk.svelte';

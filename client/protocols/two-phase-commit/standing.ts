@@ -1,8 +1,8 @@
-import type { Seat } from '../../../shared/engine/game/seats.ts';
-import { STATE_OF } from '../../../shared/protocols/two-phase-commit/letters.ts';
-import type { Referee } from '../../../shared/protocols/two-phase-commit/referee.ts';
-import { isInDoubt } from '../../../shared/protocols/two-phase-commit/rules.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import { STATE_OF } from '#shared/protocols/two-phase-commit/letters.ts';
+import type { Referee } from '#shared/protocols/two-phase-commit/referee.ts';
+import { isInDoubt } from '#shared/protocols/two-phase-commit/rules.ts';
+import { m } from '#messages';
 import type { SeatCard } from '../../replay/viewer/replay-part.ts';
 import { stateWords } from './words.ts';
 

@@ -1,6 +1,6 @@
 /** Two-phase commit's short texts. Each call reads the current language, so callers redraw. */
-import type { LetterKind, Notebook, NotebookState } from '../../../shared/protocols/two-phase-commit/letters.ts';
-import type { Outcome } from '../../../shared/protocols/two-phase-commit/referee.ts';
+import type { LetterKind, Notebook, NotebookState } from '#shared/protocols/two-phase-commit/letters.ts';
+import type { Outcome } from '#shared/protocols/two-phase-commit/referee.ts';
 import { messageFor } from '../../ui/words/by-id.ts';
 import { defineWords } from '../../ui/words/protocol-words.ts';
 import { cast } from './cast.ts';

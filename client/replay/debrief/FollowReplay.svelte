@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
-  import type { DebriefCursor, PictureMode } from '../../../shared/wire/debrief.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { DebriefCursor, PictureMode } from '#shared/wire/debrief.ts';
+  import { m } from '#messages';
   import { lineIndexAt } from '../viewer/moves.ts';
   import ReplayScreen, { firstPicture } from '../viewer/ReplayScreen.svelte';
   import type { FullSession } from '../viewer/open-session.ts';

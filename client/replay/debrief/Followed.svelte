@@ -3,7 +3,7 @@
   import FollowReplay from './FollowReplay.svelte';
   import OpenDebrief from './OpenDebrief.svelte';
   import { untrack } from 'svelte';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import DebriefBar from './DebriefBar.svelte';
   import { withFortName } from '../viewer/forts.ts';
 

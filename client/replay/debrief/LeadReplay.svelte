@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import ReplayScreen, { firstPicture } from '../viewer/ReplayScreen.svelte';
   import type { FullSession } from '../viewer/open-session.ts';
   import { storedNames } from '../library/stored-names.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import FlawNote from '../judge/FlawNote.svelte';
   import { refusalWords } from '../../ui/words/refusals.ts';
   import { provideOccasion } from '../viewer/occasion.ts';

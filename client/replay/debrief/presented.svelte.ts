@@ -1,12 +1,12 @@
 /** A replay that a debrief's cursor moves: the presenter's, a follower's or the projector's. */
-import { isSideLine } from '../../../shared/engine/replay/side-line.ts';
-import { countUpTo } from '../../../shared/engine/replay/value-timeline.ts';
+import { isSideLine } from '#shared/engine/replay/side-line.ts';
+import { countUpTo } from '#shared/engine/replay/value-timeline.ts';
 import {
   LONGEST_PACKED_LINE,
   type DebriefCursor,
   type DebriefPosition,
   type PictureMode,
-} from '../../../shared/wire/debrief.ts';
+} from '#shared/wire/debrief.ts';
 import type { DebriefFollower } from '../../platform/net/debrief-follow.svelte.ts';
 import { viewerProtocol } from '../../protocol.ts';
 import { packFragment, unpackFragment } from '../library/packing.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { RecordError } from '../../../shared/engine/game/record-error.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { RecordError } from '#shared/engine/game/record-error.ts';
+  import { m } from '#messages';
   import { recordErrorWords } from '../../ui/words/by-id.ts';
 
   let { flaw }: { flaw: RecordError } = $props();

@@ -1,5 +1,5 @@
 /** A few of the repository's example records, which the build includes. */
-import { m } from '../../platform/i18n/generated/messages.js';
+import { m } from '#messages';
 
 const files = import.meta.glob<string>(
   ['../../../examples/*.jsonl', '../../../examples/two-phase-commit/{blocked-after-commit,break-t3}.jsonl'],

@@ -1,5 +1,5 @@
 import type { BirpcReturn } from 'birpc';
-import type { JudgeResult } from '../../../shared/engine/judge/judge.ts';
+import type { JudgeResult } from '#shared/engine/judge/judge.ts';
 import { untilReachable } from '../../platform/browser/reachable.ts';
 import { startWorkerRpc } from '../../platform/browser/worker-calls.ts';
 import type { JudgeWorker } from './judge.worker.ts';

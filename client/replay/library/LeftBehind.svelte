@@ -15,7 +15,7 @@
 </script>
 
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { formatCode } from '../../platform/net/credentials.ts';
   import Dialog from '../../ui/parts/Dialog.svelte';
   import TickBox from '../../ui/parts/TickBox.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { countStars, type Stars } from '../../../shared/engine/game/verdict.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { countStars, type Stars } from '#shared/engine/game/verdict.ts';
+  import { m } from '#messages';
 
   let { stars }: { stars: Stars } = $props();
 

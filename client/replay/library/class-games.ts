@@ -1,5 +1,5 @@
 /** The games of the classes that this browser teaches or attends. They are fetched each time, and never stored. */
-import type { ClassGame, ClassGames } from '../../../shared/wire/shares.ts';
+import type { ClassGame, ClassGames } from '#shared/wire/shares.ts';
 import { HAS_SERVER } from '../../platform/browser/base.ts';
 import { keysUnder } from '../../platform/browser/storage.ts';
 import { balancerKeyOf } from '../../platform/net/balancer-key.ts';

@@ -1,6 +1,6 @@
 /** Deletes games from this browser, with everything else that it has stored about them. */
-import { splitInstanceId } from '../../../shared/engine/judge/instances.ts';
-import { sessionStream } from '../../../shared/host/base/stream-names.ts';
+import { splitInstanceId } from '#shared/engine/judge/instances.ts';
+import { sessionStream } from '#shared/host/base/stream-names.ts';
 import { browserStorage, forget, keysUnder, recall, remember, tabStorage } from '../../platform/browser/storage.ts';
 import { isSoloCode } from '../../platform/net/solo-room-code.ts';
 import { browserStore } from '../../platform/net/solo/indexeddb-store.ts';

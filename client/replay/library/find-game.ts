@@ -1,4 +1,4 @@
-import { splitInstanceId } from '../../../shared/engine/judge/instances.ts';
+import { splitInstanceId } from '#shared/engine/judge/instances.ts';
 import { library } from './library.ts';
 import { nameFor } from './session-summary.ts';
 import type { StoredSession } from './stored-session.ts';

@@ -1,8 +1,8 @@
 /** Arranges sessions as the reader thinks of them: one entry for each game, grouped by occasion. */
-import { isMistakeIn, type Outline } from '../../../shared/engine/game/outline.ts';
-import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
-import type { PlayedGame } from '../../../shared/wire/class-view.ts';
-import type { ClassGames, GameSearchFacts } from '../../../shared/wire/shares.ts';
+import { isMistakeIn, type Outline } from '#shared/engine/game/outline.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+import type { PlayedGame } from '#shared/wire/class-view.ts';
+import type { ClassGames, GameSearchFacts } from '#shared/wire/shares.ts';
 import { isSoloCode } from '../../platform/net/solo-room-code.ts';
 import { sessionOf } from './session-summary.ts';
 import type { SessionSummary } from './stored-session.ts';

@@ -1,13 +1,13 @@
 /** Names stored games after their lesson. The built-in lessons are large, so they are loaded only when needed. */
-import type { Text } from '../../../shared/learning/lessons/lesson.ts';
-import type { LessonView } from '../../../shared/wire/room-view.ts';
+import type { Text } from '#shared/learning/lessons/lesson.ts';
+import type { LessonView } from '#shared/wire/room-view.ts';
 import type { Library } from './library.ts';
 import { sessionOf } from './session-summary.ts';
 import type { SessionSummary } from './stored-session.ts';
-import { protocolOfLesson } from '../../../shared/learning/course/lesson-outlines.ts';
-import type { Outline } from '../../../shared/engine/game/outline.ts';
-import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
-import type { Lessons } from '../../../shared/learning/lessons/part.ts';
+import { protocolOfLesson } from '#shared/learning/course/lesson-outlines.ts';
+import type { Outline } from '#shared/engine/game/outline.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+import type { Lessons } from '#shared/learning/lessons/part.ts';
 import type { Lazy } from '../../platform/browser/lazy.svelte.ts';
 
 type LessonSources = readonly { readonly outline: Outline; readonly live: Lazy<{ readonly lessons?: Lessons }> }[];

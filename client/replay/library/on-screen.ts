@@ -1,8 +1,8 @@
 /** The game that a replay is showing. Whatever downloads, shares or continues a game reads it from here. */
 import { getContext, setContext } from 'svelte';
-import type { SessionRecord } from '../../../shared/engine/game/record.ts';
-import type { Seat } from '../../../shared/engine/game/seats.ts';
-import type { SideLine } from '../../../shared/engine/replay/side-line.ts';
+import type { SessionRecord } from '#shared/engine/game/record.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import type { SideLine } from '#shared/engine/replay/side-line.ts';
 
 export interface ShownGame {
   readonly played: SessionRecord;

@@ -4,7 +4,7 @@
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { deflateSync, Inflate, strFromU8, strToU8 } from 'fflate';
-import type { SideLine } from '../../../shared/engine/replay/side-line.ts';
+import type { SideLine } from '#shared/engine/replay/side-line.ts';
 
 const VERSION = '1';
 const CHECKSUM_BYTES = 4;

@@ -1,10 +1,10 @@
 /** Lists, names and searches the games of Past games. None of it judges a game. */
-import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
-import { countStars } from '../../../shared/engine/game/verdict.ts';
-import { plainKey } from '../../../shared/engine/room/names.ts';
-import { plainText } from '../../../shared/engine/room/typed-text.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+import { countStars } from '#shared/engine/game/verdict.ts';
+import { plainKey } from '#shared/engine/room/names.ts';
+import { plainText } from '#shared/engine/room/typed-text.ts';
 import { language } from '../../platform/i18n/language.svelte.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import { m } from '#messages';
 import { isSoloCode } from '../../platform/net/solo-room-code.ts';
 import { formatCode } from '../../platform/net/credentials.ts';
 import type { Offered, Playable } from '../../protocol.ts';

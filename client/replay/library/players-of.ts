@@ -1,8 +1,8 @@
 /** Names those who played a room's last game. Someone who has left, or whose name was deleted, has no name. */
-import { personSeated } from '../../../shared/engine/game/events.ts';
-import type { Seat } from '../../../shared/engine/game/seats.ts';
-import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
-import type { RoomView } from '../../../shared/wire/room-view.ts';
+import { personSeated } from '#shared/engine/game/events.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import type { SessionIndex } from '#shared/engine/replay/session-index.ts';
+import type { RoomView } from '#shared/wire/room-view.ts';
 import { isSoloCode } from '../../platform/net/solo-room-code.ts';
 import type { Names } from '../../ui/words/named-cast.ts';
 

@@ -1,16 +1,16 @@
 /** Saves the games of one room in the library: the member's own logs, and the whole record of each game that they may see. */
-import type { Outline } from '../../../shared/engine/game/outline.ts';
-import { protocolIn, type Named } from '../../../shared/engine/game/protocol-id.ts';
-import type { Protocol } from '../../../shared/engine/game/protocol.ts';
-import { oneAtATime } from '../../../shared/host/base/one-at-a-time.ts';
-import { judge, readRecord } from '../../../shared/engine/judge/judge.ts';
-import type { Lessons } from '../../../shared/learning/lessons/part.ts';
-import { nightOf } from '../../../shared/engine/room/campaign.ts';
-import type { PlayerLog } from '../../../shared/engine/replay/perspective.ts';
-import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
-import { replayableEvents } from '../../../shared/engine/replay/tolerant-reader.ts';
-import type { NightView, RoomView } from '../../../shared/wire/room-view.ts';
-import type { VerdictFrame } from '../../../shared/wire/wire.ts';
+import type { Outline } from '#shared/engine/game/outline.ts';
+import { protocolIn, type Named } from '#shared/engine/game/protocol-id.ts';
+import type { Protocol } from '#shared/engine/game/protocol.ts';
+import { oneAtATime } from '#shared/host/base/one-at-a-time.ts';
+import { judge, readRecord } from '#shared/engine/judge/judge.ts';
+import type { Lessons } from '#shared/learning/lessons/part.ts';
+import { nightOf } from '#shared/engine/room/campaign.ts';
+import type { PlayerLog } from '#shared/engine/replay/perspective.ts';
+import type { SessionIndex } from '#shared/engine/replay/session-index.ts';
+import { replayableEvents } from '#shared/engine/replay/tolerant-reader.ts';
+import type { NightView, RoomView } from '#shared/wire/room-view.ts';
+import type { VerdictFrame } from '#shared/wire/wire.ts';
 import { isSoloCode } from '../../platform/net/solo-room-code.ts';
 import type { Reply } from '../../platform/net/response.ts';
 import { awaitGame, stopAwaiting } from './awaited-games.ts';

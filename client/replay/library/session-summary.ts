@@ -1,11 +1,11 @@
 /** Builds library entries: the summary that is listed for each session, and the id under which it is stored. */
-import type { JudgedExtent } from '../../../shared/engine/judge/judge.ts';
-import type { Verdict } from '../../../shared/engine/game/verdict.ts';
-import { hasMove, timesIn } from '../../../shared/engine/game/record.ts';
-import { armyOf } from '../../../shared/engine/game/seats.ts';
-import type { PlayerLog } from '../../../shared/engine/replay/perspective.ts';
-import { gameLabelIn } from '../../../shared/engine/room/battle-set.ts';
-import type { VerdictFrame } from '../../../shared/wire/wire.ts';
+import type { JudgedExtent } from '#shared/engine/judge/judge.ts';
+import type { Verdict } from '#shared/engine/game/verdict.ts';
+import { hasMove, timesIn } from '#shared/engine/game/record.ts';
+import { armyOf } from '#shared/engine/game/seats.ts';
+import type { PlayerLog } from '#shared/engine/replay/perspective.ts';
+import { gameLabelIn } from '#shared/engine/room/battle-set.ts';
+import type { VerdictFrame } from '#shared/wire/wire.ts';
 import type {
   RoomDetails,
   GamePreview,

@@ -1,6 +1,6 @@
 /** Stores judged sessions and returns their ids. Different sessions with the same name are all kept. */
-import type { PlayerLog } from '../../../shared/engine/replay/perspective.ts';
-import type { VerdictFrame } from '../../../shared/wire/wire.ts';
+import type { PlayerLog } from '#shared/engine/replay/perspective.ts';
+import type { VerdictFrame } from '#shared/wire/wire.ts';
 import {
   ownLogEntry,
   recordEntry,

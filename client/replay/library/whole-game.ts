@@ -1,5 +1,5 @@
 /** Finds the fullest version of a game that this browser may show: the whole record if possible, or else one seat's log. */
-import type { Seat } from '../../../shared/engine/game/seats.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
 import type { MissingReason } from './fetch-game.ts';
 import { gamesIn } from './games.ts';
 import { library } from './library.ts';

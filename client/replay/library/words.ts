@@ -1,7 +1,7 @@
-import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 import { examples } from '../judge/examples.ts';
 import { localized } from '../../ui/words/lesson-texts.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import { m } from '#messages';
 import { formatCode } from '../../platform/net/credentials.ts';
 import { isSoloCode } from '../../platform/net/solo-room-code.ts';
 import type { Offered } from '../../protocol.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { useGoToEvent, useEventNamer } from '../../ui/parts/event-target.ts';
   import EventLink from '../../ui/parts/EventLink.svelte';
   import Icon from '../../ui/parts/Icon.svelte';

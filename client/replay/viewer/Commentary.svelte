@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick, type Snippet } from 'svelte';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import type { GameAnalysis } from './analysis.svelte.ts';
   import Caption from './Caption.svelte';
   import type { ReplayPosition } from './position.svelte.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import type { IconName } from '../../ui/parts/drawings.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { repeatWhileHeld } from './hold.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
-  import { EMPTY_FILTER, ballotNumbersIn, type Filter } from '../../../shared/engine/diagram/filter.ts';
-  import { wholeViewport, type Viewport } from '../../../shared/engine/diagram/viewport.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { EMPTY_FILTER, ballotNumbersIn, type Filter } from '#shared/engine/diagram/filter.ts';
+  import { wholeViewport, type Viewport } from '#shared/engine/diagram/viewport.ts';
+  import { m } from '#messages';
   import DiagramExport from '../../ui/diagram/DiagramExport.svelte';
   import DiagramFilter from '../../ui/diagram/DiagramFilter.svelte';
   import OverviewDiagram from '../../ui/diagram/OverviewDiagram.svelte';

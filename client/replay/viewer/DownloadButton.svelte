@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { writeRecord } from '../../../shared/engine/game/record.ts';
+  import { writeRecord } from '#shared/engine/game/record.ts';
   import { saveFile } from '../../platform/browser/save-file.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
   import { fortBody } from './forts.ts';
   import type { Session } from './open-session.ts';

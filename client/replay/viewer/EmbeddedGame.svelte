@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { replayPlaceIn, searchWith } from './address.ts';
-  import type { PictureMode } from '../../../shared/wire/debrief.ts';
+  import type { PictureMode } from '#shared/wire/debrief.ts';
   import { GameAnalysis } from './analysis.svelte.ts';
   import LinePicker from './LinePicker.svelte';
   import type { ReplayedGame } from './game.svelte.ts';

@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
-  import type { Setting } from '../../../shared/engine/game/header.ts';
-  import type { Letter } from '../../../shared/engine/game/message-log.ts';
-  import type { Seat } from '../../../shared/engine/game/seats.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Setting } from '#shared/engine/game/header.ts';
+  import type { Letter } from '#shared/engine/game/message-log.ts';
+  import type { Seat } from '#shared/engine/game/seats.ts';
+  import { m } from '#messages';
   import { takesCamp, type DawnBattle, type ArmyAtDawn } from '../../ui/board/battle.ts';
   import Board from '../../ui/board/Board.svelte';
   import Charge from '../../ui/board/Charge.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
 
   /** `hasPresenter`: the viewer can return to a presenter. */
   let { hasPresenter }: { hasPresenter: boolean } = $props();

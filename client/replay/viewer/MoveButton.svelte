@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { letterSentBy } from '../../../shared/engine/game/events.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { letterSentBy } from '#shared/engine/game/events.ts';
+  import { m } from '#messages';
   import Badge from '../../ui/parts/Badge.svelte';
   import { useCast } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
-  import type { BlockedMove } from '../../../shared/class/marks/blocked-moves.ts';
+  import type { BlockedMove } from '#shared/class/marks/blocked-moves.ts';
   import { pressedKey } from '../../platform/browser/keyboard.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { useCast } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { ruleWords } from '../../ui/words/by-id.ts';

@@ -5,7 +5,7 @@
 
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
-  import type { PictureMode } from '../../../shared/wire/debrief.ts';
+  import type { PictureMode } from '#shared/wire/debrief.ts';
   import Later from '../../ui/parts/Later.svelte';
   import type { GameAnalysis } from './analysis.svelte.ts';
   import type { ReplayPosition } from './position.svelte.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { PICTURE_MODES, type PictureMode } from '../../../shared/wire/debrief.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { PICTURE_MODES, type PictureMode } from '#shared/wire/debrief.ts';
+  import { m } from '#messages';
 
   /** `roomy`: both pictures fit side by side. */
   let { shown = $bindable(), roomy }: { shown: PictureMode; roomy: boolean } = $props();

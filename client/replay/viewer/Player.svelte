@@ -7,7 +7,7 @@
   import Caption from './Caption.svelte';
   import { ReplayPosition } from './position.svelte.ts';
   import PositionBoard from './PositionBoard.svelte';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
 
   /** Shows one moment of a finished game on the board, with a caption and controls. It fills its container. */
   interface Props {

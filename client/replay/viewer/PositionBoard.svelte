@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Seat } from '../../../shared/engine/game/seats.ts';
-  import { endOfMove } from '../../../shared/engine/replay/steps.ts';
-  import { valueAt } from '../../../shared/engine/replay/value-timeline.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Seat } from '#shared/engine/game/seats.ts';
+  import { endOfMove } from '#shared/engine/replay/steps.ts';
+  import { valueAt } from '#shared/engine/replay/value-timeline.ts';
+  import { m } from '#messages';
   import { viewerProtocol } from '../../protocol.ts';
   import { useCast, provideCast } from '../../ui/parts/cast.ts';
   import Dialog from '../../ui/parts/Dialog.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Focus } from '../../../shared/engine/diagram/picture-labels.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Focus } from '#shared/engine/diagram/picture-labels.ts';
+  import { m } from '#messages';
   import OverviewDiagram from '../../ui/diagram/OverviewDiagram.svelte';
   import { provideCast, useCast } from '../../ui/parts/cast.ts';
   import type { ReplayedGame } from './game.svelte.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { SideLine } from '../../../shared/engine/replay/side-line.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { SideLine } from '#shared/engine/replay/side-line.ts';
+  import { m } from '#messages';
   import { useCast } from '../../ui/parts/cast.ts';
   import type { GameAnalysis } from './analysis.svelte.ts';
   import type { ReplayPosition } from './position.svelte.ts';

@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import { pressedKey } from '../../platform/browser/keyboard.ts';
   import { pseudocode } from '../../platform/browser/pseudocode.svelte.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { useCast } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import SureButton from '../../ui/parts/SureButton.svelte';

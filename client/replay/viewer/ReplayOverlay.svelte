@@ -2,7 +2,7 @@
   import { onMount } from 'svelte';
   import { rememberFocus } from '../../platform/browser/keep-focus.ts';
   import { closeOnBack } from '../../platform/browser/navigation.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { playableProtocols } from '../../protocol.ts';
   import WithViewer from '../../ui/parts/WithViewer.svelte';
   import EmbeddedGame from './EmbeddedGame.svelte';

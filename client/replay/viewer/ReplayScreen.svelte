@@ -1,6 +1,6 @@
 <script lang="ts" module>
   import { MediaQuery } from 'svelte/reactivity';
-  import { PICTURE_MODES, type PictureMode } from '../../../shared/wire/debrief.ts';
+  import { PICTURE_MODES, type PictureMode } from '#shared/wire/debrief.ts';
   import { recall, remember } from '../../platform/browser/storage.ts';
 
   const WIDE_QUERY = '(min-width: 62rem)';
@@ -16,7 +16,7 @@
   import { untrack, type Snippet } from 'svelte';
   import { measureTop } from '../../platform/browser/page-top.ts';
   import { pseudocode } from '../../platform/browser/pseudocode.svelte.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { useCast, provideCast } from '../../ui/parts/cast.ts';
   import { provideEventNamer, provideGoToEvent } from '../../ui/parts/event-target.ts';
   import Dialog from '../../ui/parts/Dialog.svelte';
@@ -32,7 +32,7 @@
   import KeyList from './KeyList.svelte';
   import { runShortcut, shortcutOf } from './keys.ts';
   import MoveList from './MoveList.svelte';
-  import type { BlockedMove } from '../../../shared/class/marks/blocked-moves.ts';
+  import type { BlockedMove } from '#shared/class/marks/blocked-moves.ts';
   import { syncOwnLines, sideLinesOf } from './own-lines.ts';
   import Picture, { SIDE_BY_SIDE_QUERY } from './Picture.svelte';
   import PicturePicker from './PicturePicker.svelte';

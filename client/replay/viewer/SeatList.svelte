@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Setting } from '../../../shared/engine/game/header.ts';
-  import type { Seat } from '../../../shared/engine/game/seats.ts';
+  import type { Setting } from '#shared/engine/game/header.ts';
+  import type { Seat } from '#shared/engine/game/seats.ts';
   import { sidesOf } from '../../ui/board/layout.ts';
   import Badge from '../../ui/parts/Badge.svelte';
   import { useCast } from '../../ui/parts/cast.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import type { SeatCard } from './replay-part.ts';
 
   /** A seat's state, shown under its name on a board without fog. At dawn, the army's `order` replaces the note. */

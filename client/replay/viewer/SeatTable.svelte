@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { CheckpointedFold } from '../../../shared/engine/replay/checkpointed-fold.ts';
-  import { countUpTo } from '../../../shared/engine/replay/value-timeline.ts';
-  import type { Perspective } from '../../../shared/engine/replay/perspective.ts';
+  import { CheckpointedFold } from '#shared/engine/replay/checkpointed-fold.ts';
+  import { countUpTo } from '#shared/engine/replay/value-timeline.ts';
+  import type { Perspective } from '#shared/engine/replay/perspective.ts';
   import { appendNotebook, type Occasion, type PlayerGame } from '../../ui/board/player-game.ts';
   import Later from '../../ui/parts/Later.svelte';
   import { liveProtocol } from '../../protocol.ts';

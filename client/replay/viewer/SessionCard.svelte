@@ -1,9 +1,9 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
+  import { protocolIn } from '#shared/engine/game/protocol-id.ts';
   import SureButton from '../../ui/parts/SureButton.svelte';
   import { withBase } from '../../platform/browser/base.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
   import { playableProtocols } from '../../protocol.ts';
   import { listed } from '../../ui/words/text.ts';

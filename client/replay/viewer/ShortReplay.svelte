@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { judge } from '../../../shared/engine/judge/judge.ts';
+  import { judge } from '#shared/engine/judge/judge.ts';
   import { goToReplay } from '../../platform/browser/navigation.ts';
   import RecordDiagram from '../../ui/diagram/RecordDiagram.svelte';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { library } from '../library/library.ts';
   import { storeRecord } from '../library/store-session.ts';
   import { provideCast } from '../../ui/parts/cast.ts';

@@ -8,7 +8,7 @@
 </script>
 
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import FlawNote from '../judge/FlawNote.svelte';
   import WithProtocol from '../../ui/parts/WithProtocol.svelte';
   import { playableProtocols } from '../../protocol.ts';

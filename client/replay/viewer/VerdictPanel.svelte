@@ -1,6 +1,6 @@
 <script lang="ts">
   import { saveText } from '../../platform/browser/save-file.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { useCast } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { sentences } from '../../ui/words/text.ts';

@@ -3,7 +3,7 @@
 </script>
 
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
 
   /** Below a laptop's width, a replay shows one view at a time. */

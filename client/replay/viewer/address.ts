@@ -1,6 +1,6 @@
 /** Stores a replay's position in the URL, so that a link returns to it: `?at=46&as=P1&line=2#~PACKED-LINES`. */
-import { plainText } from '../../../shared/engine/room/typed-text.ts';
-import { repairGameFragment } from '../../../shared/wire/altered-links.ts';
+import { plainText } from '#shared/engine/room/typed-text.ts';
+import { repairGameFragment } from '#shared/wire/altered-links.ts';
 import { COPY } from '../../platform/browser/game-copy.ts';
 import { sessionSeats, type Session } from './open-session.ts';
 import type { Viewpoint } from './track.ts';

@@ -1,11 +1,11 @@
 /** A game as played, its side lines, and which of them is on screen. The game as played never changes. */
 import type { Component } from 'svelte';
-import type { RecordEvent, SessionRecord } from '../../../shared/engine/game/record.ts';
-import type { Seat } from '../../../shared/engine/game/seats.ts';
-import { sharedBy, sideLineOf, type Action, type SideLine } from '../../../shared/engine/replay/side-line.ts';
-import { endOfMove } from '../../../shared/engine/replay/steps.ts';
+import type { RecordEvent, SessionRecord } from '#shared/engine/game/record.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import { sharedBy, sideLineOf, type Action, type SideLine } from '#shared/engine/replay/side-line.ts';
+import { endOfMove } from '#shared/engine/replay/steps.ts';
 import type { Lazy } from '../../platform/browser/lazy.svelte.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import { m } from '#messages';
 import type { NamedCast } from '../../ui/words/named-cast.ts';
 import type { ReplayedGame } from './game.svelte.ts';
 import type { RoadLetter } from './letters-on-roads.ts';

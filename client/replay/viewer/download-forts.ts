@@ -1,5 +1,5 @@
 import { strToU8, zipSync } from 'fflate';
-import { writeRecord } from '../../../shared/engine/game/record.ts';
+import { writeRecord } from '#shared/engine/game/record.ts';
 import { FILE_TYPES, saveFile } from '../../platform/browser/save-file.ts';
 import type { FullSession } from './open-session.ts';
 

@@ -1,6 +1,6 @@
 /** The forts of a finished night. Only the night is stored, and a fort's game is taken out of it when it is needed. */
-import { writeRecord } from '../../../shared/engine/game/record.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import { writeRecord } from '#shared/engine/game/record.ts';
+import { m } from '#messages';
 import type { StoredBody } from '../library/stored-session.ts';
 import { openSession, settingOf, type ReplayProtocols, type Session } from './open-session.ts';
 import { fortEventsIn } from './road-part.ts';

@@ -1,12 +1,12 @@
 /** A finished game, prepared for replay: its account, and its events and turning points from each viewpoint. */
-import type { PlayerHeader, Setting } from '../../../shared/engine/game/header.ts';
-import { writeRecord } from '../../../shared/engine/game/record.ts';
-import { isProposer } from '../../../shared/engine/game/seats.ts';
-import type { Verdict, Violation } from '../../../shared/engine/game/verdict.ts';
-import type { Account } from '../../../shared/engine/replay/account.ts';
-import { perspectiveOf, type Perspective } from '../../../shared/engine/replay/perspective.ts';
-import { recordOfLine, sideLineOf, type SideLine } from '../../../shared/engine/replay/side-line.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import type { PlayerHeader, Setting } from '#shared/engine/game/header.ts';
+import { writeRecord } from '#shared/engine/game/record.ts';
+import { isProposer } from '#shared/engine/game/seats.ts';
+import type { Verdict, Violation } from '#shared/engine/game/verdict.ts';
+import type { Account } from '#shared/engine/replay/account.ts';
+import { perspectiveOf, type Perspective } from '#shared/engine/replay/perspective.ts';
+import { recordOfLine, sideLineOf, type SideLine } from '#shared/engine/replay/side-line.ts';
+import { m } from '#messages';
 import { judgeInWorker } from '../judge/judge-in-worker.ts';
 import type { NamedCast } from '../../ui/words/named-cast.ts';
 import { sentences } from '../../ui/words/text.ts';

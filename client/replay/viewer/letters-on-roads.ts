@@ -1,8 +1,8 @@
-import { binarySearch } from '../../../shared/engine/diagram/binary-search.ts';
-import { isHeld, isWaitingItsTurn } from '../../../shared/engine/diagram/messenger-progress.ts';
-import type { Letter } from '../../../shared/engine/game/message-log.ts';
-import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
-import { valueAt } from '../../../shared/engine/replay/value-timeline.ts';
+import { binarySearch } from '#shared/engine/diagram/binary-search.ts';
+import { isHeld, isWaitingItsTurn } from '#shared/engine/diagram/messenger-progress.ts';
+import type { Letter } from '#shared/engine/game/message-log.ts';
+import type { SessionIndex } from '#shared/engine/replay/session-index.ts';
+import { valueAt } from '#shared/engine/replay/value-timeline.ts';
 
 export interface RoadLetter {
   readonly letter: Letter;

@@ -1,7 +1,7 @@
 /** Arranges a game's moves by round, in the order of time. A move's place depends only on the moves before it. */
-import { binarySearch } from '../../../shared/engine/diagram/binary-search.ts';
-import { letterSentBy, type GameEvent } from '../../../shared/engine/game/events.ts';
-import type { Letter } from '../../../shared/engine/game/message-log.ts';
+import { binarySearch } from '#shared/engine/diagram/binary-search.ts';
+import { letterSentBy, type GameEvent } from '#shared/engine/game/events.ts';
+import type { Letter } from '#shared/engine/game/message-log.ts';
 import type { MoveLine } from './moves.ts';
 import type { RoundId, RoundsPart } from './replay-part.ts';
 import type { ReplayTrack } from './track.ts';

@@ -1,11 +1,11 @@
 /** The lines of a replay's list of moves. Their words are made only when they are shown, because a game may be long. */
-import { binarySearch } from '../../../shared/engine/diagram/binary-search.ts';
-import { letterSentBy, seatChangedBy, type GameEvent } from '../../../shared/engine/game/events.ts';
-import { isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
-import type { Violation } from '../../../shared/engine/game/verdict.ts';
-import type { Mistake } from '../../../shared/engine/replay/account.ts';
-import { arriveTogether, isAct, isSameAct } from '../../../shared/engine/replay/steps.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import { binarySearch } from '#shared/engine/diagram/binary-search.ts';
+import { letterSentBy, seatChangedBy, type GameEvent } from '#shared/engine/game/events.ts';
+import { isAcceptor, type Seat } from '#shared/engine/game/seats.ts';
+import type { Violation } from '#shared/engine/game/verdict.ts';
+import type { Mistake } from '#shared/engine/replay/account.ts';
+import { arriveTogether, isAct, isSameAct } from '#shared/engine/replay/steps.ts';
+import { m } from '#messages';
 import type { NamedCast } from '../../ui/words/named-cast.ts';
 import { listed } from '../../ui/words/text.ts';
 import { settingOf, type Session } from './open-session.ts';

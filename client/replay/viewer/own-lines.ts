@@ -2,10 +2,10 @@
  * The side lines that this browser keeps for a game. Several tabs and addresses may show different lines of one game, so
  * a page never replaces what is saved. It applies its own change to it.
  */
-import { isSideLine, sharedBy, type SideLine } from '../../../shared/engine/replay/side-line.ts';
+import { isSideLine, sharedBy, type SideLine } from '#shared/engine/replay/side-line.ts';
 import { isFramed } from '../../platform/browser/base.ts';
 import { Lazy } from '../../platform/browser/lazy.svelte.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import { m } from '#messages';
 import { savedLines, saveLines } from '../library/saved-lines.ts';
 import type { GameAnalysis } from './analysis.svelte.ts';
 import type { ReplayedGame } from './game.svelte.ts';

@@ -2,9 +2,9 @@
  * A game from a puzzle, the workshop or the sandbox. Everyone in it follows a plan, so nobody makes a mistake, whatever
  * the referee finds by the protocol's full rules. Only the plan can be at fault.
  */
-import { findItem } from '../../../shared/learning/course/course.ts';
-import type { BaseHeader } from '../../../shared/engine/game/header.ts';
-import type { Outline } from '../../../shared/engine/game/outline.ts';
+import { findItem } from '#shared/learning/course/course.ts';
+import type { BaseHeader } from '#shared/engine/game/header.ts';
+import type { Outline } from '#shared/engine/game/outline.ts';
 import { replayPartOf, type ReplayPart, type ReplayProtocol } from './replay-part.ts';
 
 type Named = Pick<BaseHeader, 'id'>;

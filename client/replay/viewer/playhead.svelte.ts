@@ -1,7 +1,7 @@
 /** A replay's position: an event of the session, and a game time between that event and the next. */
 import { prefersReducedMotion } from 'svelte/motion';
-import { countUpTo } from '../../../shared/engine/replay/value-timeline.ts';
-import { adjacentStop } from '../../../shared/engine/replay/steps.ts';
+import { countUpTo } from '#shared/engine/replay/value-timeline.ts';
+import { adjacentStop } from '#shared/engine/replay/steps.ts';
 
 /** Playback speeds, as multiples of the original speed. */
 export const PLAYBACK_SPEEDS = [0.5, 1, 2, 4, 8, 16] as const;

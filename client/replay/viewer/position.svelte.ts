@@ -1,6 +1,6 @@
 /** The game's state at the playhead, from one viewpoint. The board, the caption, the list and the controls all read it. */
-import { countUpTo } from '../../../shared/engine/replay/value-timeline.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import { countUpTo } from '#shared/engine/replay/value-timeline.ts';
+import { m } from '#messages';
 import type { NamedCast } from '../../ui/words/named-cast.ts';
 import type { ReplayedGame } from './game.svelte.ts';
 import { lineIndexAt, seqOfLine } from './moves.ts';

@@ -1,7 +1,7 @@
-import { letterSentBy, seatChangedBy, type GameEvent } from '../../../shared/engine/game/events.ts';
-import type { Letter } from '../../../shared/engine/game/message-log.ts';
-import type { RecordEvent } from '../../../shared/engine/game/record.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import { letterSentBy, seatChangedBy, type GameEvent } from '#shared/engine/game/events.ts';
+import type { Letter } from '#shared/engine/game/message-log.ts';
+import type { RecordEvent } from '#shared/engine/game/record.ts';
+import { m } from '#messages';
 import type { NamedCast } from '../../ui/words/named-cast.ts';
 import { listed } from '../../ui/words/text.ts';
 import { partiesTo } from '../../ui/words/vanguard.ts';

@@ -1,9 +1,9 @@
 import type { Component } from 'svelte';
-import type { GameEvent } from '../../../shared/engine/game/events.ts';
-import type { Setting } from '../../../shared/engine/game/header.ts';
-import type { Verdict } from '../../../shared/engine/game/verdict.ts';
-import type { Account } from '../../../shared/engine/replay/account.ts';
-import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
+import type { GameEvent } from '#shared/engine/game/events.ts';
+import type { Setting } from '#shared/engine/game/header.ts';
+import type { Verdict } from '#shared/engine/game/verdict.ts';
+import type { Account } from '#shared/engine/replay/account.ts';
+import type { SessionIndex } from '#shared/engine/replay/session-index.ts';
 import type { Lazy } from '../../platform/browser/lazy.svelte.ts';
 import type { Occasion, PlayerGame } from '../../ui/board/player-game.ts';
 import type { SideLineAnalyser } from './analysis.svelte.ts';

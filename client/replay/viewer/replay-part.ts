@@ -1,23 +1,23 @@
 /** What a protocol supplies to the replay. Each call that returns words reads the current language. */
-import type { Protocol } from '../../../shared/engine/game/protocol.ts';
-import type { SessionRecord } from '../../../shared/engine/game/record.ts';
-import type { PlayerEvent } from '../../../shared/engine/game/redact.ts';
-import type { Seat } from '../../../shared/engine/game/seats.ts';
-import type { Verdict, Violation } from '../../../shared/engine/game/verdict.ts';
-import { defaultAccount, type Account, type MoveRef } from '../../../shared/engine/replay/account.ts';
-import type { Perspective, PlayerLog } from '../../../shared/engine/replay/perspective.ts';
-import { indexRecord, type SessionIndex } from '../../../shared/engine/replay/session-index.ts';
+import type { Protocol } from '#shared/engine/game/protocol.ts';
+import type { SessionRecord } from '#shared/engine/game/record.ts';
+import type { PlayerEvent } from '#shared/engine/game/redact.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import type { Verdict, Violation } from '#shared/engine/game/verdict.ts';
+import { defaultAccount, type Account, type MoveRef } from '#shared/engine/replay/account.ts';
+import type { Perspective, PlayerLog } from '#shared/engine/replay/perspective.ts';
+import { indexRecord, type SessionIndex } from '#shared/engine/replay/session-index.ts';
 import type { Reader, Story } from './story.ts';
 import { plainStory } from './voice.ts';
 import type { NamedCast } from '../../ui/words/named-cast.ts';
 import type { LetterFace } from '../../ui/words/protocol-words.ts';
 import { diagramPartOf, type DiagramProtocol } from '../../ui/diagram/diagram-part.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import { m } from '#messages';
 import { ruleWords } from '../../ui/words/by-id.ts';
 import type { RoadPart } from './road-part.ts';
-import type { GameEvent } from '../../../shared/engine/game/events.ts';
-import type { Setting } from '../../../shared/engine/game/header.ts';
-import type { Letter } from '../../../shared/engine/game/message-log.ts';
+import type { GameEvent } from '#shared/engine/game/events.ts';
+import type { Setting } from '#shared/engine/game/header.ts';
+import type { Letter } from '#shared/engine/game/message-log.ts';
 
 /** A turning point of a game. It reveals no later event. */
 export interface TourStop {

@@ -3,12 +3,12 @@
  * ordinary game of the protocol that the fort's header names. Forts are numbered from 1.
  */
 import type { Component, Snippet } from 'svelte';
-import type { PlayerHeader, Setting } from '../../../shared/engine/game/header.ts';
-import type { SessionRecord } from '../../../shared/engine/game/record.ts';
-import type { Referee } from '../../../shared/engine/game/state.ts';
-import type { PlayerLog } from '../../../shared/engine/replay/perspective.ts';
+import type { PlayerHeader, Setting } from '#shared/engine/game/header.ts';
+import type { SessionRecord } from '#shared/engine/game/record.ts';
+import type { Referee } from '#shared/engine/game/state.ts';
+import type { PlayerLog } from '#shared/engine/replay/perspective.ts';
 import type { Story } from './story.ts';
-import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
+import type { SessionIndex } from '#shared/engine/replay/session-index.ts';
 
 export interface RoadPart {
   names(night: Setting): readonly string[];

@@ -1,6 +1,6 @@
 /** Builds a past game's story as it was told at dawn. A library card stores no words, so the game is read again. */
-import type { PlayerHeader } from '../../../shared/engine/game/header.ts';
-import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
+import type { PlayerHeader } from '#shared/engine/game/header.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 import type { Playable, ThumbnailProps } from '../../protocol.ts';
 import { sessionFrom } from './open-session.ts';
 import { replayPartForGame } from './plan-game.ts';

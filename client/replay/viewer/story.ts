@@ -1,10 +1,10 @@
 /** The account of a game in the reader's words. Every page that tells how a game went shows a part of it. */
-import type { Letter } from '../../../shared/engine/game/message-log.ts';
-import type { Seat } from '../../../shared/engine/game/seats.ts';
-import type { RuleId, Severity, Stars, Violation } from '../../../shared/engine/game/verdict.ts';
-import type { Account } from '../../../shared/engine/replay/account.ts';
+import type { Letter } from '#shared/engine/game/message-log.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import type { RuleId, Severity, Stars, Violation } from '#shared/engine/game/verdict.ts';
+import type { Account } from '#shared/engine/replay/account.ts';
 import type { DawnBattle } from '../../ui/board/battle.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import { m } from '#messages';
 import type { NamedCast } from '../../ui/words/named-cast.ts';
 import type { Headline } from '../../ui/words/protocol-words.ts';
 import { listed } from '../../ui/words/text.ts';

@@ -1,14 +1,8 @@
 /** Answers "What if?" by playing a game out, and finds the questions that are worth asking. */
-import type { GameEvent } from '../../../shared/engine/game/events.ts';
-import type { RecordEvent, SessionRecord } from '../../../shared/engine/game/record.ts';
-import { blamedMovesIn } from '../../../shared/engine/replay/account.ts';
-import {
-  recordOfLine,
-  sharedBy,
-  sideLineOf,
-  type Action,
-  type SideLine,
-} from '../../../shared/engine/replay/side-line.ts';
+import type { GameEvent } from '#shared/engine/game/events.ts';
+import type { RecordEvent, SessionRecord } from '#shared/engine/game/record.ts';
+import { blamedMovesIn } from '#shared/engine/replay/account.ts';
+import { recordOfLine, sharedBy, sideLineOf, type Action, type SideLine } from '#shared/engine/replay/side-line.ts';
 import type { Lazy } from '../../platform/browser/lazy.svelte.ts';
 import type { NamedCast } from '../../ui/words/named-cast.ts';
 import type { ReplayedGame } from './game.svelte.ts';

@@ -3,8 +3,8 @@
  * browser has saved for the game follow those of the address. A copy of the game lets the address open in another browser.
  */
 import { untrack } from 'svelte';
-import { isSideLine } from '../../../shared/engine/replay/side-line.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import { isSideLine } from '#shared/engine/replay/side-line.ts';
+import { m } from '#messages';
 import { provideShownMoment } from '../library/on-screen.ts';
 import { gameAddressOf, hashWithLines, packedLinesIn, replayPlaceIn, searchWith } from './address.ts';
 import type { GameAnalysis } from './analysis.svelte.ts';

@@ -1,13 +1,13 @@
 /** The events of a replay and their words, from the full record or from one player's log. It is built once. */
-import { binarySearch } from '../../../shared/engine/diagram/binary-search.ts';
-import type { GameEvent } from '../../../shared/engine/game/events.ts';
-import type { Letter } from '../../../shared/engine/game/message-log.ts';
-import type { Seat } from '../../../shared/engine/game/seats.ts';
-import type { Perspective } from '../../../shared/engine/replay/perspective.ts';
-import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
-import { replayStopsOf, type ReplayStops } from '../../../shared/engine/replay/steps.ts';
-import { countUpTo } from '../../../shared/engine/replay/value-timeline.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import { binarySearch } from '#shared/engine/diagram/binary-search.ts';
+import type { GameEvent } from '#shared/engine/game/events.ts';
+import type { Letter } from '#shared/engine/game/message-log.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import type { Perspective } from '#shared/engine/replay/perspective.ts';
+import type { SessionIndex } from '#shared/engine/replay/session-index.ts';
+import { replayStopsOf, type ReplayStops } from '#shared/engine/replay/steps.ts';
+import { countUpTo } from '#shared/engine/replay/value-timeline.ts';
+import { m } from '#messages';
 import { eventWords, seatingTime } from '../../ui/words/events.ts';
 import type { Cast, Words } from '../../ui/words/protocol-words.ts';
 import type { ReplayProtocol, SeenEvents } from './replay-part.ts';

@@ -1,16 +1,10 @@
 /** The phrases that every protocol's story shares. Each call reads the current language, so callers redraw. */
-import type { Letter } from '../../../shared/engine/game/message-log.ts';
-import { armyOf, type Seat } from '../../../shared/engine/game/seats.ts';
-import type { Violation } from '../../../shared/engine/game/verdict.ts';
-import {
-  blamedMovesIn,
-  seatingAt,
-  type Account,
-  type Mistake,
-  type MoveRef,
-} from '../../../shared/engine/replay/account.ts';
-import type { FailedLetter } from '../../../shared/engine/replay/letter-trails.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import type { Letter } from '#shared/engine/game/message-log.ts';
+import { armyOf, type Seat } from '#shared/engine/game/seats.ts';
+import type { Violation } from '#shared/engine/game/verdict.ts';
+import { blamedMovesIn, seatingAt, type Account, type Mistake, type MoveRef } from '#shared/engine/replay/account.ts';
+import type { FailedLetter } from '#shared/engine/replay/letter-trails.ts';
+import { m } from '#messages';
 import { ruleWords } from '../../ui/words/by-id.ts';
 import type { Words } from '../../ui/words/protocol-words.ts';
 import { listed, sentences } from '../../ui/words/text.ts';

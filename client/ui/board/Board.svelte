@@ -1,6 +1,6 @@
 <script lang="ts" generics="F extends BoardFlight">
   import type { Snippet } from 'svelte';
-  import type { Seat } from '../../../shared/engine/game/seats.ts';
+  import type { Seat } from '#shared/engine/game/seats.ts';
   import { useCast } from '../parts/cast.ts';
   import Camps, { CROWDED_CAMP_WIDTH, NARROW_CAMP_WIDTH } from './Camps.svelte';
   import Landscape from './Landscape.svelte';

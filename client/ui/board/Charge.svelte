@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Seat } from '../../../shared/engine/game/seats.ts';
+  import type { Seat } from '#shared/engine/game/seats.ts';
   import { useCast } from '../parts/cast.ts';
   import type { DawnBattle } from './battle.ts';
   import type { ChargeGround } from './layout.ts';

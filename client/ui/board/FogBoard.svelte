@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { armyOf, proposerOf, type Seat } from '../../../shared/engine/game/seats.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { armyOf, proposerOf, type Seat } from '#shared/engine/game/seats.ts';
+  import { m } from '#messages';
   import { useCast } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
   import Board from './Board.svelte';

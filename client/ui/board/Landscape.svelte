@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { useCast } from '../parts/cast.ts';
   import Camp from './Camp.svelte';
   import Hill from './Hill.svelte';

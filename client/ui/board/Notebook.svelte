@@ -10,7 +10,7 @@
 
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Term from '../parts/Term.svelte';
 
   /** A notebook on a desk. A changed entry is struck out, never removed. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Seat } from '../../../shared/engine/game/seats.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Seat } from '#shared/engine/game/seats.ts';
+  import { m } from '#messages';
   import Badge from '../parts/Badge.svelte';
   import { useCast } from '../parts/cast.ts';
 

@@ -1,7 +1,7 @@
 /** Tells a live board which friends aren't playing their seats. Other boards have nobody absent. */
 import { getContext, setContext } from 'svelte';
-import type { Seat } from '../../../shared/engine/game/seats.ts';
-import type { SeatView } from '../../../shared/wire/room-view.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import type { SeatView } from '#shared/wire/room-view.ts';
 
 const SEATS = Symbol('the seats of the room');
 

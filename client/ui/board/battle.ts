@@ -1,4 +1,4 @@
-import type { Seat } from '../../../shared/engine/game/seats.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
 
 export interface ArmyAtDawn {
   readonly seat: Seat;

@@ -1,6 +1,6 @@
 /** The geometry of the valley, in pixels. One row of camps is along its top edge, and the other along its bottom. */
-import type { Outline } from '../../../shared/engine/game/outline.ts';
-import { isAcceptor, isProposer, type Seat } from '../../../shared/engine/game/seats.ts';
+import type { Outline } from '#shared/engine/game/outline.ts';
+import { isAcceptor, isProposer, type Seat } from '#shared/engine/game/seats.ts';
 import type { Point } from './hill.ts';
 
 export interface BoardFlight {

@@ -1,4 +1,4 @@
-import type { Seat } from '../../../shared/engine/game/seats.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
 import type { IconName } from '../parts/drawings.ts';
 import type { LetterFace } from '../words/protocol-words.ts';
 

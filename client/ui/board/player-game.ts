@@ -1,13 +1,13 @@
 /** What a player's desk is given, in a live or a replayed game. A protocol narrows the view and the commands. */
-import type { Move } from '../../../shared/engine/game/commands.ts';
-import type { Seat } from '../../../shared/engine/game/seats.ts';
-import type { PlayerView } from '../../../shared/engine/game/view.ts';
-import type { RuleId, Warning } from '../../../shared/engine/game/verdict.ts';
-import type { PlayerHelp } from '../../../shared/engine/room/events.ts';
-import type { Refused } from '../../../shared/wire/refusal.ts';
-import { isRain } from '../../../shared/engine/game/events.ts';
-import type { Protocol } from '../../../shared/engine/game/protocol.ts';
-import type { ScreenReport } from '../../../shared/wire/class-view.ts';
+import type { Move } from '#shared/engine/game/commands.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import type { PlayerView } from '#shared/engine/game/view.ts';
+import type { RuleId, Warning } from '#shared/engine/game/verdict.ts';
+import type { PlayerHelp } from '#shared/engine/room/events.ts';
+import type { Refused } from '#shared/wire/refusal.ts';
+import { isRain } from '#shared/engine/game/events.ts';
+import type { Protocol } from '#shared/engine/game/protocol.ts';
+import type { ScreenReport } from '#shared/wire/class-view.ts';
 
 /** Folds a player's own log into their view. It is all of the protocol that a seated player's page needs. */
 export type PlayerViewReducer = Pick<Protocol, 'newView' | 'viewEvent'>;

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { Filter } from '../../../shared/engine/diagram/filter.ts';
-  import { mermaidText } from '../../../shared/engine/diagram/mermaid.ts';
-  import { pictureOf, unitsForPrint, type Picture } from '../../../shared/engine/diagram/picture.ts';
-  import { wholeViewport, type Viewport } from '../../../shared/engine/diagram/viewport.ts';
-  import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Filter } from '#shared/engine/diagram/filter.ts';
+  import { mermaidText } from '#shared/engine/diagram/mermaid.ts';
+  import { pictureOf, unitsForPrint, type Picture } from '#shared/engine/diagram/picture.ts';
+  import { wholeViewport, type Viewport } from '#shared/engine/diagram/viewport.ts';
+  import type { SessionIndex } from '#shared/engine/replay/session-index.ts';
+  import { m } from '#messages';
   import { language } from '../../platform/i18n/language.svelte.ts';
   import { saveFile } from '../../platform/browser/save-file.ts';
   import { viewerProtocol } from '../../protocol.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { EMPTY_FILTER, type Filter } from '../../../shared/engine/diagram/filter.ts';
-  import type { Seat } from '../../../shared/engine/game/seats.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { EMPTY_FILTER, type Filter } from '#shared/engine/diagram/filter.ts';
+  import type { Seat } from '#shared/engine/game/seats.ts';
+  import { m } from '#messages';
   import { useCast } from '../parts/cast.ts';
 
   interface Props {

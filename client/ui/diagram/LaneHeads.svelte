@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { widthOf } from '../../../shared/engine/diagram/labels.ts';
-  import type { Picture } from '../../../shared/engine/diagram/picture.ts';
-  import { isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
+  import { widthOf } from '#shared/engine/diagram/labels.ts';
+  import type { Picture } from '#shared/engine/diagram/picture.ts';
+  import { isAcceptor, type Seat } from '#shared/engine/game/seats.ts';
   import type { NamedCast } from '../words/named-cast.ts';
 
   /** The badge and name of each lane: on its left, or above it when time runs down. */

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Picture } from '../../../shared/engine/diagram/picture.ts';
-  import type { Seat } from '../../../shared/engine/game/seats.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Picture } from '#shared/engine/diagram/picture.ts';
+  import type { Seat } from '#shared/engine/game/seats.ts';
+  import { m } from '#messages';
 
   interface Props {
     picture: Picture;

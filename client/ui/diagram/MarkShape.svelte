@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { PictureMark } from '../../../shared/engine/diagram/picture.ts';
-  import { lozengePath, pennantPath, trianglePath } from '../../../shared/engine/diagram/geometry.ts';
-  import { markSizeOf } from '../../../shared/engine/diagram/view.ts';
+  import type { PictureMark } from '#shared/engine/diagram/picture.ts';
+  import { lozengePath, pennantPath, trianglePath } from '#shared/engine/diagram/geometry.ts';
+  import { markSizeOf } from '#shared/engine/diagram/view.ts';
   import type { DiagramPart } from './diagram-part.ts';
 
   interface Props {

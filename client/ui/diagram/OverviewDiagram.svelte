@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { EMPTY_FILTER, type Filter } from '../../../shared/engine/diagram/filter.ts';
-  import { positionOnAxis } from '../../../shared/engine/diagram/geometry.ts';
-  import { overviewOf } from '../../../shared/engine/diagram/overview.ts';
-  import { pictureOf } from '../../../shared/engine/diagram/picture.ts';
-  import { playheadTime } from '../../../shared/engine/diagram/rows.ts';
-  import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { EMPTY_FILTER, type Filter } from '#shared/engine/diagram/filter.ts';
+  import { positionOnAxis } from '#shared/engine/diagram/geometry.ts';
+  import { overviewOf } from '#shared/engine/diagram/overview.ts';
+  import { pictureOf } from '#shared/engine/diagram/picture.ts';
+  import { playheadTime } from '#shared/engine/diagram/rows.ts';
+  import type { SessionIndex } from '#shared/engine/replay/session-index.ts';
+  import { m } from '#messages';
   import { viewerProtocol } from '../../protocol.ts';
   import { useCast } from '../parts/cast.ts';
   import { diagramPartOf } from './diagram-part.ts';
@@ -13,7 +13,7 @@
   import PictureShapes from './PictureShapes.svelte';
   import { pictureWords, summaryWords } from './picture-words.ts';
   import Spots from './Spots.svelte';
-  import type { Focus } from '../../../shared/engine/diagram/picture-labels.ts';
+  import type { Focus } from '#shared/engine/diagram/picture-labels.ts';
 
   /** A whole game at once, with a cursor at the playhead. It fills its container, and never scrolls. */
   interface Props {

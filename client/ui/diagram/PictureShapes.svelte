@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { polylinePath, crossPath, discPath, linePath, type Point } from '../../../shared/engine/diagram/geometry.ts';
-  import { LINE_HEIGHT, contains, widthOf, type Box } from '../../../shared/engine/diagram/labels.ts';
-  import type { Picture, PictureLetter } from '../../../shared/engine/diagram/picture.ts';
-  import { labelScale } from '../../../shared/engine/diagram/picture-labels.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { polylinePath, crossPath, discPath, linePath, type Point } from '#shared/engine/diagram/geometry.ts';
+  import { LINE_HEIGHT, contains, widthOf, type Box } from '#shared/engine/diagram/labels.ts';
+  import type { Picture, PictureLetter } from '#shared/engine/diagram/picture.ts';
+  import { labelScale } from '#shared/engine/diagram/picture-labels.ts';
+  import { m } from '#messages';
   import { formatGameTime } from '../words/events.ts';
   import './diagram.css';
   import type { DiagramWithWords } from './diagram-part.ts';

@@ -1,11 +1,11 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { EMPTY_FILTER, type Filter } from '../../../shared/engine/diagram/filter.ts';
-  import { positionOnAxis } from '../../../shared/engine/diagram/geometry.ts';
-  import { pictureOf, VERTICAL_BELOW_PX, unitsForWidth } from '../../../shared/engine/diagram/picture.ts';
-  import { timeOfSeq } from '../../../shared/engine/diagram/time-scale.ts';
-  import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { EMPTY_FILTER, type Filter } from '#shared/engine/diagram/filter.ts';
+  import { positionOnAxis } from '#shared/engine/diagram/geometry.ts';
+  import { pictureOf, VERTICAL_BELOW_PX, unitsForWidth } from '#shared/engine/diagram/picture.ts';
+  import { timeOfSeq } from '#shared/engine/diagram/time-scale.ts';
+  import type { SessionIndex } from '#shared/engine/replay/session-index.ts';
+  import { m } from '#messages';
   import { viewerProtocol } from '../../protocol.ts';
   import type { Names } from '../words/named-cast.ts';
   import { diagramPartOf } from './diagram-part.ts';

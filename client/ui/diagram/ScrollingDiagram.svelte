@@ -1,14 +1,14 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { prefersReducedMotion } from 'svelte/motion';
-  import { binarySearch } from '../../../shared/engine/diagram/binary-search.ts';
-  import { EMPTY_FILTER, type Filter } from '../../../shared/engine/diagram/filter.ts';
-  import { pictureOf, pictureLayoutOf } from '../../../shared/engine/diagram/picture.ts';
-  import { layOutInRows, rowPictureOptions, MS_PER_UNIT, playheadTime } from '../../../shared/engine/diagram/rows.ts';
-  import { wholeViewport, clampViewport, type Viewport } from '../../../shared/engine/diagram/viewport.ts';
-  import type { Setting } from '../../../shared/engine/game/header.ts';
-  import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { binarySearch } from '#shared/engine/diagram/binary-search.ts';
+  import { EMPTY_FILTER, type Filter } from '#shared/engine/diagram/filter.ts';
+  import { pictureOf, pictureLayoutOf } from '#shared/engine/diagram/picture.ts';
+  import { layOutInRows, rowPictureOptions, MS_PER_UNIT, playheadTime } from '#shared/engine/diagram/rows.ts';
+  import { wholeViewport, clampViewport, type Viewport } from '#shared/engine/diagram/viewport.ts';
+  import type { Setting } from '#shared/engine/game/header.ts';
+  import type { SessionIndex } from '#shared/engine/replay/session-index.ts';
+  import { m } from '#messages';
   import { viewerProtocol } from '../../protocol.ts';
   import { useCast } from '../parts/cast.ts';
   import { diagramPartOf } from './diagram-part.ts';

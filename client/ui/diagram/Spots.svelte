@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { binarySearch } from '../../../shared/engine/diagram/binary-search.ts';
+  import { binarySearch } from '#shared/engine/diagram/binary-search.ts';
   import { pressedKey } from '../../platform/browser/keyboard.ts';
   import type { DiagramItem } from './items.ts';
 

@@ -1,7 +1,7 @@
 /** What a protocol supplies to the diagram: its notation, and its words. Each call reads the current language. */
-import type { DiagramNotation, ProtocolMark, SpaceTime } from '../../../shared/engine/diagram/space-time.ts';
-import type { Letter } from '../../../shared/engine/game/message-log.ts';
-import type { Outline } from '../../../shared/engine/game/outline.ts';
+import type { DiagramNotation, ProtocolMark, SpaceTime } from '#shared/engine/diagram/space-time.ts';
+import type { Letter } from '#shared/engine/game/message-log.ts';
+import type { Outline } from '#shared/engine/game/outline.ts';
 import { namedCast, type NamedCast, type Names } from '../words/named-cast.ts';
 import type { Cast, Words } from '../words/protocol-words.ts';
 

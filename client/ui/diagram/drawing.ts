@@ -1,7 +1,7 @@
 /** The space-time diagram of the game that is shown, updated incrementally as its events arrive. */
-import { drawEvent, newSpaceTime, type SpaceTime } from '../../../shared/engine/diagram/space-time.ts';
-import type { Setting } from '../../../shared/engine/game/header.ts';
-import type { JudgedEvent } from '../../../shared/engine/game/verdict.ts';
+import { drawEvent, newSpaceTime, type SpaceTime } from '#shared/engine/diagram/space-time.ts';
+import type { Setting } from '#shared/engine/game/header.ts';
+import type { JudgedEvent } from '#shared/engine/game/verdict.ts';
 import { diagramPartOf, type DiagramProtocol } from './diagram-part.ts';
 
 export class LiveDiagram {

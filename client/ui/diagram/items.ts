@@ -1,8 +1,8 @@
 /** The items that can be picked in a picture, in time order. Keys step through them; a click picks the nearest. */
 import type { Attachment } from 'svelte/attachments';
 import { on } from 'svelte/events';
-import type { Point } from '../../../shared/engine/diagram/geometry.ts';
-import type { Picture } from '../../../shared/engine/diagram/picture.ts';
+import type { Point } from '#shared/engine/diagram/geometry.ts';
+import type { Picture } from '#shared/engine/diagram/picture.ts';
 import type { DiagramWithWords } from './diagram-part.ts';
 import { letterTitle, markTitle } from './picture-words.ts';
 

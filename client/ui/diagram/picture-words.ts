@@ -1,9 +1,9 @@
 /** The diagram's texts, in the reader's language. Each call reads the current language. */
-import type { MermaidWords } from '../../../shared/engine/diagram/mermaid.ts';
-import type { PictureLetter } from '../../../shared/engine/diagram/picture.ts';
-import type { PictureWords } from '../../../shared/engine/diagram/picture-labels.ts';
-import type { Mark, SpaceTime } from '../../../shared/engine/diagram/space-time.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import type { MermaidWords } from '#shared/engine/diagram/mermaid.ts';
+import type { PictureLetter } from '#shared/engine/diagram/picture.ts';
+import type { PictureWords } from '#shared/engine/diagram/picture-labels.ts';
+import type { Mark, SpaceTime } from '#shared/engine/diagram/space-time.ts';
+import { m } from '#messages';
 import { ruleListWords, ruleWords } from '../words/by-id.ts';
 import { mishapWords } from '../words/events.ts';
 import { partiesTo, vanguardCast } from '../words/vanguard.ts';

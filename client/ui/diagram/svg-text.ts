@@ -3,8 +3,8 @@
  * component's CSS in the light theme's colours, and the symbols that it uses.
  */
 import { flushSync, mount, unmount } from 'svelte';
-import type { Picture } from '../../../shared/engine/diagram/picture.ts';
-import { armiesOf, MAX_ARMIES } from '../../../shared/engine/game/seats.ts';
+import type { Picture } from '#shared/engine/diagram/picture.ts';
+import { armiesOf, MAX_ARMIES } from '#shared/engine/game/seats.ts';
 import tokens from '../styles/tokens.css?raw';
 import rules from './diagram.css?raw';
 import type { DiagramWithWords } from './diagram-part.ts';

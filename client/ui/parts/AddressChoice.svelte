@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { addressesFor, asTyped, chooseAddress, inviteAddress } from '../../platform/net/invite-address.svelte.ts';
 
   /** Lets the user choose the address of this machine that the others can reach. Hidden if there is no choice. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount, tick, type Snippet } from 'svelte';
   import { pressedKey } from '../../platform/browser/keyboard.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Icon from './Icon.svelte';
 
   /** A sheet with a question and its position. It lies over the live board and dims it, and can be folded away. */

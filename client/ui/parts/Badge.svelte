@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
+  import { isAcceptor, type Seat } from '#shared/engine/game/seats.ts';
   import { useCast } from './cast.ts';
 
   /** A general's shield or an officer's round seal, in the army's colour and with its emblem. A lone officer has a pen. */

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import type { ConnectionStatus } from '../../platform/net/connection.svelte.ts';
   import { formatCode } from '../../platform/net/credentials.ts';
   import Icon from './Icon.svelte';

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Item } from '../../../shared/learning/course/course.ts';
-  import { placeOnPath } from '../../../shared/learning/course/paths.ts';
+  import type { Item } from '#shared/learning/course/course.ts';
+  import { placeOnPath } from '#shared/learning/course/paths.ts';
   import { rootClass } from '../../platform/browser/root-class.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { pathNames } from '../words/course.ts';
 
   /** One line of a header, such as "6 of 13 · Paxos". A header that has this line stays on screen. */

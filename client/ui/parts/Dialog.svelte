@@ -2,7 +2,7 @@
   import { onMount, type Snippet } from 'svelte';
   import { rememberFocus } from '../../platform/browser/keep-focus.ts';
   import { stayOpenWhileComposing } from '../../platform/browser/keyboard.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Icon from './Icon.svelte';
 
   interface Props {

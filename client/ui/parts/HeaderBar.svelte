@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import { withBase } from '../../platform/browser/base.ts';
   import { rootClass } from '../../platform/browser/root-class.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { language } from '../../platform/i18n/language.svelte.ts';
   import { terms } from '../../platform/i18n/terms.svelte.ts';
   import { theme } from '../../platform/browser/theme.svelte.ts';

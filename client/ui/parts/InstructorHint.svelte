@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Icon from './Icon.svelte';
 
   /** A hint that the instructor has sent. It is made of spans, because it takes the place of a desk's heading. */

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import type { NextTry } from '../../platform/net/join-backoff.svelte.ts';
   import { PolledValue } from './ticking.svelte.ts';
 

@@ -2,7 +2,7 @@
   import { tick, untrack, type Snippet } from 'svelte';
   import { downloads } from '../../platform/browser/download.svelte.ts';
   import { reloadIfUpgraded } from '../../platform/browser/update.svelte.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
 
   /** Loads a component when it is first shown. Most visitors of a page never see it. */
   interface Props {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
 
   /** A text with a length limit. It says when the text is too long, because `maxlength` would silently cut a pasted one. */
   interface Props {

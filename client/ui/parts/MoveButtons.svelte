@@ -1,6 +1,6 @@
 <script lang="ts" generics="Item">
   import { tick } from 'svelte';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Icon from './Icon.svelte';
 
   /** Moves an item of a list up or down. The buttons are inside its `li`, and the focus follows the item. */

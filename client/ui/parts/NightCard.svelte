@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { nightOf } from '../../../shared/engine/room/campaign.ts';
+  import { nightOf } from '#shared/engine/room/campaign.ts';
   import { nightBriefing, nightTitle } from '../words/nights.ts';
   import type { Cast } from '../words/protocol-words.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { withBase } from '../../platform/browser/base.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
 
   /** An instructor's picture. Its height follows the text's size, so it shrinks with a slide that has to fit. */
   let { id, description }: { id: string; description: string } = $props();

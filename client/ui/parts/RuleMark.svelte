@@ -8,8 +8,8 @@
 </script>
 
 <script lang="ts">
-  import type { Severity, RuleId } from '../../../shared/engine/game/verdict.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Severity, RuleId } from '#shared/engine/game/verdict.ts';
+  import { m } from '#messages';
 
   /** Filled for a violation that can break agreement, outlined for the others. */
   let { rule, severity }: { rule: RuleId; severity: Severity } = $props();

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Text } from '../../../shared/learning/lessons/lesson.ts';
+  import type { Text } from '#shared/learning/lessons/lesson.ts';
   import { withLang } from '../words/lesson-texts.ts';
 
   let { text }: { text: Text } = $props();

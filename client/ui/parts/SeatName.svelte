@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { type Seat } from '../../../shared/engine/game/seats.ts';
+  import { type Seat } from '#shared/engine/game/seats.ts';
   import Badge from './Badge.svelte';
   import Emblem from './Emblem.svelte';
   import { useCast } from './cast.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { HAS_SIGN_IN } from '../../platform/browser/base.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { campusSignOutUrl, requireFreshSignIn } from '../../platform/net/campus-account.ts';
   import type { Failure } from '../../platform/net/retry-when-busy.ts';
   import type { SignInPurpose } from '../../platform/net/sign-in.ts';

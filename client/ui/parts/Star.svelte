@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { STAR_PATH } from './drawings.ts';
 
   /** One star, `--star` wide. With an `order`, an earned star flies in after those before it. */

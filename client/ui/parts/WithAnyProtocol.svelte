@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { protocolIn, type Named } from '../../../shared/engine/game/protocol-id.ts';
+  import { protocolIn, type Named } from '#shared/engine/game/protocol-id.ts';
   import { isPlayableProtocol, offeredProtocols, type BasePageProtocol } from '../../protocol.ts';
   import Later from './Later.svelte';
   import WithProtocol from './WithProtocol.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts" generics="Full extends boolean = false">
   import type { Snippet } from 'svelte';
-  import { protocolIn, type Named } from '../../../shared/engine/game/protocol-id.ts';
+  import { protocolIn, type Named } from '#shared/engine/game/protocol-id.ts';
   import { playableProtocols, type PageProtocol, type LiveProtocol } from '../../protocol.ts';
   import Later from './Later.svelte';
   import ProtocolScope from './ProtocolScope.svelte';

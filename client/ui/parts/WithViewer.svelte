@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { protocolIn, type Named } from '../../../shared/engine/game/protocol-id.ts';
+  import { protocolIn, type Named } from '#shared/engine/game/protocol-id.ts';
   import { viewerOf } from '../../platform/browser/lazy.svelte.ts';
   import { playableProtocols, type ViewerProtocol } from '../../protocol.ts';
   import Later from './Later.svelte';

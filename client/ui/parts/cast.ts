@@ -1,7 +1,7 @@
 /** Lets components name seats as the game on screen does, without each being told its protocol and its players. */
 import { getContext, setContext } from 'svelte';
-import { protocolIn, type Named } from '../../../shared/engine/game/protocol-id.ts';
-import type { Seat } from '../../../shared/engine/game/seats.ts';
+import { protocolIn, type Named } from '#shared/engine/game/protocol-id.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
 import { offeredProtocols } from '../../protocol.ts';
 import { namedCast, type NamedCast, type Names } from '../words/named-cast.ts';
 

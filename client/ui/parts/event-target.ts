@@ -1,6 +1,6 @@
 /** Context key for the function that jumps to an event. Without that context, an event reference is plain text. */
 import { getContext, setContext } from 'svelte';
-import { m } from '../../platform/i18n/generated/messages.js';
+import { m } from '#messages';
 
 const KEY = Symbol('go to an event');
 

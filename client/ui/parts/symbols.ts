@@ -1,5 +1,5 @@
 /** SVG symbols, defined once and used by <use href="#…">. They are one string, which a browser builds ten times faster. */
-import { armiesOf, MAX_ARMIES } from '../../../shared/engine/game/seats.ts';
+import { armiesOf, MAX_ARMIES } from '#shared/engine/game/seats.ts';
 import { EMBLEMS, ICONS, SHIELD, type IconDrawing } from './drawings.ts';
 
 const SEAL =

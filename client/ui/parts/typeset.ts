@@ -2,7 +2,7 @@
 import katex from 'katex';
 import styles from 'katex/dist/katex.min.css?url';
 import { loadStyles } from '../../platform/browser/assets.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import { m } from '#messages';
 
 /** KaTeX limits the number of expansions but not their size, so a macro that doubles its argument would hang the page. */
 const DEFINITION = /\\(?:[egx]?def|(?:future)?let|(?:new|renew|provide)command)(?![a-zA-Z])/;

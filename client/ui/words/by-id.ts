@@ -1,6 +1,6 @@
 /** Messages whose keys contain an id, such as a rule's. test/tools/messages.test.ts checks that none is missing. */
-import type { RuleId } from '../../../shared/engine/game/verdict.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import type { RuleId } from '#shared/engine/game/verdict.ts';
+import { m } from '#messages';
 import { listed } from './text.ts';
 
 type Params = Readonly<Record<string, string | number>>;

@@ -1,7 +1,7 @@
-import { chapterOfLesson, type Chapter, type Item, type Track } from '../../../shared/learning/course/course.ts';
-import { lessonOutlineOf } from '../../../shared/learning/course/lesson-outlines.ts';
-import type { Path } from '../../../shared/learning/course/paths.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import { chapterOfLesson, type Chapter, type Item, type Track } from '#shared/learning/course/course.ts';
+import { lessonOutlineOf } from '#shared/learning/course/lesson-outlines.ts';
+import type { Path } from '#shared/learning/course/paths.ts';
+import { m } from '#messages';
 import { localized } from './lesson-texts.ts';
 import { messageFor, puzzleTitle } from './by-id.ts';
 

@@ -1,5 +1,5 @@
 /** The glossary's definitions, which lessons cite. Each call reads the current language. */
-import { COMMIT_DEFINITIONS, DEFINITIONS, type Definition } from '../../../shared/learning/lessons/lesson.ts';
+import { COMMIT_DEFINITIONS, DEFINITIONS, type Definition } from '#shared/learning/lessons/lesson.ts';
 import { messageFor } from './by-id.ts';
 
 export function isDefinition(cites: string): cites is Definition {

@@ -1,8 +1,8 @@
-import { isOwn, type PosedClassQuestion } from '../../../shared/class/model/questions.ts';
-import type { DiscussionStage, Origin } from '../../../shared/class/model/discussion.ts';
-import type { DiscussionView } from '../../../shared/class/questions/discussion-views.ts';
-import type { DashboardView, Student } from '../../../shared/wire/class-view.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import { isOwn, type PosedClassQuestion } from '#shared/class/model/questions.ts';
+import type { DiscussionStage, Origin } from '#shared/class/model/discussion.ts';
+import type { DiscussionView } from '#shared/class/questions/discussion-views.ts';
+import type { DashboardView, Student } from '#shared/wire/class-view.ts';
+import { m } from '#messages';
 import { ruleWords } from './by-id.ts';
 
 const ALPHABETS = ['ABCDEF', 'PQRSTU', 'JKLMNO'] as const;

@@ -1,8 +1,8 @@
 /** Event texts for a host who watches the whole game. Null for an event that needs no line of its own. */
-import type { Mishap } from '../../../shared/engine/diagram/space-time.ts';
-import type { GameEvent } from '../../../shared/engine/game/events.ts';
-import type { Letter } from '../../../shared/engine/game/message-log.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import type { Mishap } from '#shared/engine/diagram/space-time.ts';
+import type { GameEvent } from '#shared/engine/game/events.ts';
+import type { Letter } from '#shared/engine/game/message-log.ts';
+import { m } from '#messages';
 import type { Cast, Words } from './protocol-words.ts';
 
 type AnyEvent = { readonly type: string; readonly at: number };

@@ -1,5 +1,5 @@
-import type { FileFault } from '../../../shared/files/text-file.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import type { FileFault } from '#shared/files/text-file.ts';
+import { m } from '#messages';
 
 /** Why a file was refused. Null: the browser could not read it. `unknownWords` says which kind of file was expected. */
 export function fileFaultWords(fault: FileFault | null, unknownWords: () => string): string {

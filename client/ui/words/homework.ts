@@ -1,7 +1,7 @@
-import type { Task } from '../../../shared/class/model/homework.ts';
-import { CHAPTERS } from '../../../shared/learning/course/course.ts';
-import type { HomeworkSummary } from '../../../shared/wire/class-view.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import type { Task } from '#shared/class/model/homework.ts';
+import { CHAPTERS } from '#shared/learning/course/course.ts';
+import type { HomeworkSummary } from '#shared/wire/class-view.ts';
+import { m } from '#messages';
 import { chapterTitle } from './course.ts';
 import { localized } from './lesson-texts.ts';
 import { sentences } from './text.ts';

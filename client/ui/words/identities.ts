@@ -1,15 +1,10 @@
 /** Tells students apart on the dashboard, by their identifiers on the roster. */
-import type { RecordView } from '../../../shared/class/students/records.ts';
-import { grouped, memo } from '../../../shared/class/collections.ts';
-import {
-  identifiersOf,
-  rosterKeysOf,
-  type Identifiers,
-  type RosterEntry,
-} from '../../../shared/class/students/roster.ts';
-import { plainKey } from '../../../shared/engine/room/names.ts';
-import type { DashboardView } from '../../../shared/wire/class-view.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import type { RecordView } from '#shared/class/students/records.ts';
+import { grouped, memo } from '#shared/class/collections.ts';
+import { identifiersOf, rosterKeysOf, type Identifiers, type RosterEntry } from '#shared/class/students/roster.ts';
+import { plainKey } from '#shared/engine/room/names.ts';
+import type { DashboardView } from '#shared/wire/class-view.ts';
+import { m } from '#messages';
 
 /** Adds the first identifier, if there is one: "Wang Wei · 0012". */
 export function withIdentifier(name: string, entry: Identifiers | undefined): string {

@@ -1,7 +1,7 @@
 /** A player's result in a lesson: the ending's headline, and a sentence for each goal. */
-import type { GoalResult } from '../../../shared/learning/lessons/goals.ts';
-import type { Goal, Lesson } from '../../../shared/learning/lessons/lesson.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import type { GoalResult } from '#shared/learning/lessons/goals.ts';
+import type { Goal, Lesson } from '#shared/learning/lessons/lesson.ts';
+import { m } from '#messages';
 import { withLang } from './lesson-texts.ts';
 import { goalTextParams, lessonGoalWords } from './lessons.ts';
 import type { Headline } from './protocol-words.ts';

@@ -1,5 +1,5 @@
 /** A lesson's own texts. They use the reader's language if the lesson has it, and the lesson's language otherwise. */
-import type { Text } from '../../../shared/learning/lessons/lesson.ts';
+import type { Text } from '#shared/learning/lessons/lesson.ts';
 import { language } from '../../platform/i18n/language.svelte.ts';
 import { terms } from '../../platform/i18n/terms.svelte.ts';
 

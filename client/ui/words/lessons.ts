@@ -1,6 +1,6 @@
-import type { LessonRole } from '../../../shared/learning/lessons/goals.ts';
-import type { Goal } from '../../../shared/learning/lessons/lesson.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import type { LessonRole } from '#shared/learning/lessons/goals.ts';
+import type { Goal } from '#shared/learning/lessons/lesson.ts';
+import { m } from '#messages';
 import { messageFor, ruleWords } from './by-id.ts';
 import type { Cast } from './protocol-words.ts';
 

@@ -1,6 +1,6 @@
-import type { AttemptOutcome } from '../../../shared/class/marks/marks.ts';
-import type { MarkKind, SchemeField } from '../../../shared/class/model/marks.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import type { AttemptOutcome } from '#shared/class/marks/marks.ts';
+import type { MarkKind, SchemeField } from '#shared/class/model/marks.ts';
+import { m } from '#messages';
 
 export function markKindWords(kind: MarkKind): string {
   return kind === 'understanding' ? m.marks_understanding() : m.grades_part();

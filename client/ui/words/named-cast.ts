@@ -1,7 +1,7 @@
-import type { Letter } from '../../../shared/engine/game/message-log.ts';
-import type { Seat } from '../../../shared/engine/game/seats.ts';
-import type { RoomView } from '../../../shared/wire/room-view.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import type { Letter } from '#shared/engine/game/message-log.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import type { RoomView } from '#shared/wire/room-view.ts';
+import { m } from '#messages';
 import type { Cast } from './protocol-words.ts';
 import { capitalised } from './text.ts';
 

@@ -1,7 +1,7 @@
 /** The name and briefing of each night of a campaign. Each call reads the current language, so callers redraw. */
-import type { MarchProgress } from '../../../shared/engine/game/verdict.ts';
-import { nightOf } from '../../../shared/engine/room/campaign.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import type { MarchProgress } from '#shared/engine/game/verdict.ts';
+import { nightOf } from '#shared/engine/room/campaign.ts';
+import { m } from '#messages';
 import type { Cast } from './protocol-words.ts';
 
 export const isOldMarchNight = (night?: { readonly progress?: MarchProgress }): boolean =>

@@ -1,4 +1,4 @@
-import { m } from '../../platform/i18n/generated/messages.js';
+import { m } from '#messages';
 import { isSoloCode } from '../../platform/net/solo-room-code.ts';
 import { formatCode } from '../../platform/net/credentials.ts';
 import type { RecentPlace } from '../../platform/net/recent-places.ts';

@@ -1,13 +1,13 @@
 /** What a protocol says in the reader's language. Each call reads the current language, so callers redraw. */
 import type { Component } from 'svelte';
-import type { Letter } from '../../../shared/engine/game/message-log.ts';
-import type { Outline } from '../../../shared/engine/game/outline.ts';
-import { armyOf, isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
-import type { Quadrant, Violation } from '../../../shared/engine/game/verdict.ts';
-import type { LessonForPlayers } from '../../../shared/learning/lessons/for-players.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import type { Letter } from '#shared/engine/game/message-log.ts';
+import type { Outline } from '#shared/engine/game/outline.ts';
+import { armyOf, isAcceptor, type Seat } from '#shared/engine/game/seats.ts';
+import type { Quadrant, Violation } from '#shared/engine/game/verdict.ts';
+import type { LessonForPlayers } from '#shared/learning/lessons/for-players.ts';
+import { m } from '#messages';
 import { seatLabel, seatSign } from './seats.ts';
-import type { PlayerHeader, Setting } from '../../../shared/engine/game/header.ts';
+import type { PlayerHeader, Setting } from '#shared/engine/game/header.ts';
 
 /** The headline of an ending. `won` is the reader's result; null if it isn't known. */
 export interface Headline {

@@ -1,6 +1,6 @@
-import type { RuleId } from '../../../shared/engine/game/verdict.ts';
-import type { Refused } from '../../../shared/wire/refusal.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import type { RuleId } from '#shared/engine/game/verdict.ts';
+import type { Refused } from '#shared/wire/refusal.ts';
+import { m } from '#messages';
 import type { Offline } from '../../platform/net/response.ts';
 import { ruleWords, recordErrorWords, messageFor } from './by-id.ts';
 

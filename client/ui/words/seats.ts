@@ -1,7 +1,7 @@
 /** The story's names for seats: generals and officers. Each call reads the current language, so callers redraw. */
-import { armyOf, isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
-import type { Violation } from '../../../shared/engine/game/verdict.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import { armyOf, isAcceptor, type Seat } from '#shared/engine/game/seats.ts';
+import type { Violation } from '#shared/engine/game/verdict.ts';
+import { m } from '#messages';
 
 export function seatLabel(who: Violation['by']): string {
   if (who.startsWith('army ')) return m.seat_army({ army: Number(who.slice(5)) });

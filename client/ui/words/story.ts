@@ -1,5 +1,5 @@
 /** The scenes of a protocol's story, and the battles of a set. */
-import type { Trick } from '../../../shared/engine/room/battle-set.ts';
+import type { Trick } from '#shared/engine/room/battle-set.ts';
 import { messageFor } from './by-id.ts';
 
 export const sceneTitle = (scene: string): string => messageFor(`acted_${scene}_title`) ?? scene;

@@ -1,4 +1,4 @@
-import { m } from '../../platform/i18n/generated/messages.js';
+import { m } from '#messages';
 import { language } from '../../platform/i18n/language.svelte.ts';
 
 /** "a", "a and b", "a, b and c". */

@@ -1,6 +1,6 @@
 /** Labels the vanguard's moves as its own, and not with the names of the players who took its seats afterwards. */
-import type { Letter } from '../../../shared/engine/game/message-log.ts';
-import { m } from '../../platform/i18n/generated/messages.js';
+import type { Letter } from '#shared/engine/game/message-log.ts';
+import { m } from '#messages';
 import type { NamedCast } from './named-cast.ts';
 import type { Words } from './protocol-words.ts';
 

@@ -1,4 +1,4 @@
-import type { Warning } from '../../../shared/engine/game/verdict.ts';
+import type { Warning } from '#shared/engine/game/verdict.ts';
 import { messageFor } from './by-id.ts';
 
 /** A move that the referee objects to, with the numbers and times that make it wrong. */

@@ -1,7 +1,7 @@
 /** Unpacks an archive within a budget, and only into the given folder. */
 import { appendFileSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { MEGABYTE } from '../../../shared/files/text-file.ts';
+import { MEGABYTE } from '#shared/files/text-file.ts';
 import { ArchiveError, archiveErrorOf, readMembers, type Member, type Sink } from './archive-members.ts';
 import { pathWithin, unusedName } from './file-names.ts';
 

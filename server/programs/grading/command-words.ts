@@ -1,7 +1,7 @@
 /** Which files a command needs, as far as its words show. */
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { LAB_ROLES } from '../../../shared/protocols/labs.ts';
+import { LAB_ROLES } from '#shared/protocols/labs.ts';
 import { CODE } from './file-names.ts';
 
 /** The file that a tool reads without being told to. */

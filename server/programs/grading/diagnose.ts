@@ -5,8 +5,8 @@
 import { spawnSync } from 'node:child_process';
 import { accessSync, constants, existsSync, statfsSync } from 'node:fs';
 import path from 'node:path';
-import { MEGABYTE } from '../../../shared/files/text-file.ts';
-import type { Role } from '../../../shared/learning/lab/role.ts';
+import { MEGABYTE } from '#shared/files/text-file.ts';
+import type { Role } from '#shared/learning/lab/role.ts';
 import { readFileStart } from '../start-advice.ts';
 import { errorMessageIn } from '../stderr.ts';
 import { commandFault } from './command-faults.ts';

@@ -1,7 +1,7 @@
 /** Opens a download from an LMS, zipped or unpacked, and finds the submissions in it. */
 import { existsSync, mkdtempSync, readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
-import type { Lab } from '../../../shared/learning/lab/role.ts';
+import type { Lab } from '#shared/learning/lab/role.ts';
 import { ArchiveError, type Member } from './archive-members.ts';
 import { Budget, unpack, type Unpacked } from './archives.ts';
 import { ARCHIVE, CLUTTER, decodeName, fittingName, mentionsRole, safePathSegments } from './file-names.ts';

@@ -1,6 +1,6 @@
 /** Finds what people have typed into an earlier `grades.csv`, and carries it over to the new one. */
 import Papa from 'papaparse';
-import type { Lab } from '../../../shared/learning/lab/role.ts';
+import type { Lab } from '#shared/learning/lab/role.ts';
 import { ARCHIVE } from './file-names.ts';
 import { columnsFor, scoreColumnsOf, type GradeRow } from './grades-csv.ts';
 

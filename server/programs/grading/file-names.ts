@@ -1,7 +1,7 @@
 /** What the name of a file in a submission says about it, and how to undo what happened to it on the way. */
 import { createHash } from 'node:crypto';
 import path from 'node:path';
-import { decodeStrictly } from '../../../shared/files/text-file.ts';
+import { decodeStrictly } from '#shared/files/text-file.ts';
 
 /** Canvas numbers a second `lab.tar.gz` as `lab.tar-1.gz`. */
 export const ARCHIVE = /(\.tar)?\.(zip|rar|7z|tar|tgz|gz|bz2|xz|zst)$/i;

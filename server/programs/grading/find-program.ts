@@ -1,8 +1,8 @@
 /** Finds a role's program in the copy of a submission, or says what is in the way. */
 import { copyFileSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import type { Role } from '../../../shared/learning/lab/role.ts';
-import { labOf } from '../../../shared/protocols/labs.ts';
+import type { Role } from '#shared/learning/lab/role.ts';
+import { labOf } from '#shared/protocols/labs.ts';
 import { packageRoot } from '../../system/package-root.ts';
 import { filesNamedBy, manifestsReadBy, commandTokens } from './command-words.ts';
 import { ARCHIVE, CODE, DOCUMENT_PATTERN, mentionsRole, originalName } from './file-names.ts';

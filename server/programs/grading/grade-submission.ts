@@ -1,7 +1,7 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
-import { cut } from '../../../shared/learning/lab/phrases.ts';
-import { noScores, type Role, type AreaScores } from '../../../shared/learning/lab/role.ts';
+import { cut } from '#shared/learning/lab/phrases.ts';
+import { noScores, type Role, type AreaScores } from '#shared/learning/lab/role.ts';
 import { errorMessageIn, stderrInExcerpt } from '../stderr.ts';
 import { timeLimitWords } from '../time-limit.ts';
 import { diagnoseFailure, isBeforeFirstAnswer } from './diagnose.ts';

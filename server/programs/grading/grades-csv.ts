@@ -1,6 +1,6 @@
 /** The table that `grade` writes. docs/reference/lab-submissions.md describes the columns. */
-import { escapeFormulas } from '../../../shared/files/csv.ts';
-import { areasOf, type Role } from '../../../shared/learning/lab/role.ts';
+import { escapeFormulas } from '#shared/files/csv.ts';
+import { areasOf, type Role } from '#shared/learning/lab/role.ts';
 import type { ProgramMark } from './grade-submission.ts';
 import type { Submission } from './layouts.ts';
 

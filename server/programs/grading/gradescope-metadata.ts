@@ -4,7 +4,7 @@
  */
 import { readFileSync, statSync } from 'node:fs';
 import { parseAllDocuments } from 'yaml';
-import { MEGABYTE } from '../../../shared/files/text-file.ts';
+import { MEGABYTE } from '#shared/files/text-file.ts';
 import { safePathSegments } from './file-names.ts';
 import type { Submitter } from './layouts.ts';
 

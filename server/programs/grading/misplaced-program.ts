@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import type { Role } from '../../../shared/learning/lab/role.ts';
+import type { Role } from '#shared/learning/lab/role.ts';
 import { missingProgramFile, withSlashes } from './command-words.ts';
 import { findProgram, fileListWords, notFound, plainPath, type LaunchSpec } from './find-program.ts';
 import { filesByDepth, makeWorkingCopy } from './working-copy.ts';

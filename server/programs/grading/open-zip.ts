@@ -3,7 +3,7 @@ import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import { fromRandomAccessReaderPromise, RandomAccessReader, type ZipFile } from 'yauzl';
-import { MEGABYTE } from '../../../shared/files/text-file.ts';
+import { MEGABYTE } from '#shared/files/text-file.ts';
 
 const OPTIONS = { decodeStrings: false };
 const MOST_PADDING = 16 * MEGABYTE;

@@ -2,7 +2,7 @@
 import { existsSync, lstatSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { chmod, copyFile, mkdir, readlink, rename, rm, stat, symlink } from 'node:fs/promises';
 import path from 'node:path';
-import { decodeStrictly, MEGABYTE, unicodeOf } from '../../../shared/files/text-file.ts';
+import { decodeStrictly, MEGABYTE, unicodeOf } from '#shared/files/text-file.ts';
 import { ArchiveError } from './archive-members.ts';
 import { Budget, unpack } from './archives.ts';
 import { joinPathBytes, type Entry } from './download.ts';

@@ -2,19 +2,19 @@
  * Handlers for admission that another person grants: to recover a membership after a lost token, or to enter a room.
  * Before admission, they reveal only whether a name is in use. `join` and `attend` reveal that too.
  */
-import { Classroom } from '../../../shared/host/class/classroom.ts';
-import { respondTo } from '../../../shared/host/requests/result.ts';
-import { inRoom } from '../../../shared/host/requests/room-requests.ts';
-import type { Room } from '../../../shared/host/room/room.ts';
-import { tidyName } from '../../../shared/engine/room/names.ts';
-import { refused } from '../../../shared/wire/refusal.ts';
-import type { Answer } from '../../../shared/wire/wire.ts';
+import { Classroom } from '#shared/host/class/classroom.ts';
+import { respondTo } from '#shared/host/requests/result.ts';
+import { inRoom } from '#shared/host/requests/room-requests.ts';
+import type { Room } from '#shared/host/room/room.ts';
+import { tidyName } from '#shared/engine/room/names.ts';
+import { refused } from '#shared/wire/refusal.ts';
+import type { Answer } from '#shared/wire/wire.ts';
 import { hashToken } from '../../system/random-ids.ts';
 import type { Handlers } from '../caller.ts';
 import { findRoom } from './join.ts';
 import { asInstructor } from './preconditions.ts';
 import { attend } from './devices.ts';
-import type { Requests } from '../../../shared/wire/schemas.ts';
+import type { Requests } from '#shared/wire/schemas.ts';
 
 export const ADMISSION_HANDLERS = {
   claim: async (caller, { code, token, ...rest }) => {

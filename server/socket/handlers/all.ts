@@ -8,9 +8,9 @@ import { JOIN_HANDLERS } from './join.ts';
 import { MARKS_HANDLERS } from './marks.ts';
 import { RECORDS } from './records.ts';
 import { SIGN_IN_HANDLERS } from './sign-in.ts';
-import { ROOM_HANDLERS } from '../../../shared/host/requests/room-requests.ts';
-import type { BaseProtocols } from '../../../shared/full-protocol.ts';
-import { requestSchemas } from '../../../shared/wire/schemas.ts';
+import { ROOM_HANDLERS } from '#shared/host/requests/room-requests.ts';
+import type { BaseProtocols } from '#shared/full-protocol.ts';
+import { requestSchemas } from '#shared/wire/schemas.ts';
 import { checkAccess } from '../access.ts';
 import { DEVICE_HANDLERS } from './devices.ts';
 

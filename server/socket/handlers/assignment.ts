@@ -1,31 +1,21 @@
-import {
-  assignmentIn,
-  attemptByToken,
-  isAssignedTo,
-  worksheetByToken,
-} from '../../../shared/class/state/assignments.ts';
-import { isGuest, isMeetingOn, sittingOf } from '../../../shared/class/state/sittings.ts';
-import { recordsIn, type StudentRecord } from '../../../shared/class/students/records.ts';
-import { isOverridden, shownIdOf } from '../../../shared/class/students/devices.ts';
-import { homeworkColumnId } from '../../../shared/class/marks/gradebook.ts';
-import { isSealed } from '../../../shared/class/marks/term-marks.ts';
-import type { Person } from '../../../shared/class/model/people.ts';
-import type { WorkerCaller } from '../../../shared/host/class/homework-workers.ts';
-import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
-import type { Classroom } from '../../../shared/host/class/classroom.ts';
-import { worksheetView, type WorksheetView } from '../../../shared/class/questions/worksheets.ts';
-import {
-  assignmentCard,
-  attemptViews,
-  deadlineView,
-  worksheetResults,
-} from '../../../shared/host/class/assignment-views.ts';
+import { assignmentIn, attemptByToken, isAssignedTo, worksheetByToken } from '#shared/class/state/assignments.ts';
+import { isGuest, isMeetingOn, sittingOf } from '#shared/class/state/sittings.ts';
+import { recordsIn, type StudentRecord } from '#shared/class/students/records.ts';
+import { isOverridden, shownIdOf } from '#shared/class/students/devices.ts';
+import { homeworkColumnId } from '#shared/class/marks/gradebook.ts';
+import { isSealed } from '#shared/class/marks/term-marks.ts';
+import type { Person } from '#shared/class/model/people.ts';
+import type { WorkerCaller } from '#shared/host/class/homework-workers.ts';
+import { INSTRUCTOR } from '#shared/host/class/class-presence.ts';
+import type { Classroom } from '#shared/host/class/classroom.ts';
+import { worksheetView, type WorksheetView } from '#shared/class/questions/worksheets.ts';
+import { assignmentCard, attemptViews, deadlineView, worksheetResults } from '#shared/host/class/assignment-views.ts';
 import { hashToken } from '../../system/random-ids.ts';
-import type { Assignment, Worksheet } from '../../../shared/class/model/homework.ts';
-import type { DeadlineView } from '../../../shared/wire/class-view.ts';
-import { refused, type Refused } from '../../../shared/wire/refusal.ts';
-import type { Requests } from '../../../shared/wire/schemas.ts';
-import type { Answer } from '../../../shared/wire/wire.ts';
+import type { Assignment, Worksheet } from '#shared/class/model/homework.ts';
+import type { DeadlineView } from '#shared/wire/class-view.ts';
+import { refused, type Refused } from '#shared/wire/refusal.ts';
+import type { Requests } from '#shared/wire/schemas.ts';
+import type { Answer } from '#shared/wire/wire.ts';
 import type { Handlers, Caller } from '../caller.ts';
 import { asInstructor, introduce, numberedNameOnly, withClassCode } from './preconditions.ts';
 

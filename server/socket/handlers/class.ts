@@ -1,15 +1,15 @@
-import { isLongPassphrase, MIN_PASSPHRASE_LENGTH } from '../../../shared/class/model/people.ts';
-import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
-import { respondTo } from '../../../shared/host/requests/result.ts';
+import { isLongPassphrase, MIN_PASSPHRASE_LENGTH } from '#shared/class/model/people.ts';
+import { INSTRUCTOR } from '#shared/host/class/class-presence.ts';
+import { respondTo } from '#shared/host/requests/result.ts';
 import { hashToken } from '../../system/random-ids.ts';
-import { refused } from '../../../shared/wire/refusal.ts';
-import { LastViews } from '../../../shared/wire/view-patches.ts';
+import { refused } from '#shared/wire/refusal.ts';
+import { LastViews } from '#shared/wire/view-patches.ts';
 import { hashPassphrase, matchesPassphrase } from '../../system/passphrase-hash.ts';
 import type { Handlers } from '../caller.ts';
 import { asInstructor, asStudent, withClassCode } from './preconditions.ts';
 import { classCreatorOf, linkOwnerAccount } from './sign-in.ts';
-import { teacherByToken } from '../../../shared/class/state/students.ts';
-import { sittingOf } from '../../../shared/class/state/sittings.ts';
+import { teacherByToken } from '#shared/class/state/students.ts';
+import { sittingOf } from '#shared/class/state/sittings.ts';
 
 export const CLASS_HANDLERS = {
   openClass: async (caller, { token, settings, plan, passphrase, password, proof, mustTie, rehearsal }) => {

@@ -1,14 +1,14 @@
 /** Handlers for a debrief that a presenter leads. Members of the class or room send these requests. */
-import { isAnswerSecret } from '../../../shared/class/state/discussion.ts';
-import { findClassGame } from '../../../shared/class/state/games.ts';
-import type { DebriefSubscriber, DebriefPresenter } from '../../../shared/host/base/debrief-presenter.ts';
-import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
-import type { EnteredRoom } from '../../../shared/host/requests/entered-rooms.ts';
-import { refused, type Refused } from '../../../shared/wire/refusal.ts';
-import type { Requests } from '../../../shared/wire/schemas.ts';
+import { isAnswerSecret } from '#shared/class/state/discussion.ts';
+import { findClassGame } from '#shared/class/state/games.ts';
+import type { DebriefSubscriber, DebriefPresenter } from '#shared/host/base/debrief-presenter.ts';
+import { INSTRUCTOR } from '#shared/host/class/class-presence.ts';
+import type { EnteredRoom } from '#shared/host/requests/entered-rooms.ts';
+import { refused, type Refused } from '#shared/wire/refusal.ts';
+import type { Requests } from '#shared/wire/schemas.ts';
 import type { SocketDeps } from '../deps.ts';
 import type { Handlers, Caller, EnteredClass } from '../caller.ts';
-import { splitInstanceId } from '../../../shared/engine/judge/instances.ts';
+import { splitInstanceId } from '#shared/engine/judge/instances.ts';
 
 export interface DebriefAccess {
   readonly presenter: DebriefPresenter;

@@ -1,14 +1,14 @@
 /** Handlers with which a student's device gets into a class: by a name, by a personal link, or by a code from another device. */
 import { randomInt } from 'node:crypto';
-import { hasBegun } from '../../../shared/class/state/assignments.ts';
-import { sittingOf } from '../../../shared/class/state/sittings.ts';
-import type { Introduction } from '../../../shared/class/students/newcomers.ts';
-import { nameIn, recordWithLink } from '../../../shared/class/students/records.ts';
-import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
-import type { Classroom } from '../../../shared/host/class/classroom.ts';
-import { PAIRING_MS } from '../../../shared/host/class/pairing.ts';
-import { refused } from '../../../shared/wire/refusal.ts';
-import type { Answer, TypedWork } from '../../../shared/wire/wire.ts';
+import { hasBegun } from '#shared/class/state/assignments.ts';
+import { sittingOf } from '#shared/class/state/sittings.ts';
+import type { Introduction } from '#shared/class/students/newcomers.ts';
+import { nameIn, recordWithLink } from '#shared/class/students/records.ts';
+import { INSTRUCTOR } from '#shared/host/class/class-presence.ts';
+import type { Classroom } from '#shared/host/class/classroom.ts';
+import { PAIRING_MS } from '#shared/host/class/pairing.ts';
+import { refused } from '#shared/wire/refusal.ts';
+import type { Answer, TypedWork } from '#shared/wire/wire.ts';
 import { hashToken } from '../../system/random-ids.ts';
 import type { Caller, Handlers } from '../caller.ts';
 import { introduce, numberedNameOnly, withClassCode } from './preconditions.ts';

@@ -1,17 +1,17 @@
 /** Handlers for opening a room, looking it up by code, and joining it. A member gets a token, and enters with it. */
-import { isInRecess, isMeetingOn } from '../../../shared/class/state/sittings.ts';
-import { publicHomework } from '../../../shared/host/class/assignment-views.ts';
-import type { Room } from '../../../shared/host/room/room.ts';
+import { isInRecess, isMeetingOn } from '#shared/class/state/sittings.ts';
+import { publicHomework } from '#shared/host/class/assignment-views.ts';
+import type { Room } from '#shared/host/room/room.ts';
 import { newToken } from '../../system/random-ids.ts';
-import { protocolIdOf } from '../../../shared/engine/game/protocol-id.ts';
-import { uniqueName, tidyName } from '../../../shared/engine/room/names.ts';
-import type { ClassCard } from '../../../shared/wire/class-view.ts';
-import { nameTakenRefusal, refused } from '../../../shared/wire/refusal.ts';
-import type { RoomCard } from '../../../shared/wire/room-view.ts';
+import { protocolIdOf } from '#shared/engine/game/protocol-id.ts';
+import { uniqueName, tidyName } from '#shared/engine/room/names.ts';
+import type { ClassCard } from '#shared/wire/class-view.ts';
+import { nameTakenRefusal, refused } from '#shared/wire/refusal.ts';
+import type { RoomCard } from '#shared/wire/room-view.ts';
 import type { SocketDeps } from '../deps.ts';
 import type { Handlers } from '../caller.ts';
 import { numberedNameOnly } from './preconditions.ts';
-import { noteGivingUp } from '../../../shared/host/requests/room-requests.ts';
+import { noteGivingUp } from '#shared/host/requests/room-requests.ts';
 
 export const JOIN_HANDLERS = {
   open: async ({ deps, throttle }, { name, settings }) => {

@@ -1,37 +1,31 @@
-import { attemptByToken } from '../../../shared/class/state/assignments.ts';
-import { classNeeds } from '../../../shared/class/marks/class-needs.ts';
-import { sealedScopes, standingsIn, standingsOfStudent } from '../../../shared/class/marks/meeting-standings.ts';
-import { conceptsNeedingWork, standingsOf } from '../../../shared/class/marks/standing.ts';
-import { loadWeek, studentWorkView } from '../../../shared/host/class/class-standings.ts';
-import { NO_WORK, scopeKey, workIn, type Scope } from '../../../shared/class/model/evidence.ts';
-import { homeworkColumnId, type Gradebook } from '../../../shared/class/marks/gradebook.ts';
-import { countedRecords, type StudentRecord } from '../../../shared/class/students/records.ts';
-import {
-  countedIn,
-  earlierSumOf,
-  gradebookOf,
-  isSealed,
-  markedPseudonym,
-} from '../../../shared/class/marks/term-marks.ts';
-import { ownResults } from '../../../shared/class/questions/ticket-contents.ts';
-import type { Classroom } from '../../../shared/host/class/classroom.ts';
-import { hasLegacyGrades, sessionsIn } from '../../../shared/class/state/games.ts';
-import { marksInScope } from '../../../shared/class/marks/scope-marks.ts';
-import { ownQuestionsIn } from '../../../shared/class/state/answer-keys.ts';
-import { isTicketSealed } from '../../../shared/class/marks/sealed-tickets.ts';
-import { sealedMarksView, studentMarksView } from '../../../shared/wire/marks-view.ts';
-import { refused } from '../../../shared/wire/refusal.ts';
+import { attemptByToken } from '#shared/class/state/assignments.ts';
+import { classNeeds } from '#shared/class/marks/class-needs.ts';
+import { sealedScopes, standingsIn, standingsOfStudent } from '#shared/class/marks/meeting-standings.ts';
+import { conceptsNeedingWork, standingsOf } from '#shared/class/marks/standing.ts';
+import { loadWeek, studentWorkView } from '#shared/host/class/class-standings.ts';
+import { NO_WORK, scopeKey, workIn, type Scope } from '#shared/class/model/evidence.ts';
+import { homeworkColumnId, type Gradebook } from '#shared/class/marks/gradebook.ts';
+import { countedRecords, type StudentRecord } from '#shared/class/students/records.ts';
+import { countedIn, earlierSumOf, gradebookOf, isSealed, markedPseudonym } from '#shared/class/marks/term-marks.ts';
+import { ownResults } from '#shared/class/questions/ticket-contents.ts';
+import type { Classroom } from '#shared/host/class/classroom.ts';
+import { hasLegacyGrades, sessionsIn } from '#shared/class/state/games.ts';
+import { marksInScope } from '#shared/class/marks/scope-marks.ts';
+import { ownQuestionsIn } from '#shared/class/state/answer-keys.ts';
+import { isTicketSealed } from '#shared/class/marks/sealed-tickets.ts';
+import { sealedMarksView, studentMarksView } from '#shared/wire/marks-view.ts';
+import { refused } from '#shared/wire/refusal.ts';
 import { hashToken } from '../../system/random-ids.ts';
 import type { Handlers } from '../caller.ts';
 import { asInstructor, asStudent, withClassCode } from './preconditions.ts';
-import { lastMeeting, schemeOf, sittingOf, storedScopes } from '../../../shared/class/state/sittings.ts';
-import { countedScopes } from '../../../shared/class/marks/sitting-marks.ts';
-import { sheetViews } from '../../../shared/class/parts/sheets.ts';
-import { ownTermOf } from '../../../shared/class/marks/own-term.ts';
-import { isOverridden, shownIdOf } from '../../../shared/class/students/devices.ts';
-import type { Requests } from '../../../shared/wire/schemas.ts';
-import type { Answer } from '../../../shared/wire/wire.ts';
-import { unversionedSeed } from '../../../shared/learning/questions/question.ts';
+import { lastMeeting, schemeOf, sittingOf, storedScopes } from '#shared/class/state/sittings.ts';
+import { countedScopes } from '#shared/class/marks/sitting-marks.ts';
+import { sheetViews } from '#shared/class/parts/sheets.ts';
+import { ownTermOf } from '#shared/class/marks/own-term.ts';
+import { isOverridden, shownIdOf } from '#shared/class/students/devices.ts';
+import type { Requests } from '#shared/wire/schemas.ts';
+import type { Answer } from '#shared/wire/wire.ts';
+import { unversionedSeed } from '#shared/learning/questions/question.ts';
 
 export const MARKS_HANDLERS = {
   marks: asInstructor(async (classroom, { scope }, { sees }) => {

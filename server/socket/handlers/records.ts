@@ -1,18 +1,18 @@
-import { peopleIn } from '../../../shared/class/state/assignments.ts';
-import { deletionRequests, isStudent } from '../../../shared/class/state/students.ts';
-import { clashesBetween } from '../../../shared/class/students/adjustments.ts';
-import { recordViews } from '../../../shared/class/students/records.ts';
-import { tidyEntry, withoutDuplicates, type StudentKey } from '../../../shared/class/students/roster.ts';
-import type { Classroom } from '../../../shared/host/class/classroom.ts';
-import { respondTo } from '../../../shared/host/requests/result.ts';
-import { sameName, tidyName } from '../../../shared/engine/room/names.ts';
-import { refused, type Refused } from '../../../shared/wire/refusal.ts';
+import { peopleIn } from '#shared/class/state/assignments.ts';
+import { deletionRequests, isStudent } from '#shared/class/state/students.ts';
+import { clashesBetween } from '#shared/class/students/adjustments.ts';
+import { recordViews } from '#shared/class/students/records.ts';
+import { tidyEntry, withoutDuplicates, type StudentKey } from '#shared/class/students/roster.ts';
+import type { Classroom } from '#shared/host/class/classroom.ts';
+import { respondTo } from '#shared/host/requests/result.ts';
+import { sameName, tidyName } from '#shared/engine/room/names.ts';
+import { refused, type Refused } from '#shared/wire/refusal.ts';
 import { newToken } from '../../system/random-ids.ts';
 import type { Handlers } from '../caller.ts';
 import { asInstructor } from './preconditions.ts';
-import { withSection } from '../../../shared/class/students/sections.ts';
-import { EVERY_COLUMN, type MarkChange } from '../../../shared/class/students/mark-history.ts';
-import { unapprovedIn } from '../../../shared/class/students/devices.ts';
+import { withSection } from '#shared/class/students/sections.ts';
+import { EVERY_COLUMN, type MarkChange } from '#shared/class/students/mark-history.ts';
+import { unapprovedIn } from '#shared/class/students/devices.ts';
 
 export const RECORDS = {
   roster: asInstructor(async (classroom, request) => {

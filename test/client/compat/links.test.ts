@@ -2,14 +2,14 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { runInNewContext } from 'node:vm';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import BoardPage from '../../../client/pages/BoardPage.svelte';
-import EmbedPage from '../../../client/pages/EmbedPage.svelte';
-import { openLinkedGame, openLinkedSelection } from '../../../client/pages/board/open-link.ts';
-import { m } from '../../../client/platform/i18n/generated/messages.js';
-import { language } from '../../../client/platform/i18n/language.svelte.ts';
-import { terms } from '../../../client/platform/i18n/terms.svelte.ts';
-import { isTiedHere, recallAccount } from '../../../client/platform/net/campus-account.ts';
-import { isPlayableProtocol } from '../../../client/protocol.ts';
+import BoardPage from '#client/pages/BoardPage.svelte';
+import EmbedPage from '#client/pages/EmbedPage.svelte';
+import { openLinkedGame, openLinkedSelection } from '#client/pages/board/open-link.ts';
+import { m } from '#messages';
+import { language } from '#client/platform/i18n/language.svelte.ts';
+import { terms } from '#client/platform/i18n/terms.svelte.ts';
+import { isTiedHere, recallAccount } from '#client/platform/net/campus-account.ts';
+import { isPlayableProtocol } from '#client/protocol.ts';
 import type { Links } from '../../compat/transcript.ts';
 import { cleanup, fireEvent, OFFERED_PROTOCOLS, render, screen } from '../support/render.ts';
 

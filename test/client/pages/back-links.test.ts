@@ -1,13 +1,13 @@
 /** The home page leads back to the rooms and classes that this browser was in lately. */
 import { cleanup, render, screen, waitFor, OFFERED_PROTOCOLS } from '../support/render.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { RoomView } from '../../../shared/wire/room-view.ts';
-import BackLinks from '../../../client/pages/home/BackLinks.svelte';
-import { Connection } from '../../../client/platform/net/connection.svelte.ts';
-import { forgetPlace, rememberPlace } from '../../../client/platform/net/credentials.ts';
-import { rememberOwnClass } from '../../../client/platform/net/instructor-credentials.ts';
-import { classCredentials } from '../../../client/platform/net/student-credentials.ts';
-import { RoomModel } from '../../../client/game/model/room-model.svelte.ts';
+import type { RoomView } from '#shared/wire/room-view.ts';
+import BackLinks from '#client/pages/home/BackLinks.svelte';
+import { Connection } from '#client/platform/net/connection.svelte.ts';
+import { forgetPlace, rememberPlace } from '#client/platform/net/credentials.ts';
+import { rememberOwnClass } from '#client/platform/net/instructor-credentials.ts';
+import { classCredentials } from '#client/platform/net/student-credentials.ts';
+import { RoomModel } from '#client/game/model/room-model.svelte.ts';
 import { FakeLine, settled } from '../support/fake-socket.ts';
 import { roomView } from '../support/rooms.ts';
 import { fakeLines } from '../support/stand-ins.ts';

@@ -1,14 +1,14 @@
 /** The dashboard and the projector while a class's game is presented. */
 import { cleanup, render, screen } from '../support/render.ts';
 import { afterEach, expect, test } from 'vitest';
-import InDashboard from '../../../client/pages/InDashboard.svelte';
-import InWall from '../../../client/pages/InWall.svelte';
-import { firstDebriefCursor } from '../../../client/platform/net/debrief-follow.svelte.ts';
+import InDashboard from '#client/pages/InDashboard.svelte';
+import InWall from '#client/pages/InWall.svelte';
+import { firstDebriefCursor } from '#client/platform/net/debrief-follow.svelte.ts';
 import { exampleText } from '../../support/example-text.ts';
 import { agenda } from '../support/agenda.ts';
 import { deskView } from '../support/dashboard.ts';
-import { setTabQuery, startRouter } from '../../../client/platform/browser/navigation.ts';
-import { PAGES } from '../../../client/pages/pages.ts';
+import { setTabQuery, startRouter } from '#client/platform/browser/navigation.ts';
+import { PAGES } from '#client/pages/pages.ts';
 import { settled } from '../support/fake-socket.ts';
 import { fakeLines } from '../support/stand-ins.ts';
 

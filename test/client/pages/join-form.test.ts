@@ -1,12 +1,12 @@
 import { cleanup, fireEvent, render, screen } from '../support/render.ts';
 import { tick } from 'svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { refused } from '../../../shared/wire/refusal.ts';
+import { refused } from '#shared/wire/refusal.ts';
 import { studentView } from '../support/classes.ts';
 import { FakeLine, settled } from '../support/fake-socket.ts';
-import JoinForm from '../../../client/pages/home/JoinForm.svelte';
-import { forgetPlace, recallName, roomCredentials } from '../../../client/platform/net/credentials.ts';
-import { classCredentials } from '../../../client/platform/net/student-credentials.ts';
+import JoinForm from '#client/pages/home/JoinForm.svelte';
+import { forgetPlace, recallName, roomCredentials } from '#client/platform/net/credentials.ts';
+import { classCredentials } from '#client/platform/net/student-credentials.ts';
 import { fakeLines, fakeWays } from '../support/stand-ins.ts';
 
 const lines = fakeLines();

@@ -1,17 +1,17 @@
 /** The Practice page, and the card that asks a question. */
 import { cleanup, fireEvent, render, screen, within, paxos } from '../support/render.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { startRouter } from '../../../client/platform/browser/navigation.ts';
-import { progress } from '../../../client/learning/progress/progress.svelte.ts';
-import { PAGES } from '../../../client/pages/pages.ts';
-import PracticePage from '../../../client/pages/PracticePage.svelte';
-import QuestionCard from '../../../client/learning/questions/QuestionCard.svelte';
-import { nextSet, masteryByConcept } from '../../../client/learning/practice/standing.ts';
-import type { Concept } from '../../../shared/protocols/paxos/questions/concepts.ts';
-import { generateQuestion } from '../../../shared/protocols/paxos/questions/generate.ts';
-import type { Question } from '../../../shared/protocols/paxos/questions/question.ts';
-import { protocolOfTopic } from '../../../shared/learning/questions/concepts.ts';
-import { ALL_PROTOCOLS as PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { startRouter } from '#client/platform/browser/navigation.ts';
+import { progress } from '#client/learning/progress/progress.svelte.ts';
+import { PAGES } from '#client/pages/pages.ts';
+import PracticePage from '#client/pages/PracticePage.svelte';
+import QuestionCard from '#client/learning/questions/QuestionCard.svelte';
+import { nextSet, masteryByConcept } from '#client/learning/practice/standing.ts';
+import type { Concept } from '#shared/protocols/paxos/questions/concepts.ts';
+import { generateQuestion } from '#shared/protocols/paxos/questions/generate.ts';
+import type { Question } from '#shared/protocols/paxos/questions/question.ts';
+import { protocolOfTopic } from '#shared/learning/questions/concepts.ts';
+import { ALL_PROTOCOLS as PROTOCOLS } from '#shared/protocols/registry.ts';
 
 beforeEach(() => {
   localStorage.clear();

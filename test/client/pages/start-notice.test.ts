@@ -1,11 +1,11 @@
 /** Nobody's page turns to the next game without notice. */
 import { cleanup, render, screen, OFFERED_PROTOCOLS } from '../support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
-import { RoomModel } from '../../../client/game/model/room-model.svelte.ts';
-import { beginDetour } from '../../../client/pages/detour.svelte.ts';
-import RoomPages from '../../../client/pages/RoomPages.svelte';
-import * as navigation from '../../../client/platform/browser/navigation.ts';
-import { Connection } from '../../../client/platform/net/connection.svelte.ts';
+import { RoomModel } from '#client/game/model/room-model.svelte.ts';
+import { beginDetour } from '#client/pages/detour.svelte.ts';
+import RoomPages from '#client/pages/RoomPages.svelte';
+import * as navigation from '#client/platform/browser/navigation.ts';
+import { Connection } from '#client/platform/net/connection.svelte.ts';
 import { FakeLine, settled } from '../support/fake-socket.ts';
 import { roomView } from '../support/rooms.ts';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   // Without a query, tests get an empty stand-in for the hill.
-  import Hill from '../../../client/ui/board/Hill.svelte?drawn';
-  import { PolledValue } from '../../../client/ui/parts/ticking.svelte.ts';
+  import Hill from '#client/ui/board/Hill.svelte?drawn';
+  import { PolledValue } from '#client/ui/parts/ticking.svelte.ts';
 
   /** As on a seat, the hill's shape is derived from a clock, but no tick changes it. */
   const clock = new PolledValue(() => performance.now());

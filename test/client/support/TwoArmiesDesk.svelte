@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { DeskProps } from '../../../client/game/seat/desk-props.ts';
-  import { liveProtocol } from '../../../client/protocol.ts';
-  import type { PlayerView } from '../../../shared/engine/game/view.ts';
+  import type { DeskProps } from '#client/game/seat/desk-props.ts';
+  import { liveProtocol } from '#client/protocol.ts';
+  import type { PlayerView } from '#shared/engine/game/view.ts';
   import type { Move } from '../../conformance/two-armies/protocol.ts';
 
   /** The first general's desk in the smallest protocol. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import DebriefPages from '../../../client/pages/DebriefPages.svelte';
-  import type { DebriefFollower } from '../../../client/platform/net/debrief-follow.svelte.ts';
+  import DebriefPages from '#client/pages/DebriefPages.svelte';
+  import type { DebriefFollower } from '#client/platform/net/debrief-follow.svelte.ts';
 
   /** A debrief, and under it the offer and a field to write into. */
   interface Props {

@@ -1,11 +1,11 @@
 /** Classes as the server shows them, as short as a test can say it. */
-import type { StudentDiscussion } from '../../../shared/class/questions/discussion-views.ts';
-import type { Question } from '../../../shared/protocols/paxos/questions/question.ts';
-import { marksOf } from '../../../shared/class/marks/marks.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import type { StudentDiscussion } from '#shared/class/questions/discussion-views.ts';
+import type { Question } from '#shared/protocols/paxos/questions/question.ts';
+import { marksOf } from '#shared/class/marks/marks.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { agenda } from './agenda.ts';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
-import type { DashboardView, StudentView } from '../../../shared/wire/class-view.ts';
+import type { DashboardView, StudentView } from '#shared/wire/class-view.ts';
 import { KEEPING } from './retention.ts';
 
 export function studentView(rest: Partial<StudentView> = {}): StudentView {

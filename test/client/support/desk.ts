@@ -1,7 +1,7 @@
 /** Taps and reads a desk as a player does: by the names of its controls. */
 import { fireEvent, screen } from '@testing-library/svelte';
 import { tick } from 'svelte';
-import { m } from '../../../client/platform/i18n/generated/messages.js';
+import { m } from '#messages';
 
 type Name = string | RegExp;
 

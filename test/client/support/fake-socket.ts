@@ -3,9 +3,9 @@
  * another until it lets them down, so every order of events can be tried. What is in the queues when it drops is lost.
  */
 import { expect } from 'vitest';
-import type { RequestName, Requests } from '../../../shared/wire/schemas.ts';
-import type { Answer, ResponseCallback } from '../../../shared/wire/wire.ts';
-import type { ServerFrames, ClientSocket, SocketEvents } from '../../../client/platform/net/socket-interface.ts';
+import type { RequestName, Requests } from '#shared/wire/schemas.ts';
+import type { Answer, ResponseCallback } from '#shared/wire/wire.ts';
+import type { ServerFrames, ClientSocket, SocketEvents } from '#client/platform/net/socket-interface.ts';
 
 interface Request {
   readonly name: RequestName;

@@ -1,5 +1,5 @@
-import type { Seat } from '../../../shared/engine/game/seats.ts';
-import type { CampaignView, RoomView } from '../../../shared/wire/room-view.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import type { CampaignView, RoomView } from '#shared/wire/room-view.ts';
 import { roomView } from './rooms.ts';
 
 /** A campaign's lobby as `you` see it. Ada is the host, and each member's id is their name. */

@@ -1,5 +1,5 @@
 /** Gradebooks as the server answers them. */
-import type { Gradebook, GradebookColumn, GradebookRow } from '../../../shared/class/marks/gradebook.ts';
+import type { Gradebook, GradebookColumn, GradebookRow } from '#shared/class/marks/gradebook.ts';
 import { PAXOS_QUESTIONS } from '../../support/class-state.ts';
 
 export const meeting = (number: number, rest = {}): GradebookColumn => ({

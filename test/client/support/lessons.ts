@@ -1,15 +1,15 @@
 /** A room that plays a lesson, on a line that the test holds, as its learner's browser has it. */
-import { Connection } from '../../../client/platform/net/connection.svelte.ts';
-import { RoomModel } from '../../../client/game/model/room-model.svelte.ts';
-import type { PlayerEvent } from '../../../shared/protocols/paxos/play/redact.ts';
-import { findBuiltInLesson } from '../../../shared/learning/lessons/built-in.ts';
-import type { Lesson } from '../../../shared/learning/lessons/lesson.ts';
-import type { RoomView } from '../../../shared/wire/room-view.ts';
-import type { VerdictFrame } from '../../../shared/wire/wire.ts';
+import { Connection } from '#client/platform/net/connection.svelte.ts';
+import { RoomModel } from '#client/game/model/room-model.svelte.ts';
+import type { PlayerEvent } from '#shared/protocols/paxos/play/redact.ts';
+import { findBuiltInLesson } from '#shared/learning/lessons/built-in.ts';
+import type { Lesson } from '#shared/learning/lessons/lesson.ts';
+import type { RoomView } from '#shared/wire/room-view.ts';
+import type { VerdictFrame } from '#shared/wire/wire.ts';
 import { FakeLine, settled } from './fake-socket.ts';
 import { OFFERED_PROTOCOLS } from './render.ts';
 import { roomView } from './rooms.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 
 export interface LessonRoom {
   readonly line: FakeLine;

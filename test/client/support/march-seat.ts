@@ -1,8 +1,8 @@
 /** One seat's screen, over a night that runs in the engine. It needs fake intervals. */
 import { march, render } from './render.ts';
 import { vi } from 'vitest';
-import Seat from '../../../client/protocols/paxos/march/seat/Seat.svelte';
-import { LivePlayerGame } from '../../../client/game/model/live-player-game.svelte.ts';
+import Seat from '#client/protocols/paxos/march/seat/Seat.svelte';
+import { LivePlayerGame } from '#client/game/model/live-player-game.svelte.ts';
 import { settled } from './desk.ts';
 
 /** `wait` lets game time pass, and `moves` has what the page sent. */

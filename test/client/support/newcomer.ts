@@ -2,13 +2,13 @@
 import { setImmediate } from 'node:timers/promises';
 import { configure } from '@testing-library/svelte';
 import { afterAll, afterEach, vi } from 'vitest';
-import { pseudocode } from '../../../client/platform/browser/pseudocode.svelte.ts';
-import { language } from '../../../client/platform/i18n/language.svelte.ts';
-import '../../../client/platform/i18n/preloaded.ts';
-import { terms } from '../../../client/platform/i18n/terms.svelte.ts';
-import { progress } from '../../../client/learning/progress/progress.svelte.ts';
-import { roomCredentials } from '../../../client/platform/net/credentials.ts';
-import { classCredentials } from '../../../client/platform/net/student-credentials.ts';
+import { pseudocode } from '#client/platform/browser/pseudocode.svelte.ts';
+import { language } from '#client/platform/i18n/language.svelte.ts';
+import '#client/platform/i18n/preloaded.ts';
+import { terms } from '#client/platform/i18n/terms.svelte.ts';
+import { progress } from '#client/learning/progress/progress.svelte.ts';
+import { roomCredentials } from '#client/platform/net/credentials.ts';
+import { classCredentials } from '#client/platform/net/student-credentials.ts';
 import { PATIENCE_MS } from '../../support/patience.ts';
 import './render.ts';
 

@@ -2,7 +2,7 @@
  * A page's socket to a server in this process, over a line that is slow, stalls and is cut. Like long polling, it hands on
  * all that has piled up in one go, with no turn for promises in between. It runs on the test's clock.
  */
-import { LIMITS } from '../../../server/limits/limits.ts';
+import { LIMITS } from '#server/limits/limits.ts';
 
 const FRAMES = ['room', 'log', 'verdict', 'out', 'class', 'patch', 'outOfClass', 'nudged', 'led', 'followers'];
 const PING_MS = 2500;

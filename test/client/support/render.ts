@@ -1,8 +1,8 @@
 /** The testing library, with a `render` that hands the protocols down as the router does. */
 import { render as renderBare } from '@testing-library/svelte';
-import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
-import { rootContext } from '../../../client/protocol.ts';
-import { OFFERED_PROTOCOLS } from '../../../client/protocols/registry.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+import { rootContext } from '#client/protocol.ts';
+import { OFFERED_PROTOCOLS } from '#client/protocols/registry.ts';
 
 export * from '@testing-library/svelte';
 export { OFFERED_PROTOCOLS };

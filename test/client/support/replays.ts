@@ -2,17 +2,12 @@
 import { tick } from 'svelte';
 import { vi } from 'vitest';
 import { fireEvent, screen, render, paxos, twoPhaseCommit } from './render.ts';
-import { ReplayedGame } from '../../../client/replay/viewer/game.svelte.ts';
-import ReplayScreen from '../../../client/replay/viewer/ReplayScreen.svelte';
-import { judge } from '../../../shared/engine/judge/judge.ts';
-import {
-  sessionFrom,
-  type Session,
-  type OwnSession,
-  type FullSession,
-} from '../../../client/replay/viewer/open-session.ts';
-import type { Seat } from '../../../shared/engine/game/seats.ts';
-import { perspectiveOf } from '../../../shared/engine/replay/perspective.ts';
+import { ReplayedGame } from '#client/replay/viewer/game.svelte.ts';
+import ReplayScreen from '#client/replay/viewer/ReplayScreen.svelte';
+import { judge } from '#shared/engine/judge/judge.ts';
+import { sessionFrom, type Session, type OwnSession, type FullSession } from '#client/replay/viewer/open-session.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import { perspectiveOf } from '#shared/engine/replay/perspective.ts';
 import { exampleText } from '../../support/example-text.ts';
 
 export function sessionOf(text: string): FullSession {

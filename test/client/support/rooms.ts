@@ -1,9 +1,9 @@
 /** Rooms as the server shows them, as short as a test can say it. */
-import { CALM_VALLEY } from '../../../shared/engine/game/network.ts';
-import { playerHeader, type GameHeader } from '../../../shared/protocols/paxos/play/header.ts';
-import { RECORD_FORMAT } from '../../../shared/engine/game/header.ts';
-import { seatsOf, type Seat } from '../../../shared/engine/game/seats.ts';
-import type { GameView, RoomView, OwnMemberView } from '../../../shared/wire/room-view.ts';
+import { CALM_VALLEY } from '#shared/engine/game/network.ts';
+import { playerHeader, type GameHeader } from '#shared/protocols/paxos/play/header.ts';
+import { RECORD_FORMAT } from '#shared/engine/game/header.ts';
+import { seatsOf, type Seat } from '#shared/engine/game/seats.ts';
+import type { GameView, RoomView, OwnMemberView } from '#shared/wire/room-view.ts';
 
 export const HEADER: GameHeader = {
   format: RECORD_FORMAT,

@@ -1,16 +1,16 @@
 /** A game of either protocol on the real engine, without a server. One seat has its desk, and the test moves for the rest. */
-import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { render } from './render.ts';
-import PaxosDesk from '../../../client/protocols/paxos/desk/Desk.svelte';
-import { LivePlayerGame } from '../../../client/game/model/live-player-game.svelte.ts';
-import CommitDesk from '../../../client/protocols/two-phase-commit/desk/Desk.svelte';
-import { decide } from '../../../shared/engine/game/decide.ts';
-import { evolve, newGame, newRedactor } from '../../../shared/engine/game/evolve.ts';
-import type { Seat } from '../../../shared/engine/game/seats.ts';
-import { generalBot } from '../../../shared/protocols/paxos/play/bots/general-bot.ts';
-import { nextMove } from '../../../shared/protocols/two-phase-commit/help.ts';
-import { refused, type Refused } from '../../../shared/wire/refusal.ts';
+import PaxosDesk from '#client/protocols/paxos/desk/Desk.svelte';
+import { LivePlayerGame } from '#client/game/model/live-player-game.svelte.ts';
+import CommitDesk from '#client/protocols/two-phase-commit/desk/Desk.svelte';
+import { decide } from '#shared/engine/game/decide.ts';
+import { evolve, newGame, newRedactor } from '#shared/engine/game/evolve.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import { generalBot } from '#shared/protocols/paxos/play/bots/general-bot.ts';
+import { nextMove } from '#shared/protocols/two-phase-commit/help.ts';
+import { refused, type Refused } from '#shared/wire/refusal.ts';
 import { headerFor } from '../../support/play.ts';
 import { headerOf } from '../../shared/protocols/two-phase-commit/scene.ts';
 import { settled } from './desk.ts';

@@ -5,10 +5,10 @@
 import { createBirpc } from 'birpc';
 import { prefersReducedMotion } from 'svelte/motion';
 import { beforeEach, vi, type Mock } from 'vitest';
-import * as navigation from '../../../client/platform/browser/navigation.ts';
-import * as socket from '../../../client/platform/net/socket-interface.ts';
-import { judge, readRecord } from '../../../shared/engine/judge/judge.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import * as navigation from '#client/platform/browser/navigation.ts';
+import * as socket from '#client/platform/net/socket-interface.ts';
+import { judge, readRecord } from '#shared/engine/judge/judge.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { FakeLine } from './fake-socket.ts';
 
 /** Each connection of the page has a line of its own: the newest is the last. */

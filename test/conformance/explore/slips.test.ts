@@ -3,10 +3,10 @@ import { describe, expect, test } from 'vitest';
 import { SETTINGS } from '../../../tools/explorers/paxos/setting.ts';
 import { shortestBreak, type ShortestBreak } from '../../../tools/explorers/paxos/slips/shortest-break.ts';
 import type { SlipId } from '../../../tools/explorers/paxos/slips/id.ts';
-import { RECORD_FORMAT } from '../../../shared/engine/game/header.ts';
-import { readRecord, type SessionRecord } from '../../../shared/protocols/paxos/play/record.ts';
-import { writeRecord } from '../../../shared/engine/game/record.ts';
-import { judgeRecord } from '../../../shared/protocols/paxos/judge/judge.ts';
+import { RECORD_FORMAT } from '#shared/engine/game/header.ts';
+import { readRecord, type SessionRecord } from '#shared/protocols/paxos/play/record.ts';
+import { writeRecord } from '#shared/engine/game/record.ts';
+import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
 import { isLong } from '../../support/seeds.ts';
 
 function explorationRecord(result: ShortestBreak): SessionRecord {

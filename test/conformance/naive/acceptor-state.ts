@@ -1,7 +1,7 @@
 /** What a general owes, from what it sent and voted; never from what its notebook says. */
-import type { Pair } from '../../../shared/protocols/paxos/letters.ts';
-import type { Notebook } from '../../../shared/protocols/paxos/notebook.ts';
-import type { Acceptor, Proposer } from '../../../shared/engine/game/seats.ts';
+import type { Pair } from '#shared/protocols/paxos/letters.ts';
+import type { Notebook } from '#shared/protocols/paxos/notebook.ts';
+import type { Acceptor, Proposer } from '#shared/engine/game/seats.ts';
 import type { History } from './history.ts';
 import { lettersIn, votesIn } from './history.ts';
 

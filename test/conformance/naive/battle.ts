@@ -1,8 +1,8 @@
 /** What the armies' last orders come to, and which of these orders was given without knowing. */
-import type { Ordered } from '../../../shared/protocols/paxos/events.ts';
-import { armiesOf, quorumOf } from '../../../shared/engine/game/seats.ts';
-import type { RuleSettings } from '../../../shared/protocols/paxos/settings.ts';
-import type { ArmyOutcome, BattleOutcome } from '../../../shared/protocols/paxos/judge/verdict.ts';
+import type { Ordered } from '#shared/protocols/paxos/events.ts';
+import { armiesOf, quorumOf } from '#shared/engine/game/seats.ts';
+import type { RuleSettings } from '#shared/protocols/paxos/settings.ts';
+import type { ArmyOutcome, BattleOutcome } from '#shared/protocols/paxos/judge/verdict.ts';
 import type { History } from './history.ts';
 import { armyKnowsOrWasTold, chosenValues } from './knowledge.ts';
 import type { Violation } from './violation.ts';

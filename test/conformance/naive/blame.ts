@@ -16,9 +16,9 @@
  *    letter that now carries another one.
  *  - A general that was silent stays silent; if it had voted in silence it still does, where that is right.
  */
-import type { Answered, ProtocolEvent, Sent } from '../../../shared/protocols/paxos/events.ts';
-import type { RuleId } from '../../../shared/protocols/paxos/rules.ts';
-import type { RuleSettings } from '../../../shared/protocols/paxos/settings.ts';
+import type { Answered, ProtocolEvent, Sent } from '#shared/protocols/paxos/events.ts';
+import type { RuleId } from '#shared/protocols/paxos/rules.ts';
+import type { RuleSettings } from '#shared/protocols/paxos/settings.ts';
 import type { History } from './history.ts';
 import { arrivalsAt, letterIn, notebookOf, voteOf } from './history.ts';
 import { chosenValues } from './knowledge.ts';

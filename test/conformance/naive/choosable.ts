@@ -1,8 +1,8 @@
 /** What may still be chosen: a set of values, and perhaps any value, which comes last as "open". */
-import type { Pair } from '../../../shared/protocols/paxos/letters.ts';
-import type { Acceptor } from '../../../shared/engine/game/seats.ts';
-import { acceptorsOf } from '../../../shared/engine/game/seats.ts';
-import type { RuleSettings } from '../../../shared/protocols/paxos/settings.ts';
+import type { Pair } from '#shared/protocols/paxos/letters.ts';
+import type { Acceptor } from '#shared/engine/game/seats.ts';
+import { acceptorsOf } from '#shared/engine/game/seats.ts';
+import type { RuleSettings } from '#shared/protocols/paxos/settings.ts';
 import type { Duty } from './acceptor-state.ts';
 import { dutyOf } from './acceptor-state.ts';
 import type { History } from './history.ts';

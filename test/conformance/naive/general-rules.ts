@@ -2,17 +2,12 @@
  * The violations of a general's one act, each row of the table as it stands: first every condition by itself, then what
  * the list of exceptions leaves of them, then whether the notebook explains it.
  */
-import type { Answered, Wrote } from '../../../shared/protocols/paxos/events.ts';
-import {
-  type AcceptLetter,
-  type PrepareLetter,
-  type Reply,
-  samePair,
-} from '../../../shared/protocols/paxos/letters.ts';
-import type { Notebook } from '../../../shared/protocols/paxos/notebook.ts';
-import type { RuleId } from '../../../shared/protocols/paxos/rules.ts';
-import type { Severity } from '../../../shared/engine/game/verdict.ts';
-import type { RuleSettings } from '../../../shared/protocols/paxos/settings.ts';
+import type { Answered, Wrote } from '#shared/protocols/paxos/events.ts';
+import { type AcceptLetter, type PrepareLetter, type Reply, samePair } from '#shared/protocols/paxos/letters.ts';
+import type { Notebook } from '#shared/protocols/paxos/notebook.ts';
+import type { RuleId } from '#shared/protocols/paxos/rules.ts';
+import type { Severity } from '#shared/engine/game/verdict.ts';
+import type { RuleSettings } from '#shared/protocols/paxos/settings.ts';
 import { type Duty, dutyByNotebook, dutyOf } from './acceptor-state.ts';
 import { type History, letterIn, notebookOf, voteOf } from './history.ts';
 import { type Violation, inTableOrder, usualSeverity } from './violation.ts';

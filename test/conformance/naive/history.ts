@@ -2,12 +2,12 @@
  * What the naive referee reads off a history: the events before an act, from the first one on. Every question is
  * answered by going through the whole history again, so that nothing can be forgotten, counted twice or out of date.
  */
-import type { ProtocolEvent } from '../../../shared/protocols/paxos/events.ts';
-import type { AcceptLetter, Letter, Pair, PrepareLetter } from '../../../shared/protocols/paxos/letters.ts';
-import { samePair } from '../../../shared/protocols/paxos/letters.ts';
-import type { Notebook } from '../../../shared/protocols/paxos/notebook.ts';
-import { EMPTY_NOTEBOOK } from '../../../shared/protocols/paxos/notebook.ts';
-import type { Acceptor, Proposer, Seat } from '../../../shared/engine/game/seats.ts';
+import type { ProtocolEvent } from '#shared/protocols/paxos/events.ts';
+import type { AcceptLetter, Letter, Pair, PrepareLetter } from '#shared/protocols/paxos/letters.ts';
+import { samePair } from '#shared/protocols/paxos/letters.ts';
+import type { Notebook } from '#shared/protocols/paxos/notebook.ts';
+import { EMPTY_NOTEBOOK } from '#shared/protocols/paxos/notebook.ts';
+import type { Acceptor, Proposer, Seat } from '#shared/engine/game/seats.ts';
 
 export type History = readonly ProtocolEvent[];
 

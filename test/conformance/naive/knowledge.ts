@@ -1,9 +1,9 @@
 /** What is chosen, what a seat's letters prove, and what it was told. */
-import type { Pair } from '../../../shared/protocols/paxos/letters.ts';
-import type { Acceptor, Seat } from '../../../shared/engine/game/seats.ts';
-import { acceptorOf, armyOf, isProposer, proposerOf, quorumOf } from '../../../shared/engine/game/seats.ts';
-import type { RuleSettings } from '../../../shared/protocols/paxos/settings.ts';
-import type { ChosenPair } from '../../../shared/protocols/paxos/judge/verdict.ts';
+import type { Pair } from '#shared/protocols/paxos/letters.ts';
+import type { Acceptor, Seat } from '#shared/engine/game/seats.ts';
+import { acceptorOf, armyOf, isProposer, proposerOf, quorumOf } from '#shared/engine/game/seats.ts';
+import type { RuleSettings } from '#shared/protocols/paxos/settings.ts';
+import type { ChosenPair } from '#shared/protocols/paxos/judge/verdict.ts';
 import type { History } from './history.ts';
 import { arrivalsAt, votesIn } from './history.ts';
 

@@ -1,10 +1,10 @@
 /** The violations of what officers send and claim, and of what anyone announces. */
-import type { Claimed, Sent } from '../../../shared/protocols/paxos/events.ts';
-import type { AcceptLetter, AnnounceLetter, Pair, PrepareLetter } from '../../../shared/protocols/paxos/letters.ts';
-import type { RuleId } from '../../../shared/protocols/paxos/rules.ts';
-import type { Acceptor, Proposer, Seat } from '../../../shared/engine/game/seats.ts';
-import { quorumOf } from '../../../shared/engine/game/seats.ts';
-import type { RuleSettings } from '../../../shared/protocols/paxos/settings.ts';
+import type { Claimed, Sent } from '#shared/protocols/paxos/events.ts';
+import type { AcceptLetter, AnnounceLetter, Pair, PrepareLetter } from '#shared/protocols/paxos/letters.ts';
+import type { RuleId } from '#shared/protocols/paxos/rules.ts';
+import type { Acceptor, Proposer, Seat } from '#shared/engine/game/seats.ts';
+import { quorumOf } from '#shared/engine/game/seats.ts';
+import type { RuleSettings } from '#shared/protocols/paxos/settings.ts';
 import type { History } from './history.ts';
 import { arrivalsAt, lettersIn, ordersFrom, ownerOf } from './history.ts';
 import { knowsOrWasTold, proves } from './knowledge.ts';

@@ -1,7 +1,7 @@
 /** Quorums, by going through them one by one. */
-import type { Pair } from '../../../shared/protocols/paxos/letters.ts';
-import type { Acceptor } from '../../../shared/engine/game/seats.ts';
-import { quorumOf } from '../../../shared/engine/game/seats.ts';
+import type { Pair } from '#shared/protocols/paxos/letters.ts';
+import type { Acceptor } from '#shared/engine/game/seats.ts';
+import { quorumOf } from '#shared/engine/game/seats.ts';
 
 /** Every set of at least a quorum among these generals. */
 export function quorumsAmong(generals: readonly Acceptor[], armies: number): readonly (readonly Acceptor[])[] {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { RULES } from '../../../shared/protocols/paxos/rules.ts';
+import { RULES } from '#shared/protocols/paxos/rules.ts';
 import { randomGame } from '../../support/random-game.ts';
 import { isLong, seedsFrom, shareOf } from '../../support/seeds.ts';
 import { NOON, SIX, chosen, opened } from './openings.ts';

@@ -2,11 +2,11 @@
  * A second referee, for tests: the rules as they are written, with no state carried from one event to the next. It is
  * slow on purpose; what it is worth is that it shares no idea of how to be fast with the referee that it checks.
  */
-import type { ProtocolEvent } from '../../../shared/protocols/paxos/events.ts';
-import type { RuleSettings } from '../../../shared/protocols/paxos/settings.ts';
-import { type Seat, acceptorsOf, seatsOf } from '../../../shared/engine/game/seats.ts';
-import type { TimelineEntry, Outcome, ValueSince, Verdict } from '../../../shared/protocols/paxos/judge/verdict.ts';
-import type { Quadrant } from '../../../shared/engine/game/verdict.ts';
+import type { ProtocolEvent } from '#shared/protocols/paxos/events.ts';
+import type { RuleSettings } from '#shared/protocols/paxos/settings.ts';
+import { type Seat, acceptorsOf, seatsOf } from '#shared/engine/game/seats.ts';
+import type { TimelineEntry, Outcome, ValueSince, Verdict } from '#shared/protocols/paxos/judge/verdict.ts';
+import type { Quadrant } from '#shared/engine/game/verdict.ts';
 import { battleOf, orderViolations } from './battle.ts';
 import { choosableIn } from './choosable.ts';
 import { dutyOf } from './acceptor-state.ts';

@@ -3,12 +3,12 @@
  * the kind of its reply where that is right, and its silence; else it gives the answer that the table names first. An
  * officer keeps its number and says the value that its letters allow, or nothing.
  */
-import type { Answered, Wrote } from '../../../shared/protocols/paxos/events.ts';
-import type { AcceptLetter, PrepareLetter, Reply } from '../../../shared/protocols/paxos/letters.ts';
-import { samePair } from '../../../shared/protocols/paxos/letters.ts';
-import type { Notebook } from '../../../shared/protocols/paxos/notebook.ts';
-import { quorumOf } from '../../../shared/engine/game/seats.ts';
-import type { RuleSettings } from '../../../shared/protocols/paxos/settings.ts';
+import type { Answered, Wrote } from '#shared/protocols/paxos/events.ts';
+import type { AcceptLetter, PrepareLetter, Reply } from '#shared/protocols/paxos/letters.ts';
+import { samePair } from '#shared/protocols/paxos/letters.ts';
+import type { Notebook } from '#shared/protocols/paxos/notebook.ts';
+import { quorumOf } from '#shared/engine/game/seats.ts';
+import type { RuleSettings } from '#shared/protocols/paxos/settings.ts';
 import type { Duty } from './acceptor-state.ts';
 import { dutyOf } from './acceptor-state.ts';
 import { mayReject, votedOther } from './general-rules.ts';

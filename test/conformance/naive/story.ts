@@ -1,9 +1,9 @@
 /** Writes short records for tests: each call is one thing that happens, and letters arrive unless told otherwise. */
-import type { ProtocolEvent, SentLetter } from '../../../shared/protocols/paxos/events.ts';
-import type { Letter, Pair, Reply } from '../../../shared/protocols/paxos/letters.ts';
-import { isRequest } from '../../../shared/protocols/paxos/letters.ts';
-import type { Notebook } from '../../../shared/protocols/paxos/notebook.ts';
-import type { Acceptor, Proposer, Seat } from '../../../shared/engine/game/seats.ts';
+import type { ProtocolEvent, SentLetter } from '#shared/protocols/paxos/events.ts';
+import type { Letter, Pair, Reply } from '#shared/protocols/paxos/letters.ts';
+import { isRequest } from '#shared/protocols/paxos/letters.ts';
+import type { Notebook } from '#shared/protocols/paxos/notebook.ts';
+import type { Acceptor, Proposer, Seat } from '#shared/engine/game/seats.ts';
 import type { NaiveHeader } from './referee.ts';
 import { naiveTimeline, naiveVerdict } from './referee.ts';
 

@@ -1,7 +1,7 @@
 /** One line of a verdict's violations, and the table that gives their order and severity. */
-import type { Verdict } from '../../../shared/protocols/paxos/judge/verdict.ts';
-import { type RuleId, RULES } from '../../../shared/protocols/paxos/rules.ts';
-import type { Severity } from '../../../shared/engine/game/verdict.ts';
+import type { Verdict } from '#shared/protocols/paxos/judge/verdict.ts';
+import { type RuleId, RULES } from '#shared/protocols/paxos/rules.ts';
+import type { Severity } from '#shared/engine/game/verdict.ts';
 
 export type Violation = Verdict['violations'][number];
 

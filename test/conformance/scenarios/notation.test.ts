@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { judgeRecord } from '../../../shared/protocols/paxos/judge/judge.ts';
+import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
 import { expectedVerdict } from '../../support/scene/expected.ts';
 import { parseScene } from '../../support/scene/parse.ts';
 import { playScene } from '../../support/scene/play.ts';

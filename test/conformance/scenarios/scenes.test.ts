@@ -3,11 +3,11 @@
  * examples/ from the scenes.
  */
 import { describe, expect, test } from 'vitest';
-import { readRecord } from '../../../shared/protocols/paxos/play/record.ts';
-import { writeRecord } from '../../../shared/engine/game/record.ts';
-import { judgeRecord } from '../../../shared/protocols/paxos/judge/judge.ts';
-import { timeline } from '../../../shared/protocols/paxos/judge/timeline.ts';
-import { RULES } from '../../../shared/protocols/paxos/rules.ts';
+import { readRecord } from '#shared/protocols/paxos/play/record.ts';
+import { writeRecord } from '#shared/engine/game/record.ts';
+import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
+import { timeline } from '#shared/protocols/paxos/judge/timeline.ts';
+import { RULES } from '#shared/protocols/paxos/rules.ts';
 import { expectedVerdict } from '../../support/scene/expected.ts';
 import { exampleFileOf, exampleNames, readScenes } from '../../support/scene/files.ts';
 import { playScene } from '../../support/scene/play.ts';

@@ -3,18 +3,18 @@
  * acknowledged, and each general writes down whether to attack. docs/contributors/adding-a-protocol.md walks through it.
  */
 import * as v from 'valibot';
-import { defineFullProtocol } from '../../../shared/full-protocol.ts';
-import type { GameEvent, UnstampedEvent } from '../../../shared/engine/game/events.ts';
-import type { Outline } from '../../../shared/engine/game/outline.ts';
-import { defineProtocol } from '../../../shared/engine/game/protocol.ts';
-import { recordFormat, standardEvents } from '../../../shared/engine/game/record-format.ts';
-import { expect, textField } from '../../../shared/engine/game/record-validation.ts';
-import type { SessionRecord } from '../../../shared/engine/game/record.ts';
-import { letterId } from '../../../shared/engine/game/schemas.ts';
-import { acceptorsOf, type Seat } from '../../../shared/engine/game/seats.ts';
-import { nextLetterChance, type GameState } from '../../../shared/engine/game/state.ts';
-import { classifyGame, type Verdict, type Violation } from '../../../shared/engine/game/verdict.ts';
-import type { PlayerView } from '../../../shared/engine/game/view.ts';
+import { defineFullProtocol } from '#shared/full-protocol.ts';
+import type { GameEvent, UnstampedEvent } from '#shared/engine/game/events.ts';
+import type { Outline } from '#shared/engine/game/outline.ts';
+import { defineProtocol } from '#shared/engine/game/protocol.ts';
+import { recordFormat, standardEvents } from '#shared/engine/game/record-format.ts';
+import { expect, textField } from '#shared/engine/game/record-validation.ts';
+import type { SessionRecord } from '#shared/engine/game/record.ts';
+import { letterId } from '#shared/engine/game/schemas.ts';
+import { acceptorsOf, type Seat } from '#shared/engine/game/seats.ts';
+import { nextLetterChance, type GameState } from '#shared/engine/game/state.ts';
+import { classifyGame, type Verdict, type Violation } from '#shared/engine/game/verdict.ts';
+import type { PlayerView } from '#shared/engine/game/view.ts';
 
 const outline: Outline = {
   id: 'two-armies',

@@ -1,21 +1,21 @@
 /** Runs in the browser: the dawn of a given record, stopped at any of its scenes. */
-import '../../../client/ui/styles/fonts.css';
-import '../../../client/ui/styles/tokens.css';
-import '../../../client/ui/styles/base.css';
-import '../../../client/ui/styles/parts.css';
-import '../../../client/platform/i18n/preloaded.ts';
+import '#client/ui/styles/fonts.css';
+import '#client/ui/styles/tokens.css';
+import '#client/ui/styles/base.css';
+import '#client/ui/styles/parts.css';
+import '#client/platform/i18n/preloaded.ts';
 import { createRawSnippet } from 'svelte';
-import { language } from '../../../client/platform/i18n/language.svelte.ts';
-import BattleDawn from '../../../client/protocols/paxos/judge/BattleDawn.svelte';
-import { revealTimelineOf } from '../../../client/protocols/paxos/judge/reveal.ts';
-import { storyOf } from '../../../client/protocols/paxos/judge/story.ts';
-import { SVG_SYMBOLS } from '../../../client/ui/parts/symbols.ts';
-import { namedCast } from '../../../client/ui/words/named-cast.ts';
-import { accountOf } from '../../../shared/protocols/paxos/account/account.ts';
-import { analyseGame } from '../../../shared/protocols/paxos/account/ballots.ts';
-import { dawnSummaryOf } from '../../../shared/protocols/paxos/account/dawn.ts';
-import { judgeRecord } from '../../../shared/protocols/paxos/judge/judge.ts';
-import { sessionIndexOf } from '../../../shared/protocols/paxos/replay/session-index.ts';
+import { language } from '#client/platform/i18n/language.svelte.ts';
+import BattleDawn from '#client/protocols/paxos/judge/BattleDawn.svelte';
+import { revealTimelineOf } from '#client/protocols/paxos/judge/reveal.ts';
+import { storyOf } from '#client/protocols/paxos/judge/story.ts';
+import { SVG_SYMBOLS } from '#client/ui/parts/symbols.ts';
+import { namedCast } from '#client/ui/words/named-cast.ts';
+import { accountOf } from '#shared/protocols/paxos/account/account.ts';
+import { analyseGame } from '#shared/protocols/paxos/account/ballots.ts';
+import { dawnSummaryOf } from '#shared/protocols/paxos/account/dawn.ts';
+import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
+import { sessionIndexOf } from '#shared/protocols/paxos/replay/session-index.ts';
 import { castOf, cleanup, render } from '../../client/support/render.ts';
 import InCast from '../../client/support/InCast.svelte';
 

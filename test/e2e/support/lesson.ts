@@ -1,13 +1,13 @@
 /** A lesson that is played alone: starting it, ending it early, and the key of its current question. */
 import type { Locator, Page } from '@playwright/test';
-import type { PlayerEvent } from '../../../shared/engine/game/redact.ts';
-import type { LessonRole } from '../../../shared/learning/lessons/goals.ts';
-import { cuedQuestion } from '../../../shared/learning/lessons/scene-questions.ts';
-import type { RoomView } from '../../../shared/wire/room-view.ts';
-import type { LogFrame } from '../../../shared/wire/wire.ts';
+import type { PlayerEvent } from '#shared/engine/game/redact.ts';
+import type { LessonRole } from '#shared/learning/lessons/goals.ts';
+import { cuedQuestion } from '#shared/learning/lessons/scene-questions.ts';
+import type { RoomView } from '#shared/wire/room-view.ts';
+import type { LogFrame } from '#shared/wire/wire.ts';
 import { expect } from '../fixtures.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
-import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 
 /** Matches only once a lesson's closing questions have been answered. */
 export const verdictOn = (page: Page): Locator =>

@@ -1,6 +1,6 @@
 /** An officer's hands on the board and the desk. */
 import type { Locator } from '@playwright/test';
-import { acceptorsOf, armyOf, type Acceptor } from '../../../shared/engine/game/seats.ts';
+import { acceptorsOf, armyOf, type Acceptor } from '#shared/engine/game/seats.ts';
 import { expect } from '../fixtures.ts';
 import type { Person } from './person.ts';
 

@@ -1,7 +1,7 @@
 /** Somebody at a browser of their own, who does what people do: with a mouse, a finger or the keyboard. */
 import type { Browser, BrowserContextOptions, Locator, Page } from '@playwright/test';
-import { armyOf, isAcceptor, type Acceptor, type Seat } from '../../../shared/engine/game/seats.ts';
-import type { CellState } from '../../../shared/protocols/paxos/table/table.ts';
+import { armyOf, isAcceptor, type Acceptor, type Seat } from '#shared/engine/game/seats.ts';
+import type { CellState } from '#shared/protocols/paxos/table/table.ts';
 import { expect } from '../fixtures.ts';
 
 export function nameOf(seat: Seat): string {

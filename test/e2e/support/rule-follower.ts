@@ -1,7 +1,7 @@
 /** A player who knows the rules of SPEC.md and the answers to the questions, and chooses every move from the page alone. */
 import type { Page } from '@playwright/test';
-import { quorumOf } from '../../../shared/engine/game/seats.ts';
-import type { Lesson } from '../../../shared/learning/lessons/lesson.ts';
+import { quorumOf } from '#shared/engine/game/seats.ts';
+import type { Lesson } from '#shared/learning/lessons/lesson.ts';
 import { expect } from '../fixtures.ts';
 import { accept, promise, refuse, type Pair } from './general.ts';
 import { optionsOn, pressAway, questionOn, rightOption, verdictOn } from './lesson.ts';

@@ -4,7 +4,7 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import path from 'node:path';
 import type { Page } from '@playwright/test';
-import { writeSite } from '../../../server/commands/site.ts';
+import { writeSite } from '#server/commands/site.ts';
 
 /** Any host of plain files, with the site under a path. */
 const UNDER = '/some/where';

@@ -1,13 +1,13 @@
 /** People at browsers of their own, in one room, up to a game that has begun. */
 import { readFile } from 'node:fs/promises';
 import type { Browser, BrowserContextOptions, Page } from '@playwright/test';
-import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
-import { readRecord } from '../../../shared/protocols/paxos/play/record.ts';
-import type { ScriptLine } from '../../../shared/engine/game/network.ts';
-import { judge, type JudgeResult } from '../../../shared/engine/judge/judge.ts';
-import { seatsOf, type Seat } from '../../../shared/engine/game/seats.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
-import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+import { readRecord } from '#shared/protocols/paxos/play/record.ts';
+import type { ScriptLine } from '#shared/engine/game/network.ts';
+import { judge, type JudgeResult } from '#shared/engine/judge/judge.ts';
+import { seatsOf, type Seat } from '#shared/engine/game/seats.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import type { RoomSettings } from '#shared/engine/room/settings.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { expect } from '../fixtures.ts';
 import { fromMenu } from './replay.ts';

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { chmodSync, copyFileSync, existsSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { restoreBackup } from '../../../server/store/backup.ts';
+import { restoreBackup } from '#server/store/backup.ts';
 import { secondTab } from '../../support/live-return.ts';
 import { seatTable } from '../../support/live-table.ts';
 import { CLI, startProcess } from '../../support/server-process.ts';

@@ -3,9 +3,9 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { Program } from '../../../server/programs/program.ts';
-import { readRecord } from '../../../shared/protocols/paxos/play/record.ts';
-import { initFor, readOutput } from '../../../shared/protocols/paxos/programs/lines.ts';
+import { Program } from '#server/programs/program.ts';
+import { readRecord } from '#shared/protocols/paxos/play/record.ts';
+import { initFor, readOutput } from '#shared/protocols/paxos/programs/lines.ts';
 import { PATIENCE_MS } from '../../support/patience.ts';
 import { checkIn, isAlive, start } from '../../support/programs/cli.ts';
 

@@ -1,8 +1,8 @@
 /** Which words are a command's own, and which are its program's. PowerShell drops the `--` between them. */
 import { afterEach, expect, test, vi } from 'vitest';
-import { checkCommand } from '../../../server/commands/check.ts';
-import { runCommand } from '../../../server/commands/command.ts';
-import { playCommand } from '../../../server/commands/play.ts';
+import { checkCommand } from '#server/commands/check.ts';
+import { runCommand } from '#server/commands/command.ts';
+import { playCommand } from '#server/commands/play.ts';
 
 afterEach(() => {
   vi.restoreAllMocks();

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import Papa from 'papaparse';
 import { expect, test } from 'vitest';
-import { raftLab } from '../../../shared/protocols/raft/programs/lab.ts';
+import { raftLab } from '#shared/protocols/raft/programs/lab.ts';
 import { PATIENCE_MS } from '../../support/patience.ts';
 import { checkIn, isAlive, PATIENT, pidsIn, start } from '../../support/programs/cli.ts';
 import { folderWith, open, zipOf } from '../../support/programs/uploads.ts';

@@ -1,11 +1,11 @@
 import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { runCommand } from '../../../server/commands/command.ts';
-import { recoverCommand } from '../../../server/commands/recover.ts';
-import { openDataFolder } from '../../../server/store/open-data-folder.ts';
-import { openPostgres } from '../../../server/store/open-postgres.ts';
-import { newToken } from '../../../server/system/random-ids.ts';
+import { runCommand } from '#server/commands/command.ts';
+import { recoverCommand } from '#server/commands/recover.ts';
+import { openDataFolder } from '#server/store/open-data-folder.ts';
+import { openPostgres } from '#server/store/open-postgres.ts';
+import { newToken } from '#server/system/random-ids.ts';
 import { isInstalled } from '../../../tools/programs.ts';
 import { eventually } from '../../support/eventually.ts';
 import { LiveInstructor } from '../../support/live-class.ts';

@@ -1,9 +1,9 @@
 /** Links that went through mail and chat, as the server sees them. */
 import { expect, onTestFinished, test } from 'vitest';
-import { newLog } from '../../../server/system/log.ts';
-import { newToken, randomIds } from '../../../server/system/random-ids.ts';
-import { classStream } from '../../../shared/host/base/stream-names.ts';
-import { memoryStore } from '../../../shared/host/base/memory-store.ts';
+import { newLog } from '#server/system/log.ts';
+import { newToken, randomIds } from '#server/system/random-ids.ts';
+import { classStream } from '#shared/host/base/stream-names.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
 import { eventually } from '../../support/eventually.ts';
 import { instructorAt, LiveStudent } from '../../support/live-class.ts';
 import { startServer } from '../../support/live-server.ts';

@@ -6,9 +6,9 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Router } from 'express';
 import { pino } from 'pino';
-import { createApp } from '../../../server/http/app.ts';
-import { clientAddressResolver, trustedProxies } from '../../../server/system/client-address.ts';
-import { newMetrics } from '../../../server/system/metrics.ts';
+import { createApp } from '#server/http/app.ts';
+import { clientAddressResolver, trustedProxies } from '#server/system/client-address.ts';
+import { newMetrics } from '#server/system/metrics.ts';
 
 let server: Server;
 let page: string;

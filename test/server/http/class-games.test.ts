@@ -1,8 +1,8 @@
 /** What Past games may list and open of a class. */
 import { expect, test } from 'vitest';
-import { listGames, openGame } from '../../../server/http/class-games.ts';
-import { newToken } from '../../../server/system/random-ids.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { listGames, openGame } from '#server/http/class-games.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { BattleClass } from '../../support/battle-class.ts';
 import { post } from '../../support/sharing.ts';
 import { teamClass } from '../../support/team-class.ts';

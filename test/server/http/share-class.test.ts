@@ -1,6 +1,6 @@
 /** Links to replays of the games of a class. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { seatsOf } from '../../../shared/engine/game/seats.ts';
+import { seatsOf } from '#shared/engine/game/seats.ts';
 import { eventually } from '../../support/eventually.ts';
 import { instructorAt, LiveStudent, studentsAt, type LiveInstructor } from '../../support/live-class.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';

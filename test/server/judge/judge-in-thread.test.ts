@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { judgeInThread } from '../../../server/judge/judge-in-thread.ts';
-import { judgeGame } from '../../../shared/host/base/judge-game.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { judgeInThread } from '#server/judge/judge-in-thread.ts';
+import { judgeGame } from '#shared/host/base/judge-game.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 
 const RECORD = readFileSync(new URL('../../../examples/story-stubborn.jsonl', import.meta.url), 'utf8');
 

@@ -1,6 +1,6 @@
 /** The variable LIMITS. */
 import { expect, test } from 'vitest';
-import { LIMITS, limitsFrom } from '../../../server/limits/limits.ts';
+import { LIMITS, limitsFrom } from '#server/limits/limits.ts';
 
 test('a known key replaces that limit and no other', () => {
   expect(limitsFrom('{"members":7}')).toEqual({ ...LIMITS, members: 7 });

@@ -1,10 +1,10 @@
 /** What is guessed wrong at one server counts at the others that have its database. */
 import { expect, test } from 'vitest';
-import { sharedGuessCounter, type SharedGuessCounter } from '../../../server/limits/shared-guess-counter.ts';
-import { LIMITS } from '../../../server/limits/limits.ts';
-import { newRateLimits } from '../../../server/limits/rate-limiters.ts';
-import type { Clock } from '../../../shared/host/base/clock.ts';
-import { openPostgres } from '../../../server/store/open-postgres.ts';
+import { sharedGuessCounter, type SharedGuessCounter } from '#server/limits/shared-guess-counter.ts';
+import { LIMITS } from '#server/limits/limits.ts';
+import { newRateLimits } from '#server/limits/rate-limiters.ts';
+import type { Clock } from '#shared/host/base/clock.ts';
+import { openPostgres } from '#server/store/open-postgres.ts';
 import { isInstalled } from '../../../tools/programs.ts';
 import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { TEST_LIMITS } from '../../support/patience.ts';

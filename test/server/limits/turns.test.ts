@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
-import { ThrottleQueue, type Client } from '../../../server/limits/queueing-throttle.ts';
+import { ThrottleQueue, type Client } from '#server/limits/queueing-throttle.ts';
 
 const PAUSE_MS = 200;
 

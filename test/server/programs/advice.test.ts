@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { writeRecord } from '../../../shared/engine/game/record.ts';
-import { accountOf } from '../../../shared/protocols/paxos/account/account.ts';
-import { judgeRecord } from '../../../shared/protocols/paxos/judge/judge.ts';
-import { readRecord } from '../../../shared/protocols/paxos/play/record.ts';
-import { brokenRules } from '../../../shared/protocols/paxos/programs/broken-rules.ts';
-import { explainFailure } from '../../../shared/protocols/paxos/programs/explain.ts';
-import { explainHarm } from '../../../shared/protocols/paxos/programs/harm.ts';
-import { playUntilHarm } from '../../../shared/protocols/paxos/programs/play-on.ts';
-import { Trial } from '../../../shared/protocols/paxos/programs/trial.ts';
-import { sessionIndexOf } from '../../../shared/protocols/paxos/replay/session-index.ts';
+import { writeRecord } from '#shared/engine/game/record.ts';
+import { accountOf } from '#shared/protocols/paxos/account/account.ts';
+import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
+import { readRecord } from '#shared/protocols/paxos/play/record.ts';
+import { brokenRules } from '#shared/protocols/paxos/programs/broken-rules.ts';
+import { explainFailure } from '#shared/protocols/paxos/programs/explain.ts';
+import { explainHarm } from '#shared/protocols/paxos/programs/harm.ts';
+import { playUntilHarm } from '#shared/protocols/paxos/programs/play-on.ts';
+import { Trial } from '#shared/protocols/paxos/programs/trial.ts';
+import { sessionIndexOf } from '#shared/protocols/paxos/replay/session-index.ts';
 import { paxos } from '../../support/programs/paxos.mjs';
 import { firstFailure, sampleOf, subjectOf } from '../../support/programs/subject.ts';
 

@@ -1,7 +1,7 @@
 /** Answers as the JSON libraries of other languages write them. `check` and `play` read them with the same code. */
 import { expect, test } from 'vitest';
-import { initFor, readOutput } from '../../../shared/protocols/paxos/programs/lines.ts';
-import { writeInput } from '../../../shared/learning/lab/lines.ts';
+import { initFor, readOutput } from '#shared/protocols/paxos/programs/lines.ts';
+import { writeInput } from '#shared/learning/lab/lines.ts';
 
 const PROPOSER = { value: 'v', first: 1, step: 3 };
 const fromProposer = (line) => readOutput(line, initFor('P1', 3, null, PROPOSER), { type: 'timeout' });

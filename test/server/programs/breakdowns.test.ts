@@ -1,8 +1,8 @@
 /** A program that throws, writes an invalid line or misspells a field is scored and explained like any other. */
 import { expect, test } from 'vitest';
-import { brokenRules } from '../../../shared/protocols/paxos/programs/broken-rules.ts';
-import { checkProgram } from '../../../shared/learning/lab/check.ts';
-import { explainBreakdown, explainFailure } from '../../../shared/protocols/paxos/programs/explain.ts';
+import { brokenRules } from '#shared/protocols/paxos/programs/broken-rules.ts';
+import { checkProgram } from '#shared/learning/lab/check.ts';
+import { explainBreakdown, explainFailure } from '#shared/protocols/paxos/programs/explain.ts';
 import { paxos } from '../../support/programs/paxos.mjs';
 import { firstFailure, subjectOf } from '../../support/programs/subject.ts';
 import { PAXOS_AREAS, roleNamed } from '../../support/programs/roles.ts';

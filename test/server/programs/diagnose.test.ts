@@ -1,10 +1,10 @@
 /** Whose fault it is when a program doesn't answer, and which line of its stderr says why. */
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { diagnoseFailure } from '../../../server/programs/grading/diagnose.ts';
-import { findProgram } from '../../../server/programs/grading/find-program.ts';
-import { Program } from '../../../server/programs/program.ts';
-import { errorMessageIn, stderrExcerpt, stderrInExcerpt } from '../../../server/programs/stderr.ts';
-import { initFor, readOutput } from '../../../shared/protocols/paxos/programs/lines.ts';
+import { diagnoseFailure } from '#server/programs/grading/diagnose.ts';
+import { findProgram } from '#server/programs/grading/find-program.ts';
+import { Program } from '#server/programs/program.ts';
+import { errorMessageIn, stderrExcerpt, stderrInExcerpt } from '#server/programs/stderr.ts';
+import { initFor, readOutput } from '#shared/protocols/paxos/programs/lines.ts';
 import { PATIENCE_MS } from '../../support/patience.ts';
 import { folderWith, uploaded } from '../../support/programs/uploads.ts';
 import { roleNamed } from '../../support/programs/roles.ts';

@@ -1,8 +1,8 @@
 /** Wrong programs that only a particular fault exposes, and the correct programs that are most like them. */
 import { describe, expect, test } from 'vitest';
-import { brokenRules } from '../../../shared/protocols/paxos/programs/broken-rules.ts';
-import { randomGame, sceneGames } from '../../../shared/protocols/paxos/programs/games.ts';
-import { Trial } from '../../../shared/protocols/paxos/programs/trial.ts';
+import { brokenRules } from '#shared/protocols/paxos/programs/broken-rules.ts';
+import { randomGame, sceneGames } from '#shared/protocols/paxos/programs/games.ts';
+import { Trial } from '#shared/protocols/paxos/programs/trial.ts';
 import { paxos } from '../../support/programs/paxos.mjs';
 import { firstFailure, sampleOf, subjectOf } from '../../support/programs/subject.ts';
 import { PAXOS_ROLES } from '../../support/programs/roles.ts';

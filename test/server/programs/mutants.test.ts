@@ -1,7 +1,7 @@
 /** `check` fails every mutant of a correct program, except those that are still correct. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { Breakdown } from '../../../shared/learning/lab/breakdown.ts';
+import { Breakdown } from '#shared/learning/lab/breakdown.ts';
 import { mutantsOf, originalOf } from '../../support/programs/mutants.ts';
 import { firstFailure, subjectOf } from '../../support/programs/subject.ts';
 import { PAXOS_ROLES } from '../../support/programs/roles.ts';

@@ -1,10 +1,10 @@
 /** `check raft` passes correct servers, whichever freedoms they use, and fails faulty ones. */
 import { expect, test } from 'vitest';
-import { Dice } from '../../../shared/engine/game/dice.ts';
-import { Director } from '../../../shared/protocols/raft/programs/director.ts';
-import { FAULTS } from '../../../shared/protocols/raft/programs/faults.ts';
-import { Referee } from '../../../shared/protocols/raft/programs/referee.ts';
-import { LONG_LOG_SCENES } from '../../../shared/protocols/raft/programs/scenes.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
+import { Director } from '#shared/protocols/raft/programs/director.ts';
+import { FAULTS } from '#shared/protocols/raft/programs/faults.ts';
+import { Referee } from '#shared/protocols/raft/programs/referee.ts';
+import { LONG_LOG_SCENES } from '#shared/protocols/raft/programs/scenes.ts';
 import { BUGS, checkVariant, FREEDOMS, HABITS, movesIn, raft, variant } from '../../support/programs/raft-variants.ts';
 import { isLong, seedsFrom } from '../../support/seeds.ts';
 

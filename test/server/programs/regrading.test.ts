@@ -3,10 +3,10 @@ import { appendFileSync, readdirSync, readFileSync, writeFileSync } from 'node:f
 import path from 'node:path';
 import Papa from 'papaparse';
 import { expect, test } from 'vitest';
-import { ungraded } from '../../../server/programs/grading/grade-submission.ts';
-import { GradesWriter } from '../../../server/programs/grading/output.ts';
+import { ungraded } from '#server/programs/grading/grade-submission.ts';
+import { GradesWriter } from '#server/programs/grading/output.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
-import { paxosLab } from '../../../shared/protocols/paxos/programs/lab.ts';
+import { paxosLab } from '#shared/protocols/paxos/programs/lab.ts';
 import { PAXOS_AREAS, roleNamed } from '../../support/programs/roles.ts';
 
 const GROUP = [

@@ -1,8 +1,8 @@
 /** A bug costs the score of the fault that it needs, and no other. */
 import { expect, test } from 'vitest';
-import { brokenRules } from '../../../shared/protocols/paxos/programs/broken-rules.ts';
-import { checkProgram } from '../../../shared/learning/lab/check.ts';
-import { explainFailure } from '../../../shared/protocols/paxos/programs/explain.ts';
+import { brokenRules } from '#shared/protocols/paxos/programs/broken-rules.ts';
+import { checkProgram } from '#shared/learning/lab/check.ts';
+import { explainFailure } from '#shared/protocols/paxos/programs/explain.ts';
 import { paxos } from '../../support/programs/paxos.mjs';
 import { firstFailure, sampleOf, subjectOf } from '../../support/programs/subject.ts';
 import { PAXOS_AREAS, roleNamed } from '../../support/programs/roles.ts';

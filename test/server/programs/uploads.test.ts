@@ -4,9 +4,9 @@ import path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { createSync } from 'tar';
 import { describe, expect, test } from 'vitest';
-import { Budget, unpack } from '../../../server/programs/grading/archives.ts';
-import { withSlashes } from '../../../server/programs/grading/command-words.ts';
-import { findProgram } from '../../../server/programs/grading/find-program.ts';
+import { Budget, unpack } from '#server/programs/grading/archives.ts';
+import { withSlashes } from '#server/programs/grading/command-words.ts';
+import { findProgram } from '#server/programs/grading/find-program.ts';
 import { folderWith, NEVER, uploaded, zipOf } from '../../support/programs/uploads.ts';
 import { roleNamed } from '../../support/programs/roles.ts';
 

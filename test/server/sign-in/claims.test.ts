@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { accountIn, mergeClaims, needsUserInfo, mayStartClass } from '../../../server/sign-in/claims.ts';
-import { signInSettingsFrom, signInReport } from '../../../server/sign-in/settings.ts';
+import { accountIn, mergeClaims, needsUserInfo, mayStartClass } from '#server/sign-in/claims.ts';
+import { signInSettingsFrom, signInReport } from '#server/sign-in/settings.ts';
 
 const ENV = {
   OIDC_ISSUER: 'https://login.example.edu',

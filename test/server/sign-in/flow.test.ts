@@ -1,8 +1,8 @@
 /** The way to a real provider and back, with everything that can be wrong with it. */
 import { generateKeyPairSync } from 'node:crypto';
 import { expect, onTestFinished, test } from 'vitest';
-import { signInSettingsFrom } from '../../../server/sign-in/settings.ts';
-import { newToken } from '../../../server/system/random-ids.ts';
+import { signInSettingsFrom } from '#server/sign-in/settings.ts';
+import { newToken } from '#server/system/random-ids.ts';
 import { campusClass, HOME } from '../../support/campus-class.ts';
 import { logIn } from '../../support/campus.ts';
 import { instructorAt } from '../../support/live-class.ts';

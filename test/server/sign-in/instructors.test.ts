@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { hashToken, newToken } from '../../../server/system/random-ids.ts';
-import { personStream, teamAccountsStream } from '../../../shared/host/base/stream-names.ts';
+import { hashToken, newToken } from '#server/system/random-ids.ts';
+import { personStream, teamAccountsStream } from '#shared/host/base/stream-names.ts';
 import { campusClass } from '../../support/campus-class.ts';
 import { eventually } from '../../support/eventually.ts';
 import { LiveInstructor } from '../../support/live-class.ts';

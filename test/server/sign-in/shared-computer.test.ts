@@ -1,7 +1,7 @@
 /** Somebody has signed out, but the provider still has their session in this browser. */
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { OidcProvider } from '../../../server/sign-in/provider.ts';
-import { signInSettingsFrom } from '../../../server/sign-in/settings.ts';
+import { OidcProvider } from '#server/sign-in/provider.ts';
+import { signInSettingsFrom } from '#server/sign-in/settings.ts';
 import { campusClass, HOME } from '../../support/campus-class.ts';
 import { logIn, type CampusOptions } from '../../support/campus.ts';
 import { accepted } from '../../support/term-class.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { rosterStream } from '../../../shared/host/base/stream-names.ts';
+import { rosterStream } from '#shared/host/base/stream-names.ts';
 import { campusClass } from '../../support/campus-class.ts';
 import { verified } from '../../support/campus.ts';
 import { accepted, entry } from '../../support/term-class.ts';

@@ -1,6 +1,6 @@
 /** What waits for a client that does not read is counted where Socket.IO keeps it: a version that keeps it elsewhere fails. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { canTakeMore, waitingBytes, type Socket } from '../../../server/socket/subscriber.ts';
+import { canTakeMore, waitingBytes, type Socket } from '#server/socket/subscriber.ts';
 import { RawSocket } from '../../support/raw-socket.ts';
 import { startSocketIo, type SocketIo } from '../../support/socket-io.ts';
 

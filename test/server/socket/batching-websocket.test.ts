@@ -3,7 +3,7 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo, Socket } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it, test, vi } from 'vitest';
 import { WebSocket } from 'ws';
-import { BatchingServer } from '../../../server/socket/batching-websocket.ts';
+import { BatchingServer } from '#server/socket/batching-websocket.ts';
 import { RawSocket } from '../../support/raw-socket.ts';
 import { startSocketIo } from '../../support/socket-io.ts';
 

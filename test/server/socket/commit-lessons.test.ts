@@ -1,12 +1,12 @@
 /** The lessons of two-phase commit on a real server: in a room, and as assignments. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { fakeClock, type FakeClock } from '../../../tools/bench/support/fake-clock.ts';
-import { newToken } from '../../../server/system/random-ids.ts';
-import { cuedQuestion } from '../../../shared/learning/lessons/scene-questions.ts';
-import { lessonRoomSettings } from '../../../shared/learning/lessons/settings-of.ts';
-import { NEWEST_GENERATOR } from '../../../shared/learning/questions/question.ts';
-import { lessons } from '../../../shared/protocols/two-phase-commit/lessons/lessons.ts';
-import { oneRaid } from '../../../shared/protocols/two-phase-commit/lessons/one-raid.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { cuedQuestion } from '#shared/learning/lessons/scene-questions.ts';
+import { lessonRoomSettings } from '#shared/learning/lessons/settings-of.ts';
+import { NEWEST_GENERATOR } from '#shared/learning/questions/question.ts';
+import { lessons } from '#shared/protocols/two-phase-commit/lessons/lessons.ts';
+import { oneRaid } from '#shared/protocols/two-phase-commit/lessons/one-raid.ts';
 import { promptOf } from '../../support/any-committer.ts';
 import { instructorAt } from '../../support/live-class.ts';
 import { LivePlayer } from '../../support/live-player.ts';
@@ -14,7 +14,7 @@ import { allHeard } from '../../support/live-return.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
 import { passTime } from '../../support/pass-time.ts';
 import { PATIENCE_MS } from '../../support/patience.ts';
-import { twoPhaseCommit } from '../../../shared/protocols/two-phase-commit/index.ts';
+import { twoPhaseCommit } from '#shared/protocols/two-phase-commit/index.ts';
 
 let clock: FakeClock;
 let server: LiveServer;

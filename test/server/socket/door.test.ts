@@ -1,6 +1,6 @@
 /** The door of a room that is no class's: who comes in by themselves, whom the host lets in, and the way back to a place. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { newToken } from '../../../server/system/random-ids.ts';
+import { newToken } from '#server/system/random-ids.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
 import { settingsWith } from '../../support/live-table.ts';

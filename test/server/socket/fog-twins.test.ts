@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { LessonScript } from '../../../shared/protocols/paxos/lessons/scripts/script.ts';
-import type { Seat } from '../../../shared/engine/game/seats.ts';
+import type { LessonScript } from '#shared/protocols/paxos/lessons/scripts/script.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
 import { fakeClock, type FakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { allHeard } from '../../support/live-return.ts';

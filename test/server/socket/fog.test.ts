@@ -1,8 +1,8 @@
 import { afterEach, expect, test } from 'vitest';
-import type { Viewer, ViewEvent } from '../../../shared/engine/game/redact.ts';
-import { armyOf, isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
-import type { RoomView } from '../../../shared/wire/room-view.ts';
-import type { LogFrame } from '../../../shared/wire/wire.ts';
+import type { Viewer, ViewEvent } from '#shared/engine/game/redact.ts';
+import { armyOf, isAcceptor, type Seat } from '#shared/engine/game/seats.ts';
+import type { RoomView } from '#shared/wire/room-view.ts';
+import type { LogFrame } from '#shared/wire/wire.ts';
 import { fakeClock, type FakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { botMove } from '../../support/any-game.ts';
 import { LivePlayer } from '../../support/live-player.ts';

@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { newToken } from '../../../server/system/random-ids.ts';
-import { memoryStore } from '../../../shared/host/base/memory-store.ts';
-import type { Store } from '../../../shared/host/base/store.ts';
-import { readRecord } from '../../../shared/protocols/paxos/play/record.ts';
-import { sessionIndexOf } from '../../../shared/protocols/paxos/replay/session-index.ts';
-import { perspectiveOf } from '../../../shared/engine/replay/perspective.ts';
-import { seatsOf } from '../../../shared/engine/game/seats.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import type { Store } from '#shared/host/base/store.ts';
+import { readRecord } from '#shared/protocols/paxos/play/record.ts';
+import { sessionIndexOf } from '#shared/protocols/paxos/replay/session-index.ts';
+import { perspectiveOf } from '#shared/engine/replay/perspective.ts';
+import { seatsOf } from '#shared/engine/game/seats.ts';
 import { exampleText } from '../../support/example-text.ts';
 import { fakeClock, type FakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { openFork, postFork, upTo } from '../../support/forking.ts';

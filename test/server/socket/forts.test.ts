@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { judgeText } from '../../../shared/engine/judge/judge.ts';
-import { outline } from '../../../shared/protocols/paxos/march/outline.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
-import { campaignSettings } from '../../../shared/engine/room/campaign.ts';
+import { judgeText } from '#shared/engine/judge/judge.ts';
+import { outline } from '#shared/protocols/paxos/march/outline.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { campaignSettings } from '#shared/engine/room/campaign.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { startServer } from '../../support/live-server.ts';
 import { askingAs, linkTo, openLink, wishFor } from '../../support/sharing.ts';

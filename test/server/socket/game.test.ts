@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import type { GameHeader } from '../../../shared/protocols/paxos/play/header.ts';
-import { readRecord } from '../../../shared/protocols/paxos/play/record.ts';
-import { nextLetterChance } from '../../../shared/engine/game/state.ts';
-import { newGame } from '../../../shared/protocols/paxos/play/game.ts';
-import { judge } from '../../../shared/engine/judge/judge.ts';
-import { acceptorsOf, seatsOf, type Acceptor, type Proposer } from '../../../shared/engine/game/seats.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import type { GameHeader } from '#shared/protocols/paxos/play/header.ts';
+import { readRecord } from '#shared/protocols/paxos/play/record.ts';
+import { nextLetterChance } from '#shared/engine/game/state.ts';
+import { newGame } from '#shared/protocols/paxos/play/game.ts';
+import { judge } from '#shared/engine/judge/judge.ts';
+import { acceptorsOf, seatsOf, type Acceptor, type Proposer } from '#shared/engine/game/seats.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
 import { seatTable, settingsWith, type LiveTable } from '../../support/live-table.ts';
 

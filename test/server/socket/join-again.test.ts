@@ -1,9 +1,9 @@
 /** Whoever asks to join again, because the answer was lost, has one place and not two. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { newToken } from '../../../client/platform/net/new-token.ts';
-import { roomStream } from '../../../shared/host/base/stream-names.ts';
-import { memoryStore } from '../../../shared/host/base/memory-store.ts';
-import type { Store } from '../../../shared/host/base/store.ts';
+import { newToken } from '#client/platform/net/new-token.ts';
+import { roomStream } from '#shared/host/base/stream-names.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import type { Store } from '#shared/host/base/store.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { settingsWith } from '../../support/live-table.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';

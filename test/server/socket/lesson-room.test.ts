@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { memoryStore } from '../../../shared/host/base/memory-store.ts';
-import type { Store } from '../../../shared/host/base/store.ts';
-import type { LessonScript } from '../../../shared/protocols/paxos/lessons/scripts/script.ts';
-import type { LessonForPlayers } from '../../../shared/learning/lessons/for-players.ts';
-import type { Seat } from '../../../shared/engine/game/seats.ts';
-import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import type { Store } from '#shared/host/base/store.ts';
+import type { LessonScript } from '#shared/protocols/paxos/lessons/scripts/script.ts';
+import type { LessonForPlayers } from '#shared/learning/lessons/for-players.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import type { RoomSettings } from '#shared/engine/room/settings.ts';
 import { fakeClock, type FakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { endAndRead } from '../../support/live-record.ts';

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { expect, onTestFinished, test } from 'vitest';
 import { WebSocket } from 'ws';
-import { BatchingServer } from '../../../server/socket/batching-websocket.ts';
+import { BatchingServer } from '#server/socket/batching-websocket.ts';
 
 const LONGEST = 100_000;
 

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { HANDLERS } from '../../../server/socket/handlers/all.ts';
+import { HANDLERS } from '#server/socket/handlers/all.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { startServer } from '../../support/live-server.ts';
 

@@ -1,8 +1,8 @@
 /** Packets are written as Socket.IO's own encoder writes them. */
 import { Encoder, PacketType, type Packet } from 'socket.io-parser';
 import { expect, test } from 'vitest';
-import { parser } from '../../../server/socket/packet-encoder.ts';
-import { RawJson } from '../../../shared/host/base/json-text.ts';
+import { parser } from '#server/socket/packet-encoder.ts';
+import { RawJson } from '#shared/host/base/json-text.ts';
 
 const DATA = { text: '许诺 "06:00"', list: [1, null, { left: undefined }], none: undefined };
 

@@ -1,9 +1,9 @@
 /** Rooms of each protocol over the wire, and raids in them. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
-import { newToken } from '../../../server/system/random-ids.ts';
-import { memoryStore } from '../../../shared/host/base/memory-store.ts';
-import { judgeText } from '../../../shared/engine/judge/judge.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import { judgeText } from '#shared/engine/judge/judge.ts';
 import { PROTOCOLS } from '../../support/any-game.ts';
 import { openFork, postFork, upTo } from '../../support/forking.ts';
 import { LivePlayer } from '../../support/live-player.ts';
@@ -11,8 +11,8 @@ import { endAndRead } from '../../support/live-record.ts';
 import { startServer } from '../../support/live-server.ts';
 import { seatTable, settingsWith } from '../../support/live-table.ts';
 import { passTime } from '../../support/pass-time.ts';
-import { RAID_MS } from '../../../shared/engine/game/commands.ts';
-import { PROTOCOLS as BUILT_IN } from '../../../shared/protocols/registry.ts';
+import { RAID_MS } from '#shared/engine/game/commands.ts';
+import { PROTOCOLS as BUILT_IN } from '#shared/protocols/registry.ts';
 
 const COMMIT = 'two-phase-commit';
 const PREPARE = {

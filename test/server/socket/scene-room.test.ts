@@ -1,14 +1,14 @@
 /** A scene on a real server: it goes on through restarts, pauses and changes of players, and can be forked. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { promptedMove } from '../../../shared/protocols/paxos/play/scene/moves.ts';
-import { memoryStore } from '../../../shared/host/base/memory-store.ts';
-import type { Store } from '../../../shared/host/base/store.ts';
-import { lostNotebook } from '../../../shared/protocols/paxos/lessons/ladder/lost-notebook.ts';
-import { accept, announce, ask, prepare } from '../../../shared/protocols/paxos/lessons/ladder/notation.ts';
-import { retryLesson } from '../../../shared/protocols/paxos/lessons/ladder/retry.ts';
-import { lessonRoomSettings } from '../../../shared/learning/lessons/settings-of.ts';
-import type { Seat } from '../../../shared/engine/game/seats.ts';
-import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
+import { promptedMove } from '#shared/protocols/paxos/play/scene/moves.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import type { Store } from '#shared/host/base/store.ts';
+import { lostNotebook } from '#shared/protocols/paxos/lessons/ladder/lost-notebook.ts';
+import { accept, announce, ask, prepare } from '#shared/protocols/paxos/lessons/ladder/notation.ts';
+import { retryLesson } from '#shared/protocols/paxos/lessons/ladder/retry.ts';
+import { lessonRoomSettings } from '#shared/learning/lessons/settings-of.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import type { RoomSettings } from '#shared/engine/room/settings.ts';
 import { fakeClock, type FakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { openFork } from '../../support/forking.ts';
 import { instructorAt, ONE_GAME, studentsAt } from '../../support/live-class.ts';
@@ -21,7 +21,7 @@ import { passTime } from '../../support/pass-time.ts';
 import { redacted } from '../../support/redacted.ts';
 import { lessonHeader, modelMove, sceneHeader, SceneTable } from '../../support/scene-table.ts';
 import { scriptLesson } from '../../support/script-lesson.ts';
-import { paxos } from '../../../shared/protocols/paxos/index.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
 
 const ALL = ['A1', 'A2', 'A3'] as const;
 const RETRY = lessonRoomSettings(paxos, retryLesson, false);

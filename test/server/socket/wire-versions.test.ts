@@ -1,9 +1,9 @@
 /** Which wire versions the server speaks, and what it allows copies of release 0.10.0's sample bot, which name version 2. */
 import { io } from 'socket.io-client';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { defaultSettings } from '../../../shared/engine/room/settings.ts';
-import { ROOM_DEFAULTS } from '../../../shared/protocols/paxos/room/settings.ts';
-import { outline as twoPhaseCommit } from '../../../shared/protocols/two-phase-commit/outline.ts';
+import { defaultSettings } from '#shared/engine/room/settings.ts';
+import { ROOM_DEFAULTS } from '#shared/protocols/paxos/room/settings.ts';
+import { outline as twoPhaseCommit } from '#shared/protocols/two-phase-commit/outline.ts';
 import { WELL_FORMED } from '../../support/hostile.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';

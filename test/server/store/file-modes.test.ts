@@ -2,8 +2,8 @@
 import { chmodSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { backUp, restoreBackup } from '../../../server/store/backup.ts';
-import { databaseFileIn, openDataFolder } from '../../../server/store/open-data-folder.ts';
+import { backUp, restoreBackup } from '#server/store/backup.ts';
+import { databaseFileIn, openDataFolder } from '#server/store/open-data-folder.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const modeOf = (file) => (statSync(file).mode & 0o7777).toString(8);

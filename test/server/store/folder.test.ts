@@ -4,8 +4,8 @@ import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { configFrom } from '../../../server/config.ts';
-import { openFailureMessage } from '../../../server/store/open-data-folder.ts';
+import { configFrom } from '#server/config.ts';
+import { openFailureMessage } from '#server/store/open-data-folder.ts';
 import { SERVER, startProcess } from '../../support/server-process.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 

@@ -2,9 +2,9 @@
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { DamagedStream } from '../../../shared/host/base/store.ts';
-import { repairFile } from '../../../server/store/sqlite-repair.ts';
-import { openDataFolder } from '../../../server/store/open-data-folder.ts';
+import { DamagedStream } from '#shared/host/base/store.ts';
+import { repairFile } from '#server/store/sqlite-repair.ts';
+import { openDataFolder } from '#server/store/open-data-folder.ts';
 import { openWithConnection } from '../../support/sqlite-connection.ts';
 import { append, linesOf } from '../../support/store-contract.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';

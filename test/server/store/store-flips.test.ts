@@ -2,9 +2,9 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { repairFile } from '../../../server/store/sqlite-repair.ts';
-import { sqliteStore } from '../../../server/store/sqlite-store.ts';
-import { DamagedStream, type Store } from '../../../shared/host/base/store.ts';
+import { repairFile } from '#server/store/sqlite-repair.ts';
+import { sqliteStore } from '#server/store/sqlite-store.ts';
+import { DamagedStream, type Store } from '#shared/host/base/store.ts';
 import { prngOf } from '../../support/prng.ts';
 import { isLong } from '../../support/seeds.ts';
 import { openWithConnection } from '../../support/sqlite-connection.ts';

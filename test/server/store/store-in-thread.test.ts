@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import type { Store } from '../../../shared/host/base/store.ts';
-import { storeInThread } from '../../../server/store/store-in-thread.ts';
+import type { Store } from '#shared/host/base/store.ts';
+import { storeInThread } from '#server/store/store-in-thread.ts';
 import { append, linesOf, storeContract } from '../../support/store-contract.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 

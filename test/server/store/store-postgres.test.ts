@@ -2,8 +2,8 @@
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import type { Store } from '../../../shared/host/base/store.ts';
-import { openPostgres } from '../../../server/store/open-postgres.ts';
+import type { Store } from '#shared/host/base/store.ts';
+import { openPostgres } from '#server/store/open-postgres.ts';
 import { isInstalled } from '../../../tools/programs.ts';
 import { badLineTo } from '../../support/bad-line.ts';
 import { PATIENCE_MS } from '../../support/patience.ts';

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
-import { sqliteStore } from '../../../server/store/sqlite-store.ts';
+import { sqliteStore } from '#server/store/sqlite-store.ts';
 import { prngOf } from '../../support/prng.ts';
 import { isLong } from '../../support/seeds.ts';
 import { linesOf } from '../../support/store-contract.ts';

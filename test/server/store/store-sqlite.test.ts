@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import Database from 'better-sqlite3';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { sqliteStore } from '../../../server/store/sqlite-store.ts';
+import { sqliteStore } from '#server/store/sqlite-store.ts';
 import { openWithConnection } from '../../support/sqlite-connection.ts';
 import { append, linesOf, storeContract } from '../../support/store-contract.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';

@@ -2,11 +2,11 @@
 import { closeSync, openSync, statSync, utimesSync, writeFileSync, writeSync } from 'node:fs';
 import Database from 'better-sqlite3';
 import { describe, expect, test } from 'vitest';
-import { backUp } from '../../../server/store/backup.ts';
-import { databaseFileIn, openDataFolder } from '../../../server/store/open-data-folder.ts';
-import { closeSeal, isSealed } from '../../../server/store/sqlite-seal.ts';
-import { sqliteStore } from '../../../server/store/sqlite-store.ts';
-import { memoryStore } from '../../../shared/host/base/memory-store.ts';
+import { backUp } from '#server/store/backup.ts';
+import { databaseFileIn, openDataFolder } from '#server/store/open-data-folder.ts';
+import { closeSeal, isSealed } from '#server/store/sqlite-seal.ts';
+import { sqliteStore } from '#server/store/sqlite-store.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
 import { serverStoreContract } from '../../support/server-store-contract.ts';
 import { openWithConnection } from '../../support/sqlite-connection.ts';
 import { append, linesOf } from '../../support/store-contract.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
-import { coarseClock } from '../../../server/system/coarse-clock.ts';
+import { coarseClock } from '#server/system/coarse-clock.ts';
 
 /** `timers` counts the system's timers that are set and not cancelled. */
 function setUp() {

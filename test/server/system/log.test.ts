@@ -2,8 +2,8 @@
 import path from 'node:path';
 import Database from 'better-sqlite3';
 import { expect, test } from 'vitest';
-import { storeInThread } from '../../../server/store/store-in-thread.ts';
-import { newLog } from '../../../server/system/log.ts';
+import { storeInThread } from '#server/store/store-in-thread.ts';
+import { newLog } from '#server/system/log.ts';
 import { eventually } from '../../support/eventually.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { startServer } from '../../support/live-server.ts';

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { newMetrics } from '../../../server/system/metrics.ts';
+import { newMetrics } from '#server/system/metrics.ts';
 
 const FOLDER = path.join(import.meta.dirname, '../../../docs/monitoring');
 

@@ -1,7 +1,7 @@
 import type { NetworkInterfaceInfo } from 'node:os';
 import { expect, test } from 'vitest';
-import { isAtServer, lanAddresses, lanOf } from '../../../server/system/network-addresses.ts';
-import { configFrom } from '../../../server/config.ts';
+import { isAtServer, lanAddresses, lanOf } from '#server/system/network-addresses.ts';
+import { configFrom } from '#server/config.ts';
 import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { instructorAt, LiveInstructor } from '../../support/live-class.ts';
 import { LivePlayer } from '../../support/live-player.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sourceOf } from '../../../server/system/request-source.ts';
+import { sourceOf } from '#server/system/request-source.ts';
 
 const NETWORKS = { eth0: [{ address: '198.51.100.4' }] };
 

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { RoomCommand } from '../../../shared/engine/room/commands.ts';
-import { ROOM_DEFAULTS } from '../../../shared/protocols/paxos/room/settings.ts';
-import type { WireCommand } from '../../../shared/wire/schemas.ts';
+import type { RoomCommand } from '#shared/engine/room/commands.ts';
+import { ROOM_DEFAULTS } from '#shared/protocols/paxos/room/settings.ts';
+import type { WireCommand } from '#shared/wire/schemas.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { allHeard, wholeLog } from '../../support/live-return.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';

@@ -1,10 +1,10 @@
 /** What stops and what goes on as the database approaches its disk budget. */
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { openDataFolder } from '../../../server/store/open-data-folder.ts';
-import { openPostgres } from '../../../server/store/open-postgres.ts';
-import { newToken } from '../../../server/system/random-ids.ts';
-import { DiskBudget } from '../../../server/limits/disk-budget.ts';
-import { memoryStore } from '../../../shared/host/base/memory-store.ts';
+import { openDataFolder } from '#server/store/open-data-folder.ts';
+import { openPostgres } from '#server/store/open-postgres.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { DiskBudget } from '#server/limits/disk-budget.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
 import { isInstalled } from '../../../tools/programs.ts';
 import { eventually } from '../../support/eventually.ts';
 import { postFork } from '../../support/forking.ts';

@@ -1,6 +1,6 @@
 import { request } from 'node:http';
 import { afterEach, describe, expect, test } from 'vitest';
-import { LIMITS } from '../../../server/limits/limits.ts';
+import { LIMITS } from '#server/limits/limits.ts';
 import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { RawSocket } from '../../support/raw-socket.ts';

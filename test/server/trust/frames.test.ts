@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, test } from 'vitest';
-import { WIRE_VERSION } from '../../../shared/wire/wire.ts';
+import { WIRE_VERSION } from '#shared/wire/wire.ts';
 import { eventually } from '../../support/eventually.ts';
 import { RawSocket } from '../../support/raw-socket.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';

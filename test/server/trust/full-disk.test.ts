@@ -2,9 +2,9 @@
 import { copyFileSync, mkdirSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { sqliteStore } from '../../../server/store/sqlite-store.ts';
-import type { GameEvent } from '../../../shared/protocols/paxos/play/events.ts';
-import type { Store } from '../../../shared/host/base/store.ts';
+import { sqliteStore } from '#server/store/sqlite-store.ts';
+import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
+import type { Store } from '#shared/host/base/store.ts';
 import { endAndRead, sentBy } from '../../support/live-record.ts';
 import { startServer } from '../../support/live-server.ts';
 import { seatTable } from '../../support/live-table.ts';

@@ -1,7 +1,7 @@
 /** What still goes on once a room or a class has all that its logs may have. */
 import { afterEach, expect, test } from 'vitest';
-import { newToken } from '../../../server/system/random-ids.ts';
-import { memoryStore } from '../../../shared/host/base/memory-store.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { instructorAt, LiveStudent, QUICK, studentsAt } from '../../support/live-class.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';

@@ -6,8 +6,8 @@ import { RawSocket, type RawAnswer } from '../../support/raw-socket.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
 import { seatTable, type LiveTable } from '../../support/live-table.ts';
 import { shareOf } from '../../support/seeds.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
-import { requestSchemas } from '../../../shared/wire/schemas.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { requestSchemas } from '#shared/wire/schemas.ts';
 
 const REQUESTS = requestSchemas(PROTOCOLS);
 

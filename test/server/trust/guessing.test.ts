@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test } from 'vitest';
-import { LIMITS } from '../../../server/limits/limits.ts';
-import { networkOf } from '../../../server/system/client-address.ts';
-import { newToken } from '../../../server/system/random-ids.ts';
+import { LIMITS } from '#server/limits/limits.ts';
+import { networkOf } from '#server/system/client-address.ts';
+import { newToken } from '#server/system/random-ids.ts';
 import { eventually } from '../../support/eventually.ts';
 import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { instructorAt, LiveStudent } from '../../support/live-class.ts';

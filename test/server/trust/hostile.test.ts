@@ -5,14 +5,14 @@ import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { HostileClient } from '../../../tools/bench/support/hostile-client.ts';
 import { PlayingClass } from '../../../tools/bench/support/playing-class.ts';
-import { LIMITS } from '../../../server/limits/limits.ts';
-import { SHARES } from '../../../shared/wire/shares.ts';
+import { LIMITS } from '#server/limits/limits.ts';
+import { SHARES } from '#shared/wire/shares.ts';
 import { PATIENCE_MS } from '../../support/patience.ts';
 import { isLong } from '../../support/seeds.ts';
 import { startProcess } from '../../support/server-process.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
-import { requestSchemas } from '../../../shared/wire/schemas.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { requestSchemas } from '#shared/wire/schemas.ts';
 
 const REQUESTS = requestSchemas(PROTOCOLS);
 

@@ -1,23 +1,23 @@
 /** Whatever somebody asks for, as fast as a socket can: what it adds to the logs is bounded. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import type { ClassCommand, StudentCommand } from '../../../shared/class/model/class.ts';
-import { STAGES } from '../../../shared/class/model/discussion.ts';
-import { newToken } from '../../../server/system/random-ids.ts';
-import { systemClock } from '../../../server/system/system-clock.ts';
-import { memoryStore } from '../../../shared/host/base/memory-store.ts';
-import { chunksSize, type Store } from '../../../shared/host/base/store.ts';
-import { oneOfficer } from '../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
-import { outline as march } from '../../../shared/protocols/paxos/march/outline.ts';
-import { campaignSettings } from '../../../shared/engine/room/campaign.ts';
-import { MOVE_SCHEMAS } from '../../../shared/protocols/paxos/room/hosting.ts';
-import type { RoomCommand } from '../../../shared/engine/room/commands.ts';
-import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
-import { ENGINE_COMMANDS, requestSchemas, type RequestName, type WireCommand } from '../../../shared/wire/schemas.ts';
+import type { ClassCommand, StudentCommand } from '#shared/class/model/class.ts';
+import { STAGES } from '#shared/class/model/discussion.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { systemClock } from '#server/system/system-clock.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import { chunksSize, type Store } from '#shared/host/base/store.ts';
+import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
+import { outline as march } from '#shared/protocols/paxos/march/outline.ts';
+import { campaignSettings } from '#shared/engine/room/campaign.ts';
+import { MOVE_SCHEMAS } from '#shared/protocols/paxos/room/hosting.ts';
+import type { RoomCommand } from '#shared/engine/room/commands.ts';
+import type { RoomSettings } from '#shared/engine/room/settings.ts';
+import { ENGINE_COMMANDS, requestSchemas, type RequestName, type WireCommand } from '#shared/wire/schemas.ts';
 import { instructorAt, QUICK, studentsAt, type LiveInstructor, type LiveStudent } from '../../support/live-class.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
 import { seatTable, settingsWith, type LiveTable } from '../../support/live-table.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 
 const REQUESTS = requestSchemas(PROTOCOLS);
 

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { memoryStore } from '../../../shared/host/base/memory-store.ts';
-import { roomStream } from '../../../shared/host/base/stream-names.ts';
-import { sameName, tidyName } from '../../../shared/engine/room/names.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import { roomStream } from '#shared/host/base/stream-names.ts';
+import { sameName, tidyName } from '#shared/engine/room/names.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { endAndRead } from '../../support/live-record.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';

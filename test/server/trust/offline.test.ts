@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { LIMITS } from '../../../server/limits/limits.ts';
+import { LIMITS } from '#server/limits/limits.ts';
 import { eventually } from '../../support/eventually.ts';
 import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { LivePlayer } from '../../support/live-player.ts';

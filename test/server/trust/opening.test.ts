@@ -1,6 +1,6 @@
 /** One student who opens rooms as fast as a program can: nobody else at the school is kept from playing or teaching. */
 import { afterEach, expect, test } from 'vitest';
-import { LIMITS } from '../../../server/limits/limits.ts';
+import { LIMITS } from '#server/limits/limits.ts';
 import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { eventually } from '../../support/eventually.ts';
 import { instructorAt } from '../../support/live-class.ts';

@@ -1,7 +1,7 @@
 import { request } from 'node:http';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
-import { WIRE_VERSION } from '../../../shared/wire/wire.ts';
+import { WIRE_VERSION } from '#shared/wire/wire.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
 
 let server: LiveServer;

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { LIMITS } from '../../../server/limits/limits.ts';
-import { memoryStore } from '../../../shared/host/base/memory-store.ts';
-import type { Store } from '../../../shared/host/base/store.ts';
-import type { RoomView } from '../../../shared/wire/room-view.ts';
+import { LIMITS } from '#server/limits/limits.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import type { Store } from '#shared/host/base/store.ts';
+import type { RoomView } from '#shared/wire/room-view.ts';
 import { eventually, metricAt } from '../../support/eventually.ts';
 import { fakeClock, type FakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { LivePlayer } from '../../support/live-player.ts';

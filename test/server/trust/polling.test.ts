@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { judge } from '../../../shared/engine/judge/judge.ts';
-import { readRecord } from '../../../shared/protocols/paxos/play/record.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { judge } from '#shared/engine/judge/judge.ts';
+import { readRecord } from '#shared/protocols/paxos/play/record.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { endAndRead } from '../../support/live-record.ts';
 import { claimAndOrder, playRound } from '../../support/live-round.ts';
 import { startServer } from '../../support/live-server.ts';

@@ -1,8 +1,8 @@
 /** Behind a proxy each person has an address of their own. Nobody else can choose theirs. */
 import { afterEach, describe, expect, test } from 'vitest';
-import { configFrom } from '../../../server/config.ts';
-import { clientAddressResolver, trustedProxies } from '../../../server/system/client-address.ts';
-import { newLog } from '../../../server/system/log.ts';
+import { configFrom } from '#server/config.ts';
+import { clientAddressResolver, trustedProxies } from '#server/system/client-address.ts';
+import { newLog } from '#server/system/log.ts';
 import { eventually } from '../../support/eventually.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { startServer, type LiveOptions, type LiveServer } from '../../support/live-server.ts';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { memoryStore } from '../../../shared/host/base/memory-store.ts';
-import type { PlayerCommand } from '../../../shared/protocols/paxos/play/commands.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
 import { endAndRead, sentBy } from '../../support/live-record.ts';
 import { comeBack, secondTab, wholeLog } from '../../support/live-return.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';

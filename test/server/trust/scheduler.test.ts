@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
-import { LIMITS } from '../../../server/limits/limits.ts';
-import { RequestQueue } from '../../../server/limits/request-queue.ts';
-import { newRateLimits } from '../../../server/limits/rate-limiters.ts';
-import { Scheduler } from '../../../server/limits/scheduler.ts';
+import { LIMITS } from '#server/limits/limits.ts';
+import { RequestQueue } from '#server/limits/request-queue.ts';
+import { newRateLimits } from '#server/limits/rate-limiters.ts';
+import { Scheduler } from '#server/limits/scheduler.ts';
 import { startServer } from '../../support/live-server.ts';
 import { seatTable } from '../../support/live-table.ts';
 import { RawSocket } from '../../support/raw-socket.ts';

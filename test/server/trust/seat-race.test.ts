@@ -1,6 +1,6 @@
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
-import { seatsOf } from '../../../shared/engine/game/seats.ts';
-import type { RoomCommand } from '../../../shared/engine/room/commands.ts';
+import { seatsOf } from '#shared/engine/game/seats.ts';
+import type { RoomCommand } from '#shared/engine/room/commands.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
 import { settingsWith } from '../../support/live-table.ts';

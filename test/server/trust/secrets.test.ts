@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { Writable } from 'node:stream';
 import { pino } from 'pino';
 import { afterEach, expect, test } from 'vitest';
-import { newToken } from '../../../server/system/random-ids.ts';
+import { newToken } from '#server/system/random-ids.ts';
 import { endAndRead } from '../../support/live-record.ts';
 import { playRound } from '../../support/live-round.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';

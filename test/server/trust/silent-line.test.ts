@@ -1,8 +1,8 @@
 /** A line that dies without a word, as where a phone changes from one network to another: nobody closes it. */
 import { createServer, connect, type AddressInfo, type Socket } from 'node:net';
 import { expect, test } from 'vitest';
-import { LIMITS } from '../../../server/limits/limits.ts';
-import type { PlayerCommand } from '../../../shared/protocols/paxos/play/commands.ts';
+import { LIMITS } from '#server/limits/limits.ts';
+import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { endAndRead, sentBy } from '../../support/live-record.ts';
 import { comeBack } from '../../support/live-return.ts';

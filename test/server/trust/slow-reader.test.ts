@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { WIRE_VERSION } from '../../../shared/wire/wire.ts';
-import { LIMITS } from '../../../server/limits/limits.ts';
+import { WIRE_VERSION } from '#shared/wire/wire.ts';
+import { LIMITS } from '#server/limits/limits.ts';
 import type { LivePlayer } from '../../support/live-player.ts';
 import { comeBack } from '../../support/live-return.ts';
 import { RawSocket } from '../../support/raw-socket.ts';

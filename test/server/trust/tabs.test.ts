@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { memoryStore } from '../../../shared/host/base/memory-store.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
 import { eventually, metricAt } from '../../support/eventually.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { allHeard, secondTab, wholeLog } from '../../support/live-return.ts';

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test } from 'vitest';
-import type { GameEvent } from '../../../shared/protocols/paxos/play/events.ts';
-import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
-import type { WireCommand } from '../../../shared/wire/schemas.ts';
+import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
+import type { RoomSettings } from '#shared/engine/room/settings.ts';
+import type { WireCommand } from '#shared/wire/schemas.ts';
 import { fakeClock, type FakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { allHeard, wholeLog } from '../../support/live-return.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';

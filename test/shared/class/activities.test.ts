@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { NO_CLASS } from '../../../shared/class/class.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
-import { studentMarksView } from '../../../shared/wire/marks-view.ts';
+import { NO_CLASS } from '#shared/class/class.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { studentMarksView } from '#shared/wire/marks-view.ts';
 import { withEvent } from '../../support/class-state.ts';
 
 const MEETING = { meeting: 1 };

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { writeAgendaFile, type AgendaFile } from '../../../shared/class/agenda-file.ts';
-import { readAgendaFile } from '../../../shared/class/read-agenda-file.ts';
-import { AGENDAS, type MeetingStep } from '../../../shared/class/model/agenda.ts';
-import { oneOfficer } from '../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
-import { defaultSettings } from '../../../shared/engine/room/settings.ts';
-import { paxos } from '../../../shared/protocols/paxos/index.ts';
-import { twoPhaseCommit } from '../../../shared/protocols/two-phase-commit/index.ts';
+import { writeAgendaFile, type AgendaFile } from '#shared/class/agenda-file.ts';
+import { readAgendaFile } from '#shared/class/read-agenda-file.ts';
+import { AGENDAS, type MeetingStep } from '#shared/class/model/agenda.ts';
+import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { defaultSettings } from '#shared/engine/room/settings.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
+import { twoPhaseCommit } from '#shared/protocols/two-phase-commit/index.ts';
 import { testPicture } from '../../support/pictures.ts';
 
 const question = { text: '多数派是几个？', options: ['2', '3'], answer: 1 };

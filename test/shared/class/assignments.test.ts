@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { attemptsAt, peopleIn, attemptToEvict } from '../../../shared/class/state/assignments.ts';
-import { MOST_ASSIGNMENTS, MOST_ATTEMPTS, type AttemptStart } from '../../../shared/class/model/homework.ts';
-import type { ClassCommand, ClassEvent, ClassState } from '../../../shared/class/model/class.ts';
-import { decideClass, decideClassInternal, evolveClass, NO_CLASS } from '../../../shared/class/class.ts';
-import type { ClassDecision } from '../../../shared/class/model/decision.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { attemptsAt, peopleIn, attemptToEvict } from '#shared/class/state/assignments.ts';
+import { MOST_ASSIGNMENTS, MOST_ATTEMPTS, type AttemptStart } from '#shared/class/model/homework.ts';
+import type { ClassCommand, ClassEvent, ClassState } from '#shared/class/model/class.ts';
+import { decideClass, decideClassInternal, evolveClass, NO_CLASS } from '#shared/class/class.ts';
+import type { ClassDecision } from '#shared/class/model/decision.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
-import { oneOfficer } from '../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
-import type { LessonResult } from '../../../shared/learning/lessons/result.ts';
+import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
+import type { LessonResult } from '#shared/learning/lessons/result.ts';
 
 const OPENED: ClassEvent = { type: 'opened', code: 'CLASS1', link: 'l', passphrase: 'p', settings: CLASS_DEFAULTS };
 const given = (...events: readonly ClassEvent[]): ClassState => [OPENED, ...events].reduce(withEvent, NO_CLASS);

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { readClassFile } from '../../../shared/class/material/class-file.ts';
-import { readAgendaFile } from '../../../shared/class/read-agenda-file.ts';
-import { FILE_LIMITS, MEGABYTE } from '../../../shared/files/text-file.ts';
-import { ALL_PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { readClassFile } from '#shared/class/material/class-file.ts';
+import { readAgendaFile } from '#shared/class/read-agenda-file.ts';
+import { FILE_LIMITS, MEGABYTE } from '#shared/files/text-file.ts';
+import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
 import { testPicture } from '../../support/pictures.ts';
 
 const exampleIn = (page) => /```json\n([^`]+)\n```/.exec(readFileSync(`docs/reference/${page}.md`, 'utf8'))[1];

@@ -1,16 +1,16 @@
 /** A `discuss` step that names a concept. */
 import { describe, expect, test } from 'vitest';
-import { digestOf } from '../../../shared/class/agenda-edits.ts';
-import { writeAgendaFile } from '../../../shared/class/agenda-file.ts';
-import { readAgendaFile } from '../../../shared/class/read-agenda-file.ts';
-import { decideClass, evolveClass, NO_CLASS } from '../../../shared/class/class.ts';
-import { isTeachable } from '../../../shared/class/protocol.ts';
-import { questionOnConcept } from '../../../shared/class/questions/concept-question.ts';
-import { currentDiscussion } from '../../../shared/class/state/discussion.ts';
-import { defaultSettings } from '../../../shared/engine/room/settings.ts';
-import { allConcepts, conceptOfMisconception, conceptsOf } from '../../../shared/learning/questions/concepts.ts';
-import { ALL_PROTOCOLS } from '../../../shared/protocols/registry.ts';
-import { twoPhaseCommit } from '../../../shared/protocols/two-phase-commit/index.ts';
+import { digestOf } from '#shared/class/agenda-edits.ts';
+import { writeAgendaFile } from '#shared/class/agenda-file.ts';
+import { readAgendaFile } from '#shared/class/read-agenda-file.ts';
+import { decideClass, evolveClass, NO_CLASS } from '#shared/class/class.ts';
+import { isTeachable } from '#shared/class/protocol.ts';
+import { questionOnConcept } from '#shared/class/questions/concept-question.ts';
+import { currentDiscussion } from '#shared/class/state/discussion.ts';
+import { defaultSettings } from '#shared/engine/room/settings.ts';
+import { allConcepts, conceptOfMisconception, conceptsOf } from '#shared/learning/questions/concepts.ts';
+import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
+import { twoPhaseCommit } from '#shared/protocols/two-phase-commit/index.ts';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
 
 const PROTOCOLS = ALL_PROTOCOLS.filter(isTeachable);

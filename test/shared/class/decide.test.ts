@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import type { ClassCommand, ClassEvent, ClassState } from '../../../shared/class/model/class.ts';
-import type { ClassRefusal, DecisionContext, ClassDecision } from '../../../shared/class/model/decision.ts';
-import { MOST_LESSONS } from '../../../shared/class/model/homework.ts';
-import type { SeatPlace } from '../../../shared/class/model/people.ts';
+import type { ClassCommand, ClassEvent, ClassState } from '#shared/class/model/class.ts';
+import type { ClassRefusal, DecisionContext, ClassDecision } from '#shared/class/model/decision.ts';
+import { MOST_LESSONS } from '#shared/class/model/homework.ts';
+import type { SeatPlace } from '#shared/class/model/people.ts';
 import { newRoomsFor } from '../../support/class-decisions.ts';
-import type { PollGuess, GroundTruth } from '../../../shared/class/model/polls.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import type { PollGuess, GroundTruth } from '#shared/class/model/polls.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
-import { decideClass, decideClassInternal, decideStudent, NO_CLASS } from '../../../shared/class/class.ts';
-import { oneOfficer } from '../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
-import type { Seat } from '../../../shared/engine/game/seats.ts';
+import { decideClass, decideClassInternal, decideStudent, NO_CLASS } from '#shared/class/class.ts';
+import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
 
 const OPENED: ClassEvent = { type: 'opened', code: 'CLASS1', link: 'l', passphrase: 'p', settings: CLASS_DEFAULTS };
 const arrived = (...numbers: number[]): readonly ClassEvent[] =>

@@ -1,8 +1,8 @@
 /** A spread carries a new field along unnoticed. These lists make whoever adds one check what "Add a class command" names. */
 import { expect, test } from 'vitest';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
-import { classSchemas } from '../../../shared/wire/class-schemas.ts';
-import { code } from '../../../shared/wire/schemas.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { classSchemas } from '#shared/wire/class-schemas.ts';
+import { code } from '#shared/wire/schemas.ts';
 import { fieldsOf, unionMembers } from '../../support/union-members.ts';
 
 const sorted = (words) => words.trim().split(/\s+/).sort();

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { questionAgainst, refutedBefore } from '../../../shared/class/questions/follow-up.ts';
-import { NO_CLASS } from '../../../shared/class/class.ts';
-import { outline } from '../../../shared/protocols/raft/outline.ts';
-import { ALL_PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { questionAgainst, refutedBefore } from '#shared/class/questions/follow-up.ts';
+import { NO_CLASS } from '#shared/class/class.ts';
+import { outline } from '#shared/protocols/raft/outline.ts';
+import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
 
 const PUZZLES = ALL_PROTOCOLS.flatMap((one) => (one.outline.classPuzzles ?? []).map((id) => [id, one] as const));
 

@@ -1,7 +1,7 @@
 /** A class's generic code asks a step for a trait or a rule, so that a new kind of step changes none of it. */
 import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { STEP_KINDS } from '../../../shared/class/steps/table.ts';
+import { STEP_KINDS } from '#shared/class/steps/table.ts';
 
 /** `model/agenda.ts` lists the kinds, and builds the prepared agendas from them. */
 const GENERIC = globSync('shared/class/**/*.ts', { exclude: ['shared/class/steps', 'shared/class/model/agenda.ts'] });

@@ -1,8 +1,8 @@
 /** The expected grades were produced by each release's own code. Never change them. */
 import { expect, test } from 'vitest';
-import { legacyGrades } from '../../../shared/class/marks/guess-grades.ts';
-import type { GroundTruth, PollGuess } from '../../../shared/class/model/polls.ts';
-import type { Seat } from '../../../shared/engine/game/seats.ts';
+import { legacyGrades } from '#shared/class/marks/guess-grades.ts';
+import type { GroundTruth, PollGuess } from '#shared/class/model/polls.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
 
 const TRUTHS = {
   open: { chosen: [], open: true, known: [] },

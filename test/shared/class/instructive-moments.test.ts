@@ -1,29 +1,29 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import type { Subject } from '../../../shared/class/model/discussion.ts';
+import type { Subject } from '#shared/class/model/discussion.ts';
 import {
   filmAround,
   candidateMomentsIn,
   pickBestMoments,
   momentQuestions,
   type FinishedGame,
-} from '../../../shared/class/questions/instructive-moments.ts';
-import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
-import { paxos } from '../../../shared/protocols/paxos/index.ts';
-import type { PlayerCommand } from '../../../shared/protocols/paxos/play/commands.ts';
-import type { GameEvent } from '../../../shared/protocols/paxos/play/events.ts';
-import { foldEvents } from '../../../shared/protocols/paxos/play/game.ts';
-import { textbookAnswer } from '../../../shared/protocols/paxos/answer.ts';
-import { isRequest } from '../../../shared/protocols/paxos/letters.ts';
-import { generalIn } from '../../../shared/protocols/paxos/referee.ts';
-import { seatsOf, type Seat } from '../../../shared/engine/game/seats.ts';
-import { questionBeforeMove } from '../../../shared/protocols/paxos/questions/from-game.ts';
-import type { RuleId } from '../../../shared/protocols/paxos/rules.ts';
-import { readRecord } from '../../../shared/engine/judge/judge.ts';
-import { judgeRecord } from '../../../shared/protocols/paxos/judge/judge.ts';
-import { conceptOfRule } from '../../../shared/learning/questions/concepts.ts';
-import { momentId } from '../../../shared/class/state/discussion.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+} from '#shared/class/questions/instructive-moments.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
+import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
+import { foldEvents } from '#shared/protocols/paxos/play/game.ts';
+import { textbookAnswer } from '#shared/protocols/paxos/answer.ts';
+import { isRequest } from '#shared/protocols/paxos/letters.ts';
+import { generalIn } from '#shared/protocols/paxos/referee.ts';
+import { seatsOf, type Seat } from '#shared/engine/game/seats.ts';
+import { questionBeforeMove } from '#shared/protocols/paxos/questions/from-game.ts';
+import type { RuleId } from '#shared/protocols/paxos/rules.ts';
+import { readRecord } from '#shared/engine/judge/judge.ts';
+import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
+import { conceptOfRule } from '#shared/learning/questions/concepts.ts';
+import { momentId } from '#shared/class/state/discussion.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { headerFor } from '../../support/play.ts';
 import { randomGame } from '../../support/random-game.ts';
 

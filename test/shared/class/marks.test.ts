@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { answerEvidence, workIn, type Evidence, type EvidenceEvent } from '../../../shared/class/model/evidence.ts';
-import { evolvePortfolio } from '../../../shared/class/parts/marks.ts';
-import { NO_CLASS } from '../../../shared/class/class.ts';
-import { marksOf } from '../../../shared/class/marks/marks.ts';
-import { CONCEPTS, type Concept } from '../../../shared/protocols/paxos/questions/concepts.ts';
-import { generateQuestion } from '../../../shared/protocols/paxos/questions/generate.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
-import { studentMarksView } from '../../../shared/wire/marks-view.ts';
+import { answerEvidence, workIn, type Evidence, type EvidenceEvent } from '#shared/class/model/evidence.ts';
+import { evolvePortfolio } from '#shared/class/parts/marks.ts';
+import { NO_CLASS } from '#shared/class/class.ts';
+import { marksOf } from '#shared/class/marks/marks.ts';
+import { CONCEPTS, type Concept } from '#shared/protocols/paxos/questions/concepts.ts';
+import { generateQuestion } from '#shared/protocols/paxos/questions/generate.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { studentMarksView } from '#shared/wire/marks-view.ts';
 
 const scope = { meeting: 1 };
 const many = (concept: Concept, count: number, right: boolean, helped = false): readonly Evidence[] =>

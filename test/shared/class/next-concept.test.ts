@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import type { Evidence } from '../../../shared/class/model/evidence.ts';
-import { conceptsNeedingWork, standingsOf } from '../../../shared/class/marks/standing.ts';
-import { nextAdaptiveConcept } from '../../../shared/class/questions/blueprint.ts';
-import { CONCEPTS, type Concept } from '../../../shared/protocols/paxos/questions/concepts.ts';
-import { Dice } from '../../../shared/engine/game/dice.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import type { Evidence } from '#shared/class/model/evidence.ts';
+import { conceptsNeedingWork, standingsOf } from '#shared/class/marks/standing.ts';
+import { nextAdaptiveConcept } from '#shared/class/questions/blueprint.ts';
+import { CONCEPTS, type Concept } from '#shared/protocols/paxos/questions/concepts.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 
 /** Asks a student who errs on 80% of the questions about one concept, and on 5% of the others. */
 function quizzed(weak: Concept, count: number, student: string): readonly Evidence[] {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { attemptsSince, openMistakeIn } from '../../../shared/class/marks/open-mistake.ts';
-import { standingsOf } from '../../../shared/class/marks/standing.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { attemptsSince, openMistakeIn } from '#shared/class/marks/open-mistake.ts';
+import { standingsOf } from '#shared/class/marks/standing.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 
 const move = (concept, command, rule: string | null = null, rest = {}) => ({
   concept,

@@ -1,12 +1,12 @@
 /** Nobody shares a seat or watches while a bot has one. */
 import { expect, test } from 'vitest';
-import { decideClass, decideClassInternal, NO_CLASS } from '../../../shared/class/class.ts';
-import { meetingProtocol } from '../../../shared/class/protocol.ts';
-import { placesIn, seatsIn } from '../../../shared/class/state/seating.ts';
+import { decideClass, decideClassInternal, NO_CLASS } from '#shared/class/class.ts';
+import { meetingProtocol } from '#shared/class/protocol.ts';
+import { placesIn, seatsIn } from '#shared/class/state/seating.ts';
 import { newRoomsFor } from '../../support/class-decisions.ts';
-import { Dice } from '../../../shared/engine/game/dice.ts';
-import { defaultSettings } from '../../../shared/engine/room/settings.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
+import { defaultSettings } from '#shared/engine/room/settings.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
 import { seedsFrom } from '../../support/seeds.ts';
 

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { reasonText } from '../../../shared/wire/student-schemas.ts';
+import { reasonText } from '#shared/wire/student-schemas.ts';
 
 test.each([
   ['a letter', 'a'],

@@ -1,13 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import type { StudentActivity } from '../../../shared/class/marks/activity-by-person.ts';
-import {
-  assignmentGrade,
-  classGrade,
-  type GradedPoll,
-  type GradedGame,
-} from '../../../shared/class/marks/single-grade.ts';
-import type { GuessGrades } from '../../../shared/class/model/polls.ts';
-import type { LessonResult } from '../../../shared/learning/lessons/result.ts';
+import type { StudentActivity } from '#shared/class/marks/activity-by-person.ts';
+import { assignmentGrade, classGrade, type GradedPoll, type GradedGame } from '#shared/class/marks/single-grade.ts';
+import type { GuessGrades } from '#shared/class/model/polls.ts';
+import type { LessonResult } from '#shared/learning/lessons/result.ts';
 
 const game = (round: number, rest: Partial<StudentActivity> = {}): GradedGame => ({
   round,

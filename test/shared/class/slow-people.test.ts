@@ -1,18 +1,18 @@
 /** Six people who read, think and write for long, and do what the page advises, in the games of a class. */
 import { describe, expect, test } from 'vitest';
-import { judgeRecord } from '../../../shared/protocols/paxos/judge/judge.ts';
-import { findBuiltInLesson } from '../../../shared/learning/lessons/built-in.ts';
-import { allAtOnce } from '../../../shared/protocols/paxos/lessons/rooms/all-at-once.ts';
-import { lessonRoomSettings } from '../../../shared/learning/lessons/settings-of.ts';
-import { seatsOf, type Seat } from '../../../shared/engine/game/seats.ts';
-import { ROOM_DEFAULTS } from '../../../shared/protocols/paxos/room/settings.ts';
-import { gameHeader, type RoomSettings } from '../../../shared/engine/room/settings.ts';
+import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
+import { findBuiltInLesson } from '#shared/learning/lessons/built-in.ts';
+import { allAtOnce } from '#shared/protocols/paxos/lessons/rooms/all-at-once.ts';
+import { lessonRoomSettings } from '#shared/learning/lessons/settings-of.ts';
+import { seatsOf, type Seat } from '#shared/engine/game/seats.ts';
+import { ROOM_DEFAULTS } from '#shared/protocols/paxos/room/settings.ts';
+import { gameHeader, type RoomSettings } from '#shared/engine/room/settings.ts';
 import { act, newPlay, viewOf, type Play } from '../../support/play.ts';
 import { prngOf } from '../../support/prng.ts';
 import { lessonHeader, modelMove, SceneTable } from '../../support/scene-table.ts';
 import { playStage } from '../../support/stage.ts';
-import { paxos } from '../../../shared/protocols/paxos/index.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 
 type Pace = readonly [shortest: number, longest: number];
 

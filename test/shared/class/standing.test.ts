@@ -1,14 +1,14 @@
 /** Where a student stands on a concept, and what that makes of a class. */
 import { describe, expect, test } from 'vitest';
-import { classNeeds } from '../../../shared/class/marks/class-needs.ts';
+import { classNeeds } from '#shared/class/marks/class-needs.ts';
 import {
   carriedAfter,
   conceptsNeedingWork,
   needsPractice,
   standingsOf,
   trailsOf,
-} from '../../../shared/class/marks/standing.ts';
-import { ALL_PROTOCOLS as PROTOCOLS } from '../../../shared/protocols/registry.ts';
+} from '#shared/class/marks/standing.ts';
+import { ALL_PROTOCOLS as PROTOCOLS } from '#shared/protocols/registry.ts';
 
 /**
  * Upper case is an answer and lower case a move: right, wrong or helped. "." is a routine move, "-" a blank, and "!" a move

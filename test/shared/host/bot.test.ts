@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
-import { Bot } from '../../../shared/host/room/bot.ts';
-import { newProgressBySeat } from '../../../shared/protocols/paxos/lessons/scripts/script-progress.ts';
-import { playerHeader } from '../../../shared/protocols/paxos/play/header.ts';
-import type { LessonScript } from '../../../shared/protocols/paxos/lessons/scripts/script.ts';
-import { gameHeader } from '../../../shared/engine/room/settings.ts';
-import { newView, viewEvent } from '../../../shared/protocols/paxos/play/view.ts';
-import { botPolicy } from '../../../shared/protocols/paxos/room/bot-policy.ts';
+import { Bot } from '#shared/host/room/bot.ts';
+import { newProgressBySeat } from '#shared/protocols/paxos/lessons/scripts/script-progress.ts';
+import { playerHeader } from '#shared/protocols/paxos/play/header.ts';
+import type { LessonScript } from '#shared/protocols/paxos/lessons/scripts/script.ts';
+import { gameHeader } from '#shared/engine/room/settings.ts';
+import { newView, viewEvent } from '#shared/protocols/paxos/play/view.ts';
+import { botPolicy } from '#shared/protocols/paxos/room/bot-policy.ts';
 import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { settingsWith } from '../../support/live-table.ts';
-import { scriptPolicy } from '../../../shared/protocols/paxos/lessons/scripts/hosting.ts';
-import { paxos } from '../../../shared/protocols/paxos/index.ts';
+import { scriptPolicy } from '#shared/protocols/paxos/lessons/scripts/hosting.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
 
 /** When officer 1 writes, nobody ever answering: in the first seconds of game time, or minutes among people. */
 function writingTimes(stage: LessonScript, used: number[] = [], company = false): readonly number[] {

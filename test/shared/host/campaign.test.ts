@@ -2,15 +2,15 @@ import { describe, expect, it } from 'vitest';
 import { gather, pass, type Friend, type Habits } from '../../../tools/bench/support/friend.ts';
 import { muster } from '../../../tools/bench/support/marcher.ts';
 import { SimulatedHost } from '../../../tools/bench/support/simulated-host.ts';
-import { CALM_VALLEY } from '../../../shared/engine/game/network.ts';
-import { countStars } from '../../../shared/engine/game/verdict.ts';
-import { campaignSettings, MAX_READY_WAIT_MS, READY_WAIT_MS } from '../../../shared/engine/room/campaign.ts';
-import { mayOpenGame } from '../../../shared/engine/room/finished-nights.ts';
-import { outline as march } from '../../../shared/protocols/paxos/march/outline.ts';
-import { outline as paxos } from '../../../shared/protocols/paxos/outline.ts';
-import { ROOM_DEFAULTS } from '../../../shared/protocols/paxos/room/settings.ts';
-import { seatOrRedOf } from '../../../shared/engine/room/state.ts';
-import { twoPhaseCommit } from '../../../shared/protocols/two-phase-commit/index.ts';
+import { CALM_VALLEY } from '#shared/engine/game/network.ts';
+import { countStars } from '#shared/engine/game/verdict.ts';
+import { campaignSettings, MAX_READY_WAIT_MS, READY_WAIT_MS } from '#shared/engine/room/campaign.ts';
+import { mayOpenGame } from '#shared/engine/room/finished-nights.ts';
+import { outline as march } from '#shared/protocols/paxos/march/outline.ts';
+import { outline as paxos } from '#shared/protocols/paxos/outline.ts';
+import { ROOM_DEFAULTS } from '#shared/protocols/paxos/room/settings.ts';
+import { seatOrRedOf } from '#shared/engine/room/state.ts';
+import { twoPhaseCommit } from '#shared/protocols/two-phase-commit/index.ts';
 import { isLong } from '../../support/seeds.ts';
 
 /** A commander of the red army tries to capture every messenger. */

@@ -8,15 +8,15 @@ import {
   secondsOf,
 } from '../../../tools/bench/support/battle-figures.ts';
 import { BattleTable, MISCONCEPTIONS, playBattle } from '../../../tools/bench/support/battle-table.ts';
-import { Dice } from '../../../shared/engine/game/dice.ts';
-import { evolve, newGame, newRedactor } from '../../../shared/engine/game/evolve.ts';
-import { acceptorsOf, isAcceptor, seatsOf } from '../../../shared/engine/game/seats.ts';
-import { battleSettings } from '../../../shared/engine/room/battle.ts';
-import { Situation } from '../../../shared/protocols/paxos/cunning/field.ts';
-import { LetterSurvey } from '../../../shared/protocols/paxos/cunning/rounds.ts';
-import { hosted } from '../../../shared/protocols/paxos/hosted.ts';
-import { judgeRecord } from '../../../shared/protocols/paxos/judge/judge.ts';
-import { nextNumber } from '../../../shared/protocols/paxos/play/bots/officer-bot.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
+import { evolve, newGame, newRedactor } from '#shared/engine/game/evolve.ts';
+import { acceptorsOf, isAcceptor, seatsOf } from '#shared/engine/game/seats.ts';
+import { battleSettings } from '#shared/engine/room/battle.ts';
+import { Situation } from '#shared/protocols/paxos/cunning/field.ts';
+import { LetterSurvey } from '#shared/protocols/paxos/cunning/rounds.ts';
+import { hosted } from '#shared/protocols/paxos/hosted.ts';
+import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
+import { nextNumber } from '#shared/protocols/paxos/play/bots/officer-bot.ts';
 import { seedsFrom } from '../../support/seeds.ts';
 
 const { valley } = battleSettings(hosted.outline);

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { IdempotentRequests } from '../../../shared/host/base/idempotent-requests.ts';
-import { newToken } from '../../../server/system/random-ids.ts';
-import { memoryStore } from '../../../shared/host/base/memory-store.ts';
-import { refused, type Refused } from '../../../shared/wire/refusal.ts';
+import { IdempotentRequests } from '#shared/host/base/idempotent-requests.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import { refused, type Refused } from '#shared/wire/refusal.ts';
 import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { startServer } from '../../support/live-server.ts';

@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest';
 import { march, muster } from '../../../tools/bench/support/marcher.ts';
 import { SimulatedHost } from '../../../tools/bench/support/simulated-host.ts';
-import { nextMarchMove } from '../../../shared/protocols/paxos/march/bots.ts';
-import { outline } from '../../../shared/protocols/paxos/march/outline.ts';
-import { campaignSettings } from '../../../shared/engine/room/campaign.ts';
+import { nextMarchMove } from '#shared/protocols/paxos/march/bots.ts';
+import { outline } from '#shared/protocols/paxos/march/outline.ts';
+import { campaignSettings } from '#shared/engine/room/campaign.ts';
 
 async function begin(people, { mission = 1, seed = 'march', think = nextMarchMove, ...settings } = {}) {
   const world = new SimulatedHost(seed);

@@ -4,10 +4,10 @@ import { majoritiesIn } from '../../../tools/bench/support/battle-figures.ts';
 import { BattleTable } from '../../../tools/bench/support/battle-table.ts';
 import { Commander } from '../../../tools/bench/support/commander.ts';
 import { Friend } from '../../../tools/bench/support/friend.ts';
-import { isAcceptor, isProposer } from '../../../shared/engine/game/seats.ts';
-import { friendsSettings } from '../../../shared/engine/room/battle.ts';
-import { outline } from '../../../shared/protocols/paxos/outline.ts';
-import { generalBot, unansweredRequests } from '../../../shared/protocols/paxos/play/bots/general-bot.ts';
+import { isAcceptor, isProposer } from '#shared/engine/game/seats.ts';
+import { friendsSettings } from '#shared/engine/room/battle.ts';
+import { outline } from '#shared/protocols/paxos/outline.ts';
+import { generalBot, unansweredRequests } from '#shared/protocols/paxos/play/bots/general-bot.ts';
 
 const SEATS = ['P1', 'A2', 'P3', 'A1', 'P2', 'A3'];
 const GENERALS = ['A1', 'A2', 'A3'];

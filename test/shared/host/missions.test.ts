@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import type { Classroom } from '../../../shared/host/class/classroom.ts';
-import type { Room } from '../../../shared/host/room/room.ts';
-import { eventsIn } from '../../../shared/host/room/viewer-stream.ts';
-import { isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
-import { READY_WAIT_MS } from '../../../shared/engine/room/campaign.ts';
-import type { RoomCommand } from '../../../shared/engine/room/commands.ts';
-import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
+import type { Classroom } from '#shared/host/class/classroom.ts';
+import type { Room } from '#shared/host/room/room.ts';
+import { eventsIn } from '#shared/host/room/viewer-stream.ts';
+import { isAcceptor, type Seat } from '#shared/engine/game/seats.ts';
+import { READY_WAIT_MS } from '#shared/engine/room/campaign.ts';
+import type { RoomCommand } from '#shared/engine/room/commands.ts';
+import type { RoomSettings } from '#shared/engine/room/settings.ts';
 import { SimulatedHost } from '../../../tools/bench/support/simulated-host.ts';
 import { prngOf } from '../../support/prng.ts';
-import { ROOM_DEFAULTS } from '../../../shared/protocols/paxos/room/settings.ts';
+import { ROOM_DEFAULTS } from '#shared/protocols/paxos/room/settings.ts';
 
 const MISSION = { ...ROOM_DEFAULTS, mission: 1 };
 

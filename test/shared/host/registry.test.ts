@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Registry, type RegistryItem } from '../../../shared/host/base/registry.ts';
+import { Registry, type RegistryItem } from '#shared/host/base/registry.ts';
 
 /** Something that runs, and tells why it was closed. */
 function running(code: string, closed: (string | null)[], idle = 0): RegistryItem {

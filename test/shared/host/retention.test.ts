@@ -1,15 +1,15 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
-import { foldClassLog } from '../../../shared/host/class/snapshots.ts';
-import { LIMITS, limitsFrom } from '../../../server/limits/limits.ts';
-import { systemClock } from '../../../server/system/system-clock.ts';
-import { deleteExpired } from '../../../shared/host/retention/sweep.ts';
-import { memoryStore } from '../../../shared/host/base/memory-store.ts';
-import type { ServerStore } from '../../../shared/host/base/store.ts';
-import type { ClassEvent } from '../../../shared/class/model/class.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { foldClassLog } from '#shared/host/class/snapshots.ts';
+import { LIMITS, limitsFrom } from '#server/limits/limits.ts';
+import { systemClock } from '#server/system/system-clock.ts';
+import { deleteExpired } from '#shared/host/retention/sweep.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import type { ServerStore } from '#shared/host/base/store.ts';
+import type { ClassEvent } from '#shared/class/model/class.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
-import { retentionAt } from '../../../shared/host/class/retention-policy.ts';
-import { FOR_GOOD } from '../../../shared/class/state/games.ts';
+import { retentionAt } from '#shared/host/class/retention-policy.ts';
+import { FOR_GOOD } from '#shared/class/state/games.ts';
 
 const DAY = 86_400_000;
 

@@ -2,10 +2,10 @@
 import { describe, expect, it } from 'vitest';
 import * as figures from '../../../tools/bench/support/battle-figures.ts';
 import { BattleTable } from '../../../tools/bench/support/battle-table.ts';
-import { accountOf } from '../../../shared/protocols/paxos/account/account.ts';
-import { dawnSummaryOf } from '../../../shared/protocols/paxos/account/dawn.ts';
-import { creditsIn } from '../../../shared/protocols/paxos/account/feats.ts';
-import { playerDebriefOf } from '../../../shared/protocols/paxos/account/what-if.ts';
+import { accountOf } from '#shared/protocols/paxos/account/account.ts';
+import { dawnSummaryOf } from '#shared/protocols/paxos/account/dawn.ts';
+import { creditsIn } from '#shared/protocols/paxos/account/feats.ts';
+import { playerDebriefOf } from '#shared/protocols/paxos/account/what-if.ts';
 
 const { featsOf, followsUnchosen, gameIn, isParted, MOMENTS, refutedFor, SHORTCUTS } = figures;
 

@@ -1,19 +1,19 @@
 /** However long logs are, and however many are read at once, others have their turn after each short step. */
 import { afterEach, expect, test, vi } from 'vitest';
-import { NO_METRICS } from '../../../shared/host/base/deps.ts';
-import { openSignedLink } from '../../../server/http/replay-links.ts';
-import { signLink, linkKeyLoader } from '../../../server/http/signed-link.ts';
-import { randomIds } from '../../../server/system/random-ids.ts';
-import { systemClock } from '../../../server/system/system-clock.ts';
+import { NO_METRICS } from '#shared/host/base/deps.ts';
+import { openSignedLink } from '#server/http/replay-links.ts';
+import { signLink, linkKeyLoader } from '#server/http/signed-link.ts';
+import { randomIds } from '#server/system/random-ids.ts';
+import { systemClock } from '#server/system/system-clock.ts';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
-import { GroupCommit } from '../../../shared/host/base/group-commit.ts';
-import { memoryStore } from '../../../shared/host/base/memory-store.ts';
-import { foldClassLog } from '../../../shared/host/class/snapshots.ts';
-import { Forks } from '../../../shared/host/room/fork.ts';
-import { roomAsOfGame } from '../../../shared/host/room/room-as-of-game.ts';
-import { gameHeader } from '../../../shared/engine/room/settings.ts';
-import { paxos } from '../../../shared/protocols/paxos/index.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { GroupCommit } from '#shared/host/base/group-commit.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import { foldClassLog } from '#shared/host/class/snapshots.ts';
+import { Forks } from '#shared/host/room/fork.ts';
+import { roomAsOfGame } from '#shared/host/room/room-as-of-game.ts';
+import { gameHeader } from '#shared/engine/room/settings.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 
 /** Characters that are parsed between two turns of the event loop. Milliseconds would say how busy the machine is. */
 const MOST = 100_000;

@@ -2,12 +2,12 @@
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
-import { NO_CLASS } from '../../../shared/class/class.ts';
-import { judgeGame } from '../../../shared/host/base/judge-game.ts';
-import { sessionStream } from '../../../shared/host/base/stream-names.ts';
-import { highlightedSubject, shortlistOf } from '../../../shared/host/class/discussion-subject.ts';
+import { NO_CLASS } from '#shared/class/class.ts';
+import { judgeGame } from '#shared/host/base/judge-game.ts';
+import { sessionStream } from '#shared/host/base/stream-names.ts';
+import { highlightedSubject, shortlistOf } from '#shared/host/class/discussion-subject.ts';
 import { headerFor } from '../../support/play.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 
 /** An example's header lacks the settings that a game on a server has. */
 function asPlayed(text) {

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { EventStream } from '../../../shared/host/base/event-stream.ts';
-import { LogBudget } from '../../../shared/host/base/log-budget.ts';
-import { GroupCommit } from '../../../shared/host/base/group-commit.ts';
-import { memoryStore } from '../../../shared/host/base/memory-store.ts';
-import { StreamWriter } from '../../../shared/host/base/stream-writer.ts';
-import type { Refused } from '../../../shared/wire/refusal.ts';
-import { LIMITS } from '../../../server/limits/limits.ts';
+import { EventStream } from '#shared/host/base/event-stream.ts';
+import { LogBudget } from '#shared/host/base/log-budget.ts';
+import { GroupCommit } from '#shared/host/base/group-commit.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import { StreamWriter } from '#shared/host/base/stream-writer.ts';
+import type { Refused } from '#shared/wire/refusal.ts';
+import { LIMITS } from '#server/limits/limits.ts';
 import { eventually } from '../../support/eventually.ts';
 import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { moodyStore } from '../../support/moody-store.ts';

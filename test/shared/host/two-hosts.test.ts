@@ -1,19 +1,19 @@
 /** Two hosts on one store, as two servers are. Neither knows of the other: the log decides. */
 import { expect, test } from 'vitest';
-import { NO_METRICS } from '../../../shared/host/base/deps.ts';
-import { createHost, type Host } from '../../../shared/host/host.ts';
-import { memoryStore } from '../../../shared/host/base/memory-store.ts';
-import { judgeGame } from '../../../shared/host/base/judge-game.ts';
-import { sessionStream } from '../../../shared/host/base/stream-names.ts';
-import type { Store } from '../../../shared/host/base/store.ts';
-import type { RoomSubscriber } from '../../../shared/host/room/room-presence.ts';
-import type { Room } from '../../../shared/host/room/room.ts';
-import { sha256 } from '../../../shared/engine/game/chance.ts';
-import type { GameEvent } from '../../../shared/protocols/paxos/play/events.ts';
-import { LIMITS } from '../../../server/limits/limits.ts';
+import { NO_METRICS } from '#shared/host/base/deps.ts';
+import { createHost, type Host } from '#shared/host/host.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import { judgeGame } from '#shared/host/base/judge-game.ts';
+import { sessionStream } from '#shared/host/base/stream-names.ts';
+import type { Store } from '#shared/host/base/store.ts';
+import type { RoomSubscriber } from '#shared/host/room/room-presence.ts';
+import type { Room } from '#shared/host/room/room.ts';
+import { sha256 } from '#shared/engine/game/chance.ts';
+import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
+import { LIMITS } from '#server/limits/limits.ts';
 import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { settingsWith } from '../../support/live-table.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 
 const nothing = (): undefined => undefined;
 const clock = fakeClock();

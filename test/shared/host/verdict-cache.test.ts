@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { judgeGame } from '../../../shared/host/base/judge-game.ts';
-import { memoryStore } from '../../../shared/host/base/memory-store.ts';
-import { VerdictCache } from '../../../shared/host/room/verdict-cache.ts';
+import { judgeGame } from '#shared/host/base/judge-game.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import { VerdictCache } from '#shared/host/room/verdict-cache.ts';
 import { exampleText } from '../../support/example-text.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 
 test('a record that could not be read once is judged when it is asked for again', async () => {
   const inner = memoryStore(Date.now);

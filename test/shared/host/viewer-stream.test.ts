@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
-import { eventsIn, ViewerStream } from '../../../shared/host/room/viewer-stream.ts';
+import { eventsIn, ViewerStream } from '#shared/host/room/viewer-stream.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
 import { seatTable } from '../../support/live-table.ts';
 

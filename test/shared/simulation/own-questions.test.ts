@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { keyOwnQuestion, withoutKey } from '../../../shared/class/model/questions.ts';
-import { Dice } from '../../../shared/engine/game/dice.ts';
-import { paxos } from '../../../shared/protocols/paxos/index.ts';
-import { optionFor } from '../../../shared/simulation/habits.ts';
+import { keyOwnQuestion, withoutKey } from '#shared/class/model/questions.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
+import { optionFor } from '#shared/simulation/habits.ts';
 
 test('simulated students spread over the options of an instructor’s question, and have a favourite', () => {
   const question = withoutKey(

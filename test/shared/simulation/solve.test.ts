@@ -1,8 +1,8 @@
 /** A second source of answers: it reads only what the student is shown. */
 import { expect, test } from 'vitest';
-import { protocolOfTopic, allConcepts } from '../../../shared/learning/questions/concepts.ts';
-import { generateQuestion } from '../../../shared/learning/questions/question.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { protocolOfTopic, allConcepts } from '#shared/learning/questions/concepts.ts';
+import { generateQuestion } from '#shared/learning/questions/question.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { seedsFrom } from '../../support/seeds.ts';
 
 test.each(allConcepts(PROTOCOLS))(

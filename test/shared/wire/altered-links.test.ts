@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { repairAddress } from '../../../shared/wire/altered-links.ts';
+import { repairAddress } from '#shared/wire/altered-links.ts';
 
 const SECRET = 'Ab-_'.repeat(7) + 'abc1';
 const LINKS = [

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { isSameJson, patchBetween, applyJsonPatch } from '../../../shared/wire/json-patch.ts';
+import { isSameJson, patchBetween, applyJsonPatch } from '#shared/wire/json-patch.ts';
 import { shareOf } from '../../support/seeds.ts';
 
 const sent = <Value>(value: Value): Value => JSON.parse(JSON.stringify(value)) as Value;

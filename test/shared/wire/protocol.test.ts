@@ -3,10 +3,10 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { BaseSchema, BaseIssue } from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { SHARES } from '../../../shared/wire/shares.ts';
-import { WIRE_VERSION } from '../../../shared/wire/wire.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
-import { requestSchemas } from '../../../shared/wire/schemas.ts';
+import { SHARES } from '#shared/wire/shares.ts';
+import { WIRE_VERSION } from '#shared/wire/wire.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { requestSchemas } from '#shared/wire/schemas.ts';
 
 const REQUESTS = requestSchemas(PROTOCOLS);
 

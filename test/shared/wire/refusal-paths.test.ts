@@ -1,13 +1,13 @@
 /** `bad-request` names the field that is wrong, and not only the object around it. */
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { defaultSettings } from '../../../shared/engine/room/settings.ts';
-import { lessonRoomSettings } from '../../../shared/learning/lessons/settings-of.ts';
-import { paxos } from '../../../shared/protocols/paxos/index.ts';
-import { oneOfficer } from '../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
-import { twoPhaseCommit } from '../../../shared/protocols/two-phase-commit/index.ts';
-import { FIRST_FAULT, requestSchemas } from '../../../shared/wire/schemas.ts';
+import { defaultSettings } from '#shared/engine/room/settings.ts';
+import { lessonRoomSettings } from '#shared/learning/lessons/settings-of.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
+import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { twoPhaseCommit } from '#shared/protocols/two-phase-commit/index.ts';
+import { FIRST_FAULT, requestSchemas } from '#shared/wire/schemas.ts';
 
 const REQUESTS = requestSchemas(PROTOCOLS);
 const id = 'a-command-id';

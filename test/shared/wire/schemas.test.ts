@@ -1,21 +1,21 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { isEngineCommand } from '../../../shared/engine/game/commands.ts';
-import { faultInMove } from '../../../shared/host/room/authorize.ts';
-import { forPlayers } from '../../../shared/learning/lessons/for-players.ts';
+import { isEngineCommand } from '#shared/engine/game/commands.ts';
+import { faultInMove } from '#shared/host/room/authorize.ts';
+import { forPlayers } from '#shared/learning/lessons/for-players.ts';
 import { LESSONS } from '../../support/built-in-lessons.ts';
-import { crossingLesson } from '../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
-import { lessonRoomSettings } from '../../../shared/learning/lessons/settings-of.ts';
-import { oneOfficer } from '../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
-import { CONCEPTS } from '../../../shared/protocols/paxos/questions/concepts.ts';
-import { generateQuestion } from '../../../shared/protocols/paxos/questions/generate.ts';
-import { ROOM_DEFAULTS } from '../../../shared/protocols/paxos/room/settings.ts';
-import { FIRST_FAULT, type RequestName } from '../../../shared/wire/schemas.ts';
+import { crossingLesson } from '#shared/protocols/paxos/lessons/ladder/crossing.ts';
+import { lessonRoomSettings } from '#shared/learning/lessons/settings-of.ts';
+import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
+import { CONCEPTS } from '#shared/protocols/paxos/questions/concepts.ts';
+import { generateQuestion } from '#shared/protocols/paxos/questions/generate.ts';
+import { ROOM_DEFAULTS } from '#shared/protocols/paxos/room/settings.ts';
+import { FIRST_FAULT, type RequestName } from '#shared/wire/schemas.ts';
 import { ALIEN_KEYS, BARE, extended, WELL_FORMED, withEach } from '../../support/hostile.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
-import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
-import { paxos } from '../../../shared/protocols/paxos/index.ts';
-import { requestSchemas } from '../../../shared/wire/schemas.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
+import { requestSchemas } from '#shared/wire/schemas.ts';
 
 const REQUESTS = requestSchemas(PROTOCOLS);
 

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { runInThisContext } from 'node:vm';
 import { parseAst } from 'vite';
-import type { PaxosLabRole } from '../../../shared/protocols/paxos/programs/games.ts';
+import type { PaxosLabRole } from '#shared/protocols/paxos/programs/games.ts';
 
 const SOURCE = readFileSync('test/support/programs/textbook.js', 'utf8');
 const BOUNDARIES = { '<': '<=', '<=': '<', '>': '>=', '>=': '>' };

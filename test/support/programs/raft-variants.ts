@@ -1,8 +1,8 @@
 /** The correct and the faulty variants of raft-server.mjs, and a way to check them without starting processes. */
-import { Breakdown } from '../../../shared/learning/lab/breakdown.ts';
-import { checkProgram } from '../../../shared/learning/lab/check.ts';
-import { raftLab } from '../../../shared/protocols/raft/programs/lab.ts';
-import { narrateMoves } from '../../../shared/protocols/raft/programs/story.ts';
+import { Breakdown } from '#shared/learning/lab/breakdown.ts';
+import { checkProgram } from '#shared/learning/lab/check.ts';
+import { raftLab } from '#shared/protocols/raft/programs/lab.ts';
+import { narrateMoves } from '#shared/protocols/raft/programs/story.ts';
 import { serverWith } from './raft-slips.ts';
 
 export const [raft] = raftLab.roles;

@@ -1,5 +1,5 @@
-import { areasOf } from '../../../shared/learning/lab/role.ts';
-import { LAB_ROLES } from '../../../shared/protocols/labs.ts';
+import { areasOf } from '#shared/learning/lab/role.ts';
+import { LAB_ROLES } from '#shared/protocols/labs.ts';
 
 export const roleNamed = (name: string) => LAB_ROLES.find((role) => role.name === name);
 

@@ -1,9 +1,9 @@
 /** Runs a program in this process, through the same text as over a pipe. */
-import { Breakdown } from '../../../shared/learning/lab/breakdown.ts';
-import { checkProgram } from '../../../shared/learning/lab/check.ts';
-import type { PaxosLabRole } from '../../../shared/protocols/paxos/programs/games.ts';
-import { readOutput } from '../../../shared/protocols/paxos/programs/lines.ts';
-import type { PaxosProgram, Trial } from '../../../shared/protocols/paxos/programs/trial.ts';
+import { Breakdown } from '#shared/learning/lab/breakdown.ts';
+import { checkProgram } from '#shared/learning/lab/check.ts';
+import type { PaxosLabRole } from '#shared/protocols/paxos/programs/games.ts';
+import { readOutput } from '#shared/protocols/paxos/programs/lines.ts';
+import type { PaxosProgram, Trial } from '#shared/protocols/paxos/programs/trial.ts';
 import { paxos } from './paxos.mjs';
 import { roleNamed } from './roles.ts';
 

@@ -2,10 +2,10 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { zipSync } from 'fflate';
-import { openDownload } from '../../../server/programs/grading/download.ts';
-import { makeWorkingCopy } from '../../../server/programs/grading/working-copy.ts';
+import { openDownload } from '#server/programs/grading/download.ts';
+import { makeWorkingCopy } from '#server/programs/grading/working-copy.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
-import { paxosLab } from '../../../shared/protocols/paxos/programs/lab.ts';
+import { paxosLab } from '#shared/protocols/paxos/programs/lab.ts';
 
 export const NEVER = new AbortController().signal;
 

@@ -1,9 +1,9 @@
 /** What the judge must say of a scene: the verdict that its marks add up to. */
-import type { Violation } from '../../../shared/protocols/paxos/finding.ts';
-import type { ProtocolEvent } from '../../../shared/protocols/paxos/events.ts';
-import { armiesOf, seatsOf, type Seat } from '../../../shared/engine/game/seats.ts';
-import { isProtocolEvent } from '../../../shared/protocols/paxos/play/record.ts';
-import type { ArmyOutcome, ChosenPair, ValueSince, Verdict } from '../../../shared/protocols/paxos/judge/verdict.ts';
+import type { Violation } from '#shared/protocols/paxos/finding.ts';
+import type { ProtocolEvent } from '#shared/protocols/paxos/events.ts';
+import { armiesOf, seatsOf, type Seat } from '#shared/engine/game/seats.ts';
+import { isProtocolEvent } from '#shared/protocols/paxos/play/record.ts';
+import type { ArmyOutcome, ChosenPair, ValueSince, Verdict } from '#shared/protocols/paxos/judge/verdict.ts';
 import { SceneError, type Place } from './place.ts';
 import type { Played, PlayedLine } from './play.ts';
 import type { Blamed, Fact, Scene } from './scene.ts';

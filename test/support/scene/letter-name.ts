@@ -2,8 +2,8 @@
  * Letters have no ids in a scene: a letter is named as the line that sent it says it, `P1 accept 1 06:00 -> A1 A2`. Any
  * part may be left out, and then it is whatever fits.
  */
-import type { Letter, LetterKind } from '../../../shared/protocols/paxos/letters.ts';
-import type { Seat } from '../../../shared/engine/game/seats.ts';
+import type { Letter, LetterKind } from '#shared/protocols/paxos/letters.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
 import { readNumber, readSeat, readTime, type Words } from './words.ts';
 
 export interface LetterName {

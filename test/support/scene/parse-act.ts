@@ -1,6 +1,6 @@
 /** The acts of a scene, one a line. */
-import type { ReplyDraft } from '../../../shared/protocols/paxos/answer.ts';
-import { isAcceptor, isProposer, type Acceptor, type Proposer, type Seat } from '../../../shared/engine/game/seats.ts';
+import type { ReplyDraft } from '#shared/protocols/paxos/answer.ts';
+import { isAcceptor, isProposer, type Acceptor, type Proposer, type Seat } from '#shared/engine/game/seats.ts';
 import { takeLetterName, type LetterName } from './letter-name.ts';
 import type { Act } from './scene.ts';
 import {

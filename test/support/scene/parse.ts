@@ -1,9 +1,9 @@
 /** Scene text to scene. Whatever it does not understand, it refuses with file, line and what it expected there. */
-import { RULES, type RuleId } from '../../../shared/protocols/paxos/rules.ts';
-import type { Severity, Quadrant } from '../../../shared/engine/game/verdict.ts';
-import { MAX_ARMIES, MIN_ARMIES } from '../../../shared/engine/game/seats.ts';
-import type { RuleSettings } from '../../../shared/protocols/paxos/settings.ts';
-import type { BattleOutcome, Outcome } from '../../../shared/protocols/paxos/judge/verdict.ts';
+import { RULES, type RuleId } from '#shared/protocols/paxos/rules.ts';
+import type { Severity, Quadrant } from '#shared/engine/game/verdict.ts';
+import { MAX_ARMIES, MIN_ARMIES } from '#shared/engine/game/seats.ts';
+import type { RuleSettings } from '#shared/protocols/paxos/settings.ts';
+import type { BattleOutcome, Outcome } from '#shared/protocols/paxos/judge/verdict.ts';
 import { takeAct } from './parse-act.ts';
 import { takeNth } from './letter-name.ts';
 import { SceneError, type Place } from './place.ts';

@@ -1,13 +1,13 @@
 /** Plays a scene: its lines become the events of a session record. */
-import { textbookAnswer, toReply, type ReplyDraft } from '../../../shared/protocols/paxos/answer.ts';
-import type { ProtocolEvent, SentLetter } from '../../../shared/protocols/paxos/events.ts';
-import { isRequest, samePair, type Letter, type Pair } from '../../../shared/protocols/paxos/letters.ts';
-import type { Notebook } from '../../../shared/protocols/paxos/notebook.ts';
-import { paxosImpossibility } from '../../../shared/protocols/paxos/possible.ts';
-import { advance, generalIn, newReferee, type Referee } from '../../../shared/protocols/paxos/referee.ts';
-import { armyOf, type Acceptor } from '../../../shared/engine/game/seats.ts';
-import { RECORD_FORMAT } from '../../../shared/engine/game/header.ts';
-import type { SessionRecord } from '../../../shared/protocols/paxos/play/record.ts';
+import { textbookAnswer, toReply, type ReplyDraft } from '#shared/protocols/paxos/answer.ts';
+import type { ProtocolEvent, SentLetter } from '#shared/protocols/paxos/events.ts';
+import { isRequest, samePair, type Letter, type Pair } from '#shared/protocols/paxos/letters.ts';
+import type { Notebook } from '#shared/protocols/paxos/notebook.ts';
+import { paxosImpossibility } from '#shared/protocols/paxos/possible.ts';
+import { advance, generalIn, newReferee, type Referee } from '#shared/protocols/paxos/referee.ts';
+import { armyOf, type Acceptor } from '#shared/engine/game/seats.ts';
+import { RECORD_FORMAT } from '#shared/engine/game/header.ts';
+import type { SessionRecord } from '#shared/protocols/paxos/play/record.ts';
 import { SceneError, type Place } from './place.ts';
 import { onTheRoad, toAnswer, type Post, type Posted } from './post.ts';
 import type { Act, Line, Scene } from './scene.ts';

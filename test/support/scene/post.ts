@@ -1,6 +1,6 @@
 /** The letters of a scene and what became of them, so that a line can name one without an id. */
-import type { Letter } from '../../../shared/protocols/paxos/letters.ts';
-import type { Acceptor } from '../../../shared/engine/game/seats.ts';
+import type { Letter } from '#shared/protocols/paxos/letters.ts';
+import type { Acceptor } from '#shared/engine/game/seats.ts';
 import { eachWay, fits, nameOf, sayName, type LetterName } from './letter-name.ts';
 import { SceneError, type Place } from './place.ts';
 

@@ -1,6 +1,6 @@
 /** A verdict in the words of a scene, line by line, so that a difference can be read. */
-import type { Violation } from '../../../shared/protocols/paxos/finding.ts';
-import type { ValueSince, Verdict } from '../../../shared/protocols/paxos/judge/verdict.ts';
+import type { Violation } from '#shared/protocols/paxos/finding.ts';
+import type { ValueSince, Verdict } from '#shared/protocols/paxos/judge/verdict.ts';
 import type { Played } from './play.ts';
 
 export function sayVerdict(verdict: Verdict, { lines }: Played): readonly string[] {

@@ -1,11 +1,11 @@
 /** A scene as it is written: a game step by step, and what the judge must say of it. README.md has the notation. */
-import type { ReplyDraft } from '../../../shared/protocols/paxos/answer.ts';
-import type { Notebook } from '../../../shared/protocols/paxos/notebook.ts';
-import type { RuleId } from '../../../shared/protocols/paxos/rules.ts';
-import type { Severity, Quadrant } from '../../../shared/engine/game/verdict.ts';
-import type { Acceptor, Proposer, Seat } from '../../../shared/engine/game/seats.ts';
-import type { RuleSettings } from '../../../shared/protocols/paxos/settings.ts';
-import type { BattleOutcome, Outcome } from '../../../shared/protocols/paxos/judge/verdict.ts';
+import type { ReplyDraft } from '#shared/protocols/paxos/answer.ts';
+import type { Notebook } from '#shared/protocols/paxos/notebook.ts';
+import type { RuleId } from '#shared/protocols/paxos/rules.ts';
+import type { Severity, Quadrant } from '#shared/engine/game/verdict.ts';
+import type { Acceptor, Proposer, Seat } from '#shared/engine/game/seats.ts';
+import type { RuleSettings } from '#shared/protocols/paxos/settings.ts';
+import type { BattleOutcome, Outcome } from '#shared/protocols/paxos/judge/verdict.ts';
 import type { LetterName } from './letter-name.ts';
 import type { Place } from './place.ts';
 

@@ -1,7 +1,7 @@
 /** One line of a scene, read word by word. */
-import type { Pair } from '../../../shared/protocols/paxos/letters.ts';
-import type { Notebook } from '../../../shared/protocols/paxos/notebook.ts';
-import { isAcceptor, type Acceptor, type Seat } from '../../../shared/engine/game/seats.ts';
+import type { Pair } from '#shared/protocols/paxos/letters.ts';
+import type { Notebook } from '#shared/protocols/paxos/notebook.ts';
+import { isAcceptor, type Acceptor, type Seat } from '#shared/engine/game/seats.ts';
 import { SceneError, type Place } from './place.ts';
 
 const WORD = /\[[^\]]*\]|->|=>|[!,()|]|[^\s,!()|[\]]+|[[\]]/g;

@@ -1,11 +1,11 @@
 /** What a battle's record says about the experience of its players. */
-import { personSeated } from '../../../shared/engine/game/events.ts';
-import { quorumOf, type Seat } from '../../../shared/engine/game/seats.ts';
-import { analyseGame, type IndexedGame } from '../../../shared/protocols/paxos/account/ballots.ts';
-import { featsIn, TEACHING_FEATS, type Feat } from '../../../shared/protocols/paxos/account/feats.ts';
-import { judgeRecord } from '../../../shared/protocols/paxos/judge/judge.ts';
-import type { Letter } from '../../../shared/protocols/paxos/letters.ts';
-import { sessionIndexOf } from '../../../shared/protocols/paxos/replay/session-index.ts';
+import { personSeated } from '#shared/engine/game/events.ts';
+import { quorumOf, type Seat } from '#shared/engine/game/seats.ts';
+import { analyseGame, type IndexedGame } from '#shared/protocols/paxos/account/ballots.ts';
+import { featsIn, TEACHING_FEATS, type Feat } from '#shared/protocols/paxos/account/feats.ts';
+import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
+import type { Letter } from '#shared/protocols/paxos/letters.ts';
+import { sessionIndexOf } from '#shared/protocols/paxos/replay/session-index.ts';
 import type { PlayedBattle } from './battle-table.ts';
 
 export function lettersIn({ events }: PlayedBattle): ReadonlyMap<string, Letter> {

@@ -1,5 +1,5 @@
 /** Simulated people play battles on the real host, in simulated time. One of them may have a misconception. */
-import { Dice } from '../../../shared/engine/game/dice.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
 import {
   acceptorsOf,
   armyOf,
@@ -8,20 +8,20 @@ import {
   quorumOf,
   seatsOf,
   type Seat,
-} from '../../../shared/engine/game/seats.ts';
-import { TRICKS } from '../../../shared/engine/room/battle-set.ts';
-import { battleSettings } from '../../../shared/engine/room/battle.ts';
-import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
-import type { Room } from '../../../shared/host/room/room.ts';
-import { isRequest } from '../../../shared/protocols/paxos/letters.ts';
-import { outline } from '../../../shared/protocols/paxos/outline.ts';
-import { generalBot, unansweredRequests } from '../../../shared/protocols/paxos/play/bots/general-bot.ts';
-import { officerBot } from '../../../shared/protocols/paxos/play/bots/officer-bot.ts';
-import type { PlayerCommand } from '../../../shared/protocols/paxos/play/commands.ts';
-import type { GameEvent } from '../../../shared/protocols/paxos/play/events.ts';
-import type { GameHeader } from '../../../shared/protocols/paxos/play/header.ts';
-import { isRefused, patienceInBattle } from '../../../shared/protocols/paxos/play/patience.ts';
-import type { PlayerView } from '../../../shared/protocols/paxos/play/view.ts';
+} from '#shared/engine/game/seats.ts';
+import { TRICKS } from '#shared/engine/room/battle-set.ts';
+import { battleSettings } from '#shared/engine/room/battle.ts';
+import type { RoomSettings } from '#shared/engine/room/settings.ts';
+import type { Room } from '#shared/host/room/room.ts';
+import { isRequest } from '#shared/protocols/paxos/letters.ts';
+import { outline } from '#shared/protocols/paxos/outline.ts';
+import { generalBot, unansweredRequests } from '#shared/protocols/paxos/play/bots/general-bot.ts';
+import { officerBot } from '#shared/protocols/paxos/play/bots/officer-bot.ts';
+import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
+import type { GameHeader } from '#shared/protocols/paxos/play/header.ts';
+import { isRefused, patienceInBattle } from '#shared/protocols/paxos/play/patience.ts';
+import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
 import { gather, pass, type Friend, type Habits } from './friend.ts';
 import { SimulatedHost } from './simulated-host.ts';
 

@@ -1,10 +1,10 @@
 /** A simulated friend who commands the red army. It sees only where messengers go, and needs a moment for each move. */
-import type { Dice } from '../../../shared/engine/game/dice.ts';
-import { RED_MOVES, redMoveIn, type RedMove } from '../../../shared/engine/game/commands.ts';
-import type { RedEvent } from '../../../shared/engine/game/redact.ts';
-import { armyOf, isAcceptor, isProposer, quorumOf, seatsOf, type Seat } from '../../../shared/engine/game/seats.ts';
-import type { Clock } from '../../../shared/host/base/clock.ts';
-import type { WireCommand } from '../../../shared/wire/schemas.ts';
+import type { Dice } from '#shared/engine/game/dice.ts';
+import { RED_MOVES, redMoveIn, type RedMove } from '#shared/engine/game/commands.ts';
+import type { RedEvent } from '#shared/engine/game/redact.ts';
+import { armyOf, isAcceptor, isProposer, quorumOf, seatsOf, type Seat } from '#shared/engine/game/seats.ts';
+import type { Clock } from '#shared/host/base/clock.ts';
+import type { WireCommand } from '#shared/wire/schemas.ts';
 import type { Friend } from './friend.ts';
 
 /**

@@ -1,10 +1,10 @@
 /** Times the search for the consequence of every wrong option, in questions from each version of Paxos's generator. */
-import { NEWEST_GENERATOR } from '../../../shared/learning/questions/question.ts';
-import { CONCEPTS } from '../../../shared/protocols/paxos/questions/concepts.ts';
-import { consequenceOf } from '../../../shared/protocols/paxos/questions/consequence/consequence.ts';
-import { wrongAnswerOf } from '../../../shared/protocols/paxos/questions/consequence/wrong-answer.ts';
-import { generateQuestion } from '../../../shared/protocols/paxos/questions/generate.ts';
-import type { Question } from '../../../shared/protocols/paxos/questions/question.ts';
+import { NEWEST_GENERATOR } from '#shared/learning/questions/question.ts';
+import { CONCEPTS } from '#shared/protocols/paxos/questions/concepts.ts';
+import { consequenceOf } from '#shared/protocols/paxos/questions/consequence/consequence.ts';
+import { wrongAnswerOf } from '#shared/protocols/paxos/questions/consequence/wrong-answer.ts';
+import { generateQuestion } from '#shared/protocols/paxos/questions/generate.ts';
+import type { Question } from '#shared/protocols/paxos/questions/question.ts';
 
 interface Search {
   readonly isUnsafe: boolean;

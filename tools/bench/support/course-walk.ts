@@ -1,9 +1,9 @@
 /** A track's core path, as a student who makes no mistakes takes it on a phone. */
 import type { Page } from '@playwright/test';
-import { itemAddress, FIRST_TRACK, type Item } from '../../../shared/learning/course/course.ts';
-import { HEAD_STARTS } from '../../../shared/protocols/paxos/puzzles/puzzles.ts';
-import { puzzleModelOf, shortestSolution } from '../../../shared/learning/puzzles/puzzles.ts';
-import { ALL_PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { itemAddress, FIRST_TRACK, type Item } from '#shared/learning/course/course.ts';
+import { HEAD_STARTS } from '#shared/protocols/paxos/puzzles/puzzles.ts';
+import { puzzleModelOf, shortestSolution } from '#shared/learning/puzzles/puzzles.ts';
+import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
 import { Reader, type Visit } from './reader.ts';
 
 export const PHONE = { viewport: { width: 390, height: 664 }, locale: 'en-US' };

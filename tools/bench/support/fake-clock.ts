@@ -1,5 +1,5 @@
 /** A clock that stands still until it is moved. */
-import type { Clock } from '../../../shared/host/base/clock.ts';
+import type { Clock } from '#shared/host/base/clock.ts';
 
 export interface FakeClock extends Clock {
   /** Lets time pass; whatever is due rings in order. */

@@ -1,20 +1,20 @@
 /** A simulated friend in a battle or a campaign. It knows only the frames that its page would get. */
-import type { PlayerEvent, RedEvent } from '../../../shared/engine/game/redact.ts';
-import { isAcceptor } from '../../../shared/engine/game/seats.ts';
-import type { RawJson } from '../../../shared/host/base/json-text.ts';
-import type { RoomSubscriber } from '../../../shared/host/room/room-presence.ts';
-import type { Room } from '../../../shared/host/room/room.ts';
-import { generalBot } from '../../../shared/protocols/paxos/play/bots/general-bot.ts';
-import type { PlayerCommand } from '../../../shared/protocols/paxos/play/commands.ts';
-import { adviceForOfficer } from '../../../shared/protocols/paxos/play/help.ts';
-import type { PlayerView } from '../../../shared/protocols/paxos/play/view.ts';
-import { protocol } from '../../../shared/protocols/paxos/protocol.ts';
-import type { RoomCommand } from '../../../shared/engine/room/commands.ts';
-import type { Member } from '../../../shared/engine/room/events.ts';
-import type { Refused } from '../../../shared/wire/refusal.ts';
-import type { RoomView } from '../../../shared/wire/room-view.ts';
-import type { WireCommand } from '../../../shared/wire/schemas.ts';
-import type { LogFrame } from '../../../shared/wire/wire.ts';
+import type { PlayerEvent, RedEvent } from '#shared/engine/game/redact.ts';
+import { isAcceptor } from '#shared/engine/game/seats.ts';
+import type { RawJson } from '#shared/host/base/json-text.ts';
+import type { RoomSubscriber } from '#shared/host/room/room-presence.ts';
+import type { Room } from '#shared/host/room/room.ts';
+import { generalBot } from '#shared/protocols/paxos/play/bots/general-bot.ts';
+import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import { adviceForOfficer } from '#shared/protocols/paxos/play/help.ts';
+import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
+import { protocol } from '#shared/protocols/paxos/protocol.ts';
+import type { RoomCommand } from '#shared/engine/room/commands.ts';
+import type { Member } from '#shared/engine/room/events.ts';
+import type { Refused } from '#shared/wire/refusal.ts';
+import type { RoomView } from '#shared/wire/room-view.ts';
+import type { WireCommand } from '#shared/wire/schemas.ts';
+import type { LogFrame } from '#shared/wire/wire.ts';
 import type { SimulatedHost } from './simulated-host.ts';
 
 export interface Habits {

@@ -2,9 +2,9 @@
 import { setTimeout } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { memoryStore } from '../../../shared/host/base/memory-store.ts';
-import type { ServerStore, Store } from '../../../shared/host/base/store.ts';
-import { classStream, rosterStream, snapshotStream } from '../../../shared/host/base/stream-names.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import type { ServerStore, Store } from '#shared/host/base/store.ts';
+import { classStream, rosterStream, snapshotStream } from '#shared/host/base/stream-names.ts';
 import { InProcessServer } from './in-process-server.ts';
 
 setFlagsFromString('--expose-gc');

@@ -1,17 +1,17 @@
 /** A class of simulated students with a dashboard and a projector, on a server process and in real time. */
 import { setTimeout as wait } from 'node:timers/promises';
 import { io, type Socket } from 'socket.io-client';
-import { newToken } from '../../../server/system/random-ids.ts';
-import type { MeetingStep } from '../../../shared/class/model/agenda.ts';
-import { isTeachable } from '../../../shared/class/protocol.ts';
-import { CONCEPTS } from '../../../shared/protocols/paxos/questions/concepts.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
-import { habitOf, REHEARSAL_STUDENTS } from '../../../shared/simulation/casts.ts';
-import { SimulatedStudent } from '../../../shared/simulation/student.ts';
-import type { StudentView } from '../../../shared/wire/class-view.ts';
-import type { RoomView } from '../../../shared/wire/room-view.ts';
-import type { RequestName, Requests } from '../../../shared/wire/schemas.ts';
-import { RECONNECTION, type Answer, type ResponseCallback } from '../../../shared/wire/wire.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import type { MeetingStep } from '#shared/class/model/agenda.ts';
+import { isTeachable } from '#shared/class/protocol.ts';
+import { CONCEPTS } from '#shared/protocols/paxos/questions/concepts.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { habitOf, REHEARSAL_STUDENTS } from '#shared/simulation/casts.ts';
+import { SimulatedStudent } from '#shared/simulation/student.ts';
+import type { StudentView } from '#shared/wire/class-view.ts';
+import type { RoomView } from '#shared/wire/room-view.ts';
+import type { RequestName, Requests } from '#shared/wire/schemas.ts';
+import { RECONNECTION, type Answer, type ResponseCallback } from '#shared/wire/wire.ts';
 import type { ServerProcess } from './server-process.ts';
 import { SimulatedDashboard } from './simulated-dashboard.ts';
 import { percentile, rounded } from './speed.ts';

@@ -1,12 +1,12 @@
 /** A hostile client. It sends every public request on many connections, as fast as the server responds. */
 import { setTimeout as wait } from 'node:timers/promises';
-import { LIMITS } from '../../../server/limits/limits.ts';
-import { newToken } from '../../../server/system/random-ids.ts';
-import { RECORD_FORMAT } from '../../../shared/engine/game/header.ts';
-import { oneOfficer } from '../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
-import { ROOM_DEFAULTS } from '../../../shared/protocols/paxos/room/settings.ts';
-import type { RequestName } from '../../../shared/wire/schemas.ts';
-import { WIRE_VERSION } from '../../../shared/wire/wire.ts';
+import { LIMITS } from '#server/limits/limits.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { RECORD_FORMAT } from '#shared/engine/game/header.ts';
+import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
+import { ROOM_DEFAULTS } from '#shared/protocols/paxos/room/settings.ts';
+import type { RequestName } from '#shared/wire/schemas.ts';
+import { WIRE_VERSION } from '#shared/wire/wire.ts';
 import { SocketIoClient } from './socket-io-client.ts';
 
 const HOUR = 3_600_000;

@@ -3,33 +3,33 @@
  * is still encoded as JSON and decoded again.
  */
 import { EventEmitter } from 'node:events';
-import { DesignChecks } from '../../../server/judge/design-checks.ts';
-import { judgeDesignsInThread } from '../../../server/judge/judge-in-thread.ts';
+import { DesignChecks } from '#server/judge/design-checks.ts';
+import { judgeDesignsInThread } from '#server/judge/judge-in-thread.ts';
 import { setImmediate as turn } from 'node:timers/promises';
 import { pino } from 'pino';
-import { uploadPicture } from '../../../server/http/pictures.ts';
-import { DiskBudget } from '../../../server/limits/disk-budget.ts';
-import { LIMITS } from '../../../server/limits/limits.ts';
-import { newRateLimits } from '../../../server/limits/rate-limiters.ts';
-import { ClassPassword } from '../../../server/socket/class-password.ts';
-import { Caller, type CallerDeps } from '../../../server/socket/caller.ts';
-import type { Socket } from '../../../server/socket/subscriber.ts';
-import { awakeClock } from '../../../server/system/awake-clock.ts';
-import { newMetrics } from '../../../server/system/metrics.ts';
-import { randomIds } from '../../../server/system/random-ids.ts';
-import { Dice } from '../../../shared/engine/game/dice.ts';
-import { jsonOf } from '../../../shared/host/base/json-text.ts';
-import { judgeGame } from '../../../shared/host/base/judge-game.ts';
-import { memoryStore } from '../../../shared/host/base/memory-store.ts';
-import type { ServerStore } from '../../../shared/host/base/store.ts';
-import { createHost, type Host } from '../../../shared/host/host.ts';
-import { refused } from '../../../shared/wire/refusal.ts';
-import type { RequestName, Requests } from '../../../shared/wire/schemas.ts';
-import { WIRE_VERSION, type Answer, type ResponseCallback, type ServerToClient } from '../../../shared/wire/wire.ts';
+import { uploadPicture } from '#server/http/pictures.ts';
+import { DiskBudget } from '#server/limits/disk-budget.ts';
+import { LIMITS } from '#server/limits/limits.ts';
+import { newRateLimits } from '#server/limits/rate-limiters.ts';
+import { ClassPassword } from '#server/socket/class-password.ts';
+import { Caller, type CallerDeps } from '#server/socket/caller.ts';
+import type { Socket } from '#server/socket/subscriber.ts';
+import { awakeClock } from '#server/system/awake-clock.ts';
+import { newMetrics } from '#server/system/metrics.ts';
+import { randomIds } from '#server/system/random-ids.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
+import { jsonOf } from '#shared/host/base/json-text.ts';
+import { judgeGame } from '#shared/host/base/judge-game.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import type { ServerStore } from '#shared/host/base/store.ts';
+import { createHost, type Host } from '#shared/host/host.ts';
+import { refused } from '#shared/wire/refusal.ts';
+import type { RequestName, Requests } from '#shared/wire/schemas.ts';
+import { WIRE_VERSION, type Answer, type ResponseCallback, type ServerToClient } from '#shared/wire/wire.ts';
 import { fakeClock } from './fake-clock.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
-import { createApi } from '../../../server/socket/handlers/all.ts';
-import type { Protocols } from '../../../shared/full-protocol.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { createApi } from '#server/socket/handlers/all.ts';
+import type { Protocols } from '#shared/full-protocol.ts';
 
 const TERM_BEGINS = Date.UTC(2027, 0, 11, 9);
 /** A whole campus shares one address, which is the hardest case for the limits. */

@@ -1,11 +1,11 @@
 /** Lawful games of any length, made in linear time: officers take turns with ever higher numbers, generals oblige. */
-import { RECORD_FORMAT } from '../../../shared/engine/game/header.ts';
-import type { RecordEvent } from '../../../shared/engine/game/record.ts';
-import type { SessionRecord } from '../../../shared/protocols/paxos/play/record.ts';
-import { textbookAnswer, toReply } from '../../../shared/protocols/paxos/answer.ts';
-import { castVote, recordGrant, newAcceptorState } from '../../../shared/protocols/paxos/acceptor-state.ts';
-import type { Pair, Reply, Request } from '../../../shared/protocols/paxos/letters.ts';
-import { acceptorsOf, armyOf, proposerOf, type Acceptor } from '../../../shared/engine/game/seats.ts';
+import { RECORD_FORMAT } from '#shared/engine/game/header.ts';
+import type { RecordEvent } from '#shared/engine/game/record.ts';
+import type { SessionRecord } from '#shared/protocols/paxos/play/record.ts';
+import { textbookAnswer, toReply } from '#shared/protocols/paxos/answer.ts';
+import { castVote, recordGrant, newAcceptorState } from '#shared/protocols/paxos/acceptor-state.ts';
+import type { Pair, Reply, Request } from '#shared/protocols/paxos/letters.ts';
+import { acceptorsOf, armyOf, proposerOf, type Acceptor } from '#shared/engine/game/seats.ts';
 
 /** At least `length` events; every seventh letter is captured, every eleventh comes twice. */
 export function longRecord(length: number, armies = 3): SessionRecord {

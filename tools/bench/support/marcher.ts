@@ -1,14 +1,14 @@
 /** A simulated player on the march. It knows only the frames that its page would get. */
-import type { RawJson } from '../../../shared/host/base/json-text.ts';
-import type { RoomSubscriber } from '../../../shared/host/room/room-presence.ts';
-import type { Room } from '../../../shared/host/room/room.ts';
-import type { MarchMove, MarchPlayerEvent } from '../../../shared/protocols/paxos/march/events.ts';
-import type { PlayerHeader } from '../../../shared/protocols/paxos/march/header.ts';
-import { newView, viewEvent, type MarchView } from '../../../shared/protocols/paxos/march/view.ts';
-import type { RoomCommand } from '../../../shared/engine/room/commands.ts';
-import type { Member } from '../../../shared/engine/room/events.ts';
-import type { Refused } from '../../../shared/wire/refusal.ts';
-import type { RoomView } from '../../../shared/wire/room-view.ts';
+import type { RawJson } from '#shared/host/base/json-text.ts';
+import type { RoomSubscriber } from '#shared/host/room/room-presence.ts';
+import type { Room } from '#shared/host/room/room.ts';
+import type { MarchMove, MarchPlayerEvent } from '#shared/protocols/paxos/march/events.ts';
+import type { PlayerHeader } from '#shared/protocols/paxos/march/header.ts';
+import { newView, viewEvent, type MarchView } from '#shared/protocols/paxos/march/view.ts';
+import type { RoomCommand } from '#shared/engine/room/commands.ts';
+import type { Member } from '#shared/engine/room/events.ts';
+import type { Refused } from '#shared/wire/refusal.ts';
+import type { RoomView } from '#shared/wire/room-view.ts';
 import type { SimulatedHost } from './simulated-host.ts';
 
 export interface Habits {

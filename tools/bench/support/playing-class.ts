@@ -1,9 +1,9 @@
 /** A simulated class. Each student acts now and then, and the response times are measured. */
 import { setTimeout as wait } from 'node:timers/promises';
-import { newToken } from '../../../server/system/random-ids.ts';
-import { oneOfficer } from '../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
-import { isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
-import { WIRE_VERSION } from '../../../shared/wire/wire.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
+import { isAcceptor, type Seat } from '#shared/engine/game/seats.ts';
+import { WIRE_VERSION } from '#shared/wire/wire.ts';
 import { SocketIoClient } from './socket-io-client.ts';
 
 interface Student {

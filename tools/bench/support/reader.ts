@@ -1,6 +1,6 @@
 /** A student at a page, who counts what they press, read and watch. docs/players/course.md defines the counts. */
 import type { Locator, Page } from '@playwright/test';
-import type { EffortCounts } from '../../../shared/learning/course/duration.ts';
+import type { EffortCounts } from '#shared/learning/course/duration.ts';
 
 const TICK_MS = 100;
 /** Longer than any pause in which the page is about to go on by itself, outside a film. */

@@ -9,8 +9,8 @@ import path from 'node:path';
 import Database from 'better-sqlite3';
 import { Server, type ServerOptions, type Socket } from 'socket.io';
 import { WebSocketServer, type WebSocket } from 'ws';
-import { BatchingServer } from '../../../server/socket/batching-websocket.ts';
-import { parser } from '../../../server/socket/packet-encoder.ts';
+import { BatchingServer } from '#server/socket/batching-websocket.ts';
+import { parser } from '#server/socket/packet-encoder.ts';
 import { WATCHER } from './contender.ts';
 
 const server = createServer();

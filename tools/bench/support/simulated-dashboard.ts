@@ -1,10 +1,10 @@
 /** Makes the requests of an instructor's dashboard that stays on its Now tab: it enters the class and every room. */
-import { votingRoundOf } from '../../../shared/class/state/discussion.ts';
-import type { DashboardView } from '../../../shared/wire/class-view.ts';
-import type { RoomView } from '../../../shared/wire/room-view.ts';
-import type { RequestName, Requests } from '../../../shared/wire/schemas.ts';
-import { LastViews } from '../../../shared/wire/view-patches.ts';
-import type { Answer, LogFrame } from '../../../shared/wire/wire.ts';
+import { votingRoundOf } from '#shared/class/state/discussion.ts';
+import type { DashboardView } from '#shared/wire/class-view.ts';
+import type { RoomView } from '#shared/wire/room-view.ts';
+import type { RequestName, Requests } from '#shared/wire/schemas.ts';
+import { LastViews } from '#shared/wire/view-patches.ts';
+import type { Answer, LogFrame } from '#shared/wire/wire.ts';
 import type { Line } from './in-process-server.ts';
 
 /** As in client/class/steps/discuss/watch-votes.svelte.ts. */

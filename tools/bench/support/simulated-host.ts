@@ -1,13 +1,13 @@
 /** The real host, in memory and in simulated time. */
 import { setImmediate as turn } from 'node:timers/promises';
-import { sha256 } from '../../../shared/engine/game/chance.ts';
-import { Dice } from '../../../shared/engine/game/dice.ts';
-import { NO_METRICS } from '../../../shared/host/base/deps.ts';
-import { judgeGame } from '../../../shared/host/base/judge-game.ts';
-import { memoryStore } from '../../../shared/host/base/memory-store.ts';
-import { createHost, type Host } from '../../../shared/host/host.ts';
+import { sha256 } from '#shared/engine/game/chance.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
+import { NO_METRICS } from '#shared/host/base/deps.ts';
+import { judgeGame } from '#shared/host/base/judge-game.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import { createHost, type Host } from '#shared/host/host.ts';
 import { fakeClock } from './fake-clock.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 
 const LIMITS = {
   members: 80,

@@ -1,29 +1,29 @@
 /** One class of simulated students, week after week: a 50-minute meeting for each section, and a homework. */
 import { createHash } from 'node:crypto';
-import { isTeachable } from '../../../shared/class/protocol.ts';
-import { masterySet } from '../../../shared/class/state/assignments.ts';
-import { STAGES } from '../../../shared/class/model/discussion.ts';
-import { BATTLE_AGENDAS, type MeetingStep } from '../../../shared/class/model/agenda.ts';
-import { Dice } from '../../../shared/engine/game/dice.ts';
-import type { PlayerEvent } from '../../../shared/engine/game/redact.ts';
-import { classStream } from '../../../shared/host/base/stream-names.ts';
-import { cuedQuestion } from '../../../shared/learning/lessons/scene-questions.ts';
-import { paxos } from '../../../shared/protocols/paxos/index.ts';
-import { promptedMove } from '../../../shared/protocols/paxos/play/scene/moves.ts';
-import type { PlayerView } from '../../../shared/protocols/paxos/play/view.ts';
-import { CONCEPTS } from '../../../shared/protocols/paxos/questions/concepts.ts';
-import { conceptsOf } from '../../../shared/learning/questions/concepts.ts';
-import type { Habit } from '../../../shared/simulation/habits.ts';
-import { SimulatedStudent, type StudentSocket } from '../../../shared/simulation/student.ts';
-import type { Requests } from '../../../shared/wire/schemas.ts';
-import type { LogFrame } from '../../../shared/wire/wire.ts';
+import { isTeachable } from '#shared/class/protocol.ts';
+import { masterySet } from '#shared/class/state/assignments.ts';
+import { STAGES } from '#shared/class/model/discussion.ts';
+import { BATTLE_AGENDAS, type MeetingStep } from '#shared/class/model/agenda.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
+import type { PlayerEvent } from '#shared/engine/game/redact.ts';
+import { classStream } from '#shared/host/base/stream-names.ts';
+import { cuedQuestion } from '#shared/learning/lessons/scene-questions.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
+import { promptedMove } from '#shared/protocols/paxos/play/scene/moves.ts';
+import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
+import { CONCEPTS } from '#shared/protocols/paxos/questions/concepts.ts';
+import { conceptsOf } from '#shared/learning/questions/concepts.ts';
+import type { Habit } from '#shared/simulation/habits.ts';
+import { SimulatedStudent, type StudentSocket } from '#shared/simulation/student.ts';
+import type { Requests } from '#shared/wire/schemas.ts';
+import type { LogFrame } from '#shared/wire/wire.ts';
 import { frozenClass, type FrozenClass } from './frozen-class.ts';
 import { InProcessServer, type Message } from './in-process-server.ts';
 import { photo } from './photo.ts';
 import { SimulatedDashboard } from './simulated-dashboard.ts';
-import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
-import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
-import type { ServerStore } from '../../../shared/host/base/store.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+import type { ServerStore } from '#shared/host/base/store.ts';
 
 interface Rhythm {
   /** The clock's step, in milliseconds. */

@@ -1,6 +1,6 @@
 /** One simulated class, and copies of it under other codes, with which to fill a database. */
-import { memoryStore } from '../../../shared/host/base/memory-store.ts';
-import type { ServerStore, Store } from '../../../shared/host/base/store.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import type { ServerStore, Store } from '#shared/host/base/store.ts';
 import { SimulatedTerm } from './simulated-term.ts';
 
 export interface StoredClass {

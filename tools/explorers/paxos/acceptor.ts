@@ -1,13 +1,8 @@
 /** One acceptor of Paxos.tla, and what the referee keeps of it: the same past told twice. */
-import {
-  castVote,
-  recordGrant,
-  newAcceptorState,
-  type AcceptorState,
-} from '../../../shared/protocols/paxos/acceptor-state.ts';
-import type { Pair } from '../../../shared/protocols/paxos/letters.ts';
-import type { Notebook } from '../../../shared/protocols/paxos/notebook.ts';
-import { proposerOf, type Proposer } from '../../../shared/engine/game/seats.ts';
+import { castVote, recordGrant, newAcceptorState, type AcceptorState } from '#shared/protocols/paxos/acceptor-state.ts';
+import type { Pair } from '#shared/protocols/paxos/letters.ts';
+import type { Notebook } from '#shared/protocols/paxos/notebook.ts';
+import { proposerOf, type Proposer } from '#shared/engine/game/seats.ts';
 import { hasAccepted, hasPromised, proposedIn } from './message-set.ts';
 import { numbersUpTo, VALUES } from './setting.ts';
 

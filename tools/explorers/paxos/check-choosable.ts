@@ -1,6 +1,6 @@
 /** The values that the referee calls choosable in a state of the model, as a bit mask of VALUES. */
-import type { RoundFacts } from '../../../shared/protocols/paxos/choosable.ts';
-import type { Pair } from '../../../shared/protocols/paxos/letters.ts';
+import type { RoundFacts } from '#shared/protocols/paxos/choosable.ts';
+import type { Pair } from '#shared/protocols/paxos/letters.ts';
 import type { FailedInvariant } from './invariants.ts';
 import { proposedIn } from './message-set.ts';
 import type { RefereeRules } from './referee-rules.ts';

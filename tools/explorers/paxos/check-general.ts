@@ -1,7 +1,7 @@
 /** Puts every act that an acceptor could possibly make before the referee. */
-import { toReply } from '../../../shared/protocols/paxos/answer.ts';
-import { samePair, type Reply, type Request } from '../../../shared/protocols/paxos/letters.ts';
-import type { Proposer } from '../../../shared/engine/game/seats.ts';
+import { toReply } from '#shared/protocols/paxos/answer.ts';
+import { samePair, type Reply, type Request } from '#shared/protocols/paxos/letters.ts';
+import type { Proposer } from '#shared/engine/game/seats.ts';
 import { leaderOf, type ModelAcceptor } from './acceptor.ts';
 import { expectedOfGeneral, type Act } from './expected-general.ts';
 import { at, checkAct, type FailedInvariant, type Counts } from './invariants.ts';

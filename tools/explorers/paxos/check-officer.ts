@@ -5,7 +5,7 @@ import {
   notePrepare,
   notePromise,
   type ProposerState,
-} from '../../../shared/protocols/paxos/proposer-state.ts';
+} from '#shared/protocols/paxos/proposer-state.ts';
 import { expectedOfOfficer, type OfficerView } from './expected-officer.ts';
 import { at, checkAct, type FailedInvariant, type Counts } from './invariants.ts';
 import { showsSafe, type Promises } from './phases.ts';

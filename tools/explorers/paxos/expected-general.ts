@@ -2,9 +2,9 @@
  * What the referee should find in any act of an acceptor, by the model alone: maxBal, maxVBal, maxVal, votes and
  * promises. It shares only the ids with general-rules.ts, so that each checks the other.
  */
-import type { RuleId } from '../../../shared/protocols/paxos/rules.ts';
-import type { Pair, Reply, Request } from '../../../shared/protocols/paxos/letters.ts';
-import type { Notebook } from '../../../shared/protocols/paxos/notebook.ts';
+import type { RuleId } from '#shared/protocols/paxos/rules.ts';
+import type { Pair, Reply, Request } from '#shared/protocols/paxos/letters.ts';
+import type { Notebook } from '#shared/protocols/paxos/notebook.ts';
 import { leaderOf, type ModelAcceptor } from './acceptor.ts';
 import type { Expected } from './invariants.ts';
 

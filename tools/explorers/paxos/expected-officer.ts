@@ -2,7 +2,7 @@
  * What the referee should find in any prepare or accept, by Phase1a(b) and Phase2a(b, v) alone. It shares only the ids
  * with officer-rules.ts, so that each checks the other.
  */
-import type { RuleId } from '../../../shared/protocols/paxos/rules.ts';
+import type { RuleId } from '#shared/protocols/paxos/rules.ts';
 import type { Expected } from './invariants.ts';
 import { isPromisedByQuorum, showsSafe, type Promises } from './phases.ts';
 import { QUORUM, type Value } from './setting.ts';

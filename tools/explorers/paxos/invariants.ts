@@ -1,4 +1,4 @@
-import type { Finding } from '../../../shared/protocols/paxos/finding.ts';
+import type { Finding } from '#shared/protocols/paxos/finding.ts';
 
 /** What has to hold in every reachable state, and on every step from one. */
 export type Invariant =

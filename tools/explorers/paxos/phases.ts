@@ -1,5 +1,5 @@
 /** The guards of the four actions of Paxos.tla, word for word. Nothing here knows the referee's rules. */
-import type { Pair } from '../../../shared/protocols/paxos/letters.ts';
+import type { Pair } from '#shared/protocols/paxos/letters.ts';
 import type { ModelAcceptor } from './acceptor.ts';
 import { QUORUM, QUORUMS } from './setting.ts';
 

@@ -1,7 +1,7 @@
 /** Everything that an acceptor can write and send, right or wrong, with this many numbers. */
-import type { ReplyDraft } from '../../../shared/protocols/paxos/answer.ts';
-import type { Pair, Request } from '../../../shared/protocols/paxos/letters.ts';
-import type { Notebook } from '../../../shared/protocols/paxos/notebook.ts';
+import type { ReplyDraft } from '#shared/protocols/paxos/answer.ts';
+import type { Pair, Request } from '#shared/protocols/paxos/letters.ts';
+import type { Notebook } from '#shared/protocols/paxos/notebook.ts';
 import { numbersUpTo, VALUES } from './setting.ts';
 
 /** One number more than there are, so that a notebook can also be raised above all of them. */

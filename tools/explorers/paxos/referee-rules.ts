@@ -1,6 +1,6 @@
-import { choosableValues } from '../../../shared/protocols/paxos/choosable.ts';
-import { judgeGeneral } from '../../../shared/protocols/paxos/general-rules.ts';
-import { judgeProposal } from '../../../shared/protocols/paxos/officer-rules.ts';
+import { choosableValues } from '#shared/protocols/paxos/choosable.ts';
+import { judgeGeneral } from '#shared/protocols/paxos/general-rules.ts';
+import { judgeProposal } from '#shared/protocols/paxos/officer-rules.ts';
 
 /** The referee's functions under test. They are an argument, so that a test can pass a faulty one. */
 export interface RefereeRules {

@@ -1,6 +1,6 @@
 /** The size of the explored model: three acceptors, any two of them a quorum, and two values. */
-import { acceptorsOf, quorumOf, type Acceptor } from '../../../shared/engine/game/seats.ts';
-import type { RuleSettings } from '../../../shared/protocols/paxos/settings.ts';
+import { acceptorsOf, quorumOf, type Acceptor } from '#shared/engine/game/seats.ts';
+import type { RuleSettings } from '#shared/protocols/paxos/settings.ts';
 
 export const ARMIES = 3;
 export const SETTINGS: RuleSettings = { armies: ARMIES, acceptRule: 'textbook', tent: 'separate' };

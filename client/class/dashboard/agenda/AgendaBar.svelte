@@ -1,10 +1,10 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { PINNED_SCREENS, type AgendaView } from '../../../../shared/class/model/agenda.ts';
-  import { rootClass } from '../../../platform/browser/root-class.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Icon from '../../../ui/parts/Icon.svelte';
-  import { PolledValue } from '../../../ui/parts/ticking.svelte.ts';
+  import { PINNED_SCREENS, type AgendaView } from '#shared/class/model/agenda.ts';
+  import { rootClass } from '#client/platform/browser/root-class.ts';
+  import { m } from '#messages';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import { PolledValue } from '#client/ui/parts/ticking.svelte.ts';
   import { currentKey } from '../../meetings/meeting-list.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { classProtocols, loadedProtocolOf } from '../../model/class-protocols.ts';

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { digestOf } from '../../../../shared/class/agenda-edits.ts';
-  import { BATTLE_AGENDAS, minutesOf, AGENDAS, type MeetingStep } from '../../../../shared/class/model/agenda.ts';
-  import { protocolIdOf, protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
+  import { digestOf } from '#shared/class/agenda-edits.ts';
+  import { BATTLE_AGENDAS, minutesOf, AGENDAS, type MeetingStep } from '#shared/class/model/agenda.ts';
+  import { protocolIdOf, protocolIn } from '#shared/engine/game/protocol-id.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { classProtocols } from '../../model/class-protocols.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { newId } from '../../../platform/net/new-id.ts';
+  import { m } from '#messages';
+  import { newId } from '#client/platform/net/new-id.ts';
   import { QUICK_GAMES } from './just-play.ts';
   import ReplaceAgenda from './ReplaceAgenda.svelte';
   import {

@@ -1,32 +1,32 @@
 <script lang="ts">
   import { onMount, tick, untrack } from 'svelte';
-  import { stepKeyOf } from '../../../../shared/class/agenda-edits.ts';
-  import { minutesOf, AGENDA_LIMITS, type StepKind } from '../../../../shared/class/model/agenda.ts';
-  import { stepRefusal } from '../../../../shared/class/steps/table.ts';
-  import { protocolIdOf } from '../../../../shared/engine/game/protocol-id.ts';
-  import { defaultSettings } from '../../../../shared/engine/room/settings.ts';
+  import { stepKeyOf } from '#shared/class/agenda-edits.ts';
+  import { minutesOf, AGENDA_LIMITS, type StepKind } from '#shared/class/model/agenda.ts';
+  import { stepRefusal } from '#shared/class/steps/table.ts';
+  import { protocolIdOf } from '#shared/engine/game/protocol-id.ts';
+  import { defaultSettings } from '#shared/engine/room/settings.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { loadedProtocolOf, classProtocols } from '../../model/class-protocols.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { newId } from '../../../platform/net/new-id.ts';
-  import Dialog from '../../../ui/parts/Dialog.svelte';
-  import Icon from '../../../ui/parts/Icon.svelte';
-  import MoveButtons from '../../../ui/parts/MoveButtons.svelte';
+  import { m } from '#messages';
+  import { newId } from '#client/platform/net/new-id.ts';
+  import Dialog from '#client/ui/parts/Dialog.svelte';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import MoveButtons from '#client/ui/parts/MoveButtons.svelte';
   import { STEP_KINDS_IN_EDITOR, titleOf, stepViewsOf } from '../../steps/table.ts';
-  import { agendaStepName } from '../../../ui/words/by-id.ts';
-  import { localized } from '../../../ui/words/lesson-texts.ts';
-  import { agendaFormFaultWords } from '../../../ui/words/agenda-faults.ts';
-  import { refusalWords } from '../../../ui/words/refusals.ts';
-  import { listed } from '../../../ui/words/text.ts';
+  import { agendaStepName } from '#client/ui/words/by-id.ts';
+  import { localized } from '#client/ui/words/lesson-texts.ts';
+  import { agendaFormFaultWords } from '#client/ui/words/agenda-faults.ts';
+  import { refusalWords } from '#client/ui/words/refusals.ts';
+  import { listed } from '#client/ui/words/text.ts';
   import { storedEdits, type AgendaEdits } from '../../model/unsaved-agenda.ts';
   import { agendaDraftOf } from './agenda-draft.ts';
   import AgendaFileButtons from './AgendaFileButtons.svelte';
   import StepFields from './StepFields.svelte';
-  import type { MeetingWithSteps } from '../../../../shared/wire/meeting-view.ts';
+  import type { MeetingWithSteps } from '#shared/wire/meeting-view.ts';
   import { watchMeeting } from '../../meetings/watch-meeting.svelte.ts';
   import { meetingTitle } from '../../meetings/meeting-list.ts';
   import StepLine from './StepLine.svelte';
-  import { traitsOf } from '../../../../shared/class/steps/traits.ts';
+  import { traitsOf } from '#shared/class/steps/traits.ts';
 
   /** Edits the agenda of any meeting. It keeps editing the same meeting even if the class moves on to another. */
   interface Props extends DashboardProps {

@@ -1,16 +1,16 @@
 <script lang="ts">
-  import { lessonsIn, writeAgendaFile, type AgendaFile } from '../../../../shared/class/agenda-file.ts';
-  import { readAgendaFile } from '../../../../shared/class/read-agenda-file.ts';
-  import { FILE_LIMITS, sizeFault } from '../../../../shared/files/text-file.ts';
-  import { protocolIdOf, protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-  import { saveText } from '../../../platform/browser/save-file.ts';
+  import { lessonsIn, writeAgendaFile, type AgendaFile } from '#shared/class/agenda-file.ts';
+  import { readAgendaFile } from '#shared/class/read-agenda-file.ts';
+  import { FILE_LIMITS, sizeFault } from '#shared/files/text-file.ts';
+  import { protocolIdOf, protocolIn } from '#shared/engine/game/protocol-id.ts';
+  import { saveText } from '#client/platform/browser/save-file.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { classProtocols } from '../../model/class-protocols.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { agendaFaultWords } from '../../../ui/words/agenda-faults.ts';
-  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import { m } from '#messages';
+  import { agendaFaultWords } from '#client/ui/words/agenda-faults.ts';
+  import { refusalWords } from '#client/ui/words/refusals.ts';
   import type { agendaDraftOf } from './agenda-draft.ts';
-  import { downloadPictures, getPictureUploader } from '../../../platform/net/pictures.ts';
+  import { downloadPictures, getPictureUploader } from '#client/platform/net/pictures.ts';
   import FileButton from '../../material/FileButton.svelte';
 
   interface Props extends DashboardProps {

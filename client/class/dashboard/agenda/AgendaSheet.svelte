@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { minutesOf, AGENDAS } from '../../../../shared/class/model/agenda.ts';
-  import type { DashboardView } from '../../../../shared/wire/class-view.ts';
+  import { minutesOf, AGENDAS } from '#shared/class/model/agenda.ts';
+  import type { DashboardView } from '#shared/wire/class-view.ts';
   import type { Lecture } from '../../model/protocol-parts.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { formatCode } from '../../../platform/net/credentials.ts';
-  import Dialog from '../../../ui/parts/Dialog.svelte';
-  import PrintButton from '../../../ui/parts/PrintButton.svelte';
+  import { m } from '#messages';
+  import { formatCode } from '#client/platform/net/credentials.ts';
+  import Dialog from '#client/ui/parts/Dialog.svelte';
+  import PrintButton from '#client/ui/parts/PrintButton.svelte';
   import { stepNotesOf, titleOf, stepViewsOf } from '../../steps/table.ts';
   import NoteList from './NoteList.svelte';
   import StepLine from './StepLine.svelte';

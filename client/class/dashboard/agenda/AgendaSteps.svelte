@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { pressedKey } from '../../../platform/browser/keyboard.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Icon from '../../../ui/parts/Icon.svelte';
-  import { timeWords } from '../../../ui/words/dates.ts';
+  import { pressedKey } from '#client/platform/browser/keyboard.ts';
+  import { m } from '#messages';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import { timeWords } from '#client/ui/words/dates.ts';
   import { stepStartTimes } from '../../model/step-times.ts';
   import { titleOf, stepViewsOf } from '../../steps/table.ts';
   import { goToStepAction, type MeetingContext } from './next-action.ts';

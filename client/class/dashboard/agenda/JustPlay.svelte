@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { digestOf } from '../../../../shared/class/agenda-edits.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { newId } from '../../../platform/net/new-id.ts';
-  import { attendanceOf } from '../../../ui/words/identities.ts';
-  import { sentences } from '../../../ui/words/text.ts';
+  import { digestOf } from '#shared/class/agenda-edits.ts';
+  import { m } from '#messages';
+  import { newId } from '#client/platform/net/new-id.ts';
+  import { attendanceOf } from '#client/ui/words/identities.ts';
+  import { sentences } from '#client/ui/words/text.ts';
   import { currentKey } from '../../meetings/meeting-list.ts';
   import type { MeetingContext } from './next-action.ts';
   import { quickGamesOf, agendaWithGame, roomsNeededFor, type QuickGame } from './just-play.ts';

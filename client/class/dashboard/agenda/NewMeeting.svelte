@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tick, type Snippet } from 'svelte';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { listed } from '../../../ui/words/text.ts';
+  import { m } from '#messages';
+  import { listed } from '#client/ui/words/text.ts';
   import HomeworkProgress from '../../homework/HomeworkProgress.svelte';
   import { homeworkAfter } from '../../meetings/term.ts';
   import { currentKey, meetingTitle } from '../../meetings/meeting-list.ts';
@@ -13,7 +13,7 @@
   import RehearseButton from '../rehearsal/RehearseButton.svelte';
   import { isDefaultMeeting, isQuickAgenda } from './just-play.ts';
   import JustPlay from './JustPlay.svelte';
-  import CodePlate from '../../../game/room/joining/CodePlate.svelte';
+  import CodePlate from '#client/game/room/joining/CodePlate.svelte';
   import LastMeeting from '../../results/LastMeeting.svelte';
 
   /** A meeting that hasn't begun: how to join, who has come, and the choice between playing and teaching the agenda. */

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import type { TeachingNotes } from '../../model/protocol-parts.ts';
-  import { sentenceGap } from '../../../ui/words/text.ts';
+  import { sentenceGap } from '#client/ui/words/text.ts';
 
   /** `own`: the instructor's text, which replaces the built-in notes. */
   let { notes, own }: { notes: TeachingNotes | null; own?: string | undefined } = $props();

@@ -1,13 +1,13 @@
 <script lang="ts">
   import { tick, untrack, type Snippet } from 'svelte';
   import * as v from 'valibot';
-  import { digestOf, stepKeyOf } from '../../../../shared/class/agenda-edits.ts';
-  import { AGENDA_LIMITS } from '../../../../shared/class/model/agenda.ts';
-  import { StoredDraft } from '../../../platform/browser/stored-draft.svelte.ts';
+  import { digestOf, stepKeyOf } from '#shared/class/agenda-edits.ts';
+  import { AGENDA_LIMITS } from '#shared/class/model/agenda.ts';
+  import { StoredDraft } from '#client/platform/browser/stored-draft.svelte.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import type { Lecture } from '../../model/protocol-parts.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import SureButton from '../../../ui/parts/SureButton.svelte';
+  import { m } from '#messages';
+  import SureButton from '#client/ui/parts/SureButton.svelte';
   import { builtInNotesText, type StepNotes } from '../../steps/step-notes.ts';
   import NoteList from './NoteList.svelte';
   import NotesField from './NotesField.svelte';

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { AGENDA_LIMITS } from '../../../../shared/class/model/agenda.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import LimitedField from '../../../ui/parts/LimitedField.svelte';
-  import SureButton from '../../../ui/parts/SureButton.svelte';
+  import { AGENDA_LIMITS } from '#shared/class/model/agenda.ts';
+  import { m } from '#messages';
+  import LimitedField from '#client/ui/parts/LimitedField.svelte';
+  import SureButton from '#client/ui/parts/SureButton.svelte';
   import { builtInNotesText, type StepNotes } from '../../steps/step-notes.ts';
 
   let { notes, value, oninput }: { notes: StepNotes; value: string; oninput: (text: string) => void } = $props();

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Icon from '../../../ui/parts/Icon.svelte';
+  import { m } from '#messages';
+  import Icon from '#client/ui/parts/Icon.svelte';
   import { endsMeeting } from './next-action.ts';
   import type { StepNavigator } from './step-navigator.svelte.ts';
   import StepLine from './StepLine.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Dialog from '../../../ui/parts/Dialog.svelte';
+  import { m } from '#messages';
+  import Dialog from '#client/ui/parts/Dialog.svelte';
 
   let { meeting, onreplace, onkeep }: { meeting: number; onreplace: () => void; onkeep: () => void } = $props();
 </script>

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { AGENDA_LIMITS, type StepKind } from '../../../../shared/class/model/agenda.ts';
-  import { plainText } from '../../../../shared/engine/room/typed-text.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import LimitedField from '../../../ui/parts/LimitedField.svelte';
-  import WithAnyProtocol from '../../../ui/parts/WithAnyProtocol.svelte';
+  import { AGENDA_LIMITS, type StepKind } from '#shared/class/model/agenda.ts';
+  import { plainText } from '#shared/engine/room/typed-text.ts';
+  import { m } from '#messages';
+  import LimitedField from '#client/ui/parts/LimitedField.svelte';
+  import WithAnyProtocol from '#client/ui/parts/WithAnyProtocol.svelte';
   import { builtInNotesText } from '../../steps/step-notes.ts';
   import type { EditorProps } from '../../steps/step-views.ts';
   import { stepNotesOf, stepViewsOf, titleOf } from '../../steps/table.ts';

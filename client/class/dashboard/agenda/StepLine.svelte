@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { MeetingStep } from '../../../../shared/class/model/agenda.ts';
-  import Markdown from '../../../ui/parts/markdown/Markdown.svelte';
+  import type { MeetingStep } from '#shared/class/model/agenda.ts';
+  import Markdown from '#client/ui/parts/markdown/Markdown.svelte';
   import { stepViewsOf } from '../../steps/table.ts';
 
   /** A line about a step. It may quote the instructor's own slide or question, whose formulas are then typeset. */

@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { StepKind } from '../../../../shared/class/model/agenda.ts';
-  import { traitsOf } from '../../../../shared/class/steps/traits.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import WithAnyProtocol from '../../../ui/parts/WithAnyProtocol.svelte';
+  import type { StepKind } from '#shared/class/model/agenda.ts';
+  import { traitsOf } from '#shared/class/steps/traits.ts';
+  import { m } from '#messages';
+  import WithAnyProtocol from '#client/ui/parts/WithAnyProtocol.svelte';
   import CurrentSitting from '../../meetings/CurrentSitting.svelte';
   import { classProtocols, loadedProtocolOf } from '../../model/class-protocols.ts';
   import { isConceptsGridShown } from '../../model/concepts-grid.svelte.ts';

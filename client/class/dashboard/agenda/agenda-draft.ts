@@ -1,23 +1,16 @@
 /** The agenda as it is being edited. It is stored in the browser, and follows the changes that are saved elsewhere. */
-import {
-  digestOf,
-  isSame,
-  stepKeyOf,
-  mergeSteps,
-  withCurrentStep,
-  assignStepIds,
-} from '../../../../shared/class/agenda-edits.ts';
-import { faultInAgenda, lessonsIn, type AgendaFault, type AgendaFile } from '../../../../shared/class/agenda-file.ts';
-import type { AgendaView } from '../../../../shared/class/model/agenda.ts';
-import type { BaseProtocols } from '../../../../shared/full-protocol.ts';
-import { protocolIdOf } from '../../../../shared/engine/game/protocol-id.ts';
-import type { DashboardView } from '../../../../shared/wire/class-view.ts';
-import type { Refused } from '../../../../shared/wire/refusal.ts';
-import type { StoredDraft } from '../../../platform/browser/stored-draft.svelte.ts';
+import { digestOf, isSame, stepKeyOf, mergeSteps, withCurrentStep, assignStepIds } from '#shared/class/agenda-edits.ts';
+import { faultInAgenda, lessonsIn, type AgendaFault, type AgendaFile } from '#shared/class/agenda-file.ts';
+import type { AgendaView } from '#shared/class/model/agenda.ts';
+import type { BaseProtocols } from '#shared/full-protocol.ts';
+import { protocolIdOf } from '#shared/engine/game/protocol-id.ts';
+import type { DashboardView } from '#shared/wire/class-view.ts';
+import type { Refused } from '#shared/wire/refusal.ts';
+import type { StoredDraft } from '#client/platform/browser/stored-draft.svelte.ts';
 import type { ClassModel } from '../../model/class-model.svelte.ts';
 import type { AgendaEdits } from '../../model/unsaved-agenda.ts';
-import { newId } from '../../../platform/net/new-id.ts';
-import type { MeetingSummary } from '../../../../shared/class/model/meetings.ts';
+import { newId } from '#client/platform/net/new-id.ts';
+import type { MeetingSummary } from '#shared/class/model/meetings.ts';
 
 type Steps = AgendaView['steps'];
 

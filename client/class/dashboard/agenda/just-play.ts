@@ -5,10 +5,10 @@ import {
   presetAgendas,
   type AgendaView,
   type MeetingStep,
-} from '../../../../shared/class/model/agenda.ts';
-import { hasSeats, type Outline } from '../../../../shared/engine/game/outline.ts';
-import { defaultSettings } from '../../../../shared/engine/room/settings.ts';
-import type { DashboardView } from '../../../../shared/wire/class-view.ts';
+} from '#shared/class/model/agenda.ts';
+import { hasSeats, type Outline } from '#shared/engine/game/outline.ts';
+import { defaultSettings } from '#shared/engine/room/settings.ts';
+import type { DashboardView } from '#shared/wire/class-view.ts';
 import { stepDigest, isSameAgenda, isUnstarted, preparedAgendas } from '../../meetings/meeting-list.ts';
 import { stepViewsOf } from '../../steps/table.ts';
 import type { MeetingContext } from './next-action.ts';

@@ -1,13 +1,13 @@
 /** The commands and labels of the Next and Back buttons at each step of a meeting. */
-import type { StepKind } from '../../../../shared/class/model/agenda.ts';
+import type { StepKind } from '#shared/class/model/agenda.ts';
 import type { ClassModel } from '../../model/class-model.svelte.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
+import { m } from '#messages';
 import { endCommand } from '../../meetings/term.ts';
 import type { StepAction, StepContext } from '../../steps/step-views.ts';
 import { titleOf, stepViewsOf } from '../../steps/table.ts';
-import { agendaStepName } from '../../../ui/words/by-id.ts';
-import { sentences } from '../../../ui/words/text.ts';
-import { traitsOf } from '../../../../shared/class/steps/traits.ts';
+import { agendaStepName } from '#client/ui/words/by-id.ts';
+import { sentences } from '#client/ui/words/text.ts';
+import { traitsOf } from '#shared/class/steps/traits.ts';
 
 export type MeetingContext = Omit<StepContext<StepKind>, 'step'>;
 

@@ -1,9 +1,9 @@
 /** Carries out the presses of Next and Back for the dashboard and the projector, from a pointer or from a clicker. */
 import { onDestroy } from 'svelte';
 import { on } from 'svelte/events';
-import { pressedKey } from '../../../platform/browser/keyboard.ts';
+import { pressedKey } from '#client/platform/browser/keyboard.ts';
 import type { ClassModel } from '../../model/class-model.svelte.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
+import { m } from '#messages';
 import type { StepAction } from '../../steps/step-views.ts';
 import {
   backAction,

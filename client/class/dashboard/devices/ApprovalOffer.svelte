@@ -1,11 +1,11 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { RecordCommand } from '../../../../shared/class/students/records.ts';
-  import Notice from '../../../game/room/notices/Notice.svelte';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import type { Failure } from '../../../platform/net/retry-when-busy.ts';
-  import Dialog from '../../../ui/parts/Dialog.svelte';
-  import Fault from '../../../ui/parts/Fault.svelte';
+  import type { RecordCommand } from '#shared/class/students/records.ts';
+  import Notice from '#client/game/room/notices/Notice.svelte';
+  import { m } from '#messages';
+  import type { Failure } from '#client/platform/net/retry-when-busy.ts';
+  import Dialog from '#client/ui/parts/Dialog.svelte';
+  import Fault from '#client/ui/parts/Fault.svelte';
   import { byName } from '../../model/by-name.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { hidden } from '../../model/hidden.svelte.ts';

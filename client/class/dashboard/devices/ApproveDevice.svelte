@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { RecordCommand, RecordView } from '../../../../shared/class/students/records.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import type { RecordCommand, RecordView } from '#shared/class/students/records.ts';
+  import { m } from '#messages';
 
   /** A button for each of a student's devices that has only typed a name. Devices that the student has paired count as one. */
   let { student, onapprove }: { student: RecordView; onapprove: (command: RecordCommand) => void } = $props();

@@ -1,13 +1,13 @@
 <script lang="ts">
-  import type { Gradebook, GradebookRow } from '../../../../shared/class/marks/gradebook.ts';
-  import type { MarkPair } from '../../../../shared/class/model/marks.ts';
-  import type { ClaimDoubt, ClaimView } from '../../../../shared/wire/class-view.ts';
-  import type { Requests } from '../../../../shared/wire/schemas.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { withRetry, type Failure } from '../../../platform/net/retry-when-busy.ts';
-  import Fault from '../../../ui/parts/Fault.svelte';
-  import { columnWords } from '../../../ui/words/gradebook.ts';
-  import { markKindWords } from '../../../ui/words/marks.ts';
+  import type { Gradebook, GradebookRow } from '#shared/class/marks/gradebook.ts';
+  import type { MarkPair } from '#shared/class/model/marks.ts';
+  import type { ClaimDoubt, ClaimView } from '#shared/wire/class-view.ts';
+  import type { Requests } from '#shared/wire/schemas.ts';
+  import { m } from '#messages';
+  import { withRetry, type Failure } from '#client/platform/net/retry-when-busy.ts';
+  import Fault from '#client/ui/parts/Fault.svelte';
+  import { columnWords } from '#client/ui/words/gradebook.ts';
+  import { markKindWords } from '#client/ui/words/marks.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
 
   /** Two devices under one name: the work of both, and the ways to settle it. */

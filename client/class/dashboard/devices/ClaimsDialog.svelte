@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { withRetry, type Failure } from '../../../platform/net/retry-when-busy.ts';
-  import Dialog from '../../../ui/parts/Dialog.svelte';
-  import Fault from '../../../ui/parts/Fault.svelte';
+  import { m } from '#messages';
+  import { withRetry, type Failure } from '#client/platform/net/retry-when-busy.ts';
+  import Dialog from '#client/ui/parts/Dialog.svelte';
+  import Fault from '#client/ui/parts/Fault.svelte';
   import { byName } from '../../model/by-name.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { watchGradebook } from '../../results/watch-gradebook.svelte.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import Notice from '../../../game/room/notices/Notice.svelte';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Later from '../../../ui/parts/Later.svelte';
+  import Notice from '#client/game/room/notices/Notice.svelte';
+  import { m } from '#messages';
+  import Later from '#client/ui/parts/Later.svelte';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
   import NamesSwitch from '../../rooms/NamesSwitch.svelte';

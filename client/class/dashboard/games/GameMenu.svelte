@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { FILE_TYPES, saveFile } from '../../../platform/browser/save-file.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Fault from '../../../ui/parts/Fault.svelte';
-  import Icon from '../../../ui/parts/Icon.svelte';
-  import SureButton from '../../../ui/parts/SureButton.svelte';
+  import { FILE_TYPES, saveFile } from '#client/platform/browser/save-file.ts';
+  import { m } from '#messages';
+  import Fault from '#client/ui/parts/Fault.svelte';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import SureButton from '#client/ui/parts/SureButton.svelte';
   import { dashboardProtocols } from '../../model/class-protocols.ts';
   import type { StudentsByAlias } from '../gradebook/students.ts';
   import { actsCsv, gameFileName } from './exports.ts';

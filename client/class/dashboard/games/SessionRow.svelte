@@ -1,21 +1,21 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { DashboardView, PlayedGame } from '../../../../shared/wire/class-view.ts';
-  import type { DebriefPosition } from '../../../../shared/wire/debrief.ts';
-  import type { StudentsByMember } from '../../../../shared/wire/wire.ts';
+  import type { DashboardView, PlayedGame } from '#shared/wire/class-view.ts';
+  import type { DebriefPosition } from '#shared/wire/debrief.ts';
+  import type { StudentsByMember } from '#shared/wire/wire.ts';
   import { dashboardProtocols } from '../../model/class-protocols.ts';
   import { providedReplays } from '../../model/replays.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { dateWords } from '../../../ui/words/dates.ts';
-  import { allStudents } from '../../../ui/words/identities.ts';
-  import { capitalised, sentences } from '../../../ui/words/text.ts';
+  import { m } from '#messages';
+  import { dateWords } from '#client/ui/words/dates.ts';
+  import { allStudents } from '#client/ui/words/identities.ts';
+  import { capitalised, sentences } from '#client/ui/words/text.ts';
   import type { StudentsByAlias } from '../gradebook/students.ts';
   import { lessonTitleById } from '../../lessons/lesson-choices.ts';
   import GoalMark from '../../rooms/GoalMark.svelte';
   import type { fetchGame } from './fetch-game.ts';
   import { gameWords } from './session-words.ts';
   import GameMenu from './GameMenu.svelte';
-  import Fault from '../../../ui/parts/Fault.svelte';
+  import Fault from '#client/ui/parts/Fault.svelte';
 
   interface Props {
     game: PlayedGame;

@@ -1,14 +1,14 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { oneAtATime } from '../../../../shared/host/base/one-at-a-time.ts';
-  import type { PlayedGame } from '../../../../shared/wire/class-view.ts';
-  import type { DebriefPosition } from '../../../../shared/wire/debrief.ts';
-  import { FILE_TYPES, saveFile } from '../../../platform/browser/save-file.ts';
+  import { oneAtATime } from '#shared/host/base/one-at-a-time.ts';
+  import type { PlayedGame } from '#shared/wire/class-view.ts';
+  import type { DebriefPosition } from '#shared/wire/debrief.ts';
+  import { FILE_TYPES, saveFile } from '#client/platform/browser/save-file.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { dashboardProtocols } from '../../model/class-protocols.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import SureButton from '../../../ui/parts/SureButton.svelte';
-  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import { m } from '#messages';
+  import SureButton from '#client/ui/parts/SureButton.svelte';
+  import { refusalWords } from '#client/ui/words/refusals.ts';
   import { indexByAlias } from '../gradebook/students.ts';
   import { watchRecords } from '../../model/records.svelte.ts';
   import { actsCsv, gamesZip, type ExportedGame } from './exports.ts';
@@ -17,8 +17,8 @@
   import SessionRow from './SessionRow.svelte';
   import SectionFilter from '../sections/SectionFilter.svelte';
   import { sectionFileSuffix, inSection } from '../../meetings/sections.ts';
-  import Fault from '../../../ui/parts/Fault.svelte';
-  import TickBox from '../../../ui/parts/TickBox.svelte';
+  import Fault from '#client/ui/parts/Fault.svelte';
+  import TickBox from '#client/ui/parts/TickBox.svelte';
 
   interface Props extends DashboardProps {
     onlead: (session: string, from?: DebriefPosition) => void;

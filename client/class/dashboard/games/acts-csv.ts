@@ -1,10 +1,10 @@
-import type { ActRow, BrokenRule } from '../../../../shared/class/marks/acts-spreadsheet.ts';
-import type { PlayedProtocol } from '../../../../shared/class/protocol.ts';
-import type { StudentsByMember } from '../../../../shared/wire/wire.ts';
+import type { ActRow, BrokenRule } from '#shared/class/marks/acts-spreadsheet.ts';
+import type { PlayedProtocol } from '#shared/class/protocol.ts';
+import type { StudentsByMember } from '#shared/wire/wire.ts';
 import { csvText } from '../../model/csv-text.ts';
 import { identifierCells, identifierColumns, type StudentsByAlias } from '../gradebook/students.ts';
-import { letterSentBy, type GameEvent } from '../../../../shared/engine/game/events.ts';
-import { protocolIdOf, protocolIn, type Named } from '../../../../shared/engine/game/protocol-id.ts';
+import { letterSentBy, type GameEvent } from '#shared/engine/game/events.ts';
+import { protocolIdOf, protocolIn, type Named } from '#shared/engine/game/protocol-id.ts';
 
 export interface GameContext extends Named {
   readonly round: number;

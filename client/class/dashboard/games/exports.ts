@@ -1,14 +1,14 @@
 /** File exports of played games: their records, their verdicts, and one table of all acts. */
 import { strToU8, zipSync, type Zippable } from 'fflate';
-import { actRows } from '../../../../shared/class/marks/acts-spreadsheet.ts';
-import type { TeachingPart } from '../../../../shared/class/part.ts';
-import type { Protocol } from '../../../../shared/engine/game/protocol.ts';
-import type { Verdict } from '../../../../shared/engine/game/verdict.ts';
-import { readRecord } from '../../../../shared/engine/judge/judge.ts';
-import { protocolField } from '../../../../shared/engine/game/protocol-id.ts';
-import type { PlayedGame } from '../../../../shared/wire/class-view.ts';
-import type { StudentsByMember } from '../../../../shared/wire/wire.ts';
-import { safeName } from '../../../platform/browser/save-file.ts';
+import { actRows } from '#shared/class/marks/acts-spreadsheet.ts';
+import type { TeachingPart } from '#shared/class/part.ts';
+import type { Protocol } from '#shared/engine/game/protocol.ts';
+import type { Verdict } from '#shared/engine/game/verdict.ts';
+import { readRecord } from '#shared/engine/judge/judge.ts';
+import { protocolField } from '#shared/engine/game/protocol-id.ts';
+import type { PlayedGame } from '#shared/wire/class-view.ts';
+import type { StudentsByMember } from '#shared/wire/wire.ts';
+import { safeName } from '#client/platform/browser/save-file.ts';
 import type { StudentsByAlias } from '../gradebook/students.ts';
 import { actRowsCsv } from './acts-csv.ts';
 

@@ -1,12 +1,12 @@
-import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-import { readRecord } from '../../../../shared/engine/judge/judge.ts';
-import type { PlayedGame } from '../../../../shared/wire/class-view.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+import { readRecord } from '#shared/engine/judge/judge.ts';
+import type { PlayedGame } from '#shared/wire/class-view.ts';
 import type { DashboardProtocols } from '../../model/class-protocols.ts';
 import { fetchSession } from '../../model/replays.ts';
-import type { Connection } from '../../../platform/net/connection.svelte.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import { withRetry } from '../../../platform/net/retry-when-busy.ts';
-import { refusalWords } from '../../../ui/words/refusals.ts';
+import type { Connection } from '#client/platform/net/connection.svelte.ts';
+import { m } from '#messages';
+import { withRetry } from '#client/platform/net/retry-when-busy.ts';
+import { refusalWords } from '#client/ui/words/refusals.ts';
 import { builtInLesson } from '../../lessons/lesson-choices.ts';
 import { instructorReviewOf } from '../../rooms/review.ts';
 

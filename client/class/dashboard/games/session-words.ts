@@ -1,6 +1,6 @@
-import type { DashboardView, PlayedGame } from '../../../../shared/wire/class-view.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import { formatCode } from '../../../platform/net/credentials.ts';
+import type { DashboardView, PlayedGame } from '#shared/wire/class-view.ts';
+import { m } from '#messages';
+import { formatCode } from '#client/platform/net/credentials.ts';
 
 export function occasionWords({ meeting = 1, assignment }: PlayedGame): string {
   return assignment === undefined ? m.term_meeting({ meeting }) : m.term_homework({ number: assignment });

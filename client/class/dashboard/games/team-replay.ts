@@ -2,14 +2,14 @@
  * What a class's replay shows to its teaching team alone. It is fetched each time that the replay opens and is never stored,
  * so deleting a student leaves no copy of their name in this browser.
  */
-import type { BlockedMove } from '../../../../shared/class/marks/blocked-moves.ts';
-import type { Connection } from '../../../platform/net/connection.svelte.ts';
-import type { Credential } from '../../../platform/net/credentials.ts';
-import { askOnce } from '../../../platform/net/join-requests.ts';
-import { openSocket } from '../../../platform/net/open-socket.ts';
-import { withRetry } from '../../../platform/net/retry-when-busy.ts';
-import { RETRYABLE_REFUSALS } from '../../../replay/library/room-games.ts';
-import type { Names } from '../../../ui/words/named-cast.ts';
+import type { BlockedMove } from '#shared/class/marks/blocked-moves.ts';
+import type { Connection } from '#client/platform/net/connection.svelte.ts';
+import type { Credential } from '#client/platform/net/credentials.ts';
+import { askOnce } from '#client/platform/net/join-requests.ts';
+import { openSocket } from '#client/platform/net/open-socket.ts';
+import { withRetry } from '#client/platform/net/retry-when-busy.ts';
+import { RETRYABLE_REFUSALS } from '#client/replay/library/room-games.ts';
+import type { Names } from '#client/ui/words/named-cast.ts';
 import { rosterNames } from '../../model/roster-names.ts';
 import { hidden } from '../../model/hidden.svelte.ts';
 import { shortGameWords } from './session-words.ts';

@@ -6,8 +6,8 @@
     type Gradebook,
     type GradebookColumn,
     type GradebookRow,
-  } from '../../../../shared/class/marks/gradebook.ts';
-  import { MARK_KINDS, type MarkKind } from '../../../../shared/class/model/marks.ts';
+  } from '#shared/class/marks/gradebook.ts';
+  import { MARK_KINDS, type MarkKind } from '#shared/class/model/marks.ts';
   import {
     changeAdjustment,
     changesTo,
@@ -17,24 +17,24 @@
     type CellEdit,
     type AdjustmentChanges,
     type Field,
-  } from '../../../../shared/class/students/adjustments.ts';
-  import { decimalIn, plainText } from '../../../../shared/engine/room/typed-text.ts';
+  } from '#shared/class/students/adjustments.ts';
+  import { decimalIn, plainText } from '#shared/engine/room/typed-text.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { offerApproval } from '../../model/just-marked.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { withRetry } from '../../../platform/net/retry-when-busy.ts';
-  import SureButton from '../../../ui/parts/SureButton.svelte';
-  import TextField from '../../../ui/parts/TextField.svelte';
-  import { deadlineWords } from '../../../ui/words/dates.ts';
-  import { cellWordsInFull, columnWords } from '../../../ui/words/gradebook.ts';
-  import { markKindWords } from '../../../ui/words/marks.ts';
-  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import { m } from '#messages';
+  import { withRetry } from '#client/platform/net/retry-when-busy.ts';
+  import SureButton from '#client/ui/parts/SureButton.svelte';
+  import TextField from '#client/ui/parts/TextField.svelte';
+  import { deadlineWords } from '#client/ui/words/dates.ts';
+  import { cellWordsInFull, columnWords } from '#client/ui/words/gradebook.ts';
+  import { markKindWords } from '#client/ui/words/marks.ts';
+  import { refusalWords } from '#client/ui/words/refusals.ts';
   import DeadlineField from '../../meetings/DeadlineField.svelte';
   import { parseMark } from '../uploaded-marks/marks-sheet.ts';
-  import { deadlineFor } from '../../../../shared/class/state/assignments.ts';
-  import Fault from '../../../ui/parts/Fault.svelte';
+  import { deadlineFor } from '#shared/class/state/assignments.ts';
+  import Fault from '#client/ui/parts/Fault.svelte';
   import { markChangeWords } from './MarkHistory.svelte';
-  import TickBox from '../../../ui/parts/TickBox.svelte';
+  import TickBox from '#client/ui/parts/TickBox.svelte';
 
   /** Edits one cell's overrides, excuse, extension and note. Each field shows the server's value until it is edited. */
   interface Props {

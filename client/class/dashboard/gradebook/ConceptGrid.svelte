@@ -6,25 +6,25 @@
     type Gradebook,
     type WorkColumn,
     type GradebookRow,
-  } from '../../../../shared/class/marks/gradebook.ts';
-  import { MARK_KINDS } from '../../../../shared/class/model/marks.ts';
-  import { allConcepts, type Concept } from '../../../../shared/learning/questions/concepts.ts';
+  } from '#shared/class/marks/gradebook.ts';
+  import { MARK_KINDS } from '#shared/class/model/marks.ts';
+  import { allConcepts, type Concept } from '#shared/learning/questions/concepts.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { conceptColumns } from '../../results/concept-columns.ts';
   import ConceptCells from '../../results/ConceptCells.svelte';
   import OwnResults from '../../results/OwnResults.svelte';
-  import { offeredProtocols } from '../../../protocol.ts';
-  import { markKindWords, markingSchemeWords } from '../../../ui/words/marks.ts';
+  import { offeredProtocols } from '#client/protocol.ts';
+  import { markKindWords, markingSchemeWords } from '#client/ui/words/marks.ts';
   import { countedMarksOf } from './column-details.ts';
-  import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
+  import { LiveQuery } from '#client/platform/net/fetched.svelte.ts';
   import MarkCell from './MarkCell.svelte';
   import MarksGrid from '../../results/MarksGrid.svelte';
-  import { columnWords } from '../../../ui/words/gradebook.ts';
+  import { columnWords } from '#client/ui/words/gradebook.ts';
   import type { Cohort, GridColumn } from '../../results/row-order.ts';
   import ItemResults from './ItemResults.svelte';
-  import { sentenceGap, sentences } from '../../../ui/words/text.ts';
-  import Fault from '../../../ui/parts/Fault.svelte';
+  import { sentenceGap, sentences } from '#client/ui/words/text.ts';
+  import Fault from '#client/ui/parts/Fault.svelte';
 
   interface Props {
     model: Pick<ClassModel, 'request' | 'teach' | 'view' | 'may'>;

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { FILE_TYPES, saveFile } from '../../../platform/browser/save-file.ts';
-  import type { Failure } from '../../../platform/net/retry-when-busy.ts';
-  import Icon from '../../../ui/parts/Icon.svelte';
-  import Fault from '../../../ui/parts/Fault.svelte';
+  import { FILE_TYPES, saveFile } from '#client/platform/browser/save-file.ts';
+  import type { Failure } from '#client/platform/net/retry-when-busy.ts';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import Fault from '#client/ui/parts/Fault.svelte';
 
   /** Downloads a file whose contents have to be fetched first. */
   let { name, label, text }: { name: string; label: string; text: () => Promise<string | Failure> } = $props();

@@ -5,29 +5,29 @@
     hasWaitingWork,
     type Gradebook,
     type GradebookColumn,
-  } from '../../../../shared/class/marks/gradebook.ts';
-  import { MARK_KINDS, type MarkKind } from '../../../../shared/class/model/marks.ts';
-  import type { DashboardView } from '../../../../shared/wire/class-view.ts';
-  import { FILE_TYPES, saveFile } from '../../../platform/browser/save-file.ts';
+  } from '#shared/class/marks/gradebook.ts';
+  import { MARK_KINDS, type MarkKind } from '#shared/class/model/marks.ts';
+  import type { DashboardView } from '#shared/wire/class-view.ts';
+  import { FILE_TYPES, saveFile } from '#client/platform/browser/save-file.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Choice from '../../../ui/parts/Choice.svelte';
-  import Dialog from '../../../ui/parts/Dialog.svelte';
-  import Icon from '../../../ui/parts/Icon.svelte';
-  import { offeredProtocols } from '../../../protocol.ts';
-  import { withIdentifier } from '../../../ui/words/identities.ts';
-  import { markKindWords } from '../../../ui/words/marks.ts';
-  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import { m } from '#messages';
+  import Choice from '#client/ui/parts/Choice.svelte';
+  import Dialog from '#client/ui/parts/Dialog.svelte';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import { offeredProtocols } from '#client/protocol.ts';
+  import { withIdentifier } from '#client/ui/words/identities.ts';
+  import { markKindWords } from '#client/ui/words/marks.ts';
+  import { refusalWords } from '#client/ui/words/refusals.ts';
   import { fetchDetailColumns } from './column-details.ts';
   import { canvasTitle, columnTitle, gradeFile, type GradeFileOptions, type Omission } from './grade-files.ts';
-  import { columnDetail, columnWords } from '../../../ui/words/gradebook.ts';
+  import { columnDetail, columnWords } from '#client/ui/words/gradebook.ts';
   import SectionFilter from '../sections/SectionFilter.svelte';
   import RecordNotices from '../students/RecordNotices.svelte';
   import { sectionFileSuffix } from '../../meetings/sections.ts';
   import { isMeetingRunning } from '../../results/running-meeting.ts';
   import RunningNotice from './RunningNotice.svelte';
-  import Fault from '../../../ui/parts/Fault.svelte';
-  import TickBox from '../../../ui/parts/TickBox.svelte';
+  import Fault from '#client/ui/parts/Fault.svelte';
+  import TickBox from '#client/ui/parts/TickBox.svelte';
 
   interface Props {
     model: ClassModel;

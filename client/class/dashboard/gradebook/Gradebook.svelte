@@ -9,13 +9,13 @@
     type Gradebook,
     type GradebookColumn,
     type GradebookRow,
-  } from '../../../../shared/class/marks/gradebook.ts';
-  import { MARK_KINDS, type MarkKind } from '../../../../shared/class/model/marks.ts';
-  import type { Concept } from '../../../../shared/learning/questions/concepts.ts';
+  } from '#shared/class/marks/gradebook.ts';
+  import { MARK_KINDS, type MarkKind } from '#shared/class/model/marks.ts';
+  import type { Concept } from '#shared/learning/questions/concepts.ts';
   import type { ClassModel, DashboardProps } from '../../model/class-model.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Choice from '../../../ui/parts/Choice.svelte';
-  import { markKindWords } from '../../../ui/words/marks.ts';
+  import { m } from '#messages';
+  import Choice from '#client/ui/parts/Choice.svelte';
+  import { markKindWords } from '#client/ui/words/marks.ts';
   import { fitsSearch } from '../students/search.ts';
   import StudentDialog from '../students/StudentDialog.svelte';
   import UploadDialog from '../uploaded-marks/UploadDialog.svelte';
@@ -29,14 +29,14 @@
   import MarkCell from './MarkCell.svelte';
   import MarksGrid from '../../results/MarksGrid.svelte';
   import type { GridColumn } from '../../results/row-order.ts';
-  import { columnDetail, columnWords } from '../../../ui/words/gradebook.ts';
+  import { columnDetail, columnWords } from '#client/ui/words/gradebook.ts';
   import SectionFilter from '../sections/SectionFilter.svelte';
   import { inSection } from '../../meetings/sections.ts';
   import { runningColumn, withoutEarlyZeros } from '../../results/running-meeting.ts';
   import RunningNotice from './RunningNotice.svelte';
   import StudentMarks from './StudentMarks.svelte';
-  import Fault from '../../../ui/parts/Fault.svelte';
-  import TickBox from '../../../ui/parts/TickBox.svelte';
+  import Fault from '#client/ui/parts/Fault.svelte';
+  import TickBox from '#client/ui/parts/TickBox.svelte';
 
   interface Props extends DashboardProps {
     /** The id of the column that is shown instead of the term. */

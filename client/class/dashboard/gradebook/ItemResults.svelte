@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { homeworkColumnId, type Gradebook, type GradebookRow } from '../../../../shared/class/marks/gradebook.ts';
-  import { COURSE_ITEMS } from '../../../../shared/learning/course/course.ts';
+  import { homeworkColumnId, type Gradebook, type GradebookRow } from '#shared/class/marks/gradebook.ts';
+  import { COURSE_ITEMS } from '#shared/learning/course/course.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
-  import { itemTitle } from '../../../ui/words/course.ts';
-  import Fault from '../../../ui/parts/Fault.svelte';
+  import { m } from '#messages';
+  import { LiveQuery } from '#client/platform/net/fetched.svelte.ts';
+  import { itemTitle } from '#client/ui/words/course.ts';
+  import Fault from '#client/ui/parts/Fault.svelte';
 
   /** For each item of a homework from the course, how many of these students have passed it, or whether the only one has. */
   interface Props {

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { isCounted, type Cell, type GradebookColumn } from '../../../../shared/class/marks/gradebook.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { cellWords } from '../../../ui/words/gradebook.ts';
+  import { isCounted, type Cell, type GradebookColumn } from '#shared/class/marks/gradebook.ts';
+  import { m } from '#messages';
+  import { cellWords } from '#client/ui/words/gradebook.ts';
 
   /** One gradebook cell. Only a mark that counts towards the average is drawn in a box, and a 0 comes with its reason. */
   interface Props {

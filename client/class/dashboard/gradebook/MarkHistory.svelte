@@ -28,17 +28,17 @@
 </script>
 
 <script lang="ts">
-  import { columnTraits, type GradebookColumn } from '../../../../shared/class/marks/gradebook.ts';
-  import { MARK_KINDS } from '../../../../shared/class/model/marks.ts';
-  import type { RecordId } from '../../../../shared/class/model/people.ts';
-  import type { MarkChange } from '../../../../shared/class/students/mark-history.ts';
+  import { columnTraits, type GradebookColumn } from '#shared/class/marks/gradebook.ts';
+  import { MARK_KINDS } from '#shared/class/model/marks.ts';
+  import type { RecordId } from '#shared/class/model/people.ts';
+  import type { MarkChange } from '#shared/class/students/mark-history.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
-  import { deadlineWords } from '../../../ui/words/dates.ts';
-  import { markKindWords } from '../../../ui/words/marks.ts';
+  import { m } from '#messages';
+  import { LiveQuery } from '#client/platform/net/fetched.svelte.ts';
+  import { deadlineWords } from '#client/ui/words/dates.ts';
+  import { markKindWords } from '#client/ui/words/marks.ts';
   import { teacherName } from '../team/team-words.ts';
-  import Fault from '../../../ui/parts/Fault.svelte';
+  import Fault from '#client/ui/parts/Fault.svelte';
 
   let { model, view, record, column }: DashboardProps & { record: RecordId; column: GradebookColumn } = $props();
 

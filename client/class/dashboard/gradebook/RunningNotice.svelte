@@ -1,14 +1,14 @@
 <script lang="ts">
-  import type { DashboardView } from '../../../../shared/wire/class-view.ts';
+  import type { DashboardView } from '#shared/wire/class-view.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { currentSittingWords } from '../../../ui/words/gradebook.ts';
+  import { m } from '#messages';
+  import { currentSittingWords } from '#client/ui/words/gradebook.ts';
   import WhatCounts from '../../rooms/WhatCounts.svelte';
-  import SureButton from '../../../ui/parts/SureButton.svelte';
-  import { sentences } from '../../../ui/words/text.ts';
-  import type { Refused } from '../../../../shared/wire/refusal.ts';
+  import SureButton from '#client/ui/parts/SureButton.svelte';
+  import { sentences } from '#client/ui/words/text.ts';
+  import type { Refused } from '#shared/wire/refusal.ts';
   import { endCommand } from '../../meetings/term.ts';
-  import Fault from '../../../ui/parts/Fault.svelte';
+  import Fault from '#client/ui/parts/Fault.svelte';
 
   /** Says that a meeting's marks aren't final yet, and offers to end the meeting at its current step, which stores them. */
   interface Props {

@@ -1,14 +1,14 @@
 <script lang="ts">
-  import type { DashboardView } from '../../../../shared/wire/class-view.ts';
+  import type { DashboardView } from '#shared/wire/class-view.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import CsvButton from './CsvButton.svelte';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { withRetry } from '../../../platform/net/retry-when-busy.ts';
-  import { offeredProtocols } from '../../../protocol.ts';
+  import { m } from '#messages';
+  import { withRetry } from '#client/platform/net/retry-when-busy.ts';
+  import { offeredProtocols } from '#client/protocol.ts';
   import { sheetsCsv } from './sheets-csv.ts';
-  import type { SheetView } from '../../../../shared/class/parts/sheets.ts';
-  import type { Refused } from '../../../../shared/wire/refusal.ts';
-  import type { Offline } from '../../../platform/net/response.ts';
+  import type { SheetView } from '#shared/class/parts/sheets.ts';
+  import type { Refused } from '#shared/wire/refusal.ts';
+  import type { Offline } from '#client/platform/net/response.ts';
 
   let { model, view }: { model: ClassModel; view: DashboardView } = $props();
 

@@ -1,26 +1,20 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import {
-    averageOf,
-    cellOf,
-    isCounted,
-    weightedTotalOf,
-    columnTraits,
-  } from '../../../../shared/class/marks/gradebook.ts';
-  import { MARK_KINDS } from '../../../../shared/class/model/marks.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
-  import { withRetry, type Failure } from '../../../platform/net/retry-when-busy.ts';
-  import { cellWords, columnDetail, columnWords } from '../../../ui/words/gradebook.ts';
-  import { markKindWords } from '../../../ui/words/marks.ts';
+  import { averageOf, cellOf, isCounted, weightedTotalOf, columnTraits } from '#shared/class/marks/gradebook.ts';
+  import { MARK_KINDS } from '#shared/class/model/marks.ts';
+  import { m } from '#messages';
+  import { LiveQuery } from '#client/platform/net/fetched.svelte.ts';
+  import { withRetry, type Failure } from '#client/platform/net/retry-when-busy.ts';
+  import { cellWords, columnDetail, columnWords } from '#client/ui/words/gradebook.ts';
+  import { markKindWords } from '#client/ui/words/marks.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { studentAttendance } from './attendance.ts';
   import NeededConcepts from '../../results/NeededConcepts.svelte';
   import MarkFigures from './MarkFigures.svelte';
   import { withoutEarlyZeros } from '../../results/running-meeting.ts';
   import { watchGradebook } from '../../results/watch-gradebook.svelte.ts';
-  import Fault from '../../../ui/parts/Fault.svelte';
-  import { conceptsNeedingWork } from '../../../../shared/class/marks/standing.ts';
+  import Fault from '#client/ui/parts/Fault.svelte';
+  import { conceptsNeedingWork } from '#shared/class/marks/standing.ts';
 
   /** One student's marks for the term. All missed work can be excused at once, as for a late enrolment or an illness. */
   interface Props extends DashboardProps {

@@ -1,6 +1,6 @@
 /** Exports an assignment's attempts as CSV, one per row. docs/reference/exports.md describes the columns. */
-import type { Goal } from '../../../../shared/learning/lessons/lesson.ts';
-import type { LessonAssignmentView, AttemptView } from '../../../../shared/wire/class-view.ts';
+import type { Goal } from '#shared/learning/lessons/lesson.ts';
+import type { LessonAssignmentView, AttemptView } from '#shared/wire/class-view.ts';
 import { csvText } from '../../model/csv-text.ts';
 import { identifierCells, identifierColumns } from './students.ts';
 import { bestAttempts, type OwnedAttempt } from './best-attempts.ts';

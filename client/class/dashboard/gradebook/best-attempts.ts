@@ -1,5 +1,5 @@
-import { isBetter } from '../../../../shared/learning/lessons/result.ts';
-import type { AttemptView } from '../../../../shared/wire/class-view.ts';
+import { isBetter } from '#shared/learning/lessons/result.ts';
+import type { AttemptView } from '#shared/wire/class-view.ts';
 import type { StudentsByAlias } from './students.ts';
 
 /** An attempt with its student's record, which may hold the attempts of several pseudonyms. */

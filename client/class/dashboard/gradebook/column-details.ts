@@ -1,16 +1,16 @@
 /** Fetches what the gradebook's cells leave out: the results by concept, for a spreadsheet. */
-import { columnTraits, type GradebookRow, type WorkColumn } from '../../../../shared/class/marks/gradebook.ts';
-import type { DiagnosedMarks } from '../../../../shared/class/model/marks.ts';
-import type { Outlined } from '../../../../shared/engine/game/outline.ts';
-import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-import { conceptsOf, type Concept } from '../../../../shared/learning/questions/concepts.ts';
-import type { DashboardView } from '../../../../shared/wire/class-view.ts';
-import type { MarksView } from '../../../../shared/wire/marks-view.ts';
+import { columnTraits, type GradebookRow, type WorkColumn } from '#shared/class/marks/gradebook.ts';
+import type { DiagnosedMarks } from '#shared/class/model/marks.ts';
+import type { Outlined } from '#shared/engine/game/outline.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+import { conceptsOf, type Concept } from '#shared/learning/questions/concepts.ts';
+import type { DashboardView } from '#shared/wire/class-view.ts';
+import type { MarksView } from '#shared/wire/marks-view.ts';
 import { fetchGradeColumns } from './grade-columns.ts';
-import type { Connection } from '../../../platform/net/connection.svelte.ts';
-import { withRetry, type Failure } from '../../../platform/net/retry-when-busy.ts';
+import type { Connection } from '#client/platform/net/connection.svelte.ts';
+import { withRetry, type Failure } from '#client/platform/net/retry-when-busy.ts';
 import type { DetailColumns } from './grade-files.ts';
-import { conceptsNeedingWork } from '../../../../shared/class/marks/standing.ts';
+import { conceptsNeedingWork } from '#shared/class/marks/standing.ts';
 
 type Request = Connection['request'];
 type Desk = Pick<DashboardView, 'meeting' | 'students' | 'played' | 'assignments' | 'roster' | 'asks'>;

@@ -2,15 +2,15 @@
  * The breakdown in the spreadsheet of a meeting or homework. Its columns are the parts of the single grade that the first releases
  * gave. Under today's marking scheme, each is true of the student's marks, or blank.
  */
-import { assignmentGrade, classGrade, type GradedGame } from '../../../../shared/class/marks/single-grade.ts';
-import type { WorkColumn } from '../../../../shared/class/marks/gradebook.ts';
-import type { Grade, GradePart, Marks } from '../../../../shared/class/model/marks.ts';
-import { SESSIONS_AT_ONCE } from '../../../../shared/class/marks/activity-by-person.ts';
-import { contentsOf } from '../../../../shared/class/model/homework.ts';
-import type { DashboardView } from '../../../../shared/wire/class-view.ts';
-import type { MarksView } from '../../../../shared/wire/marks-view.ts';
-import type { Connection } from '../../../platform/net/connection.svelte.ts';
-import { withRetry, type Failure } from '../../../platform/net/retry-when-busy.ts';
+import { assignmentGrade, classGrade, type GradedGame } from '#shared/class/marks/single-grade.ts';
+import type { WorkColumn } from '#shared/class/marks/gradebook.ts';
+import type { Grade, GradePart, Marks } from '#shared/class/model/marks.ts';
+import { SESSIONS_AT_ONCE } from '#shared/class/marks/activity-by-person.ts';
+import { contentsOf } from '#shared/class/model/homework.ts';
+import type { DashboardView } from '#shared/wire/class-view.ts';
+import type { MarksView } from '#shared/wire/marks-view.ts';
+import type { Connection } from '#client/platform/net/connection.svelte.ts';
+import { withRetry, type Failure } from '#client/platform/net/retry-when-busy.ts';
 import { bestAttempts } from './best-attempts.ts';
 import type { DetailColumns } from './grade-files.ts';
 

@@ -1,6 +1,6 @@
 /** Exports progress sheets as CSV, with a row per lesson played and per rule broken. docs/reference/exports.md lists the columns. */
-import type { SheetView } from '../../../../shared/class/parts/sheets.ts';
-import { selectableProtocols, type Outlined } from '../../../../shared/engine/game/outline.ts';
+import type { SheetView } from '#shared/class/parts/sheets.ts';
+import { selectableProtocols, type Outlined } from '#shared/engine/game/outline.ts';
 import { csvText } from '../../model/csv-text.ts';
 
 const COLUMNS = ['sheet', 'name', 'what', 'id', 'step', 'times', 'goals_reached', 'goals', 'done', 'done_at'] as const;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
 
   let { label, students }: { label: string; students: readonly { readonly name: string | null }[] } = $props();
 </script>

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { Attendee } from '../../../../shared/class/marks/attendance.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Fold from '../../../ui/parts/Fold.svelte';
+  import type { Attendee } from '#shared/class/marks/attendance.ts';
+  import { m } from '#messages';
+  import Fold from '#client/ui/parts/Fold.svelte';
   import NameList from './NameList.svelte';
-  import type { DashboardView } from '../../../../shared/wire/class-view.ts';
+  import type { DashboardView } from '#shared/wire/class-view.ts';
   import { hasHeldMeeting } from '../../meetings/sections.ts';
 
   /** Who came to a meeting, by section. Nobody is absent until their section has met. */

@@ -1,13 +1,13 @@
 <script lang="ts">
-  import type { Attendee } from '../../../../shared/class/marks/attendance.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Fold from '../../../ui/parts/Fold.svelte';
+  import type { Attendee } from '#shared/class/marks/attendance.ts';
+  import { m } from '#messages';
+  import Fold from '#client/ui/parts/Fold.svelte';
   import NameList from './NameList.svelte';
-  import type { ShownAttempt } from '../../../../shared/class/model/puzzle-attempts.ts';
-  import { classPuzzlesOf } from '../../../../shared/learning/puzzles/puzzles.ts';
-  import Dialog from '../../../ui/parts/Dialog.svelte';
-  import WithAnyProtocol from '../../../ui/parts/WithAnyProtocol.svelte';
-  import { puzzleTitle } from '../../../ui/words/by-id.ts';
+  import type { ShownAttempt } from '#shared/class/model/puzzle-attempts.ts';
+  import { classPuzzlesOf } from '#shared/learning/puzzles/puzzles.ts';
+  import Dialog from '#client/ui/parts/Dialog.svelte';
+  import WithAnyProtocol from '#client/ui/parts/WithAnyProtocol.svelte';
+  import { puzzleTitle } from '#client/ui/words/by-id.ts';
   import { classProtocols, loadedProtocolOf } from '../../model/class-protocols.ts';
   import AttemptPlayer from '../../steps/warm-up/AttemptPlayer.svelte';
   import AttemptTile from '../../steps/warm-up/AttemptTile.svelte';

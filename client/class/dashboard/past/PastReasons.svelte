@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { ClassQuestion } from '../../../../shared/class/model/questions.ts';
-  import type { PastReason } from '../../../../shared/class/model/reasons.ts';
-  import { optionLabel } from '../../../learning/questions/words.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { offeredProtocols } from '../../../protocol.ts';
+  import type { ClassQuestion } from '#shared/class/model/questions.ts';
+  import type { PastReason } from '#shared/class/model/reasons.ts';
+  import { optionLabel } from '#client/learning/questions/words.ts';
+  import { m } from '#messages';
+  import { offeredProtocols } from '#client/protocol.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
 
   /** The reasons that students wrote with a past vote, by option. */

@@ -1,13 +1,13 @@
 <script lang="ts">
-  import type { PastVote } from '../../../../shared/wire/meeting-view.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { offeredProtocols } from '../../../protocol.ts';
-  import Fold from '../../../ui/parts/Fold.svelte';
-  import WithAnyProtocol from '../../../ui/parts/WithAnyProtocol.svelte';
-  import PositionView from '../../../learning/questions/PositionView.svelte';
-  import VoteOptions from '../../../learning/questions/VoteOptions.svelte';
-  import { questionSummary, questionWords } from '../../../learning/questions/words.ts';
-  import AnswerText from '../../../learning/questions/AnswerText.svelte';
+  import type { PastVote } from '#shared/wire/meeting-view.ts';
+  import { m } from '#messages';
+  import { offeredProtocols } from '#client/protocol.ts';
+  import Fold from '#client/ui/parts/Fold.svelte';
+  import WithAnyProtocol from '#client/ui/parts/WithAnyProtocol.svelte';
+  import PositionView from '#client/learning/questions/PositionView.svelte';
+  import VoteOptions from '#client/learning/questions/VoteOptions.svelte';
+  import { questionSummary, questionWords } from '#client/learning/questions/words.ts';
+  import AnswerText from '#client/learning/questions/AnswerText.svelte';
   import PastReasons from './PastReasons.svelte';
 
   let { votes, protocol, open = false }: { votes: readonly PastVote[]; protocol: string; open?: boolean } = $props();

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { RuleMark } from '../../../../shared/class/recap/game-digest.ts';
-  import { splitInstanceId } from '../../../../shared/engine/judge/instances.ts';
-  import type { RecapMoment } from '../../../../shared/wire/recap-view.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { ruleWords } from '../../../ui/words/by-id.ts';
+  import type { RuleMark } from '#shared/class/recap/game-digest.ts';
+  import { splitInstanceId } from '#shared/engine/judge/instances.ts';
+  import type { RecapMoment } from '#shared/wire/recap-view.ts';
+  import { m } from '#messages';
+  import { ruleWords } from '#client/ui/words/by-id.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
   import LaneMark from './LaneMark.svelte';
   import { placeAtTime, placeOfGame, placeOfMark, placeOfMoment, type Place } from './place.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { GameMoment } from '../../../../shared/class/model/agenda.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import type { GameMoment } from '#shared/class/model/agenda.ts';
+  import { m } from '#messages';
   import type { Debrief } from './debrief.svelte.ts';
 
   /** Puts a moment into the debrief. `name` tells a screen reader which. */

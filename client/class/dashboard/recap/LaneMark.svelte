@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { RuleMark } from '../../../../shared/class/recap/game-digest.ts';
+  import type { RuleMark } from '#shared/class/recap/game-digest.ts';
 
   /** A mark on a bar. A bar is light in both themes, so these colours are fixed. */
   let { kind }: { kind: RuleMark['kind'] | 'right' | 'hint' | 'moment' } = $props();

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { grouped } from '../../../../shared/class/collections.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { conceptWords } from '../../../ui/words/by-id.ts';
+  import { grouped } from '#shared/class/collections.ts';
+  import { m } from '#messages';
+  import { conceptWords } from '#client/ui/words/by-id.ts';
   import { byName } from '../../model/by-name.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
   import { placeOfMark, type Place } from './place.ts';

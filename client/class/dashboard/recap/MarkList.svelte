@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { useCast } from '../../../ui/parts/cast.ts';
-  import { conceptWords, ruleWords } from '../../../ui/words/by-id.ts';
-  import { timeWords } from '../../../ui/words/dates.ts';
-  import { listed, sentences } from '../../../ui/words/text.ts';
+  import { m } from '#messages';
+  import { useCast } from '#client/ui/parts/cast.ts';
+  import { conceptWords, ruleWords } from '#client/ui/words/by-id.ts';
+  import { timeWords } from '#client/ui/words/dates.ts';
+  import { listed, sentences } from '#client/ui/words/text.ts';
   import MomentRow from './MomentRow.svelte';
   import { placeOfMark, type Place } from './place.ts';
   import type { RecapState } from './recap-state.svelte.ts';

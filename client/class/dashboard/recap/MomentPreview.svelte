@@ -1,14 +1,14 @@
 <script lang="ts">
-  import type { GameMoment } from '../../../../shared/class/model/agenda.ts';
-  import OptionStamps from '../../../learning/questions/OptionStamps.svelte';
-  import PositionView from '../../../learning/questions/PositionView.svelte';
-  import { explanationWords, questionWords } from '../../../learning/questions/words.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { withRetry } from '../../../platform/net/retry-when-busy.ts';
-  import { offeredProtocols } from '../../../protocol.ts';
-  import Dialog from '../../../ui/parts/Dialog.svelte';
-  import Fault from '../../../ui/parts/Fault.svelte';
-  import WithAnyProtocol from '../../../ui/parts/WithAnyProtocol.svelte';
+  import type { GameMoment } from '#shared/class/model/agenda.ts';
+  import OptionStamps from '#client/learning/questions/OptionStamps.svelte';
+  import PositionView from '#client/learning/questions/PositionView.svelte';
+  import { explanationWords, questionWords } from '#client/learning/questions/words.ts';
+  import { m } from '#messages';
+  import { withRetry } from '#client/platform/net/retry-when-busy.ts';
+  import { offeredProtocols } from '#client/protocol.ts';
+  import Dialog from '#client/ui/parts/Dialog.svelte';
+  import Fault from '#client/ui/parts/Fault.svelte';
+  import WithAnyProtocol from '#client/ui/parts/WithAnyProtocol.svelte';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import GamePutRight from '../../steps/discuss/GamePutRight.svelte';
 

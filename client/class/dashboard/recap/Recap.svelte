@@ -1,10 +1,10 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import type { DebriefPosition } from '../../../../shared/wire/debrief.ts';
-  import type { RecapView } from '../../../../shared/wire/recap-view.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { offeredProtocols } from '../../../protocol.ts';
-  import { provideCast } from '../../../ui/parts/cast.ts';
+  import type { DebriefPosition } from '#shared/wire/debrief.ts';
+  import type { RecapView } from '#shared/wire/recap-view.ts';
+  import { m } from '#messages';
+  import { offeredProtocols } from '#client/protocol.ts';
+  import { provideCast } from '#client/ui/parts/cast.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
   import { Debrief } from './debrief.svelte.ts';

@@ -1,13 +1,13 @@
 <script lang="ts">
-  import { instanceId, splitInstanceId } from '../../../../shared/engine/judge/instances.ts';
-  import type { DebriefPosition } from '../../../../shared/wire/debrief.ts';
-  import type { RecapGame } from '../../../../shared/wire/recap-view.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { playableProtocols } from '../../../protocol.ts';
-  import type { ReplayedGame } from '../../../replay/viewer/game.svelte.ts';
-  import Fault from '../../../ui/parts/Fault.svelte';
-  import Later from '../../../ui/parts/Later.svelte';
-  import WithViewer from '../../../ui/parts/WithViewer.svelte';
+  import { instanceId, splitInstanceId } from '#shared/engine/judge/instances.ts';
+  import type { DebriefPosition } from '#shared/wire/debrief.ts';
+  import type { RecapGame } from '#shared/wire/recap-view.ts';
+  import { m } from '#messages';
+  import { playableProtocols } from '#client/protocol.ts';
+  import type { ReplayedGame } from '#client/replay/viewer/game.svelte.ts';
+  import Fault from '#client/ui/parts/Fault.svelte';
+  import Later from '#client/ui/parts/Later.svelte';
+  import WithViewer from '#client/ui/parts/WithViewer.svelte';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { dashboardProtocols } from '../../model/class-protocols.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
@@ -21,7 +21,7 @@
   import RecapPlayer from './RecapPlayer.svelte';
   import { gameWords, resultWords } from './words.ts';
   import type { WrongMoveWords } from './wrong-moves.svelte.ts';
-  import type { FullSession } from '../../../replay/viewer/open-session.ts';
+  import type { FullSession } from '#client/replay/viewer/open-session.ts';
 
   /** The game under a recap's playhead, which is the only one that is fetched. */
   interface Props extends DashboardProps {

@@ -1,19 +1,19 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { GameEvent } from '../../../../shared/engine/game/events.ts';
-  import type { GameHeader } from '../../../../shared/engine/game/header.ts';
-  import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-  import { splitInstanceId } from '../../../../shared/engine/judge/instances.ts';
-  import { DEBRIEF_START, type DebriefPosition } from '../../../../shared/wire/debrief.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import type { ReplayedGame } from '../../../replay/viewer/game.svelte.ts';
-  import type { FullSession } from '../../../replay/viewer/open-session.ts';
-  import Player from '../../../replay/viewer/Player.svelte';
-  import { ReplayPosition } from '../../../replay/viewer/position.svelte.ts';
-  import OverviewDiagram from '../../../ui/diagram/OverviewDiagram.svelte';
-  import { provideCast, useCast } from '../../../ui/parts/cast.ts';
-  import { ruleWords } from '../../../ui/words/by-id.ts';
-  import type { Names } from '../../../ui/words/named-cast.ts';
+  import type { GameEvent } from '#shared/engine/game/events.ts';
+  import type { GameHeader } from '#shared/engine/game/header.ts';
+  import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+  import { splitInstanceId } from '#shared/engine/judge/instances.ts';
+  import { DEBRIEF_START, type DebriefPosition } from '#shared/wire/debrief.ts';
+  import { m } from '#messages';
+  import type { ReplayedGame } from '#client/replay/viewer/game.svelte.ts';
+  import type { FullSession } from '#client/replay/viewer/open-session.ts';
+  import Player from '#client/replay/viewer/Player.svelte';
+  import { ReplayPosition } from '#client/replay/viewer/position.svelte.ts';
+  import OverviewDiagram from '#client/ui/diagram/OverviewDiagram.svelte';
+  import { provideCast, useCast } from '#client/ui/parts/cast.ts';
+  import { ruleWords } from '#client/ui/words/by-id.ts';
+  import type { Names } from '#client/ui/words/named-cast.ts';
   import { dashboardProtocols } from '../../model/class-protocols.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
   import type { Debrief } from './debrief.svelte.ts';
@@ -21,7 +21,7 @@
   import { placeAfter, type Place } from './place.ts';
   import type { RecapState } from './recap-state.svelte.ts';
   import type { WrongMoveWords } from './wrong-moves.svelte.ts';
-  import { sentences } from '../../../ui/words/text.ts';
+  import { sentences } from '#client/ui/words/text.ts';
 
   /** Plays one game of a recap, with nothing drawn beyond the playhead. Another game creates a new component. */
   interface Props {

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { plainKey } from '../../../../shared/engine/room/names.ts';
-  import type { TaughtStep } from '../../../../shared/class/recap/taught-steps.ts';
-  import type { RecapGame } from '../../../../shared/wire/recap-view.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { plainKey } from '#shared/engine/room/names.ts';
+  import type { TaughtStep } from '#shared/class/recap/taught-steps.ts';
+  import type { RecapGame } from '#shared/wire/recap-view.ts';
+  import { m } from '#messages';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
   import GameLanes from './GameLanes.svelte';

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { StepResult } from '../../../../shared/class/recap/taught-steps.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { withRetry } from '../../../platform/net/retry-when-busy.ts';
-  import Dialog from '../../../ui/parts/Dialog.svelte';
-  import Fault from '../../../ui/parts/Fault.svelte';
+  import type { StepResult } from '#shared/class/recap/taught-steps.ts';
+  import { m } from '#messages';
+  import { withRetry } from '#client/platform/net/retry-when-busy.ts';
+  import Dialog from '#client/ui/parts/Dialog.svelte';
+  import Fault from '#client/ui/parts/Fault.svelte';
   import { byName } from '../../model/by-name.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { hidden } from '../../model/hidden.svelte.ts';

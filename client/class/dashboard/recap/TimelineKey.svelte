@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import LaneMark from './LaneMark.svelte';
   import './results.css';
   import type { RecapState } from './recap-state.svelte.ts';

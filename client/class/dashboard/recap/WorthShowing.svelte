@@ -1,11 +1,11 @@
 <script lang="ts">
-  import type { GameMoment } from '../../../../shared/class/model/agenda.ts';
-  import { isSameMoment } from '../../../../shared/class/state/discussion.ts';
-  import type { RecapMoment } from '../../../../shared/wire/recap-view.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { useCast } from '../../../ui/parts/cast.ts';
-  import { conceptWords, ruleWords } from '../../../ui/words/by-id.ts';
-  import { listed } from '../../../ui/words/text.ts';
+  import type { GameMoment } from '#shared/class/model/agenda.ts';
+  import { isSameMoment } from '#shared/class/state/discussion.ts';
+  import type { RecapMoment } from '#shared/wire/recap-view.ts';
+  import { m } from '#messages';
+  import { useCast } from '#client/ui/parts/cast.ts';
+  import { conceptWords, ruleWords } from '#client/ui/words/by-id.ts';
+  import { listed } from '#client/ui/words/text.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
   import { MINUTES_FOR_EACH } from './debrief-steps.ts';

@@ -1,22 +1,22 @@
 /** The debrief that a recap's moments go into: the next step if a sitting is on, or else the start of the next meeting. */
-import { digestOf } from '../../../../shared/class/agenda-edits.ts';
-import { AGENDA_LIMITS, minutesOf, momentsOfStep, type GameMoment } from '../../../../shared/class/model/agenda.ts';
-import type { MeetingSummary } from '../../../../shared/class/model/meetings.ts';
-import type { Sitting } from '../../../../shared/class/model/sections.ts';
-import { isSameMoment } from '../../../../shared/class/state/discussion.ts';
-import { protocolIdOf, protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-import { oneAtATime } from '../../../../shared/host/base/one-at-a-time.ts';
-import type { DashboardView } from '../../../../shared/wire/class-view.ts';
-import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
-import { newId } from '../../../platform/net/new-id.ts';
-import { withRetry } from '../../../platform/net/retry-when-busy.ts';
+import { digestOf } from '#shared/class/agenda-edits.ts';
+import { AGENDA_LIMITS, minutesOf, momentsOfStep, type GameMoment } from '#shared/class/model/agenda.ts';
+import type { MeetingSummary } from '#shared/class/model/meetings.ts';
+import type { Sitting } from '#shared/class/model/sections.ts';
+import { isSameMoment } from '#shared/class/state/discussion.ts';
+import { protocolIdOf, protocolIn } from '#shared/engine/game/protocol-id.ts';
+import { oneAtATime } from '#shared/host/base/one-at-a-time.ts';
+import type { DashboardView } from '#shared/wire/class-view.ts';
+import { LiveQuery } from '#client/platform/net/fetched.svelte.ts';
+import { newId } from '#client/platform/net/new-id.ts';
+import { withRetry } from '#client/platform/net/retry-when-busy.ts';
 import { isMeetingLive, nearestAgenda } from '../../meetings/meeting-list.ts';
 import { meetingDue } from '../../meetings/sections.ts';
 import { sittingsSoFar } from '../../meetings/term.ts';
 import type { ClassModel } from '../../model/class-model.svelte.ts';
 import { classProtocols } from '../../model/class-protocols.ts';
 import { debriefIndex, withDebrief, withMoment } from './debrief-steps.ts';
-import type { MeetingView } from '../../../../shared/wire/meeting-view.ts';
+import type { MeetingView } from '#shared/wire/meeting-view.ts';
 
 /** A sitting that the instructor never ended is over once its step is this overdue. */
 const OVERDUE_MINUTES = 60;

@@ -1,9 +1,9 @@
 /** Where a recap's playhead is, and where it goes. */
-import type { GameMoment } from '../../../../shared/class/model/agenda.ts';
-import type { Origin } from '../../../../shared/class/model/discussion.ts';
-import type { RuleMark } from '../../../../shared/class/recap/game-digest.ts';
-import { instanceId, splitInstanceId } from '../../../../shared/engine/judge/instances.ts';
-import type { RecapGame, RecapView } from '../../../../shared/wire/recap-view.ts';
+import type { GameMoment } from '#shared/class/model/agenda.ts';
+import type { Origin } from '#shared/class/model/discussion.ts';
+import type { RuleMark } from '#shared/class/recap/game-digest.ts';
+import { instanceId, splitInstanceId } from '#shared/engine/judge/instances.ts';
+import type { RecapGame, RecapView } from '#shared/wire/recap-view.ts';
 
 export interface Place {
   /** The game, or one of its instances. */

@@ -1,13 +1,13 @@
 /** What the reader has chosen in a recap, and what they may therefore see of it. */
-import type { RecordId } from '../../../../shared/class/model/people.ts';
-import type { RuleMark } from '../../../../shared/class/recap/game-digest.ts';
-import { isMistakeIn, type Outlined } from '../../../../shared/engine/game/outline.ts';
-import { conceptOfRule, protocolOfTopic, type Concept } from '../../../../shared/learning/questions/concepts.ts';
-import type { RecapGame, RecapView } from '../../../../shared/wire/recap-view.ts';
-import type { Names } from '../../../ui/words/named-cast.ts';
+import type { RecordId } from '#shared/class/model/people.ts';
+import type { RuleMark } from '#shared/class/recap/game-digest.ts';
+import { isMistakeIn, type Outlined } from '#shared/engine/game/outline.ts';
+import { conceptOfRule, protocolOfTopic, type Concept } from '#shared/learning/questions/concepts.ts';
+import type { RecapGame, RecapView } from '#shared/wire/recap-view.ts';
+import type { Names } from '#client/ui/words/named-cast.ts';
 import { hidden } from '../../model/hidden.svelte.ts';
 import { firstPlace, gameAt, type Place } from './place.ts';
-import type { Seat } from '../../../../shared/engine/game/seats.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
 
 /** Choices outlast the page, so that Back from a full replay or a debrief returns to the same moment. */
 const chosen = $state({

@@ -1,9 +1,9 @@
-import type { GameResult } from '../../../../shared/class/recap/game-digest.ts';
-import type { Share, StepResult, TaughtStep } from '../../../../shared/class/recap/taught-steps.ts';
-import { splitInstanceId } from '../../../../shared/engine/judge/instances.ts';
-import type { RecapGame, RecapView } from '../../../../shared/wire/recap-view.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import { agendaStepName } from '../../../ui/words/by-id.ts';
+import type { GameResult } from '#shared/class/recap/game-digest.ts';
+import type { Share, StepResult, TaughtStep } from '#shared/class/recap/taught-steps.ts';
+import { splitInstanceId } from '#shared/engine/judge/instances.ts';
+import type { RecapGame, RecapView } from '#shared/wire/recap-view.ts';
+import { m } from '#messages';
+import { agendaStepName } from '#client/ui/words/by-id.ts';
 import { roomsOf } from './timeline.ts';
 
 function kindOf(games: readonly RecapGame[]): 'battles' | 'nights' | 'games' {

@@ -1,9 +1,9 @@
 /** One student's wrong moves with their numbers and times. A recap has only their rules, so these are fetched on demand. */
-import type { GameMoment } from '../../../../shared/class/model/agenda.ts';
-import type { RecordId } from '../../../../shared/class/model/people.ts';
-import { protocolOfTopic } from '../../../../shared/learning/questions/concepts.ts';
-import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
-import { offeredProtocols } from '../../../protocol.ts';
+import type { GameMoment } from '#shared/class/model/agenda.ts';
+import type { RecordId } from '#shared/class/model/people.ts';
+import { protocolOfTopic } from '#shared/learning/questions/concepts.ts';
+import { LiveQuery } from '#client/platform/net/fetched.svelte.ts';
+import { offeredProtocols } from '#client/protocol.ts';
 import type { ClassModel } from '../../model/class-model.svelte.ts';
 
 /** Describes the wrong move with this `seq` in a recap's marks. Undefined until it is known, and for another student's. */

@@ -1,29 +1,29 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { protocolIdOf } from '../../../../shared/engine/game/protocol-id.ts';
-  import { isTeachable } from '../../../../shared/class/protocol.ts';
-  import { conceptsOf } from '../../../../shared/learning/questions/concepts.ts';
-  import { SimulatedStudent } from '../../../../shared/simulation/student.ts';
-  import { goHome, goToDashboard } from '../../../platform/browser/navigation.ts';
+  import { protocolIdOf } from '#shared/engine/game/protocol-id.ts';
+  import { isTeachable } from '#shared/class/protocol.ts';
+  import { conceptsOf } from '#shared/learning/questions/concepts.ts';
+  import { SimulatedStudent } from '#shared/simulation/student.ts';
+  import { goHome, goToDashboard } from '#client/platform/browser/navigation.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { loadedProtocolOf, classProtocols, dashboardProtocols } from '../../model/class-protocols.ts';
   import RehearsalBadge from '../../student/RehearsalBadge.svelte';
   import { copyRehearsalEdits } from '../../model/unsaved-agenda.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import OpenClass from '../OpenClass.svelte';
-  import { isDemo } from '../../../platform/net/demo-class.ts';
-  import { openSocket } from '../../../platform/net/open-socket.ts';
-  import type { ClientSocket } from '../../../platform/net/socket-interface.ts';
+  import { isDemo } from '#client/platform/net/demo-class.ts';
+  import { openSocket } from '#client/platform/net/open-socket.ts';
+  import type { ClientSocket } from '#client/platform/net/socket-interface.ts';
   import { demoStep, projectRehearsal, rehearsedIn } from '../../meetings/rehearsal.ts';
-  import { sentenceGap, sentences } from '../../../ui/words/text.ts';
+  import { sentenceGap, sentences } from '#client/ui/words/text.ts';
   import {
     DEMO_STUDENTS,
     habitOf,
     isOffline,
     REHEARSAL_STUDENTS,
     type StudentProfile,
-  } from '../../../../shared/simulation/casts.ts';
-  import { currentTraits } from '../../../../shared/class/steps/traits.ts';
+  } from '#shared/simulation/casts.ts';
+  import { currentTraits } from '#shared/class/steps/traits.ts';
 
   /** Plays the students of a rehearsal for as long as its dashboard is open. */
   let { model, view, onrecap }: DashboardProps & { onrecap: (meeting: number) => Promise<unknown> } = $props();

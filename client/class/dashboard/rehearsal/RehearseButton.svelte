@@ -1,16 +1,16 @@
 <script lang="ts">
-  import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-  import type { DashboardView } from '../../../../shared/wire/class-view.ts';
-  import { goToDashboard } from '../../../platform/browser/navigation.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { markAsDemo } from '../../../platform/net/demo-class.ts';
-  import type { Reply } from '../../../platform/net/response.ts';
-  import Icon from '../../../ui/parts/Icon.svelte';
-  import TextField from '../../../ui/parts/TextField.svelte';
-  import { offeredProtocols } from '../../../protocol.ts';
+  import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+  import type { DashboardView } from '#shared/wire/class-view.ts';
+  import { goToDashboard } from '#client/platform/browser/navigation.ts';
+  import { m } from '#messages';
+  import { markAsDemo } from '#client/platform/net/demo-class.ts';
+  import type { Reply } from '#client/platform/net/response.ts';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import TextField from '#client/ui/parts/TextField.svelte';
+  import { offeredProtocols } from '#client/protocol.ts';
   import SignInToTeach from '../../material/SignInToTeach.svelte';
   import { openRehearsal, rehearsalOf } from '../../meetings/rehearsal.ts';
-  import Fault from '../../../ui/parts/Fault.svelte';
+  import Fault from '#client/ui/parts/Fault.svelte';
 
   let { view, offersDemo = true }: { view: DashboardView; offersDemo?: boolean } = $props();
 

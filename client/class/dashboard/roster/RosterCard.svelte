@@ -1,28 +1,28 @@
 <script lang="ts">
-  import { MESSAGE_BYTES } from '../../../../shared/wire/wire.ts';
-  import type { DashboardView } from '../../../../shared/wire/class-view.ts';
-  import { MOST_NAMES } from '../../../../shared/engine/room/names.ts';
+  import { MESSAGE_BYTES } from '#shared/wire/wire.ts';
+  import type { DashboardView } from '#shared/wire/class-view.ts';
+  import { MOST_NAMES } from '#shared/engine/room/names.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { COLUMN_ROLES, type ColumnRole } from './roster-columns.ts';
   import { correctionsTo } from './roster-corrections.ts';
-  import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
-  import { withRetry } from '../../../platform/net/retry-when-busy.ts';
-  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import { LiveQuery } from '#client/platform/net/fetched.svelte.ts';
+  import { withRetry } from '#client/platform/net/retry-when-busy.ts';
+  import { refusalWords } from '#client/ui/words/refusals.ts';
   import { groupingOf, NO_GROUP_CHOICES } from './roster-groups.ts';
   import RosterGroups from './RosterGroups.svelte';
   import { leaversOn, withoutLeavers } from './roster-leavers.ts';
   import { matchedWith, type Lookalike } from './roster-matches.ts';
   import { parseRoster, type FlaggedRows } from './roster.ts';
   import RowsChoice from './RowsChoice.svelte';
-  import { withIdentifier } from '../../../ui/words/identities.ts';
-  import { correctedRoster, type RosterEntry } from '../../../../shared/class/students/roster.ts';
+  import { withIdentifier } from '#client/ui/words/identities.ts';
+  import { correctedRoster, type RosterEntry } from '#shared/class/students/roster.ts';
   import RosterRemarks from './RosterRemarks.svelte';
   import SheetInput from './SheetInput.svelte';
-  import Choice from '../../../ui/parts/Choice.svelte';
-  import Fold from '../../../ui/parts/Fold.svelte';
-  import SureButton from '../../../ui/parts/SureButton.svelte';
-  import TickBox from '../../../ui/parts/TickBox.svelte';
+  import Choice from '#client/ui/parts/Choice.svelte';
+  import Fold from '#client/ui/parts/Fold.svelte';
+  import SureButton from '#client/ui/parts/SureButton.svelte';
+  import TickBox from '#client/ui/parts/TickBox.svelte';
 
   let { model, view }: DashboardProps = $props();
 

@@ -1,13 +1,13 @@
 <script lang="ts">
-  import { grouped } from '../../../../shared/class/collections.ts';
-  import type { Section } from '../../../../shared/class/model/sections.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Icon from '../../../ui/parts/Icon.svelte';
-  import { withIdentifier } from '../../../ui/words/identities.ts';
-  import { listed } from '../../../ui/words/text.ts';
+  import { grouped } from '#shared/class/collections.ts';
+  import type { Section } from '#shared/class/model/sections.ts';
+  import { m } from '#messages';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import { withIdentifier } from '#client/ui/words/identities.ts';
+  import { listed } from '#client/ui/words/text.ts';
   import type { RosterGroup, GroupChoices, Grouping, GroupMember } from './roster-groups.ts';
   import SectionSelect from '../../meetings/SectionSelect.svelte';
-  import TickBox from '../../../ui/parts/TickBox.svelte';
+  import TickBox from '#client/ui/parts/TickBox.svelte';
 
   /** Asks which of a roster's groups meet as sections, and where to put students who are in several of them. */
   let { grouping, choices = $bindable() }: { grouping: Grouping; choices: GroupChoices } = $props();

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { grouped } from '../../../../shared/class/collections.ts';
-  import { identifiersOf, LONGEST_ID, type RosterEntry } from '../../../../shared/class/students/roster.ts';
-  import { LONGEST_SECTION } from '../../../../shared/class/model/sections.ts';
-  import type { RosterEffect, StudentChange } from '../../../../shared/class/students/roster-effect.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Icon from '../../../ui/parts/Icon.svelte';
-  import { withIdentifier } from '../../../ui/words/identities.ts';
+  import { grouped } from '#shared/class/collections.ts';
+  import { identifiersOf, LONGEST_ID, type RosterEntry } from '#shared/class/students/roster.ts';
+  import { LONGEST_SECTION } from '#shared/class/model/sections.ts';
+  import type { RosterEffect, StudentChange } from '#shared/class/students/roster-effect.ts';
+  import { m } from '#messages';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import { withIdentifier } from '#client/ui/words/identities.ts';
   import type { Grouping } from './roster-groups.ts';
   import type { Roster } from './roster.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import TickBox from '../../../ui/parts/TickBox.svelte';
+  import { m } from '#messages';
+  import TickBox from '#client/ui/parts/TickBox.svelte';
 
   interface Props {
     label: string;

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { FILE_LIMITS } from '../../../../shared/files/text-file.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { FILE_LIMITS } from '#shared/files/text-file.ts';
+  import { m } from '#messages';
   import { ENCODING_NAMES, ENCODINGS, type Encoding } from './roster-encoding.ts';
   import {
     checkedSheet,
@@ -13,7 +13,7 @@
   import { openRoster } from './roster-file.ts';
   import { likeliestSheet } from './roster.ts';
   import RowsChoice from './RowsChoice.svelte';
-  import Fault from '../../../ui/parts/Fault.svelte';
+  import Fault from '#client/ui/parts/Fault.svelte';
   import FileButton from '../../material/FileButton.svelte';
 
   interface Props {

@@ -1,5 +1,5 @@
 /** Finds a roster's heading row, and guesses the role of each column from its heading or its content. */
-import { tidyName } from '../../../../shared/engine/room/names.ts';
+import { tidyName } from '#shared/engine/room/names.ts';
 import { isId, isScientific, plainNumber } from './roster-numbers.ts';
 
 export const COLUMN_ROLES = [

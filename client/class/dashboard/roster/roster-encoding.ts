@@ -1,5 +1,5 @@
 /** The text encodings in which a spreadsheet's file can be read. */
-import { decodeStrictly, unicodeOf } from '../../../../shared/files/text-file.ts';
+import { decodeStrictly, unicodeOf } from '#shared/files/text-file.ts';
 
 /** The browser's label of each encoding, and a display name that is the same in every language. All that `chardet` finds are here. */
 export const ENCODING_NAMES = {

@@ -1,5 +1,5 @@
 /** Opens a roster file by its content, because the name says little: an ".xls" is often text or a web page. */
-import { sizeFault, unicodeOf } from '../../../../shared/files/text-file.ts';
+import { sizeFault, unicodeOf } from '#shared/files/text-file.ts';
 import { decodeText, guessEncoding, type Encoding } from './roster-encoding.ts';
 import {
   checkedSheet,

@@ -1,6 +1,6 @@
 import Papa from 'papaparse';
-import { sizeFault } from '../../../../shared/files/text-file.ts';
-import { MOST_NAMES } from '../../../../shared/engine/room/names.ts';
+import { sizeFault } from '#shared/files/text-file.ts';
+import { MOST_NAMES } from '#shared/engine/room/names.ts';
 import { countHeadings, isCjk, isMail, isSectionHeading, isWords, type Cells } from './roster-columns.ts';
 import { isId } from './roster-numbers.ts';
 import { isRoleHeading } from './roster-staff.ts';

@@ -4,7 +4,7 @@
  */
 import { unzipSync } from 'fflate';
 import { Parser } from 'saxen';
-import { sizeFault, unicodeOf } from '../../../../shared/files/text-file.ts';
+import { sizeFault, unicodeOf } from '#shared/files/text-file.ts';
 import { SheetWriter, SheetTooLargeError, type RosterRefusal, type RosterSheet } from './roster-table.ts';
 
 /** The files of the archive by their paths, in lower case and without a leading slash. */

@@ -1,17 +1,17 @@
 <script lang="ts">
-  import { LONGEST_SECTION, type Section } from '../../../../shared/class/model/sections.ts';
-  import type { DashboardView } from '../../../../shared/wire/class-view.ts';
+  import { LONGEST_SECTION, type Section } from '#shared/class/model/sections.ts';
+  import type { DashboardView } from '#shared/wire/class-view.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import type { RecordView } from '../../../../shared/class/students/records.ts';
-  import { sameName, tidyText } from '../../../../shared/engine/room/names.ts';
-  import SureButton from '../../../ui/parts/SureButton.svelte';
-  import TextField from '../../../ui/parts/TextField.svelte';
-  import { withIdentifier } from '../../../ui/words/identities.ts';
+  import { m } from '#messages';
+  import type { RecordView } from '#shared/class/students/records.ts';
+  import { sameName, tidyText } from '#shared/engine/room/names.ts';
+  import SureButton from '#client/ui/parts/SureButton.svelte';
+  import TextField from '#client/ui/parts/TextField.svelte';
+  import { withIdentifier } from '#client/ui/words/identities.ts';
   import { byName } from '../../model/by-name.ts';
   import SectionSelect from '../../meetings/SectionSelect.svelte';
-  import Choice from '../../../ui/parts/Choice.svelte';
-  import { withTick } from '../../../ui/parts/ticks.ts';
+  import Choice from '#client/ui/parts/Choice.svelte';
+  import { withTick } from '#client/ui/parts/ticks.ts';
 
   interface Props {
     model: Pick<ClassModel, 'teach'>;

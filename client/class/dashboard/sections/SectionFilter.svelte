@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Section } from '../../../../shared/class/model/sections.ts';
-  import type { DashboardView } from '../../../../shared/wire/class-view.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import type { Section } from '#shared/class/model/sections.ts';
+  import type { DashboardView } from '#shared/wire/class-view.ts';
+  import { m } from '#messages';
   import { ownSections } from '../../meetings/sections.ts';
   import SectionSelect from '../../meetings/SectionSelect.svelte';
 

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { goHome } from '../../../platform/browser/navigation.ts';
+  import { goHome } from '#client/platform/browser/navigation.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { findJoinCode } from '../../../../shared/wire/altered-links.ts';
-  import { formatCode } from '../../../platform/net/credentials.ts';
-  import { forgetOwnClass } from '../../../platform/net/instructor-credentials.ts';
-  import TextField from '../../../ui/parts/TextField.svelte';
+  import { m } from '#messages';
+  import { findJoinCode } from '#shared/wire/altered-links.ts';
+  import { formatCode } from '#client/platform/net/credentials.ts';
+  import { forgetOwnClass } from '#client/platform/net/instructor-credentials.ts';
+  import TextField from '#client/ui/parts/TextField.svelte';
 
   let { model, code }: { model: ClassModel; code: string } = $props();
 

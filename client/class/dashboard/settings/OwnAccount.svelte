@@ -1,12 +1,12 @@
 <script lang="ts">
-  import { withBase } from '../../../platform/browser/base.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { removeAccountClass, recallAccount } from '../../../platform/net/campus-account.ts';
-  import type { Credential } from '../../../platform/net/credentials.ts';
-  import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
-  import SignInButton from '../../../ui/parts/SignInButton.svelte';
-  import { refusalWords } from '../../../ui/words/refusals.ts';
-  import { listed } from '../../../ui/words/text.ts';
+  import { withBase } from '#client/platform/browser/base.ts';
+  import { m } from '#messages';
+  import { removeAccountClass, recallAccount } from '#client/platform/net/campus-account.ts';
+  import type { Credential } from '#client/platform/net/credentials.ts';
+  import { LiveQuery } from '#client/platform/net/fetched.svelte.ts';
+  import SignInButton from '#client/ui/parts/SignInButton.svelte';
+  import { refusalWords } from '#client/ui/words/refusals.ts';
+  import { listed } from '#client/ui/words/text.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
 
   let { model, place }: { model: ClassModel; place: Credential } = $props();

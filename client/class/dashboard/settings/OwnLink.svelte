@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { isLongPassphrase, MIN_PASSPHRASE_LENGTH } from '../../../../shared/class/model/people.ts';
+  import { isLongPassphrase, MIN_PASSPHRASE_LENGTH } from '#shared/class/model/people.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import type { Credential } from '../../../platform/net/credentials.ts';
-  import { isTiedHere, removeAccountClass } from '../../../platform/net/campus-account.ts';
-  import Icon from '../../../ui/parts/Icon.svelte';
+  import { m } from '#messages';
+  import type { Credential } from '#client/platform/net/credentials.ts';
+  import { isTiedHere, removeAccountClass } from '#client/platform/net/campus-account.ts';
+  import Icon from '#client/ui/parts/Icon.svelte';
   import {
     saveInstructorLink,
     isLinkSaved,
@@ -12,11 +12,11 @@
     replacementToken,
     noteLinkSaved,
     useReplacementToken,
-  } from '../../../platform/net/instructor-credentials.ts';
-  import { asTyped, inviteAddress } from '../../../platform/net/invite-address.svelte.ts';
-  import QrCode from '../../../ui/parts/QrCode.svelte';
-  import SureButton from '../../../ui/parts/SureButton.svelte';
-  import TextField from '../../../ui/parts/TextField.svelte';
+  } from '#client/platform/net/instructor-credentials.ts';
+  import { asTyped, inviteAddress } from '#client/platform/net/invite-address.svelte.ts';
+  import QrCode from '#client/ui/parts/QrCode.svelte';
+  import SureButton from '#client/ui/parts/SureButton.svelte';
+  import TextField from '#client/ui/parts/TextField.svelte';
   import CopyLink from '../CopyLink.svelte';
   import OpenAtPublicUrl from '../OpenAtPublicUrl.svelte';
 

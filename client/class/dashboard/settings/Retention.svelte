@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { DELETING_DAYS, FOR_GOOD } from '../../../../shared/class/state/games.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Choice from '../../../ui/parts/Choice.svelte';
+  import { DELETING_DAYS, FOR_GOOD } from '#shared/class/state/games.ts';
+  import { m } from '#messages';
+  import Choice from '#client/ui/parts/Choice.svelte';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { expiryWords } from '../../model/expiry-words.ts';
 

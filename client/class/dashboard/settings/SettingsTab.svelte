@@ -1,11 +1,11 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { MARK_KINDS, type MarkKind } from '../../../../shared/class/model/marks.ts';
-  import { HAS_SIGN_IN } from '../../../platform/browser/base.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import type { Credential } from '../../../platform/net/credentials.ts';
-  import Choice from '../../../ui/parts/Choice.svelte';
-  import { markKindWords } from '../../../ui/words/marks.ts';
+  import { MARK_KINDS, type MarkKind } from '#shared/class/model/marks.ts';
+  import { HAS_SIGN_IN } from '#client/platform/browser/base.ts';
+  import { m } from '#messages';
+  import type { Credential } from '#client/platform/net/credentials.ts';
+  import Choice from '#client/ui/parts/Choice.svelte';
+  import { markKindWords } from '#client/ui/words/marks.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { rehearsalOf } from '../../meetings/rehearsal.ts';
   import { positionWords, teacherName } from '../team/team-words.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { goHome } from '../../../platform/browser/navigation.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { offerToDeleteData } from '../../../replay/library/LeftBehind.svelte';
-  import Dialog from '../../../ui/parts/Dialog.svelte';
+  import { goHome } from '#client/platform/browser/navigation.ts';
+  import { m } from '#messages';
+  import { offerToDeleteData } from '#client/replay/library/LeftBehind.svelte';
+  import Dialog from '#client/ui/parts/Dialog.svelte';
   import { isAtRisk, signOut, taughtClasses, type TaughtClass, type WayBack } from './sign-out.ts';
   import WayBackItem from './WayBackItem.svelte';
 

@@ -1,14 +1,14 @@
 <script lang="ts">
-  import { isLongPassphrase, MIN_PASSPHRASE_LENGTH } from '../../../../shared/class/model/people.ts';
-  import { refused } from '../../../../shared/wire/refusal.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { recallClassNote } from '../../../platform/net/class-notes.ts';
-  import { formatCode } from '../../../platform/net/credentials.ts';
-  import { noteLinkSaved, saveInstructorLink } from '../../../platform/net/instructor-credentials.ts';
-  import type { Failure } from '../../../platform/net/retry-when-busy.ts';
-  import Icon from '../../../ui/parts/Icon.svelte';
-  import TextField from '../../../ui/parts/TextField.svelte';
-  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import { isLongPassphrase, MIN_PASSPHRASE_LENGTH } from '#shared/class/model/people.ts';
+  import { refused } from '#shared/wire/refusal.ts';
+  import { m } from '#messages';
+  import { recallClassNote } from '#client/platform/net/class-notes.ts';
+  import { formatCode } from '#client/platform/net/credentials.ts';
+  import { noteLinkSaved, saveInstructorLink } from '#client/platform/net/instructor-credentials.ts';
+  import type { Failure } from '#client/platform/net/retry-when-busy.ts';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import TextField from '#client/ui/parts/TextField.svelte';
+  import { refusalWords } from '#client/ui/words/refusals.ts';
   import { isAtRisk, setPassphrase, type TaughtClass, type WayBack } from './sign-out.ts';
 
   let { taught, onsecured }: { taught: TaughtClass; onsecured: (way: WayBack) => void } = $props();

@@ -1,16 +1,16 @@
 /** Signs a browser out of every class that it teaches, since the next user of a shared computer could open any of them. */
-import { refused } from '../../../../shared/wire/refusal.ts';
-import type { DashboardView } from '../../../../shared/wire/class-view.ts';
-import { isTiedHere, recallAccount } from '../../../platform/net/campus-account.ts';
-import type { Connection } from '../../../platform/net/connection.svelte.ts';
-import type { Credential } from '../../../platform/net/credentials.ts';
-import { isDemo } from '../../../platform/net/demo-class.ts';
-import { dropAllOwnClasses, isLinkSaved, storedOwnClasses } from '../../../platform/net/instructor-credentials.ts';
-import { askOnce } from '../../../platform/net/join-requests.ts';
-import { openSocket } from '../../../platform/net/open-socket.ts';
-import { tellOtherTabs } from '../../../platform/net/other-tabs.ts';
-import { withRetry, type Failure } from '../../../platform/net/retry-when-busy.ts';
-import { signOutAccount } from '../../../platform/net/sign-in.ts';
+import { refused } from '#shared/wire/refusal.ts';
+import type { DashboardView } from '#shared/wire/class-view.ts';
+import { isTiedHere, recallAccount } from '#client/platform/net/campus-account.ts';
+import type { Connection } from '#client/platform/net/connection.svelte.ts';
+import type { Credential } from '#client/platform/net/credentials.ts';
+import { isDemo } from '#client/platform/net/demo-class.ts';
+import { dropAllOwnClasses, isLinkSaved, storedOwnClasses } from '#client/platform/net/instructor-credentials.ts';
+import { askOnce } from '#client/platform/net/join-requests.ts';
+import { openSocket } from '#client/platform/net/open-socket.ts';
+import { tellOtherTabs } from '#client/platform/net/other-tabs.ts';
+import { withRetry, type Failure } from '#client/platform/net/retry-when-busy.ts';
+import { signOutAccount } from '#client/platform/net/sign-in.ts';
 import { rehearsalOf, rehearsedIn } from '../../meetings/rehearsal.ts';
 
 /** How its teacher gets back into a class. With `unknown`, the server couldn't be asked. */

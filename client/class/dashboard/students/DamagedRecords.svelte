@@ -1,15 +1,15 @@
 <script lang="ts">
-  import type { RecordId } from '../../../../shared/class/model/people.ts';
-  import type { DamagedRecord } from '../../../../shared/wire/class-view.ts';
+  import type { RecordId } from '#shared/class/model/people.ts';
+  import type { DamagedRecord } from '#shared/wire/class-view.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
   import NamesSwitch from '../../rooms/NamesSwitch.svelte';
   import { shownName } from '../../rooms/people-words.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { withRetry, type Failure } from '../../../platform/net/retry-when-busy.ts';
-  import Dialog from '../../../ui/parts/Dialog.svelte';
-  import Notice from '../../../game/room/notices/Notice.svelte';
-  import Fault from '../../../ui/parts/Fault.svelte';
+  import { m } from '#messages';
+  import { withRetry, type Failure } from '#client/platform/net/retry-when-busy.ts';
+  import Dialog from '#client/ui/parts/Dialog.svelte';
+  import Notice from '#client/game/room/notices/Notice.svelte';
+  import Fault from '#client/ui/parts/Fault.svelte';
 
   let { model, damaged }: { model: Pick<ClassModel, 'request'>; damaged: readonly DamagedRecord[] } = $props();
 

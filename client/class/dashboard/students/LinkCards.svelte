@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import type { RecordView } from '../../../../shared/class/students/records.ts';
+  import type { RecordView } from '#shared/class/students/records.ts';
 
   export interface LinkCard {
     readonly student: RecordView;
@@ -8,10 +8,10 @@
 </script>
 
 <script lang="ts">
-  import { identifiersOf } from '../../../../shared/class/students/roster.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { formatCode } from '../../../platform/net/credentials.ts';
-  import QrCode from '../../../ui/parts/QrCode.svelte';
+  import { identifiersOf } from '#shared/class/students/roster.ts';
+  import { m } from '#messages';
+  import { formatCode } from '#client/platform/net/credentials.ts';
+  import QrCode from '#client/ui/parts/QrCode.svelte';
 
   /** Cards to cut out, eight to a page. They appear only in print, where they replace the app. */
   let { code, cards }: { code: string; cards: readonly LinkCard[] } = $props();

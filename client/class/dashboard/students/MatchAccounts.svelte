@@ -1,18 +1,18 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { WaitingAccountView } from '../../../../shared/class/students/accounts.ts';
-  import type { RecordView } from '../../../../shared/class/students/records.ts';
-  import type { Requests } from '../../../../shared/wire/schemas.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
-  import { withRetry, type Failure } from '../../../platform/net/retry-when-busy.ts';
-  import Dialog from '../../../ui/parts/Dialog.svelte';
-  import { listed } from '../../../ui/words/text.ts';
+  import type { WaitingAccountView } from '#shared/class/students/accounts.ts';
+  import type { RecordView } from '#shared/class/students/records.ts';
+  import type { Requests } from '#shared/wire/schemas.ts';
+  import { m } from '#messages';
+  import { LiveQuery } from '#client/platform/net/fetched.svelte.ts';
+  import { withRetry, type Failure } from '#client/platform/net/retry-when-busy.ts';
+  import Dialog from '#client/ui/parts/Dialog.svelte';
+  import { listed } from '#client/ui/words/text.ts';
   import { byName } from '../../model/by-name.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { watchRecords } from '../../model/records.svelte.ts';
   import PickForm from './PickForm.svelte';
-  import Fault from '../../../ui/parts/Fault.svelte';
+  import Fault from '#client/ui/parts/Fault.svelte';
 
   /** The instructor says which student each waiting account is. */
   let { model, view, onclose }: DashboardProps & { onclose: () => void } = $props();

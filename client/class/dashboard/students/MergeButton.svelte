@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { RecordView } from '../../../../shared/class/students/records.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import type { RecordView } from '#shared/class/students/records.ts';
+  import { m } from '#messages';
 
   interface Props {
     into: RecordView;

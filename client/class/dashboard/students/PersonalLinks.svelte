@@ -1,18 +1,18 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { FILE_TYPES, saveFile } from '../../../platform/browser/save-file.ts';
+  import { FILE_TYPES, saveFile } from '#client/platform/browser/save-file.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { inviteAddress, isLoopback, personalLink } from '../../../platform/net/invite-address.svelte.ts';
-  import { withRetry, type Failure } from '../../../platform/net/retry-when-busy.ts';
-  import AddressChoice from '../../../ui/parts/AddressChoice.svelte';
-  import Icon from '../../../ui/parts/Icon.svelte';
+  import { m } from '#messages';
+  import { inviteAddress, isLoopback, personalLink } from '#client/platform/net/invite-address.svelte.ts';
+  import { withRetry, type Failure } from '#client/platform/net/retry-when-busy.ts';
+  import AddressChoice from '#client/ui/parts/AddressChoice.svelte';
+  import Icon from '#client/ui/parts/Icon.svelte';
   import { csvText } from '../../model/csv-text.ts';
   import LinkCards, { type LinkCard } from './LinkCards.svelte';
   import { byName } from '../../model/by-name.ts';
   import SectionFilter from '../sections/SectionFilter.svelte';
   import { sectionFileSuffix, inSection } from '../../meetings/sections.ts';
-  import Fault from '../../../ui/parts/Fault.svelte';
+  import Fault from '#client/ui/parts/Fault.svelte';
 
   let { model, view }: DashboardProps = $props();
 

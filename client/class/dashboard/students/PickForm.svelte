@@ -1,6 +1,6 @@
 <script lang="ts" generics="Value">
   import type { Snippet } from 'svelte';
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
 
   /** Picks one of many options, and acts on it when the button is pressed. Shows nothing if there are none. */
   interface Props {

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
-  import type { RecordCommand, RecordView } from '../../../../shared/class/students/records.ts';
-  import { recall, remember } from '../../../platform/browser/storage.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Notice from '../../../game/room/notices/Notice.svelte';
+  import type { RecordCommand, RecordView } from '#shared/class/students/records.ts';
+  import { recall, remember } from '#client/platform/browser/storage.ts';
+  import { m } from '#messages';
+  import Notice from '#client/game/room/notices/Notice.svelte';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
   import { watchRecords } from '../../model/records.svelte.ts';

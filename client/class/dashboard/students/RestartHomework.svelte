@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { RecordId } from '../../../../shared/class/model/people.ts';
+  import type { RecordId } from '#shared/class/model/people.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { withRetry, type Failure } from '../../../platform/net/retry-when-busy.ts';
-  import SureButton from '../../../ui/parts/SureButton.svelte';
-  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import { m } from '#messages';
+  import { withRetry, type Failure } from '#client/platform/net/retry-when-busy.ts';
+  import SureButton from '#client/ui/parts/SureButton.svelte';
+  import { refusalWords } from '#client/ui/words/refusals.ts';
 
   interface Props {
     model: Pick<ClassModel, 'request'>;

@@ -1,14 +1,14 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { ClassCommand } from '../../../../shared/class/model/class.ts';
-  import { hasSeats } from '../../../../shared/engine/game/outline.ts';
-  import type { StudentOfClass } from '../../../../shared/wire/class-view.ts';
+  import type { ClassCommand } from '#shared/class/model/class.ts';
+  import { hasSeats } from '#shared/engine/game/outline.ts';
+  import type { StudentOfClass } from '#shared/wire/class-view.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import type { Failure } from '../../../platform/net/retry-when-busy.ts';
-  import { useCast } from '../../../ui/parts/cast.ts';
-  import SureButton from '../../../ui/parts/SureButton.svelte';
-  import TextField from '../../../ui/parts/TextField.svelte';
+  import { m } from '#messages';
+  import type { Failure } from '#client/platform/net/retry-when-busy.ts';
+  import { useCast } from '#client/ui/parts/cast.ts';
+  import SureButton from '#client/ui/parts/SureButton.svelte';
+  import TextField from '#client/ui/parts/TextField.svelte';
   import PickForm from './PickForm.svelte';
   import { movesFor, nameWords, placeWords, swapsFor } from '../../rooms/seat-options.ts';
 

@@ -1,12 +1,12 @@
 <script lang="ts">
-  import type { RecordId } from '../../../../shared/class/model/people.ts';
+  import type { RecordId } from '#shared/class/model/people.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { inviteAddress, personalLink } from '../../../platform/net/invite-address.svelte.ts';
-  import SureButton from '../../../ui/parts/SureButton.svelte';
-  import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
+  import { m } from '#messages';
+  import { inviteAddress, personalLink } from '#client/platform/net/invite-address.svelte.ts';
+  import SureButton from '#client/ui/parts/SureButton.svelte';
+  import { LiveQuery } from '#client/platform/net/fetched.svelte.ts';
   import CopyLink from '../CopyLink.svelte';
-  import Fault from '../../../ui/parts/Fault.svelte';
+  import Fault from '#client/ui/parts/Fault.svelte';
 
   let { model, view, record, replace }: DashboardProps & { record: RecordId; replace: () => Promise<boolean> } =
     $props();

@@ -1,13 +1,13 @@
 <script lang="ts">
   import type { ClassPageProtocol } from '../../model/class-protocols.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Badge from '../../../ui/parts/Badge.svelte';
-  import Icon from '../../../ui/parts/Icon.svelte';
-  import { formatGameTime } from '../../../ui/words/events.ts';
+  import { m } from '#messages';
+  import Badge from '#client/ui/parts/Badge.svelte';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import { formatGameTime } from '#client/ui/words/events.ts';
   import { studentActivityWords, missedWords } from '../../rooms/people-words.ts';
   import { presenceWords, seatPlaceWords } from '../../rooms/seat-options.ts';
   import { FILTERS, type StudentEntry } from './student-list.ts';
-  import { ruleWords } from '../../../ui/words/by-id.ts';
+  import { ruleWords } from '#client/ui/words/by-id.ts';
 
   /** `since`: seconds since this view of the class arrived. */
   let {

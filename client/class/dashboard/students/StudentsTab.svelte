@@ -1,17 +1,17 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import type { ClassSettings } from '../../../../shared/class/parts/rooms.ts';
-  import type { LeftoverPolicy } from '../../../../shared/class/model/people.ts';
-  import { isSizedToGroup } from '../../../../shared/class/state/seating.ts';
-  import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
+  import type { ClassSettings } from '#shared/class/parts/rooms.ts';
+  import type { LeftoverPolicy } from '#shared/class/model/people.ts';
+  import { isSizedToGroup } from '#shared/class/state/seating.ts';
+  import { protocolIn } from '#shared/engine/game/protocol-id.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { classProtocols, dashboardProtocols } from '../../model/class-protocols.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Fold from '../../../ui/parts/Fold.svelte';
-  import Icon from '../../../ui/parts/Icon.svelte';
-  import SureButton from '../../../ui/parts/SureButton.svelte';
-  import { PolledValue } from '../../../ui/parts/ticking.svelte.ts';
-  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import { m } from '#messages';
+  import Fold from '#client/ui/parts/Fold.svelte';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import SureButton from '#client/ui/parts/SureButton.svelte';
+  import { PolledValue } from '#client/ui/parts/ticking.svelte.ts';
+  import { refusalWords } from '#client/ui/words/refusals.ts';
   import { studentStatuses } from '../../rooms/people.ts';
   import { watchRooms } from '../../rooms/room-card-model.svelte.ts';
   import RosterCard from '../roster/RosterCard.svelte';
@@ -28,7 +28,7 @@
   } from './student-list.ts';
   import StudentDialog from './StudentDialog.svelte';
   import StudentRow from './StudentRow.svelte';
-  import { hasSeats, campaignOutline } from '../../../../shared/engine/game/outline.ts';
+  import { hasSeats, campaignOutline } from '#shared/engine/game/outline.ts';
   import SectionFilter from '../sections/SectionFilter.svelte';
   import SectionEditor from '../sections/SectionEditor.svelte';
 

@@ -1,9 +1,9 @@
 /** Helps the instructor to find a record. It only suggests: the server alone decides who is who. */
-import type { RecordCommand, RecordView } from '../../../../shared/class/students/records.ts';
-import { identifiersOf } from '../../../../shared/class/students/roster.ts';
-import { plainKey, withoutNumber } from '../../../../shared/engine/room/names.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import { studentRecordLabel } from '../../../ui/words/identities.ts';
+import type { RecordCommand, RecordView } from '#shared/class/students/records.ts';
+import { identifiersOf } from '#shared/class/students/roster.ts';
+import { plainKey, withoutNumber } from '#shared/engine/room/names.ts';
+import { m } from '#messages';
+import { studentRecordLabel } from '#client/ui/words/identities.ts';
 import { byName } from '../../model/by-name.ts';
 
 export type MergeCommand = Extract<RecordCommand, { type: 'merge' }>;

@@ -1,18 +1,18 @@
-import type { RecordId } from '../../../../shared/class/model/people.ts';
-import type { RecordView } from '../../../../shared/class/students/records.ts';
-import { seatsIn } from '../../../../shared/class/state/seating.ts';
-import { hasSeats, type Outline } from '../../../../shared/engine/game/outline.ts';
-import type { Seat } from '../../../../shared/engine/game/seats.ts';
-import type { DashboardView, StudentOfClass } from '../../../../shared/wire/class-view.ts';
-import { grouped } from '../../../../shared/class/collections.ts';
-import { plainKey } from '../../../../shared/engine/room/names.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import { withIdentifier } from '../../../ui/words/identities.ts';
+import type { RecordId } from '#shared/class/model/people.ts';
+import type { RecordView } from '#shared/class/students/records.ts';
+import { seatsIn } from '#shared/class/state/seating.ts';
+import { hasSeats, type Outline } from '#shared/engine/game/outline.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import type { DashboardView, StudentOfClass } from '#shared/wire/class-view.ts';
+import { grouped } from '#shared/class/collections.ts';
+import { plainKey } from '#shared/engine/room/names.ts';
+import { m } from '#messages';
+import { withIdentifier } from '#client/ui/words/identities.ts';
 import { needsHelp, type PersonInRoom } from '../../rooms/people.ts';
 import { nameWords, roomWords } from '../../rooms/seat-options.ts';
 import { byName } from '../../model/by-name.ts';
 import { fitsSearch } from './search.ts';
-import { isGuest } from '../../../../shared/class/state/sittings.ts';
+import { isGuest } from '#shared/class/state/sittings.ts';
 
 export interface StudentEntry {
   /** A student's pseudonym, or the record of someone who is absent. */

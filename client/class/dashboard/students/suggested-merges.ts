@@ -1,10 +1,10 @@
 /** Suggests the roster entry of a student who isn't on the roster. It is strict, because one press accepts a suggestion. */
-import { clashesBetween } from '../../../../shared/class/students/adjustments.ts';
-import { indexRoster } from '../../../../shared/class/students/identify.ts';
-import type { RecordView } from '../../../../shared/class/students/records.ts';
-import { identifierKey, identifiersOf } from '../../../../shared/class/students/roster.ts';
-import { plainKey, withoutNumber } from '../../../../shared/engine/room/names.ts';
-import type { DashboardView } from '../../../../shared/wire/class-view.ts';
+import { clashesBetween } from '#shared/class/students/adjustments.ts';
+import { indexRoster } from '#shared/class/students/identify.ts';
+import type { RecordView } from '#shared/class/students/records.ts';
+import { identifierKey, identifiersOf } from '#shared/class/students/roster.ts';
+import { plainKey, withoutNumber } from '#shared/engine/room/names.ts';
+import type { DashboardView } from '#shared/wire/class-view.ts';
 import { searchWordsIn } from './search.ts';
 
 function isTypo(a: string, b: string): boolean {

@@ -1,21 +1,21 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { ColleagueView } from '../../../../shared/wire/class-view.ts';
-  import type { Requests } from '../../../../shared/wire/schemas.ts';
+  import type { ColleagueView } from '#shared/wire/class-view.ts';
+  import type { Requests } from '#shared/wire/schemas.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { linkOf } from '../../../platform/net/instructor-credentials.ts';
-  import { inviteAddress } from '../../../platform/net/invite-address.svelte.ts';
-  import { newToken } from '../../../platform/net/new-token.ts';
-  import { withRetry, type Failure } from '../../../platform/net/retry-when-busy.ts';
-  import Choice from '../../../ui/parts/Choice.svelte';
-  import Dialog from '../../../ui/parts/Dialog.svelte';
-  import SureButton from '../../../ui/parts/SureButton.svelte';
-  import TextField from '../../../ui/parts/TextField.svelte';
+  import { m } from '#messages';
+  import { linkOf } from '#client/platform/net/instructor-credentials.ts';
+  import { inviteAddress } from '#client/platform/net/invite-address.svelte.ts';
+  import { newToken } from '#client/platform/net/new-token.ts';
+  import { withRetry, type Failure } from '#client/platform/net/retry-when-busy.ts';
+  import Choice from '#client/ui/parts/Choice.svelte';
+  import Dialog from '#client/ui/parts/Dialog.svelte';
+  import SureButton from '#client/ui/parts/SureButton.svelte';
+  import TextField from '#client/ui/parts/TextField.svelte';
   import CopyLink from '../CopyLink.svelte';
-  import Fault from '../../../ui/parts/Fault.svelte';
-  import TickBox from '../../../ui/parts/TickBox.svelte';
-  import { withTick } from '../../../ui/parts/ticks.ts';
+  import Fault from '#client/ui/parts/Fault.svelte';
+  import TickBox from '#client/ui/parts/TickBox.svelte';
+  import { withTick } from '#client/ui/parts/ticks.ts';
 
   /** Invites a colleague, or changes one. The server stores only a link's hash, so a link is shown once. */
   interface Props extends DashboardProps {

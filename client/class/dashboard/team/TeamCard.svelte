@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { ColleagueView } from '../../../../shared/wire/class-view.ts';
+  import type { ColleagueView } from '#shared/wire/class-view.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import ColleagueDialog from './ColleagueDialog.svelte';
   import { positionWords, teacherName } from './team-words.ts';
 

@@ -1,6 +1,6 @@
-import { OWNER, type Teacher, type TeacherId, type TeamRole } from '../../../../shared/class/model/team.ts';
-import type { DashboardView } from '../../../../shared/wire/class-view.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
+import { OWNER, type Teacher, type TeacherId, type TeamRole } from '#shared/class/model/team.ts';
+import type { DashboardView } from '#shared/wire/class-view.ts';
+import { m } from '#messages';
 
 const ROLES: Readonly<Record<TeamRole, () => string>> = {
   assistant: m.team_assistant,

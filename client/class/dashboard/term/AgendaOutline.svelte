@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { minutesOf, type MeetingStep } from '../../../../shared/class/model/agenda.ts';
-  import type { DashboardView } from '../../../../shared/wire/class-view.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Markdown from '../../../ui/parts/markdown/Markdown.svelte';
+  import { minutesOf, type MeetingStep } from '#shared/class/model/agenda.ts';
+  import type { DashboardView } from '#shared/wire/class-view.ts';
+  import { m } from '#messages';
+  import Markdown from '#client/ui/parts/markdown/Markdown.svelte';
   import { classProtocols, loadedProtocolOf } from '../../model/class-protocols.ts';
   import { titleOf, stepViewsOf } from '../../steps/table.ts';
   import StepLine from '../agenda/StepLine.svelte';

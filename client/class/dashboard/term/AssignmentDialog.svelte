@@ -1,16 +1,16 @@
 <script lang="ts">
-  import type { MeetingKey } from '../../../../shared/class/model/meetings.ts';
-  import type { AssignmentView, LessonAssignmentView } from '../../../../shared/wire/class-view.ts';
+  import type { MeetingKey } from '#shared/class/model/meetings.ts';
+  import type { AssignmentView, LessonAssignmentView } from '#shared/wire/class-view.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { inviteAddress, joinLink } from '../../../platform/net/invite-address.svelte.ts';
-  import { withRetry } from '../../../platform/net/retry-when-busy.ts';
-  import AddressChoice from '../../../ui/parts/AddressChoice.svelte';
-  import Dialog from '../../../ui/parts/Dialog.svelte';
-  import QrCode from '../../../ui/parts/QrCode.svelte';
-  import SureButton from '../../../ui/parts/SureButton.svelte';
-  import { deadlineWords } from '../../../ui/words/dates.ts';
-  import { homeworkTitle, homeworkWords } from '../../../ui/words/homework.ts';
+  import { m } from '#messages';
+  import { inviteAddress, joinLink } from '#client/platform/net/invite-address.svelte.ts';
+  import { withRetry } from '#client/platform/net/retry-when-busy.ts';
+  import AddressChoice from '#client/ui/parts/AddressChoice.svelte';
+  import Dialog from '#client/ui/parts/Dialog.svelte';
+  import QrCode from '#client/ui/parts/QrCode.svelte';
+  import SureButton from '#client/ui/parts/SureButton.svelte';
+  import { deadlineWords } from '#client/ui/words/dates.ts';
+  import { homeworkTitle, homeworkWords } from '#client/ui/words/homework.ts';
   import DeadlineField from '../../meetings/DeadlineField.svelte';
   import { withStudents } from '../gradebook/best-attempts.ts';
   import CsvButton from '../gradebook/CsvButton.svelte';
@@ -18,13 +18,13 @@
   import { attemptsCsv } from '../gradebook/attempts-csv.ts';
   import SectionFilter from '../sections/SectionFilter.svelte';
   import { sectionFileSuffix, inSection } from '../../meetings/sections.ts';
-  import { isAssignmentOpen } from '../../../../shared/class/state/assignments.ts';
+  import { isAssignmentOpen } from '#shared/class/state/assignments.ts';
   import LaptopNote from '../../homework/LaptopNote.svelte';
   import MeetingSelect from '../../homework/MeetingSelect.svelte';
   import SectionDeadlines from '../../meetings/SectionDeadlines.svelte';
-  import { PolledValue } from '../../../ui/parts/ticking.svelte.ts';
+  import { PolledValue } from '#client/ui/parts/ticking.svelte.ts';
   import CopyLink from '../CopyLink.svelte';
-  import TickBox from '../../../ui/parts/TickBox.svelte';
+  import TickBox from '#client/ui/parts/TickBox.svelte';
 
   interface Props extends DashboardProps {
     assignment: AssignmentView;

@@ -1,16 +1,16 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { DateChange } from '../../../../shared/class/model/meetings.ts';
-  import { localTime } from '../../../platform/browser/local-time.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Dialog from '../../../ui/parts/Dialog.svelte';
-  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import type { DateChange } from '#shared/class/model/meetings.ts';
+  import { localTime } from '#client/platform/browser/local-time.ts';
+  import { m } from '#messages';
+  import Dialog from '#client/ui/parts/Dialog.svelte';
+  import { refusalWords } from '#client/ui/words/refusals.ts';
   import { dayOf, isDay, noonOn, rescheduleFrom } from '../../meetings/dates.ts';
   import { meetingTitle } from '../../meetings/meeting-list.ts';
   import { meetingSections, plannedDay } from '../../meetings/term.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
-  import Fault from '../../../ui/parts/Fault.svelte';
-  import TickBox from '../../../ui/parts/TickBox.svelte';
+  import Fault from '#client/ui/parts/Fault.svelte';
+  import TickBox from '#client/ui/parts/TickBox.svelte';
 
   /** The dates of all meetings, for each section. One date is enough to fill a weekly term. */
   let { model, view, onclose }: DashboardProps & { onclose: () => void } = $props();

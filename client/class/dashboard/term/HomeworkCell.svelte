@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { Gradebook } from '../../../../shared/class/marks/gradebook.ts';
-  import { isAssignmentOpen } from '../../../../shared/class/state/assignments.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { dayWords } from '../../../ui/words/dates.ts';
-  import { homeworkTitle } from '../../../ui/words/homework.ts';
+  import type { Gradebook } from '#shared/class/marks/gradebook.ts';
+  import { isAssignmentOpen } from '#shared/class/state/assignments.ts';
+  import { m } from '#messages';
+  import { dayWords } from '#client/ui/words/dates.ts';
+  import { homeworkTitle } from '#client/ui/words/homework.ts';
   import { homeworkProgressOf, type HomeworkView } from '../../meetings/term.ts';
 
   interface Props {

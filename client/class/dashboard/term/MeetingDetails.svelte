@@ -1,12 +1,12 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { MeetingKey } from '../../../../shared/class/model/meetings.ts';
-  import { digestOf } from '../../../../shared/class/agenda-edits.ts';
-  import type { MeetingWithSteps } from '../../../../shared/wire/meeting-view.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { newId } from '../../../platform/net/new-id.ts';
-  import SureButton from '../../../ui/parts/SureButton.svelte';
-  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import type { MeetingKey } from '#shared/class/model/meetings.ts';
+  import { digestOf } from '#shared/class/agenda-edits.ts';
+  import type { MeetingWithSteps } from '#shared/wire/meeting-view.ts';
+  import { m } from '#messages';
+  import { newId } from '#client/platform/net/new-id.ts';
+  import SureButton from '#client/ui/parts/SureButton.svelte';
+  import { refusalWords } from '#client/ui/words/refusals.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { classProtocols, loadedProtocolOf } from '../../model/class-protocols.ts';
   import { storedEdits } from '../../model/unsaved-agenda.ts';
@@ -28,7 +28,7 @@
   import TaughtAgendas from './TaughtAgendas.svelte';
   import { byName } from '../../model/by-name.ts';
   import LastMeeting from '../../results/LastMeeting.svelte';
-  import { withoutDebriefs } from '../../../../shared/class/model/agenda.ts';
+  import { withoutDebriefs } from '#shared/class/model/agenda.ts';
 
   /** A meeting's agenda and, once it has begun, its attendance and results. */
   interface Props extends DashboardProps {

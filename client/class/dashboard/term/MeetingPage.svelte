@@ -1,14 +1,14 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { MeetingKey } from '../../../../shared/class/model/meetings.ts';
-  import { findMeeting } from '../../../../shared/class/state/meeting-list.ts';
-  import type { DebriefPosition } from '../../../../shared/wire/debrief.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
-  import Fault from '../../../ui/parts/Fault.svelte';
-  import Icon from '../../../ui/parts/Icon.svelte';
-  import Later from '../../../ui/parts/Later.svelte';
-  import { dayWords } from '../../../ui/words/dates.ts';
+  import type { MeetingKey } from '#shared/class/model/meetings.ts';
+  import { findMeeting } from '#shared/class/state/meeting-list.ts';
+  import type { DebriefPosition } from '#shared/wire/debrief.ts';
+  import { m } from '#messages';
+  import { LiveQuery } from '#client/platform/net/fetched.svelte.ts';
+  import Fault from '#client/ui/parts/Fault.svelte';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import Later from '#client/ui/parts/Later.svelte';
+  import { dayWords } from '#client/ui/words/dates.ts';
   import { meetingTitle } from '../../meetings/meeting-list.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import NamesSwitch from '../../rooms/NamesSwitch.svelte';

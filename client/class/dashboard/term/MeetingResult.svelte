@@ -1,12 +1,12 @@
 <script lang="ts">
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
-  import { conceptWords } from '../../../ui/words/by-id.ts';
+  import { m } from '#messages';
+  import { LiveQuery } from '#client/platform/net/fetched.svelte.ts';
+  import { conceptWords } from '#client/ui/words/by-id.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import Meter from '../../results/Meter.svelte';
   import type { MeanUnderstanding } from './results.ts';
-  import { classNeeds } from '../../../../shared/class/marks/class-needs.ts';
-  import { offeredProtocols } from '../../../protocol.ts';
+  import { classNeeds } from '#shared/class/marks/class-needs.ts';
+  import { offeredProtocols } from '#client/protocol.ts';
 
   interface Props extends DashboardProps {
     meeting: number;

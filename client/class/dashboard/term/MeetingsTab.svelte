@@ -5,13 +5,13 @@
 
 <script lang="ts">
   import { tick } from 'svelte';
-  import type { MeetingKey } from '../../../../shared/class/model/meetings.ts';
-  import { minutesOf } from '../../../../shared/class/model/agenda.ts';
-  import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-  import type { DebriefPosition } from '../../../../shared/wire/debrief.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { newId } from '../../../platform/net/new-id.ts';
-  import Fold from '../../../ui/parts/Fold.svelte';
+  import type { MeetingKey } from '#shared/class/model/meetings.ts';
+  import { minutesOf } from '#shared/class/model/agenda.ts';
+  import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+  import type { DebriefPosition } from '#shared/wire/debrief.ts';
+  import { m } from '#messages';
+  import { newId } from '#client/platform/net/new-id.ts';
+  import Fold from '#client/ui/parts/Fold.svelte';
   import ClassLessons from '../../lessons/ClassLessons.svelte';
   import AddUnit from '../../material/AddUnit.svelte';
   import NextTerm from '../../material/NextTerm.svelte';
@@ -23,7 +23,7 @@
   import DatesDialog from './DatesDialog.svelte';
   import MeetingPage from './MeetingPage.svelte';
   import TermTable from './TermTable.svelte';
-  import { homeworkColumnId } from '../../../../shared/class/marks/gradebook.ts';
+  import { homeworkColumnId } from '#shared/class/marks/gradebook.ts';
   import type { DashboardAddress } from '../dashboard-address.ts';
 
   interface Props extends DashboardProps {

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { LONGEST_TOPIC } from '../../../../shared/class/model/meetings.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import LimitedField from '../../../ui/parts/LimitedField.svelte';
+  import { LONGEST_TOPIC } from '#shared/class/model/meetings.ts';
+  import { m } from '#messages';
+  import LimitedField from '#client/ui/parts/LimitedField.svelte';
 
   /** A class's name or a meeting's topic, saved on Enter or on leaving the field. `onsave` resolves to a refusal or null. */
   interface Props {

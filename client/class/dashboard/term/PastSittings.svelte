@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Section } from '../../../../shared/class/model/sections.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { dateWords } from '../../../ui/words/dates.ts';
+  import type { Section } from '#shared/class/model/sections.ts';
+  import { m } from '#messages';
+  import { dateWords } from '#client/ui/words/dates.ts';
   import SectionSelect from '../../meetings/SectionSelect.svelte';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
 

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import type { Gradebook } from '../../../../shared/class/marks/gradebook.ts';
-  import type { MeetingSummary } from '../../../../shared/class/model/meetings.ts';
-  import type { Sitting } from '../../../../shared/class/model/sections.ts';
-  import type { DashboardView } from '../../../../shared/wire/class-view.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { dayWords } from '../../../ui/words/dates.ts';
-  import { sittingWords } from '../../../ui/words/gradebook.ts';
+  import type { Gradebook } from '#shared/class/marks/gradebook.ts';
+  import type { MeetingSummary } from '#shared/class/model/meetings.ts';
+  import type { Sitting } from '#shared/class/model/sections.ts';
+  import type { DashboardView } from '#shared/wire/class-view.ts';
+  import { m } from '#messages';
+  import { dayWords } from '#client/ui/words/dates.ts';
+  import { sittingWords } from '#client/ui/words/gradebook.ts';
   import { heldMeetingTime, meetingTimeOf } from '../../meetings/dates.ts';
   import { hasHeldMeeting } from '../../meetings/sections.ts';
   import { sittingsSoFar, sittingStatusOf } from '../../meetings/term.ts';

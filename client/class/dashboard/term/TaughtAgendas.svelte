@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { digestOf } from '../../../../shared/class/agenda-edits.ts';
-  import type { DashboardView } from '../../../../shared/wire/class-view.ts';
-  import type { PastSitting } from '../../../../shared/wire/meeting-view.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Fold from '../../../ui/parts/Fold.svelte';
-  import { dateWords } from '../../../ui/words/dates.ts';
+  import { digestOf } from '#shared/class/agenda-edits.ts';
+  import type { DashboardView } from '#shared/wire/class-view.ts';
+  import type { PastSitting } from '#shared/wire/meeting-view.ts';
+  import { m } from '#messages';
+  import Fold from '#client/ui/parts/Fold.svelte';
+  import { dateWords } from '#client/ui/words/dates.ts';
   import AgendaOutline from './AgendaOutline.svelte';
 
   /** The agendas that a meeting's past sittings had, where the meeting's agenda has been edited since. */

@@ -1,12 +1,12 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import type { MeetingKey, MeetingSummary } from '../../../../shared/class/model/meetings.ts';
-  import type { Section } from '../../../../shared/class/model/sections.ts';
-  import { findMeeting } from '../../../../shared/class/state/meeting-list.ts';
-  import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-  import { oneAtATime } from '../../../../shared/host/base/one-at-a-time.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { dayWords } from '../../../ui/words/dates.ts';
+  import type { MeetingKey, MeetingSummary } from '#shared/class/model/meetings.ts';
+  import type { Section } from '#shared/class/model/sections.ts';
+  import { findMeeting } from '#shared/class/state/meeting-list.ts';
+  import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+  import { oneAtATime } from '#shared/host/base/one-at-a-time.ts';
+  import { m } from '#messages';
+  import { dayWords } from '#client/ui/words/dates.ts';
   import HomeworkForms from '../../homework/HomeworkForms.svelte';
   import { isUnstarted, meetingTitle } from '../../meetings/meeting-list.ts';
   import { heldMeetingTime } from '../../meetings/dates.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import type { UploadChange } from './upload-preview.ts';
 
   /** One student's mark after an upload, as in "45 of 60 → 75%", and what it replaces. */

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Choice from '../../../ui/parts/Choice.svelte';
+  import { m } from '#messages';
+  import Choice from '#client/ui/parts/Choice.svelte';
   import type { MissingMarks, MissingMarkChoice } from './gaps.ts';
 
   interface Props {

@@ -1,17 +1,17 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Gradebook } from '../../../../shared/class/marks/gradebook.ts';
-  import { LONGEST_COLUMN_TITLE, type ColumnId } from '../../../../shared/class/model/marks.ts';
-  import type { RecordId } from '../../../../shared/class/model/people.ts';
-  import { tidyText } from '../../../../shared/engine/room/names.ts';
+  import type { Gradebook } from '#shared/class/marks/gradebook.ts';
+  import { LONGEST_COLUMN_TITLE, type ColumnId } from '#shared/class/model/marks.ts';
+  import type { RecordId } from '#shared/class/model/people.ts';
+  import { tidyText } from '#shared/engine/room/names.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { offerApproval } from '../../model/just-marked.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { withRetry } from '../../../platform/net/retry-when-busy.ts';
-  import Choice from '../../../ui/parts/Choice.svelte';
-  import Dialog from '../../../ui/parts/Dialog.svelte';
-  import TextField from '../../../ui/parts/TextField.svelte';
-  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import { m } from '#messages';
+  import { withRetry } from '#client/platform/net/retry-when-busy.ts';
+  import Choice from '#client/ui/parts/Choice.svelte';
+  import Dialog from '#client/ui/parts/Dialog.svelte';
+  import TextField from '#client/ui/parts/TextField.svelte';
+  import { refusalWords } from '#client/ui/words/refusals.ts';
   import SheetInput from '../roster/SheetInput.svelte';
   import BonusChoice from './BonusChoice.svelte';
   import GapChoices from './GapChoices.svelte';
@@ -21,7 +21,7 @@
   import { parseMaximum } from './stated-scale.ts';
   import { previewUpload, type UploadChoices } from './upload-preview.ts';
   import UploadPreview from './UploadPreview.svelte';
-  import Fault from '../../../ui/parts/Fault.svelte';
+  import Fault from '#client/ui/parts/Fault.svelte';
 
   interface Props {
     model: Pick<ClassModel, 'request' | 'view'>;

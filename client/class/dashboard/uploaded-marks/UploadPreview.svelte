@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { RecordId } from '../../../../shared/class/model/people.ts';
-  import type { RecordView } from '../../../../shared/class/students/records.ts';
-  import { identifiersOf } from '../../../../shared/class/students/roster.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { withIdentifier } from '../../../ui/words/identities.ts';
+  import type { RecordId } from '#shared/class/model/people.ts';
+  import type { RecordView } from '#shared/class/students/records.ts';
+  import { identifiersOf } from '#shared/class/students/roster.ts';
+  import { m } from '#messages';
+  import { withIdentifier } from '#client/ui/words/identities.ts';
   import { byName } from '../../model/by-name.ts';
   import ChangeWords from './ChangeWords.svelte';
   import { isAmongMissing } from './gaps.ts';

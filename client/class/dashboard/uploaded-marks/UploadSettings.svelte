@@ -1,22 +1,22 @@
 <script lang="ts">
-  import type { Gradebook, UploadedColumn } from '../../../../shared/class/marks/gradebook.ts';
-  import { HIGHEST_WEIGHT, LONGEST_COLUMN_TITLE } from '../../../../shared/class/model/marks.ts';
-  import type { UploadCommand } from '../../../../shared/class/students/uploaded-marks.ts';
-  import { tidyText } from '../../../../shared/engine/room/names.ts';
-  import { decimalIn } from '../../../../shared/engine/room/typed-text.ts';
+  import type { Gradebook, UploadedColumn } from '#shared/class/marks/gradebook.ts';
+  import { HIGHEST_WEIGHT, LONGEST_COLUMN_TITLE } from '#shared/class/model/marks.ts';
+  import type { UploadCommand } from '#shared/class/students/uploaded-marks.ts';
+  import { tidyText } from '#shared/engine/room/names.ts';
+  import { decimalIn } from '#shared/engine/room/typed-text.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { withRetry, type Failure } from '../../../platform/net/retry-when-busy.ts';
-  import Dialog from '../../../ui/parts/Dialog.svelte';
-  import SureButton from '../../../ui/parts/SureButton.svelte';
-  import TextField from '../../../ui/parts/TextField.svelte';
-  import { withIdentifier } from '../../../ui/words/identities.ts';
+  import { m } from '#messages';
+  import { withRetry, type Failure } from '#client/platform/net/retry-when-busy.ts';
+  import Dialog from '#client/ui/parts/Dialog.svelte';
+  import SureButton from '#client/ui/parts/SureButton.svelte';
+  import TextField from '#client/ui/parts/TextField.svelte';
+  import { withIdentifier } from '#client/ui/words/identities.ts';
   import BonusChoice from './BonusChoice.svelte';
   import ChangeWords from './ChangeWords.svelte';
   import { parseMaximum } from './stated-scale.ts';
   import { previewUpload, type UploadChoices } from './upload-preview.ts';
-  import Fault from '../../../ui/parts/Fault.svelte';
-  import TickBox from '../../../ui/parts/TickBox.svelte';
+  import Fault from '#client/ui/parts/Fault.svelte';
+  import TickBox from '#client/ui/parts/TickBox.svelte';
 
   interface Props {
     model: Pick<ClassModel, 'request'>;

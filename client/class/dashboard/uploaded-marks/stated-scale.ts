@@ -2,7 +2,7 @@
  * Finds the maximum mark that a sheet states. An ambiguous number is ignored and the instructor is asked instead, because
  * a wrong scale would look just like a right one. Headings are in lower case.
  */
-import { decimalIn } from '../../../../shared/engine/room/typed-text.ts';
+import { decimalIn } from '#shared/engine/room/typed-text.ts';
 import type { Cells } from '../roster/roster-columns.ts';
 
 const MAXIMUM = String.raw`(?:total )?max(?:imum)?\.?[ _]?(?:points|score|grade|marks?)?|out of|points possible|bestwertung|[满滿]分`;

@@ -5,15 +5,15 @@ import {
   type Gradebook,
   type GradebookRow,
   type UploadedColumn,
-} from '../../../../shared/class/marks/gradebook.ts';
-import { HIGHEST_BONUS } from '../../../../shared/class/model/marks.ts';
+} from '#shared/class/marks/gradebook.ts';
+import { HIGHEST_BONUS } from '#shared/class/model/marks.ts';
 import {
   percentOf,
   inferPoints,
   withBonus,
   type Bonus,
   type UploadedMark,
-} from '../../../../shared/class/students/uploaded-marks.ts';
+} from '#shared/class/students/uploaded-marks.ts';
 import { missingMarksIn, type MissingMarks, type MissingMarkChoice } from './gaps.ts';
 import { isUsableMark, type ParsedScore } from './marks-sheet.ts';
 import type { MarkMatch } from './match-marks.ts';

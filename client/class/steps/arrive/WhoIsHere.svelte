@@ -1,10 +1,10 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { grouped } from '../../../../shared/class/collections.ts';
-  import type { DashboardView } from '../../../../shared/wire/class-view.ts';
-  import { withBase } from '../../../platform/browser/base.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { allStudents, attendanceOf, rollOf } from '../../../ui/words/identities.ts';
+  import { grouped } from '#shared/class/collections.ts';
+  import type { DashboardView } from '#shared/wire/class-view.ts';
+  import { withBase } from '#client/platform/browser/base.ts';
+  import { m } from '#messages';
+  import { allStudents, attendanceOf, rollOf } from '#client/ui/words/identities.ts';
   import { byName } from '../../model/by-name.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { hidden } from '../../model/hidden.svelte.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { BattlesResult } from '../../../../shared/class/marks/battles-result.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { conceptWords } from '../../../ui/words/by-id.ts';
+  import type { BattlesResult } from '#shared/class/marks/battles-result.ts';
+  import { m } from '#messages';
+  import { conceptWords } from '#client/ui/words/by-id.ts';
 
   /** The projector's view until the first vote. It shows the battles' result, but no rule that gives the vote away. */
   let {

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { FilmView, Origin } from '../../../../shared/class/model/discussion.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Later from '../../../ui/parts/Later.svelte';
+  import type { FilmView, Origin } from '#shared/class/model/discussion.ts';
+  import { m } from '#messages';
+  import Later from '#client/ui/parts/Later.svelte';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import NightFilm from './NightFilm.svelte';
   import { isPutRight } from './shots.ts';

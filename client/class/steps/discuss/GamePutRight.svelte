@@ -1,12 +1,12 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Origin } from '../../../../shared/class/model/discussion.ts';
-  import { playableProtocols } from '../../../protocol.ts';
-  import type { ReplayedGame } from '../../../replay/viewer/game.svelte.ts';
-  import PutRight from '../../../replay/viewer/PutRight.svelte';
-  import Later from '../../../ui/parts/Later.svelte';
-  import WithViewer from '../../../ui/parts/WithViewer.svelte';
-  import { originWords } from '../../../ui/words/discussion.ts';
+  import type { Origin } from '#shared/class/model/discussion.ts';
+  import { playableProtocols } from '#client/protocol.ts';
+  import type { ReplayedGame } from '#client/replay/viewer/game.svelte.ts';
+  import PutRight from '#client/replay/viewer/PutRight.svelte';
+  import Later from '#client/ui/parts/Later.svelte';
+  import WithViewer from '#client/ui/parts/WithViewer.svelte';
+  import { originWords } from '#client/ui/words/discussion.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { openClassGame } from '../../model/open-class-game.ts';
 

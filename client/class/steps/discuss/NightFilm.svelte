@@ -1,16 +1,16 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { FilmView, Origin } from '../../../../shared/class/model/discussion.ts';
-  import { isFromMarch } from '../../../../shared/class/questions/discussion-views.ts';
+  import type { FilmView, Origin } from '#shared/class/model/discussion.ts';
+  import { isFromMarch } from '#shared/class/questions/discussion-views.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { openClassGame } from '../../model/open-class-game.ts';
-  import DawnFilm from '../../../game/dawn/DawnFilm.svelte';
-  import type { DawnBattle } from '../../../ui/board/battle.ts';
-  import { useCast } from '../../../ui/parts/cast.ts';
-  import Later from '../../../ui/parts/Later.svelte';
-  import { pageProtocol, playableProtocols } from '../../../protocol.ts';
-  import type { FullSession } from '../../../replay/viewer/open-session.ts';
-  import type { ReplayedGame } from '../../../replay/viewer/game.svelte.ts';
+  import DawnFilm from '#client/game/dawn/DawnFilm.svelte';
+  import type { DawnBattle } from '#client/ui/board/battle.ts';
+  import { useCast } from '#client/ui/parts/cast.ts';
+  import Later from '#client/ui/parts/Later.svelte';
+  import { pageProtocol, playableProtocols } from '#client/protocol.ts';
+  import type { FullSession } from '#client/replay/viewer/open-session.ts';
+  import type { ReplayedGame } from '#client/replay/viewer/game.svelte.ts';
   import { firstPictureIndex, storyExcerpt } from './shots.ts';
 
   /** The dawn of the night under discussion. A different game creates a new component. */

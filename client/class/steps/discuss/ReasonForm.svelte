@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { REASON_LIMITS, reasonLength, tidyReason } from '../../../../shared/class/model/reasons.ts';
-  import { tabStorage } from '../../../platform/browser/storage.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { withRetry, type Failure } from '../../../platform/net/retry-when-busy.ts';
-  import Fault from '../../../ui/parts/Fault.svelte';
-  import LimitedField from '../../../ui/parts/LimitedField.svelte';
+  import { REASON_LIMITS, reasonLength, tidyReason } from '#shared/class/model/reasons.ts';
+  import { tabStorage } from '#client/platform/browser/storage.ts';
+  import { m } from '#messages';
+  import { withRetry, type Failure } from '#client/platform/net/retry-when-busy.ts';
+  import Fault from '#client/ui/parts/Fault.svelte';
+  import LimitedField from '#client/ui/parts/LimitedField.svelte';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
 
   /** The line that a student writes with their second vote. A different question creates a new component. */

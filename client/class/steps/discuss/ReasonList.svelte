@@ -1,11 +1,11 @@
 <script lang="ts">
-  import type { PosedClassQuestion } from '../../../../shared/class/model/questions.ts';
-  import type { ListedReason } from '../../../../shared/class/model/reasons.ts';
-  import { optionLabel } from '../../../learning/questions/words.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import type { Failure } from '../../../platform/net/retry-when-busy.ts';
-  import { offeredProtocols } from '../../../protocol.ts';
-  import Fault from '../../../ui/parts/Fault.svelte';
+  import type { PosedClassQuestion } from '#shared/class/model/questions.ts';
+  import type { ListedReason } from '#shared/class/model/reasons.ts';
+  import { optionLabel } from '#client/learning/questions/words.ts';
+  import { m } from '#messages';
+  import type { Failure } from '#client/platform/net/retry-when-busy.ts';
+  import { offeredProtocols } from '#client/protocol.ts';
+  import Fault from '#client/ui/parts/Fault.svelte';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
 

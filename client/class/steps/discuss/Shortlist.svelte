@@ -1,27 +1,27 @@
 <script lang="ts">
-  import { highlightedIn, type ShortlistEntry } from '../../../../shared/class/questions/discussion-views.ts';
-  import { isPlayable } from '../../../../shared/full-protocol.ts';
-  import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
+  import { highlightedIn, type ShortlistEntry } from '#shared/class/questions/discussion-views.ts';
+  import { isPlayable } from '#shared/full-protocol.ts';
+  import { protocolIn } from '#shared/engine/game/protocol-id.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { replayPartOf } from '../../../replay/viewer/replay-part.ts';
-  import { namedCast } from '../../../ui/words/named-cast.ts';
+  import { m } from '#messages';
+  import { replayPartOf } from '#client/replay/viewer/replay-part.ts';
+  import { namedCast } from '#client/ui/words/named-cast.ts';
   import { dashboardProtocols, type ClassPageProtocol } from '../../model/class-protocols.ts';
-  import { offeredProtocols } from '../../../protocol.ts';
-  import OptionStamps from '../../../learning/questions/OptionStamps.svelte';
-  import PositionView from '../../../learning/questions/PositionView.svelte';
-  import Fitted from '../../../ui/parts/Fitted.svelte';
-  import { conceptWords } from '../../../ui/words/by-id.ts';
-  import { answerWords, explanationWords, questionWords } from '../../../learning/questions/words.ts';
-  import { moverWords, originWords } from '../../../ui/words/discussion.ts';
-  import { splitInstanceId } from '../../../../shared/engine/judge/instances.ts';
-  import { sentences } from '../../../ui/words/text.ts';
+  import { offeredProtocols } from '#client/protocol.ts';
+  import OptionStamps from '#client/learning/questions/OptionStamps.svelte';
+  import PositionView from '#client/learning/questions/PositionView.svelte';
+  import Fitted from '#client/ui/parts/Fitted.svelte';
+  import { conceptWords } from '#client/ui/words/by-id.ts';
+  import { answerWords, explanationWords, questionWords } from '#client/learning/questions/words.ts';
+  import { moverWords, originWords } from '#client/ui/words/discussion.ts';
+  import { splitInstanceId } from '#shared/engine/judge/instances.ts';
+  import { sentences } from '#client/ui/words/text.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
   import AnswerSwitches from '../../results/AnswerSwitches.svelte';
   import StepLayout from '../../rooms/StepLayout.svelte';
-  import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
-  import Fault from '../../../ui/parts/Fault.svelte';
-  import { momentsOfStep } from '../../../../shared/class/model/agenda.ts';
+  import { LiveQuery } from '#client/platform/net/fetched.svelte.ts';
+  import Fault from '#client/ui/parts/Fault.svelte';
+  import { momentsOfStep } from '#shared/class/model/agenda.ts';
 
   interface Props extends DashboardProps {
     protocol: ClassPageProtocol;

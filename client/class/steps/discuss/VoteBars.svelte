@@ -1,11 +1,11 @@
 <script lang="ts">
-  import type { VoteTally } from '../../../../shared/class/model/discussion.ts';
-  import { isOwn, type ClassQuestion, type PosedClassQuestion } from '../../../../shared/class/model/questions.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Icon from '../../../ui/parts/Icon.svelte';
-  import { offeredProtocols } from '../../../protocol.ts';
-  import AnswerText from '../../../learning/questions/AnswerText.svelte';
-  import { optionSpeech, misconceptionWords, optionFaces, optionLabel } from '../../../learning/questions/words.ts';
+  import type { VoteTally } from '#shared/class/model/discussion.ts';
+  import { isOwn, type ClassQuestion, type PosedClassQuestion } from '#shared/class/model/questions.ts';
+  import { m } from '#messages';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import { offeredProtocols } from '#client/protocol.ts';
+  import AnswerText from '#client/learning/questions/AnswerText.svelte';
+  import { optionSpeech, misconceptionWords, optionFaces, optionLabel } from '#client/learning/questions/words.ts';
   import Meter from '../../results/Meter.svelte';
 
   interface Props {

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { DiscussionNotes } from '../../../../shared/class/questions/discussion-views.ts';
-  import type { DashboardView, Student } from '../../../../shared/wire/class-view.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { offeredProtocols } from '../../../protocol.ts';
-  import { optionLabel } from '../../../learning/questions/words.ts';
+  import type { DiscussionNotes } from '#shared/class/questions/discussion-views.ts';
+  import type { DashboardView, Student } from '#shared/wire/class-view.ts';
+  import { m } from '#messages';
+  import { offeredProtocols } from '#client/protocol.ts';
+  import { optionLabel } from '#client/learning/questions/words.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
   import { answerRowsOf, type AnswerCell } from '../../results/answer-rows.ts';
   import AnswerDialog from '../../results/AnswerDialog.svelte';

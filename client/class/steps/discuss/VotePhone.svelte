@@ -1,22 +1,22 @@
 <script lang="ts">
-  import { commonestWrongOption, votingRoundOf } from '../../../../shared/class/state/discussion.ts';
-  import type { StudentDiscussion } from '../../../../shared/class/questions/discussion-views.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import AnswersInView from '../../../learning/questions/AnswersInView.svelte';
-  import PositionAndOptions from '../../../learning/questions/PositionAndOptions.svelte';
-  import VoteOptions from '../../../learning/questions/VoteOptions.svelte';
-  import AnswerOutcome from '../../../learning/questions/AnswerOutcome.svelte';
-  import { originWords, sourceWords, stageWords } from '../../../ui/words/discussion.ts';
+  import { commonestWrongOption, votingRoundOf } from '#shared/class/state/discussion.ts';
+  import type { StudentDiscussion } from '#shared/class/questions/discussion-views.ts';
+  import { m } from '#messages';
+  import AnswersInView from '#client/learning/questions/AnswersInView.svelte';
+  import PositionAndOptions from '#client/learning/questions/PositionAndOptions.svelte';
+  import VoteOptions from '#client/learning/questions/VoteOptions.svelte';
+  import AnswerOutcome from '#client/learning/questions/AnswerOutcome.svelte';
+  import { originWords, sourceWords, stageWords } from '#client/ui/words/discussion.ts';
   import {
     answerWords,
     beliefWords,
     optionLabel,
     explanationWords,
     questionWords,
-  } from '../../../learning/questions/words.ts';
+  } from '#client/learning/questions/words.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
-  import { offeredProtocols } from '../../../protocol.ts';
-  import AnswerText from '../../../learning/questions/AnswerText.svelte';
+  import { offeredProtocols } from '#client/protocol.ts';
+  import AnswerText from '#client/learning/questions/AnswerText.svelte';
   import ReasonForm from './ReasonForm.svelte';
   import WholeGame from './WholeGame.svelte';
 

@@ -1,20 +1,20 @@
 <script lang="ts">
-  import type { ClassCommand } from '../../../../shared/class/model/class.ts';
-  import { isOwn } from '../../../../shared/class/model/questions.ts';
-  import { commonestWrongOption, votingRoundOf, tallyVotes } from '../../../../shared/class/state/discussion.ts';
-  import type { DashboardDiscussion } from '../../../../shared/class/questions/discussion-views.ts';
-  import { currentTraits } from '../../../../shared/class/steps/traits.ts';
+  import type { ClassCommand } from '#shared/class/model/class.ts';
+  import { isOwn } from '#shared/class/model/questions.ts';
+  import { commonestWrongOption, votingRoundOf, tallyVotes } from '#shared/class/state/discussion.ts';
+  import type { DashboardDiscussion } from '#shared/class/questions/discussion-views.ts';
+  import { currentTraits } from '#shared/class/steps/traits.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { offeredProtocols } from '../../../protocol.ts';
-  import AnswerOutcome from '../../../learning/questions/AnswerOutcome.svelte';
-  import AnswerText from '../../../learning/questions/AnswerText.svelte';
-  import PositionView from '../../../learning/questions/PositionView.svelte';
-  import { answerWords, explanationWords, questionWords, splitText } from '../../../learning/questions/words.ts';
-  import { moverWords, originWords } from '../../../ui/words/discussion.ts';
-  import { sentences } from '../../../ui/words/text.ts';
-  import TickBox from '../../../ui/parts/TickBox.svelte';
+  import { m } from '#messages';
+  import { offeredProtocols } from '#client/protocol.ts';
+  import AnswerOutcome from '#client/learning/questions/AnswerOutcome.svelte';
+  import AnswerText from '#client/learning/questions/AnswerText.svelte';
+  import PositionView from '#client/learning/questions/PositionView.svelte';
+  import { answerWords, explanationWords, questionWords, splitText } from '#client/learning/questions/words.ts';
+  import { moverWords, originWords } from '#client/ui/words/discussion.ts';
+  import { sentences } from '#client/ui/words/text.ts';
+  import TickBox from '#client/ui/parts/TickBox.svelte';
   import ReasonList from './ReasonList.svelte';
   import VoteBars from './VoteBars.svelte';
   import VoteGrid from './VoteGrid.svelte';
@@ -23,7 +23,7 @@
   import { firstPictureIndex } from './shots.ts';
   import WholeGame from './WholeGame.svelte';
   import AnswerSwitches from '../../results/AnswerSwitches.svelte';
-  import Fault from '../../../ui/parts/Fault.svelte';
+  import Fault from '#client/ui/parts/Fault.svelte';
   import StepLayout from '../../rooms/StepLayout.svelte';
 
   /**

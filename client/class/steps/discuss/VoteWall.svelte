@@ -1,22 +1,22 @@
 <script lang="ts">
-  import { isOwn } from '../../../../shared/class/model/questions.ts';
-  import { commonestWrongOption } from '../../../../shared/class/state/discussion.ts';
-  import type { DashboardView } from '../../../../shared/wire/class-view.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { offeredProtocols } from '../../../protocol.ts';
-  import AnswerOutcome from '../../../learning/questions/AnswerOutcome.svelte';
-  import PositionView from '../../../learning/questions/PositionView.svelte';
-  import VoteOptions from '../../../learning/questions/VoteOptions.svelte';
-  import { originWords, sourceWords, stageWords, votedWords } from '../../../ui/words/discussion.ts';
+  import { isOwn } from '#shared/class/model/questions.ts';
+  import { commonestWrongOption } from '#shared/class/state/discussion.ts';
+  import type { DashboardView } from '#shared/wire/class-view.ts';
+  import { m } from '#messages';
+  import { offeredProtocols } from '#client/protocol.ts';
+  import AnswerOutcome from '#client/learning/questions/AnswerOutcome.svelte';
+  import PositionView from '#client/learning/questions/PositionView.svelte';
+  import VoteOptions from '#client/learning/questions/VoteOptions.svelte';
+  import { originWords, sourceWords, stageWords, votedWords } from '#client/ui/words/discussion.ts';
   import {
     answerWords,
     explanationWords,
     optionLabel,
     questionWords,
     splitText,
-  } from '../../../learning/questions/words.ts';
-  import Fitted from '../../../ui/parts/Fitted.svelte';
-  import AnswerText from '../../../learning/questions/AnswerText.svelte';
+  } from '#client/learning/questions/words.ts';
+  import Fitted from '#client/ui/parts/Fitted.svelte';
+  import AnswerText from '#client/learning/questions/AnswerText.svelte';
   import { isPutRight } from './shots.ts';
   import WholeGame from './WholeGame.svelte';
 

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { WholeTable } from '../../../../shared/class/model/discussion.ts';
-  import { isOwn, type PosedClassQuestion } from '../../../../shared/class/model/questions.ts';
-  import { presenterOf } from '../../../learning/questions/words.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { offeredProtocols } from '../../../protocol.ts';
+  import type { WholeTable } from '#shared/class/model/discussion.ts';
+  import { isOwn, type PosedClassQuestion } from '#shared/class/model/questions.ts';
+  import { presenterOf } from '#client/learning/questions/words.ts';
+  import { m } from '#messages';
+  import { offeredProtocols } from '#client/protocol.ts';
 
   let { question, whole }: { question: PosedClassQuestion; whole: WholeTable } = $props();
 

@@ -1,13 +1,13 @@
-import type { FilmView, Origin, FilmShot } from '../../../../shared/class/model/discussion.ts';
-import { isAcceptor } from '../../../../shared/engine/game/seats.ts';
-import { trailsOf } from '../../../../shared/engine/replay/letter-trails.ts';
-import type { SessionIndex } from '../../../../shared/engine/replay/session-index.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import type { NamedCast } from '../../../ui/words/named-cast.ts';
-import type { StoryBeat, Story } from '../../../replay/viewer/story.ts';
-import { originWords } from '../../../ui/words/discussion.ts';
-import type { Words } from '../../../ui/words/protocol-words.ts';
-import { listed, sentences } from '../../../ui/words/text.ts';
+import type { FilmView, Origin, FilmShot } from '#shared/class/model/discussion.ts';
+import { isAcceptor } from '#shared/engine/game/seats.ts';
+import { trailsOf } from '#shared/engine/replay/letter-trails.ts';
+import type { SessionIndex } from '#shared/engine/replay/session-index.ts';
+import { m } from '#messages';
+import type { NamedCast } from '#client/ui/words/named-cast.ts';
+import type { StoryBeat, Story } from '#client/replay/viewer/story.ts';
+import { originWords } from '#client/ui/words/discussion.ts';
+import type { Words } from '#client/ui/words/protocol-words.ts';
+import { listed, sentences } from '#client/ui/words/text.ts';
 
 /** The first picture of a film played on request. It skips the opening, in which nothing happens. */
 export const firstPictureIndex = ({ shots }: FilmView): number => Number(shots[0] === 'opening');

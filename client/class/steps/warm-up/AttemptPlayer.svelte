@@ -1,11 +1,11 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { ShownAttempt } from '../../../../shared/class/model/puzzle-attempts.ts';
-  import type { PuzzleKit } from '../../../learning/puzzles/kit.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import SceneBoard from '../../../learning/puzzles/SceneBoard.svelte';
-  import Icon from '../../../ui/parts/Icon.svelte';
-  import Fitted from '../../../ui/parts/Fitted.svelte';
+  import type { ShownAttempt } from '#shared/class/model/puzzle-attempts.ts';
+  import type { PuzzleKit } from '#client/learning/puzzles/kit.ts';
+  import { m } from '#messages';
+  import SceneBoard from '#client/learning/puzzles/SceneBoard.svelte';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import Fitted from '#client/ui/parts/Fitted.svelte';
   import { attemptFrameOf } from './attempt-frame.ts';
 
   interface Props {

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { PuzzleAttempt } from '../../../../shared/class/model/puzzle-attempts.ts';
-  import type { PuzzleKit } from '../../../learning/puzzles/kit.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Fitted from '../../../ui/parts/Fitted.svelte';
-  import SceneBoard from '../../../learning/puzzles/SceneBoard.svelte';
+  import type { PuzzleAttempt } from '#shared/class/model/puzzle-attempts.ts';
+  import type { PuzzleKit } from '#client/learning/puzzles/kit.ts';
+  import { m } from '#messages';
+  import Fitted from '#client/ui/parts/Fitted.svelte';
+  import SceneBoard from '#client/learning/puzzles/SceneBoard.svelte';
   import { attemptFrameOf } from './attempt-frame.ts';
 
   /** One student's board in miniature. It is drawn only near the viewport, because a class may have hundreds. */

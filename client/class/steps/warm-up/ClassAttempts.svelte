@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { PuzzleAttempt } from '../../../../shared/class/model/puzzle-attempts.ts';
-  import type { PuzzleKit } from '../../../learning/puzzles/kit.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import type { PuzzleAttempt } from '#shared/class/model/puzzle-attempts.ts';
+  import type { PuzzleKit } from '#client/learning/puzzles/kit.ts';
+  import { m } from '#messages';
   import AttemptTile from './AttemptTile.svelte';
 
   /** How far the class has come in a puzzle, and a tile for each student. A change of status doesn't move a tile. */

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { ShownAttempt } from '../../../../shared/class/model/puzzle-attempts.ts';
-  import type { PuzzleKit } from '../../../learning/puzzles/kit.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import type { ShownAttempt } from '#shared/class/model/puzzle-attempts.ts';
+  import type { PuzzleKit } from '#client/learning/puzzles/kit.ts';
+  import { m } from '#messages';
   import AttemptPlayer from './AttemptPlayer.svelte';
 
   /** One student's attempt in full, to replay or project. It follows their moves. */

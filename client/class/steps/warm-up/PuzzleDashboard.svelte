@@ -1,11 +1,11 @@
 <script lang="ts">
   import { onMount, tick, untrack } from 'svelte';
-  import type { ShownAttempt } from '../../../../shared/class/model/puzzle-attempts.ts';
-  import type { PuzzleKit } from '../../../learning/puzzles/kit.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { PuzzleSearch } from '../../../learning/puzzles/search.svelte.ts';
-  import { PolledValue } from '../../../ui/parts/ticking.svelte.ts';
-  import { puzzleTitle } from '../../../ui/words/by-id.ts';
+  import type { ShownAttempt } from '#shared/class/model/puzzle-attempts.ts';
+  import type { PuzzleKit } from '#client/learning/puzzles/kit.ts';
+  import { m } from '#messages';
+  import { PuzzleSearch } from '#client/learning/puzzles/search.svelte.ts';
+  import { PolledValue } from '#client/ui/parts/ticking.svelte.ts';
+  import { puzzleTitle } from '#client/ui/words/by-id.ts';
   import { byName } from '../../model/by-name.ts';
   import NamesSwitch from '../../rooms/NamesSwitch.svelte';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';

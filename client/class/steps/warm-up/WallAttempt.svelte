@@ -1,12 +1,12 @@
 <script lang="ts">
-  import type { ShownAttempt } from '../../../../shared/class/model/puzzle-attempts.ts';
-  import type { PuzzleKit } from '../../../learning/puzzles/kit.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import SceneBoard from '../../../learning/puzzles/SceneBoard.svelte';
-  import PlanCard from '../../../ui/parts/PlanCard.svelte';
-  import Fitted from '../../../ui/parts/Fitted.svelte';
+  import type { ShownAttempt } from '#shared/class/model/puzzle-attempts.ts';
+  import type { PuzzleKit } from '#client/learning/puzzles/kit.ts';
+  import { m } from '#messages';
+  import SceneBoard from '#client/learning/puzzles/SceneBoard.svelte';
+  import PlanCard from '#client/ui/parts/PlanCard.svelte';
+  import Fitted from '#client/ui/parts/Fitted.svelte';
   import { attemptFrameOf, shownAttemptTitle } from './attempt-frame.ts';
-  import { sentenceGap, sentences } from '../../../ui/words/text.ts';
+  import { sentenceGap, sentences } from '#client/ui/words/text.ts';
 
   /** An attempt on the projector, beside the plan that it attacks. It never says whose it is. */
   let { kit, id, attempt }: { kit: PuzzleKit; id: string; attempt: ShownAttempt } = $props();

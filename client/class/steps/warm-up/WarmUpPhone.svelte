@@ -1,12 +1,12 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { PuzzleReport } from '../../../../shared/class/model/puzzle-attempts.ts';
-  import type { OwnWarmUp } from '../../../../shared/class/steps/warm-up.ts';
-  import type { Outline } from '../../../../shared/engine/game/outline.ts';
-  import { extraPuzzles, type PuzzleId } from '../../../../shared/learning/puzzles/puzzles.ts';
-  import type { PuzzleKit } from '../../../learning/puzzles/kit.ts';
-  import { tabStorage } from '../../../platform/browser/storage.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import type { PuzzleReport } from '#shared/class/model/puzzle-attempts.ts';
+  import type { OwnWarmUp } from '#shared/class/steps/warm-up.ts';
+  import type { Outline } from '#shared/engine/game/outline.ts';
+  import { extraPuzzles, type PuzzleId } from '#shared/learning/puzzles/puzzles.ts';
+  import type { PuzzleKit } from '#client/learning/puzzles/kit.ts';
+  import { tabStorage } from '#client/platform/browser/storage.ts';
+  import { m } from '#messages';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import PuzzleTask from '../../student/PuzzleTask.svelte';
 

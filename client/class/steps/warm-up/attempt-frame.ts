@@ -1,7 +1,7 @@
-import type { ShownAttempt } from '../../../../shared/class/model/puzzle-attempts.ts';
-import { startIn } from '../../../../shared/learning/puzzles/part.ts';
-import type { PuzzleKit } from '../../../learning/puzzles/kit.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
+import type { ShownAttempt } from '#shared/class/model/puzzle-attempts.ts';
+import { startIn } from '#shared/learning/puzzles/part.ts';
+import type { PuzzleKit } from '#client/learning/puzzles/kit.ts';
+import { m } from '#messages';
 
 export function attemptFrameOf(kit: PuzzleKit, id: string, { moves, at = moves.length }: ShownAttempt) {
   const { model } = kit;

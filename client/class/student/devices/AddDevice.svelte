@@ -1,14 +1,14 @@
 <script lang="ts">
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { formatCode, type Credential } from '../../../platform/net/credentials.ts';
-  import { asTyped, inviteAddress, joinLink } from '../../../platform/net/invite-address.svelte.ts';
-  import { sharedRequester } from '../../../platform/net/kept-connections.ts';
-  import type { Reply } from '../../../platform/net/response.ts';
-  import { withRetry } from '../../../platform/net/retry-when-busy.ts';
-  import Dialog from '../../../ui/parts/Dialog.svelte';
-  import Fault from '../../../ui/parts/Fault.svelte';
-  import QrCode from '../../../ui/parts/QrCode.svelte';
-  import { PolledValue } from '../../../ui/parts/ticking.svelte.ts';
+  import { m } from '#messages';
+  import { formatCode, type Credential } from '#client/platform/net/credentials.ts';
+  import { asTyped, inviteAddress, joinLink } from '#client/platform/net/invite-address.svelte.ts';
+  import { sharedRequester } from '#client/platform/net/kept-connections.ts';
+  import type { Reply } from '#client/platform/net/response.ts';
+  import { withRetry } from '#client/platform/net/retry-when-busy.ts';
+  import Dialog from '#client/ui/parts/Dialog.svelte';
+  import Fault from '#client/ui/parts/Fault.svelte';
+  import QrCode from '#client/ui/parts/QrCode.svelte';
+  import { PolledValue } from '#client/ui/parts/ticking.svelte.ts';
 
   /** Shows the code with which another device becomes this student's. */
   let { place, onclose }: { place: Credential; onclose: () => void } = $props();

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import Notice from '../../../game/room/notices/Notice.svelte';
-  import { tabStorage } from '../../../platform/browser/storage.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import Notice from '#client/game/room/notices/Notice.svelte';
+  import { tabStorage } from '#client/platform/browser/storage.ts';
+  import { m } from '#messages';
   import DeviceButton from './DeviceButton.svelte';
 
   /** Tells a device that has typed a name in use that its work is kept apart. Once closed, it stays closed in this tab. */

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { deviceDialogOpener } from './device-task.ts';
 
   let { kind }: { kind: 'add' | 'enter' | 'apart' } = $props();

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import type { Credential } from '../../../platform/net/credentials.ts';
-  import { sharedRequester } from '../../../platform/net/kept-connections.ts';
-  import { withRetry, type Failure } from '../../../platform/net/retry-when-busy.ts';
-  import Fault from '../../../ui/parts/Fault.svelte';
+  import { m } from '#messages';
+  import type { Credential } from '#client/platform/net/credentials.ts';
+  import { sharedRequester } from '#client/platform/net/kept-connections.ts';
+  import { withRetry, type Failure } from '#client/platform/net/retry-when-busy.ts';
+  import Fault from '#client/ui/parts/Fault.svelte';
   import AddDevice from './AddDevice.svelte';
   import type { DeviceTask } from './device-task.ts';
   import EnterPin from './EnterPin.svelte';

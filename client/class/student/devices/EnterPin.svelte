@@ -1,12 +1,12 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import { plainText } from '../../../../shared/engine/room/typed-text.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { withRetry } from '../../../platform/net/retry-when-busy.ts';
-  import { pairDevice } from '../../../platform/net/student-requests.ts';
-  import Dialog from '../../../ui/parts/Dialog.svelte';
-  import TextField from '../../../ui/parts/TextField.svelte';
-  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import { plainText } from '#shared/engine/room/typed-text.ts';
+  import { m } from '#messages';
+  import { withRetry } from '#client/platform/net/retry-when-busy.ts';
+  import { pairDevice } from '#client/platform/net/student-requests.ts';
+  import Dialog from '#client/ui/parts/Dialog.svelte';
+  import TextField from '#client/ui/parts/TextField.svelte';
+  import { refusalWords } from '#client/ui/words/refusals.ts';
 
   /** Takes the code that the student's other device shows. A scanned code waits for a press too, as anybody can send a link. */
   interface Props {

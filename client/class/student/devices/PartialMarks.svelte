@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { StudentView } from '../../../../shared/wire/class-view.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import SignInButton from '../../../ui/parts/SignInButton.svelte';
+  import type { StudentView } from '#shared/wire/class-view.ts';
+  import { m } from '#messages';
+  import SignInButton from '#client/ui/parts/SignInButton.svelte';
   import DeviceButton from './DeviceButton.svelte';
 
   /** Says why this device is shown only some of a student's marks, and how it can see the rest. */

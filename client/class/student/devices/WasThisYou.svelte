@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { TypedWork } from '../../../../shared/wire/wire.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import RoomNote from '../../../ui/parts/RoomNote.svelte';
-  import { listed, sentences } from '../../../ui/words/text.ts';
+  import type { TypedWork } from '#shared/wire/wire.ts';
+  import { m } from '#messages';
+  import RoomNote from '#client/ui/parts/RoomNote.svelte';
+  import { listed, sentences } from '#client/ui/words/text.ts';
 
   /** Asks the owner of a personal link about the work that a typed name has done in their record. */
   let { name, typed, onanswer }: { name: string; typed: TypedWork; onanswer: (isMine: boolean) => void } = $props();

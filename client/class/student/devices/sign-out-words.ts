@@ -1,5 +1,5 @@
-import { HAS_SIGN_IN } from '../../../platform/browser/base.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
+import { HAS_SIGN_IN } from '#client/platform/browser/base.ts';
+import { m } from '#messages';
 
 /** What signing out keeps, and how to get back in. */
 export function signOutWords(isLink: boolean): string {

@@ -1,13 +1,13 @@
 <script lang="ts">
-  import type { CampaignView } from '../../../../shared/wire/room-view.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { useCast } from '../../../ui/parts/cast.ts';
-  import NightCard from '../../../ui/parts/NightCard.svelte';
+  import type { CampaignView } from '#shared/wire/room-view.ts';
+  import { m } from '#messages';
+  import { useCast } from '#client/ui/parts/cast.ts';
+  import NightCard from '#client/ui/parts/NightCard.svelte';
   import type { RoomProps } from '../../model/room-model.svelte.ts';
   import PinnedBar from '../PinnedBar.svelte';
   import PlaceBadge from '../lobby/PlaceBadge.svelte';
   import ReadyCheck from './ReadyCheck.svelte';
-  import { sentenceGap } from '../../../ui/words/text.ts';
+  import { sentenceGap } from '#client/ui/words/text.ts';
 
   /** Previews the next night. A phone shows its picture lower down, so the main button scrolls there first. */
   interface Props extends RoomProps {

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { REACTIONS, type Reaction } from '../../../../shared/engine/room/events.ts';
-  import type { CampaignView } from '../../../../shared/wire/room-view.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Icon from '../../../ui/parts/Icon.svelte';
+  import { REACTIONS, type Reaction } from '#shared/engine/room/events.ts';
+  import type { CampaignView } from '#shared/wire/room-view.ts';
+  import { m } from '#messages';
+  import Icon from '#client/ui/parts/Icon.svelte';
   import type { RoomProps } from '../../model/room-model.svelte.ts';
   import PersonName from '../PersonName.svelte';
   import { roomMembersOf } from '../../model/people.ts';

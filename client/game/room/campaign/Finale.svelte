@@ -1,12 +1,12 @@
 <script lang="ts">
   import { untrack, type ComponentProps } from 'svelte';
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { firstNightOf } from '../../model/room-view.ts';
-  import { playableProtocols } from '../../../protocol.ts';
+  import { playableProtocols } from '#client/protocol.ts';
   import PersonName from '../PersonName.svelte';
   import PinnedBar from '../PinnedBar.svelte';
-  import Choice from '../../../ui/parts/Choice.svelte';
-  import { formatGameTime } from '../../../ui/words/events.ts';
+  import Choice from '#client/ui/parts/Choice.svelte';
+  import { formatGameTime } from '#client/ui/words/events.ts';
   import { roomSettingsEditor } from '../settings/settings-editor.svelte.ts';
   import BestMarch from '../BestMarch.svelte';
   import ShareRoad from './ShareRoad.svelte';

@@ -1,14 +1,14 @@
 <script lang="ts">
-  import type { CampaignView } from '../../../../shared/wire/room-view.ts';
+  import type { CampaignView } from '#shared/wire/room-view.ts';
   import BestMarch from '../BestMarch.svelte';
   import NightTrack from '../NightTrack.svelte';
   import ComingNight from './ComingNight.svelte';
   import Company from './Company.svelte';
   import { STARS_A_NIGHT, totalStars } from './score.ts';
   import Finale from './Finale.svelte';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { provideCast } from '../../../ui/parts/cast.ts';
-  import { PolledValue } from '../../../ui/parts/ticking.svelte.ts';
+  import { m } from '#messages';
+  import { provideCast } from '#client/ui/parts/cast.ts';
+  import { PolledValue } from '#client/ui/parts/ticking.svelte.ts';
   import type { RoomProps } from '../../model/room-model.svelte.ts';
 
   /** What follows a night's result. */

@@ -1,17 +1,17 @@
 <script lang="ts">
-  import type { RoomCommand } from '../../../../shared/engine/room/commands.ts';
-  import type { CampaignView } from '../../../../shared/wire/room-view.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { isSoloCode } from '../../../platform/net/solo-room-code.ts';
-  import { useCast } from '../../../ui/parts/cast.ts';
-  import Icon from '../../../ui/parts/Icon.svelte';
+  import type { RoomCommand } from '#shared/engine/room/commands.ts';
+  import type { CampaignView } from '#shared/wire/room-view.ts';
+  import { m } from '#messages';
+  import { isSoloCode } from '#client/platform/net/solo-room-code.ts';
+  import { useCast } from '#client/ui/parts/cast.ts';
+  import Icon from '#client/ui/parts/Icon.svelte';
   import type { RoomProps } from '../../model/room-model.svelte.ts';
   import { firstNightOf } from '../../model/room-view.ts';
-  import { playableProtocols } from '../../../protocol.ts';
+  import { playableProtocols } from '#client/protocol.ts';
   import { roomSettingsEditor } from '../settings/settings-editor.svelte.ts';
   import TableFields from '../settings/TableFields.svelte';
   import { mayTakeSeat } from '../lobby/free-seats.ts';
-  import { listed } from '../../../ui/words/text.ts';
+  import { listed } from '#client/ui/words/text.ts';
   import { roomMembersOf } from '../../model/people.ts';
 
   /** The button that moves the room on, the players who aren't ready, and the host's pace controls. */

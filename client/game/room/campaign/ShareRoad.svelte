@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { RoomView } from '../../../../shared/wire/room-view.ts';
-  import { canShare, CopyToClipboard } from '../../../platform/browser/clipboard.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { inviteAddress } from '../../../platform/net/invite-address.svelte.ts';
-  import Icon from '../../../ui/parts/Icon.svelte';
+  import type { RoomView } from '#shared/wire/room-view.ts';
+  import { canShare, CopyToClipboard } from '#client/platform/browser/clipboard.svelte.ts';
+  import { m } from '#messages';
+  import { inviteAddress } from '#client/platform/net/invite-address.svelte.ts';
+  import Icon from '#client/ui/parts/Icon.svelte';
 
   let { road, lan }: { road: string; lan: RoomView['lan'] } = $props();
 

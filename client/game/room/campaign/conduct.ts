@@ -1,14 +1,14 @@
 /** Works out from a finished night's record what each player did. */
-import { actingSeatOf } from '../../../../shared/class/marks/acts-spreadsheet.ts';
-import type { Seat } from '../../../../shared/engine/game/seats.ts';
-import { judge } from '../../../../shared/engine/judge/judge.ts';
-import { seatingAt, type MoveRef } from '../../../../shared/engine/replay/account.ts';
-import type { NightView, RoomView } from '../../../../shared/wire/room-view.ts';
-import { library } from '../../../replay/library/library.ts';
-import type { StoredBody } from '../../../replay/library/stored-session.ts';
+import { actingSeatOf } from '#shared/class/marks/acts-spreadsheet.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import { judge } from '#shared/engine/judge/judge.ts';
+import { seatingAt, type MoveRef } from '#shared/engine/replay/account.ts';
+import type { NightView, RoomView } from '#shared/wire/room-view.ts';
+import { library } from '#client/replay/library/library.ts';
+import type { StoredBody } from '#client/replay/library/stored-session.ts';
 import type { RoomModel } from '../../model/room-model.svelte.ts';
-import { sessionSeats, openSession, type ReplayProtocols } from '../../../replay/viewer/open-session.ts';
-import { replayPartOf } from '../../../replay/viewer/replay-part.ts';
+import { sessionSeats, openSession, type ReplayProtocols } from '#client/replay/viewer/open-session.ts';
+import { replayPartOf } from '#client/replay/viewer/replay-part.ts';
 
 export interface PlayerConduct {
   /** The types of the deeds that the night's result credits to this player. */

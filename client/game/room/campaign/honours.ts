@@ -1,7 +1,7 @@
-import type { Member } from '../../../../shared/engine/room/events.ts';
-import type { SeatOrRed } from '../../../../shared/engine/room/state.ts';
-import type { NightPlayer, NightView } from '../../../../shared/wire/room-view.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
+import type { Member } from '#shared/engine/room/events.ts';
+import type { SeatOrRed } from '#shared/engine/room/state.ts';
+import type { NightPlayer, NightView } from '#shared/wire/room-view.ts';
+import { m } from '#messages';
 import type { PlayerConduct, NightConduct } from './conduct.ts';
 import { sum } from './score.ts';
 

@@ -1,6 +1,6 @@
-import { countStars } from '../../../../shared/engine/game/verdict.ts';
-import type { NightView } from '../../../../shared/wire/room-view.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
+import { countStars } from '#shared/engine/game/verdict.ts';
+import type { NightView } from '#shared/wire/room-view.ts';
+import { m } from '#messages';
 
 export const STARS_A_NIGHT = 3;
 

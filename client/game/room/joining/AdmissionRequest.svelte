@@ -1,12 +1,12 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
-  import type { SelfIdentification } from '../../../../shared/class/students/identify.ts';
-  import { refused } from '../../../../shared/wire/refusal.ts';
-  import { CLAIM_EXPIRY_MS } from '../../../../shared/wire/wire.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { claimMembership, enterByName } from '../../../platform/net/join-requests.ts';
-  import type { Failure } from '../../../platform/net/retry-when-busy.ts';
-  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import type { SelfIdentification } from '#shared/class/students/identify.ts';
+  import { refused } from '#shared/wire/refusal.ts';
+  import { CLAIM_EXPIRY_MS } from '#shared/wire/wire.ts';
+  import { m } from '#messages';
+  import { claimMembership, enterByName } from '#client/platform/net/join-requests.ts';
+  import type { Failure } from '#client/platform/net/retry-when-busy.ts';
+  import { refusalWords } from '#client/ui/words/refusals.ts';
   import type { JoinQuestions, JoinAnswer } from './join-questions.svelte.ts';
   import JoinQuestion from './JoinQuestion.svelte';
 

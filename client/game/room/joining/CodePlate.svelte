@@ -5,13 +5,13 @@
     isOnServerMachine,
     isLoopback,
     joinLink,
-  } from '../../../platform/net/invite-address.svelte.ts';
-  import AddressChoice from '../../../ui/parts/AddressChoice.svelte';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { formatCode } from '../../../platform/net/credentials.ts';
-  import { canShare, CopyToClipboard } from '../../../platform/browser/clipboard.svelte.ts';
-  import Icon from '../../../ui/parts/Icon.svelte';
-  import QrCode from '../../../ui/parts/QrCode.svelte';
+  } from '#client/platform/net/invite-address.svelte.ts';
+  import AddressChoice from '#client/ui/parts/AddressChoice.svelte';
+  import { m } from '#messages';
+  import { formatCode } from '#client/platform/net/credentials.ts';
+  import { canShare, CopyToClipboard } from '#client/platform/browser/clipboard.svelte.ts';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import QrCode from '#client/ui/parts/QrCode.svelte';
   import PhonesHelpButton from './PhonesHelpButton.svelte';
 
   /** The code of a room or a class. `share`: with its link and QR code. `lan`: the server's addresses in its network, if known. */

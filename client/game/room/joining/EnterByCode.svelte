@@ -15,27 +15,27 @@
 
 <script lang="ts">
   import { onDestroy, onMount, tick, untrack, type Snippet } from 'svelte';
-  import { findProtocol } from '../../../../shared/engine/game/protocol-id.ts';
-  import type { ClassCard, OpenHomework } from '../../../../shared/wire/class-view.ts';
-  import type { RoomCard } from '../../../../shared/wire/room-view.ts';
-  import { HAS_SIGN_IN } from '../../../platform/browser/base.ts';
-  import { openGameCopy } from '../../../platform/browser/game-copy.ts';
-  import { goToClass, goToRoom } from '../../../platform/browser/navigation.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { recallName, formatCode, type NamedCredential } from '../../../platform/net/credentials.ts';
-  import { refusalWords } from '../../../ui/words/refusals.ts';
-  import type { Reply } from '../../../platform/net/response.ts';
-  import { enterByName, JOIN_METHODS, lookUpCode } from '../../../platform/net/join-requests.ts';
-  import { JoinBackoff } from '../../../platform/net/join-backoff.svelte.ts';
-  import JoinRetryNotice from '../../../ui/parts/JoinRetryNotice.svelte';
-  import Page from '../../../ui/parts/Page.svelte';
-  import SignInButton from '../../../ui/parts/SignInButton.svelte';
-  import TextField from '../../../ui/parts/TextField.svelte';
-  import { offeredProtocols } from '../../../protocol.ts';
+  import { findProtocol } from '#shared/engine/game/protocol-id.ts';
+  import type { ClassCard, OpenHomework } from '#shared/wire/class-view.ts';
+  import type { RoomCard } from '#shared/wire/room-view.ts';
+  import { HAS_SIGN_IN } from '#client/platform/browser/base.ts';
+  import { openGameCopy } from '#client/platform/browser/game-copy.ts';
+  import { goToClass, goToRoom } from '#client/platform/browser/navigation.ts';
+  import { m } from '#messages';
+  import { recallName, formatCode, type NamedCredential } from '#client/platform/net/credentials.ts';
+  import { refusalWords } from '#client/ui/words/refusals.ts';
+  import type { Reply } from '#client/platform/net/response.ts';
+  import { enterByName, JOIN_METHODS, lookUpCode } from '#client/platform/net/join-requests.ts';
+  import { JoinBackoff } from '#client/platform/net/join-backoff.svelte.ts';
+  import JoinRetryNotice from '#client/ui/parts/JoinRetryNotice.svelte';
+  import Page from '#client/ui/parts/Page.svelte';
+  import SignInButton from '#client/ui/parts/SignInButton.svelte';
+  import TextField from '#client/ui/parts/TextField.svelte';
+  import { offeredProtocols } from '#client/protocol.ts';
   import { JoinQuestions, type JoinAnswer } from './join-questions.svelte.ts';
   import AdmissionRequest from './AdmissionRequest.svelte';
-  import RoomNote from '../../../ui/parts/RoomNote.svelte';
-  import { isSoloCode } from '../../../platform/net/solo-room-code.ts';
+  import RoomNote from '#client/ui/parts/RoomNote.svelte';
+  import { isSoloCode } from '#client/platform/net/solo-room-code.ts';
 
   interface Props {
     code: string;

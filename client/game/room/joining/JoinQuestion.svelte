@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import TextField from '../../../ui/parts/TextField.svelte';
+  import { m } from '#messages';
+  import TextField from '#client/ui/parts/TextField.svelte';
   import type { JoinQuestions, JoinAnswer } from './join-questions.svelte.ts';
 
   /** Asks somebody who shares a name who they are. It belongs inside the form that holds the name. */

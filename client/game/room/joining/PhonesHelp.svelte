@@ -1,11 +1,11 @@
 <script lang="ts">
   import en from '../../../../docs/hosting/phones.md?raw';
   import zh from '../../../../docs/hosting/phones.zh.md?raw';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { language } from '../../../platform/i18n/language.svelte.ts';
-  import Dialog from '../../../ui/parts/Dialog.svelte';
-  import Fold from '../../../ui/parts/Fold.svelte';
-  import Markdown from '../../../ui/parts/markdown/Markdown.svelte';
+  import { m } from '#messages';
+  import { language } from '#client/platform/i18n/language.svelte.ts';
+  import Dialog from '#client/ui/parts/Dialog.svelte';
+  import Fold from '#client/ui/parts/Fold.svelte';
+  import Markdown from '#client/ui/parts/markdown/Markdown.svelte';
 
   /** The manual's page on why phones can't reach a laptop. Each of its third-level sections is a recipe, and starts folded. */
   let { onclose }: { onclose: () => void } = $props();

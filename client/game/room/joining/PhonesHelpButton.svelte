@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Later from '../../../ui/parts/Later.svelte';
+  import { m } from '#messages';
+  import Later from '#client/ui/parts/Later.svelte';
 
   /** Opens the help for a server that phones can't reach. Show it only to somebody who is at that server. */
   let isOpen = $state(false);

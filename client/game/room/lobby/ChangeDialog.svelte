@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import { NEXT_GAME_NOTICE_MS } from '../../../../shared/engine/room/battle.ts';
-  import Dialog from '../../../ui/parts/Dialog.svelte';
-  import { PolledValue } from '../../../ui/parts/ticking.svelte.ts';
+  import { NEXT_GAME_NOTICE_MS } from '#shared/engine/room/battle.ts';
+  import Dialog from '#client/ui/parts/Dialog.svelte';
+  import { PolledValue } from '#client/ui/parts/ticking.svelte.ts';
   import type { RoomProps } from '../../model/room-model.svelte.ts';
   import StartGameButton from './StartGameButton.svelte';
 

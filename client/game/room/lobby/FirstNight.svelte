@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import NightCard from '../../../ui/parts/NightCard.svelte';
-  import { PolledValue } from '../../../ui/parts/ticking.svelte.ts';
+  import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+  import { m } from '#messages';
+  import NightCard from '#client/ui/parts/NightCard.svelte';
+  import { PolledValue } from '#client/ui/parts/ticking.svelte.ts';
   import type { RoomProps } from '../../model/room-model.svelte.ts';
   import { awaitsFirstNight } from '../../model/room-view.ts';
-  import { offeredProtocols } from '../../../protocol.ts';
+  import { offeredProtocols } from '#client/protocol.ts';
 
   /** The picture of the night with which the room is about to begin. It scrolls into sight, since others may start it. */
   let { model, view }: RoomProps = $props();

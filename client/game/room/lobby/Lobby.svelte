@@ -1,17 +1,17 @@
 <script lang="ts">
-  import { useCast } from '../../../ui/parts/cast.ts';
-  import Fold from '../../../ui/parts/Fold.svelte';
-  import WithProtocol from '../../../ui/parts/WithProtocol.svelte';
+  import { useCast } from '#client/ui/parts/cast.ts';
+  import Fold from '#client/ui/parts/Fold.svelte';
+  import WithProtocol from '#client/ui/parts/WithProtocol.svelte';
   import NightTrack from '../NightTrack.svelte';
-  import { withBase } from '../../../platform/browser/base.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { isSoloCode } from '../../../platform/net/solo-room-code.ts';
-  import { formatCode } from '../../../platform/net/credentials.ts';
+  import { withBase } from '#client/platform/browser/base.ts';
+  import { m } from '#messages';
+  import { isSoloCode } from '#client/platform/net/solo-room-code.ts';
+  import { formatCode } from '#client/platform/net/credentials.ts';
   import BestMarch from '../BestMarch.svelte';
   import CodePlate from '../joining/CodePlate.svelte';
   import FirstNight from './FirstNight.svelte';
   import GameChoice from '../settings/GameChoice.svelte';
-  import Icon from '../../../ui/parts/Icon.svelte';
+  import Icon from '#client/ui/parts/Icon.svelte';
   import StartGameButton from './StartGameButton.svelte';
   import type { RoomProps } from '../../model/room-model.svelte.ts';
   import SeatBoard from './SeatBoard.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { SeatOrRed } from '../../../../shared/engine/room/state.ts';
-  import Badge from '../../../ui/parts/Badge.svelte';
-  import Icon from '../../../ui/parts/Icon.svelte';
+  import type { SeatOrRed } from '#shared/engine/room/state.ts';
+  import Badge from '#client/ui/parts/Badge.svelte';
+  import Icon from '#client/ui/parts/Icon.svelte';
 
   let { place }: { place: SeatOrRed | null } = $props();
 </script>

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { useCast } from '../../../ui/parts/cast.ts';
+  import { m } from '#messages';
+  import { useCast } from '#client/ui/parts/cast.ts';
   import type { RoomProps } from '../../model/room-model.svelte.ts';
   import PersonName from '../PersonName.svelte';
   import RemoveButton from '../RemoveButton.svelte';
-  import { sentenceGap } from '../../../ui/words/text.ts';
+  import { sentenceGap } from '#client/ui/words/text.ts';
 
   let { model, view }: RoomProps = $props();
 

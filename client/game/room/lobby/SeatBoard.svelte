@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { Seat } from '../../../../shared/engine/game/seats.ts';
-  import Landscape from '../../../ui/board/Landscape.svelte';
-  import { sidesOf } from '../../../ui/board/layout.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { provideCast, useCast } from '../../../ui/parts/cast.ts';
+  import type { Seat } from '#shared/engine/game/seats.ts';
+  import Landscape from '#client/ui/board/Landscape.svelte';
+  import { sidesOf } from '#client/ui/board/layout.ts';
+  import { m } from '#messages';
+  import { provideCast, useCast } from '#client/ui/parts/cast.ts';
   import type { RoomProps } from '../../model/room-model.svelte.ts';
   import { mayTakeSeat } from './free-seats.ts';
   import RedSeat from './RedSeat.svelte';

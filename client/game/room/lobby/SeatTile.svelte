@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { SeatView } from '../../../../shared/wire/room-view.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Badge from '../../../ui/parts/Badge.svelte';
-  import { useCast } from '../../../ui/parts/cast.ts';
-  import Icon from '../../../ui/parts/Icon.svelte';
-  import Term from '../../../ui/parts/Term.svelte';
+  import type { SeatView } from '#shared/wire/room-view.ts';
+  import { m } from '#messages';
+  import Badge from '#client/ui/parts/Badge.svelte';
+  import { useCast } from '#client/ui/parts/cast.ts';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import Term from '#client/ui/parts/Term.svelte';
   import type { RoomProps } from '../../model/room-model.svelte.ts';
   import PersonName from '../PersonName.svelte';
   import RemoveButton from '../RemoveButton.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { RoomView } from '../../../../shared/wire/room-view.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import SeatName from '../../../ui/parts/SeatName.svelte';
+  import type { RoomView } from '#shared/wire/room-view.ts';
+  import { m } from '#messages';
+  import SeatName from '#client/ui/parts/SeatName.svelte';
 
   /** Shown in a class's room between games: the student's seat, named as on the wall, and what comes next. */
   interface Props {

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
-  import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Icon from '../../../ui/parts/Icon.svelte';
+  import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+  import { m } from '#messages';
+  import Icon from '#client/ui/parts/Icon.svelte';
   import type { RoomProps } from '../../model/room-model.svelte.ts';
-  import { offeredProtocols } from '../../../protocol.ts';
+  import { offeredProtocols } from '#client/protocol.ts';
   import PinnedBar from '../PinnedBar.svelte';
   import { startGame } from '../start-game.ts';
 

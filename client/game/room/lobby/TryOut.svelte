@@ -1,12 +1,12 @@
 <script lang="ts">
   import { onMount, tick } from 'svelte';
-  import type { Named } from '../../../../shared/engine/game/protocol-id.ts';
-  import type { Seat } from '../../../../shared/engine/game/seats.ts';
-  import { focusContent } from '../../../platform/browser/keep-focus.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { useCast } from '../../../ui/parts/cast.ts';
-  import Later from '../../../ui/parts/Later.svelte';
-  import WithProtocol from '../../../ui/parts/WithProtocol.svelte';
+  import type { Named } from '#shared/engine/game/protocol-id.ts';
+  import type { Seat } from '#shared/engine/game/seats.ts';
+  import { focusContent } from '#client/platform/browser/keep-focus.ts';
+  import { m } from '#messages';
+  import { useCast } from '#client/ui/parts/cast.ts';
+  import Later from '#client/ui/parts/Later.svelte';
+  import WithProtocol from '#client/ui/parts/WithProtocol.svelte';
 
   /** Takes the place of a lobby or a waiting room, while its visitor tries these seats one after another. */
   let { of, seats, onclose }: { of: Named; seats: readonly Seat[]; onclose: () => void } = $props();

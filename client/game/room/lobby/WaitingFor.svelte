@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import LeaveButton from '../../seat/LeaveButton.svelte';
   import type { RoomProps } from '../../model/room-model.svelte.ts';
   import { hostName } from '../../model/room-view.ts';

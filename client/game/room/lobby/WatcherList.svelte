@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Icon from '../../../ui/parts/Icon.svelte';
+  import { m } from '#messages';
+  import Icon from '#client/ui/parts/Icon.svelte';
   import PersonName from '../PersonName.svelte';
   import RemoveButton from '../RemoveButton.svelte';
   import type { RoomProps } from '../../model/room-model.svelte.ts';

@@ -1,7 +1,7 @@
-import type { Outline } from '../../../../shared/engine/game/outline.ts';
-import { MOST_ARMIES } from '../../../../shared/engine/room/campaign-seating.ts';
-import { seatingFor } from '../../../../shared/engine/room/seating.ts';
-import type { RoomView } from '../../../../shared/wire/room-view.ts';
+import type { Outline } from '#shared/engine/game/outline.ts';
+import { MOST_ARMIES } from '#shared/engine/room/campaign-seating.ts';
+import { seatingFor } from '#shared/engine/room/seating.ts';
+import type { RoomView } from '#shared/wire/room-view.ts';
 
 /** Whether this member has no place and can ask for one. In a class, students cannot choose their seats. */
 export function mayTakeSeat(outline: Outline, view: RoomView): boolean {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import Notice from './Notice.svelte';
 
   let { onanswer, children }: { onanswer: (admit: boolean) => unknown; children: Snippet } = $props();

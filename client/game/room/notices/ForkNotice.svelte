@@ -1,16 +1,16 @@
 <script lang="ts">
-  import type { ForkOrigin } from '../../../../shared/engine/game/header.ts';
-  import { withBase } from '../../../platform/browser/base.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { findStored } from '../../../replay/library/find-game.ts';
+  import type { ForkOrigin } from '#shared/engine/game/header.ts';
+  import { withBase } from '#client/platform/browser/base.ts';
+  import { m } from '#messages';
+  import { findStored } from '#client/replay/library/find-game.ts';
   import Notice from './Notice.svelte';
   import type { RoomModel } from '../../model/room-model.svelte.ts';
-  import { isSoloCode } from '../../../platform/net/solo-room-code.ts';
-  import { forksToStart } from '../../../platform/net/fork-game.ts';
-  import { formatCode } from '../../../platform/net/credentials.ts';
-  import { inviteAddress, joinLink } from '../../../platform/net/invite-address.svelte.ts';
+  import { isSoloCode } from '#client/platform/net/solo-room-code.ts';
+  import { forksToStart } from '#client/platform/net/fork-game.ts';
+  import { formatCode } from '#client/platform/net/credentials.ts';
+  import { inviteAddress, joinLink } from '#client/platform/net/invite-address.svelte.ts';
   import { untrack } from 'svelte';
-  import { sentenceGap } from '../../../ui/words/text.ts';
+  import { sentenceGap } from '#client/ui/words/text.ts';
 
   let { model, fork }: { model: RoomModel; fork: ForkOrigin } = $props();
 

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import type { IconName } from '../../../ui/parts/drawings.ts';
-  import Icon from '../../../ui/parts/Icon.svelte';
+  import { m } from '#messages';
+  import type { IconName } from '#client/ui/parts/drawings.ts';
+  import Icon from '#client/ui/parts/Icon.svelte';
 
   interface Props {
     icon: IconName;

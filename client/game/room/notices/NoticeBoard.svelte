@@ -1,11 +1,11 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { moveNoticesToSlot } from '../../../platform/browser/notice-place.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import type { ConnectionStatus } from '../../../platform/net/connection.svelte.ts';
-  import { PolledValue } from '../../../ui/parts/ticking.svelte.ts';
+  import { moveNoticesToSlot } from '#client/platform/browser/notice-place.svelte.ts';
+  import { m } from '#messages';
+  import type { ConnectionStatus } from '#client/platform/net/connection.svelte.ts';
+  import { PolledValue } from '#client/ui/parts/ticking.svelte.ts';
   import Notice from './Notice.svelte';
-  import { sentenceGap } from '../../../ui/words/text.ts';
+  import { sentenceGap } from '#client/ui/words/text.ts';
 
   /** The notices at the top of a page. The first says if the connection is down. */
   interface Props {

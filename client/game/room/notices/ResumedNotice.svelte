@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { focusContent } from '../../../platform/browser/keep-focus.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import type { CredentialStore } from '../../../platform/net/credentials.ts';
+  import { focusContent } from '#client/platform/browser/keep-focus.ts';
+  import { m } from '#messages';
+  import type { CredentialStore } from '#client/platform/net/credentials.ts';
   import Notice from './Notice.svelte';
 
   /** Says whose membership the browser has resumed, because the computer may be shared. */

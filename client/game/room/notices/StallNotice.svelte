@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { seatNotices } from '../../../platform/browser/notice-place.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { seatNotices } from '#client/platform/browser/notice-place.svelte.ts';
+  import { m } from '#messages';
   import type { RoomModel } from '../../model/room-model.svelte.ts';
   import Notice from './Notice.svelte';
-  import SureButton from '../../../ui/parts/SureButton.svelte';
+  import SureButton from '#client/ui/parts/SureButton.svelte';
 
   /**
    * Shows the host how to end a battle that isn't getting anywhere. It goes by the host's own letters and the clock, so it

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { NEXT_GAME_NOTICE_MS } from '../../../../shared/engine/room/battle.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { PolledValue } from '../../../ui/parts/ticking.svelte.ts';
-  import { sentenceGap } from '../../../ui/words/text.ts';
+  import { NEXT_GAME_NOTICE_MS } from '#shared/engine/room/battle.ts';
+  import { m } from '#messages';
+  import { PolledValue } from '#client/ui/parts/ticking.svelte.ts';
+  import { sentenceGap } from '#client/ui/words/text.ts';
   import Notice from './Notice.svelte';
 
   /** Counts down to the next game without shifting the layout. `at` is on the `performance.now()` clock. */

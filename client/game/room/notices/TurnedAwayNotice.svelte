@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+  import { m } from '#messages';
   import type { RoomModel } from '../../model/room-model.svelte.ts';
-  import { playableProtocols } from '../../../protocol.ts';
+  import { playableProtocols } from '#client/protocol.ts';
   import Notice from './Notice.svelte';
   import { roomSettingsEditor } from '../settings/settings-editor.svelte.ts';
 

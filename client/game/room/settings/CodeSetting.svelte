@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { normalizeCode } from '../../../../shared/engine/room/typed-text.ts';
-  import TextField from '../../../ui/parts/TextField.svelte';
-  import { settingLabelWords } from '../../../ui/words/by-id.ts';
+  import { normalizeCode } from '#shared/engine/room/typed-text.ts';
+  import TextField from '#client/ui/parts/TextField.svelte';
+  import { settingLabelWords } from '#client/ui/words/by-id.ts';
 
   /** An optional setting that is typed like a room's code. Its messages are `LABEL`, `LABEL_hint` and `LABEL_wrong`. */
   interface Props {

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { campaignOutline, subjectOf } from '../../../../shared/engine/game/outline.ts';
-  import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Choice from '../../../ui/parts/Choice.svelte';
+  import { campaignOutline, subjectOf } from '#shared/engine/game/outline.ts';
+  import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+  import { m } from '#messages';
+  import Choice from '#client/ui/parts/Choice.svelte';
   import type { RoomProps } from '../../model/room-model.svelte.ts';
-  import { playableProtocols } from '../../../protocol.ts';
-  import { scenePremise, sceneTitle } from '../../../ui/words/story.ts';
+  import { playableProtocols } from '#client/protocol.ts';
+  import { scenePremise, sceneTitle } from '#client/ui/words/story.ts';
   import GamePicture, { type GameKind } from './GamePicture.svelte';
   import { roomSettingsEditor } from './settings-editor.svelte.ts';
 

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Choice from '../../../ui/parts/Choice.svelte';
-  import { nightTitle } from '../../../ui/words/nights.ts';
-  import type { Cast } from '../../../ui/words/protocol-words.ts';
+  import { m } from '#messages';
+  import Choice from '#client/ui/parts/Choice.svelte';
+  import { nightTitle } from '#client/ui/words/nights.ts';
+  import type { Cast } from '#client/ui/words/protocol-words.ts';
 
   /** The night at which a march begins. Other campaigns always begin at their first. */
   interface Props {

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { FullProtocol } from '../../../../shared/full-protocol.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import type { FullProtocol } from '#shared/full-protocol.ts';
+  import { m } from '#messages';
   import type { EditableSettings } from './settings-editor.svelte.ts';
   import { readScript, writeScript, type ScriptFault, type ScriptWant } from './script-text.ts';
 

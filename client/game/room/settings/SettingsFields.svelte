@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { COMMON_SETTINGS } from '../../../../shared/engine/room/settings.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Choice from '../../../ui/parts/Choice.svelte';
-  import Fold from '../../../ui/parts/Fold.svelte';
-  import WithProtocol from '../../../ui/parts/WithProtocol.svelte';
-  import type { PageProtocol } from '../../../protocol.ts';
+  import { COMMON_SETTINGS } from '#shared/engine/room/settings.ts';
+  import { m } from '#messages';
+  import Choice from '#client/ui/parts/Choice.svelte';
+  import Fold from '#client/ui/parts/Fold.svelte';
+  import WithProtocol from '#client/ui/parts/WithProtocol.svelte';
+  import type { PageProtocol } from '#client/protocol.ts';
   import ScriptField from './ScriptField.svelte';
   import type { EditableSettings } from './settings-editor.svelte.ts';
   import TableFields from './TableFields.svelte';

@@ -1,13 +1,13 @@
 <script lang="ts">
-  import { selectableProtocols } from '../../../../shared/engine/game/outline.ts';
-  import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Choice from '../../../ui/parts/Choice.svelte';
-  import Fold from '../../../ui/parts/Fold.svelte';
+  import { selectableProtocols } from '#shared/engine/game/outline.ts';
+  import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+  import { m } from '#messages';
+  import Choice from '#client/ui/parts/Choice.svelte';
+  import Fold from '#client/ui/parts/Fold.svelte';
   import type { RoomModel } from '../../model/room-model.svelte.ts';
   import { awaitsFirstNight } from '../../model/room-view.ts';
-  import { playableProtocols } from '../../../protocol.ts';
-  import { messageFor } from '../../../ui/words/by-id.ts';
+  import { playableProtocols } from '#client/protocol.ts';
+  import { messageFor } from '#client/ui/words/by-id.ts';
   import { roomSettingsEditor } from './settings-editor.svelte.ts';
   import NightChoice from './NightChoice.svelte';
   import SettingsFields from './SettingsFields.svelte';

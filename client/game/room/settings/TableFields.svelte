@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { Outline } from '../../../../shared/engine/game/outline.ts';
-  import type { SettingRow } from '../../../../shared/engine/game/setting-table.ts';
-  import { settingTableOf } from '../../../../shared/engine/room/settings.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Choice from '../../../ui/parts/Choice.svelte';
-  import { settingLabelWords } from '../../../ui/words/by-id.ts';
+  import type { Outline } from '#shared/engine/game/outline.ts';
+  import type { SettingRow } from '#shared/engine/game/setting-table.ts';
+  import { settingTableOf } from '#shared/engine/room/settings.ts';
+  import { m } from '#messages';
+  import Choice from '#client/ui/parts/Choice.svelte';
+  import { settingLabelWords } from '#client/ui/words/by-id.ts';
   import CodeSetting from './CodeSetting.svelte';
 
   interface Props {

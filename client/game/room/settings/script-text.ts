@@ -1,9 +1,9 @@
 /** Reads and writes the valley's script as JSON. It validates the script with the same schema as the wire protocol. */
 import * as v from 'valibot';
-import type { FullProtocol } from '../../../../shared/full-protocol.ts';
-import type { ScriptLine } from '../../../../shared/engine/game/network.ts';
-import { plainText } from '../../../../shared/engine/room/typed-text.ts';
-import { defaultSettings } from '../../../../shared/engine/room/settings.ts';
+import type { FullProtocol } from '#shared/full-protocol.ts';
+import type { ScriptLine } from '#shared/engine/game/network.ts';
+import { plainText } from '#shared/engine/room/typed-text.ts';
+import { defaultSettings } from '#shared/engine/room/settings.ts';
 
 export interface ScriptFault {
   /** Counts from 1. Null if the fault concerns the whole text. */

@@ -1,12 +1,12 @@
 /**
  * Settings that are being edited. Each change is sent at once. Later changes build on it before the response arrives.
  */
-import { campaignOutline, subjectOf, type Outline, type Outlined } from '../../../../shared/engine/game/outline.ts';
-import { protocolIn, type Named } from '../../../../shared/engine/game/protocol-id.ts';
-import { pickSettings } from '../../../../shared/engine/game/setting-table.ts';
-import { battleSettings, friendsSettings, storySettings } from '../../../../shared/engine/room/battle.ts';
-import { campaignSettings } from '../../../../shared/engine/room/campaign.ts';
-import { COMMON_SETTINGS, defaultSettings, type RoomSettings } from '../../../../shared/engine/room/settings.ts';
+import { campaignOutline, subjectOf, type Outline, type Outlined } from '#shared/engine/game/outline.ts';
+import { protocolIn, type Named } from '#shared/engine/game/protocol-id.ts';
+import { pickSettings } from '#shared/engine/game/setting-table.ts';
+import { battleSettings, friendsSettings, storySettings } from '#shared/engine/room/battle.ts';
+import { campaignSettings } from '#shared/engine/room/campaign.ts';
+import { COMMON_SETTINGS, defaultSettings, type RoomSettings } from '#shared/engine/room/settings.ts';
 import type { RoomModel } from '../../model/room-model.svelte.ts';
 
 export interface EditableSettings<Settings = RoomSettings> {

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { letterOf } from '../../../../shared/engine/game/message-log.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import RuleMark from '../../../ui/parts/RuleMark.svelte';
-  import { formatGameTime, eventWords, seatingTime } from '../../../ui/words/events.ts';
+  import { letterOf } from '#shared/engine/game/message-log.ts';
+  import { m } from '#messages';
+  import RuleMark from '#client/ui/parts/RuleMark.svelte';
+  import { formatGameTime, eventWords, seatingTime } from '#client/ui/words/events.ts';
   import type { HostView } from '../../model/host-view.svelte.ts';
-  import type { Words } from '../../../ui/words/protocol-words.ts';
-  import { ruleWords } from '../../../ui/words/by-id.ts';
+  import type { Words } from '#client/ui/words/protocol-words.ts';
+  import { ruleWords } from '#client/ui/words/by-id.ts';
 
   let { watch, words: texts }: { watch: HostView; words: Words } = $props();
 

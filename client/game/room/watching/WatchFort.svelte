@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
   import { HostView } from '../../model/host-view.svelte.ts';
-  import { pageProtocol } from '../../../protocol.ts';
-  import { fortEventsIn, type RoadPart } from '../../../replay/viewer/road-part.ts';
+  import { pageProtocol } from '#client/protocol.ts';
+  import { fortEventsIn, type RoadPart } from '#client/replay/viewer/road-part.ts';
 
   /** Follows one fort of a running night as an ordinary game. Its events are numbered as in the fort's record. */
   let {

@@ -1,34 +1,30 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import {
-    isWaitingItsTurn,
-    progressAt,
-    type MessengerProgress,
-  } from '../../../../shared/engine/diagram/messenger-progress.ts';
-  import type { Seat } from '../../../../shared/engine/game/seats.ts';
-  import { messengersStopped } from '../../../../shared/learning/lessons/goals.ts';
-  import Board from '../../../ui/board/Board.svelte';
-  import { sidesOf } from '../../../ui/board/layout.ts';
-  import Note from '../../../ui/board/Note.svelte';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Dialog from '../../../ui/parts/Dialog.svelte';
-  import Icon from '../../../ui/parts/Icon.svelte';
-  import { pageProtocol } from '../../../protocol.ts';
+  import { isWaitingItsTurn, progressAt, type MessengerProgress } from '#shared/engine/diagram/messenger-progress.ts';
+  import type { Seat } from '#shared/engine/game/seats.ts';
+  import { messengersStopped } from '#shared/learning/lessons/goals.ts';
+  import Board from '#client/ui/board/Board.svelte';
+  import { sidesOf } from '#client/ui/board/layout.ts';
+  import Note from '#client/ui/board/Note.svelte';
+  import { m } from '#messages';
+  import Dialog from '#client/ui/parts/Dialog.svelte';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import { pageProtocol } from '#client/protocol.ts';
   import LiveBoard from '../../red-army/LiveBoard.svelte';
   import type { MessengerInFlight } from '../../red-army/Messengers.svelte';
   import { redGoalOf } from '../../red-army/red-goal.ts';
   import RedBar from '../../red-army/RedBar.svelte';
-  import SeatStanding from '../../../replay/viewer/SeatStanding.svelte';
-  import { LiveDiagram } from '../../../ui/diagram/drawing.ts';
-  import ScrollingDiagram from '../../../ui/diagram/ScrollingDiagram.svelte';
-  import Soon from '../../../ui/parts/Soon.svelte';
+  import SeatStanding from '#client/replay/viewer/SeatStanding.svelte';
+  import { LiveDiagram } from '#client/ui/diagram/drawing.ts';
+  import ScrollingDiagram from '#client/ui/diagram/ScrollingDiagram.svelte';
+  import Soon from '#client/ui/parts/Soon.svelte';
   import EventList from './EventList.svelte';
   import HostControls from '../HostControls.svelte';
   import type { RoomProps } from '../../model/room-model.svelte.ts';
-  import { PolledValue } from '../../../ui/parts/ticking.svelte.ts';
+  import { PolledValue } from '#client/ui/parts/ticking.svelte.ts';
   import type { HostView } from '../../model/host-view.svelte.ts';
-  import { seatNamesOf } from '../../../ui/words/named-cast.ts';
-  import { provideCast, useCast } from '../../../ui/parts/cast.ts';
+  import { seatNamesOf } from '#client/ui/words/named-cast.ts';
+  import { provideCast, useCast } from '#client/ui/parts/cast.ts';
 
   interface Props extends RoomProps {
     watch: HostView;

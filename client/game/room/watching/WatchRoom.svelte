@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
-  import { provideCast } from '../../../ui/parts/cast.ts';
-  import WithProtocol from '../../../ui/parts/WithProtocol.svelte';
+  import { provideCast } from '#client/ui/parts/cast.ts';
+  import WithProtocol from '#client/ui/parts/WithProtocol.svelte';
   import type { HostView } from '../../model/host-view.svelte.ts';
-  import { pageProtocol } from '../../../protocol.ts';
-  import { seatNamesOf } from '../../../ui/words/named-cast.ts';
+  import { pageProtocol } from '#client/protocol.ts';
+  import { seatNamesOf } from '#client/ui/words/named-cast.ts';
   import WatchFort from './WatchFort.svelte';
   import WatchGame from './WatchGame.svelte';
 

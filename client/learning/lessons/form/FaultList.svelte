@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { LessonFault } from '../../../../shared/learning/lessons/fault.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Icon from '../../../ui/parts/Icon.svelte';
-  import { lessonFaultWords } from '../../../ui/words/by-id.ts';
+  import type { LessonFault } from '#shared/learning/lessons/fault.ts';
+  import { m } from '#messages';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import { lessonFaultWords } from '#client/ui/words/by-id.ts';
 
   interface Props {
     faults: readonly LessonFault[];

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tick, type Snippet } from 'svelte';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Icon from '../../../ui/parts/Icon.svelte';
+  import { m } from '#messages';
+  import Icon from '#client/ui/parts/Icon.svelte';
   import type { LessonForm } from './form.ts';
 
   interface Props {

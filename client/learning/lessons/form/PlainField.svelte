@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { plainText } from '../../../../shared/engine/room/typed-text.ts';
-  import TextField from '../../../ui/parts/TextField.svelte';
+  import { plainText } from '#shared/engine/room/typed-text.ts';
+  import TextField from '#client/ui/parts/TextField.svelte';
   import type { LessonForm } from './form.ts';
 
   interface Props {

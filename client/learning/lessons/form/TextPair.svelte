@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import type { LessonForm } from './form.ts';
 
   /** Edits one lesson text in both languages, side by side. An empty language is omitted. */

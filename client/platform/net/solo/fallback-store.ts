@@ -1,6 +1,6 @@
 /** Lets a solo game go on in memory when the browser's storage is full or blocked. */
-import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
-import type { Store } from '../../../../shared/host/base/store.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import type { Store } from '#shared/host/base/store.ts';
 
 /**
  * Writes to `disk` until a write fails twice. All later writes go to memory, so the disk keeps a consistent earlier

@@ -7,7 +7,7 @@ import {
   type AppendResult,
   type Store,
   type StoredChunk,
-} from '../../../../shared/host/base/store.ts';
+} from '#shared/host/base/store.ts';
 
 interface Head {
   readonly stream: string;

@@ -1,19 +1,19 @@
 /** A worker that runs the server's host code in the browser, for solo games. No data leaves the browser. */
 import '../../browser/older-browsers.ts';
-import { sha256 } from '../../../../shared/engine/game/chance.ts';
-import { NO_METRICS, type HostDeps } from '../../../../shared/host/base/deps.ts';
-import { judgeText } from '../../../../shared/engine/judge/judge.ts';
-import { hosted as paxos } from '../../../../shared/protocols/paxos/hosted.ts';
-import { hosted as twoPhaseCommit } from '../../../../shared/protocols/two-phase-commit/hosted.ts';
+import { sha256 } from '#shared/engine/game/chance.ts';
+import { NO_METRICS, type HostDeps } from '#shared/host/base/deps.ts';
+import { judgeText } from '#shared/engine/judge/judge.ts';
+import { hosted as paxos } from '#shared/protocols/paxos/hosted.ts';
+import { hosted as twoPhaseCommit } from '#shared/protocols/two-phase-commit/hosted.ts';
 import { newToken } from '../new-token.ts';
 import { fallbackStore } from './fallback-store.ts';
 import { browserStore } from './indexeddb-store.ts';
 import { newSoloRoomCode } from '../solo-room-code.ts';
 import type { WorkerConnect, WorkerUnsaved } from '../solo-worker-messages.ts';
 import { SoloCaller, type SoloDeps } from './solo-request-handlers.ts';
-import { createRoomHost, type RoomHost } from '../../../../shared/host/room-host.ts';
-import type { Store } from '../../../../shared/host/base/store.ts';
-import { hosted as march } from '../../../../shared/protocols/paxos/march/hosted.ts';
+import { createRoomHost, type RoomHost } from '#shared/host/room-host.ts';
+import type { Store } from '#shared/host/base/store.ts';
+import { hosted as march } from '#shared/protocols/paxos/march/hosted.ts';
 
 const PROTOCOLS = [paxos, twoPhaseCommit, march];
 

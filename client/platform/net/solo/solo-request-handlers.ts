@@ -1,17 +1,17 @@
 /** Serves the page's requests for games that run in this browser. It is the counterpart of the server's `Caller`. */
-import { RawJson } from '../../../../shared/host/base/json-text.ts';
-import { sendResult, type HandlerReply, type Result } from '../../../../shared/host/requests/result.ts';
-import { EnteredRooms } from '../../../../shared/host/requests/entered-rooms.ts';
-import { ROOM_HANDLERS, type RoomCaller } from '../../../../shared/host/requests/room-requests.ts';
-import type { RoomSubscriber } from '../../../../shared/host/room/room-presence.ts';
-import type { Member } from '../../../../shared/engine/room/events.ts';
-import { tidyName } from '../../../../shared/engine/room/names.ts';
-import { refused } from '../../../../shared/wire/refusal.ts';
-import type { RequestName, Requests } from '../../../../shared/wire/schemas.ts';
+import { RawJson } from '#shared/host/base/json-text.ts';
+import { sendResult, type HandlerReply, type Result } from '#shared/host/requests/result.ts';
+import { EnteredRooms } from '#shared/host/requests/entered-rooms.ts';
+import { ROOM_HANDLERS, type RoomCaller } from '#shared/host/requests/room-requests.ts';
+import type { RoomSubscriber } from '#shared/host/room/room-presence.ts';
+import type { Member } from '#shared/engine/room/events.ts';
+import { tidyName } from '#shared/engine/room/names.ts';
+import { refused } from '#shared/wire/refusal.ts';
+import type { RequestName, Requests } from '#shared/wire/schemas.ts';
 import { newToken } from '../new-token.ts';
-import type { ForkOptions } from '../../../../shared/host/room/fork.ts';
+import type { ForkOptions } from '#shared/host/room/fork.ts';
 import type { WorkerRequest, WorkerMessage } from '../solo-worker-messages.ts';
-import type { RoomHost } from '../../../../shared/host/room-host.ts';
+import type { RoomHost } from '#shared/host/room-host.ts';
 
 export interface SoloDeps {
   readonly host: RoomHost;

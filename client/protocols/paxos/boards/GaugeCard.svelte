@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
 
   /** The times that can still be chosen, regardless of what any player knows. */
   interface Props {

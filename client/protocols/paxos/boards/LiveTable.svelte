@@ -1,9 +1,9 @@
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
-  import { acceptorsOf, proposersOf } from '../../../../shared/engine/game/seats.ts';
-  import type { Round } from '../../../../shared/protocols/paxos/table/table.ts';
-  import type { WatchProps } from '../../../game/room/protocol-parts.ts';
-  import Board from '../../../ui/board/Board.svelte';
+  import { acceptorsOf, proposersOf } from '#shared/engine/game/seats.ts';
+  import type { Round } from '#shared/protocols/paxos/table/table.ts';
+  import type { WatchProps } from '#client/game/room/protocol-parts.ts';
+  import Board from '#client/ui/board/Board.svelte';
   import RoundTable from './RoundTable.svelte';
   import { watchedTableOf } from './watched-table.ts';
 

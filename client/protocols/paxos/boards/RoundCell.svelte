@@ -11,11 +11,11 @@
 </script>
 
 <script lang="ts">
-  import { armyOf } from '../../../../shared/engine/game/seats.ts';
-  import type { Cell } from '../../../../shared/protocols/paxos/table/table.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Messenger from '../../../ui/board/Messenger.svelte';
-  import Icon from '../../../ui/parts/Icon.svelte';
+  import { armyOf } from '#shared/engine/game/seats.ts';
+  import type { Cell } from '#shared/protocols/paxos/table/table.ts';
+  import { m } from '#messages';
+  import Messenger from '#client/ui/board/Messenger.svelte';
+  import Icon from '#client/ui/parts/Icon.svelte';
   import { cellFace } from './table-words.ts';
 
   /** The cell for one general in one round. What is known is drawn as paper, and what isn't as fog. */

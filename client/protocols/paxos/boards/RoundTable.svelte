@@ -1,19 +1,19 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
-  import { isAcceptor, type Acceptor, type Seat } from '../../../../shared/engine/game/seats.ts';
+  import { isAcceptor, type Acceptor, type Seat } from '#shared/engine/game/seats.ts';
   import {
     withUnknownCells,
     withOneFold,
     foldRows,
     heightInRows,
     rowKey,
-  } from '../../../../shared/protocols/paxos/table/table.ts';
-  import type { Cell, Row, Table } from '../../../../shared/protocols/paxos/table/table.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Badge from '../../../ui/parts/Badge.svelte';
-  import { useCast } from '../../../ui/parts/cast.ts';
-  import Icon from '../../../ui/parts/Icon.svelte';
+  } from '#shared/protocols/paxos/table/table.ts';
+  import type { Cell, Row, Table } from '#shared/protocols/paxos/table/table.ts';
+  import { m } from '#messages';
+  import Badge from '#client/ui/parts/Badge.svelte';
+  import { useCast } from '#client/ui/parts/cast.ts';
+  import Icon from '#client/ui/parts/Icon.svelte';
   import { ballotLabel } from '../words/letters.ts';
   import RoundCell, { type CellAction } from './RoundCell.svelte';
   import { foldedRoundsWords, roundVerdictWords, rowFaultWords } from './table-words.ts';

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { choosableValues } from '../../../../shared/protocols/paxos/choosable.ts';
-  import { allRounds, type Referee } from '../../../../shared/protocols/paxos/referee.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { choosableValues } from '#shared/protocols/paxos/choosable.ts';
+  import { allRounds, type Referee } from '#shared/protocols/paxos/referee.ts';
+  import { m } from '#messages';
   import GaugeCard from './GaugeCard.svelte';
-  import type { TrueStateProps } from '../../../game/room/protocol-parts.ts';
+  import type { TrueStateProps } from '#client/game/room/protocol-parts.ts';
 
   let { referee }: TrueStateProps<Referee> = $props();
 

@@ -1,15 +1,15 @@
 <script lang="ts">
-  import { acceptorsOf } from '../../../../shared/engine/game/seats.ts';
-  import type { Account } from '../../../../shared/protocols/paxos/account/account.ts';
-  import { analyseGame } from '../../../../shared/protocols/paxos/account/ballots.ts';
-  import type { Verdict } from '../../../../shared/protocols/paxos/judge/verdict.ts';
-  import { newView, viewEvent } from '../../../../shared/protocols/paxos/play/view.ts';
-  import type { PlayerLog } from '../../../../shared/protocols/paxos/replay/retry.ts';
-  import type { SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
-  import { playerTable } from '../../../../shared/protocols/paxos/table/seen.ts';
-  import { countCells, type Row } from '../../../../shared/protocols/paxos/table/table.ts';
-  import { wholeGameTable } from '../../../../shared/protocols/paxos/table/whole.ts';
-  import type { ThumbnailProps } from '../../../protocol.ts';
+  import { acceptorsOf } from '#shared/engine/game/seats.ts';
+  import type { Account } from '#shared/protocols/paxos/account/account.ts';
+  import { analyseGame } from '#shared/protocols/paxos/account/ballots.ts';
+  import type { Verdict } from '#shared/protocols/paxos/judge/verdict.ts';
+  import { newView, viewEvent } from '#shared/protocols/paxos/play/view.ts';
+  import type { PlayerLog } from '#shared/protocols/paxos/replay/retry.ts';
+  import type { SessionIndex } from '#shared/protocols/paxos/replay/session-index.ts';
+  import { playerTable } from '#shared/protocols/paxos/table/seen.ts';
+  import { countCells, type Row } from '#shared/protocols/paxos/table/table.ts';
+  import { wholeGameTable } from '#shared/protocols/paxos/table/whole.ts';
+  import type { ThumbnailProps } from '#client/protocol.ts';
   import RoundTable from './RoundTable.svelte';
 
   /** The few rounds that say most about a finished game. */

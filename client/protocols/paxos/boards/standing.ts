@@ -1,12 +1,12 @@
 /** What the board shows under each name, after an event of a game of Paxos. */
-import { isAcceptor, quorumOf, type Acceptor, type Proposer, type Seat } from '../../../../shared/engine/game/seats.ts';
-import { samePair, type Pair } from '../../../../shared/protocols/paxos/letters.ts';
-import type { Notebook } from '../../../../shared/protocols/paxos/notebook.ts';
-import { BLANK_GENERAL, NO_KNOWLEDGE, BLANK_OFFICER } from '../../../../shared/protocols/paxos/replay/seat-at.ts';
-import type { SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
-import { valueAt, type ValueTimeline } from '../../../../shared/engine/replay/value-timeline.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import type { SeatCard } from '../../../replay/viewer/replay-part.ts';
+import { isAcceptor, quorumOf, type Acceptor, type Proposer, type Seat } from '#shared/engine/game/seats.ts';
+import { samePair, type Pair } from '#shared/protocols/paxos/letters.ts';
+import type { Notebook } from '#shared/protocols/paxos/notebook.ts';
+import { BLANK_GENERAL, NO_KNOWLEDGE, BLANK_OFFICER } from '#shared/protocols/paxos/replay/seat-at.ts';
+import type { SessionIndex } from '#shared/protocols/paxos/replay/session-index.ts';
+import { valueAt, type ValueTimeline } from '#shared/engine/replay/value-timeline.ts';
+import { m } from '#messages';
+import type { SeatCard } from '#client/replay/viewer/replay-part.ts';
 import { ballotLabel, pairSign } from '../words/letters.ts';
 
 const at = <T>(timeline: ValueTimeline<T> | undefined, seq: number, blank: T): T =>

@@ -1,8 +1,8 @@
 /** A running game of Paxos, for a host who sees everything. */
-import { isAcceptor, type Seat } from '../../../../shared/engine/game/seats.ts';
-import { generalIn, knowledgeOf, type Referee } from '../../../../shared/protocols/paxos/referee.ts';
-import type { SeatCard } from '../../../replay/viewer/replay-part.ts';
-import type { TrueStatePart } from '../../../game/room/protocol-parts.ts';
+import { isAcceptor, type Seat } from '#shared/engine/game/seats.ts';
+import { generalIn, knowledgeOf, type Referee } from '#shared/protocols/paxos/referee.ts';
+import type { SeatCard } from '#client/replay/viewer/replay-part.ts';
+import type { TrueStatePart } from '#client/game/room/protocol-parts.ts';
 import Table from './LiveTable.svelte';
 import { generalStanding, knowsNote } from './standing.ts';
 import StatePanel from './StatePanel.svelte';

@@ -1,17 +1,10 @@
 /** What the table of rounds says. Each call reads the current language, so callers redraw. */
-import type { Seat } from '../../../../shared/engine/game/seats.ts';
-import type { RuleId } from '../../../../shared/protocols/paxos/rules.ts';
-import type {
-  RedArmyAction,
-  Cell,
-  CellState,
-  Row,
-  Table,
-  TrickAction,
-} from '../../../../shared/protocols/paxos/table/table.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import type { IconName } from '../../../ui/parts/drawings.ts';
-import { listed } from '../../../ui/words/text.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import type { RuleId } from '#shared/protocols/paxos/rules.ts';
+import type { RedArmyAction, Cell, CellState, Row, Table, TrickAction } from '#shared/protocols/paxos/table/table.ts';
+import { m } from '#messages';
+import type { IconName } from '#client/ui/parts/drawings.ts';
+import { listed } from '#client/ui/words/text.ts';
 import { ballotLabel, kindWords, pairSign } from '../words/letters.ts';
 
 interface CellFace {

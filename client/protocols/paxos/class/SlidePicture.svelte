@@ -1,12 +1,12 @@
 <script lang="ts">
-  import type { Slide } from '../../../../shared/class/model/agenda.ts';
-  import { PAXOS_PLAN } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
-  import { movesNamed, positionsOf } from '../../../../shared/protocols/paxos/puzzles/moves.ts';
-  import type { Setup } from '../../../../shared/protocols/paxos/puzzles/position.ts';
-  import NetworkPicture from '../../../learning/course/NetworkPicture.svelte';
-  import { broadcast, valleySceneOf } from '../../../learning/course/opening-messages.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import SlideBoard from '../../../learning/puzzles/SlideBoard.svelte';
+  import type { Slide } from '#shared/class/model/agenda.ts';
+  import { PAXOS_PLAN } from '#shared/protocols/paxos/puzzles/plan.ts';
+  import { movesNamed, positionsOf } from '#shared/protocols/paxos/puzzles/moves.ts';
+  import type { Setup } from '#shared/protocols/paxos/puzzles/position.ts';
+  import NetworkPicture from '#client/learning/course/NetworkPicture.svelte';
+  import { broadcast, valleySceneOf } from '#client/learning/course/opening-messages.ts';
+  import { m } from '#messages';
+  import SlideBoard from '#client/learning/puzzles/SlideBoard.svelte';
   import { sceneOf } from '../puzzles/scene.ts';
   import { turnWords } from '../puzzles/words.ts';
   import { lecture } from './lecture.ts';

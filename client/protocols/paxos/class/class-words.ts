@@ -1,11 +1,11 @@
-import type { NotebookChange, PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
-import { replyFits, toReply } from '../../../../shared/protocols/paxos/answer.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import { seatLabel } from '../../../ui/words/seats.ts';
+import type { NotebookChange, PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import { replyFits, toReply } from '#shared/protocols/paxos/answer.ts';
+import { m } from '#messages';
+import { seatLabel } from '#client/ui/words/seats.ts';
 import { ballotLabel, letterWords, pairLabel } from '../words/letters.ts';
-import { isProposer } from '../../../../shared/engine/game/seats.ts';
-import type { Letter } from '../../../../shared/protocols/paxos/letters.ts';
-import type { ClassWords } from '../../../class/model/protocol-parts.ts';
+import { isProposer } from '#shared/engine/game/seats.ts';
+import type { Letter } from '#shared/protocols/paxos/letters.ts';
+import type { ClassWords } from '#client/class/model/protocol-parts.ts';
 
 const classWords: ClassWords = {
   task: m.wall_task,

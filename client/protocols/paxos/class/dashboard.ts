@@ -1,10 +1,10 @@
-import { seatsOf, type Seat } from '../../../../shared/engine/game/seats.ts';
-import type { RuleId } from '../../../../shared/protocols/paxos/rules.ts';
-import type { DashboardPart } from '../../../class/model/protocol-parts.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import { formatGameTime } from '../../../ui/words/events.ts';
-import { seatLabel } from '../../../ui/words/seats.ts';
-import { capitalised, listed } from '../../../ui/words/text.ts';
+import { seatsOf, type Seat } from '#shared/engine/game/seats.ts';
+import type { RuleId } from '#shared/protocols/paxos/rules.ts';
+import type { DashboardPart } from '#client/class/model/protocol-parts.ts';
+import { m } from '#messages';
+import { formatGameTime } from '#client/ui/words/events.ts';
+import { seatLabel } from '#client/ui/words/seats.ts';
+import { capitalised, listed } from '#client/ui/words/text.ts';
 import { watchedTableOf } from '../boards/watched-table.ts';
 import CardTable from './CardTable.svelte';
 import { newReader, type PaxosGameStatus } from './room-reader.ts';

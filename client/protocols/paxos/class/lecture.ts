@@ -1,7 +1,7 @@
-import type { MeetingStep } from '../../../../shared/class/model/agenda.ts';
-import { quorumOf } from '../../../../shared/engine/game/seats.ts';
-import type { Lecture, MeetingTheme } from '../../../class/model/protocol-parts.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
+import type { MeetingStep } from '#shared/class/model/agenda.ts';
+import { quorumOf } from '#shared/engine/game/seats.ts';
+import type { Lecture, MeetingTheme } from '#client/class/model/protocol-parts.ts';
+import { m } from '#messages';
 import {
   beginsAtLongLetter,
   longLetterNotes,

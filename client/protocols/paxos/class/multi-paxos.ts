@@ -1,9 +1,9 @@
 /** A meeting on Multi-Paxos, for a class that knows Paxos. It follows section 3 of Paxos Made Simple. */
-import type { MeetingStep } from '../../../../shared/class/model/agenda.ts';
-import type { OwnQuestion } from '../../../../shared/class/model/questions.ts';
-import type { Concept } from '../../../../shared/protocols/paxos/questions/concepts.ts';
-import type { TeachingNotes, MeetingTheme } from '../../../class/model/protocol-parts.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
+import type { MeetingStep } from '#shared/class/model/agenda.ts';
+import type { OwnQuestion } from '#shared/class/model/questions.ts';
+import type { Concept } from '#shared/protocols/paxos/questions/concepts.ts';
+import type { TeachingNotes, MeetingTheme } from '#client/class/model/protocol-parts.ts';
+import { m } from '#messages';
 import { MULTI_PAXOS_NIGHT } from '../march/cast.ts';
 
 export const MULTI_PAXOS: MeetingTheme = {

@@ -1,16 +1,16 @@
 /** Reads a running game of Paxos for its card on the dashboard: what is chosen, who knows it, and whether officers duel. */
-import { paxosMarking } from '../../../../shared/protocols/paxos/class/marking.ts';
-import { lessons } from '../../../../shared/protocols/paxos/lessons/lessons.ts';
-import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
-import { hintsOn } from '../../../../shared/protocols/paxos/play/help.ts';
-import { samePair, type Letter } from '../../../../shared/protocols/paxos/letters.ts';
-import { knowledgeOf, type Referee } from '../../../../shared/protocols/paxos/referee.ts';
-import { seatsOf, type Seat } from '../../../../shared/engine/game/seats.ts';
-import { letterOf } from '../../../../shared/engine/game/message-log.ts';
-import { bitCount } from '../../../../shared/protocols/paxos/tally.ts';
-import type { RoomView } from '../../../../shared/wire/room-view.ts';
-import { lessonFromView } from '../../../game/model/room-view.ts';
-import type { WatchedGame } from '../../../../shared/engine/diagram/watched-game.ts';
+import { paxosMarking } from '#shared/protocols/paxos/class/marking.ts';
+import { lessons } from '#shared/protocols/paxos/lessons/lessons.ts';
+import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
+import { hintsOn } from '#shared/protocols/paxos/play/help.ts';
+import { samePair, type Letter } from '#shared/protocols/paxos/letters.ts';
+import { knowledgeOf, type Referee } from '#shared/protocols/paxos/referee.ts';
+import { seatsOf, type Seat } from '#shared/engine/game/seats.ts';
+import { letterOf } from '#shared/engine/game/message-log.ts';
+import { bitCount } from '#shared/protocols/paxos/tally.ts';
+import type { RoomView } from '#shared/wire/room-view.ts';
+import { lessonFromView } from '#client/game/model/room-view.ts';
+import type { WatchedGame } from '#shared/engine/diagram/watched-game.ts';
 import { seatSummaryOf } from './seat-words.ts';
 import { seatTaskOf } from './seat-task.ts';
 import { updateSeatViews, newSeatViews, type SeatViews } from './seat-views.ts';
@@ -20,10 +20,10 @@ import {
   type GameSnapshot,
   type ProposerDuel,
   type GameStatus,
-} from '../../../class/model/protocol-parts.ts';
-import type { JudgedEvent } from '../../../../shared/protocols/paxos/judged-event.ts';
-import { decisionOfMove } from '../../../../shared/class/marks/open-mistake.ts';
-import { outline } from '../../../../shared/protocols/paxos/outline.ts';
+} from '#client/class/model/protocol-parts.ts';
+import type { JudgedEvent } from '#shared/protocols/paxos/judged-event.ts';
+import { decisionOfMove } from '#shared/class/marks/open-mistake.ts';
+import { outline } from '#shared/protocols/paxos/outline.ts';
 
 /** This many ballot numbers without a vote count as a duel. The limit is at least the number of officers plus one. */
 const NUMBERS = 4;

@@ -1,14 +1,14 @@
 /** Computes a seat's current task from what its own player can see. A seat that should wait has no task. */
-import { orderForToldTime, unansweredRequests } from '../../../../shared/protocols/paxos/play/bots/general-bot.ts';
-import type { Letter } from '../../../../shared/protocols/paxos/letters.ts';
-import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
-import { retryAt } from '../../../../shared/protocols/paxos/play/help.ts';
-import { isRefused, WAIT_FOR_ORDER_MS, roundRefusedAt } from '../../../../shared/protocols/paxos/play/patience.ts';
-import { moveForCue } from '../../../../shared/protocols/paxos/play/scene/moves.ts';
-import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
-import { isAcceptor, quorumOf, type Seat } from '../../../../shared/engine/game/seats.ts';
+import { orderForToldTime, unansweredRequests } from '#shared/protocols/paxos/play/bots/general-bot.ts';
+import type { Letter } from '#shared/protocols/paxos/letters.ts';
+import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import { retryAt } from '#shared/protocols/paxos/play/help.ts';
+import { isRefused, WAIT_FOR_ORDER_MS, roundRefusedAt } from '#shared/protocols/paxos/play/patience.ts';
+import { moveForCue } from '#shared/protocols/paxos/play/scene/moves.ts';
+import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
+import { isAcceptor, quorumOf, type Seat } from '#shared/engine/game/seats.ts';
 import type { SeatViews } from './seat-views.ts';
-import type { SeatTask } from '../../../class/model/protocol-parts.ts';
+import type { SeatTask } from '#client/class/model/protocol-parts.ts';
 
 /**
  * letter: answer a letter. first: ask for promises. again: retry with a higher ballot number. accept: write the time.

@@ -1,16 +1,16 @@
 /** Tracks each seat's view of a watched game, and the seat's progress in the lesson. */
-import { actingSeatOf } from '../../../../shared/class/marks/acts-spreadsheet.ts';
-import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
-import { RECORD_FORMAT } from '../../../../shared/engine/game/header.ts';
-import { redactForPlayer, type RedactionContext } from '../../../../shared/protocols/paxos/play/redact.ts';
-import { stepAt } from '../../../../shared/engine/game/scene/scene.ts';
-import type { Scene } from '../../../../shared/protocols/paxos/play/scene/scene.ts';
-import { newView, viewEvent, type PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
-import type { Letter } from '../../../../shared/protocols/paxos/letters.ts';
-import { EMPTY_NOTEBOOK, type Notebook } from '../../../../shared/protocols/paxos/notebook.ts';
-import { seatsOf, type Seat } from '../../../../shared/engine/game/seats.ts';
-import type { RuleSettings } from '../../../../shared/protocols/paxos/settings.ts';
-import type { RoomSettings } from '../../../../shared/protocols/paxos/room/settings.ts';
+import { actingSeatOf } from '#shared/class/marks/acts-spreadsheet.ts';
+import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
+import { RECORD_FORMAT } from '#shared/engine/game/header.ts';
+import { redactForPlayer, type RedactionContext } from '#shared/protocols/paxos/play/redact.ts';
+import { stepAt } from '#shared/engine/game/scene/scene.ts';
+import type { Scene } from '#shared/protocols/paxos/play/scene/scene.ts';
+import { newView, viewEvent, type PlayerView } from '#shared/protocols/paxos/play/view.ts';
+import type { Letter } from '#shared/protocols/paxos/letters.ts';
+import { EMPTY_NOTEBOOK, type Notebook } from '#shared/protocols/paxos/notebook.ts';
+import { seatsOf, type Seat } from '#shared/engine/game/seats.ts';
+import type { RuleSettings } from '#shared/protocols/paxos/settings.ts';
+import type { RoomSettings } from '#shared/protocols/paxos/room/settings.ts';
 import { WatchedScripts } from '../lessons/scripts/watched-scripts.ts';
 
 /** What a lesson asks of its seats: a scene, or the scripts of a version-1 lesson. */

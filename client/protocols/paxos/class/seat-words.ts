@@ -1,11 +1,11 @@
 /** Describes a seat's state, from its player's own view. Each call reads the current language. */
-import { isAcceptor, quorumOf } from '../../../../shared/engine/game/seats.ts';
-import type { Pair } from '../../../../shared/protocols/paxos/letters.ts';
-import { isRefused } from '../../../../shared/protocols/paxos/play/patience.ts';
-import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
-import { valueSent } from '../../../../shared/protocols/paxos/proposer-state.ts';
-import type { SeatSummary } from '../../../class/model/protocol-parts.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
+import { isAcceptor, quorumOf } from '#shared/engine/game/seats.ts';
+import type { Pair } from '#shared/protocols/paxos/letters.ts';
+import { isRefused } from '#shared/protocols/paxos/play/patience.ts';
+import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
+import { valueSent } from '#shared/protocols/paxos/proposer-state.ts';
+import type { SeatSummary } from '#client/class/model/protocol-parts.ts';
+import { m } from '#messages';
 import { chosenLookOf } from '../boards/standing.ts';
 import { pairSign } from '../words/letters.ts';
 

@@ -1,12 +1,12 @@
 <script lang="ts">
-  import { acceptorOf } from '../../../../shared/engine/game/seats.ts';
-  import { keepPageState } from '../../../learning/course/keep-place.svelte.ts';
-  import Step from '../../../learning/course/Step.svelte';
-  import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
-  import { progress } from '../../../learning/progress/progress.svelte.ts';
-  import Note from '../../../learning/puzzles/Note.svelte';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Star from '../../../ui/parts/Star.svelte';
+  import { acceptorOf } from '#shared/engine/game/seats.ts';
+  import { keepPageState } from '#client/learning/course/keep-place.svelte.ts';
+  import Step from '#client/learning/course/Step.svelte';
+  import NextInCourse from '#client/learning/lessons/NextInCourse.svelte';
+  import { progress } from '#client/learning/progress/progress.svelte.ts';
+  import Note from '#client/learning/puzzles/Note.svelte';
+  import { m } from '#messages';
+  import Star from '#client/ui/parts/Star.svelte';
   import RoundTable from '../boards/RoundTable.svelte';
   import { CHOSEN, GENERALS, LINKS, PREDICTIONS, TIMES, WISH, type Claim } from './argument.ts';
   import BallotGrid from './BallotGrid.svelte';

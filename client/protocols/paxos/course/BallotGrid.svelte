@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { acceptorOf, armyOf } from '../../../../shared/engine/game/seats.ts';
-  import type { Cell, Row as TableRow, Table } from '../../../../shared/protocols/paxos/table/table.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { seatLabel } from '../../../ui/words/seats.ts';
+  import { acceptorOf, armyOf } from '#shared/engine/game/seats.ts';
+  import type { Cell, Row as TableRow, Table } from '#shared/protocols/paxos/table/table.ts';
+  import { m } from '#messages';
+  import { seatLabel } from '#client/ui/words/seats.ts';
   import type { CellAction } from '../boards/RoundCell.svelte';
   import RoundTable from '../boards/RoundTable.svelte';
   import { pairLabel } from '../words/letters.ts';

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { outline } from '../../../../shared/protocols/paxos/march/outline.ts';
-  import { campaignSettings } from '../../../../shared/engine/room/campaign.ts';
-  import PlayButton from '../../../learning/lessons/PlayButton.svelte';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Dialog from '../../../ui/parts/Dialog.svelte';
-  import Icon from '../../../ui/parts/Icon.svelte';
-  import NightCard from '../../../ui/parts/NightCard.svelte';
+  import { outline } from '#shared/protocols/paxos/march/outline.ts';
+  import { campaignSettings } from '#shared/engine/room/campaign.ts';
+  import PlayButton from '#client/learning/lessons/PlayButton.svelte';
+  import { m } from '#messages';
+  import Dialog from '#client/ui/parts/Dialog.svelte';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import NightCard from '#client/ui/parts/NightCard.svelte';
   import { castOfMarch, MULTI_PAXOS_NIGHT } from '../march/cast.ts';
 
   /** Leads from the course to the march's night of Multi-Paxos, which the student plays as an officer among bots. */

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { acceptorOf, proposerOf } from '../../../../shared/engine/game/seats.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Badge from '../../../ui/parts/Badge.svelte';
-  import { seatLabel } from '../../../ui/words/seats.ts';
-  import { capitalised } from '../../../ui/words/text.ts';
+  import { acceptorOf, proposerOf } from '#shared/engine/game/seats.ts';
+  import { m } from '#messages';
+  import Badge from '#client/ui/parts/Badge.svelte';
+  import { seatLabel } from '#client/ui/words/seats.ts';
+  import { capitalised } from '#client/ui/words/text.ts';
   import { ballotLabel, kindWords } from '../words/letters.ts';
   import { chosenIn, LOG_REPLICAS, type SlotLog, type LogSlot } from './log.ts';
 

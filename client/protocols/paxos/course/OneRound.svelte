@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { keepPageState } from '../../../learning/course/keep-place.svelte.ts';
-  import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
-  import { progress } from '../../../learning/progress/progress.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import WithProtocol from '../../../ui/parts/WithProtocol.svelte';
+  import { keepPageState } from '#client/learning/course/keep-place.svelte.ts';
+  import NextInCourse from '#client/learning/lessons/NextInCourse.svelte';
+  import { progress } from '#client/learning/progress/progress.svelte.ts';
+  import { m } from '#messages';
+  import WithProtocol from '#client/ui/parts/WithProtocol.svelte';
   import DrillDesk from '../desk/DrillDesk.svelte';
   import { ONE_ROUND, TIMES } from './one-round.ts';
 

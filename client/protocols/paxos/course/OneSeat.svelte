@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { readDesign } from '../../../../shared/learning/puzzles/workshop.ts';
-  import { planOf } from '../../../../shared/protocols/paxos/puzzles/design.ts';
+  import { readDesign } from '#shared/learning/puzzles/workshop.ts';
+  import { planOf } from '#shared/protocols/paxos/puzzles/design.ts';
   import {
     buyerKnownTo,
     customerOf,
@@ -11,17 +11,17 @@
     SERVERS,
     STALL_HEAD_START,
     STALL_ROUNDS,
-  } from '../../../../shared/protocols/paxos/puzzles/sale.ts';
-  import { workshop } from '../../../../shared/protocols/paxos/puzzles/workshop.ts';
-  import { keepPageState } from '../../../learning/course/keep-place.svelte.ts';
-  import NetworkPicture from '../../../learning/course/NetworkPicture.svelte';
-  import { broadcast } from '../../../learning/course/opening-messages.ts';
-  import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
-  import { progress } from '../../../learning/progress/progress.svelte.ts';
-  import { solutionTo } from '../../../learning/progress/solutions.ts';
-  import Screen from '../../../learning/puzzles/Screen.svelte';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { provideCast } from '../../../ui/parts/cast.ts';
+  } from '#shared/protocols/paxos/puzzles/sale.ts';
+  import { workshop } from '#shared/protocols/paxos/puzzles/workshop.ts';
+  import { keepPageState } from '#client/learning/course/keep-place.svelte.ts';
+  import NetworkPicture from '#client/learning/course/NetworkPicture.svelte';
+  import { broadcast } from '#client/learning/course/opening-messages.ts';
+  import NextInCourse from '#client/learning/lessons/NextInCourse.svelte';
+  import { progress } from '#client/learning/progress/progress.svelte.ts';
+  import { solutionTo } from '#client/learning/progress/solutions.ts';
+  import Screen from '#client/learning/puzzles/Screen.svelte';
+  import { m } from '#messages';
+  import { provideCast } from '#client/ui/parts/cast.ts';
   import { customerName, customersIf, machineNames, saleMoveWords, saleScene, type Tap } from './one-seat.ts';
 
   /**

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import Exam from '../../../learning/course/Exam.svelte';
-  import WithProtocol from '../../../ui/parts/WithProtocol.svelte';
+  import Exam from '#client/learning/course/Exam.svelte';
+  import WithProtocol from '#client/ui/parts/WithProtocol.svelte';
   import { drawExam } from './exam.ts';
 </script>
 

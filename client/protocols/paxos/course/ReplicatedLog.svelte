@@ -1,12 +1,12 @@
 <script lang="ts">
-  import Explorable from '../../../learning/course/Explorable.svelte';
-  import { keepPageState } from '../../../learning/course/keep-place.svelte.ts';
-  import { withBase } from '../../../platform/browser/base.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
-  import { progress } from '../../../learning/progress/progress.svelte.ts';
-  import Dialog from '../../../ui/parts/Dialog.svelte';
-  import Icon from '../../../ui/parts/Icon.svelte';
+  import Explorable from '#client/learning/course/Explorable.svelte';
+  import { keepPageState } from '#client/learning/course/keep-place.svelte.ts';
+  import { withBase } from '#client/platform/browser/base.ts';
+  import { m } from '#messages';
+  import NextInCourse from '#client/learning/lessons/NextInCourse.svelte';
+  import { progress } from '#client/learning/progress/progress.svelte.ts';
+  import Dialog from '#client/ui/parts/Dialog.svelte';
+  import Icon from '#client/ui/parts/Icon.svelte';
   import { kindWords } from '../words/letters.ts';
   import {
     acceptSlot,

@@ -1,13 +1,13 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { friendsSettings } from '../../../../shared/engine/room/battle.ts';
-  import { outline } from '../../../../shared/protocols/paxos/outline.ts';
-  import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
-  import PlayButton from '../../../learning/lessons/PlayButton.svelte';
-  import { progress } from '../../../learning/progress/progress.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Icon from '../../../ui/parts/Icon.svelte';
-  import PrintButton from '../../../ui/parts/PrintButton.svelte';
+  import { friendsSettings } from '#shared/engine/room/battle.ts';
+  import { outline } from '#shared/protocols/paxos/outline.ts';
+  import NextInCourse from '#client/learning/lessons/NextInCourse.svelte';
+  import PlayButton from '#client/learning/lessons/PlayButton.svelte';
+  import { progress } from '#client/learning/progress/progress.svelte.ts';
+  import { m } from '#messages';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import PrintButton from '#client/ui/parts/PrintButton.svelte';
 
   /** All of Paxos, in both vocabularies at once. So its messages are the same with Textbook terms on. */
   const ROWS = [

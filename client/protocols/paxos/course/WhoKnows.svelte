@@ -1,11 +1,11 @@
 <script lang="ts">
-  import type { Seat } from '../../../../shared/engine/game/seats.ts';
-  import Explorable from '../../../learning/course/Explorable.svelte';
-  import { keepPageState } from '../../../learning/course/keep-place.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
-  import { progress } from '../../../learning/progress/progress.svelte.ts';
-  import PuzzleBoard from '../../../learning/puzzles/PuzzleBoard.svelte';
+  import type { Seat } from '#shared/engine/game/seats.ts';
+  import Explorable from '#client/learning/course/Explorable.svelte';
+  import { keepPageState } from '#client/learning/course/keep-place.svelte.ts';
+  import { m } from '#messages';
+  import NextInCourse from '#client/learning/lessons/NextInCourse.svelte';
+  import { progress } from '#client/learning/progress/progress.svelte.ts';
+  import PuzzleBoard from '#client/learning/puzzles/PuzzleBoard.svelte';
   import { firstWrongPick, MOMENTS, objectionTo, PROPOSAL, whoKnowsScene } from './who-knows.ts';
 
   /** For each moment but the last: its question, and what follows the right answer. */

@@ -1,17 +1,17 @@
 <script lang="ts">
-  import { acceptorOf } from '../../../../shared/engine/game/seats.ts';
-  import { keepPageState } from '../../../learning/course/keep-place.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { progress } from '../../../learning/progress/progress.svelte.ts';
-  import { seatLabel } from '../../../ui/words/seats.ts';
+  import { acceptorOf } from '#shared/engine/game/seats.ts';
+  import { keepPageState } from '#client/learning/course/keep-place.svelte.ts';
+  import { m } from '#messages';
+  import { progress } from '#client/learning/progress/progress.svelte.ts';
+  import { seatLabel } from '#client/ui/words/seats.ts';
   import { pairLabel } from '../words/letters.ts';
-  import { capitalised, listed } from '../../../ui/words/text.ts';
-  import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
+  import { capitalised, listed } from '#client/ui/words/text.ts';
+  import NextInCourse from '#client/learning/lessons/NextInCourse.svelte';
   import BallotGrid from './BallotGrid.svelte';
   import { CHOSEN, highestNumber, OPENING, overlapOf, QUORUM, reportsFrom, withBallot } from './induction.ts';
-  import Outcome from '../../../learning/course/Outcome.svelte';
-  import Quiz, { type QuizOption } from '../../../learning/course/Quiz.svelte';
-  import Step from '../../../learning/course/Step.svelte';
+  import Outcome from '#client/learning/course/Outcome.svelte';
+  import Quiz, { type QuizOption } from '#client/learning/course/Quiz.svelte';
+  import Step from '#client/learning/course/Step.svelte';
 
   const STEPS = [
     { id: 'read', heading: m.highest_read_heading },

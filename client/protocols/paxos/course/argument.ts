@@ -1,8 +1,8 @@
 /** Why a chosen time can't be replaced: two rows to predict, and four links. Each wrong link has a game that breaks it. */
-import { acceptorOf, armiesOf, quorumOf } from '../../../../shared/engine/game/seats.ts';
-import type { Pair } from '../../../../shared/protocols/paxos/letters.ts';
-import type { Cell, Row, Table } from '../../../../shared/protocols/paxos/table/table.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
+import { acceptorOf, armiesOf, quorumOf } from '#shared/engine/game/seats.ts';
+import type { Pair } from '#shared/protocols/paxos/letters.ts';
+import type { Cell, Row, Table } from '#shared/protocols/paxos/table/table.ts';
+import { m } from '#messages';
 import type { BallotRow } from './induction.ts';
 
 export const GENERALS = armiesOf(3);

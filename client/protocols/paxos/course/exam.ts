@@ -1,24 +1,20 @@
 /** What the course's exam may ask. It draws on the forms that classes use, and keeps only what the core path has taught. */
-import type { Item } from '../../../../shared/learning/course/course.ts';
-import { versionOfSeed } from '../../../../shared/learning/questions/question.ts';
-import { Dice } from '../../../../shared/engine/game/dice.ts';
-import { CONCEPTS, type Concept, type Misconception } from '../../../../shared/protocols/paxos/questions/concepts.ts';
-import { questionOf, type Draft, type DraftGenerator } from '../../../../shared/protocols/paxos/questions/draft.ts';
-import {
-  answerAccept,
-  mustReject,
-  notebookBeforeForm,
-} from '../../../../shared/protocols/paxos/questions/general-forms.ts';
-import { chosenYetForm } from '../../../../shared/protocols/paxos/questions/knowledge-forms.ts';
-import { generateQuestion } from '../../../../shared/protocols/paxos/questions/generate.ts';
+import type { Item } from '#shared/learning/course/course.ts';
+import { versionOfSeed } from '#shared/learning/questions/question.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
+import { CONCEPTS, type Concept, type Misconception } from '#shared/protocols/paxos/questions/concepts.ts';
+import { questionOf, type Draft, type DraftGenerator } from '#shared/protocols/paxos/questions/draft.ts';
+import { answerAccept, mustReject, notebookBeforeForm } from '#shared/protocols/paxos/questions/general-forms.ts';
+import { chosenYetForm } from '#shared/protocols/paxos/questions/knowledge-forms.ts';
+import { generateQuestion } from '#shared/protocols/paxos/questions/generate.ts';
 import {
   rivalReportsForm,
   overlap,
   promisesNeededForm,
   provenTimeForm,
-} from '../../../../shared/protocols/paxos/questions/officer-forms.ts';
-import type { Option, Position, Prompt, Question } from '../../../../shared/protocols/paxos/questions/question.ts';
-import type { DrawExam } from '../../../learning/course/exam.ts';
+} from '#shared/protocols/paxos/questions/officer-forms.ts';
+import type { Option, Position, Prompt, Question } from '#shared/protocols/paxos/questions/question.ts';
+import type { DrawExam } from '#client/learning/course/exam.ts';
 
 /** The exam has one question on each of these items, in this order. Their ids are part of a stored attempt's seeds. */
 const EXAMINED = {

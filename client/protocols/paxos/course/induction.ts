@@ -1,7 +1,7 @@
 /** A history of ballots in which a value is chosen, and the later ballots that a student adds to it. */
-import type { Pair } from '../../../../shared/protocols/paxos/letters.ts';
-import { highestReported, type Reports } from '../../../../shared/protocols/paxos/safe-values.ts';
-import { armiesOf, quorumOf } from '../../../../shared/engine/game/seats.ts';
+import type { Pair } from '#shared/protocols/paxos/letters.ts';
+import { highestReported, type Reports } from '#shared/protocols/paxos/safe-values.ts';
+import { armiesOf, quorumOf } from '#shared/engine/game/seats.ts';
 
 export const GENERALS = armiesOf(5);
 export const QUORUM = quorumOf(GENERALS.length);

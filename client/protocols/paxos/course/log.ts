@@ -1,8 +1,8 @@
 /** A replicated log with one instance of Paxos in each slot. Every replica is an acceptor and a learner. */
-import { samePair, type Pair } from '../../../../shared/protocols/paxos/letters.ts';
-import { EMPTY_NOTEBOOK, type Notebook } from '../../../../shared/protocols/paxos/notebook.ts';
-import { highestReported } from '../../../../shared/protocols/paxos/safe-values.ts';
-import { armiesOf, quorumOf } from '../../../../shared/engine/game/seats.ts';
+import { samePair, type Pair } from '#shared/protocols/paxos/letters.ts';
+import { EMPTY_NOTEBOOK, type Notebook } from '#shared/protocols/paxos/notebook.ts';
+import { highestReported } from '#shared/protocols/paxos/safe-values.ts';
+import { armiesOf, quorumOf } from '#shared/engine/game/seats.ts';
 
 export const LOG_REPLICAS = armiesOf(3);
 

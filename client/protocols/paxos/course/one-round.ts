@@ -1,8 +1,8 @@
 /** One whole round from an officer's seat. Of its replies, one is copied, one is stale and one is lost. */
-import type { Acceptor } from '../../../../shared/engine/game/seats.ts';
-import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
-import type { PlayerEvent } from '../../../../shared/protocols/paxos/play/redact.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
+import type { Acceptor } from '#shared/engine/game/seats.ts';
+import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import type { PlayerEvent } from '#shared/protocols/paxos/play/redact.ts';
+import { m } from '#messages';
 import { delivered, GENERALS, promise, requestId, requests, type Drill } from '../desk/drill.ts';
 
 const SEAT = 'P1';

@@ -1,6 +1,6 @@
 /** The booking system on the puzzles' board, and what its moves do in words. */
-import { acceptorOf, armyOf, isAcceptor, proposerOf } from '../../../../shared/engine/game/seats.ts';
-import { samePair, type Pair } from '../../../../shared/protocols/paxos/letters.ts';
+import { acceptorOf, armyOf, isAcceptor, proposerOf } from '#shared/engine/game/seats.ts';
+import { samePair, type Pair } from '#shared/protocols/paxos/letters.ts';
 import {
   generalIn,
   officerIn,
@@ -8,7 +8,7 @@ import {
   votesNeeded,
   type Position,
   type Setup,
-} from '../../../../shared/protocols/paxos/puzzles/position.ts';
+} from '#shared/protocols/paxos/puzzles/position.ts';
 import {
   buyerKnownTo,
   customerOf,
@@ -17,10 +17,10 @@ import {
   SALE,
   SERVERS,
   type SaleMove,
-} from '../../../../shared/protocols/paxos/puzzles/sale.ts';
-import type { BoardCamp, BoardMove, BoardScene, CampLabel, RoadSpot } from '../../../learning/puzzles/scene.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import type { Names } from '../../../ui/words/named-cast.ts';
+} from '#shared/protocols/paxos/puzzles/sale.ts';
+import type { BoardCamp, BoardMove, BoardScene, CampLabel, RoadSpot } from '#client/learning/puzzles/scene.ts';
+import { m } from '#messages';
+import type { Names } from '#client/ui/words/named-cast.ts';
 import { ballotLabel, kindWords } from '../words/letters.ts';
 
 export interface Sale {

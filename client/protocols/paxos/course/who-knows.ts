@@ -1,8 +1,8 @@
 /** How the news that a time is chosen spreads: to the officer who proposed it, to one who asks, and to the generals. */
-import { acceptorOf, armiesOf, armyOf, isAcceptor, quorumOf, type Seat } from '../../../../shared/engine/game/seats.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import type { BoardCamp, CampLabel, BoardScene, RoadSpot } from '../../../learning/puzzles/scene.ts';
-import { seatLabel } from '../../../ui/words/seats.ts';
+import { acceptorOf, armiesOf, armyOf, isAcceptor, quorumOf, type Seat } from '#shared/engine/game/seats.ts';
+import { m } from '#messages';
+import type { BoardCamp, CampLabel, BoardScene, RoadSpot } from '#client/learning/puzzles/scene.ts';
+import { seatLabel } from '#client/ui/words/seats.ts';
 import { ballotLabel, kindWords } from '../words/letters.ts';
 
 export const PROPOSAL = { n: 1, value: '06:00' } as const;

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
-  import { protocol } from '../../../../shared/protocols/paxos/protocol.ts';
-  import { LivePlayerGame } from '../../../game/model/live-player-game.svelte.ts';
-  import type { MoveRetry } from '../../../game/seat/desk-props.ts';
-  import { provideCast } from '../../../ui/parts/cast.ts';
+  import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+  import { protocol } from '#shared/protocols/paxos/protocol.ts';
+  import { LivePlayerGame } from '#client/game/model/live-player-game.svelte.ts';
+  import type { MoveRetry } from '#client/game/seat/desk-props.ts';
+  import { provideCast } from '#client/ui/parts/cast.ts';
   import type { PlayerGame } from '../player-game.ts';
   import Desk from './Desk.svelte';
   import { headerOf, isSolution, type Attempt, type Drill } from './drill.ts';

@@ -1,16 +1,16 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { ReplyDraft } from '../../../../shared/protocols/paxos/answer.ts';
-  import { samePair, type Pair, type Request } from '../../../../shared/protocols/paxos/letters.ts';
-  import type { Notebook as Page } from '../../../../shared/protocols/paxos/notebook.ts';
-  import { applyNotebookChange, type PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
-  import Notebook, { type Line } from '../../../ui/board/Notebook.svelte';
-  import Slip from '../../../ui/board/Slip.svelte';
-  import Stamp from '../../../ui/board/Stamp.svelte';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import type { MoveDrafts } from '../../../game/seat/drafts.svelte.ts';
-  import Panels from '../../../game/seat/Panels.svelte';
-  import Row from '../../../game/seat/Row.svelte';
+  import type { ReplyDraft } from '#shared/protocols/paxos/answer.ts';
+  import { samePair, type Pair, type Request } from '#shared/protocols/paxos/letters.ts';
+  import type { Notebook as Page } from '#shared/protocols/paxos/notebook.ts';
+  import { applyNotebookChange, type PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+  import Notebook, { type Line } from '#client/ui/board/Notebook.svelte';
+  import Slip from '#client/ui/board/Slip.svelte';
+  import Stamp from '#client/ui/board/Stamp.svelte';
+  import { m } from '#messages';
+  import type { MoveDrafts } from '#client/game/seat/drafts.svelte.ts';
+  import Panels from '#client/game/seat/Panels.svelte';
+  import Row from '#client/game/seat/Row.svelte';
   import type { PlayerGame, PaxosSubmitter } from '../player-game.ts';
   import { ballotLabel, kindWords, pairSign, requestWords } from '../words/letters.ts';
   import {

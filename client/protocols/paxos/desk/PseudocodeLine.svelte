@@ -1,12 +1,12 @@
 <script lang="ts">
-  import { decisionAt } from '../../../../shared/learning/lessons/decisions.ts';
-  import type { KeyDecision } from '../../../../shared/learning/lessons/lesson.ts';
-  import { actIn } from '../../../../shared/protocols/paxos/lessons/decisions.ts';
-  import { isRequest } from '../../../../shared/protocols/paxos/letters.ts';
-  import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
-  import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
-  import { PAXOS_PLAN } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { decisionAt } from '#shared/learning/lessons/decisions.ts';
+  import type { KeyDecision } from '#shared/learning/lessons/lesson.ts';
+  import { actIn } from '#shared/protocols/paxos/lessons/decisions.ts';
+  import { isRequest } from '#shared/protocols/paxos/letters.ts';
+  import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+  import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
+  import { PAXOS_PLAN } from '#shared/protocols/paxos/puzzles/plan.ts';
+  import { m } from '#messages';
   import type { PlayerGame } from '../player-game.ts';
   import Pseudocode from '../Pseudocode.svelte';
   import { planHighlightOf, type PseudocodeStep } from '../words/plan-steps.ts';

@@ -1,6 +1,6 @@
 <script lang="ts" module>
-  import type { RuleId } from '../../../../shared/protocols/paxos/rules.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import type { RuleId } from '#shared/protocols/paxos/rules.ts';
+  import { m } from '#messages';
 
   /** The three rules of each role. `reason` is the referee's rule whose reason explains it. */
   const GENERALS = [
@@ -48,8 +48,8 @@
 </script>
 
 <script lang="ts">
-  import { isAcceptor, quorumOf } from '../../../../shared/engine/game/seats.ts';
-  import { ruleWords } from '../../../ui/words/by-id.ts';
+  import { isAcceptor, quorumOf } from '#shared/engine/game/seats.ts';
+  import { ruleWords } from '#client/ui/words/by-id.ts';
   import type { DeskPrompt } from './prompt.ts';
   import { officerStepsOf } from './officer.ts';
 

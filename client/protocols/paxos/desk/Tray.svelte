@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Prediction } from '../../../../shared/engine/room/events.ts';
-  import type { RoomModel } from '../../../game/model/room-model.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { formatGameTime } from '../../../ui/words/events.ts';
+  import type { Prediction } from '#shared/engine/room/events.ts';
+  import type { RoomModel } from '#client/game/model/room-model.svelte.ts';
+  import { m } from '#messages';
+  import { formatGameTime } from '#client/ui/words/events.ts';
 
   /** A general's empty tray. In a game with friends, it lets them make one secret guess. The next letter simply covers it. */
   interface Props {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { TryOutProps } from '../../../game/seat/desk-props.ts';
+  import type { TryOutProps } from '#client/game/seat/desk-props.ts';
   import DrillDesk from './DrillDesk.svelte';
   import { tryOutFor } from './try-out.ts';
 

@@ -1,13 +1,13 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { acceptorsOf, isAcceptor, seatsOf, type Seat } from '../../../../shared/engine/game/seats.ts';
-  import type { ReplyDraft } from '../../../../shared/protocols/paxos/answer.ts';
-  import { isRequest, type Pair } from '../../../../shared/protocols/paxos/letters.ts';
-  import { applyNotebookChange, type PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { useCast } from '../../../ui/parts/cast.ts';
-  import FreeForm from '../../../game/seat/FreeForm.svelte';
-  import Ticks from '../../../game/seat/Ticks.svelte';
+  import { acceptorsOf, isAcceptor, seatsOf, type Seat } from '#shared/engine/game/seats.ts';
+  import type { ReplyDraft } from '#shared/protocols/paxos/answer.ts';
+  import { isRequest, type Pair } from '#shared/protocols/paxos/letters.ts';
+  import { applyNotebookChange, type PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+  import { m } from '#messages';
+  import { useCast } from '#client/ui/parts/cast.ts';
+  import FreeForm from '#client/game/seat/FreeForm.svelte';
+  import Ticks from '#client/game/seat/Ticks.svelte';
   import type { PlayerGame, PaxosSubmitter } from '../player-game.ts';
   import { letterLabel } from '../words/letters.ts';
   import { lettersOf } from './letters.ts';

@@ -1,10 +1,10 @@
 /** Desk actions that send nothing: exploring "what if" in the table, unfolding the numbers, and answering the general's quiz. */
 import { SvelteSet } from 'svelte/reactivity';
-import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
-import { maySuppose, playerTable } from '../../../../shared/protocols/paxos/table/seen.ts';
-import { cellKey, type Cell, type Row } from '../../../../shared/protocols/paxos/table/table.ts';
-import type { Offer } from '../../../game/seat/offer.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
+import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import { maySuppose, playerTable } from '#shared/protocols/paxos/table/seen.ts';
+import { cellKey, type Cell, type Row } from '#shared/protocols/paxos/table/table.ts';
+import type { Offer } from '#client/game/seat/offer.ts';
+import { m } from '#messages';
 import type { CellAction } from '../boards/RoundCell.svelte';
 import { hasSeenIdea, markIdeaSeen } from '../experience.ts';
 import { isBattle, type DeskPrompt } from './prompt.ts';

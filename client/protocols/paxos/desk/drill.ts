@@ -1,10 +1,10 @@
 /** A drill: a few decisions at a battle's desk, with prepared letters. They are sent nowhere and count for nothing. */
-import { RECORD_FORMAT } from '../../../../shared/engine/game/header.ts';
-import type { Acceptor, Proposer, Seat } from '../../../../shared/engine/game/seats.ts';
-import type { Letter, Pair } from '../../../../shared/protocols/paxos/letters.ts';
-import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
-import type { PlayerHeader } from '../../../../shared/protocols/paxos/play/header.ts';
-import type { PlayerEvent } from '../../../../shared/protocols/paxos/play/redact.ts';
+import { RECORD_FORMAT } from '#shared/engine/game/header.ts';
+import type { Acceptor, Proposer, Seat } from '#shared/engine/game/seats.ts';
+import type { Letter, Pair } from '#shared/protocols/paxos/letters.ts';
+import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import type { PlayerHeader } from '#shared/protocols/paxos/play/header.ts';
+import type { PlayerEvent } from '#shared/protocols/paxos/play/redact.ts';
 
 export type Attempt = PlayerCommand | 'wait';
 

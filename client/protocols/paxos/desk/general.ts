@@ -1,19 +1,15 @@
 /** How a general answers a letter: in one tap in a battle, and elsewhere by writing first. Neither says which answer is right. */
-import type { ReplyDraft } from '../../../../shared/protocols/paxos/answer.ts';
-import { samePair, type Pair, type Request } from '../../../../shared/protocols/paxos/letters.ts';
-import type { Notebook } from '../../../../shared/protocols/paxos/notebook.ts';
-import {
-  applyNotebookChange,
-  type NotebookChange,
-  type PlayerCommand,
-} from '../../../../shared/protocols/paxos/play/commands.ts';
-import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
-import type { MoveDrafts } from '../../../game/seat/drafts.svelte.ts';
-import type { Offer } from '../../../game/seat/offer.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
+import type { ReplyDraft } from '#shared/protocols/paxos/answer.ts';
+import { samePair, type Pair, type Request } from '#shared/protocols/paxos/letters.ts';
+import type { Notebook } from '#shared/protocols/paxos/notebook.ts';
+import { applyNotebookChange, type NotebookChange, type PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
+import type { MoveDrafts } from '#client/game/seat/drafts.svelte.ts';
+import type { Offer } from '#client/game/seat/offer.ts';
+import { m } from '#messages';
 import { pairSign } from '../words/letters.ts';
 import type { MoveSender } from './offers.ts';
-import { RED_MOVE_MS } from '../../../../shared/engine/game/commands.ts';
+import { RED_MOVE_MS } from '#shared/engine/game/commands.ts';
 
 export const REPORT_KEYS = { nothing: 'N', accepted: 'R', remembered: undefined };
 

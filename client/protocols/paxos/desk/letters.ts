@@ -1,14 +1,14 @@
 /** Derives a Paxos player's options from their letters: numbers, times and proofs. */
-import { acceptorsOf, type Acceptor } from '../../../../shared/engine/game/seats.ts';
-import type { Received } from '../../../../shared/engine/game/view.ts';
-import { samePair, voteIn } from '../../../../shared/protocols/paxos/letters.ts';
-import type { AnnounceLetter, Letter, Pair, Reply, Request } from '../../../../shared/protocols/paxos/letters.ts';
-import { ownNumbers } from '../../../../shared/protocols/paxos/own-numbers.ts';
-import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
-import type { RuleId } from '../../../../shared/protocols/paxos/rules.ts';
-import type { MoveWarning } from '../../../game/seat/desk-props.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import type { PinnedCard } from '../../../ui/board/pieces.ts';
+import { acceptorsOf, type Acceptor } from '#shared/engine/game/seats.ts';
+import type { Received } from '#shared/engine/game/view.ts';
+import { samePair, voteIn } from '#shared/protocols/paxos/letters.ts';
+import type { AnnounceLetter, Letter, Pair, Reply, Request } from '#shared/protocols/paxos/letters.ts';
+import { ownNumbers } from '#shared/protocols/paxos/own-numbers.ts';
+import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
+import type { RuleId } from '#shared/protocols/paxos/rules.ts';
+import type { MoveWarning } from '#client/game/seat/desk-props.ts';
+import { m } from '#messages';
+import type { PinnedCard } from '#client/ui/board/pieces.ts';
 import { letterFaceOf, letterWords } from '../words/letters.ts';
 
 export const lettersOf = ({ received }: PlayerView): readonly Letter[] =>

@@ -2,15 +2,15 @@
  * The status line of a Paxos desk, from the player's own view. It says what has happened, and leaves the decision to the
  * player. Each call reads the current language, so callers redraw.
  */
-import { armyOf, isAcceptor, quorumOf, type Acceptor } from '../../../../shared/engine/game/seats.ts';
-import { samePair, type Letter, type Reply, type Request } from '../../../../shared/protocols/paxos/letters.ts';
-import { isRefused } from '../../../../shared/protocols/paxos/play/patience.ts';
-import { nextNumber } from '../../../../shared/protocols/paxos/play/bots/officer-bot.ts';
-import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import type { NamedCast } from '../../../ui/words/named-cast.ts';
-import { scenePremise } from '../../../ui/words/story.ts';
-import { sentences } from '../../../ui/words/text.ts';
+import { armyOf, isAcceptor, quorumOf, type Acceptor } from '#shared/engine/game/seats.ts';
+import { samePair, type Letter, type Reply, type Request } from '#shared/protocols/paxos/letters.ts';
+import { isRefused } from '#shared/protocols/paxos/play/patience.ts';
+import { nextNumber } from '#shared/protocols/paxos/play/bots/officer-bot.ts';
+import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
+import { m } from '#messages';
+import type { NamedCast } from '#client/ui/words/named-cast.ts';
+import { scenePremise } from '#client/ui/words/story.ts';
+import { sentences } from '#client/ui/words/text.ts';
 import { askAgainWords, doneWords } from '../lessons/next-step.ts';
 import { generalsWords } from '../words/letters.ts';
 import { ownNumbersWords } from '../words/own-numbers.ts';

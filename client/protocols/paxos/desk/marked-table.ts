@@ -1,7 +1,7 @@
-import { isAcceptor, type Seat } from '../../../../shared/engine/game/seats.ts';
-import type { RuleId } from '../../../../shared/protocols/paxos/rules.ts';
-import type { Row, Table } from '../../../../shared/protocols/paxos/table/table.ts';
-import type { WrongMove } from '../../../ui/words/wrong-move.ts';
+import { isAcceptor, type Seat } from '#shared/engine/game/seats.ts';
+import type { RuleId } from '#shared/protocols/paxos/rules.ts';
+import type { Row, Table } from '#shared/protocols/paxos/table/table.ts';
+import type { WrongMove } from '#client/ui/words/wrong-move.ts';
 
 /** The row that a wrong move belongs to. A move without a letter has no number, so its entry or its time decides. */
 export function rowOfWrongMove(table: Table, { facts }: WrongMove): Row | undefined {

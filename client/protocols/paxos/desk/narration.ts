@@ -1,11 +1,11 @@
 /** Narrates a scene of the story as it is played. It reads only the player's own view, so it reveals nothing hidden by the fog. */
-import { acceptorsOf, armyOf, isAcceptor } from '../../../../shared/engine/game/seats.ts';
-import { firstKnownAt } from '../../../../shared/protocols/paxos/knowledge.ts';
-import { unansweredRequests } from '../../../../shared/protocols/paxos/play/bots/general-bot.ts';
-import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import type { Cast } from '../../../ui/words/protocol-words.ts';
-import { listed } from '../../../ui/words/text.ts';
+import { acceptorsOf, armyOf, isAcceptor } from '#shared/engine/game/seats.ts';
+import { firstKnownAt } from '#shared/protocols/paxos/knowledge.ts';
+import { unansweredRequests } from '#shared/protocols/paxos/play/bots/general-bot.ts';
+import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
+import { m } from '#messages';
+import type { Cast } from '#client/ui/words/protocol-words.ts';
+import { listed } from '#client/ui/words/text.ts';
 
 /** Null outside the story, and while there is nothing to tell. */
 export function narrationOf(view: PlayerView, { label }: Pick<Cast, 'label'>): string | null {

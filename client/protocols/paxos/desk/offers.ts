@@ -1,9 +1,9 @@
 /** The stamps that both roles have: orders, dawn, and the announcements of a game that has no other letters. */
-import { acceptorsOf, isAcceptor, proposersOf } from '../../../../shared/engine/game/seats.ts';
-import type { Request } from '../../../../shared/protocols/paxos/letters.ts';
-import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
-import type { Offer } from '../../../game/seat/offer.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
+import { acceptorsOf, isAcceptor, proposersOf } from '#shared/engine/game/seats.ts';
+import type { Request } from '#shared/protocols/paxos/letters.ts';
+import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import type { Offer } from '#client/game/seat/offer.ts';
+import { m } from '#messages';
 import type { PaxosSubmitter } from '../player-game.ts';
 import { isBattle, type DeskPrompt } from './prompt.ts';
 import { lettersOf, timeOptionsIn } from './letters.ts';

@@ -1,25 +1,14 @@
 /** Which moves an officer's desk offers, and their stamps. An offer never says whether the move is right. */
-import {
-  acceptorsOf,
-  armyOf,
-  isAcceptor,
-  quorumOf,
-  seatsOf,
-  type Acceptor,
-} from '../../../../shared/engine/game/seats.ts';
-import { firstKnownAt } from '../../../../shared/protocols/paxos/knowledge.ts';
-import { samePair, voteIn, type Reply, type Request } from '../../../../shared/protocols/paxos/letters.ts';
-import { firstOwnNumbers } from '../../../../shared/protocols/paxos/own-numbers.ts';
-import {
-  nextNumber,
-  highestPromisedRound,
-  armiesNotYetTold,
-} from '../../../../shared/protocols/paxos/play/bots/officer-bot.ts';
-import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
-import { isRefused } from '../../../../shared/protocols/paxos/play/patience.ts';
-import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
-import type { Offer } from '../../../game/seat/offer.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
+import { acceptorsOf, armyOf, isAcceptor, quorumOf, seatsOf, type Acceptor } from '#shared/engine/game/seats.ts';
+import { firstKnownAt } from '#shared/protocols/paxos/knowledge.ts';
+import { samePair, voteIn, type Reply, type Request } from '#shared/protocols/paxos/letters.ts';
+import { firstOwnNumbers } from '#shared/protocols/paxos/own-numbers.ts';
+import { nextNumber, highestPromisedRound, armiesNotYetTold } from '#shared/protocols/paxos/play/bots/officer-bot.ts';
+import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import { isRefused } from '#shared/protocols/paxos/play/patience.ts';
+import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
+import type { Offer } from '#client/game/seat/offer.ts';
+import { m } from '#messages';
 import { ballotLabel, generalsWords } from '../words/letters.ts';
 import { isBattle, type DeskPrompt } from './prompt.ts';
 import { currentRequests, lettersOf, numbersFor, chosenEvidenceIn, repliesSince, sendersOf } from './letters.ts';

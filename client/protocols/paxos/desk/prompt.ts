@@ -2,17 +2,17 @@
  * What a Paxos desk asks of its player, as functions of a headless state. All of it follows from the player's own view.
  * Each call reads the current language, so callers redraw.
  */
-import { isAcceptor } from '../../../../shared/engine/game/seats.ts';
-import type { Request } from '../../../../shared/protocols/paxos/letters.ts';
-import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
-import type { PlayerHeader } from '../../../../shared/protocols/paxos/play/header.ts';
-import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
-import type { Detail } from '../../../../shared/protocols/paxos/table/seen.ts';
+import { isAcceptor } from '#shared/engine/game/seats.ts';
+import type { Request } from '#shared/protocols/paxos/letters.ts';
+import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import type { PlayerHeader } from '#shared/protocols/paxos/play/header.ts';
+import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
+import type { Detail } from '#shared/protocols/paxos/table/seen.ts';
 import { scriptedCommand, isBoundToScript, scriptedStep } from '../lessons/scripts/script.ts';
-import type { MoveRetry } from '../../../game/seat/desk-props.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import type { Occasion } from '../../../ui/board/player-game.ts';
-import type { NamedCast } from '../../../ui/words/named-cast.ts';
+import type { MoveRetry } from '#client/game/seat/desk-props.ts';
+import { m } from '#messages';
+import type { Occasion } from '#client/ui/board/player-game.ts';
+import type { NamedCast } from '#client/ui/words/named-cast.ts';
 import type { LessonContext } from '../lessons/lesson-context.svelte.ts';
 import { isSecretOrderDue, nextStepFor, waitFor, type NextStep } from '../lessons/next-step.ts';
 

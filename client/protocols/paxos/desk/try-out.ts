@@ -1,8 +1,8 @@
 /** The drills that somebody tries while waiting for a game. */
-import { armyOf, isAcceptor, type Acceptor, type Proposer, type Seat } from '../../../../shared/engine/game/seats.ts';
-import type { Reply } from '../../../../shared/protocols/paxos/letters.ts';
-import type { PlayerEvent } from '../../../../shared/protocols/paxos/play/redact.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
+import { armyOf, isAcceptor, type Acceptor, type Proposer, type Seat } from '#shared/engine/game/seats.ts';
+import type { Reply } from '#shared/protocols/paxos/letters.ts';
+import type { PlayerEvent } from '#shared/protocols/paxos/play/redact.ts';
+import { m } from '#messages';
 import { delivered, GENERALS, promise, requests, type Decision, type Drill } from './drill.ts';
 
 const TIMES = { own: '06:00', reported: '09:00' };

@@ -1,26 +1,26 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { acceptorOf } from '../../../../shared/engine/game/seats.ts';
-  import { accountOf, type Account } from '../../../../shared/protocols/paxos/account/account.ts';
-  import { analyseGame } from '../../../../shared/protocols/paxos/account/ballots.ts';
-  import { dawnSummaryOf } from '../../../../shared/protocols/paxos/account/dawn.ts';
-  import { playerDebriefOf } from '../../../../shared/protocols/paxos/account/what-if.ts';
-  import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
-  import type { Verdict } from '../../../../shared/protocols/paxos/judge/verdict.ts';
-  import { sessionIndexOf, type SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
-  import OwnSlip from '../../../game/dawn/OwnSlip.svelte';
-  import ResultHeader from '../../../game/dawn/ResultHeader.svelte';
-  import { FILM_TICK_MS } from '../../../game/dawn/timeline.ts';
-  import type { BattleDawnProps } from '../../../game/room/protocol-parts.ts';
-  import { withBase } from '../../../platform/browser/base.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { isOwnMove } from '../../../replay/viewer/voice.ts';
-  import type { DawnBattle } from '../../../ui/board/battle.ts';
-  import Battlefield from '../../../ui/board/Battlefield.svelte';
-  import Icon from '../../../ui/parts/Icon.svelte';
-  import { PolledValue } from '../../../ui/parts/ticking.svelte.ts';
-  import { sceneMoral } from '../../../ui/words/story.ts';
-  import { sentences } from '../../../ui/words/text.ts';
+  import { acceptorOf } from '#shared/engine/game/seats.ts';
+  import { accountOf, type Account } from '#shared/protocols/paxos/account/account.ts';
+  import { analyseGame } from '#shared/protocols/paxos/account/ballots.ts';
+  import { dawnSummaryOf } from '#shared/protocols/paxos/account/dawn.ts';
+  import { playerDebriefOf } from '#shared/protocols/paxos/account/what-if.ts';
+  import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
+  import type { Verdict } from '#shared/protocols/paxos/judge/verdict.ts';
+  import { sessionIndexOf, type SessionIndex } from '#shared/protocols/paxos/replay/session-index.ts';
+  import OwnSlip from '#client/game/dawn/OwnSlip.svelte';
+  import ResultHeader from '#client/game/dawn/ResultHeader.svelte';
+  import { FILM_TICK_MS } from '#client/game/dawn/timeline.ts';
+  import type { BattleDawnProps } from '#client/game/room/protocol-parts.ts';
+  import { withBase } from '#client/platform/browser/base.ts';
+  import { m } from '#messages';
+  import { isOwnMove } from '#client/replay/viewer/voice.ts';
+  import type { DawnBattle } from '#client/ui/board/battle.ts';
+  import Battlefield from '#client/ui/board/Battlefield.svelte';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import { PolledValue } from '#client/ui/parts/ticking.svelte.ts';
+  import { sceneMoral } from '#client/ui/words/story.ts';
+  import { sentences } from '#client/ui/words/text.ts';
   import { experienceIn, markIdeaSeen } from '../experience.ts';
   import {
     whatIfAnswerWords,

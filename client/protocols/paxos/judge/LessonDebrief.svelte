@@ -1,26 +1,26 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { gameTimesOf, type GoalResult } from '../../../../shared/learning/lessons/goals.ts';
-  import type { GameTimes } from '../../../../shared/learning/lessons/part.ts';
-  import type { Verdict } from '../../../../shared/protocols/paxos/judge/verdict.ts';
-  import { delayScoreOf } from '../../../../shared/protocols/paxos/lessons/score.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Debrief from '../../../learning/course/Debrief.svelte';
-  import { lessonRoleIn } from '../../../game/model/room-view.ts';
-  import { progress } from '../../../learning/progress/progress.svelte.ts';
-  import Fold from '../../../ui/parts/Fold.svelte';
-  import { stopsBefore } from '../../../game/model/red-army-view.ts';
-  import { redGoalOf } from '../../../game/red-army/red-goal.ts';
-  import type { LessonEndingProps } from '../../../game/room/protocol-parts.ts';
-  import type { Headline } from '../../../ui/words/protocol-words.ts';
-  import SeatName from '../../../ui/parts/SeatName.svelte';
+  import { gameTimesOf, type GoalResult } from '#shared/learning/lessons/goals.ts';
+  import type { GameTimes } from '#shared/learning/lessons/part.ts';
+  import type { Verdict } from '#shared/protocols/paxos/judge/verdict.ts';
+  import { delayScoreOf } from '#shared/protocols/paxos/lessons/score.ts';
+  import { m } from '#messages';
+  import Debrief from '#client/learning/course/Debrief.svelte';
+  import { lessonRoleIn } from '#client/game/model/room-view.ts';
+  import { progress } from '#client/learning/progress/progress.svelte.ts';
+  import Fold from '#client/ui/parts/Fold.svelte';
+  import { stopsBefore } from '#client/game/model/red-army-view.ts';
+  import { redGoalOf } from '#client/game/red-army/red-goal.ts';
+  import type { LessonEndingProps } from '#client/game/room/protocol-parts.ts';
+  import type { Headline } from '#client/ui/words/protocol-words.ts';
+  import SeatName from '#client/ui/parts/SeatName.svelte';
   import AnswerLines from '../lessons/scripts/AnswerLines.svelte';
   import { scriptAnswers } from '../lessons/scripts/answers.ts';
-  import { goalsHeadline } from '../../../ui/words/lesson-result.ts';
+  import { goalsHeadline } from '#client/ui/words/lesson-result.ts';
   import LessonScore from '../lessons/LessonScore.svelte';
   import { paxosIndexOf } from '../replayed-session.ts';
-  import { ruleWords } from '../../../ui/words/by-id.ts';
-  import { sentenceGap } from '../../../ui/words/text.ts';
+  import { ruleWords } from '#client/ui/words/by-id.ts';
+  import { sentenceGap } from '#client/ui/words/text.ts';
 
   /** Adds Paxos's own parts to a lesson's debrief: the red army's score, saboteurs and fixed questions. */
   let { model, view, lesson, verdict, session, game, story: told, layout, next }: LessonEndingProps<Verdict> = $props();

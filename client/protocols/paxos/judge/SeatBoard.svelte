@@ -1,12 +1,12 @@
 <script lang="ts">
-  import { acceptorsOf, isAcceptor, type Seat } from '../../../../shared/engine/game/seats.ts';
-  import { perspectiveOf } from '../../../../shared/engine/replay/perspective.ts';
-  import type { SessionIndex } from '../../../../shared/engine/replay/session-index.ts';
-  import { newView, viewEvent } from '../../../../shared/protocols/paxos/play/view.ts';
-  import type { PlayerLog } from '../../../../shared/protocols/paxos/replay/retry.ts';
-  import { playerTable } from '../../../../shared/protocols/paxos/table/seen.ts';
-  import FogBoard from '../../../ui/board/FogBoard.svelte';
-  import Notebook from '../../../ui/board/Notebook.svelte';
+  import { acceptorsOf, isAcceptor, type Seat } from '#shared/engine/game/seats.ts';
+  import { perspectiveOf } from '#shared/engine/replay/perspective.ts';
+  import type { SessionIndex } from '#shared/engine/replay/session-index.ts';
+  import { newView, viewEvent } from '#shared/protocols/paxos/play/view.ts';
+  import type { PlayerLog } from '#shared/protocols/paxos/replay/retry.ts';
+  import { playerTable } from '#shared/protocols/paxos/table/seen.ts';
+  import FogBoard from '#client/ui/board/FogBoard.svelte';
+  import Notebook from '#client/ui/board/Notebook.svelte';
   import RoundTable from '../boards/RoundTable.svelte';
   import { notebookLines } from '../questions/picture.ts';
 

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { acceptorsOf, armyOf, isAcceptor, proposersOf, type Seat } from '../../../../shared/engine/game/seats.ts';
-  import type { Strike } from '../../../../shared/protocols/paxos/account/strike.ts';
-  import type { Letter } from '../../../../shared/protocols/paxos/letters.ts';
-  import Board from '../../../ui/board/Board.svelte';
-  import type { BoardFlight } from '../../../ui/board/layout.ts';
-  import Messenger from '../../../ui/board/Messenger.svelte';
-  import Troops from '../../../ui/board/Troops.svelte';
+  import { acceptorsOf, armyOf, isAcceptor, proposersOf, type Seat } from '#shared/engine/game/seats.ts';
+  import type { Strike } from '#shared/protocols/paxos/account/strike.ts';
+  import type { Letter } from '#shared/protocols/paxos/letters.ts';
+  import Board from '#client/ui/board/Board.svelte';
+  import type { BoardFlight } from '#client/ui/board/layout.ts';
+  import Messenger from '#client/ui/board/Messenger.svelte';
+  import Troops from '#client/ui/board/Troops.svelte';
   import { redMoveWords } from '../boards/table-words.ts';
 
   /** A battle's trick: red soldiers stop the messengers that it hit, or stand at the camps that it raided. */

@@ -1,12 +1,12 @@
-import { accountOf } from '../../../../shared/protocols/paxos/account/account.ts';
-import { analyseGame } from '../../../../shared/protocols/paxos/account/ballots.ts';
-import { bestMoveIn } from '../../../../shared/protocols/paxos/account/best-move.ts';
-import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
-import type { SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
-import type { Moment } from '../../../game/room/protocol-parts.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import type { Reader } from '../../../replay/viewer/story.ts';
-import { sentences } from '../../../ui/words/text.ts';
+import { accountOf } from '#shared/protocols/paxos/account/account.ts';
+import { analyseGame } from '#shared/protocols/paxos/account/ballots.ts';
+import { bestMoveIn } from '#shared/protocols/paxos/account/best-move.ts';
+import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
+import type { SessionIndex } from '#shared/protocols/paxos/replay/session-index.ts';
+import type { Moment } from '#client/game/room/protocol-parts.ts';
+import { m } from '#messages';
+import type { Reader } from '#client/replay/viewer/story.ts';
+import { sentences } from '#client/ui/words/text.ts';
 import { sortieWords } from './dawn-words.ts';
 import { narrationContextOf } from './point-words.ts';
 

@@ -1,15 +1,15 @@
 /** One moment of a game of Paxos, in words. Each call reads the current language, so callers redraw. */
-import { quorumOf, type Seat } from '../../../../shared/engine/game/seats.ts';
-import type { Account } from '../../../../shared/protocols/paxos/account/account.ts';
-import type { StallReason } from '../../../../shared/protocols/paxos/account/cause.ts';
-import type { Mistake } from '../../../../shared/protocols/paxos/account/mistakes.ts';
-import type { StoryPoint } from '../../../../shared/protocols/paxos/account/points.ts';
-import type { Letter } from '../../../../shared/protocols/paxos/letters.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import type { StoryBeat, Reader } from '../../../replay/viewer/story.ts';
-import { storyPhrases, type StoryPhrases } from '../../../replay/viewer/voice.ts';
-import type { NamedCast } from '../../../ui/words/named-cast.ts';
-import { listed, sentences } from '../../../ui/words/text.ts';
+import { quorumOf, type Seat } from '#shared/engine/game/seats.ts';
+import type { Account } from '#shared/protocols/paxos/account/account.ts';
+import type { StallReason } from '#shared/protocols/paxos/account/cause.ts';
+import type { Mistake } from '#shared/protocols/paxos/account/mistakes.ts';
+import type { StoryPoint } from '#shared/protocols/paxos/account/points.ts';
+import type { Letter } from '#shared/protocols/paxos/letters.ts';
+import { m } from '#messages';
+import type { StoryBeat, Reader } from '#client/replay/viewer/story.ts';
+import { storyPhrases, type StoryPhrases } from '#client/replay/viewer/voice.ts';
+import type { NamedCast } from '#client/ui/words/named-cast.ts';
+import { listed, sentences } from '#client/ui/words/text.ts';
 import { letterLabel, pairSign } from '../words/letters.ts';
 
 export interface Narration extends StoryPhrases<Letter> {

@@ -1,7 +1,7 @@
 /** The timeline of a battle's reveal. It depends on the game alone, so every page shows the same scene at the same moment. */
-import type { DawnSummary } from '../../../../shared/protocols/paxos/account/dawn.ts';
-import { countCells, hasLinkCell, type Row, type Table } from '../../../../shared/protocols/paxos/table/table.ts';
-import { attackWaves, takesCamp, type DawnBattle } from '../../../ui/board/battle.ts';
+import type { DawnSummary } from '#shared/protocols/paxos/account/dawn.ts';
+import { countCells, hasLinkCell, type Row, type Table } from '#shared/protocols/paxos/table/table.ts';
+import { attackWaves, takesCamp, type DawnBattle } from '#client/ui/board/battle.ts';
 
 /**
  *  trick   the red army's trick is drawn on the roads

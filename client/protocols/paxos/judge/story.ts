@@ -1,15 +1,15 @@
 /** Puts the account of a game of Paxos into words. Each call reads the current language, so callers redraw. */
-import { acceptorOf, proposerOf, type Acceptor } from '../../../../shared/engine/game/seats.ts';
-import type { Violation } from '../../../../shared/engine/game/verdict.ts';
-import type { Account, ArmyAttack } from '../../../../shared/protocols/paxos/account/account.ts';
-import type { Insight } from '../../../../shared/protocols/paxos/account/insight.ts';
-import { seatingAt } from '../../../../shared/engine/replay/account.ts';
-import type { DawnBattle } from '../../../ui/board/battle.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import { headlineTone, type VerdictFact, type Reader, type Story } from '../../../replay/viewer/story.ts';
-import { messageFor } from '../../../ui/words/by-id.ts';
-import type { NamedCast } from '../../../ui/words/named-cast.ts';
-import { listed, sentences } from '../../../ui/words/text.ts';
+import { acceptorOf, proposerOf, type Acceptor } from '#shared/engine/game/seats.ts';
+import type { Violation } from '#shared/engine/game/verdict.ts';
+import type { Account, ArmyAttack } from '#shared/protocols/paxos/account/account.ts';
+import type { Insight } from '#shared/protocols/paxos/account/insight.ts';
+import { seatingAt } from '#shared/engine/replay/account.ts';
+import type { DawnBattle } from '#client/ui/board/battle.ts';
+import { m } from '#messages';
+import { headlineTone, type VerdictFact, type Reader, type Story } from '#client/replay/viewer/story.ts';
+import { messageFor } from '#client/ui/words/by-id.ts';
+import type { NamedCast } from '#client/ui/words/named-cast.ts';
+import { listed, sentences } from '#client/ui/words/text.ts';
 import { generalsWords, pairSign } from '../words/letters.ts';
 import { captionOf, mistakeWords, turningPointWords, narrationContextOf, type Narration } from './point-words.ts';
 import { fortPositionWords } from '../words/forts.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { DelayScore } from '../../../../shared/protocols/paxos/lessons/score.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import type { DelayScore } from '#shared/protocols/paxos/lessons/score.ts';
+  import { m } from '#messages';
 
   /** Shows how many messengers the red army stopped to keep everyone undecided, and why that worked. */
   interface Props {

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { Lesson } from '../../../../shared/learning/lessons/lesson.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import PrintButton from '../../../ui/parts/PrintButton.svelte';
-  import { openGoalWords } from '../../../ui/words/lessons.ts';
+  import type { Lesson } from '#shared/learning/lessons/lesson.ts';
+  import { m } from '#messages';
+  import PrintButton from '#client/ui/parts/PrintButton.svelte';
+  import { openGoalWords } from '#client/ui/words/lessons.ts';
   import { kindWords } from '../words/letters.ts';
-  import Said from '../../../ui/parts/Said.svelte';
+  import Said from '#client/ui/parts/Said.svelte';
 
   /** A print-only sheet for playing a lesson on paper, with a blank notebook and blank letters. */
   let { lesson }: { lesson: Lesson } = $props();

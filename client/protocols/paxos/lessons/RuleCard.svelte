@@ -1,11 +1,11 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Term from '../../../ui/parts/Term.svelte';
-  import { progress } from '../../../learning/progress/progress.svelte.ts';
+  import { m } from '#messages';
+  import Term from '#client/ui/parts/Term.svelte';
+  import { progress } from '#client/learning/progress/progress.svelte.ts';
   import { encounteredRules } from './rule-cards.ts';
   import type { PlayerGame } from '../player-game.ts';
-  import { ruleWords } from '../../../ui/words/by-id.ts';
+  import { ruleWords } from '#client/ui/words/by-id.ts';
 
   /** The rule card of a lesson. It shows only the rules that the player has met so far. */
   let { play }: { play: PlayerGame } = $props();

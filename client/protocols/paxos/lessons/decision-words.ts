@@ -1,10 +1,10 @@
 /** Prompts and help texts for decisions that a player makes alone. Each call reads the current language. */
-import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
-import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
-import type { DecisionAct } from '../../../../shared/protocols/paxos/lessons/lesson.ts';
-import { isOwnNumber } from '../../../../shared/protocols/paxos/own-numbers.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import { messageFor } from '../../../ui/words/by-id.ts';
+import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
+import type { DecisionAct } from '#shared/protocols/paxos/lessons/lesson.ts';
+import { isOwnNumber } from '#shared/protocols/paxos/own-numbers.ts';
+import { m } from '#messages';
+import { messageFor } from '#client/ui/words/by-id.ts';
 
 export function decisionWords({ act, n }: { readonly act: DecisionAct; readonly n: number }): string {
   return messageFor(`decide_${act}`, { n });

@@ -1,16 +1,16 @@
 /** What a lesson, a mission or a class asks of the seat at a desk. */
-import { isProposer } from '../../../../shared/engine/game/seats.ts';
-import { lessons } from '../../../../shared/protocols/paxos/lessons/lessons.ts';
-import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
-import { promptedMove } from '../../../../shared/protocols/paxos/play/scene/moves.ts';
-import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
-import { decisionAt } from '../../../../shared/learning/lessons/decisions.ts';
-import { actIn, classDecisions, missionDecisions } from '../../../../shared/protocols/paxos/lessons/decisions.ts';
-import type { KeyDecision } from '../../../../shared/learning/lessons/lesson.ts';
-import { noteChoice } from '../../../learning/lessons/choices.ts';
-import { hasOtherPlayers } from '../../../game/model/room-view.ts';
-import type { RoomModel } from '../../../game/model/room-model.svelte.ts';
-import type { LessonPartView } from '../../../../shared/engine/room/hosting.ts';
+import { isProposer } from '#shared/engine/game/seats.ts';
+import { lessons } from '#shared/protocols/paxos/lessons/lessons.ts';
+import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import { promptedMove } from '#shared/protocols/paxos/play/scene/moves.ts';
+import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
+import { decisionAt } from '#shared/learning/lessons/decisions.ts';
+import { actIn, classDecisions, missionDecisions } from '#shared/protocols/paxos/lessons/decisions.ts';
+import type { KeyDecision } from '#shared/learning/lessons/lesson.ts';
+import { noteChoice } from '#client/learning/lessons/choices.ts';
+import { hasOtherPlayers } from '#client/game/model/room-view.ts';
+import type { RoomModel } from '#client/game/model/room-model.svelte.ts';
+import type { LessonPartView } from '#shared/engine/room/hosting.ts';
 
 export class LessonContext {
   readonly #part: () => LessonPartView | null;

@@ -2,9 +2,9 @@
  * Tracks which moves a player has mastered at the guided level. After two correct first attempts in a row, the desk stops
  * naming that kind of move. A wrong attempt turns the help on again.
  */
-import { actIn } from '../../../../shared/protocols/paxos/lessons/decisions.ts';
-import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
-import { progress } from '../../../learning/progress/progress.svelte.ts';
+import { actIn } from '#shared/protocols/paxos/lessons/decisions.ts';
+import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import { progress } from '#client/learning/progress/progress.svelte.ts';
 import type { PlayerGame } from '../player-game.ts';
 
 export class MasteryTracker {

@@ -2,12 +2,12 @@
  * The rules on a player's rule card. Each one covers several of the referee's rules, and appears when its situation
  * first occurs. Its text states its own conditions, so it stays true for the rest of the game.
  */
-import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
-import { isRequest, type LetterKind, type Request } from '../../../../shared/protocols/paxos/letters.ts';
-import { RULE_IDS, type RuleId } from '../../../../shared/protocols/paxos/rules.ts';
-import { isAcceptor, quorumOf } from '../../../../shared/engine/game/seats.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import { progress } from '../../../learning/progress/progress.svelte.ts';
+import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
+import { isRequest, type LetterKind, type Request } from '#shared/protocols/paxos/letters.ts';
+import { RULE_IDS, type RuleId } from '#shared/protocols/paxos/rules.ts';
+import { isAcceptor, quorumOf } from '#shared/engine/game/seats.ts';
+import { m } from '#messages';
+import { progress } from '#client/learning/progress/progress.svelte.ts';
 import { ownNumbersWords } from '../words/own-numbers.ts';
 
 export interface CardRule {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { STAR_PATH } from '../../../ui/parts/drawings.ts';
+  import { STAR_PATH } from '#client/ui/parts/drawings.ts';
   import type { FortTile } from './tiles.ts';
 
   /**

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { quorumOf } from '../../../../shared/engine/game/seats.ts';
-  import { messengersPerOfficer, RAID_MS } from '../../../../shared/protocols/paxos/march/header.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { quorumOf } from '#shared/engine/game/seats.ts';
+  import { messengersPerOfficer, RAID_MS } from '#shared/protocols/paxos/march/header.ts';
+  import { m } from '#messages';
 
   let { armies }: { armies: number } = $props();
 </script>

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import Hill from '../../../ui/board/Hill.svelte';
-  import Messenger from '../../../ui/board/Messenger.svelte';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import type { NightId } from '../../../../shared/protocols/paxos/march/outline.ts';
-  import { MOST_FORTS } from '../../../../shared/protocols/paxos/march/header.ts';
+  import Hill from '#client/ui/board/Hill.svelte';
+  import Messenger from '#client/ui/board/Messenger.svelte';
+  import { m } from '#messages';
+  import type { NightId } from '#shared/protocols/paxos/march/outline.ts';
+  import { MOST_FORTS } from '#shared/protocols/paxos/march/header.ts';
   import { fortName } from '../words/forts.ts';
   import Fort from './Fort.svelte';
   import { SOLDIER_PATH, type FortTile } from './tiles.ts';

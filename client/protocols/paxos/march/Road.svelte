@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { pressedKey } from '../../../platform/browser/keyboard.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { pressedKey } from '#client/platform/browser/keyboard.ts';
+  import { m } from '#messages';
   import Fort from './Fort.svelte';
   import { SOLDIER_PATH, type FortTile } from './tiles.ts';
 

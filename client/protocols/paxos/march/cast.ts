@@ -1,7 +1,7 @@
-import { isAcceptor } from '../../../../shared/engine/game/seats.ts';
-import { outline } from '../../../../shared/protocols/paxos/march/outline.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import { defineCast } from '../../../ui/words/protocol-words.ts';
+import { isAcceptor } from '#shared/engine/game/seats.ts';
+import { outline } from '#shared/protocols/paxos/march/outline.ts';
+import { m } from '#messages';
+import { defineCast } from '#client/ui/words/protocol-words.ts';
 
 export const MULTI_PAXOS_NIGHT = outline.nights.indexOf('raids') + 1;
 

@@ -1,6 +1,6 @@
-import { march } from '../../../../shared/protocols/paxos/march/index.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import { definePage } from '../../../protocol.ts';
+import { march } from '#shared/protocols/paxos/march/index.ts';
+import { m } from '#messages';
+import { definePage } from '#client/protocol.ts';
 import { lecture } from '../class/lecture.ts';
 import dashboard from './class/dashboard.ts';
 import live from './live.ts';

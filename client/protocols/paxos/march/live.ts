@@ -1,8 +1,8 @@
-import { isAcceptor } from '../../../../shared/engine/game/seats.ts';
-import { countNewLetters } from '../../../../shared/engine/game/view.ts';
-import { pendingEnvelopes, type MarchView } from '../../../../shared/protocols/paxos/march/view.ts';
-import { protocol } from '../../../../shared/protocols/paxos/march/protocol.ts';
-import { defineLive } from '../../../protocol.ts';
+import { isAcceptor } from '#shared/engine/game/seats.ts';
+import { countNewLetters } from '#shared/engine/game/view.ts';
+import { pendingEnvelopes, type MarchView } from '#shared/protocols/paxos/march/view.ts';
+import { protocol } from '#shared/protocols/paxos/march/protocol.ts';
+import { defineLive } from '#client/protocol.ts';
 import howToPlay from './HowToPlay.svelte';
 import desk from './seat/Seat.svelte';
 import words from './words.ts';

@@ -1,9 +1,9 @@
-import { armyOf } from '../../../../shared/engine/game/seats.ts';
-import { fortOwner, type MarchSetup } from '../../../../shared/protocols/paxos/march/header.ts';
-import { runOf, type FortStatus, type MarchReferee } from '../../../../shared/protocols/paxos/march/referee.ts';
-import { firstOpenFort, type MarchView, type FortView } from '../../../../shared/protocols/paxos/march/view.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import type { IconName } from '../../../ui/parts/drawings.ts';
+import { armyOf } from '#shared/engine/game/seats.ts';
+import { fortOwner, type MarchSetup } from '#shared/protocols/paxos/march/header.ts';
+import { runOf, type FortStatus, type MarchReferee } from '#shared/protocols/paxos/march/referee.ts';
+import { firstOpenFort, type MarchView, type FortView } from '#shared/protocols/paxos/march/view.ts';
+import { m } from '#messages';
+import type { IconName } from '#client/ui/parts/drawings.ts';
 import { fortName } from '../words/forts.ts';
 
 /** One of the army's soldiers, standing at the origin. */

@@ -1,6 +1,6 @@
-import { nightAccountOf } from '../../../../shared/protocols/paxos/march/account.ts';
-import { protocol } from '../../../../shared/protocols/paxos/march/protocol.ts';
-import { defineViewer } from '../../../protocol.ts';
+import { nightAccountOf } from '#shared/protocols/paxos/march/account.ts';
+import { protocol } from '#shared/protocols/paxos/march/protocol.ts';
+import { defineViewer } from '#client/protocol.ts';
 import { nightStoryOf } from './dawn/story.ts';
 import road from './replay/road.ts';
 import words from './words.ts';

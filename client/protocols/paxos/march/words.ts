@@ -1,7 +1,7 @@
-import type { Letter } from '../../../../shared/engine/game/message-log.ts';
-import type { SignalKind, SignalLetter } from '../../../../shared/protocols/paxos/march/events.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import { defineWords } from '../../../ui/words/protocol-words.ts';
+import type { Letter } from '#shared/engine/game/message-log.ts';
+import type { SignalKind, SignalLetter } from '#shared/protocols/paxos/march/events.ts';
+import { m } from '#messages';
+import { defineWords } from '#client/ui/words/protocol-words.ts';
 import paxos from '../words/words.ts';
 import { castOfMarch } from './cast.ts';
 

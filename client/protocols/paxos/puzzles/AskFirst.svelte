@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { acceptorOf, type Seat } from '../../../../shared/engine/game/seats.ts';
-  import { positionsOf } from '../../../../shared/protocols/paxos/puzzles/moves.ts';
-  import { officerIn, opening, type Move } from '../../../../shared/protocols/paxos/puzzles/position.ts';
-  import { PUZZLES, roundMoves } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import type { RepairProps } from '../../../learning/puzzles/kit.ts';
-  import type { BoardScene } from '../../../learning/puzzles/scene.ts';
+  import { acceptorOf, type Seat } from '#shared/engine/game/seats.ts';
+  import { positionsOf } from '#shared/protocols/paxos/puzzles/moves.ts';
+  import { officerIn, opening, type Move } from '#shared/protocols/paxos/puzzles/position.ts';
+  import { PUZZLES, roundMoves } from '#shared/protocols/paxos/puzzles/puzzles.ts';
+  import { m } from '#messages';
+  import type { RepairProps } from '#client/learning/puzzles/kit.ts';
+  import type { BoardScene } from '#client/learning/puzzles/scene.ts';
   import Rewind from './Rewind.svelte';
   import { reportLine, sceneOf } from './scene.ts';
 

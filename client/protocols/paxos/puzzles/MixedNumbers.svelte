@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { positionsOf } from '../../../../shared/protocols/paxos/puzzles/moves.ts';
-  import type { Move } from '../../../../shared/protocols/paxos/puzzles/position.ts';
-  import { PUZZLES } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
-  import type { RepairProps } from '../../../learning/puzzles/kit.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { positionsOf } from '#shared/protocols/paxos/puzzles/moves.ts';
+  import type { Move } from '#shared/protocols/paxos/puzzles/position.ts';
+  import { PUZZLES } from '#shared/protocols/paxos/puzzles/puzzles.ts';
+  import type { RepairProps } from '#client/learning/puzzles/kit.ts';
+  import { m } from '#messages';
   import Rewind from './Rewind.svelte';
   import { sceneOf } from './scene.ts';
 

@@ -1,12 +1,12 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { acceptorOf, armiesOf, quorumOf } from '../../../../shared/engine/game/seats.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Badge from '../../../ui/parts/Badge.svelte';
-  import { seatLabel } from '../../../ui/words/seats.ts';
-  import { capitalised, listed, sentenceGap } from '../../../ui/words/text.ts';
-  import Note from '../../../learning/puzzles/Note.svelte';
-  import Screen from '../../../learning/puzzles/Screen.svelte';
+  import { acceptorOf, armiesOf, quorumOf } from '#shared/engine/game/seats.ts';
+  import { m } from '#messages';
+  import Badge from '#client/ui/parts/Badge.svelte';
+  import { seatLabel } from '#client/ui/words/seats.ts';
+  import { capitalised, listed, sentenceGap } from '#client/ui/words/text.ts';
+  import Note from '#client/learning/puzzles/Note.svelte';
+  import Screen from '#client/learning/puzzles/Screen.svelte';
 
   /** The student tries to pick a majority of five generals that misses the majority who accepted. */
   let { children }: { children: Snippet } = $props();

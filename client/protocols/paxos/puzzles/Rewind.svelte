@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import type { RepairProps } from '../../../learning/puzzles/kit.ts';
-  import Note from '../../../learning/puzzles/Note.svelte';
-  import Screen from '../../../learning/puzzles/Screen.svelte';
-  import type { BoardScene } from '../../../learning/puzzles/scene.ts';
+  import { m } from '#messages';
+  import type { RepairProps } from '#client/learning/puzzles/kit.ts';
+  import Note from '#client/learning/puzzles/Note.svelte';
+  import Screen from '#client/learning/puzzles/Screen.svelte';
+  import type { BoardScene } from '#client/learning/puzzles/scene.ts';
 
   interface Answer {
     readonly id: string;

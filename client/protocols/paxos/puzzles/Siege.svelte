@@ -1,18 +1,18 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { startPosition, type Challenge } from '../../../../shared/protocols/paxos/puzzles/challenge.ts';
-  import type { Types } from '../../../../shared/protocols/paxos/puzzles/model.ts';
-  import { movesNamed } from '../../../../shared/protocols/paxos/puzzles/moves.ts';
-  import type { Position } from '../../../../shared/protocols/paxos/puzzles/position.ts';
-  import { SIEGE_CHALLENGE } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
-  import { keepPageState } from '../../../learning/course/keep-place.svelte.ts';
-  import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
-  import { progress } from '../../../learning/progress/progress.svelte.ts';
-  import AttackScreen from '../../../learning/puzzles/AttackScreen.svelte';
-  import { PuzzleAttack } from '../../../learning/puzzles/attempt.svelte.ts';
-  import type { PuzzleKit } from '../../../learning/puzzles/kit.ts';
-  import Screen from '../../../learning/puzzles/Screen.svelte';
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { startPosition, type Challenge } from '#shared/protocols/paxos/puzzles/challenge.ts';
+  import type { Types } from '#shared/protocols/paxos/puzzles/model.ts';
+  import { movesNamed } from '#shared/protocols/paxos/puzzles/moves.ts';
+  import type { Position } from '#shared/protocols/paxos/puzzles/position.ts';
+  import { SIEGE_CHALLENGE } from '#shared/protocols/paxos/puzzles/puzzles.ts';
+  import { keepPageState } from '#client/learning/course/keep-place.svelte.ts';
+  import NextInCourse from '#client/learning/lessons/NextInCourse.svelte';
+  import { progress } from '#client/learning/progress/progress.svelte.ts';
+  import AttackScreen from '#client/learning/puzzles/AttackScreen.svelte';
+  import { PuzzleAttack } from '#client/learning/puzzles/attempt.svelte.ts';
+  import type { PuzzleKit } from '#client/learning/puzzles/kit.ts';
+  import Screen from '#client/learning/puzzles/Screen.svelte';
+  import { m } from '#messages';
 
   /** Sums up the finished plan, and lets the student attack it: in vain as the red army, and then by breaking a rule. */
   let { kit: puzzleKit }: { kit: PuzzleKit<Types> } = $props();

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { acceptorOf, armiesOf, armyOf, isAcceptor } from '../../../../shared/engine/game/seats.ts';
-  import { positionsOf } from '../../../../shared/protocols/paxos/puzzles/moves.ts';
-  import { officerIn, opening, type Move } from '../../../../shared/protocols/paxos/puzzles/position.ts';
-  import { PUZZLES } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
-  import type { RepairProps } from '../../../learning/puzzles/kit.ts';
-  import type { BoardScene, CampLabel } from '../../../learning/puzzles/scene.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { acceptorOf, armiesOf, armyOf, isAcceptor } from '#shared/engine/game/seats.ts';
+  import { positionsOf } from '#shared/protocols/paxos/puzzles/moves.ts';
+  import { officerIn, opening, type Move } from '#shared/protocols/paxos/puzzles/position.ts';
+  import { PUZZLES } from '#shared/protocols/paxos/puzzles/puzzles.ts';
+  import type { RepairProps } from '#client/learning/puzzles/kit.ts';
+  import type { BoardScene, CampLabel } from '#client/learning/puzzles/scene.ts';
+  import { m } from '#messages';
   import Rewind from './Rewind.svelte';
   import { reportLine, sceneOf } from './scene.ts';
   import { proposalLabel } from './words.ts';

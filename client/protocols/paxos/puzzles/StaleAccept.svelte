@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { acceptorOf, proposerOf } from '../../../../shared/engine/game/seats.ts';
-  import { staleAcceptIn } from '../../../../shared/protocols/paxos/puzzles/advice.ts';
-  import { moveId, play, positionsOf, withGeneral } from '../../../../shared/protocols/paxos/puzzles/moves.ts';
-  import { opening, type Move } from '../../../../shared/protocols/paxos/puzzles/position.ts';
-  import { PUZZLES } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import type { RepairProps } from '../../../learning/puzzles/kit.ts';
+  import { acceptorOf, proposerOf } from '#shared/engine/game/seats.ts';
+  import { staleAcceptIn } from '#shared/protocols/paxos/puzzles/advice.ts';
+  import { moveId, play, positionsOf, withGeneral } from '#shared/protocols/paxos/puzzles/moves.ts';
+  import { opening, type Move } from '#shared/protocols/paxos/puzzles/position.ts';
+  import { PUZZLES } from '#shared/protocols/paxos/puzzles/puzzles.ts';
+  import { m } from '#messages';
+  import type { RepairProps } from '#client/learning/puzzles/kit.ts';
   import Rewind from './Rewind.svelte';
   import { sceneOf } from './scene.ts';
   import { proposalLabel } from './words.ts';

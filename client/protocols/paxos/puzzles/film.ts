@@ -1,19 +1,19 @@
 /** A Paxos puzzle's film: its highlighted moves, its prediction questions, and who gave the orders at dawn. */
-import type { SessionRecord } from '../../../../shared/engine/game/record.ts';
-import { armyOf } from '../../../../shared/engine/game/seats.ts';
-import { isProtocolEvent } from '../../../../shared/protocols/paxos/play/record.ts';
-import { moveId } from '../../../../shared/protocols/paxos/puzzles/moves.ts';
-import { hasPhaseOne } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
+import type { SessionRecord } from '#shared/engine/game/record.ts';
+import { armyOf } from '#shared/engine/game/seats.ts';
+import { isProtocolEvent } from '#shared/protocols/paxos/play/record.ts';
+import { moveId } from '#shared/protocols/paxos/puzzles/moves.ts';
+import { hasPhaseOne } from '#shared/protocols/paxos/puzzles/plan.ts';
 import {
   generalIn,
   officerIn,
   timesChosen,
   type Position,
   type Setup,
-} from '../../../../shared/protocols/paxos/puzzles/position.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import type { MovePrediction } from '../../../learning/puzzles/kit.ts';
-import type { ChosenNews } from '../../../learning/puzzles/scene.ts';
+} from '#shared/protocols/paxos/puzzles/position.ts';
+import { m } from '#messages';
+import type { MovePrediction } from '#client/learning/puzzles/kit.ts';
+import type { ChosenNews } from '#client/learning/puzzles/scene.ts';
 import { ballotLabel } from '../words/letters.ts';
 import { lateLetterWords, proposalLabel, turnWords } from './words.ts';
 

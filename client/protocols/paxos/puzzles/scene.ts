@@ -1,8 +1,8 @@
-import { acceptorOf, armiesOf, armyOf, isAcceptor, proposerOf } from '../../../../shared/engine/game/seats.ts';
-import { samePair, type Pair } from '../../../../shared/protocols/paxos/letters.ts';
-import { misleadingVotes, misledOfficer } from '../../../../shared/protocols/paxos/puzzles/advice.ts';
-import { hasPromises, type Plan } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
-import { legalMove, moveId, nextOfficerNumber, canTimeOut } from '../../../../shared/protocols/paxos/puzzles/moves.ts';
+import { acceptorOf, armiesOf, armyOf, isAcceptor, proposerOf } from '#shared/engine/game/seats.ts';
+import { samePair, type Pair } from '#shared/protocols/paxos/letters.ts';
+import { misleadingVotes, misledOfficer } from '#shared/protocols/paxos/puzzles/advice.ts';
+import { hasPromises, type Plan } from '#shared/protocols/paxos/puzzles/plan.ts';
+import { legalMove, moveId, nextOfficerNumber, canTimeOut } from '#shared/protocols/paxos/puzzles/moves.ts';
 import {
   generalIn,
   officerIn,
@@ -12,8 +12,8 @@ import {
   type Position,
   type Report,
   type Setup,
-} from '../../../../shared/protocols/paxos/puzzles/position.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
+} from '#shared/protocols/paxos/puzzles/position.ts';
+import { m } from '#messages';
 import type {
   BoardMove,
   BoardCamp,
@@ -21,8 +21,8 @@ import type {
   AcceptanceMark,
   BoardScene,
   RoadSpot,
-} from '../../../learning/puzzles/scene.ts';
-import { seatLabel } from '../../../ui/words/seats.ts';
+} from '#client/learning/puzzles/scene.ts';
+import { seatLabel } from '#client/ui/words/seats.ts';
 import { ballotLabel, kindWords } from '../words/letters.ts';
 import { proposalLabel, replyLabel } from './words.ts';
 

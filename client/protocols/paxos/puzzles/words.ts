@@ -1,14 +1,10 @@
 /** What happens in a puzzle's game, in the reader's language: moves, goals, hints and the reasons for a loss. */
-import type { ReplyDraft } from '../../../../shared/protocols/paxos/answer.ts';
-import type { Pair } from '../../../../shared/protocols/paxos/letters.ts';
-import { acceptorOf, proposerOf } from '../../../../shared/engine/game/seats.ts';
-import {
-  obstaclesIn,
-  type PuzzleHint,
-  type OfficerObstacle,
-} from '../../../../shared/protocols/paxos/puzzles/advice.ts';
-import type { Challenge, RedArmyGoal } from '../../../../shared/protocols/paxos/puzzles/challenge.ts';
-import { hasNumbers, hasPromises, type Plan } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
+import type { ReplyDraft } from '#shared/protocols/paxos/answer.ts';
+import type { Pair } from '#shared/protocols/paxos/letters.ts';
+import { acceptorOf, proposerOf } from '#shared/engine/game/seats.ts';
+import { obstaclesIn, type PuzzleHint, type OfficerObstacle } from '#shared/protocols/paxos/puzzles/advice.ts';
+import type { Challenge, RedArmyGoal } from '#shared/protocols/paxos/puzzles/challenge.ts';
+import { hasNumbers, hasPromises, type Plan } from '#shared/protocols/paxos/puzzles/plan.ts';
 import {
   generalIn,
   officerIn,
@@ -17,11 +13,11 @@ import {
   type Move,
   type Position,
   type Setup,
-} from '../../../../shared/protocols/paxos/puzzles/position.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import { seatLabel } from '../../../ui/words/seats.ts';
+} from '#shared/protocols/paxos/puzzles/position.ts';
+import { m } from '#messages';
+import { seatLabel } from '#client/ui/words/seats.ts';
 import { ballotLabel, kindWords } from '../words/letters.ts';
-import { capitalised, listed, sentences } from '../../../ui/words/text.ts';
+import { capitalised, listed, sentences } from '#client/ui/words/text.ts';
 
 /** "#1 06:00", or the time alone in a plan without numbers. */
 export function proposalLabel(plan: Plan, { n, value }: Pair): string {

@@ -1,22 +1,19 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { writeRecord } from '../../../../shared/engine/game/record.ts';
-  import type { Consequence } from '../../../../shared/protocols/paxos/questions/consequence/consequence.ts';
-  import {
-    wrongAnswerOf,
-    type WrongAnswer,
-  } from '../../../../shared/protocols/paxos/questions/consequence/wrong-answer.ts';
-  import type { Question } from '../../../../shared/protocols/paxos/questions/question.ts';
-  import type { ConsequenceProps } from '../../../learning/questions/presenter.ts';
-  import { nextTask } from '../../../platform/browser/frame-queue.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Icon from '../../../ui/parts/Icon.svelte';
-  import Later from '../../../ui/parts/Later.svelte';
-  import { messageFor } from '../../../ui/words/by-id.ts';
-  import { sentences } from '../../../ui/words/text.ts';
+  import { writeRecord } from '#shared/engine/game/record.ts';
+  import type { Consequence } from '#shared/protocols/paxos/questions/consequence/consequence.ts';
+  import { wrongAnswerOf, type WrongAnswer } from '#shared/protocols/paxos/questions/consequence/wrong-answer.ts';
+  import type { Question } from '#shared/protocols/paxos/questions/question.ts';
+  import type { ConsequenceProps } from '#client/learning/questions/presenter.ts';
+  import { nextTask } from '#client/platform/browser/frame-queue.ts';
+  import { m } from '#messages';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import Later from '#client/ui/parts/Later.svelte';
+  import { messageFor } from '#client/ui/words/by-id.ts';
+  import { sentences } from '#client/ui/words/text.ts';
   import GameTable from './GameTable.svelte';
   import { outcomeWords } from './words.ts';
-  import Emblem from '../../../ui/parts/Emblem.svelte';
+  import Emblem from '#client/ui/parts/Emblem.svelte';
 
   /** What a wrong answer leads to. The search for its game is loaded on demand, and runs in small steps. */
   let { question, answer, letter, otherwise }: ConsequenceProps<Question> = $props();
@@ -38,7 +35,7 @@
 
   async function search(mistake: WrongAnswer | null, signal: AbortSignal): Promise<typeof found> {
     if (mistake === null || mistake.kind === 'needless') return 'none';
-    const { consequenceOf } = await import('../../../../shared/protocols/paxos/questions/consequence/consequence.ts');
+    const { consequenceOf } = await import('#shared/protocols/paxos/questions/consequence/consequence.ts');
     const steps = consequenceOf(mistake);
     while (!signal.aborted) {
       await nextTask();
@@ -85,7 +82,7 @@
       </button>
     </p>
     {#if isReplaying}
-      <Later part={() => import('../../../replay/viewer/ReplayOverlay.svelte')}>
+      <Later part={() => import('#client/replay/viewer/ReplayOverlay.svelte')}>
         {#snippet children(ReplayOverlay)}
           <ReplayOverlay
             text={writeRecord(record)}

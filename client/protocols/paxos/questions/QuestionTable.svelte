@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { WholeTable } from '../../../../shared/class/model/discussion.ts';
-  import type { PosedQuestion } from '../../../../shared/protocols/paxos/questions/question.ts';
-  import { positionTable } from '../../../../shared/protocols/paxos/table/asked.ts';
-  import type { Table } from '../../../../shared/protocols/paxos/table/table.ts';
+  import type { WholeTable } from '#shared/class/model/discussion.ts';
+  import type { PosedQuestion } from '#shared/protocols/paxos/questions/question.ts';
+  import { positionTable } from '#shared/protocols/paxos/table/asked.ts';
+  import type { Table } from '#shared/protocols/paxos/table/table.ts';
   import GameTable from './GameTable.svelte';
 
   /** The table of a question's letters, or the `whole` table of its game with the question's round outlined. */

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Question } from '../../../../shared/protocols/paxos/questions/question.ts';
-  import { witnessTable } from '../../../../shared/protocols/paxos/table/asked.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import type { Question } from '#shared/protocols/paxos/questions/question.ts';
+  import { witnessTable } from '#shared/protocols/paxos/table/asked.ts';
+  import { m } from '#messages';
   import GameTable from './GameTable.svelte';
 
   /** Two games that look the same from one seat. */

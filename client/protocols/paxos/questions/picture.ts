@@ -1,15 +1,15 @@
-import type { PlayerSnapshot, MoveSource } from '../../../../shared/class/model/evidence.ts';
-import { replyFits, toReply } from '../../../../shared/protocols/paxos/answer.ts';
-import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
-import { acceptorsOf, isAcceptor, proposersOf, type Seat } from '../../../../shared/engine/game/seats.ts';
-import { isRequest, type Letter, type Reply } from '../../../../shared/protocols/paxos/letters.ts';
-import type { Notebook } from '../../../../shared/protocols/paxos/notebook.ts';
-import type { Option, PosedQuestion, Position, Prompt } from '../../../../shared/protocols/paxos/questions/question.ts';
-import type { Line } from '../../../ui/board/Notebook.svelte';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import type { PictureEvent, OptionFace, QuestionPicture } from '../../../learning/questions/presenter.ts';
-import { messageFor } from '../../../ui/words/by-id.ts';
-import { seatLabel } from '../../../ui/words/seats.ts';
+import type { PlayerSnapshot, MoveSource } from '#shared/class/model/evidence.ts';
+import { replyFits, toReply } from '#shared/protocols/paxos/answer.ts';
+import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import { acceptorsOf, isAcceptor, proposersOf, type Seat } from '#shared/engine/game/seats.ts';
+import { isRequest, type Letter, type Reply } from '#shared/protocols/paxos/letters.ts';
+import type { Notebook } from '#shared/protocols/paxos/notebook.ts';
+import type { Option, PosedQuestion, Position, Prompt } from '#shared/protocols/paxos/questions/question.ts';
+import type { Line } from '#client/ui/board/Notebook.svelte';
+import { m } from '#messages';
+import type { PictureEvent, OptionFace, QuestionPicture } from '#client/learning/questions/presenter.ts';
+import { messageFor } from '#client/ui/words/by-id.ts';
+import { seatLabel } from '#client/ui/words/seats.ts';
 import { ballotLabel, letterFaceOf, kindWords, pairSign, requestWords } from '../words/letters.ts';
 import { promptWords } from './words.ts';
 

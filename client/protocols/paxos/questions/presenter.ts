@@ -1,7 +1,7 @@
-import type { Misconception } from '../../../../shared/protocols/paxos/questions/concepts.ts';
-import { wrongAnswerOf } from '../../../../shared/protocols/paxos/questions/consequence/wrong-answer.ts';
-import type { Question, PosedQuestion } from '../../../../shared/protocols/paxos/questions/question.ts';
-import type { Presenter } from '../../../learning/questions/presenter.ts';
+import type { Misconception } from '#shared/protocols/paxos/questions/concepts.ts';
+import { wrongAnswerOf } from '#shared/protocols/paxos/questions/consequence/wrong-answer.ts';
+import type { Question, PosedQuestion } from '#shared/protocols/paxos/questions/question.ts';
+import type { Presenter } from '#client/learning/questions/presenter.ts';
 import Consequence from './Consequence.svelte';
 import { inGameQuestionWords, optionFace, pictureOf, pictureOfMove } from './picture.ts';
 import Table from './QuestionTable.svelte';

@@ -1,11 +1,11 @@
-import { acceptorOf, quorumOf } from '../../../../shared/engine/game/seats.ts';
-import type { Misconception } from '../../../../shared/protocols/paxos/questions/concepts.ts';
-import type { Outcome } from '../../../../shared/protocols/paxos/questions/consequence/consequence.ts';
-import type { PosedQuestion, Prompt, Question, Reason } from '../../../../shared/protocols/paxos/questions/question.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import { messageFor } from '../../../ui/words/by-id.ts';
-import { seatLabel } from '../../../ui/words/seats.ts';
-import { capitalised, listed, sentences } from '../../../ui/words/text.ts';
+import { acceptorOf, quorumOf } from '#shared/engine/game/seats.ts';
+import type { Misconception } from '#shared/protocols/paxos/questions/concepts.ts';
+import type { Outcome } from '#shared/protocols/paxos/questions/consequence/consequence.ts';
+import type { PosedQuestion, Prompt, Question, Reason } from '#shared/protocols/paxos/questions/question.ts';
+import { m } from '#messages';
+import { messageFor } from '#client/ui/words/by-id.ts';
+import { seatLabel } from '#client/ui/words/seats.ts';
+import { capitalised, listed, sentences } from '#client/ui/words/text.ts';
 
 const generalLabel = (army: number): string => seatLabel(acceptorOf(army));
 

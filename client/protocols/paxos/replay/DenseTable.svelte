@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import type { Notebook } from '../../../../shared/protocols/paxos/notebook.ts';
+  import type { Notebook } from '#shared/protocols/paxos/notebook.ts';
 
   export interface ShownNotebook extends Notebook {
     /** Whether a majority has accepted its pair, or the notebook contradicts the general's letters. */
@@ -9,10 +9,10 @@
 
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
-  import type { Acceptor, Seat } from '../../../../shared/engine/game/seats.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Badge from '../../../ui/parts/Badge.svelte';
-  import { useCast } from '../../../ui/parts/cast.ts';
+  import type { Acceptor, Seat } from '#shared/engine/game/seats.ts';
+  import { m } from '#messages';
+  import Badge from '#client/ui/parts/Badge.svelte';
+  import { useCast } from '#client/ui/parts/cast.ts';
   import RoundTable from '../boards/RoundTable.svelte';
   import { ballotLabel } from '../words/letters.ts';
 

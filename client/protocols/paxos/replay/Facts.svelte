@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { valueAt } from '../../../../shared/engine/replay/value-timeline.ts';
-  import { PAXOS_PLAN } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
-  import type { SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
+  import { valueAt } from '#shared/engine/replay/value-timeline.ts';
+  import { PAXOS_PLAN } from '#shared/protocols/paxos/puzzles/plan.ts';
+  import type { SessionIndex } from '#shared/protocols/paxos/replay/session-index.ts';
   import GaugeCard from '../boards/GaugeCard.svelte';
   import Pseudocode from '../Pseudocode.svelte';
   import { planHighlightAt } from '../words/plan-steps.ts';

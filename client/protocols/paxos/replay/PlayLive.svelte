@@ -1,21 +1,21 @@
 <script lang="ts">
-  import { writeRecord } from '../../../../shared/engine/game/record.ts';
-  import type { Seat } from '../../../../shared/engine/game/seats.ts';
-  import { endOfMove } from '../../../../shared/engine/replay/steps.ts';
-  import type { GameEvent } from '../../../../shared/engine/game/events.ts';
-  import { mistakesIn, type PlayerLog } from '../../../../shared/protocols/paxos/replay/retry.ts';
-  import { withBase } from '../../../platform/browser/base.ts';
-  import { goToRoom } from '../../../platform/browser/navigation.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { recallName } from '../../../platform/net/credentials.ts';
-  import { forksToStart, openFork, type ForkReply } from '../../../platform/net/fork-game.ts';
-  import { useShownGame, type ShownGame } from '../../../replay/library/on-screen.ts';
-  import { sessionSeats, type Session } from '../../../replay/viewer/open-session.ts';
-  import { useCast } from '../../../ui/parts/cast.ts';
-  import Choice from '../../../ui/parts/Choice.svelte';
-  import Dialog from '../../../ui/parts/Dialog.svelte';
-  import Icon from '../../../ui/parts/Icon.svelte';
-  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import { writeRecord } from '#shared/engine/game/record.ts';
+  import type { Seat } from '#shared/engine/game/seats.ts';
+  import { endOfMove } from '#shared/engine/replay/steps.ts';
+  import type { GameEvent } from '#shared/engine/game/events.ts';
+  import { mistakesIn, type PlayerLog } from '#shared/protocols/paxos/replay/retry.ts';
+  import { withBase } from '#client/platform/browser/base.ts';
+  import { goToRoom } from '#client/platform/browser/navigation.ts';
+  import { m } from '#messages';
+  import { recallName } from '#client/platform/net/credentials.ts';
+  import { forksToStart, openFork, type ForkReply } from '#client/platform/net/fork-game.ts';
+  import { useShownGame, type ShownGame } from '#client/replay/library/on-screen.ts';
+  import { sessionSeats, type Session } from '#client/replay/viewer/open-session.ts';
+  import { useCast } from '#client/ui/parts/cast.ts';
+  import Choice from '#client/ui/parts/Choice.svelte';
+  import Dialog from '#client/ui/parts/Dialog.svelte';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import { refusalWords } from '#client/ui/words/refusals.ts';
 
   /**
    * Continues the game on screen with bots. That takes the whole record, so a player who has only their own log retries

@@ -1,16 +1,16 @@
 <script lang="ts">
-  import { letterSentBy, type GameEvent } from '../../../../shared/engine/game/events.ts';
-  import { acceptorsOf, type Acceptor } from '../../../../shared/engine/game/seats.ts';
-  import { valueAt } from '../../../../shared/engine/replay/value-timeline.ts';
-  import type { Account } from '../../../../shared/protocols/paxos/account/account.ts';
-  import { analyseGame } from '../../../../shared/protocols/paxos/account/ballots.ts';
-  import type { Verdict } from '../../../../shared/protocols/paxos/judge/verdict.ts';
-  import type { SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
-  import type { Cell, Row } from '../../../../shared/protocols/paxos/table/table.ts';
-  import { wholeGameTable } from '../../../../shared/protocols/paxos/table/whole.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import type { ReplayTableProps } from '../../../replay/viewer/replay-panels.ts';
-  import { useCast } from '../../../ui/parts/cast.ts';
+  import { letterSentBy, type GameEvent } from '#shared/engine/game/events.ts';
+  import { acceptorsOf, type Acceptor } from '#shared/engine/game/seats.ts';
+  import { valueAt } from '#shared/engine/replay/value-timeline.ts';
+  import type { Account } from '#shared/protocols/paxos/account/account.ts';
+  import { analyseGame } from '#shared/protocols/paxos/account/ballots.ts';
+  import type { Verdict } from '#shared/protocols/paxos/judge/verdict.ts';
+  import type { SessionIndex } from '#shared/protocols/paxos/replay/session-index.ts';
+  import type { Cell, Row } from '#shared/protocols/paxos/table/table.ts';
+  import { wholeGameTable } from '#shared/protocols/paxos/table/whole.ts';
+  import { m } from '#messages';
+  import type { ReplayTableProps } from '#client/replay/viewer/replay-panels.ts';
+  import { useCast } from '#client/ui/parts/cast.ts';
   import type { CellAction } from '../boards/RoundCell.svelte';
   import RoundTable from '../boards/RoundTable.svelte';
   import { notebookAt, paxosStandingOf } from '../boards/standing.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { acceptorsOf } from '../../../../shared/engine/game/seats.ts';
-  import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
-  import { playerTable } from '../../../../shared/protocols/paxos/table/seen.ts';
-  import type { Occasion, PlayerGame } from '../../../ui/board/player-game.ts';
+  import { acceptorsOf } from '#shared/engine/game/seats.ts';
+  import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
+  import { playerTable } from '#shared/protocols/paxos/table/seen.ts';
+  import type { Occasion, PlayerGame } from '#client/ui/board/player-game.ts';
   import { isMarkedOn, tableDetailOf } from '../desk/prompt.ts';
   import DenseTable from './DenseTable.svelte';
 

@@ -1,9 +1,9 @@
-import { analyseGame, votesFor } from '../../../../shared/protocols/paxos/account/ballots.ts';
-import type { Verdict } from '../../../../shared/protocols/paxos/judge/verdict.ts';
-import type { SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import type { NamedCast } from '../../../ui/words/named-cast.ts';
-import { listed } from '../../../ui/words/text.ts';
+import { analyseGame, votesFor } from '#shared/protocols/paxos/account/ballots.ts';
+import type { Verdict } from '#shared/protocols/paxos/judge/verdict.ts';
+import type { SessionIndex } from '#shared/protocols/paxos/replay/session-index.ts';
+import { m } from '#messages';
+import type { NamedCast } from '#client/ui/words/named-cast.ts';
+import { listed } from '#client/ui/words/text.ts';
 import { pairSign } from '../words/letters.ts';
 
 /** Explains why a side line chose the time that it did. Null unless it kept the rules and both games chose a time. */

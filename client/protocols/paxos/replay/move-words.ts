@@ -1,6 +1,6 @@
-import { samePair, type Letter } from '../../../../shared/protocols/paxos/letters.ts';
-import { isLongLetterPage } from '../../../../shared/protocols/paxos/march/fort-game.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
+import { samePair, type Letter } from '#shared/protocols/paxos/letters.ts';
+import { isLongLetterPage } from '#shared/protocols/paxos/march/fort-game.ts';
+import { m } from '#messages';
 import { pairSign } from '../words/letters.ts';
 
 interface Parties {

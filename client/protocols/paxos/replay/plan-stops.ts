@@ -1,9 +1,9 @@
 /** The turning points of a game that follows a plan. They say what happened, and assume none of Paxos's rules. */
-import type { Account } from '../../../../shared/protocols/paxos/account/account.ts';
-import { firstOfEachValue } from '../../../../shared/protocols/paxos/account/points.ts';
-import type { SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import type { TourStop } from '../../../replay/viewer/replay-part.ts';
+import type { Account } from '#shared/protocols/paxos/account/account.ts';
+import { firstOfEachValue } from '#shared/protocols/paxos/account/points.ts';
+import type { SessionIndex } from '#shared/protocols/paxos/replay/session-index.ts';
+import { m } from '#messages';
+import type { TourStop } from '#client/replay/viewer/replay-part.ts';
 
 export function planGameStops({ seen }: SessionIndex, { chosen }: Account): readonly TourStop[] {
   const stops = new Map<string, TourStop>();

@@ -1,12 +1,12 @@
-import type { Seat } from '../../../../shared/engine/game/seats.ts';
-import { accountOf } from '../../../../shared/protocols/paxos/account/account.ts';
-import type { PlayerEvent } from '../../../../shared/protocols/paxos/play/redact.ts';
-import { newView, viewEvent } from '../../../../shared/protocols/paxos/play/view.ts';
-import { mistakesIn, type PlayerLog } from '../../../../shared/protocols/paxos/replay/retry.ts';
-import { sessionIndexOf, type SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import type { ReplayPanels } from '../../../replay/viewer/replay-panels.ts';
-import type * as Replay from '../../../replay/viewer/replay-part.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import { accountOf } from '#shared/protocols/paxos/account/account.ts';
+import type { PlayerEvent } from '#shared/protocols/paxos/play/redact.ts';
+import { newView, viewEvent } from '#shared/protocols/paxos/play/view.ts';
+import { mistakesIn, type PlayerLog } from '#shared/protocols/paxos/replay/retry.ts';
+import { sessionIndexOf, type SessionIndex } from '#shared/protocols/paxos/replay/session-index.ts';
+import { m } from '#messages';
+import type { ReplayPanels } from '#client/replay/viewer/replay-panels.ts';
+import type * as Replay from '#client/replay/viewer/replay-part.ts';
 import { sideLineContrast } from './contrast.ts';
 import ReplayTable from './ReplayTable.svelte';
 import PlayLive from './PlayLive.svelte';
@@ -14,13 +14,13 @@ import { paxosStandingOf } from '../boards/standing.ts';
 import { storyOf } from '../judge/story.ts';
 import { planGameStops } from './plan-stops.ts';
 import { phasesOf, stopsOf } from './stop-words.ts';
-import { readFortNote } from '../../../../shared/protocols/paxos/march/fort-game.ts';
+import { readFortNote } from '#shared/protocols/paxos/march/fort-game.ts';
 import { fortNameInNote } from '../words/forts.ts';
-import { repairedGame } from '../../../../shared/protocols/paxos/replay/repaired-game.ts';
+import { repairedGame } from '#shared/protocols/paxos/replay/repaired-game.ts';
 import { whatIfQuestion, letterMoveWords } from './move-words.ts';
 import { rounds } from './rounds.ts';
 import { standIns } from './stand-ins.ts';
-import { Lazy } from '../../../platform/browser/lazy.svelte.ts';
+import { Lazy } from '#client/platform/browser/lazy.svelte.ts';
 
 const analyser = new Lazy(() => import('./what-if/analyser.ts'));
 

@@ -1,12 +1,12 @@
 /** The rounds of a game of Paxos, for the move list. Each call that returns words reads the current language. */
-import { letterSentBy, type GameEvent } from '../../../../shared/engine/game/events.ts';
-import { acceptorOf, armyOf, isAcceptor, quorumOf, type Seat } from '../../../../shared/engine/game/seats.ts';
-import { isRequest, voteIn, type Letter, type Pair } from '../../../../shared/protocols/paxos/letters.ts';
-import type { Verdict } from '../../../../shared/protocols/paxos/judge/verdict.ts';
-import type { SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import type { GameInSight, RoundId, RoundResult, SeenEvents } from '../../../replay/viewer/replay-part.ts';
-import { listed } from '../../../ui/words/text.ts';
+import { letterSentBy, type GameEvent } from '#shared/engine/game/events.ts';
+import { acceptorOf, armyOf, isAcceptor, quorumOf, type Seat } from '#shared/engine/game/seats.ts';
+import { isRequest, voteIn, type Letter, type Pair } from '#shared/protocols/paxos/letters.ts';
+import type { Verdict } from '#shared/protocols/paxos/judge/verdict.ts';
+import type { SessionIndex } from '#shared/protocols/paxos/replay/session-index.ts';
+import { m } from '#messages';
+import type { GameInSight, RoundId, RoundResult, SeenEvents } from '#client/replay/viewer/replay-part.ts';
+import { listed } from '#client/ui/words/text.ts';
 import { pairSign } from '../words/letters.ts';
 
 /** A reply belongs to the round of its request, even if it names another number. */

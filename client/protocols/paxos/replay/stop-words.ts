@@ -1,14 +1,14 @@
-import { quorumOf } from '../../../../shared/engine/game/seats.ts';
-import type { Account } from '../../../../shared/protocols/paxos/account/account.ts';
-import { firstOfEachValue, type StoryPoint } from '../../../../shared/protocols/paxos/account/points.ts';
-import { samePair } from '../../../../shared/protocols/paxos/letters.ts';
-import type { SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
-import type { MoveRef } from '../../../../shared/engine/replay/account.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import type { TimelinePhase, TourStop } from '../../../replay/viewer/replay-part.ts';
-import { ruleWords } from '../../../ui/words/by-id.ts';
-import { listed } from '../../../ui/words/text.ts';
-import type { Cast } from '../../../ui/words/protocol-words.ts';
+import { quorumOf } from '#shared/engine/game/seats.ts';
+import type { Account } from '#shared/protocols/paxos/account/account.ts';
+import { firstOfEachValue, type StoryPoint } from '#shared/protocols/paxos/account/points.ts';
+import { samePair } from '#shared/protocols/paxos/letters.ts';
+import type { SessionIndex } from '#shared/protocols/paxos/replay/session-index.ts';
+import type { MoveRef } from '#shared/engine/replay/account.ts';
+import { m } from '#messages';
+import type { TimelinePhase, TourStop } from '#client/replay/viewer/replay-part.ts';
+import { ruleWords } from '#client/ui/words/by-id.ts';
+import { listed } from '#client/ui/words/text.ts';
+import type { Cast } from '#client/ui/words/protocol-words.ts';
 import { captionOf, narrationContextOf } from '../judge/point-words.ts';
 
 /** The opening position, and then the account's turning points in dawn's words, each with why it matters. */

@@ -1,8 +1,8 @@
 /** Describes a player's next correct move, other than a reply. Each call reads the current language, so callers redraw. */
-import { isAcceptor } from '../../../../shared/engine/game/seats.ts';
-import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
-import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
+import { isAcceptor } from '#shared/engine/game/seats.ts';
+import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
+import { m } from '#messages';
 
 export function adviceWords(advice: PlayerCommand | null, { order, seat, sent }: PlayerView): string {
   switch (advice?.type) {

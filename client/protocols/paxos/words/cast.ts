@@ -1,8 +1,8 @@
-import { proposersOf, quorumOf } from '../../../../shared/engine/game/seats.ts';
-import { outline } from '../../../../shared/protocols/paxos/outline.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import { defineCast } from '../../../ui/words/protocol-words.ts';
-import type { PlayerHeader } from '../../../../shared/protocols/paxos/play/header.ts';
+import { proposersOf, quorumOf } from '#shared/engine/game/seats.ts';
+import { outline } from '#shared/protocols/paxos/outline.ts';
+import { m } from '#messages';
+import { defineCast } from '#client/ui/words/protocol-words.ts';
+import type { PlayerHeader } from '#shared/protocols/paxos/play/header.ts';
 
 export const cast = defineCast({
   outline,

@@ -1,5 +1,5 @@
 /** Maps the game's terms to Paxos terms and to the papers' symbols. Each call reads the current language. */
-import { m } from '../../../platform/i18n/generated/messages.js';
+import { m } from '#messages';
 
 interface Term {
   readonly army: () => string;

@@ -1,11 +1,11 @@
 /** A letter's text, in the reader's language. Each call reads the current language, so callers redraw. */
-import { armyOf, type Acceptor } from '../../../../shared/engine/game/seats.ts';
-import type { Letter, LetterKind, Pair, Request } from '../../../../shared/protocols/paxos/letters.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import type { Notebook } from '../../../../shared/protocols/paxos/notebook.ts';
-import type { NamedCast } from '../../../ui/words/named-cast.ts';
-import { listed } from '../../../ui/words/text.ts';
-import type { LetterFace } from '../../../ui/words/protocol-words.ts';
+import { armyOf, type Acceptor } from '#shared/engine/game/seats.ts';
+import type { Letter, LetterKind, Pair, Request } from '#shared/protocols/paxos/letters.ts';
+import { m } from '#messages';
+import type { Notebook } from '#shared/protocols/paxos/notebook.ts';
+import type { NamedCast } from '#client/ui/words/named-cast.ts';
+import { listed } from '#client/ui/words/text.ts';
+import type { LetterFace } from '#client/ui/words/protocol-words.ts';
 
 /** A ballot number. The sign tells it apart from an army's number, in every language. */
 export function ballotLabel(n: number): string {

@@ -1,12 +1,12 @@
 /** Which lines of Paxos a move or an event carries out, and which of them it breaks. */
-import { binarySearch } from '../../../../shared/engine/diagram/binary-search.ts';
-import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
-import { isRain } from '../../../../shared/engine/game/events.ts';
-import type { LetterKind } from '../../../../shared/protocols/paxos/letters.ts';
-import type { RuleId } from '../../../../shared/protocols/paxos/rules.ts';
-import type { SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
-import { isSameAct } from '../../../../shared/engine/replay/steps.ts';
-import type { LineId } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
+import { binarySearch } from '#shared/engine/diagram/binary-search.ts';
+import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
+import { isRain } from '#shared/engine/game/events.ts';
+import type { LetterKind } from '#shared/protocols/paxos/letters.ts';
+import type { RuleId } from '#shared/protocols/paxos/rules.ts';
+import type { SessionIndex } from '#shared/protocols/paxos/replay/session-index.ts';
+import { isSameAct } from '#shared/engine/replay/steps.ts';
+import type { LineId } from '#shared/protocols/paxos/puzzles/plan.ts';
 
 /** A move that a player starts, or the handling of a letter of some kind. */
 export type PseudocodeStep = 'prepare' | 'accept' | 'claim' | 'announce' | 'order' | 'write' | `on-${LetterKind}`;

@@ -5,10 +5,10 @@ import {
   isFullDesign,
   type LineId,
   type Plan,
-} from '../../../../shared/protocols/paxos/puzzles/plan.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import { terms } from '../../../platform/i18n/terms.svelte.ts';
-import { withGap, type Gap, type PlanSection } from '../../../ui/parts/plan-sections.ts';
+} from '#shared/protocols/paxos/puzzles/plan.ts';
+import { m } from '#messages';
+import { terms } from '#client/platform/i18n/terms.svelte.ts';
+import { withGap, type Gap, type PlanSection } from '#client/ui/parts/plan-sections.ts';
 
 export type PlanRole = 'proposer' | 'acceptor' | 'learner';
 

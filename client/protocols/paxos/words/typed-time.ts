@@ -1,4 +1,4 @@
-import { plainText } from '../../../../shared/engine/room/typed-text.ts';
+import { plainText } from '#shared/engine/room/typed-text.ts';
 
 /** Converts 6, 6:00, 06:00, 0600 or 600 to HH:MM: a phone's number pad may have no colon. Null for an invalid time. */
 export function parseTypedTime(text: string): string | null {

@@ -1,11 +1,11 @@
 /** Paxos's short texts, for lists, diagrams and labels. */
-import type { Letter } from '../../../../shared/protocols/paxos/letters.ts';
-import { isVanguards } from '../../../../shared/protocols/paxos/march/events.ts';
-import { isReplyToVanguard, lastVanguardSeq } from '../../../../shared/protocols/paxos/march/fort-game.ts';
-import type { Notebook } from '../../../../shared/protocols/paxos/notebook.ts';
-import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import { defineWords, type Cast } from '../../../ui/words/protocol-words.ts';
+import type { Letter } from '#shared/protocols/paxos/letters.ts';
+import { isVanguards } from '#shared/protocols/paxos/march/events.ts';
+import { isReplyToVanguard, lastVanguardSeq } from '#shared/protocols/paxos/march/fort-game.ts';
+import type { Notebook } from '#shared/protocols/paxos/notebook.ts';
+import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
+import { m } from '#messages';
+import { defineWords, type Cast } from '#client/ui/words/protocol-words.ts';
 import { cast } from './cast.ts';
 import { letterFaceOf, kindWords, letterLabel, notebookWords } from './letters.ts';
 import { fortEventWords } from './forts.ts';

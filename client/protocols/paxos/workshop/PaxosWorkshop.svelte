@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { WorkshopProps } from '../../../protocol.ts';
-  import Workshop from '../../../learning/workshop/Workshop.svelte';
+  import type { WorkshopProps } from '#client/protocol.ts';
+  import Workshop from '#client/learning/workshop/Workshop.svelte';
   import { kit, WORKSHOP_TASKS } from './kit.ts';
 
   let { id, homework }: WorkshopProps = $props();

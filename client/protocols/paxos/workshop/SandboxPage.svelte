@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { SANDBOX_CHOICES, type DesignLine } from '../../../../shared/protocols/paxos/puzzles/design.ts';
-  import type { Types } from '../../../../shared/protocols/paxos/puzzles/model.ts';
+  import { SANDBOX_CHOICES, type DesignLine } from '#shared/protocols/paxos/puzzles/design.ts';
+  import type { Types } from '#shared/protocols/paxos/puzzles/model.ts';
   import {
     challengeOf,
     GENERAL_COUNTS,
@@ -9,25 +9,25 @@
     sandboxQuery,
     readSandboxQuery,
     type Sandbox,
-  } from '../../../../shared/protocols/paxos/puzzles/sandbox.ts';
-  import { siteAddress } from '../../../platform/browser/public-url.svelte.ts';
-  import { CopyToClipboard } from '../../../platform/browser/clipboard.svelte.ts';
-  import { queryParam, setSandboxQuery } from '../../../platform/browser/navigation.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
-  import { progress } from '../../../learning/progress/progress.svelte.ts';
-  import Choice from '../../../ui/parts/Choice.svelte';
-  import Dialog from '../../../ui/parts/Dialog.svelte';
-  import Icon from '../../../ui/parts/Icon.svelte';
-  import AttackScreen from '../../../learning/puzzles/AttackScreen.svelte';
-  import { PuzzleAttack } from '../../../learning/puzzles/attempt.svelte.ts';
-  import Note from '../../../learning/puzzles/Note.svelte';
-  import PuzzleFrame from '../../../learning/puzzles/PuzzleFrame.svelte';
-  import ReplayLink from '../../../learning/puzzles/ReplayLink.svelte';
-  import Screen from '../../../learning/puzzles/Screen.svelte';
-  import Battle from '../../../learning/workshop/Battle.svelte';
-  import DesignEditor from '../../../learning/workshop/DesignEditor.svelte';
-  import { designFaultWords } from '../../../learning/workshop/kit.ts';
+  } from '#shared/protocols/paxos/puzzles/sandbox.ts';
+  import { siteAddress } from '#client/platform/browser/public-url.svelte.ts';
+  import { CopyToClipboard } from '#client/platform/browser/clipboard.svelte.ts';
+  import { queryParam, setSandboxQuery } from '#client/platform/browser/navigation.ts';
+  import { m } from '#messages';
+  import NextInCourse from '#client/learning/lessons/NextInCourse.svelte';
+  import { progress } from '#client/learning/progress/progress.svelte.ts';
+  import Choice from '#client/ui/parts/Choice.svelte';
+  import Dialog from '#client/ui/parts/Dialog.svelte';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import AttackScreen from '#client/learning/puzzles/AttackScreen.svelte';
+  import { PuzzleAttack } from '#client/learning/puzzles/attempt.svelte.ts';
+  import Note from '#client/learning/puzzles/Note.svelte';
+  import PuzzleFrame from '#client/learning/puzzles/PuzzleFrame.svelte';
+  import ReplayLink from '#client/learning/puzzles/ReplayLink.svelte';
+  import Screen from '#client/learning/puzzles/Screen.svelte';
+  import Battle from '#client/learning/workshop/Battle.svelte';
+  import DesignEditor from '#client/learning/workshop/DesignEditor.svelte';
+  import { designFaultWords } from '#client/learning/workshop/kit.ts';
   import { kit } from './kit.ts';
 
   const linked = readSandboxQuery(queryParam);

@@ -1,10 +1,10 @@
-import { LINE_IDS, TEXTBOOK, type Design } from '../../../../shared/protocols/paxos/puzzles/design.ts';
-import type { Types } from '../../../../shared/protocols/paxos/puzzles/model.ts';
-import { WORKSHOP_DEMANDS, workshop } from '../../../../shared/protocols/paxos/puzzles/workshop.ts';
-import { keepsLocks, readDesign, writeDesign } from '../../../../shared/learning/puzzles/workshop.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import { editableLines, nearestAnswer, type WorkshopTask, type WorkshopKit } from '../../../learning/workshop/kit.ts';
-import { blankSavedWork, type SavedWork } from '../../../learning/workshop/stored-work.ts';
+import { LINE_IDS, TEXTBOOK, type Design } from '#shared/protocols/paxos/puzzles/design.ts';
+import type { Types } from '#shared/protocols/paxos/puzzles/model.ts';
+import { WORKSHOP_DEMANDS, workshop } from '#shared/protocols/paxos/puzzles/workshop.ts';
+import { keepsLocks, readDesign, writeDesign } from '#shared/learning/puzzles/workshop.ts';
+import { m } from '#messages';
+import { editableLines, nearestAnswer, type WorkshopTask, type WorkshopKit } from '#client/learning/workshop/kit.ts';
+import { blankSavedWork, type SavedWork } from '#client/learning/workshop/stored-work.ts';
 import board from '../puzzles/kit.ts';
 
 export const WORKSHOP_TASKS: Readonly<Record<keyof typeof WORKSHOP_DEMANDS, WorkshopTask>> = {

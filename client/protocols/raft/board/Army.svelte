@@ -2,7 +2,7 @@
   import { untrack } from 'svelte';
   import { sineInOut } from 'svelte/easing';
   import { prefersReducedMotion, Tween } from 'svelte/motion';
-  import type { Point } from '../../../ui/board/hill.ts';
+  import type { Point } from '#client/ui/board/hill.ts';
   import { roadHeightAt } from './layout.ts';
 
   /** An army on the map. It walks along its road to the end of `way`, and halts `behind` it. */

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Icon from '../../../ui/parts/Icon.svelte';
+  import { m } from '#messages';
+  import Icon from '#client/ui/parts/Icon.svelte';
   import { fitLetters, foldLetters, letterCapacity } from './layout.ts';
   import Letter from './Letter.svelte';
   import type { LetterView } from './view.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { logUnit } from './log-unit.ts';
   import Crest from './Crest.svelte';
   import { termColour, placeName } from './places.ts';

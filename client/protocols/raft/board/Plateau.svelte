@@ -1,5 +1,5 @@
 <script lang="ts">
-  import Hill from '../../../ui/board/Hill.svelte';
+  import Hill from '#client/ui/board/Hill.svelte';
 
   /** The hill under the logs, in the board's top left corner. Its slopes lie outside `width` and `height`. */
   let { width, height, em }: { width: number; height: number; em: number } = $props();

@@ -1,11 +1,11 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
-  import { DawnAnimation } from '../../../learning/puzzles/dawn.svelte.ts';
-  import DawnNote from '../../../learning/puzzles/DawnNote.svelte';
-  import type { Controls } from '../../../learning/puzzles/scene.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Icon from '../../../ui/parts/Icon.svelte';
+  import { DawnAnimation } from '#client/learning/puzzles/dawn.svelte.ts';
+  import DawnNote from '#client/learning/puzzles/DawnNote.svelte';
+  import type { Controls } from '#client/learning/puzzles/scene.ts';
+  import { m } from '#messages';
+  import Icon from '#client/ui/parts/Icon.svelte';
   import Gate from './Gate.svelte';
   import { MIN_STEPS_SHOWN, lastStep, firstDivergentStep, stepsShown } from './layout.ts';
   import Log from './Log.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { logUnit } from './log-unit.ts';
 
   /** Numbers the logs' columns. If more steps lie beyond either end, the number at that end is a paging button. */

@@ -1,5 +1,5 @@
 /** Chooses what the board shows in the room that it has: which steps, which letters, and where the places lie. */
-import type { Point } from '../../../ui/board/hill.ts';
+import type { Point } from '#client/ui/board/hill.ts';
 import type { EntryView, LetterView, ServerView } from './view.ts';
 
 type Entries = readonly EntryView[];

@@ -1,5 +1,5 @@
 /** How an entry looks: the name and the landmark of the place that it orders, and the colour of its term. */
-import { m } from '../../../platform/i18n/generated/messages.js';
+import { m } from '#messages';
 import type { EntryView } from './view.ts';
 
 export function placeName({ place, name }: Pick<EntryView, 'place' | 'name'>): string {

@@ -1,4 +1,4 @@
-import type { OwnScene } from '../../../learning/puzzles/scene.ts';
+import type { OwnScene } from '#client/learning/puzzles/scene.ts';
 import RaftBoard from './RaftBoard.svelte';
 import type { BoardView } from './view.ts';
 

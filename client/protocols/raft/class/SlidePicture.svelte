@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Slide } from '../../../../shared/class/model/agenda.ts';
-  import { game } from '../../../../shared/protocols/raft/moves.ts';
-  import { UNLIMITED_RAFT } from '../../../../shared/protocols/raft/questions/question.ts';
-  import SlideBoard from '../../../learning/puzzles/SlideBoard.svelte';
+  import type { Slide } from '#shared/class/model/agenda.ts';
+  import { game } from '#shared/protocols/raft/moves.ts';
+  import { UNLIMITED_RAFT } from '#shared/protocols/raft/questions/question.ts';
+  import SlideBoard from '#client/learning/puzzles/SlideBoard.svelte';
   import { raftScene } from '../board/scene.ts';
   import { boardViewOf } from '../puzzles/view.ts';
   import { turnWords } from '../puzzles/words.ts';

@@ -1,6 +1,6 @@
 /** The slides, teaching notes and projector texts of a meeting on Raft. The slides tell one game. */
-import type { Lecture } from '../../../class/model/protocol-parts.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
+import type { Lecture } from '#client/class/model/protocol-parts.ts';
+import { m } from '#messages';
 
 const ELECTION = ['tA', 'vAB1'];
 const COMMIT = ['oA', 'aAB1-1', 'mAB1-1'];

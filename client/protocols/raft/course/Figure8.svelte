@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import RaftBoard from '../board/RaftBoard.svelte';
   import type { ServerView } from '../board/view.ts';
   import Stage from './Stage.svelte';

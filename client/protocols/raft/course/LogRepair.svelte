@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { NAMES, termAt } from '../../../../shared/protocols/raft/position.ts';
-  import Icon from '../../../ui/parts/Icon.svelte';
+  import { NAMES, termAt } from '#shared/protocols/raft/position.ts';
+  import Icon from '#client/ui/parts/Icon.svelte';
   import Letter from '../board/Letter.svelte';
-  import { keepPageState } from '../../../learning/course/keep-place.svelte.ts';
-  import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
-  import { progress } from '../../../learning/progress/progress.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { keepPageState } from '#client/learning/course/keep-place.svelte.ts';
+  import NextInCourse from '#client/learning/lessons/NextInCourse.svelte';
+  import { progress } from '#client/learning/progress/progress.svelte.ts';
+  import { m } from '#messages';
   import RaftBoard from '../board/RaftBoard.svelte';
   import { boardViewOf } from '../puzzles/view.ts';
   import Stage from './Stage.svelte';

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { RAFT } from '../../../../shared/protocols/raft/design.ts';
-  import { game } from '../../../../shared/protocols/raft/moves.ts';
-  import { moveId, type Challenge } from '../../../../shared/protocols/raft/position.ts';
-  import { keepPageState } from '../../../learning/course/keep-place.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
-  import { progress } from '../../../learning/progress/progress.svelte.ts';
+  import { RAFT } from '#shared/protocols/raft/design.ts';
+  import { game } from '#shared/protocols/raft/moves.ts';
+  import { moveId, type Challenge } from '#shared/protocols/raft/position.ts';
+  import { keepPageState } from '#client/learning/course/keep-place.svelte.ts';
+  import { m } from '#messages';
+  import NextInCourse from '#client/learning/lessons/NextInCourse.svelte';
+  import { progress } from '#client/learning/progress/progress.svelte.ts';
   import RaftBoard from '../board/RaftBoard.svelte';
   import { boardViewOf } from '../puzzles/view.ts';
   import { playMoves } from './played.ts';

@@ -1,13 +1,13 @@
 <script lang="ts">
-  import { RAFT } from '../../../../shared/protocols/raft/design.ts';
-  import { keepPageState } from '../../../learning/course/keep-place.svelte.ts';
-  import { withBase } from '../../../platform/browser/base.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
-  import { progress } from '../../../learning/progress/progress.svelte.ts';
-  import Fold from '../../../ui/parts/Fold.svelte';
-  import PlanCard from '../../../ui/parts/PlanCard.svelte';
-  import Screen from '../../../learning/puzzles/Screen.svelte';
+  import { RAFT } from '#shared/protocols/raft/design.ts';
+  import { keepPageState } from '#client/learning/course/keep-place.svelte.ts';
+  import { withBase } from '#client/platform/browser/base.ts';
+  import { m } from '#messages';
+  import NextInCourse from '#client/learning/lessons/NextInCourse.svelte';
+  import { progress } from '#client/learning/progress/progress.svelte.ts';
+  import Fold from '#client/ui/parts/Fold.svelte';
+  import PlanCard from '#client/ui/parts/PlanCard.svelte';
+  import Screen from '#client/learning/puzzles/Screen.svelte';
   import { planOf } from '../puzzles/plan.ts';
   import Figure8 from './Figure8.svelte';
 

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { prefersReducedMotion, Tween } from 'svelte/motion';
-  import { NAMES, type Each, type Id } from '../../../../shared/protocols/raft/position.ts';
-  import { keepPageState } from '../../../learning/course/keep-place.svelte.ts';
-  import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
-  import { progress } from '../../../learning/progress/progress.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { NAMES, type Each, type Id } from '#shared/protocols/raft/position.ts';
+  import { keepPageState } from '#client/learning/course/keep-place.svelte.ts';
+  import NextInCourse from '#client/learning/lessons/NextInCourse.svelte';
+  import { progress } from '#client/learning/progress/progress.svelte.ts';
+  import { m } from '#messages';
   import RaftBoard from '../board/RaftBoard.svelte';
   import { boardViewOf } from '../puzzles/view.ts';
   import Stage from './Stage.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import Screen from '../../../learning/puzzles/Screen.svelte';
+  import Screen from '#client/learning/puzzles/Screen.svelte';
 
   /** A page that is played on Raft's board. Its one line of text shows the task, until a move produces something to report. */
   interface Props {

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { GENERALS, NAMES, type Each, type Id } from '../../../../shared/protocols/raft/position.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { GENERALS, NAMES, type Each, type Id } from '#shared/protocols/raft/position.ts';
+  import { m } from '#messages';
   import Crest from '../board/Crest.svelte';
   import { FLIGHT, TIMEOUT_RANGE } from './split-vote.ts';
 

@@ -1,11 +1,11 @@
 <script lang="ts">
   import { prefersReducedMotion } from 'svelte/motion';
-  import { keepPageState } from '../../../learning/course/keep-place.svelte.ts';
-  import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
-  import { progress } from '../../../learning/progress/progress.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Icon from '../../../ui/parts/Icon.svelte';
-  import { sentences } from '../../../ui/words/text.ts';
+  import { keepPageState } from '#client/learning/course/keep-place.svelte.ts';
+  import NextInCourse from '#client/learning/lessons/NextInCourse.svelte';
+  import { progress } from '#client/learning/progress/progress.svelte.ts';
+  import { m } from '#messages';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import { sentences } from '#client/ui/words/text.ts';
   import RaftBoard from '../board/RaftBoard.svelte';
   import { boardViewOf } from '../puzzles/view.ts';
   import Stage from './Stage.svelte';

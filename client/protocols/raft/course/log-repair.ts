@@ -1,5 +1,5 @@
 /** A new leader brings two followers' logs into line with its own, as in section 5.3 of the Raft paper. */
-import { moveId, termAt, type Id } from '../../../../shared/protocols/raft/position.ts';
+import { moveId, termAt, type Id } from '#shared/protocols/raft/position.ts';
 import { playMoves, type Played } from './played.ts';
 
 /** Leaves A, the leader of term 3, with entries from terms 1 1 2 3 3. B has 1 1 2 2, and C has 1 1 1 1. */

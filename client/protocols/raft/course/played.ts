@@ -1,7 +1,7 @@
 /** Replays a game from its move ids. The course's pages keep ids, so that their state can be stored. */
-import { RAFT } from '../../../../shared/protocols/raft/design.ts';
-import { game } from '../../../../shared/protocols/raft/moves.ts';
-import type { Challenge, Position } from '../../../../shared/protocols/raft/position.ts';
+import { RAFT } from '#shared/protocols/raft/design.ts';
+import { game } from '#shared/protocols/raft/moves.ts';
+import type { Challenge, Position } from '#shared/protocols/raft/position.ts';
 
 export const UNLIMITED: Challenge = { plan: RAFT, start: [], terms: Infinity };
 

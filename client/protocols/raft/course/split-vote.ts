@@ -1,6 +1,6 @@
 /** Elections against the clock, as in section 5.2 of the Raft paper. Times are in milliseconds. */
-import { Dice } from '../../../../shared/engine/game/dice.ts';
-import { GENERALS, moveId, type Each, type Id, type Position } from '../../../../shared/protocols/raft/position.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
+import { GENERALS, moveId, type Each, type Id, type Position } from '#shared/protocols/raft/position.ts';
 import { playMoves, UNLIMITED, type Played } from './played.ts';
 
 export const FLIGHT = 30;

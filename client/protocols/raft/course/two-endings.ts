@@ -1,7 +1,7 @@
 /** Panel (c) of the Raft paper's Figure 8, with three generals who keep every rule, and the two ways in which it can end. */
-import { runSearch, searchForWin } from '../../../../shared/learning/puzzles/search.ts';
-import { moveId, termAt, type Challenge, type Position } from '../../../../shared/protocols/raft/position.ts';
-import { puzzles } from '../../../../shared/protocols/raft/puzzles.ts';
+import { runSearch, searchForWin } from '#shared/learning/puzzles/search.ts';
+import { moveId, termAt, type Challenge, type Position } from '#shared/protocols/raft/position.ts';
+import { puzzles } from '#shared/protocols/raft/puzzles.ts';
 import { playMoves, UNLIMITED, type Played } from './played.ts';
 
 /** A leads term 3, and has copied Mill (term 1) to B. C holds Ford (term 2). */

@@ -1,4 +1,4 @@
-import { GENERALS, type Position } from '../../../../shared/protocols/raft/position.ts';
+import { GENERALS, type Position } from '#shared/protocols/raft/position.ts';
 import type { BoardView, EntryView, LetterView } from '../board/view.ts';
 import { isTied, leadersIn } from './split-vote.ts';
 

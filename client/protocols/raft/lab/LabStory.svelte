@@ -1,11 +1,11 @@
 <script lang="ts">
-  import type { Params } from '../../../../shared/messages/format.ts';
-  import { ruleOfFault } from '../../../../shared/protocols/raft/programs/faults.ts';
-  import { narrateMoves, explainFault, type LabTranslator } from '../../../../shared/protocols/raft/programs/story.ts';
-  import type { Trial } from '../../../../shared/protocols/raft/programs/trial.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { messageFor } from '../../../ui/words/by-id.ts';
-  import Page from '../../../ui/parts/Page.svelte';
+  import type { Params } from '#shared/messages/format.ts';
+  import { ruleOfFault } from '#shared/protocols/raft/programs/faults.ts';
+  import { narrateMoves, explainFault, type LabTranslator } from '#shared/protocols/raft/programs/story.ts';
+  import type { Trial } from '#shared/protocols/raft/programs/trial.ts';
+  import { m } from '#messages';
+  import { messageFor } from '#client/ui/words/by-id.ts';
+  import Page from '#client/ui/parts/Page.svelte';
   import { countInIndexes } from '../board/log-unit.ts';
   import RaftBoard from '../board/RaftBoard.svelte';
   import MoveLines from './MoveLines.svelte';

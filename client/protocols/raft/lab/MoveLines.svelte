@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Trial } from '../../../../shared/protocols/raft/programs/trial.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import type { Trial } from '#shared/protocols/raft/programs/trial.ts';
+  import { m } from '#messages';
 
   /** What the program read, answered, stored and logged in the exchange with this index, which may have got no answer. */
   let { trial, at }: { trial: Trial; at: number } = $props();

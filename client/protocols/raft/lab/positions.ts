@@ -1,12 +1,12 @@
 /** A lab game's positions for the board. Storage is never read, so each server is drawn from what it has said. */
-import type { ClusterMessage } from '../../../../shared/protocols/raft/programs/cluster.ts';
-import { ruleOfFault } from '../../../../shared/protocols/raft/programs/faults.ts';
-import type { Entry, Rpc } from '../../../../shared/protocols/raft/programs/lines.ts';
-import { entryId, logEndingAt } from '../../../../shared/protocols/raft/programs/logs.ts';
-import { Referee } from '../../../../shared/protocols/raft/programs/referee.ts';
-import { stateLossIndex } from '../../../../shared/protocols/raft/programs/story.ts';
-import type { Trial } from '../../../../shared/protocols/raft/programs/trial.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
+import type { ClusterMessage } from '#shared/protocols/raft/programs/cluster.ts';
+import { ruleOfFault } from '#shared/protocols/raft/programs/faults.ts';
+import type { Entry, Rpc } from '#shared/protocols/raft/programs/lines.ts';
+import { entryId, logEndingAt } from '#shared/protocols/raft/programs/logs.ts';
+import { Referee } from '#shared/protocols/raft/programs/referee.ts';
+import { stateLossIndex } from '#shared/protocols/raft/programs/story.ts';
+import type { Trial } from '#shared/protocols/raft/programs/trial.ts';
+import { m } from '#messages';
 import type { BoardView, EntryView, LetterBody, LetterView, ServerView } from '../board/view.ts';
 
 /** The position after this many exchanges. */

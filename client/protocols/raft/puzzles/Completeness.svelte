@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import Screen from '../../../learning/puzzles/Screen.svelte';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Icon from '../../../ui/parts/Icon.svelte';
+  import Screen from '#client/learning/puzzles/Screen.svelte';
+  import { m } from '#messages';
+  import Icon from '#client/ui/parts/Icon.svelte';
   import Crest from '../board/Crest.svelte';
   import { termColour, placeName } from '../board/places.ts';
   import { FIVE_GENERALS, entryHoldersIn, logsUnderLeader, MAJORITY, RIVAL, votersFor } from './completeness.ts';

@@ -1,7 +1,7 @@
 /** Five generals after the leader of term 2 has committed its own entry, as in section 5.4.3 of the Raft paper. */
-import { RAFT } from '../../../../shared/protocols/raft/design.ts';
-import { isEligible, voteRequestOf } from '../../../../shared/protocols/raft/moves.ts';
-import type { Entry, Log } from '../../../../shared/protocols/raft/position.ts';
+import { RAFT } from '#shared/protocols/raft/design.ts';
+import { isEligible, voteRequestOf } from '#shared/protocols/raft/moves.ts';
+import type { Entry, Log } from '#shared/protocols/raft/position.ts';
 
 export const FIVE_GENERALS: readonly string[] = ['A', 'B', 'C', 'D', 'E'];
 export const MAJORITY = 3;

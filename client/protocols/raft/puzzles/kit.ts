@@ -6,12 +6,12 @@ import {
   type Challenge,
   type Move,
   type Position,
-} from '../../../../shared/protocols/raft/position.ts';
-import { puzzles, type Types } from '../../../../shared/protocols/raft/puzzles.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import { puzzleWordsIn, type Hint, type PuzzleKit } from '../../../learning/puzzles/kit.ts';
-import { messageFor } from '../../../ui/words/by-id.ts';
-import { listed } from '../../../ui/words/text.ts';
+} from '#shared/protocols/raft/position.ts';
+import { puzzles, type Types } from '#shared/protocols/raft/puzzles.ts';
+import { m } from '#messages';
+import { puzzleWordsIn, type Hint, type PuzzleKit } from '#client/learning/puzzles/kit.ts';
+import { messageFor } from '#client/ui/words/by-id.ts';
+import { listed } from '#client/ui/words/text.ts';
 import { placeName } from '../board/places.ts';
 import { raftScene } from '../board/scene.ts';
 import Completeness from './Completeness.svelte';

@@ -1,10 +1,10 @@
-import type { Plan } from '../../../../shared/protocols/raft/design.ts';
-import { game } from '../../../../shared/protocols/raft/moves.ts';
-import type { Challenge } from '../../../../shared/protocols/raft/position.ts';
-import { puzzles, CORE_PUZZLE_IDS } from '../../../../shared/protocols/raft/puzzles.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import type { PlanSection } from '../../../ui/parts/plan-sections.ts';
-import { messageFor } from '../../../ui/words/by-id.ts';
+import type { Plan } from '#shared/protocols/raft/design.ts';
+import { game } from '#shared/protocols/raft/moves.ts';
+import type { Challenge } from '#shared/protocols/raft/position.ts';
+import { puzzles, CORE_PUZZLE_IDS } from '#shared/protocols/raft/puzzles.ts';
+import { m } from '#messages';
+import type { PlanSection } from '#client/ui/parts/plan-sections.ts';
+import { messageFor } from '#client/ui/words/by-id.ts';
 import type { PlayedTurn } from './words.ts';
 
 const FIXED = { timeout: m.raft_rule_timeout, order: m.raft_rule_order, newer: m.raft_rule_newer };

@@ -1,5 +1,5 @@
 /** What a student predicts about a repair. Each faulty line has its own question, and the repaired rules give the answer. */
-import { game, isEligible, voteRequestOf } from '../../../../shared/protocols/raft/moves.ts';
+import { game, isEligible, voteRequestOf } from '#shared/protocols/raft/moves.ts';
 import {
   GENERALS,
   moveId,
@@ -10,11 +10,11 @@ import {
   type Id,
   type Log,
   type Position,
-} from '../../../../shared/protocols/raft/position.ts';
-import { puzzles } from '../../../../shared/protocols/raft/puzzles.ts';
-import type { MovePrediction } from '../../../learning/puzzles/kit.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import { listed, sentences } from '../../../ui/words/text.ts';
+} from '#shared/protocols/raft/position.ts';
+import { puzzles } from '#shared/protocols/raft/puzzles.ts';
+import type { MovePrediction } from '#client/learning/puzzles/kit.ts';
+import { m } from '#messages';
+import { listed, sentences } from '#client/ui/words/text.ts';
 import { faultyLine, hasSameEffectUnder } from './plan.ts';
 import {
   entriesErasedBy,

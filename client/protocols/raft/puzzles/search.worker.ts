@@ -1,5 +1,5 @@
-import '../../../platform/browser/older-browsers.ts';
-import { serveSearches } from '../../../learning/puzzles/search-server.ts';
-import { puzzles } from '../../../../shared/protocols/raft/puzzles.ts';
+import '#client/platform/browser/older-browsers.ts';
+import { serveSearches } from '#client/learning/puzzles/search-server.ts';
+import { puzzles } from '#shared/protocols/raft/puzzles.ts';
 
 serveSearches(puzzles);

@@ -1,4 +1,4 @@
-import { game, findByTerm } from '../../../../shared/protocols/raft/moves.ts';
+import { game, findByTerm } from '#shared/protocols/raft/moves.ts';
 import {
   GENERALS,
   moveId,
@@ -6,9 +6,9 @@ import {
   type Challenge,
   type Delivery,
   type Position,
-} from '../../../../shared/protocols/raft/position.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import { capitalised } from '../../../ui/words/text.ts';
+} from '#shared/protocols/raft/position.ts';
+import { m } from '#messages';
+import { capitalised } from '#client/ui/words/text.ts';
 import type { BoardView, LetterBody, LetterView, ServerView } from '../board/view.ts';
 import { knowsOfDuplicates } from './plan.ts';
 import { isRefusalMissed, moveWords } from './words.ts';

@@ -1,5 +1,5 @@
 /** What happens in a game of Raft and why, in the reader's language. */
-import { game, holdersOf, findByTerm } from '../../../../shared/protocols/raft/moves.ts';
+import { game, holdersOf, findByTerm } from '#shared/protocols/raft/moves.ts';
 import {
   lastTermOf,
   NAMES,
@@ -10,9 +10,9 @@ import {
   type Log,
   type Move,
   type Position,
-} from '../../../../shared/protocols/raft/position.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import { listed, sentences } from '../../../ui/words/text.ts';
+} from '#shared/protocols/raft/position.ts';
+import { m } from '#messages';
+import { listed, sentences } from '#client/ui/words/text.ts';
 import { placeName } from '../board/places.ts';
 
 export const placesIn = (log: Log): string => listed(log.map(placeName));

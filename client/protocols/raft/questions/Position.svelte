@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { GENERALS, NAMES, termAt, type Delivery } from '../../../../shared/protocols/raft/position.ts';
-  import { positionAfter, type PosedQuestion } from '../../../../shared/protocols/raft/questions/question.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { GENERALS, NAMES, termAt, type Delivery } from '#shared/protocols/raft/position.ts';
+  import { positionAfter, type PosedQuestion } from '#shared/protocols/raft/questions/question.ts';
+  import { m } from '#messages';
   import RaftBoard from '../board/RaftBoard.svelte';
-  import { sentences } from '../../../ui/words/text.ts';
+  import { sentences } from '#client/ui/words/text.ts';
 
   /** The three logs, and the letter that a question is about. The routes would give away what is committed. */
   let { question }: { question: PosedQuestion } = $props();

@@ -1,15 +1,15 @@
-import type { Misconception } from '../../../../shared/protocols/raft/concepts.ts';
-import { NAMES, termAt } from '../../../../shared/protocols/raft/position.ts';
+import type { Misconception } from '#shared/protocols/raft/concepts.ts';
+import { NAMES, termAt } from '#shared/protocols/raft/position.ts';
 import {
   positionAfter,
   type Choice,
   type PosedQuestion,
   type Question,
-} from '../../../../shared/protocols/raft/questions/question.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import type { OptionFace, Presenter } from '../../../learning/questions/presenter.ts';
-import { messageFor } from '../../../ui/words/by-id.ts';
-import { capitalised, listed } from '../../../ui/words/text.ts';
+} from '#shared/protocols/raft/questions/question.ts';
+import { m } from '#messages';
+import type { OptionFace, Presenter } from '#client/learning/questions/presenter.ts';
+import { messageFor } from '#client/ui/words/by-id.ts';
+import { capitalised, listed } from '#client/ui/words/text.ts';
 import Position from './Position.svelte';
 
 const ABOUT_LETTERS = { vote: m.raft_ask_vote, standing: m.raft_ask_standing, append: m.raft_ask_append };

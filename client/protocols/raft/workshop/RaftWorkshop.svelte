@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { WorkshopProps } from '../../../protocol.ts';
-  import { withBase } from '../../../platform/browser/base.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Workshop from '../../../learning/workshop/Workshop.svelte';
+  import type { WorkshopProps } from '#client/protocol.ts';
+  import { withBase } from '#client/platform/browser/base.ts';
+  import { m } from '#messages';
+  import Workshop from '#client/learning/workshop/Workshop.svelte';
   import { raftWorkshopKit, raftWorkshopTask } from './kit.ts';
 
   let { id, homework }: WorkshopProps = $props();

@@ -1,13 +1,13 @@
-import type { Design as AnyDesign } from '../../../../shared/learning/puzzles/workshop.ts';
-import { ATTACK_LIMITS } from '../../../../shared/protocols/raft/attacks.ts';
-import { CHOICES, type Design } from '../../../../shared/protocols/raft/design.ts';
-import type { Challenge } from '../../../../shared/protocols/raft/position.ts';
-import type { Types } from '../../../../shared/protocols/raft/puzzles.ts';
-import { WORKSHOP_DEMANDS, workshop } from '../../../../shared/protocols/raft/workshop.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import { withGap, type PlanLine, type PlanSection } from '../../../ui/parts/plan-sections.ts';
-import { messageFor } from '../../../ui/words/by-id.ts';
-import type { WorkshopTask, WorkshopKit } from '../../../learning/workshop/kit.ts';
+import type { Design as AnyDesign } from '#shared/learning/puzzles/workshop.ts';
+import { ATTACK_LIMITS } from '#shared/protocols/raft/attacks.ts';
+import { CHOICES, type Design } from '#shared/protocols/raft/design.ts';
+import type { Challenge } from '#shared/protocols/raft/position.ts';
+import type { Types } from '#shared/protocols/raft/puzzles.ts';
+import { WORKSHOP_DEMANDS, workshop } from '#shared/protocols/raft/workshop.ts';
+import { m } from '#messages';
+import { withGap, type PlanLine, type PlanSection } from '#client/ui/parts/plan-sections.ts';
+import { messageFor } from '#client/ui/words/by-id.ts';
+import type { WorkshopTask, WorkshopKit } from '#client/learning/workshop/kit.ts';
 import board from '../puzzles/kit.ts';
 import { PLAN_SECTIONS } from '../puzzles/plan.ts';
 

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Slide } from '../../../../shared/class/model/agenda.ts';
-  import { GAME, type Challenge } from '../../../../shared/protocols/two-phase-commit/puzzles/position.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import SlideBoard from '../../../learning/puzzles/SlideBoard.svelte';
+  import type { Slide } from '#shared/class/model/agenda.ts';
+  import { GAME, type Challenge } from '#shared/protocols/two-phase-commit/puzzles/position.ts';
+  import { m } from '#messages';
+  import SlideBoard from '#client/learning/puzzles/SlideBoard.svelte';
   import { cast } from '../cast.ts';
   import { sceneOf } from '../puzzles/scene.ts';
   import { turnWords } from '../puzzles/words.ts';

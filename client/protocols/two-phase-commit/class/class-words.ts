@@ -1,7 +1,7 @@
-import type { PlayerCommand } from '../../../../shared/protocols/two-phase-commit/events.ts';
-import { OFFICER } from '../../../../shared/protocols/two-phase-commit/outline.ts';
-import type { ClassWords } from '../../../class/model/protocol-parts.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
+import type { PlayerCommand } from '#shared/protocols/two-phase-commit/events.ts';
+import { OFFICER } from '#shared/protocols/two-phase-commit/outline.ts';
+import type { ClassWords } from '#client/class/model/protocol-parts.ts';
+import { m } from '#messages';
 import { cast } from '../cast.ts';
 import { kindWords, stateWords } from '../words.ts';
 

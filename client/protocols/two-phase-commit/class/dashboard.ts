@@ -1,7 +1,7 @@
-import type { Seat } from '../../../../shared/engine/game/seats.ts';
-import type { DashboardPart } from '../../../class/model/protocol-parts.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import { listed } from '../../../ui/words/text.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import type { DashboardPart } from '#client/class/model/protocol-parts.ts';
+import { m } from '#messages';
+import { listed } from '#client/ui/words/text.ts';
 import { newTwoPhaseReader, type TwoPhaseReading, type PendingAction } from './room-reader.ts';
 import { cast } from '../cast.ts';
 

@@ -1,5 +1,5 @@
-import type { Lecture } from '../../../class/model/protocol-parts.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
+import type { Lecture } from '#client/class/model/protocol-parts.ts';
+import { m } from '#messages';
 
 const TO_ALL = ['d1', 'd2', 'd3'];
 const VOTES = ['v1', 'v2', 'v3'];

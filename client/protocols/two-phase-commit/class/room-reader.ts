@@ -1,26 +1,21 @@
 /** Reads a running game for its card on the dashboard: who is in doubt, who is down, and whose move it is. */
-import type { WatchedGame } from '../../../../shared/engine/diagram/watched-game.ts';
-import { PROTOCOL_RECORD_FORMAT } from '../../../../shared/engine/game/header.ts';
-import { letterOf } from '../../../../shared/engine/game/message-log.ts';
-import { redact } from '../../../../shared/engine/game/redact.ts';
-import type { Seat } from '../../../../shared/engine/game/seats.ts';
-import type { RoomSettings } from '../../../../shared/engine/room/settings.ts';
-import type { GameEvent, PlayerCommand, PlayerEvent } from '../../../../shared/protocols/two-phase-commit/events.ts';
-import { hintsOn, nextMove, unansweredLetters } from '../../../../shared/protocols/two-phase-commit/help.ts';
-import { isDecision } from '../../../../shared/protocols/two-phase-commit/letters.ts';
-import { OFFICER, outline } from '../../../../shared/protocols/two-phase-commit/outline.ts';
-import {
-  seatsInDoubt,
-  outcomeOf,
-  type Outcome,
-  type Referee,
-} from '../../../../shared/protocols/two-phase-commit/referee.ts';
-import { teaching } from '../../../../shared/protocols/two-phase-commit/teaching.ts';
-import { newView, viewEvent, type PlayerView } from '../../../../shared/protocols/two-phase-commit/view.ts';
-import type { GameReader, GameStatus, SeatTask } from '../../../class/model/protocol-parts.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
+import type { WatchedGame } from '#shared/engine/diagram/watched-game.ts';
+import { PROTOCOL_RECORD_FORMAT } from '#shared/engine/game/header.ts';
+import { letterOf } from '#shared/engine/game/message-log.ts';
+import { redact } from '#shared/engine/game/redact.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import type { RoomSettings } from '#shared/engine/room/settings.ts';
+import type { GameEvent, PlayerCommand, PlayerEvent } from '#shared/protocols/two-phase-commit/events.ts';
+import { hintsOn, nextMove, unansweredLetters } from '#shared/protocols/two-phase-commit/help.ts';
+import { isDecision } from '#shared/protocols/two-phase-commit/letters.ts';
+import { OFFICER, outline } from '#shared/protocols/two-phase-commit/outline.ts';
+import { seatsInDoubt, outcomeOf, type Outcome, type Referee } from '#shared/protocols/two-phase-commit/referee.ts';
+import { teaching } from '#shared/protocols/two-phase-commit/teaching.ts';
+import { newView, viewEvent, type PlayerView } from '#shared/protocols/two-phase-commit/view.ts';
+import type { GameReader, GameStatus, SeatTask } from '#client/class/model/protocol-parts.ts';
+import { m } from '#messages';
 import { stateWords } from '../words.ts';
-import { decisionOfMove } from '../../../../shared/class/marks/open-mistake.ts';
+import { decisionOfMove } from '#shared/class/marks/open-mistake.ts';
 
 export interface TwoPhaseReading extends GameStatus {
   readonly result: Outcome;

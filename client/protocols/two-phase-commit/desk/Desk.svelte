@@ -1,30 +1,30 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { isAcceptor, type Seat } from '../../../../shared/engine/game/seats.ts';
-  import type { PlayerCommand } from '../../../../shared/protocols/two-phase-commit/events.ts';
-  import { advisedAnswer, hintsOn } from '../../../../shared/protocols/two-phase-commit/help.ts';
-  import { lessons } from '../../../../shared/protocols/two-phase-commit/lessons/lessons.ts';
+  import { isAcceptor, type Seat } from '#shared/engine/game/seats.ts';
+  import type { PlayerCommand } from '#shared/protocols/two-phase-commit/events.ts';
+  import { advisedAnswer, hintsOn } from '#shared/protocols/two-phase-commit/help.ts';
+  import { lessons } from '#shared/protocols/two-phase-commit/lessons/lessons.ts';
   import {
     REPLIES,
     type Letter,
     type NotebookState,
     type ReplyKind,
-  } from '../../../../shared/protocols/two-phase-commit/letters.ts';
-  import type { PlayerView } from '../../../../shared/protocols/two-phase-commit/view.ts';
-  import type { PinnedCard } from '../../../ui/board/pieces.ts';
-  import Notebook from '../../../ui/board/Notebook.svelte';
-  import Slip from '../../../ui/board/Slip.svelte';
-  import Stamp from '../../../ui/board/Stamp.svelte';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { noteChoice } from '../../../learning/lessons/choices.ts';
-  import { useCast } from '../../../ui/parts/cast.ts';
-  import type { DeskProps } from '../../../game/seat/desk-props.ts';
-  import { MoveDrafts } from '../../../game/seat/drafts.svelte.ts';
-  import { Inbox } from '../../../game/seat/inbox.svelte.ts';
-  import Panels from '../../../game/seat/Panels.svelte';
-  import PlayerBoard from '../../../game/seat/PlayerBoard.svelte';
-  import Row from '../../../game/seat/Row.svelte';
-  import { MoveSubmitter } from '../../../game/seat/submission.svelte.ts';
+  } from '#shared/protocols/two-phase-commit/letters.ts';
+  import type { PlayerView } from '#shared/protocols/two-phase-commit/view.ts';
+  import type { PinnedCard } from '#client/ui/board/pieces.ts';
+  import Notebook from '#client/ui/board/Notebook.svelte';
+  import Slip from '#client/ui/board/Slip.svelte';
+  import Stamp from '#client/ui/board/Stamp.svelte';
+  import { m } from '#messages';
+  import { noteChoice } from '#client/learning/lessons/choices.ts';
+  import { useCast } from '#client/ui/parts/cast.ts';
+  import type { DeskProps } from '#client/game/seat/desk-props.ts';
+  import { MoveDrafts } from '#client/game/seat/drafts.svelte.ts';
+  import { Inbox } from '#client/game/seat/inbox.svelte.ts';
+  import Panels from '#client/game/seat/Panels.svelte';
+  import PlayerBoard from '#client/game/seat/PlayerBoard.svelte';
+  import Row from '#client/game/seat/Row.svelte';
+  import { MoveSubmitter } from '#client/game/seat/submission.svelte.ts';
   import HowToPlay from '../HowToPlay.svelte';
   import words, { kindHintWords, kindWords, meansWords, stateWords } from '../words.ts';
   import {
@@ -38,9 +38,9 @@
   } from './turn.ts';
   import { answerPrompt, entryWords, knowledgeWords, movePrompt, sendWords, waitPrompt } from './voice.ts';
   import WriteFreely from './WriteFreely.svelte';
-  import { useSentHint } from '../../../ui/parts/sent-hint.ts';
-  import { ruleWords } from '../../../ui/words/by-id.ts';
-  import { sentences } from '../../../ui/words/text.ts';
+  import { useSentHint } from '#client/ui/parts/sent-hint.ts';
+  import { ruleWords } from '#client/ui/words/by-id.ts';
+  import { sentences } from '#client/ui/words/text.ts';
 
   /** A seat in a game of two-phase commit. The upper row of stamps writes the notebook, and the lower one sends. */
   const desk: DeskProps<PlayerView, PlayerCommand> = $props();

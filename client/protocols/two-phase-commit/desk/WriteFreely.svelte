@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Seat } from '../../../../shared/engine/game/seats.ts';
-  import type { PlayerCommand } from '../../../../shared/protocols/two-phase-commit/events.ts';
+  import type { Seat } from '#shared/engine/game/seats.ts';
+  import type { PlayerCommand } from '#shared/protocols/two-phase-commit/events.ts';
   import {
     kindsSentBy,
     REPLIES,
@@ -9,14 +9,14 @@
     type NotebookState,
     type ReplyKind,
     type SentKind,
-  } from '../../../../shared/protocols/two-phase-commit/letters.ts';
-  import type { PlayerView } from '../../../../shared/protocols/two-phase-commit/view.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { useCast } from '../../../ui/parts/cast.ts';
-  import type { PlayerGame } from '../../../ui/board/player-game.ts';
-  import FreeForm from '../../../game/seat/FreeForm.svelte';
-  import type { MoveSubmitter } from '../../../game/seat/submission.svelte.ts';
-  import Ticks from '../../../game/seat/Ticks.svelte';
+  } from '#shared/protocols/two-phase-commit/letters.ts';
+  import type { PlayerView } from '#shared/protocols/two-phase-commit/view.ts';
+  import { m } from '#messages';
+  import { useCast } from '#client/ui/parts/cast.ts';
+  import type { PlayerGame } from '#client/ui/board/player-game.ts';
+  import FreeForm from '#client/game/seat/FreeForm.svelte';
+  import type { MoveSubmitter } from '#client/game/seat/submission.svelte.ts';
+  import Ticks from '#client/game/seat/Ticks.svelte';
   import { kindWords, stateWords } from '../words.ts';
   import { otherSeats } from './turn.ts';
 

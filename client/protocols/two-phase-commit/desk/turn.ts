@@ -1,7 +1,7 @@
 /** What the desk asks of a player, and which moves it offers. It reads only the player's own view. */
-import { acceptorsOf, isAcceptor, type Seat } from '../../../../shared/engine/game/seats.ts';
-import type { PlayerCommand } from '../../../../shared/protocols/two-phase-commit/events.ts';
-import { nextMove } from '../../../../shared/protocols/two-phase-commit/help.ts';
+import { acceptorsOf, isAcceptor, type Seat } from '#shared/engine/game/seats.ts';
+import type { PlayerCommand } from '#shared/protocols/two-phase-commit/events.ts';
+import { nextMove } from '#shared/protocols/two-phase-commit/help.ts';
 import {
   isDecision,
   kindsSentBy,
@@ -9,11 +9,11 @@ import {
   type Letter,
   type NotebookState,
   type SentKind,
-} from '../../../../shared/protocols/two-phase-commit/letters.ts';
-import { outline } from '../../../../shared/protocols/two-phase-commit/outline.ts';
-import { isInDoubt } from '../../../../shared/protocols/two-phase-commit/rules.ts';
-import { moveForCue, type Cue } from '../../../../shared/protocols/two-phase-commit/scenes.ts';
-import type { PlayerView } from '../../../../shared/protocols/two-phase-commit/view.ts';
+} from '#shared/protocols/two-phase-commit/letters.ts';
+import { outline } from '#shared/protocols/two-phase-commit/outline.ts';
+import { isInDoubt } from '#shared/protocols/two-phase-commit/rules.ts';
+import { moveForCue, type Cue } from '#shared/protocols/two-phase-commit/scenes.ts';
+import type { PlayerView } from '#shared/protocols/two-phase-commit/view.ts';
 
 /** The tasks of a scene's cues, which also arise in free play. */
 export type DeskTask = Exclude<Cue['task'], 'ask' | 'play'>;

@@ -1,12 +1,12 @@
 /** What the desk says to a player. Each call reads the current language, so callers redraw. */
-import { isAcceptor } from '../../../../shared/engine/game/seats.ts';
-import type { Letter, NotebookState, SentKind } from '../../../../shared/protocols/two-phase-commit/letters.ts';
-import { isInDoubt } from '../../../../shared/protocols/two-phase-commit/rules.ts';
-import type { PlayerView } from '../../../../shared/protocols/two-phase-commit/view.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import { messageFor } from '../../../ui/words/by-id.ts';
-import type { Cast } from '../../../ui/words/protocol-words.ts';
-import { listed } from '../../../ui/words/text.ts';
+import { isAcceptor } from '#shared/engine/game/seats.ts';
+import type { Letter, NotebookState, SentKind } from '#shared/protocols/two-phase-commit/letters.ts';
+import { isInDoubt } from '#shared/protocols/two-phase-commit/rules.ts';
+import type { PlayerView } from '#shared/protocols/two-phase-commit/view.ts';
+import { m } from '#messages';
+import { messageFor } from '#client/ui/words/by-id.ts';
+import type { Cast } from '#client/ui/words/protocol-words.ts';
+import { listed } from '#client/ui/words/text.ts';
 import { generalsYetToVote, type DeskTask } from './turn.ts';
 
 export function answerPrompt({ header, duty }: PlayerView, { kind }: Letter): string {

@@ -1,13 +1,13 @@
-import { decisionIn } from '../../../../shared/protocols/two-phase-commit/letters.ts';
+import { decisionIn } from '#shared/protocols/two-phase-commit/letters.ts';
 import {
   campIn,
   GAME,
   seatOfCamp,
   type Challenge,
   type Position,
-} from '../../../../shared/protocols/two-phase-commit/puzzles/position.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import type { MovePrediction } from '../../../learning/puzzles/kit.ts';
+} from '#shared/protocols/two-phase-commit/puzzles/position.ts';
+import { m } from '#messages';
+import type { MovePrediction } from '#client/learning/puzzles/kit.ts';
 import { cast } from '../cast.ts';
 import { kindWords } from '../words.ts';
 import { turnWords } from './words.ts';

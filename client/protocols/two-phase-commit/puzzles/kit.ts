@@ -1,7 +1,7 @@
-import { puzzles, type Types } from '../../../../shared/protocols/two-phase-commit/puzzles/model.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import { puzzleWordsIn, type PuzzleKit } from '../../../learning/puzzles/kit.ts';
-import { messageFor } from '../../../ui/words/by-id.ts';
+import { puzzles, type Types } from '#shared/protocols/two-phase-commit/puzzles/model.ts';
+import { m } from '#messages';
+import { puzzleWordsIn, type PuzzleKit } from '#client/learning/puzzles/kit.ts';
+import { messageFor } from '#client/ui/words/by-id.ts';
 import { highlight, predictionOf } from './film.ts';
 import { timeoutRemark, sceneOf } from './scene.ts';
 import { hints, lossWords, planOf, turnWords } from './words.ts';

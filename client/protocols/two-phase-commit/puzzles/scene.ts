@@ -1,4 +1,4 @@
-import { armyOf, isAcceptor } from '../../../../shared/engine/game/seats.ts';
+import { armyOf, isAcceptor } from '#shared/engine/game/seats.ts';
 import {
   campIn,
   GAME,
@@ -7,10 +7,10 @@ import {
   type Challenge,
   type Move,
   type Position,
-} from '../../../../shared/protocols/two-phase-commit/puzzles/position.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import type { BoardMove, BoardCamp, CampLabel, BoardScene, RoadSpot } from '../../../learning/puzzles/scene.ts';
-import { capitalised } from '../../../ui/words/text.ts';
+} from '#shared/protocols/two-phase-commit/puzzles/position.ts';
+import { m } from '#messages';
+import type { BoardMove, BoardCamp, CampLabel, BoardScene, RoadSpot } from '#client/learning/puzzles/scene.ts';
+import { capitalised } from '#client/ui/words/text.ts';
 import { kindWords, stateWords } from '../words.ts';
 import { isAboutDoubt, moveWords } from './words.ts';
 

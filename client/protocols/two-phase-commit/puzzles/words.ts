@@ -1,6 +1,6 @@
 /** The plans of two-phase commit's puzzles and what happens in their games, in the reader's language. */
-import { decisionIn } from '../../../../shared/protocols/two-phase-commit/letters.ts';
-import type { LineId, Types } from '../../../../shared/protocols/two-phase-commit/puzzles/model.ts';
+import { decisionIn } from '#shared/protocols/two-phase-commit/letters.ts';
+import type { LineId, Types } from '#shared/protocols/two-phase-commit/puzzles/model.ts';
 import {
   campIn,
   GAME,
@@ -9,12 +9,12 @@ import {
   type Challenge,
   type Move,
   type Position,
-} from '../../../../shared/protocols/two-phase-commit/puzzles/position.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import { terms } from '../../../platform/i18n/terms.svelte.ts';
-import type { PlanSection } from '../../../ui/parts/plan-sections.ts';
-import type { Hint } from '../../../learning/puzzles/kit.ts';
-import { capitalised, sentences } from '../../../ui/words/text.ts';
+} from '#shared/protocols/two-phase-commit/puzzles/position.ts';
+import { m } from '#messages';
+import { terms } from '#client/platform/i18n/terms.svelte.ts';
+import type { PlanSection } from '#client/ui/parts/plan-sections.ts';
+import type { Hint } from '#client/learning/puzzles/kit.ts';
+import { capitalised, sentences } from '#client/ui/words/text.ts';
 import { cast } from '../cast.ts';
 import { kindWords } from '../words.ts';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Question } from '../../../../shared/protocols/two-phase-commit/questions/question.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import SeatName from '../../../ui/parts/SeatName.svelte';
+  import type { Question } from '#shared/protocols/two-phase-commit/questions/question.ts';
+  import { m } from '#messages';
+  import SeatName from '#client/ui/parts/SeatName.svelte';
   import { stateWords } from '../words.ts';
 
   /** Every camp's notebook in two games that look the same from one seat. The differences are in bold. */

@@ -1,15 +1,11 @@
-import type { PlayerSnapshot, MoveSource } from '../../../../shared/class/model/evidence.ts';
-import type { PlayerCommand } from '../../../../shared/protocols/two-phase-commit/events.ts';
-import type { LetterKind, Notebook, NotebookState } from '../../../../shared/protocols/two-phase-commit/letters.ts';
-import { outline } from '../../../../shared/protocols/two-phase-commit/outline.ts';
-import type {
-  Option,
-  PosedQuestion,
-  Prompt,
-} from '../../../../shared/protocols/two-phase-commit/questions/question.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import type { PictureEvent, OptionFace, QuestionPicture } from '../../../learning/questions/presenter.ts';
-import { capitalised, listed } from '../../../ui/words/text.ts';
+import type { PlayerSnapshot, MoveSource } from '#shared/class/model/evidence.ts';
+import type { PlayerCommand } from '#shared/protocols/two-phase-commit/events.ts';
+import type { LetterKind, Notebook, NotebookState } from '#shared/protocols/two-phase-commit/letters.ts';
+import { outline } from '#shared/protocols/two-phase-commit/outline.ts';
+import type { Option, PosedQuestion, Prompt } from '#shared/protocols/two-phase-commit/questions/question.ts';
+import { m } from '#messages';
+import type { PictureEvent, OptionFace, QuestionPicture } from '#client/learning/questions/presenter.ts';
+import { capitalised, listed } from '#client/ui/words/text.ts';
 import { cast } from '../cast.ts';
 import { kindHintWords, kindWords, meansWords, stateWords } from '../words.ts';
 

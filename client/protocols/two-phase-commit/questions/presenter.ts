@@ -1,8 +1,8 @@
-import type { Misconception } from '../../../../shared/protocols/two-phase-commit/concepts.ts';
-import type { Question, PosedQuestion } from '../../../../shared/protocols/two-phase-commit/questions/question.ts';
-import type { Presenter } from '../../../learning/questions/presenter.ts';
-import { messageFor } from '../../../ui/words/by-id.ts';
-import { listed } from '../../../ui/words/text.ts';
+import type { Misconception } from '#shared/protocols/two-phase-commit/concepts.ts';
+import type { Question, PosedQuestion } from '#shared/protocols/two-phase-commit/questions/question.ts';
+import type { Presenter } from '#client/learning/questions/presenter.ts';
+import { messageFor } from '#client/ui/words/by-id.ts';
+import { listed } from '#client/ui/words/text.ts';
 import { cast } from '../cast.ts';
 import { optionFace, pictureOf, pictureOfMove } from './picture.ts';
 import WitnessGames from './WitnessGames.svelte';

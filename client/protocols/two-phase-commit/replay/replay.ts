@@ -1,18 +1,18 @@
-import type { Seat } from '../../../../shared/engine/game/seats.ts';
-import { CheckpointedFold } from '../../../../shared/engine/replay/checkpointed-fold.ts';
-import type { SessionIndex } from '../../../../shared/engine/replay/session-index.ts';
-import { countUpTo } from '../../../../shared/engine/replay/value-timeline.ts';
-import type { ProtocolEvent } from '../../../../shared/protocols/two-phase-commit/events.ts';
-import { accountOf, type Account } from '../../../../shared/protocols/two-phase-commit/account.ts';
-import { isProtocolEvent } from '../../../../shared/protocols/two-phase-commit/record.ts';
-import { advance, newReferee, type Referee } from '../../../../shared/protocols/two-phase-commit/referee.ts';
-import { puzzleFaultWords } from '../../../learning/puzzles/fault-words.ts';
-import type { ReplayPart, SeatCard } from '../../../replay/viewer/replay-part.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import { CheckpointedFold } from '#shared/engine/replay/checkpointed-fold.ts';
+import type { SessionIndex } from '#shared/engine/replay/session-index.ts';
+import { countUpTo } from '#shared/engine/replay/value-timeline.ts';
+import type { ProtocolEvent } from '#shared/protocols/two-phase-commit/events.ts';
+import { accountOf, type Account } from '#shared/protocols/two-phase-commit/account.ts';
+import { isProtocolEvent } from '#shared/protocols/two-phase-commit/record.ts';
+import { advance, newReferee, type Referee } from '#shared/protocols/two-phase-commit/referee.ts';
+import { puzzleFaultWords } from '#client/learning/puzzles/fault-words.ts';
+import type { ReplayPart, SeatCard } from '#client/replay/viewer/replay-part.ts';
 import kit from '../puzzles/kit.ts';
 import { storyOf } from '../verdict/story.ts';
 import { standingOf } from '../standing.ts';
 import { replayPhases, replayStops } from './stops.ts';
-import { repairedGame } from '../../../../shared/protocols/two-phase-commit/blame.ts';
+import { repairedGame } from '#shared/protocols/two-phase-commit/blame.ts';
 
 function standings(index: SessionIndex): (seat: Seat, seq: number) => SeatCard | null {
   const events = index.events.filter(isProtocolEvent) as readonly ProtocolEvent[];

@@ -1,13 +1,13 @@
 /** The turning points of a game of two-phase commit, and its phases. No stop reveals a later event. */
-import type { SessionIndex } from '../../../../shared/engine/replay/session-index.ts';
-import type { Account, AccountPoint } from '../../../../shared/protocols/two-phase-commit/account.ts';
-import type { JudgedEvent } from '../../../../shared/protocols/two-phase-commit/judge.ts';
-import { STATE_OF, type Letter } from '../../../../shared/protocols/two-phase-commit/letters.ts';
-import { OFFICER } from '../../../../shared/protocols/two-phase-commit/outline.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import type { TimelinePhase, TourStop } from '../../../replay/viewer/replay-part.ts';
-import { storyPhrases } from '../../../replay/viewer/voice.ts';
-import { ruleWords } from '../../../ui/words/by-id.ts';
+import type { SessionIndex } from '#shared/engine/replay/session-index.ts';
+import type { Account, AccountPoint } from '#shared/protocols/two-phase-commit/account.ts';
+import type { JudgedEvent } from '#shared/protocols/two-phase-commit/judge.ts';
+import { STATE_OF, type Letter } from '#shared/protocols/two-phase-commit/letters.ts';
+import { OFFICER } from '#shared/protocols/two-phase-commit/outline.ts';
+import { m } from '#messages';
+import type { TimelinePhase, TourStop } from '#client/replay/viewer/replay-part.ts';
+import { storyPhrases } from '#client/replay/viewer/voice.ts';
+import { ruleWords } from '#client/ui/words/by-id.ts';
 import { captionOf } from '../verdict/story.ts';
 import { kindWords, stateWords } from '../words.ts';
 

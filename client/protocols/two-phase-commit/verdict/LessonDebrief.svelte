@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { GoalResult } from '../../../../shared/learning/lessons/goals.ts';
-  import type { Verdict } from '../../../../shared/protocols/two-phase-commit/judge.ts';
-  import Debrief from '../../../learning/course/Debrief.svelte';
-  import type { LessonEndingProps } from '../../../game/room/protocol-parts.ts';
-  import { goalsHeadline } from '../../../ui/words/lesson-result.ts';
-  import type { Headline } from '../../../ui/words/protocol-words.ts';
+  import type { GoalResult } from '#shared/learning/lessons/goals.ts';
+  import type { Verdict } from '#shared/protocols/two-phase-commit/judge.ts';
+  import Debrief from '#client/learning/course/Debrief.svelte';
+  import type { LessonEndingProps } from '#client/game/room/protocol-parts.ts';
+  import { goalsHeadline } from '#client/ui/words/lesson-result.ts';
+  import type { Headline } from '#client/ui/words/protocol-words.ts';
 
   let { model, view, lesson, session, verdict, story, layout, next }: LessonEndingProps<Verdict> = $props();
 

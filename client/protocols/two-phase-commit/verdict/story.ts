@@ -1,14 +1,14 @@
 /** Puts the account of a game of two-phase commit into words. Each call reads the current language, so callers redraw. */
-import { isAcceptor, type Seat } from '../../../../shared/engine/game/seats.ts';
-import { seatingAt, type MoveRef } from '../../../../shared/engine/replay/account.ts';
-import type { Account, AccountPoint } from '../../../../shared/protocols/two-phase-commit/account.ts';
-import type { Decision, Letter } from '../../../../shared/protocols/two-phase-commit/letters.ts';
-import { OFFICER } from '../../../../shared/protocols/two-phase-commit/outline.ts';
-import type { DawnBattle } from '../../../ui/board/battle.ts';
-import { m } from '../../../platform/i18n/generated/messages.js';
-import { headlineTone, type StoryBeat, type Reader, type Story } from '../../../replay/viewer/story.ts';
-import { storyPhrases, type StoryPhrases } from '../../../replay/viewer/voice.ts';
-import { messageFor } from '../../../ui/words/by-id.ts';
+import { isAcceptor, type Seat } from '#shared/engine/game/seats.ts';
+import { seatingAt, type MoveRef } from '#shared/engine/replay/account.ts';
+import type { Account, AccountPoint } from '#shared/protocols/two-phase-commit/account.ts';
+import type { Decision, Letter } from '#shared/protocols/two-phase-commit/letters.ts';
+import { OFFICER } from '#shared/protocols/two-phase-commit/outline.ts';
+import type { DawnBattle } from '#client/ui/board/battle.ts';
+import { m } from '#messages';
+import { headlineTone, type StoryBeat, type Reader, type Story } from '#client/replay/viewer/story.ts';
+import { storyPhrases, type StoryPhrases } from '#client/replay/viewer/voice.ts';
+import { messageFor } from '#client/ui/words/by-id.ts';
 import { kindWords } from '../words.ts';
 
 const seatsIn = ({ decided }: Account): readonly Seat[] => Object.keys(decided) as Seat[];

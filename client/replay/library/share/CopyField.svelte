@@ -1,10 +1,10 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { CopyToClipboard } from '../../../platform/browser/clipboard.svelte.ts';
-  import { siteAddress } from '../../../platform/browser/public-url.svelte.ts';
-  import { isLoopback } from '../../../platform/net/invite-address.svelte.ts';
-  import Icon from '../../../ui/parts/Icon.svelte';
+  import { m } from '#messages';
+  import { CopyToClipboard } from '#client/platform/browser/clipboard.svelte.ts';
+  import { siteAddress } from '#client/platform/browser/public-url.svelte.ts';
+  import { isLoopback } from '#client/platform/net/invite-address.svelte.ts';
+  import Icon from '#client/ui/parts/Icon.svelte';
 
   interface Props {
     text: string;

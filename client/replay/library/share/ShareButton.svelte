@@ -1,15 +1,15 @@
 <script lang="ts">
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { isSoloCode } from '../../../platform/net/solo-room-code.ts';
-  import { recallPlace, type Credential } from '../../../platform/net/credentials.ts';
-  import { recallOwnClass } from '../../../platform/net/instructor-credentials.ts';
-  import { classCredentials } from '../../../platform/net/student-credentials.ts';
+  import { m } from '#messages';
+  import { isSoloCode } from '#client/platform/net/solo-room-code.ts';
+  import { recallPlace, type Credential } from '#client/platform/net/credentials.ts';
+  import { recallOwnClass } from '#client/platform/net/instructor-credentials.ts';
+  import { classCredentials } from '#client/platform/net/student-credentials.ts';
   import { useShownGame } from '../on-screen.ts';
   import { sessionOf } from '../session-summary.ts';
   import type { SessionSummary } from '../stored-session.ts';
-  import Icon from '../../../ui/parts/Icon.svelte';
-  import Later from '../../../ui/parts/Later.svelte';
-  import { instanceId } from '../../../../shared/engine/judge/instances.ts';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import Later from '#client/ui/parts/Later.svelte';
+  import { instanceId } from '#shared/engine/judge/instances.ts';
 
   /** Shown if this browser has the whole record, or a credential for the game's room or class. */
   let { card, fort = null }: { card?: SessionSummary; fort?: number | null } = $props();

@@ -2,14 +2,14 @@
  * Copies from a game what a lasting link may publish. It goes by allow-list, because an imported record may hold anything
  * anywhere: a field must be listed here, and text must be one of the game's own words. Every event keeps its seq.
  */
-import { randomStreamOf, sha256 } from '../../../../shared/engine/game/chance.ts';
-import { HELP_LEVELS, type GameHeader, type BaseHeader } from '../../../../shared/engine/game/header.ts';
-import type { Protocol } from '../../../../shared/engine/game/protocol.ts';
-import { isObject, type JsonObject } from '../../../../shared/engine/game/record-validation.ts';
-import type { RecordEvent, SessionRecord } from '../../../../shared/engine/game/record.ts';
-import { acceptorsOf, proposersOf } from '../../../../shared/engine/game/seats.ts';
-import type { SideLine } from '../../../../shared/engine/replay/side-line.ts';
-import { findItem } from '../../../../shared/learning/course/course.ts';
+import { randomStreamOf, sha256 } from '#shared/engine/game/chance.ts';
+import { HELP_LEVELS, type GameHeader, type BaseHeader } from '#shared/engine/game/header.ts';
+import type { Protocol } from '#shared/engine/game/protocol.ts';
+import { isObject, type JsonObject } from '#shared/engine/game/record-validation.ts';
+import type { RecordEvent, SessionRecord } from '#shared/engine/game/record.ts';
+import { acceptorsOf, proposersOf } from '#shared/engine/game/seats.ts';
+import type { SideLine } from '#shared/engine/replay/side-line.ts';
+import { findItem } from '#shared/learning/course/course.ts';
 
 interface GameWithLines {
   readonly played: SessionRecord;

@@ -1,9 +1,9 @@
 /** A link to a game that the server holds. The server signs only the game and the view, and the rest goes in the URL. */
-import type { GameEvent } from '../../../../shared/engine/game/events.ts';
-import type { Protocol } from '../../../../shared/engine/game/protocol.ts';
-import { stripPseudonyms } from '../../../../shared/engine/game/record.ts';
-import type { Seat } from '../../../../shared/engine/game/seats.ts';
-import { perspectiveOf } from '../../../../shared/engine/replay/perspective.ts';
+import type { GameEvent } from '#shared/engine/game/events.ts';
+import type { Protocol } from '#shared/engine/game/protocol.ts';
+import { stripPseudonyms } from '#shared/engine/game/record.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import { perspectiveOf } from '#shared/engine/replay/perspective.ts';
 import { packLines } from '../packing.ts';
 import { queryAndFragment, type Linked } from './lasting-link.ts';
 

@@ -1,7 +1,7 @@
 /** A link that carries its game in the fragment (docs/reference/links.md). Published links must stay readable. */
-import type { Protocol } from '../../../../shared/engine/game/protocol.ts';
-import { isObject } from '../../../../shared/engine/game/record-validation.ts';
-import { COPY } from '../../../platform/browser/game-copy.ts';
+import type { Protocol } from '#shared/engine/game/protocol.ts';
+import { isObject } from '#shared/engine/game/record-validation.ts';
+import { COPY } from '#client/platform/browser/game-copy.ts';
 import type { ShownGame } from '../on-screen.ts';
 import { packFragment, packLines, unpackFragment, type UnpackResult } from '../packing.ts';
 import { anonymise } from './anonymise.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import { readMarkdown, type MarkdownNode } from './markdown-nodes.ts';
   import Formula from '../Formula.svelte';
   import OwnPicture from '../OwnPicture.svelte';

@@ -1,6 +1,6 @@
 /** Reads the subset of Markdown that instructors write. Whatever is outside the subset stays the text that was typed. */
 import type { MarkedToken, Token, Tokens } from 'marked';
-import { PICTURE_ADDRESS } from '../../../../shared/files/picture.ts';
+import { PICTURE_ADDRESS } from '#shared/files/picture.ts';
 import { tokensOf, WEB_ADDRESS, type FormulaToken } from './markdown-tokens.ts';
 
 export type MarkdownNode =

@@ -1,7 +1,7 @@
 /** The account of a game of Paxos. What was chosen, who knew it and what the armies did are three separate facts. */
-import type { RecordEvent } from '../../../engine/game/record.ts';
-import { armyOf, quorumOf, seatsOf, type Seat } from '../../../engine/game/seats.ts';
-import { partiesIn, type Account as AnyAccount, type MoveRef } from '../../../engine/replay/account.ts';
+import type { RecordEvent } from '#shared/engine/game/record.ts';
+import { armyOf, quorumOf, seatsOf, type Seat } from '#shared/engine/game/seats.ts';
+import { partiesIn, type Account as AnyAccount, type MoveRef } from '#shared/engine/replay/account.ts';
 import type { Violation } from '../finding.ts';
 import { starsOf } from '../judge/judge.ts';
 import { findingsAsPlayed, repairGame } from '../judge/repair.ts';

@@ -1,7 +1,7 @@
 /** A finished game, round by round: who asked, whose promises were relied on, what was proposed, and who accepted. */
-import { quorumOf, type Acceptor, type Proposer } from '../../../engine/game/seats.ts';
-import type { MoveRef } from '../../../engine/replay/account.ts';
-import { arrivedBy, trailsOf, type Trail } from '../../../engine/replay/letter-trails.ts';
+import { quorumOf, type Acceptor, type Proposer } from '#shared/engine/game/seats.ts';
+import type { MoveRef } from '#shared/engine/replay/account.ts';
+import { arrivedBy, trailsOf, type Trail } from '#shared/engine/replay/letter-trails.ts';
 import type { Verdict } from '../judge/verdict.ts';
 import { isRequest, samePair, voteIn, type Letter, type Pair, type PromiseLetter } from '../letters.ts';
 import type { GameHeader } from '../play/header.ts';

@@ -1,13 +1,13 @@
 /** Why a game of Paxos fell short: the move that broke agreement, or what stalled it. */
-import type { RecordEvent } from '../../../engine/game/record.ts';
-import { armyOf, seatsOf, type Proposer, type Seat } from '../../../engine/game/seats.ts';
+import type { RecordEvent } from '#shared/engine/game/record.ts';
+import { armyOf, seatsOf, type Proposer, type Seat } from '#shared/engine/game/seats.ts';
 import {
   exchangeFailure,
   deliveryFailure,
   mainFailures,
   type FailedLetter,
   type Trail,
-} from '../../../engine/replay/letter-trails.ts';
+} from '#shared/engine/replay/letter-trails.ts';
 import type { ProtocolEvent } from '../events.ts';
 import type { Violation } from '../finding.ts';
 import { findingsAsPlayed, repairGame } from '../judge/repair.ts';

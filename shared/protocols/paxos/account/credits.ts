@@ -1,6 +1,6 @@
 /** Whose letters mattered to a victory. A letter that was lost, came too late or broke a rule earns nothing. */
-import { armyOf, seatsOf, type Seat } from '../../../engine/game/seats.ts';
-import type { MoveRef } from '../../../engine/replay/account.ts';
+import { armyOf, seatsOf, type Seat } from '#shared/engine/game/seats.ts';
+import type { MoveRef } from '#shared/engine/replay/account.ts';
 import type { Pair } from '../letters.ts';
 import { ballotFor, firstProof, votesFor, type Ballot, type IndexedGame } from './ballots.ts';
 

@@ -1,10 +1,10 @@
 /** What the ending shows of a finished game: its table of rounds, the decisive move, and how each army got its attack time. */
-import type { GameEvent } from '../../../engine/game/events.ts';
-import { acceptorsOf, armyOf, proposerOf, type Seat } from '../../../engine/game/seats.ts';
-import { blamedMovesIn, seatingAt, type MoveRef } from '../../../engine/replay/account.ts';
-import { arrivedBy, type Trail } from '../../../engine/replay/letter-trails.ts';
-import { perspectiveOf } from '../../../engine/replay/perspective.ts';
-import { valueAt } from '../../../engine/replay/value-timeline.ts';
+import type { GameEvent } from '#shared/engine/game/events.ts';
+import { acceptorsOf, armyOf, proposerOf, type Seat } from '#shared/engine/game/seats.ts';
+import { blamedMovesIn, seatingAt, type MoveRef } from '#shared/engine/replay/account.ts';
+import { arrivedBy, type Trail } from '#shared/engine/replay/letter-trails.ts';
+import { perspectiveOf } from '#shared/engine/replay/perspective.ts';
+import { valueAt } from '#shared/engine/replay/value-timeline.ts';
 import { samePair, type Letter, type Pair } from '../letters.ts';
 import type { PlayerHeader } from '../play/header.ts';
 import type { PlayerEvent } from '../play/redact.ts';

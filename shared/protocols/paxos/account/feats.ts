@@ -1,6 +1,6 @@
 /** What each player did right in a battle, won or lost, and the one thing for which a set credits each person. */
-import { seatingAt, type MoveRef } from '../../../engine/replay/account.ts';
-import { isMistake } from '../../../engine/game/verdict.ts';
+import { seatingAt, type MoveRef } from '#shared/engine/replay/account.ts';
+import { isMistake } from '#shared/engine/game/verdict.ts';
 import type { Account } from './account.ts';
 import { wantedTimeOf, type IndexedGame } from './ballots.ts';
 

@@ -1,6 +1,6 @@
 import type { Verdict } from '../judge/verdict.ts';
 import { voteIn } from '../letters.ts';
-import { isAcceptor, type Acceptor, type Seat } from '../../../engine/game/seats.ts';
+import { isAcceptor, type Acceptor, type Seat } from '#shared/engine/game/seats.ts';
 import type { SessionIndex } from '../replay/session-index.ts';
 
 /** Whether a player could know the chosen time. */

@@ -1,5 +1,5 @@
 /** Continues a record by correct moves, one exchange of letters at a time. */
-import { armiesOf, armyOf, proposerOf, type Acceptor, type Proposer, type Seat } from '../../../engine/game/seats.ts';
+import { armiesOf, armyOf, proposerOf, type Acceptor, type Proposer, type Seat } from '#shared/engine/game/seats.ts';
 import { textbookAnswer, toReply } from '../answer.ts';
 import type { ProtocolAct } from '../events.ts';
 import { review } from '../judge/review.ts';

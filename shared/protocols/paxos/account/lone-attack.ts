@@ -2,7 +2,7 @@
  * A game that branches off the real one at a wrong move, and goes on by correct moves until an army attacks alone.
  * near-miss.ts plans the rounds. This plays them through to the orders, and asks the judge what came of it.
  */
-import { acceptorOf, acceptorsOf, armyOf, proposersOf, type Seat } from '../../../engine/game/seats.ts';
+import { acceptorOf, acceptorsOf, armyOf, proposersOf, type Seat } from '#shared/engine/game/seats.ts';
 import { hasVoted } from '../acceptor-state.ts';
 import type { ProtocolAct } from '../events.ts';
 import { judgeRecord } from '../judge/judge.ts';

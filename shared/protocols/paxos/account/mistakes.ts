@@ -1,13 +1,13 @@
 /** Lists each mistake in a game of Paxos once, with details from the record. */
-import { armyOf, proposersOf, type Proposer, type Seat } from '../../../engine/game/seats.ts';
+import { armyOf, proposersOf, type Proposer, type Seat } from '#shared/engine/game/seats.ts';
 import {
   sortViolations,
   type SortedViolations,
   type Mistake as AnyMistake,
   type MoveRef,
-} from '../../../engine/replay/account.ts';
-import { arrivedBy } from '../../../engine/replay/letter-trails.ts';
-import { countUpTo } from '../../../engine/replay/value-timeline.ts';
+} from '#shared/engine/replay/account.ts';
+import { arrivedBy } from '#shared/engine/replay/letter-trails.ts';
+import { countUpTo } from '#shared/engine/replay/value-timeline.ts';
 import type { Verdict } from '../judge/verdict.ts';
 import type { Claimed } from '../events.ts';
 import { samePair, voteIn, type Letter, type Pair } from '../letters.ts';

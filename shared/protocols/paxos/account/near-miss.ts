@@ -2,8 +2,8 @@
  * How a game could have gone on from an unsafe move to two chosen values, without another mistake. A plan of split-search.ts
  * is written out as events, and counts only if the judge blames that move.
  */
-import { proposersOf } from '../../../engine/game/seats.ts';
-import { isMistake } from '../../../engine/game/verdict.ts';
+import { proposersOf } from '#shared/engine/game/seats.ts';
+import { isMistake } from '#shared/engine/game/verdict.ts';
 import { judgeRecord } from '../judge/judge.ts';
 import { isOwnNumber } from '../own-numbers.ts';
 import type { SessionRecord } from '../play/record.ts';

@@ -1,7 +1,7 @@
 /** Finds the player's correct move that best shows why their rules exist, and what the tempting wrong move would have allowed. */
-import { letterOf } from '../../../engine/game/message-log.ts';
-import { acceptorsOf, armyOf, isProposer, seatsOf, type Proposer, type Seat } from '../../../engine/game/seats.ts';
-import { isMistake } from '../../../engine/game/verdict.ts';
+import { letterOf } from '#shared/engine/game/message-log.ts';
+import { acceptorsOf, armyOf, isProposer, seatsOf, type Proposer, type Seat } from '#shared/engine/game/seats.ts';
+import { isMistake } from '#shared/engine/game/verdict.ts';
 import { toReply } from '../answer.ts';
 import type { Answered, ProtocolAct, ProtocolEvent } from '../events.ts';
 import type { Verdict } from '../judge/verdict.ts';

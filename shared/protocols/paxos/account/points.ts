@@ -1,7 +1,7 @@
 /** The moments of a game of Paxos that explain it: its cause, and the turning points that dawn and the replay show. */
-import { armyOf, type Seat } from '../../../engine/game/seats.ts';
-import { MOST_TURNING_POINTS, turningPoints, type MoveRef } from '../../../engine/replay/account.ts';
-import { deliveryFailure, lastRedCapture, raidsIn, type Trail } from '../../../engine/replay/letter-trails.ts';
+import { armyOf, type Seat } from '#shared/engine/game/seats.ts';
+import { MOST_TURNING_POINTS, turningPoints, type MoveRef } from '#shared/engine/replay/account.ts';
+import { deliveryFailure, lastRedCapture, raidsIn, type Trail } from '#shared/engine/replay/letter-trails.ts';
 import type { Violation } from '../finding.ts';
 import type { ChosenPair } from '../judge/verdict.ts';
 import { samePair, type Letter, type Pair } from '../letters.ts';

@@ -2,8 +2,8 @@
  * A bounded search over whole phases for the ways in which a game can go on to a second chosen value. Every general acts on
  * their notebook, so a plan exists only after a mistake.
  */
-import { acceptorsOf, type Acceptor, type Proposer } from '../../../engine/game/seats.ts';
-import { arrivedBy, type Trail } from '../../../engine/replay/letter-trails.ts';
+import { acceptorsOf, type Acceptor, type Proposer } from '#shared/engine/game/seats.ts';
+import { arrivedBy, type Trail } from '#shared/engine/replay/letter-trails.ts';
 import { toReply, type ReplyDraft } from '../answer.ts';
 import type { ProtocolAct } from '../events.ts';
 import { review } from '../judge/review.ts';

@@ -1,8 +1,8 @@
 /** Where the red army struck: with its trick in a battle of a set, or with each move of a friend who commanded it. */
-import { redMoveIn } from '../../../engine/game/commands.ts';
-import { acceptorsOf, isProposer, type Acceptor, type Proposer, type Seat } from '../../../engine/game/seats.ts';
-import { seatingAt, type Account } from '../../../engine/replay/account.ts';
-import type { Trail } from '../../../engine/replay/letter-trails.ts';
+import { redMoveIn } from '#shared/engine/game/commands.ts';
+import { acceptorsOf, isProposer, type Acceptor, type Proposer, type Seat } from '#shared/engine/game/seats.ts';
+import { seatingAt, type Account } from '#shared/engine/replay/account.ts';
+import type { Trail } from '#shared/engine/replay/letter-trails.ts';
 import { isRequest, type Letter } from '../letters.ts';
 import type { GameHeader } from '../play/header.ts';
 import type { RedArmyAction, Table, TrickAction } from '../table/table.ts';

@@ -1,5 +1,5 @@
 /** One player's part in a finished game, and an alternative game that shows what depended on it. */
-import type { Seat } from '../../../engine/game/seats.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
 import { judgeRecord } from '../judge/judge.ts';
 import type { SessionRecord } from '../play/record.ts';
 import { repairedGame } from '../replay/repaired-game.ts';

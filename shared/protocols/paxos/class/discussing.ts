@@ -1,6 +1,6 @@
 /** The decisions in a game of Paxos that a class can discuss. */
-import { isRain } from '../../../engine/game/events.ts';
-import { isMistake } from '../../../engine/game/verdict.ts';
+import { isRain } from '#shared/engine/game/events.ts';
+import { isMistake } from '#shared/engine/game/verdict.ts';
 import type { Finding } from '../finding.ts';
 import type { GameEvent } from '../play/events.ts';
 import type { GameHeader } from '../play/header.ts';
@@ -11,14 +11,14 @@ import { judgeRecord } from '../judge/judge.ts';
 import type { Verdict } from '../judge/verdict.ts';
 import { findingsOnAct, generalIn, officerIn, type Referee } from '../referee.ts';
 import { ruleCauseOf, severityOf, type RuleId } from '../rules.ts';
-import type { Seat } from '../../../engine/game/seats.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
 import { questionBeforeMove, type QuestionedMove, type QuestionedTurn } from '../questions/from-game.ts';
 import { sessionIndexOf } from '../replay/session-index.ts';
 import { accountOf, isStopped } from '../account/account.ts';
 import { analyseGame } from '../account/ballots.ts';
 import { dawnSummaryOf } from '../account/dawn.ts';
 import type { Table } from '../table/table.ts';
-import type { DiscussionSource, MoveInGame, AgreementFailure } from '../../../class/part.ts';
+import type { DiscussionSource, MoveInGame, AgreementFailure } from '#shared/class/part.ts';
 
 interface PlayedGame {
   readonly header: GameHeader;

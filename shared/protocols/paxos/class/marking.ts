@@ -3,16 +3,16 @@ import type { PlayerCommand } from '../play/commands.ts';
 import type { GameEvent } from '../play/events.ts';
 import type { GameHeader } from '../play/header.ts';
 import { hintsOn } from '../play/help.ts';
-import type { SessionRecord } from '../../../engine/game/record.ts';
+import type { SessionRecord } from '#shared/engine/game/record.ts';
 import type { PlayerView } from '../play/view.ts';
 import { actIn, classDecisions, missionDecisions, isCorrectMove } from '../lessons/decisions.ts';
-import { decisionAt, startOfPlay } from '../../../learning/lessons/decisions.ts';
+import { decisionAt, startOfPlay } from '#shared/learning/lessons/decisions.ts';
 import { textbookAnswer } from '../answer.ts';
 import { isRequest, type Letter, type Request } from '../letters.ts';
 import { ruleCauseOf, type RuleId } from '../rules.ts';
 import { highestReported } from '../safe-values.ts';
-import { isProposer, type Seat } from '../../../engine/game/seats.ts';
-import type { Decisions, MoveMarker, TestedConcept } from '../../../class/part.ts';
+import { isProposer, type Seat } from '#shared/engine/game/seats.ts';
+import type { Decisions, MoveMarker, TestedConcept } from '#shared/class/part.ts';
 
 export const paxosMarking: MoveMarker<PlayerView, PlayerCommand, GameEvent, GameHeader> = {
   moveIn,

@@ -1,6 +1,6 @@
-import type { MoveCsvColumns, StudentSimulator } from '../../../class/part.ts';
-import { isAcceptor } from '../../../engine/game/seats.ts';
-import { isMistake } from '../../../engine/game/verdict.ts';
+import type { MoveCsvColumns, StudentSimulator } from '#shared/class/part.ts';
+import { isAcceptor } from '#shared/engine/game/seats.ts';
+import { isMistake } from '#shared/engine/game/verdict.ts';
 import { isRequest } from '../letters.ts';
 import { generalBot } from '../play/bots/general-bot.ts';
 import type { PlayerCommand } from '../play/commands.ts';

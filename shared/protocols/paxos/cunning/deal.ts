@@ -1,8 +1,8 @@
 /** Generates the cunning red army's secret plot for a battle's header. trap.ts defines the parts that players have in it. */
-import type { Dice } from '../../../engine/game/dice.ts';
-import { acceptorsOf, isProposer, proposersOf, quorumOf, type Seat } from '../../../engine/game/seats.ts';
-import { drawSet, nextTrick, setSoFar, type Trick } from '../../../engine/room/battle-set.ts';
-import type { BattleSetup } from '../../../engine/room/hosting.ts';
+import type { Dice } from '#shared/engine/game/dice.ts';
+import { acceptorsOf, isProposer, proposersOf, quorumOf, type Seat } from '#shared/engine/game/seats.ts';
+import { drawSet, nextTrick, setSoFar, type Trick } from '#shared/engine/room/battle-set.ts';
+import type { BattleSetup } from '#shared/engine/room/hosting.ts';
 import { TEACHING_FEATS, type TeachingFeat } from '../account/feats.ts';
 import type { RedArmyPlot, GameHeader } from '../play/header.ts';
 import { areDefaultWishes, SETTINGS, type PaxosSettings } from '../settings.ts';

@@ -1,5 +1,5 @@
 /** How the red army's battles end: it exploits a mistake, or it gives up and lets one round finish. */
-import { armiesOf, armyOf, proposerOf, type Acceptor, type Proposer } from '../../../engine/game/seats.ts';
+import { armiesOf, armyOf, proposerOf, type Acceptor, type Proposer } from '#shared/engine/game/seats.ts';
 import { isRequest, type Letter } from '../letters.ts';
 import type { Situation, RedArmyIntent } from './field.ts';
 import { contradictsProposal, type Round } from './rounds.ts';

@@ -1,6 +1,6 @@
 /** The game at one moment, as the red army's plans see it: the letters, and which players can be expected to move. */
-import { acceptorOf, acceptorsOf, armyOf, isAcceptor, proposerOf } from '../../../engine/game/seats.ts';
-import type { Acceptor, Proposer, Seat } from '../../../engine/game/seats.ts';
+import { acceptorOf, acceptorsOf, armyOf, isAcceptor, proposerOf } from '#shared/engine/game/seats.ts';
+import type { Acceptor, Proposer, Seat } from '#shared/engine/game/seats.ts';
 import { firstKnownAt } from '../knowledge.ts';
 import type { Letter } from '../letters.ts';
 import { numberAbove } from '../own-numbers.ts';

@@ -1,7 +1,7 @@
 /** What the cunning red army remembers. It is a fold of the log, so it survives a restart. Times are ms of game time. */
-import { letterOf } from '../../../engine/game/message-log.ts';
-import { armyOf, isProposer, type Seat } from '../../../engine/game/seats.ts';
-import { messengerKey } from '../../../engine/game/state.ts';
+import { letterOf } from '#shared/engine/game/message-log.ts';
+import { armyOf, isProposer, type Seat } from '#shared/engine/game/seats.ts';
+import { messengerKey } from '#shared/engine/game/state.ts';
 import type { Letter, PrepareLetter } from '../letters.ts';
 import type { GameEvent } from '../play/events.ts';
 import type { RedArmyPlot } from '../play/header.ts';

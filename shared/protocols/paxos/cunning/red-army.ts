@@ -2,12 +2,12 @@
  * The cunning red army (ADR 52). It holds a messenger just before arrival if its plan says so, releases it once the plan
  * allows, and tells bots when to begin a round. It forges no letters, so it can't split armies that play correctly.
  */
-import { nextArrival } from '../../../engine/game/delivery.ts';
-import { letterOf } from '../../../engine/game/message-log.ts';
-import type { Messenger } from '../../../engine/game/network.ts';
-import type { TimedEvents, Protocol } from '../../../engine/game/protocol.ts';
-import { acceptorsOf, armiesOf, isProposer, type Proposer } from '../../../engine/game/seats.ts';
-import { hasEnded, messengerKey } from '../../../engine/game/state.ts';
+import { nextArrival } from '#shared/engine/game/delivery.ts';
+import { letterOf } from '#shared/engine/game/message-log.ts';
+import type { Messenger } from '#shared/engine/game/network.ts';
+import type { TimedEvents, Protocol } from '#shared/engine/game/protocol.ts';
+import { acceptorsOf, armiesOf, isProposer, type Proposer } from '#shared/engine/game/seats.ts';
+import { hasEnded, messengerKey } from '#shared/engine/game/state.ts';
 import { isRequest, type Letter, type Request } from '../letters.ts';
 import type { GameEvent } from '../play/events.ts';
 import { exploitMistake, letRoundFinish } from './endgame.ts';

@@ -1,5 +1,5 @@
 /** The red army's survey of the letters: how far each round has come with each general, and what it can still achieve. */
-import { acceptorsOf, armyOf, proposerOf, type Acceptor, type Proposer } from '../../../engine/game/seats.ts';
+import { acceptorsOf, armyOf, proposerOf, type Acceptor, type Proposer } from '#shared/engine/game/seats.ts';
 import { hasVoted, hasVotedOther } from '../acceptor-state.ts';
 import { isRequest, voteIn, type Letter, type PromiseLetter, type Reply, type Request } from '../letters.ts';
 import { generalIn, officerIn } from '../referee.ts';

@@ -2,7 +2,7 @@
  * Keeps people who are generals from waiting long. A request that can change no plan is kept back while its general has
  * other things to do, and arrives when they have gone without a letter.
  */
-import { acceptorsOf, type Proposer } from '../../../engine/game/seats.ts';
+import { acceptorsOf, type Proposer } from '#shared/engine/game/seats.ts';
 import { isRequest, type Letter, type Request } from '../letters.ts';
 import { numberAbove } from '../own-numbers.ts';
 import type { Situation } from './field.ts';

@@ -11,7 +11,7 @@
  *
  * People may use any numbers and give up a round at any time, so the rounds are cast afresh from each state.
  */
-import type { Acceptor, Proposer } from '../../../engine/game/seats.ts';
+import type { Acceptor, Proposer } from '#shared/engine/game/seats.ts';
 import type { AcceptLetter, Letter, PrepareLetter, PromiseLetter } from '../letters.ts';
 import { OPENINGS, type Twists } from './deal.ts';
 import type { Situation, RedArmyIntent } from './field.ts';

@@ -1,7 +1,7 @@
 /** What the red army does besides delaying letters. Each trick strikes only a few times, so it can't stall a battle. */
-import type { Messenger } from '../../../engine/game/network.ts';
-import type { TimedEvents } from '../../../engine/game/protocol.ts';
-import { isProposer } from '../../../engine/game/seats.ts';
+import type { Messenger } from '#shared/engine/game/network.ts';
+import type { TimedEvents } from '#shared/engine/game/protocol.ts';
+import { isProposer } from '#shared/engine/game/seats.ts';
 import type { Letter } from '../letters.ts';
 import { knowledgeOf } from '../referee.ts';
 import { OPENINGS } from './deal.ts';

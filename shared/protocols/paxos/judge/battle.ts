@@ -2,7 +2,7 @@
 import type { Violation } from '../finding.ts';
 import type { Referee } from '../referee.ts';
 import { severityOf } from '../rules.ts';
-import { armiesOf } from '../../../engine/game/seats.ts';
+import { armiesOf } from '#shared/engine/game/seats.ts';
 import type { ArmyOutcome, BattleOutcome } from './verdict.ts';
 
 export function battleOutcomeOf({ settings, orders, chosen, quorum }: Referee): BattleOutcome {

@@ -7,7 +7,7 @@ import type { Violation } from '../finding.ts';
 import { agreementHolds } from '../referee.ts';
 import type { RuleSettings } from '../settings.ts';
 import { findingsAsPlayed, repairGame } from './repair.ts';
-import { smallestSubset } from '../../../engine/judge/smallest-subset.ts';
+import { smallestSubset } from '#shared/engine/judge/smallest-subset.ts';
 
 /** The budget of events for all replays together, which takes a second or two. A class's games need far fewer. */
 const MOST_EVENTS = 1_000_000;

@@ -8,8 +8,8 @@ import type { ProtocolEvent } from '../events.ts';
 import { isRequest, type Pair } from '../letters.ts';
 import { roundIn, type Referee } from '../referee.ts';
 import type { Allowed } from '../safe-values.ts';
-import { letterOf } from '../../../engine/game/message-log.ts';
-import { binarySearch } from '../../../engine/diagram/binary-search.ts';
+import { letterOf } from '#shared/engine/game/message-log.ts';
+import { binarySearch } from '#shared/engine/diagram/binary-search.ts';
 
 export interface ChoosableTracker {
   /** Numbers of the rounds in which something more may be chosen, ascending. */

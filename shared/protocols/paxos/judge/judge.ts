@@ -5,8 +5,8 @@
 import { isProtocolEvent, type SessionRecord } from '../play/record.ts';
 import { firstKnownAt, type Knowledge } from '../knowledge.ts';
 import { agreementHolds, knowledgeOf, type Referee } from '../referee.ts';
-import { seatsOf, type Seat } from '../../../engine/game/seats.ts';
-import { isClean, classifyGame, type Stars } from '../../../engine/game/verdict.ts';
+import { seatsOf, type Seat } from '#shared/engine/game/seats.ts';
+import { isClean, classifyGame, type Stars } from '#shared/engine/game/verdict.ts';
 import { battleOutcomeOf } from './battle.ts';
 import { blameFor } from './blame.ts';
 import { review } from './review.ts';

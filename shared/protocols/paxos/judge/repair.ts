@@ -13,9 +13,9 @@ import type { Notebook } from '../notebook.ts';
 import { paxosImpossibility } from '../possible.ts';
 import { advance, findingsOnAct, generalActOf, generalIn, newReferee, officerIn, type Referee } from '../referee.ts';
 import { valuesAllowedBy, allowsValue, highestReported } from '../safe-values.ts';
-import type { Acceptor } from '../../../engine/game/seats.ts';
+import type { Acceptor } from '#shared/engine/game/seats.ts';
 import type { RuleSettings } from '../settings.ts';
-import { isDelivered, letterOf } from '../../../engine/game/message-log.ts';
+import { isDelivered, letterOf } from '#shared/engine/game/message-log.ts';
 
 export interface PlayedFindings {
   /** The referee's findings for each act, by seq. */

@@ -1,8 +1,8 @@
-import { isRain } from '../../../engine/game/events.ts';
+import { isRain } from '#shared/engine/game/events.ts';
 import type { ProtocolEvent } from '../events.ts';
 import { isExcused, type Finding, type Violation } from '../finding.ts';
 import { advance, findingsOnAct, newReferee, type Referee } from '../referee.ts';
-import type { Seat } from '../../../engine/game/seats.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
 import type { RuleSettings } from '../settings.ts';
 import { unprovenOrders } from './battle.ts';
 

@@ -4,7 +4,7 @@ import type { ProtocolEvent } from '../events.ts';
 import { firstKnownAt } from '../knowledge.ts';
 import { advance, findingsOnAct, knowledgeOf, newReferee, type Referee } from '../referee.ts';
 import type { RuleId } from '../rules.ts';
-import { acceptorOf, seatsOf } from '../../../engine/game/seats.ts';
+import { acceptorOf, seatsOf } from '#shared/engine/game/seats.ts';
 import { newChoosableTracker, updateChoosable } from './choosable-tracker.ts';
 import type { TimelineEntry } from './verdict.ts';
 

@@ -1,6 +1,6 @@
 /** What the judge says of a whole record (SPEC.md, "The judge"). A public format: one line of JSON for each record. */
-import type { Acceptor, Seat } from '../../../engine/game/seats.ts';
-import type { Quadrant } from '../../../engine/game/verdict.ts';
+import type { Acceptor, Seat } from '#shared/engine/game/seats.ts';
+import type { Quadrant } from '#shared/engine/game/verdict.ts';
 import type { Pair } from '../letters.ts';
 import type { RuleId } from '../rules.ts';
 import type { Violation } from '../finding.ts';

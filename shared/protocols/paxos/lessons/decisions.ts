@@ -1,7 +1,7 @@
 /** The moves of Paxos that a lesson or a class can leave to the player as decisions. */
-import type { RecordEvent } from '../../../engine/game/record.ts';
-import { acceptorOf, armiesOf, proposerOf, type Seat } from '../../../engine/game/seats.ts';
-import type { RecordedMove } from '../../../learning/lessons/part.ts';
+import type { RecordEvent } from '#shared/engine/game/record.ts';
+import { acceptorOf, armiesOf, proposerOf, type Seat } from '#shared/engine/game/seats.ts';
+import type { RecordedMove } from '#shared/learning/lessons/part.ts';
 import type { ProtocolEvent } from '../events.ts';
 import type { LetterKind } from '../letters.ts';
 import type { PlayerCommand } from '../play/commands.ts';

@@ -1,6 +1,6 @@
 /** A lesson about Paxos, in the file format that instructors may write. */
-import type * as Common from '../../../learning/lessons/lesson.ts';
-import type { Proposer } from '../../../engine/game/seats.ts';
+import type * as Common from '#shared/learning/lessons/lesson.ts';
+import type { Proposer } from '#shared/engine/game/seats.ts';
 import type { Scene } from '../play/scene/scene.ts';
 import type { RuleId } from '../rules.ts';
 import type { PaxosSettings } from '../settings.ts';

@@ -1,7 +1,7 @@
-import { inCourseOrder } from '../../../learning/course/course.ts';
-import type { Seat } from '../../../engine/game/seats.ts';
-import type { ProtocolGoal } from '../../../learning/lessons/lesson.ts';
-import type { GameTimes, Lessons } from '../../../learning/lessons/part.ts';
+import { inCourseOrder } from '#shared/learning/course/course.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import type { ProtocolGoal } from '#shared/learning/lessons/lesson.ts';
+import type { GameTimes, Lessons } from '#shared/learning/lessons/part.ts';
 import type { Verdict } from '../judge/verdict.ts';
 import type { PlayerCommand } from '../play/commands.ts';
 import { hintsOn } from '../play/help.ts';

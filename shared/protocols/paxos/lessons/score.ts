@@ -1,7 +1,7 @@
 /** Computes what the red army spent to keep the blue armies undecided, and what they lacked at the end. */
 import type { GameEvent } from '../play/events.ts';
 import { isProtocolEvent } from '../play/record.ts';
-import { messengersStopped } from '../../../learning/lessons/goals.ts';
+import { messengersStopped } from '#shared/learning/lessons/goals.ts';
 import { advance, newReferee, type Referee } from '../referee.ts';
 import type { RuleSettings } from '../settings.ts';
 import { bitCount } from '../tally.ts';

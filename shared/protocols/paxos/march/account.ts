@@ -1,7 +1,7 @@
 /** The account of a night. It combines the ordinary accounts of its forts, and adds only what spans several forts. */
-import { seatsOf } from '../../../engine/game/seats.ts';
-import { partiesIn, seatingAt, type Account, type Mistake, type MoveRef } from '../../../engine/replay/account.ts';
-import type { SessionIndex } from '../../../engine/replay/session-index.ts';
+import { seatsOf } from '#shared/engine/game/seats.ts';
+import { partiesIn, seatingAt, type Account, type Mistake, type MoveRef } from '#shared/engine/replay/account.ts';
+import type { SessionIndex } from '#shared/engine/replay/session-index.ts';
 import * as Paxos from '../account/account.ts';
 import { analyseGame, type IndexedGame } from '../account/ballots.ts';
 import { nearMissAfter, type NearMiss } from '../account/near-miss.ts';

@@ -7,7 +7,7 @@ import {
   quorumOf,
   type Acceptor,
   type Seat,
-} from '../../../engine/game/seats.ts';
+} from '#shared/engine/game/seats.ts';
 import { provenClaim } from '../play/bots/officer-bot.ts';
 import { advisedAnswer } from '../play/help.ts';
 import { highestReported } from '../safe-values.ts';

@@ -1,7 +1,7 @@
 /** Turns a move into events. The fort's own game decides it, and the night adds only what the forts share. */
-import type { Refusal } from '../../../engine/game/refusal.ts';
-import { isAcceptor, isProposer, proposersOf, seatsOf, type Seat } from '../../../engine/game/seats.ts';
-import { nextLetterChance, viewAt } from '../../../engine/game/state.ts';
+import type { Refusal } from '#shared/engine/game/refusal.ts';
+import { isAcceptor, isProposer, proposersOf, seatsOf, type Seat } from '#shared/engine/game/seats.ts';
+import { nextLetterChance, viewAt } from '#shared/engine/game/state.ts';
 import { canProve } from '../knowledge.ts';
 import type { Letter } from '../letters.ts';
 import { isOwnNumber } from '../own-numbers.ts';

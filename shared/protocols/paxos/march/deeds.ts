@@ -1,6 +1,6 @@
 /** What tonight's players did at a fort that deserves a mention. The vanguard earns nothing. */
-import type { Proposer, Seat } from '../../../engine/game/seats.ts';
-import type { MoveRef } from '../../../engine/replay/account.ts';
+import type { Proposer, Seat } from '#shared/engine/game/seats.ts';
+import type { MoveRef } from '#shared/engine/replay/account.ts';
 import type { Account } from '../account/account.ts';
 import type { IndexedGame } from '../account/ballots.ts';
 import { outbidRoundsIn } from '../account/cause.ts';

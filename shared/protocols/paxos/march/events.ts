@@ -2,9 +2,9 @@
  * The moves and events of a night. Its letters are those of Paxos, and each letter's id begins with its fort's number. So
  * every event about a letter names its fort, and the engine carries them all without knowing of forts.
  */
-import type { Stamp, Unstamped, WorldEvent } from '../../../engine/game/events.ts';
-import type { At } from '../../../engine/game/redact.ts';
-import type { Seat } from '../../../engine/game/seats.ts';
+import type { Stamp, Unstamped, WorldEvent } from '#shared/engine/game/events.ts';
+import type { At } from '#shared/engine/game/redact.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
 import type { Answered, Claimed, Ordered, SentLetter } from '../events.ts';
 import type { PlayerCommand } from '../play/commands.ts';
 import type { PlayerEvent } from '../play/redact.ts';

@@ -1,6 +1,6 @@
 /** What sets a fort's game apart from other games of Paxos, for the code that displays or explains it. */
-import { isObject, isPositive } from '../../../engine/game/record-validation.ts';
-import type { MoveRef } from '../../../engine/replay/account.ts';
+import { isObject, isPositive } from '#shared/engine/game/record-validation.ts';
+import type { MoveRef } from '#shared/engine/replay/account.ts';
 import type { GameEvent } from '../play/events.ts';
 import { isVanguards } from './events.ts';
 import { MOST_FORTS, type MarchRules } from './header.ts';

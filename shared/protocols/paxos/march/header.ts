@@ -1,6 +1,6 @@
 /** The headers of a night of the march, and the constants that all nights share. Times are milliseconds of game time. */
-import * as Engine from '../../../engine/game/header.ts';
-import { isProposer, proposerOf, quorumOf, type Proposer, type Seat } from '../../../engine/game/seats.ts';
+import * as Engine from '#shared/engine/game/header.ts';
+import { isProposer, proposerOf, quorumOf, type Proposer, type Seat } from '#shared/engine/game/seats.ts';
 import type { NightId, Settings } from './outline.ts';
 
 export type ClockSetting = NonNullable<Settings['clock']>;

@@ -1,10 +1,10 @@
 /** What a host needs to run a march. The worker for solo games loads only this much. */
 import * as v from 'valibot';
-import { defineFullProtocol } from '../../../full-protocol.ts';
-import { number, seat } from '../../../engine/game/schemas.ts';
-import { isAcceptor } from '../../../engine/game/seats.ts';
-import { viewAt } from '../../../engine/game/state.ts';
-import type { HostingDefinition } from '../../../engine/room/hosting.ts';
+import { defineFullProtocol } from '#shared/full-protocol.ts';
+import { number, seat } from '#shared/engine/game/schemas.ts';
+import { isAcceptor } from '#shared/engine/game/seats.ts';
+import { viewAt } from '#shared/engine/game/state.ts';
+import type { HostingDefinition } from '#shared/engine/room/hosting.ts';
 import { MOVE_SCHEMAS } from '../room/hosting.ts';
 import { isPointlessToAnswer, nextMarchMove, DEFAULT_STRATEGY } from './bots.ts';
 import { SIGNALS } from './events.ts';

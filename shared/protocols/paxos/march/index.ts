@@ -1,5 +1,5 @@
 /** The march's full protocol object. In a class, it uses Paxos's questions and puzzles. */
-import { defineFullProtocol } from '../../../full-protocol.ts';
+import { defineFullProtocol } from '#shared/full-protocol.ts';
 import { puzzles } from '../puzzles/model.ts';
 import { questions } from '../questions/generate.ts';
 import { hosted } from './hosted.ts';

@@ -1,6 +1,6 @@
 /** The verdict of a night: the ordinary judge's verdict on each fort's record, and how far the army got. */
-import { proposersOf, type Seat } from '../../../engine/game/seats.ts';
-import { isClean, classifyGame, type MarchProgress, type Stars, type Verdict } from '../../../engine/game/verdict.ts';
+import { proposersOf, type Seat } from '#shared/engine/game/seats.ts';
+import { isClean, classifyGame, type MarchProgress, type Stars, type Verdict } from '#shared/engine/game/verdict.ts';
 import type { Violation } from '../finding.ts';
 import { judgeRecord } from '../judge/judge.ts';
 import type * as Paxos from '../judge/verdict.ts';

@@ -1,9 +1,9 @@
 /** Generates the five nights of a march. `bench -- march` measures the effect of these parameters. */
-import { Dice } from '../../../engine/game/dice.ts';
-import { CALM_VALLEY, type NetworkSettings } from '../../../engine/game/network.ts';
-import { acceptorsOf, proposersOf, type Seat } from '../../../engine/game/seats.ts';
-import { newSeed, MIN_PLAYERS_FOR_RED } from '../../../engine/room/campaign.ts';
-import type { DealtNight, NightSetup } from '../../../engine/room/hosting.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
+import { CALM_VALLEY, type NetworkSettings } from '#shared/engine/game/network.ts';
+import { acceptorsOf, proposersOf, type Seat } from '#shared/engine/game/seats.ts';
+import { newSeed, MIN_PLAYERS_FOR_RED } from '#shared/engine/room/campaign.ts';
+import type { DealtNight, NightSetup } from '#shared/engine/room/hosting.ts';
 import { fortNumbers, ANNOUNCE_GRACE_MS, PATIENCE_FACTOR, MOST_FORTS, RAID_MS, type NightPlot } from './header.ts';
 import { outline, type NightId, type Settings } from './outline.ts';
 

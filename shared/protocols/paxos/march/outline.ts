@@ -1,8 +1,8 @@
-import type { Outline } from '../../../engine/game/outline.ts';
-import { seatsOf } from '../../../engine/game/seats.ts';
-import type { SettingsOf } from '../../../engine/game/setting-table.ts';
+import type { Outline } from '#shared/engine/game/outline.ts';
+import { seatsOf } from '#shared/engine/game/seats.ts';
+import type { SettingsOf } from '#shared/engine/game/setting-table.ts';
 import { RULES } from '../rules.ts';
-import { CAMPAIGN_PACES } from '../../../engine/room/campaign.ts';
+import { CAMPAIGN_PACES } from '#shared/engine/room/campaign.ts';
 
 export const outline = {
   id: 'march',

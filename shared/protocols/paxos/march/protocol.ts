@@ -1,5 +1,5 @@
 /** The march as a protocol for the engine: one game whose letters belong to many instances of Paxos. */
-import { defineProtocol, type Narrowed, type ProtocolDefinition } from '../../../engine/game/protocol.ts';
+import { defineProtocol, type Narrowed, type ProtocolDefinition } from '#shared/engine/game/protocol.ts';
 import type { Letter } from '../letters.ts';
 import { dawnAfter, decideMarchMove, mayMove } from './decide.ts';
 import type { MarchAct, MarchEvent, MarchMove, MarchPlayerEvent, SignalLetter } from './events.ts';

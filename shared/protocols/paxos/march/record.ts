@@ -1,7 +1,7 @@
 /** Validates a night's record, and splits it into one ordinary record for each fort. */
-import type { MessageLog } from '../../../engine/game/message-log.ts';
-import { impossibilityOf } from '../../../engine/game/possible.ts';
-import { recordFormat } from '../../../engine/game/record-format.ts';
+import type { MessageLog } from '#shared/engine/game/message-log.ts';
+import { impossibilityOf } from '#shared/engine/game/possible.ts';
+import { recordFormat } from '#shared/engine/game/record-format.ts';
 import {
   anySeat,
   ENVELOPE,
@@ -13,8 +13,8 @@ import {
   shape,
   textField,
   type FieldFault,
-} from '../../../engine/game/record-validation.ts';
-import type { SessionRecord } from '../../../engine/game/record.ts';
+} from '#shared/engine/game/record-validation.ts';
+import type { SessionRecord } from '#shared/engine/game/record.ts';
 import * as Paxos from '../play/record.ts';
 import { ROUTING } from '../possible.ts';
 import { fortOf, fortOfLetter, type MarchEvent } from './events.ts';

@@ -1,9 +1,9 @@
 /** The night's referee is only a list of games of Paxos. It hands each event to the game of its fort. */
-import type { GameEvent } from '../../../engine/game/events.ts';
-import { addToLog, newMessageLog, type MessageLog } from '../../../engine/game/message-log.ts';
-import { CALM_VALLEY } from '../../../engine/game/network.ts';
-import type { Seat } from '../../../engine/game/seats.ts';
-import { isMistake, type JudgedEvent } from '../../../engine/game/verdict.ts';
+import type { GameEvent } from '#shared/engine/game/events.ts';
+import { addToLog, newMessageLog, type MessageLog } from '#shared/engine/game/message-log.ts';
+import { CALM_VALLEY } from '#shared/engine/game/network.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import { isMistake, type JudgedEvent } from '#shared/engine/game/verdict.ts';
 import { battleOutcomeOf } from '../judge/battle.ts';
 import type { BattleOutcome } from '../judge/verdict.ts';
 import type { Letter, Pair } from '../letters.ts';

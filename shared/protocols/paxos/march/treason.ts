@@ -1,6 +1,6 @@
 /** Lists the turncoat's suspicious moves in a night's record. It can't tell whether they were deliberate. */
-import type { Proposer, Seat } from '../../../engine/game/seats.ts';
-import type { MoveRef } from '../../../engine/replay/account.ts';
+import type { Proposer, Seat } from '#shared/engine/game/seats.ts';
+import type { MoveRef } from '#shared/engine/replay/account.ts';
 import type { Ballot, IndexedGame } from '../account/ballots.ts';
 import { isLastMinute, outbidRoundsIn, raidStallOf } from '../account/cause.ts';
 import type { MarchEvent } from './events.ts';

@@ -2,8 +2,8 @@
  * What the vanguard left behind. Its officers sat in tonight's seats yesterday and kept every rule, so their ballots are
  * ordinary events at the start of each fort's record. No acceptance reached them, so nobody knows what is chosen.
  */
-import { Dice } from '../../../engine/game/dice.ts';
-import { acceptorsOf, proposerOf, proposersOf, quorumOf, type Acceptor } from '../../../engine/game/seats.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
+import { acceptorsOf, proposerOf, proposersOf, quorumOf, type Acceptor } from '#shared/engine/game/seats.ts';
 import { toReply } from '../answer.ts';
 import type { Request } from '../letters.ts';
 import { EMPTY_NOTEBOOK, type Notebook } from '../notebook.ts';

@@ -1,6 +1,6 @@
 /** What one player knows of the night: a Paxos view of each fort, and the messengers and letters that the forts share. */
-import { acceptorsOf, quorumOf, type Acceptor, type Seat } from '../../../engine/game/seats.ts';
-import { blankView, evolveBaseView, type PlayerView } from '../../../engine/game/view.ts';
+import { acceptorsOf, quorumOf, type Acceptor, type Seat } from '#shared/engine/game/seats.ts';
+import { blankView, evolveBaseView, type PlayerView } from '#shared/engine/game/view.ts';
 import { isRequest, type Letter, type Reply, type Request } from '../letters.ts';
 import { nextNumber } from '../play/bots/officer-bot.ts';
 import type { PlayerEvent } from '../play/redact.ts';

@@ -1,11 +1,11 @@
 /** The state of a night, and what happens in it without a move: how letters travel, stragglers, floods and raids. */
-import type { GameEvent } from '../../../engine/game/events.ts';
-import { letterOf } from '../../../engine/game/message-log.ts';
-import type { Messenger } from '../../../engine/game/network.ts';
-import type { TimedEvents } from '../../../engine/game/protocol.ts';
-import { redact } from '../../../engine/game/redact.ts';
-import { armyOf, seatsOf, type Seat } from '../../../engine/game/seats.ts';
-import { viewAt, type GameState } from '../../../engine/game/state.ts';
+import type { GameEvent } from '#shared/engine/game/events.ts';
+import { letterOf } from '#shared/engine/game/message-log.ts';
+import type { Messenger } from '#shared/engine/game/network.ts';
+import type { TimedEvents } from '#shared/engine/game/protocol.ts';
+import { redact } from '#shared/engine/game/redact.ts';
+import { armyOf, seatsOf, type Seat } from '#shared/engine/game/seats.ts';
+import { viewAt, type GameState } from '#shared/engine/game/state.ts';
 import { isRequest, type Letter, type Pair } from '../letters.ts';
 import {
   fortOfLetter,

@@ -1,9 +1,9 @@
 /** Turns a player's command into acts. Letters get addresses and ids, and changes are merged into the notebook. */
-import { isBlocked } from '../../../engine/game/header.ts';
-import { isDelivered, letterOf } from '../../../engine/game/message-log.ts';
-import type { Refusal } from '../../../engine/game/refusal.ts';
-import { armyOf, isAcceptor, isProposer, type Acceptor, type Proposer, type Seat } from '../../../engine/game/seats.ts';
-import { nextLetterChance } from '../../../engine/game/state.ts';
+import { isBlocked } from '#shared/engine/game/header.ts';
+import { isDelivered, letterOf } from '#shared/engine/game/message-log.ts';
+import type { Refusal } from '#shared/engine/game/refusal.ts';
+import { armyOf, isAcceptor, isProposer, type Acceptor, type Proposer, type Seat } from '#shared/engine/game/seats.ts';
+import { nextLetterChance } from '#shared/engine/game/state.ts';
 import { replyFits, toReply } from '../answer.ts';
 import type { SentLetter } from '../events.ts';
 import { samePair } from '../letters.ts';

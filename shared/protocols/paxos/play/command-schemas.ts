@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { networkSchemas, number, wholeNumber } from '../../../engine/game/schemas.ts';
+import { networkSchemas, number, wholeNumber } from '#shared/engine/game/schemas.ts';
 import { TIME_PATTERN } from '../settings.ts';
 
 export const time = v.pipe(v.string('time'), v.regex(TIME_PATTERN, 'time'));

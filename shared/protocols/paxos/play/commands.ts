@@ -1,8 +1,8 @@
 import type { ReplyDraft } from '../answer.ts';
 import { pairOf } from '../letters.ts';
 import type { Notebook } from '../notebook.ts';
-import type { Acceptor, Seat } from '../../../engine/game/seats.ts';
-import type { EngineCommand } from '../../../engine/game/commands.ts';
+import type { Acceptor, Seat } from '#shared/engine/game/seats.ts';
+import type { EngineCommand } from '#shared/engine/game/commands.ts';
 
 /** A general's change to the notebook. A missing field stays as it is; `accepted: null` erases the pair. */
 export type NotebookChange = Partial<Notebook>;

@@ -1,4 +1,4 @@
-import { letterSentBy as anyLetterSentBy, type Unstamped, type WorldEvent } from '../../../engine/game/events.ts';
+import { letterSentBy as anyLetterSentBy, type Unstamped, type WorldEvent } from '#shared/engine/game/events.ts';
 import type { Answered, Claimed, Ordered, Sent, Wrote } from '../events.ts';
 import type { Letter } from '../letters.ts';
 import type { Cue } from './scene/scene.ts';

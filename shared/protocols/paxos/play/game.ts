@@ -1,8 +1,8 @@
 /** The engine bound to Paxos and its types, for code that plays a game by itself, such as a rehearsal or a retry. */
-import type { Actor } from '../../../engine/game/commands.ts';
-import { decide as decideAny, type Decision as AnyDecision } from '../../../engine/game/decide.ts';
-import type * as Engine from '../../../engine/game/events.ts';
-import { evolve as evolveAny, newGame as newAnyGame } from '../../../engine/game/evolve.ts';
+import type { Actor } from '#shared/engine/game/commands.ts';
+import { decide as decideAny, type Decision as AnyDecision } from '#shared/engine/game/decide.ts';
+import type * as Engine from '#shared/engine/game/events.ts';
+import { evolve as evolveAny, newGame as newAnyGame } from '#shared/engine/game/evolve.ts';
 import { protocol } from '../protocol.ts';
 import type { Command } from './commands.ts';
 import type { GameEvent } from './events.ts';

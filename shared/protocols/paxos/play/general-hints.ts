@@ -4,7 +4,7 @@ import { hasVotedOther, type AcceptorState } from '../acceptor-state.ts';
 import { judgeGeneral, voteOf, type GeneralAct } from '../general-rules.ts';
 import { isRequest } from '../letters.ts';
 import type { RuleId } from '../rules.ts';
-import { armyOf } from '../../../engine/game/seats.ts';
+import { armyOf } from '#shared/engine/game/seats.ts';
 import { type NotebookChange, type PlayerCommand, applyNotebookChange } from './commands.ts';
 import type { HintFacts, Hint, HintSentence } from './hint.ts';
 import type { PlayerView } from './view.ts';

@@ -1,6 +1,6 @@
-import * as Engine from '../../../engine/game/header.ts';
-import { proposersOf, type Acceptor, type Proposer, type Seat } from '../../../engine/game/seats.ts';
-import type { DrawnSet, Trick } from '../../../engine/room/battle-set.ts';
+import * as Engine from '#shared/engine/game/header.ts';
+import { proposersOf, type Acceptor, type Proposer, type Seat } from '#shared/engine/game/seats.ts';
+import type { DrawnSet, Trick } from '#shared/engine/room/battle-set.ts';
 import type { RuleSettings } from '../settings.ts';
 import type { Scene } from './scene/scene.ts';
 import type { InstructionsBySeat } from './stage.ts';

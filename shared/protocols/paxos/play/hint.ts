@@ -1,6 +1,6 @@
 /** A hint: what the referee would find in an act before it is done, with the facts for a sentence. */
 import { RULE_IDS, type RuleId } from '../rules.ts';
-import type { Severity } from '../../../engine/game/verdict.ts';
+import type { Severity } from '#shared/engine/game/verdict.ts';
 
 /** Each rule has a sentence of its name. A rule that can be broken in two ways has a second one. */
 export const HINT_SENTENCES = [...RULE_IDS, 'G7_entry', 'G10_entry', 'O1_unprepared', 'O6_foreign'] as const;

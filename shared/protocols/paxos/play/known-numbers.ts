@@ -1,8 +1,8 @@
 /** Caps a player's ballot numbers a little above the highest that it knows, so others can always outbid. */
 import { highestNumberIn } from '../letters.ts';
-import { letterOf } from '../../../engine/game/message-log.ts';
+import { letterOf } from '#shared/engine/game/message-log.ts';
 import type { Notebook } from '../notebook.ts';
-import type { Seat } from '../../../engine/game/seats.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
 import type { Act, GameEvent } from './events.ts';
 import type { GameState } from './state.ts';
 

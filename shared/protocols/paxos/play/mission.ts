@@ -1,10 +1,10 @@
 /** Detects when a mission or a battle is over, and which seats are holding it up. */
-import type * as Engine from '../../../engine/game/events.ts';
-import type { TimedEvents } from '../../../engine/game/protocol.ts';
+import type * as Engine from '#shared/engine/game/events.ts';
+import type { TimedEvents } from '#shared/engine/game/protocol.ts';
 import { isRequest } from '../letters.ts';
 import { knowledgeOf } from '../referee.ts';
-import { letterOf } from '../../../engine/game/message-log.ts';
-import { armiesOf, armyOf, isAcceptor, type Seat } from '../../../engine/game/seats.ts';
+import { letterOf } from '#shared/engine/game/message-log.ts';
+import { armiesOf, armyOf, isAcceptor, type Seat } from '#shared/engine/game/seats.ts';
 import type { GameEvent, UnstampedEvent } from './events.ts';
 import type { GameState } from './state.ts';
 

@@ -6,7 +6,7 @@ import { firstOwnNumbers, isOwnNumber } from '../own-numbers.ts';
 import { hasUsed } from '../proposer-state.ts';
 import { highestReported } from '../safe-values.ts';
 import { ruleCauseOf, severityOf, type RuleId } from '../rules.ts';
-import { armyOf, quorumOf } from '../../../engine/game/seats.ts';
+import { armyOf, quorumOf } from '#shared/engine/game/seats.ts';
 import { tallyCount } from '../tally.ts';
 import type { PlayerCommand } from './commands.ts';
 import type { HintFacts, Hint, HintSentence } from './hint.ts';

@@ -3,7 +3,7 @@
  * letters and people, and gives another officer time to finish. Each army has a different wait, which ends proposer
  * duels.
  */
-import { armyOf, quorumOf } from '../../../engine/game/seats.ts';
+import { armyOf, quorumOf } from '#shared/engine/game/seats.ts';
 import type { PlayerView } from './view.ts';
 
 /** All waits here are game time in ms. The minimum is long because a fast responder may still write slowly. */

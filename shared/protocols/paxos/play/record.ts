@@ -1,4 +1,4 @@
-import { recordFormat } from '../../../engine/game/record-format.ts';
+import { recordFormat } from '#shared/engine/game/record-format.ts';
 import {
   anySeat,
   ENVELOPE,
@@ -16,8 +16,8 @@ import {
   wholeField,
   type FieldCheck,
   type RecordShape,
-} from '../../../engine/game/record-validation.ts';
-import * as Engine from '../../../engine/game/record.ts';
+} from '#shared/engine/game/record-validation.ts';
+import * as Engine from '#shared/engine/game/record.ts';
 import type { ProtocolEvent, ProtocolEventType } from '../events.ts';
 import { paxosImpossibility, ROUTING } from '../possible.ts';
 import type { Header } from './header.ts';

@@ -1,14 +1,14 @@
 /** What a player of Paxos sees besides its letters and notebook: claims, its army's orders, and votes in a shared tent. */
-import type * as Engine from '../../../engine/game/events.ts';
-import { letterOf } from '../../../engine/game/message-log.ts';
+import type * as Engine from '#shared/engine/game/events.ts';
+import { letterOf } from '#shared/engine/game/message-log.ts';
 import {
   redact as redactAny,
   type At,
   type RedEvent,
   type SeenWorld,
   type Viewer,
-} from '../../../engine/game/redact.ts';
-import { armyOf, type Acceptor, type Seat } from '../../../engine/game/seats.ts';
+} from '#shared/engine/game/redact.ts';
+import { armyOf, type Acceptor, type Seat } from '#shared/engine/game/seats.ts';
 import type { Claimed, SentLetter } from '../events.ts';
 import { voteOf } from '../general-rules.ts';
 import type { Letter, Pair, Reply } from '../letters.ts';

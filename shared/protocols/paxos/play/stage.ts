@@ -1,5 +1,5 @@
 /** A lesson's instructions for individual seats. Neither `decide` nor the referee reads them. */
-import type { Seat } from '../../../engine/game/seats.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
 import type { RuleId } from '../rules.ts';
 
 /** Today's lessons set only `breaks`. The other fields belong to the scripts of version-1 lessons, and are in their records. */

@@ -1,5 +1,5 @@
-import type { Seat } from '../../../engine/game/seats.ts';
-import type * as Engine from '../../../engine/game/state.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import type * as Engine from '#shared/engine/game/state.ts';
 import type { Referee } from '../referee.ts';
 import type { GameHeader } from './header.ts';
 import type { Scene, SceneStep } from './scene/scene.ts';

@@ -1,7 +1,7 @@
 /** A Paxos player's view: what it has granted or proposed, and what it knows. */
-import { armyOf, quorumOf, type Seat } from '../../../engine/game/seats.ts';
-import type * as Engine from '../../../engine/game/view.ts';
-import { blankView, evolveBaseView, clearCue } from '../../../engine/game/view.ts';
+import { armyOf, quorumOf, type Seat } from '#shared/engine/game/seats.ts';
+import type * as Engine from '#shared/engine/game/view.ts';
+import { blankView, evolveBaseView, clearCue } from '#shared/engine/game/view.ts';
 import { castVote, stateFromNotebook, recordGrant, newAcceptorState, type AcceptorState } from '../acceptor-state.ts';
 import { voteOf } from '../general-rules.ts';
 import { hearOf, learnVote, newKnowledge, type Knowledge } from '../knowledge.ts';

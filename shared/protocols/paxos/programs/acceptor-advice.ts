@@ -1,7 +1,7 @@
 /** Why an acceptor broke a rule, as far as its exchanges show. The last exchange is the one that broke it. */
 import { samePair, type Pair } from '../letters.ts';
 import type { RuleId } from '../rules.ts';
-import { json } from '../../../learning/lab/phrases.ts';
+import { json } from '#shared/learning/lab/phrases.ts';
 import { pair } from './phrases.ts';
 import type { Exchange, Trial } from './trial.ts';
 

@@ -1,5 +1,5 @@
 /** Steps that depend on what the program does. They are ordinary steps, so a game can be replayed and shrunk without this file. */
-import { acceptorsOf, isProposer, type Proposer } from '../../../engine/game/seats.ts';
+import { acceptorsOf, isProposer, type Proposer } from '#shared/engine/game/seats.ts';
 import type { PromiseLetter } from '../letters.ts';
 import { valueSent } from '../proposer-state.ts';
 import { officerIn } from '../referee.ts';

@@ -1,11 +1,11 @@
 /** Explains the result of `check` to a programmer, in the textbook's terms. */
 import type { RuleId, RuleIdWith } from '../rules.ts';
-import { isProposer } from '../../../engine/game/seats.ts';
+import { isProposer } from '#shared/engine/game/seats.ts';
 import { acceptorAdvice } from './acceptor-advice.ts';
 import { brokenRules } from './broken-rules.ts';
-import { explainIgnored } from '../../../learning/lab/ignored-fields.ts';
+import { explainIgnored } from '#shared/learning/lab/ignored-fields.ts';
 import { OUTPUT_FIELDS, type Input, type Output } from './lines.ts';
-import { cut, json, listed } from '../../../learning/lab/phrases.ts';
+import { cut, json, listed } from '#shared/learning/lab/phrases.ts';
 import { pair } from './phrases.ts';
 import { proposerAdvice } from './proposer-advice.ts';
 import { downAcceptors, sentNothing, diagnoseStall } from './stall.ts';

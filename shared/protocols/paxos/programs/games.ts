@@ -8,9 +8,9 @@ import {
   quorumOf,
   type Acceptor,
   type Seat,
-} from '../../../engine/game/seats.ts';
-import { Dice } from '../../../engine/game/dice.ts';
-import { withTests, type TestGame as LabGame } from '../../../learning/lab/role.ts';
+} from '#shared/engine/game/seats.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
+import { withTests, type TestGame as LabGame } from '#shared/learning/lab/role.ts';
 import { repeatUntilActedOn, probeProposerMemory, punishNumberReuse, programMessagesSince } from './adversary.ts';
 import {
   CRASH,

@@ -1,7 +1,7 @@
-import { acceptorOf, type Seat } from '../../../engine/game/seats.ts';
+import { acceptorOf, type Seat } from '#shared/engine/game/seats.ts';
 import { isProtocolEvent } from '../play/record.ts';
 import { officerIn } from '../referee.ts';
-import { json, listed } from '../../../learning/lab/phrases.ts';
+import { json, listed } from '#shared/learning/lab/phrases.ts';
 import { pair } from './phrases.ts';
 import { extendsGame } from './play-on.ts';
 import type { Trial } from './trial.ts';

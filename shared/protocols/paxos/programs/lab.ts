@@ -1,5 +1,5 @@
-import type { Observer } from '../../../learning/lab/breakdown.ts';
-import type { Lab, Role } from '../../../learning/lab/role.ts';
+import type { Observer } from '#shared/learning/lab/breakdown.ts';
+import type { Lab, Role } from '#shared/learning/lab/role.ts';
 import { isProtocolEvent } from '../play/record.ts';
 import { brokenRules } from './broken-rules.ts';
 import { explainBreakdown, explainFailure, explainRemark } from './explain.ts';

@@ -2,8 +2,8 @@
 import type { ReplyDraft } from '../answer.ts';
 import type { Pair, Reply, Request } from '../letters.ts';
 import type { Notebook } from '../notebook.ts';
-import { acceptorsOf, isAcceptor, type Acceptor, type Seat } from '../../../engine/game/seats.ts';
-import { COMMON_FIELDS, type FieldPatterns } from '../../../learning/lab/ignored-fields.ts';
+import { acceptorsOf, isAcceptor, type Acceptor, type Seat } from '#shared/engine/game/seats.ts';
+import { COMMON_FIELDS, type FieldPatterns } from '#shared/learning/lab/ignored-fields.ts';
 import {
   expectField,
   integer,
@@ -15,7 +15,7 @@ import {
   MalformedAnswer,
   type AnswerObject,
   type NumberAdvice,
-} from '../../../learning/lab/lines.ts';
+} from '#shared/learning/lab/lines.ts';
 
 /** What a proposer is told besides its seat. Its numbers are `first`, `first + step` and so on. */
 export interface ProposerSetup {

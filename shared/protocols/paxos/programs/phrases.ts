@@ -1,4 +1,4 @@
 import type { Pair } from '../letters.ts';
-import { json } from '../../../learning/lab/phrases.ts';
+import { json } from '#shared/learning/lab/phrases.ts';
 
 export const pair = (one: Pair | null): string => (one === null ? 'none' : `(${one.n}, ${json(one.value)})`);

@@ -2,8 +2,8 @@
  * Plays on after a violation, to show the harm that it can do: two chosen values or, for O7, a chosen value that differs
  * from the decided one. The program still answers for its seat, and the bots stay honest.
  */
-import { Dice } from '../../../engine/game/dice.ts';
-import { acceptorsOf, isProposer, proposersOf, type Acceptor, type Proposer } from '../../../engine/game/seats.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
+import { acceptorsOf, isProposer, proposersOf, type Acceptor, type Proposer } from '#shared/engine/game/seats.ts';
 import { samePair, type AcceptLetter } from '../letters.ts';
 import { generalIn, officerIn } from '../referee.ts';
 import { brokenRules } from './broken-rules.ts';

@@ -2,11 +2,11 @@
  * Why a proposer broke a rule, as far as its exchanges show. The last exchange is the one that broke it. The game has
  * been shrunk, so a copy, a rejection or a crash is in it only if the failure needs it.
  */
-import { quorumOf } from '../../../engine/game/seats.ts';
+import { quorumOf } from '#shared/engine/game/seats.ts';
 import { samePair, type Pair } from '../letters.ts';
 import type { RuleId } from '../rules.ts';
 import type { Input } from './lines.ts';
-import { json, listed } from '../../../learning/lab/phrases.ts';
+import { json, listed } from '#shared/learning/lab/phrases.ts';
 import { pair } from './phrases.ts';
 import type { Exchange, Trial } from './trial.ts';
 

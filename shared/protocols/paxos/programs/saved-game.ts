@@ -1,8 +1,8 @@
 /** The file that `check` saves is an ordinary record. Its header also has the steps that --replay plays again. */
 import * as v from 'valibot';
-import { writeRecord } from '../../../engine/game/record.ts';
-import { acceptorsOf, proposersOf } from '../../../engine/game/seats.ts';
-import type { SavedGame } from '../../../learning/lab/role.ts';
+import { writeRecord } from '#shared/engine/game/record.ts';
+import { acceptorsOf, proposersOf } from '#shared/engine/game/seats.ts';
+import type { SavedGame } from '#shared/learning/lab/role.ts';
 import { readRecord } from '../play/record.ts';
 import type { PaxosLabRole } from './games.ts';
 import type { Trial } from './trial.ts';

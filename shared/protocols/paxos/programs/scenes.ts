@@ -7,7 +7,7 @@ import {
   type Acceptor,
   type Proposer,
   type Seat,
-} from '../../../engine/game/seats.ts';
+} from '#shared/engine/game/seats.ts';
 import type { Setup, TrialStep } from './trial.ts';
 
 export type TrialSteps = readonly TrialStep[];

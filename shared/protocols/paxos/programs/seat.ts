@@ -4,7 +4,7 @@
  */
 import { orderForToldTime } from '../play/bots/general-bot.ts';
 import { claimOf, highestPromisedRound } from '../play/bots/officer-bot.ts';
-import type { ChooseCommand } from '../../../engine/game/commands.ts';
+import type { ChooseCommand } from '#shared/engine/game/commands.ts';
 import type { PlayerCommand } from '../play/commands.ts';
 import type { PlayerHeader } from '../play/header.ts';
 import { isRefused, patienceInBattle, patienceOf } from '../play/patience.ts';
@@ -15,7 +15,7 @@ import { newView, viewEvent, type PlayerView } from '../play/view.ts';
 import { isRequest, samePair, type Pair, type Reply, type Request } from '../letters.ts';
 import { EMPTY_NOTEBOOK, type Notebook } from '../notebook.ts';
 import { ownNumbers } from '../own-numbers.ts';
-import { armyOf, isAcceptor, seatsOf, type Seat } from '../../../engine/game/seats.ts';
+import { armyOf, isAcceptor, seatsOf, type Seat } from '#shared/engine/game/seats.ts';
 import { initFor, inputFor, type Input, type Output } from './lines.ts';
 
 export type ProgramMove = PlayerCommand | ChooseCommand;

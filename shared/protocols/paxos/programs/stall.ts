@@ -1,7 +1,7 @@
 /** Why a program failed the test of progress, as far as its exchanges show. */
-import { isProposer, type Acceptor } from '../../../engine/game/seats.ts';
+import { isProposer, type Acceptor } from '#shared/engine/game/seats.ts';
 import type { RuleId } from '../rules.ts';
-import { listed } from '../../../learning/lab/phrases.ts';
+import { listed } from '#shared/learning/lab/phrases.ts';
 import { pair } from './phrases.ts';
 import { inputsOfType } from './proposer-advice.ts';
 import type { Exchange, Trial } from './trial.ts';

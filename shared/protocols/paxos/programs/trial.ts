@@ -2,9 +2,9 @@
  * One game of `check`: the program in one seat, honest bots in the others, and the referee. As in Paxos.tla, a message
  * stays in the network once it is sent. It is lost if no step delivers it, and duplicated if several do.
  */
-import type { Crashed, Recovered, Unstamped } from '../../../engine/game/events.ts';
-import { RECORD_FORMAT } from '../../../engine/game/header.ts';
-import type { RecordEvent } from '../../../engine/game/record.ts';
+import type { Crashed, Recovered, Unstamped } from '#shared/engine/game/events.ts';
+import { RECORD_FORMAT } from '#shared/engine/game/header.ts';
+import type { RecordEvent } from '#shared/engine/game/record.ts';
 import type { SessionRecord } from '../play/record.ts';
 import { textbookAnswer, toReply, type GeneralAnswer } from '../answer.ts';
 import type { ProtocolAct } from '../events.ts';
@@ -25,10 +25,10 @@ import {
   type Acceptor,
   type Proposer,
   type Seat,
-} from '../../../engine/game/seats.ts';
-import { Breakdown, InvalidAnswer, type TestedProgram } from '../../../learning/lab/breakdown.ts';
+} from '#shared/engine/game/seats.ts';
+import { Breakdown, InvalidAnswer, type TestedProgram } from '#shared/learning/lab/breakdown.ts';
 import { initFor, inputFor, type Input, type Output, type ProposerMessage } from './lines.ts';
-import { json } from '../../../learning/lab/phrases.ts';
+import { json } from '#shared/learning/lab/phrases.ts';
 import { excusingVariant, type SafeVariant } from './variants.ts';
 
 export type PaxosProgram = TestedProgram<Input, Output>;

@@ -1,6 +1,6 @@
 /** What the page can tell a student about a position: how to win from it, or why that is no longer possible. */
 import type { Pair } from '../letters.ts';
-import { armiesOf, quorumOf } from '../../../engine/game/seats.ts';
+import { armiesOf, quorumOf } from '#shared/engine/game/seats.ts';
 import type { Challenge } from './challenge.ts';
 import { hasPhaseOne } from './plan.ts';
 import { play, positionsOf, generalRefuses, startRound } from './moves.ts';

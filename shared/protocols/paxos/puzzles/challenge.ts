@@ -1,4 +1,4 @@
-import { armiesOf } from '../../../engine/game/seats.ts';
+import { armiesOf } from '#shared/engine/game/seats.ts';
 import { higherNumber, play, positionsOf, startRound } from './moves.ts';
 import { generalIn, officerIn, opening, timesChosen, type Move, type Position, type Setup } from './position.ts';
 

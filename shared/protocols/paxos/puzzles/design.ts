@@ -1,5 +1,5 @@
 /** A design is a plan in the form that the workshop, links and `explore --design` use: one choice for each line. */
-import { changedLines, hasChoice } from '../../../learning/puzzles/workshop.ts';
+import { changedLines, hasChoice } from '#shared/learning/puzzles/workshop.ts';
 import { isWon, type Challenge } from './challenge.ts';
 import type { LineId, Plan } from './plan.ts';
 import { moveId, movesNamed, positionsOf } from './moves.ts';

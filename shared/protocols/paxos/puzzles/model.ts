@@ -1,5 +1,5 @@
 /** Paxos's puzzle model for the registry, with the pruning that keeps the search small. */
-import type { Model } from '../../../learning/puzzles/part.ts';
+import type { Model } from '#shared/learning/puzzles/part.ts';
 import type { Pair } from '../letters.ts';
 import { isWon, type Challenge } from './challenge.ts';
 import { GAME } from './moves.ts';

@@ -4,8 +4,8 @@
  * be fooled by one. Each road therefore holds one letter, and at most one straggler.
  */
 import { samePair, type Pair } from '../letters.ts';
-import { armiesOf } from '../../../engine/game/seats.ts';
-import { gameOf } from '../../../learning/puzzles/part.ts';
+import { armiesOf } from '#shared/engine/game/seats.ts';
+import { gameOf } from '#shared/learning/puzzles/part.ts';
 import { hasPhaseOne, heedsLatePrepares, type Plan } from './plan.ts';
 import {
   generalIn,

@@ -2,7 +2,7 @@
 import type { ReplyDraft } from '../answer.ts';
 import type { Pair } from '../letters.ts';
 import { EMPTY_NOTEBOOK, type Notebook } from '../notebook.ts';
-import { armiesOf, quorumOf } from '../../../engine/game/seats.ts';
+import { armiesOf, quorumOf } from '#shared/engine/game/seats.ts';
 import type { Plan } from './plan.ts';
 
 /** Who takes part, and what the red army may do besides holding letters back. */

@@ -2,7 +2,7 @@
  * The puzzles. The first six are cumulative: each plan is the previous one with its right repair, and the last
  * repair gives Paxos. A plan still has every later flaw, so its cast is limited until only its own flaw can be used.
  */
-import type { PlanFlaw } from '../../../learning/puzzles/part.ts';
+import type { PlanFlaw } from '#shared/learning/puzzles/part.ts';
 import { outline } from '../outline.ts';
 import type { Challenge, RedArmyGoal } from './challenge.ts';
 import { planOf, TEXTBOOK } from './design.ts';

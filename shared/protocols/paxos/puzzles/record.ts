@@ -1,10 +1,10 @@
-import type { Crashed, Recovered, Unstamped } from '../../../engine/game/events.ts';
-import { RECORD_FORMAT } from '../../../engine/game/header.ts';
+import type { Crashed, Recovered, Unstamped } from '#shared/engine/game/events.ts';
+import { RECORD_FORMAT } from '#shared/engine/game/header.ts';
 import type { SessionRecord } from '../play/record.ts';
 import { toReply, type ReplyDraft } from '../answer.ts';
 import type { ProtocolAct } from '../events.ts';
 import type { Request } from '../letters.ts';
-import { acceptorOf, armiesOf, proposerOf } from '../../../engine/game/seats.ts';
+import { acceptorOf, armiesOf, proposerOf } from '#shared/engine/game/seats.ts';
 import { misledOfficer } from './advice.ts';
 import { generalIn, officerIn, storedOf, timesChosen, type Position, type Setup } from './position.ts';
 

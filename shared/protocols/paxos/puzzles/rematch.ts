@@ -1,5 +1,5 @@
-import { armiesOf } from '../../../engine/game/seats.ts';
-import type { Rematch } from '../../../learning/puzzles/part.ts';
+import { armiesOf } from '#shared/engine/game/seats.ts';
+import type { Rematch } from '#shared/learning/puzzles/part.ts';
 import { isWon, wayToAgree, type Challenge } from './challenge.ts';
 import { legalMove, moveId, play, positionsOf } from './moves.ts';
 import { generalIn, officerIn, opening, type Move, type Position, type Setup } from './position.ts';

@@ -2,8 +2,8 @@
  * The course's last step: its opening's booking system, running on the puzzles' engine. Each customer's server is an officer
  * who wants that customer's time, and each replica is a general. The student is the network, and can also crash any machine.
  */
-import { armiesOf } from '../../../engine/game/seats.ts';
-import { gameOf } from '../../../learning/puzzles/part.ts';
+import { armiesOf } from '#shared/engine/game/seats.ts';
+import { gameOf } from '#shared/learning/puzzles/part.ts';
 import { play, startRound, withGeneral, withOfficer } from './moves.ts';
 import type { Plan } from './plan.ts';
 import {

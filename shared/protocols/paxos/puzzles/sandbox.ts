@@ -1,5 +1,5 @@
 /** The sandbox: any design with a cast of the student's choosing, and a position in it as the query of a link. */
-import { readDesign, writeDesign } from '../../../learning/puzzles/workshop.ts';
+import { readDesign, writeDesign } from '#shared/learning/puzzles/workshop.ts';
 import type { Challenge } from './challenge.ts';
 import { planOf, powersAgainst, SANDBOX_CHOICES, TEXTBOOK, type Design } from './design.ts';
 import { moveId, movesNamed } from './moves.ts';

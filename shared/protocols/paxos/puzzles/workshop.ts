@@ -1,5 +1,5 @@
 /** Paxos's workshop: the course's finale, and three challenges that each lock one line to a choice that differs from Paxos. */
-import type { Workshop } from '../../../learning/puzzles/workshop.ts';
+import type { Workshop } from '#shared/learning/puzzles/workshop.ts';
 import { freshRounds } from './challenge.ts';
 import { attackChallenge, CHOICES, lineAtFault, outageChallenge, TEXTBOOK, type Design } from './design.ts';
 import { puzzles, type Types } from './model.ts';

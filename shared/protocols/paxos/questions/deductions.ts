@@ -1,6 +1,6 @@
 /** What a player can deduce in a running game. It supplies the answer keys for a lesson's fixed questions. */
 import type { PlayerHeader } from '../play/header.ts';
-import { armyOf, quorumOf } from '../../../engine/game/seats.ts';
+import { armyOf, quorumOf } from '#shared/engine/game/seats.ts';
 import { bitCount } from '../tally.ts';
 import { isSearchable, timesLeft } from './knowledge.ts';
 import { armyBit, partialGameOf } from './possible-games.ts';

@@ -4,14 +4,14 @@ import {
   usable,
   verdicts,
   type Candidate as AnyCandidate,
-} from '../../../learning/questions/candidates.ts';
+} from '#shared/learning/questions/candidates.ts';
 import type { Pair } from '../letters.ts';
 import type { Notebook } from '../notebook.ts';
 import type { Concept, Misconception } from './concepts.ts';
 import type { Conclusion } from './knowledge.ts';
 import type { Choice, Position, Prompt, Question, Reason, WitnessPair } from './question.ts';
-import type { YesNoUnknown } from '../../../learning/questions/candidates.ts';
-import type { Dice } from '../../../engine/game/dice.ts';
+import type { YesNoUnknown } from '#shared/learning/questions/candidates.ts';
+import type { Dice } from '#shared/engine/game/dice.ts';
 
 export type Candidate = AnyCandidate<Choice, Misconception>;
 

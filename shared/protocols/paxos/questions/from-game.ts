@@ -4,21 +4,21 @@ import type { GameHeader } from '../play/header.ts';
 import { foldEvents } from '../play/game.ts';
 import { hasVoted } from '../acceptor-state.ts';
 import { isRequest, samePair, type Letter, type Pair, type Request } from '../letters.ts';
-import { letterOf } from '../../../engine/game/message-log.ts';
+import { letterOf } from '#shared/engine/game/message-log.ts';
 import { valueSent } from '../proposer-state.ts';
 import { findingsOnAct, generalIn, knowledgeOf, officerIn, type Referee } from '../referee.ts';
 import type { RuleId } from '../rules.ts';
-import { acceptorOf, isProposer, type Proposer, type Seat } from '../../../engine/game/seats.ts';
+import { acceptorOf, isProposer, type Proposer, type Seat } from '#shared/engine/game/seats.ts';
 import { conceptOfRule, type Concept, type Misconception } from './concepts.ts';
 import { hasOneKey, questionOf, type Draft } from './draft.ts';
-import { judged } from '../../../learning/questions/candidates.ts';
-import { versionOfSeed } from '../../../learning/questions/question.ts';
+import { judged } from '#shared/learning/questions/candidates.ts';
+import { versionOfSeed } from '#shared/learning/questions/question.ts';
 import { acceptDraft, prepareDraft, raisePromiseDraft, reportDraft } from './general-forms.ts';
 import { isChosenDraft } from './knowledge-forms.ts';
 import { positionFromLetters, votesSeen } from './knowledge.ts';
 import { countCandidates } from './officer-forms.ts';
 import type { Choice, Position, Question, Reason } from './question.ts';
-import { Dice } from '../../../engine/game/dice.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
 
 /** The fields of a player's command that identify the decision to ask about. */
 export type QuestionedMove =

@@ -3,13 +3,13 @@ import { textbookAnswer, toReply, type ReplyDraft } from '../answer.ts';
 import { pairOf, type AcceptLetter, type Pair, type Request } from '../letters.ts';
 import type { Notebook } from '../notebook.ts';
 import { findingsOnAct, generalIn, type Referee } from '../referee.ts';
-import { acceptorOf } from '../../../engine/game/seats.ts';
+import { acceptorOf } from '#shared/engine/game/seats.ts';
 import type { Misconception } from './concepts.ts';
-import { judged } from '../../../learning/questions/candidates.ts';
+import { judged } from '#shared/learning/questions/candidates.ts';
 import { withoutOption, type Candidate, type Draft } from './draft.ts';
 import type { Position } from './question.ts';
 import { BoardScene } from './scene.ts';
-import type { Dice } from '../../../engine/game/dice.ts';
+import type { Dice } from '#shared/engine/game/dice.ts';
 
 type Move = readonly [ReplyDraft, Notebook, Misconception | null];
 

@@ -1,8 +1,8 @@
 /** Generates questions. The same arguments always give the same question. */
-import type { PlaceInQuiz, QuestionGenerator } from '../../../learning/questions/part.ts';
+import type { PlaceInQuiz, QuestionGenerator } from '#shared/learning/questions/part.ts';
 import type { PlayerView } from '../play/view.ts';
 import type { Concept, Topic } from './concepts.ts';
-import { judged } from '../../../learning/questions/candidates.ts';
+import { judged } from '#shared/learning/questions/candidates.ts';
 import { questionOf, type Draft, type DraftGenerator } from './draft.ts';
 import {
   answerAccept,
@@ -34,7 +34,7 @@ import {
   votesNeededForm,
 } from './officer-forms.ts';
 import type { Position, Question, PosedQuestion } from './question.ts';
-import { Dice } from '../../../engine/game/dice.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
 import { solve } from './solve.ts';
 
 /** A form that is listed twice is drawn twice as often. */

@@ -4,7 +4,7 @@ import { yesNoDraft, type Draft } from './draft.ts';
 import { deduceHasAccepted, deduceIsChosen, deduceIsOpen } from './knowledge.ts';
 import type { Position, Reason } from './question.ts';
 import { BoardScene } from './scene.ts';
-import type { Dice } from '../../../engine/game/dice.ts';
+import type { Dice } from '#shared/engine/game/dice.ts';
 
 export function isChosenDraft(position: Position): Draft {
   const conclusion = deduceIsChosen(position);

@@ -6,7 +6,7 @@
 import type { PlayerView } from '../play/view.ts';
 import type { Knowledge } from '../knowledge.ts';
 import type { Letter, Pair } from '../letters.ts';
-import { armyOf, isAcceptor, quorumOf, type Seat } from '../../../engine/game/seats.ts';
+import { armyOf, isAcceptor, quorumOf, type Seat } from '#shared/engine/game/seats.ts';
 import type { RuleSettings } from '../settings.ts';
 import { addToTally, bitCount, type AcceptorTally } from '../tally.ts';
 import {
@@ -20,7 +20,7 @@ import {
   type PartialGame,
 } from './possible-games.ts';
 import { TIMES, type Position, type Reason, type WitnessGame, type WitnessPair } from './question.ts';
-import type { YesNoUnknown } from '../../../learning/questions/candidates.ts';
+import type { YesNoUnknown } from '#shared/learning/questions/candidates.ts';
 
 export interface Conclusion {
   readonly verdict: YesNoUnknown;

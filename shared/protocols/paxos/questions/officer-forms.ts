@@ -3,14 +3,14 @@ import { textbookAnswer } from '../answer.ts';
 import { canProve } from '../knowledge.ts';
 import type { Pair } from '../letters.ts';
 import { findingsOnAct, generalIn, officerIn, type OfficerState } from '../referee.ts';
-import { acceptorOf, proposerOf } from '../../../engine/game/seats.ts';
+import { acceptorOf, proposerOf } from '#shared/engine/game/seats.ts';
 import type { Misconception } from './concepts.ts';
-import { judged } from '../../../learning/questions/candidates.ts';
+import { judged } from '#shared/learning/questions/candidates.ts';
 import type { Candidate, Draft } from './draft.ts';
 import { votesSeen } from './knowledge.ts';
 import { TIMES, type Choice, type Reason } from './question.ts';
 import { BoardScene } from './scene.ts';
-import type { Dice } from '../../../engine/game/dice.ts';
+import type { Dice } from '#shared/engine/game/dice.ts';
 
 const officerOf = ({ referee, home }: BoardScene): OfficerState => officerIn(referee, proposerOf(home));
 const ascending = (armies: Iterable<number>): readonly number[] => [...armies].sort((a, b) => a - b);

@@ -8,7 +8,7 @@
  */
 import type { Letter, Pair, PromiseLetter } from '../letters.ts';
 import { valuesAllowedBy, allowsValue } from '../safe-values.ts';
-import { armiesOf, armyOf, isAcceptor, quorumOf } from '../../../engine/game/seats.ts';
+import { armiesOf, armyOf, isAcceptor, quorumOf } from '#shared/engine/game/seats.ts';
 import { bitCount } from '../tally.ts';
 import type { Position, WitnessGame } from './question.ts';
 

@@ -1,9 +1,9 @@
 /** A question as plain JSON data. It has no prose: the client puts it into words. */
 import type { Letter, Pair, Reply } from '../letters.ts';
 import type { Notebook } from '../notebook.ts';
-import type { Seat } from '../../../engine/game/seats.ts';
-import type { YesNoUnknown } from '../../../learning/questions/candidates.ts';
-import type { QuestionFront, Solution } from '../../../learning/questions/part.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import type { YesNoUnknown } from '#shared/learning/questions/candidates.ts';
+import type { QuestionFront, Solution } from '#shared/learning/questions/part.ts';
 import type { Concept, Misconception } from './concepts.ts';
 
 /** What one seat sees. */

@@ -1,5 +1,5 @@
 /** A short random game that sets up a question. The referee checks every move, and any finding is a bug. */
-import type { Dice } from '../../../engine/game/dice.ts';
+import type { Dice } from '#shared/engine/game/dice.ts';
 import { textbookAnswer, toReply } from '../answer.ts';
 import type { ProtocolAct } from '../events.ts';
 import type { Letter, Reply, Request } from '../letters.ts';
@@ -13,7 +13,7 @@ import {
   proposerOf,
   type Proposer,
   type Seat,
-} from '../../../engine/game/seats.ts';
+} from '#shared/engine/game/seats.ts';
 import { TIMES, type Position } from './question.ts';
 
 export class BoardScene {

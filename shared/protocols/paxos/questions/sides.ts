@@ -1,5 +1,5 @@
 /** The decisions that are a yes or a no: whether to promise, whether to accept, and whether to keep one's own time. */
-import type { Side, Sides } from '../../../engine/game/outline.ts';
+import type { Side, Sides } from '#shared/engine/game/outline.ts';
 
 /** By concept: the side of each kind of reply or option. An option's id begins with its kind. */
 const SIDE_OF_KIND: Readonly<Record<string, Readonly<Record<string, Side>>>> = {

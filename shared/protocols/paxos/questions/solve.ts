@@ -1,10 +1,10 @@
 /** Answers a question from what its page shows, as a student who understands Paxos would. It never sees a key. */
 import { samePair, type Letter, type Pair } from '../letters.ts';
 import { EMPTY_NOTEBOOK, type Notebook } from '../notebook.ts';
-import { armyOf, quorumOf } from '../../../engine/game/seats.ts';
+import { armyOf, quorumOf } from '#shared/engine/game/seats.ts';
 import { deduceHasAccepted, deduceIsChosen, deduceIsOpen, votesSeen } from './knowledge.ts';
 import type { Option, PosedQuestion, Position, Prompt } from './question.ts';
-import type { YesNoUnknown } from '../../../learning/questions/candidates.ts';
+import type { YesNoUnknown } from '#shared/learning/questions/candidates.ts';
 
 type Test = (option: Option) => boolean;
 

@@ -2,14 +2,14 @@
  * A moment of a recorded game, set up on the engine so that a reader can play every part. No clock runs and nothing is
  * left to chance: each messenger waits until the reader delivers or captures it.
  */
-import type { Actor } from '../../../engine/game/commands.ts';
-import type * as Engine from '../../../engine/game/events.ts';
-import { applyToViews } from '../../../engine/game/evolve.ts';
-import { CALM_VALLEY, type Messenger } from '../../../engine/game/network.ts';
-import type { RecordEvent } from '../../../engine/game/record.ts';
-import type { Refusal } from '../../../engine/game/refusal.ts';
-import { proposersOf, seatsOf, type Seat } from '../../../engine/game/seats.ts';
-import { replayableEvents } from '../../../engine/replay/tolerant-reader.ts';
+import type { Actor } from '#shared/engine/game/commands.ts';
+import type * as Engine from '#shared/engine/game/events.ts';
+import { applyToViews } from '#shared/engine/game/evolve.ts';
+import { CALM_VALLEY, type Messenger } from '#shared/engine/game/network.ts';
+import type { RecordEvent } from '#shared/engine/game/record.ts';
+import type { Refusal } from '#shared/engine/game/refusal.ts';
+import { proposersOf, seatsOf, type Seat } from '#shared/engine/game/seats.ts';
+import { replayableEvents } from '#shared/engine/replay/tolerant-reader.ts';
 import { wantedTimeOf } from '../account/ballots.ts';
 import type { Command, PlayerCommand } from '../play/commands.ts';
 import type { GameEvent, UnstampedEvent } from '../play/events.ts';

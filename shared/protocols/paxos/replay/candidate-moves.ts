@@ -1,8 +1,8 @@
 /** The moves that the analysis board offers in one press: the correct one first, and then the tempting wrong ones. */
-import type { Refusal } from '../../../engine/game/refusal.ts';
-import { acceptorsOf, armyOf, seatsOf, type Proposer, type Seat } from '../../../engine/game/seats.ts';
-import { viewAt } from '../../../engine/game/state.ts';
-import { isMistake } from '../../../engine/game/verdict.ts';
+import type { Refusal } from '#shared/engine/game/refusal.ts';
+import { acceptorsOf, armyOf, seatsOf, type Proposer, type Seat } from '#shared/engine/game/seats.ts';
+import { viewAt } from '#shared/engine/game/state.ts';
+import { isMistake } from '#shared/engine/game/verdict.ts';
 import type { Pair, Request } from '../letters.ts';
 import { decideMove } from '../play/act.ts';
 import { correctAnswerTo } from '../play/bots/general-bot.ts';

@@ -1,4 +1,4 @@
-import type { Refusal } from '../../../engine/game/refusal.ts';
+import type { Refusal } from '#shared/engine/game/refusal.ts';
 import {
   acceptorsOf,
   armyOf,
@@ -7,9 +7,9 @@ import {
   type Acceptor,
   type Proposer,
   type Seat,
-} from '../../../engine/game/seats.ts';
-import { viewAt } from '../../../engine/game/state.ts';
-import { isSameAct } from '../../../engine/replay/steps.ts';
+} from '#shared/engine/game/seats.ts';
+import { viewAt } from '#shared/engine/game/state.ts';
+import { isSameAct } from '#shared/engine/replay/steps.ts';
 import { firstKnownAt } from '../knowledge.ts';
 import { isRequest, type Letter, type Request } from '../letters.ts';
 import { correctAnswerTo, generalBot, unansweredRequests } from '../play/bots/general-bot.ts';

@@ -1,9 +1,9 @@
-import type * as Engine from '../../../engine/game/events.ts';
-import { seatChangedBy } from '../../../engine/game/events.ts';
-import type { RecordEvent } from '../../../engine/game/record.ts';
-import type { Refusal } from '../../../engine/game/refusal.ts';
-import { acceptorsOf, armyOf, type Seat } from '../../../engine/game/seats.ts';
-import type { Action } from '../../../engine/replay/side-line.ts';
+import type * as Engine from '#shared/engine/game/events.ts';
+import { seatChangedBy } from '#shared/engine/game/events.ts';
+import type { RecordEvent } from '#shared/engine/game/record.ts';
+import type { Refusal } from '#shared/engine/game/refusal.ts';
+import { acceptorsOf, armyOf, type Seat } from '#shared/engine/game/seats.ts';
+import type { Action } from '#shared/engine/replay/side-line.ts';
 import { isRequest } from '../letters.ts';
 import { EMPTY_NOTEBOOK } from '../notebook.ts';
 import type { PlayerCommand } from '../play/commands.ts';

@@ -1,8 +1,8 @@
 /** The same game with some acts repaired, as blame replays it (SPEC.md, "Blame"), and with the ending that follows. */
-import { isRain } from '../../../engine/game/events.ts';
-import { isDelivered } from '../../../engine/game/message-log.ts';
-import { acceptorOf, proposerOf, type Seat } from '../../../engine/game/seats.ts';
-import { withCorrected } from '../../../engine/replay/corrected-record.ts';
+import { isRain } from '#shared/engine/game/events.ts';
+import { isDelivered } from '#shared/engine/game/message-log.ts';
+import { acceptorOf, proposerOf, type Seat } from '#shared/engine/game/seats.ts';
+import { withCorrected } from '#shared/engine/replay/corrected-record.ts';
 import type { Claimed, Ordered, ProtocolEvent } from '../events.ts';
 import { findingsAsPlayed, repairGame } from '../judge/repair.ts';
 import { canProve, believedTime } from '../knowledge.ts';

@@ -5,11 +5,11 @@ import type { PlayerEvent } from '../play/redact.ts';
 import type { Hint } from '../play/hint.ts';
 import { newView, viewEvent, type PlayerView } from '../play/view.ts';
 import { replyFits, toReply } from '../answer.ts';
-import { isRain } from '../../../engine/game/events.ts';
-import { isMistake } from '../../../engine/game/verdict.ts';
+import { isRain } from '#shared/engine/game/events.ts';
+import { isMistake } from '#shared/engine/game/verdict.ts';
 import { believedTime } from '../knowledge.ts';
 import { isRequest } from '../letters.ts';
-import { isProposer, type Seat } from '../../../engine/game/seats.ts';
+import { isProposer, type Seat } from '#shared/engine/game/seats.ts';
 import type { PlayerHeader } from '../play/header.ts';
 
 export interface PlayerLog {

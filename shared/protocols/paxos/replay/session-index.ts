@@ -1,5 +1,5 @@
 /** The index of a game of Paxos. It adds every seat's state after each event, and what could still be chosen. */
-import { indexRecord, type SessionIndex as AnyIndex } from '../../../engine/replay/session-index.ts';
+import { indexRecord, type SessionIndex as AnyIndex } from '#shared/engine/replay/session-index.ts';
 import type { Violation } from '../finding.ts';
 import { unprovenOrders } from '../judge/battle.ts';
 import { newChoosableTracker, updateChoosable } from '../judge/choosable-tracker.ts';
@@ -17,8 +17,8 @@ import {
   type Acceptor,
   type Proposer,
   type Seat,
-} from '../../../engine/game/seats.ts';
-import { valueAt, newTimeline, setValueFrom, type ValueTimeline } from '../../../engine/replay/value-timeline.ts';
+} from '#shared/engine/game/seats.ts';
+import { valueAt, newTimeline, setValueFrom, type ValueTimeline } from '#shared/engine/replay/value-timeline.ts';
 import { protocol } from '../protocol.ts';
 import { valueSent } from '../proposer-state.ts';
 import {

@@ -1,7 +1,7 @@
 /** The plot of a battle without the cunning red army, when a battle's bots move, and who won. All times are milliseconds of game time. */
-import { nextArrival } from '../../../engine/game/delivery.ts';
-import type { Dice } from '../../../engine/game/dice.ts';
-import type { LetterMatch, ScriptLine } from '../../../engine/game/network.ts';
+import { nextArrival } from '#shared/engine/game/delivery.ts';
+import type { Dice } from '#shared/engine/game/dice.ts';
+import type { LetterMatch, ScriptLine } from '#shared/engine/game/network.ts';
 import {
   acceptorsOf,
   armyOf,
@@ -10,9 +10,9 @@ import {
   proposerOf,
   quorumOf,
   type Seat,
-} from '../../../engine/game/seats.ts';
-import type { BattleResult, VersusResult } from '../../../engine/room/battle-set.ts';
-import type { BattleSetup, BotPolicy, BotTable } from '../../../engine/room/hosting.ts';
+} from '#shared/engine/game/seats.ts';
+import type { BattleResult, VersusResult } from '#shared/engine/room/battle-set.ts';
+import type { BattleSetup, BotPolicy, BotTable } from '#shared/engine/room/hosting.ts';
 import { analyseGame } from '../account/ballots.ts';
 import { featsIn, TEACHING_FEATS } from '../account/feats.ts';
 import { isCunning, arePeopleCutOff } from '../cunning/memory.ts';

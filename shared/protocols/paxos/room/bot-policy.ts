@@ -1,6 +1,6 @@
 /** When a Paxos bot in a room starts, and how long it waits. All times are game time. */
-import { armyOf, isAcceptor } from '../../../engine/game/seats.ts';
-import type { BotPolicy, BotTable } from '../../../engine/room/hosting.ts';
+import { armyOf, isAcceptor } from '#shared/engine/game/seats.ts';
+import type { BotPolicy, BotTable } from '#shared/engine/room/hosting.ts';
 import { isRequest } from '../letters.ts';
 import type { OfficerBotOptions } from '../play/bots/officer-bot.ts';
 import { honestBot } from '../play/bots/honest-bot.ts';

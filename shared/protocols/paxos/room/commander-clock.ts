@@ -3,11 +3,11 @@
  * leaves out the delays that the defenders cause themselves, and notes the first rule that one of them breaks. All times
  * are milliseconds of game time.
  */
-import { redMoveIn } from '../../../engine/game/commands.ts';
-import { personSeated } from '../../../engine/game/events.ts';
-import { letterOf } from '../../../engine/game/message-log.ts';
-import { armyOf, isProposer, type Proposer, type Seat } from '../../../engine/game/seats.ts';
-import type { TurnResult } from '../../../engine/room/match.ts';
+import { redMoveIn } from '#shared/engine/game/commands.ts';
+import { personSeated } from '#shared/engine/game/events.ts';
+import { letterOf } from '#shared/engine/game/message-log.ts';
+import { armyOf, isProposer, type Proposer, type Seat } from '#shared/engine/game/seats.ts';
+import type { TurnResult } from '#shared/engine/room/match.ts';
 import { isRequest, type Letter, type Request } from '../letters.ts';
 import { letterSentBy, type GameEvent } from '../play/events.ts';
 import { FRIEND } from '../play/patience.ts';

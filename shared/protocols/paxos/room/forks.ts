@@ -4,10 +4,10 @@
  */
 import * as v from 'valibot';
 import type { GameEvent } from '../play/events.ts';
-import { number, wholeNumber, letterId, seat } from '../../../engine/game/schemas.ts';
+import { number, wholeNumber, letterId, seat } from '#shared/engine/game/schemas.ts';
 import { time, until } from '../play/command-schemas.ts';
 import type { Header } from '../play/header.ts';
-import { proposersOf } from '../../../engine/game/seats.ts';
+import { proposersOf } from '#shared/engine/game/seats.ts';
 import { GAME_SETTINGS } from '../lessons/files/schema.ts';
 import { ROOM_DEFAULTS, type RoomSettings } from './settings.ts';
 

@@ -1,7 +1,7 @@
 /** Paxos in a room: the moves that clients may send, and the bots. */
 import * as v from 'valibot';
-import { acceptor, letterId, number, seat, some } from '../../../engine/game/schemas.ts';
-import type { HostingDefinition, LessonPartViews } from '../../../engine/room/hosting.ts';
+import { acceptor, letterId, number, seat, some } from '#shared/engine/game/schemas.ts';
+import type { HostingDefinition, LessonPartViews } from '#shared/engine/room/hosting.ts';
 import { generatePlot } from '../cunning/deal.ts';
 import { entry, reply, time } from '../play/command-schemas.ts';
 import type { PlayerCommand } from '../play/commands.ts';
@@ -14,7 +14,7 @@ import { battlePolicy, dealRivalry, dealTurn, MOST_EVENTS, notesMoments, resultO
 import { botPolicy } from './bot-policy.ts';
 import { CommanderClock } from './commander-clock.ts';
 import { dealStory } from './story.ts';
-import type { Seat } from '../../../engine/game/seats.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
 import type { SeatInstructions } from '../play/stage.ts';
 
 export const MOVE_SCHEMAS = [

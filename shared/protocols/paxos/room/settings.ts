@@ -1,5 +1,5 @@
-import type * as Room from '../../../engine/room/settings.ts';
-import { defaultSettings } from '../../../engine/room/settings.ts';
+import type * as Room from '#shared/engine/room/settings.ts';
+import { defaultSettings } from '#shared/engine/room/settings.ts';
 import { outline } from '../outline.ts';
 import type { Scene } from '../play/scene/scene.ts';
 import type { InstructionsBySeat } from '../play/stage.ts';

@@ -1,5 +1,5 @@
 /** The story's scenes as a room plays them: letter for letter, without the announcements and questions that lessons add. */
-import { CALM_VALLEY } from '../../../engine/game/network.ts';
+import { CALM_VALLEY } from '#shared/engine/game/network.ts';
 import { accept, BOTH_PREPARE, BOTH_PROPOSE, claim, LESSON_DEFAULTS, prepare } from '../lessons/ladder/notation.ts';
 import type { StoryId } from '../outline.ts';
 import type { SceneStep } from '../play/scene/scene.ts';

@@ -1,5 +1,5 @@
 /** The tables that explain a question once it is answered. */
-import { acceptorsOf, armyOf, isAcceptor, quorumOf } from '../../../engine/game/seats.ts';
+import { acceptorsOf, armyOf, isAcceptor, quorumOf } from '#shared/engine/game/seats.ts';
 import type { Reply, Request } from '../letters.ts';
 import type { PlayerHeader } from '../play/header.ts';
 import type { PlayerEvent } from '../play/redact.ts';

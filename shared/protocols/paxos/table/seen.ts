@@ -1,6 +1,6 @@
 /** The table as one player sees it. It is computed from their view alone, without the letters that a raid has destroyed. */
-import { acceptorsOf, armyOf, isAcceptor, quorumOf, type Acceptor } from '../../../engine/game/seats.ts';
-import type { Received } from '../../../engine/game/view.ts';
+import { acceptorsOf, armyOf, isAcceptor, quorumOf, type Acceptor } from '#shared/engine/game/seats.ts';
+import type { Received } from '#shared/engine/game/view.ts';
 import { isRequest, samePair, type Letter, type Pair, type Reply, type Request } from '../letters.ts';
 import type { PlayerView } from '../play/view.ts';
 import { valuesAllowedBy, allowsValue } from '../safe-values.ts';

@@ -1,5 +1,5 @@
 /** The table of rounds: a row for each round, and a column for each general. */
-import type { Acceptor, Proposer } from '../../../engine/game/seats.ts';
+import type { Acceptor, Proposer } from '#shared/engine/game/seats.ts';
 import type { Letter, Pair, Request } from '../letters.ts';
 import type { RuleId } from '../rules.ts';
 

@@ -7,11 +7,11 @@ import {
   type Acceptor,
   type Proposer,
   type Seat,
-} from '../../../engine/game/seats.ts';
-import { isHeld } from '../../../engine/diagram/messenger-progress.ts';
-import type { MoveRef } from '../../../engine/replay/account.ts';
-import { arrivedBy, type Trail } from '../../../engine/replay/letter-trails.ts';
-import { valueAt } from '../../../engine/replay/value-timeline.ts';
+} from '#shared/engine/game/seats.ts';
+import { isHeld } from '#shared/engine/diagram/messenger-progress.ts';
+import type { MoveRef } from '#shared/engine/replay/account.ts';
+import { arrivedBy, type Trail } from '#shared/engine/replay/letter-trails.ts';
+import { valueAt } from '#shared/engine/replay/value-timeline.ts';
 import type { IndexedGame } from '../account/ballots.ts';
 import type { Mistake } from '../account/mistakes.ts';
 import { isRequest, samePair, voteIn, type Letter, type Pair, type Request } from '../letters.ts';

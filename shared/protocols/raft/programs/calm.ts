@@ -1,5 +1,5 @@
 /** The tests of progress, or "calms": new messages arrive and timers run, except at servers that are down. */
-import { Dice } from '../../../engine/game/dice.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
 import { command, deliveryMove, heartbeat, timeout, type Cluster, type ClusterMove } from './cluster.ts';
 import type { Fault } from './faults.ts';
 import type { Server } from './lines.ts';

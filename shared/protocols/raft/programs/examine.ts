@@ -2,7 +2,7 @@
  * Finds out what each server holds after each move of a finished game. Storage has no fixed format, and a lost entry or vote
  * shows in messages only later. But programs are deterministic, so a server can be taken back to any move and questioned there.
  */
-import type { TestedProgram } from '../../../learning/lab/breakdown.ts';
+import type { TestedProgram } from '#shared/learning/lab/breakdown.ts';
 import { LOSSES } from './faults.ts';
 import { SERVERS, type Input, type Output, type Server } from './lines.ts';
 import { hasPrefix, logEndingAt } from './logs.ts';

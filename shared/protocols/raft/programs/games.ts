@@ -1,6 +1,6 @@
 /** The games that `check raft` plays: scenes that are the same for every seed, and then random games. */
-import { Dice } from '../../../engine/game/dice.ts';
-import { withTests, type TestGame as LabGame } from '../../../learning/lab/role.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
+import { withTests, type TestGame as LabGame } from '#shared/learning/lab/role.ts';
 import type { ProgressTest } from './calm.ts';
 import { command, crash, deliveryMove, heartbeat, isAppendRefusal, isUnderWay, timeout } from './cluster.ts';
 import { Director, type MoveScript, type AppendStyle } from './director.ts';

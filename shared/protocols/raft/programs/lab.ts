@@ -1,10 +1,10 @@
 /** Raft's lab: how a failure is scored, and what `check` prints about it. */
 import compile from 'icu-minify/compile';
-import { formatMessage, type Params } from '../../../messages/format.ts';
-import english from '../../../messages/protocols/raft/lab/en.json' with { type: 'json' };
-import type { Observer } from '../../../learning/lab/breakdown.ts';
-import { explainIgnored } from '../../../learning/lab/ignored-fields.ts';
-import type { Lab, Role } from '../../../learning/lab/role.ts';
+import { formatMessage, type Params } from '#shared/messages/format.ts';
+import english from '#shared/messages/protocols/raft/lab/en.json' with { type: 'json' };
+import type { Observer } from '#shared/learning/lab/breakdown.ts';
+import { explainIgnored } from '#shared/learning/lab/ignored-fields.ts';
+import type { Lab, Role } from '#shared/learning/lab/role.ts';
 import { probeServerStates } from './examine.ts';
 import { isAboutElections, isAboutTimers, mayBeFromLostState, ruleOfFault } from './faults.ts';
 import { RANDOM_GAME_COUNT, randomGame, scriptedGames } from './games.ts';

@@ -1,5 +1,5 @@
 /** The line protocol between the checker and one Raft server (docs/reference/programs.md). */
-import { COMMON_FIELDS, type FieldPatterns } from '../../../learning/lab/ignored-fields.ts';
+import { COMMON_FIELDS, type FieldPatterns } from '#shared/learning/lab/ignored-fields.ts';
 import {
   expectField,
   integer,
@@ -9,7 +9,7 @@ import {
   readAnswer,
   MalformedAnswer,
   type AnswerObject,
-} from '../../../learning/lab/lines.ts';
+} from '#shared/learning/lab/lines.ts';
 
 export const SERVERS = ['A', 'B', 'C', 'D', 'E'] as const;
 export type Server = (typeof SERVERS)[number];

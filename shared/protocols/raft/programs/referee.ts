@@ -5,7 +5,7 @@
  * Sending or applying an entry doesn't show that it is stored, because a leader may write in parallel with its followers
  * (Ongaro's thesis, §10.2.1). A server must hold an entry once it has acknowledged it, or a commit has relied on its copy.
  */
-import { quorumOf } from '../../../engine/game/seats.ts';
+import { quorumOf } from '#shared/engine/game/seats.ts';
 import type { Fault } from './faults.ts';
 import type { AppliedEntry, Input, Output, Rpc, RpcOf, Server } from './lines.ts';
 import {

@@ -5,8 +5,8 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
-import { Breakdown } from '../../../learning/lab/breakdown.ts';
-import type { SavedGame } from '../../../learning/lab/role.ts';
+import { Breakdown } from '#shared/learning/lab/breakdown.ts';
+import type { SavedGame } from '#shared/learning/lab/role.ts';
 import { PROGRESS_GOALS } from './calm.ts';
 import { LOSSES } from './faults.ts';
 import { SERVERS, type Input, type Output } from './lines.ts';

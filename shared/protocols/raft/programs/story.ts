@@ -1,5 +1,5 @@
 /** Describes a failed game move by move, for the terminal and for the replay page. */
-import { cut } from '../../../learning/lab/phrases.ts';
+import { cut } from '#shared/learning/lab/phrases.ts';
 import { MOST_TICKS } from './calm.ts';
 import { isUnderWay } from './cluster.ts';
 import { FAULTS, mayBeFromLostState, LOSS_BY_FAULT, ruleOfFault, type Fault } from './faults.ts';

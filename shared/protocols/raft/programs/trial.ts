@@ -2,7 +2,7 @@
  * One game of `check raft`: copies of the program, the network between them, and the referee. A message stays in the
  * network once it is sent. It is lost if no step delivers it, and repeated if several do.
  */
-import { Breakdown, type TestedProgram } from '../../../learning/lab/breakdown.ts';
+import { Breakdown, type TestedProgram } from '#shared/learning/lab/breakdown.ts';
 import { progressTestMoves, type ProgressTest } from './calm.ts';
 import { Cluster, type ClusterMove } from './cluster.ts';
 import { isAboutElections, isAboutTimers, type Fault, type StateLoss } from './faults.ts';

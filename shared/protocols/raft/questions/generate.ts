@@ -1,7 +1,7 @@
 /** Picks a reason, and plays random games of Raft until a position has a question for it. A seed always gives the same question. */
-import { Dice } from '../../../engine/game/dice.ts';
-import { judged, buildOptions } from '../../../learning/questions/candidates.ts';
-import type { QuestionGenerator } from '../../../learning/questions/part.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
+import { judged, buildOptions } from '#shared/learning/questions/candidates.ts';
+import type { QuestionGenerator } from '#shared/learning/questions/part.ts';
 import type { Concept } from '../concepts.ts';
 import { game } from '../moves.ts';
 import { GENERALS, moveId, type Id, type Move, type Position } from '../position.ts';

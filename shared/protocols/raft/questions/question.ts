@@ -1,4 +1,4 @@
-import type { QuestionFront, Solution } from '../../../learning/questions/part.ts';
+import type { QuestionFront, Solution } from '#shared/learning/questions/part.ts';
 import type { Concept, Misconception } from '../concepts.ts';
 import { RAFT } from '../design.ts';
 import { game } from '../moves.ts';

@@ -1,6 +1,6 @@
-import type { RecordEvent } from '../../../engine/game/record.ts';
-import { isProposer, type Seat } from '../../../engine/game/seats.ts';
-import type { DecidableMove, Lessons, RecordedMove } from '../../../learning/lessons/part.ts';
+import type { RecordEvent } from '#shared/engine/game/record.ts';
+import { isProposer, type Seat } from '#shared/engine/game/seats.ts';
+import type { DecidableMove, Lessons, RecordedMove } from '#shared/learning/lessons/part.ts';
 import type { Concept } from '../concepts.ts';
 import type { GameEvent, PlayerCommand } from '../events.ts';
 import { hintsOn } from '../help.ts';

@@ -1,12 +1,12 @@
-import type { Seat } from '../../../engine/game/seats.ts';
-import { lessonOutlineOf, type LessonId } from '../../../learning/course/lesson-outlines.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import { lessonOutlineOf, type LessonId } from '#shared/learning/course/lesson-outlines.ts';
 import {
   card,
   LESSON_BASICS,
   text,
   type Lesson as CommonLesson,
   type LessonSource,
-} from '../../../learning/lessons/lesson.ts';
+} from '#shared/learning/lessons/lesson.ts';
 import type { Concept } from '../concepts.ts';
 import type { Settings } from '../header.ts';
 import { OFFICER } from '../outline.ts';

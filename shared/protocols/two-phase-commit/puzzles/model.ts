@@ -1,7 +1,7 @@
 /** The two puzzles and their repairs. Either right repair gives two-phase commit. */
-import { PROTOCOL_RECORD_FORMAT } from '../../../engine/game/header.ts';
-import type { SessionRecord } from '../../../engine/game/record.ts';
-import type { PlanFlaw, Model, Rematch } from '../../../learning/puzzles/part.ts';
+import { PROTOCOL_RECORD_FORMAT } from '#shared/engine/game/header.ts';
+import type { SessionRecord } from '#shared/engine/game/record.ts';
+import type { PlanFlaw, Model, Rematch } from '#shared/learning/puzzles/part.ts';
 import { outline } from '../outline.ts';
 import { campIn, GAME, isSplit, type Challenge, type Move, type Plan, type Position } from './position.ts';
 

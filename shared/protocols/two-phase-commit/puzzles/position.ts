@@ -2,8 +2,8 @@
  * The turn-based game behind the puzzles. Bots follow a plan, and the red army decides which letter arrives next and who
  * loses patience. Each road holds at most one letter in each direction: the officer's decision replaces its prepare.
  */
-import { acceptorOf, armiesOf, quorumOf, type Seat } from '../../../engine/game/seats.ts';
-import { gameOf } from '../../../learning/puzzles/part.ts';
+import { acceptorOf, armiesOf, quorumOf, type Seat } from '#shared/engine/game/seats.ts';
+import { gameOf } from '#shared/learning/puzzles/part.ts';
 import type { ProtocolAct } from '../events.ts';
 import { decisionIn, STATE_OF, type Decision, type NotebookState, type Reply, type SentLetter } from '../letters.ts';
 import { OFFICER } from '../outline.ts';

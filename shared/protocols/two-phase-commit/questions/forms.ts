@@ -1,7 +1,7 @@
 /** The forms of question. Each plays a scene and lists choices, and gets its key from the referee or from knowledge.ts. */
-import type { Dice } from '../../../engine/game/dice.ts';
-import { quorumOf, type Seat } from '../../../engine/game/seats.ts';
-import { judged, verdicts, type Candidate, type YesNoUnknown } from '../../../learning/questions/candidates.ts';
+import type { Dice } from '#shared/engine/game/dice.ts';
+import { quorumOf, type Seat } from '#shared/engine/game/seats.ts';
+import { judged, verdicts, type Candidate, type YesNoUnknown } from '#shared/learning/questions/candidates.ts';
 import type { Misconception } from '../concepts.ts';
 import { STATE_OF, type Decision, type LetterKind, type NotebookState } from '../letters.ts';
 import { OFFICER } from '../outline.ts';

@@ -1,9 +1,9 @@
 /** Turns a decision in a real game into a question about what that seat had read. The game's referee supplies the key. */
-import { Dice } from '../../../engine/game/dice.ts';
-import { letterSentBy } from '../../../engine/game/events.ts';
-import type { Setting } from '../../../engine/game/header.ts';
-import { letterOf } from '../../../engine/game/message-log.ts';
-import { acceptorsOf, type Seat } from '../../../engine/game/seats.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
+import { letterSentBy } from '#shared/engine/game/events.ts';
+import type { Setting } from '#shared/engine/game/header.ts';
+import { letterOf } from '#shared/engine/game/message-log.ts';
+import { acceptorsOf, type Seat } from '#shared/engine/game/seats.ts';
 import type { GameEvent } from '../events.ts';
 import type { LetterKind } from '../letters.ts';
 import { OFFICER } from '../outline.ts';

@@ -1,7 +1,7 @@
 /** Generates questions. The same arguments always give the same question. */
-import { Dice } from '../../../engine/game/dice.ts';
-import { buildOptions } from '../../../learning/questions/candidates.ts';
-import type { QuestionGenerator } from '../../../learning/questions/part.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
+import { buildOptions } from '#shared/learning/questions/candidates.ts';
+import type { QuestionGenerator } from '#shared/learning/questions/part.ts';
 import type { Concept } from '../concepts.ts';
 import {
   allAgreedForm,

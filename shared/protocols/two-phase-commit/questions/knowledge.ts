@@ -2,8 +2,8 @@
  * What a seat can tell about the other camps. The search tries every state of the camps that a rule-abiding game can
  * reach, and keeps those that fit the seat's letters. A letter only shows what was true when it was written.
  */
-import { acceptorsOf, type Seat } from '../../../engine/game/seats.ts';
-import type { YesNoUnknown } from '../../../learning/questions/candidates.ts';
+import { acceptorsOf, type Seat } from '#shared/engine/game/seats.ts';
+import type { YesNoUnknown } from '#shared/learning/questions/candidates.ts';
 import type { LetterKind } from '../letters.ts';
 import { OFFICER } from '../outline.ts';
 import type { Position, Statement, WitnessGame, WitnessPair } from './question.ts';

@@ -1,6 +1,6 @@
-import type { Seat } from '../../../engine/game/seats.ts';
-import type { YesNoUnknown } from '../../../learning/questions/candidates.ts';
-import type { QuestionFront, Solution } from '../../../learning/questions/part.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import type { YesNoUnknown } from '#shared/learning/questions/candidates.ts';
+import type { QuestionFront, Solution } from '#shared/learning/questions/part.ts';
 import type { Concept, Misconception } from '../concepts.ts';
 import type { Decision, LetterKind, NotebookState } from '../letters.ts';
 import type { Effect } from '../rules.ts';

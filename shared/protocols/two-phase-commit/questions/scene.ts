@@ -1,6 +1,6 @@
 /** A short random game that sets up a question. The referee checks every move, and any finding is a bug. */
-import type { Dice } from '../../../engine/game/dice.ts';
-import { acceptorsOf, type Seat } from '../../../engine/game/seats.ts';
+import type { Dice } from '#shared/engine/game/dice.ts';
+import { acceptorsOf, type Seat } from '#shared/engine/game/seats.ts';
 import type { ProtocolAct } from '../events.ts';
 import {
   decisionIn,

@@ -1,4 +1,4 @@
-import { isAcceptor, quorumOf } from '../../../engine/game/seats.ts';
+import { isAcceptor, quorumOf } from '#shared/engine/game/seats.ts';
 import { decisionIn, STATE_OF } from '../letters.ts';
 import { findingOn, newSeatState, noteLetter, noteRaid, type Effect } from '../rules.ts';
 import { conclusionOn } from './knowledge.ts';

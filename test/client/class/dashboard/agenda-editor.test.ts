@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, within } from '../../support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
-import PlanEditor from '../../../../client/learning/puzzles/PlanEditor.svelte';
+import PlanEditor from '#client/learning/puzzles/PlanEditor.svelte';
 import { tap } from '../../support/desk.ts';
 
 afterEach(() => {

@@ -1,14 +1,14 @@
 /** What the page does when a campus sign-in has grown old, or its owner has left. */
 import { tick } from 'svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import OpenClass from '../../../../client/class/dashboard/OpenClass.svelte';
-import SignedIn from '../../../../client/class/dashboard/SignedIn.svelte';
-import NewClassDialog from '../../../../client/class/material/NewClassDialog.svelte';
-import SignInPage from '../../../../client/pages/SignInPage.svelte';
-import * as base from '../../../../client/platform/browser/base.ts';
-import { isTiedHere, rememberAccount } from '../../../../client/platform/net/campus-account.ts';
-import { continueSignIn, signOutAccount, takeSignInResponse } from '../../../../client/platform/net/sign-in.ts';
-import { refused } from '../../../../shared/wire/refusal.ts';
+import OpenClass from '#client/class/dashboard/OpenClass.svelte';
+import SignedIn from '#client/class/dashboard/SignedIn.svelte';
+import NewClassDialog from '#client/class/material/NewClassDialog.svelte';
+import SignInPage from '#client/pages/SignInPage.svelte';
+import * as base from '#client/platform/browser/base.ts';
+import { isTiedHere, rememberAccount } from '#client/platform/net/campus-account.ts';
+import { continueSignIn, signOutAccount, takeSignInResponse } from '#client/platform/net/sign-in.ts';
+import { refused } from '#shared/wire/refusal.ts';
 import { settled } from '../../support/fake-socket.ts';
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { fakeLines, fakeWays } from '../../support/stand-ins.ts';

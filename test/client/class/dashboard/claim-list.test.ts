@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, within } from '../../support/render.ts';
 import { afterEach, expect, test } from 'vitest';
-import DashboardNotices from '../../../../client/class/dashboard/students/DashboardNotices.svelte';
+import DashboardNotices from '#client/class/dashboard/students/DashboardNotices.svelte';
 import { deskView, fakeModel } from '../../support/dashboard.ts';
 import { bookOf, homework, row } from '../../support/gradebook.ts';
 

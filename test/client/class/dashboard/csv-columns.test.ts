@@ -2,13 +2,13 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
-import { fetchDetailColumns } from '../../../../client/class/dashboard/gradebook/column-details.ts';
-import { gradeFile } from '../../../../client/class/dashboard/gradebook/grade-files.ts';
-import { attemptsCsv } from '../../../../client/class/dashboard/gradebook/attempts-csv.ts';
-import { actRowsCsv } from '../../../../client/class/dashboard/games/acts-csv.ts';
-import type { LessonAssignmentView } from '../../../../shared/wire/class-view.ts';
-import { BYTE_ORDER_MARK } from '../../../../shared/files/csv.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { fetchDetailColumns } from '#client/class/dashboard/gradebook/column-details.ts';
+import { gradeFile } from '#client/class/dashboard/gradebook/grade-files.ts';
+import { attemptsCsv } from '#client/class/dashboard/gradebook/attempts-csv.ts';
+import { actRowsCsv } from '#client/class/dashboard/games/acts-csv.ts';
+import type { LessonAssignmentView } from '#shared/wire/class-view.ts';
+import { BYTE_ORDER_MARK } from '#shared/files/csv.ts';
 import { deskView } from '../../support/dashboard.ts';
 import { bookOf, homework, meeting, row } from '../../support/gradebook.ts';
 

@@ -1,7 +1,7 @@
 /** A file that a spreadsheet opens in columns, wherever it is opened. */
 import Papa from 'papaparse';
 import { expect, test } from 'vitest';
-import { csvText } from '../../../../client/class/model/csv-text.ts';
+import { csvText } from '#client/class/model/csv-text.ts';
 
 const ROWS = [{ name: 'Lee, Bo; 王', seconds: 12.5 }];
 

@@ -1,11 +1,11 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '../../support/render.ts';
 import { tick } from 'svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { refused } from '../../../../shared/wire/refusal.ts';
-import { setTabQuery, startRouter } from '../../../../client/platform/browser/navigation.ts';
-import { DashboardAddress } from '../../../../client/class/dashboard/dashboard-address.ts';
-import InDashboard from '../../../../client/pages/InDashboard.svelte';
-import { PAGES } from '../../../../client/pages/pages.ts';
+import { refused } from '#shared/wire/refusal.ts';
+import { setTabQuery, startRouter } from '#client/platform/browser/navigation.ts';
+import { DashboardAddress } from '#client/class/dashboard/dashboard-address.ts';
+import InDashboard from '#client/pages/InDashboard.svelte';
+import { PAGES } from '#client/pages/pages.ts';
 import { settled, type FakeLine } from '../../support/fake-socket.ts';
 import { fakeLines } from '../../support/stand-ins.ts';
 import { deskView, student } from '../../support/dashboard.ts';

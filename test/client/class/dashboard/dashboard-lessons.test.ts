@@ -1,11 +1,11 @@
 import { paxos } from '../../support/class-protocols.ts';
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { crossingLesson } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
-import ClassLessons from '../../../../client/class/lessons/ClassLessons.svelte';
-import { lessonTitleById } from '../../../../client/class/lessons/lesson-choices.ts';
-import { writeJson } from '../../../../client/learning/lessons/json-text.ts';
-import { ownLessons } from '../../../../client/learning/lessons/own-lessons.svelte.ts';
+import { crossingLesson } from '#shared/protocols/paxos/lessons/ladder/crossing.ts';
+import ClassLessons from '#client/class/lessons/ClassLessons.svelte';
+import { lessonTitleById } from '#client/class/lessons/lesson-choices.ts';
+import { writeJson } from '#client/learning/lessons/json-text.ts';
+import { ownLessons } from '#client/learning/lessons/own-lessons.svelte.ts';
 import { deskView, fakeModel } from '../../support/dashboard.ts';
 import { settled } from '../../support/fake-socket.ts';
 

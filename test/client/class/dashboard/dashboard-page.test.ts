@@ -1,24 +1,20 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '../../support/render.ts';
 import { createRawSnippet } from 'svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import WayBackIn from '../../../../client/class/dashboard/WayBackIn.svelte';
-import { readPublicUrl } from '../../../../client/platform/browser/public-url.svelte.ts';
-import { addressesFor, chooseAddress, inviteAddress } from '../../../../client/platform/net/invite-address.svelte.ts';
-import WhoIsHere from '../../../../client/class/steps/arrive/WhoIsHere.svelte';
-import End, { info as endInfo } from '../../../../client/class/steps/end.svelte';
-import DashboardTabs from '../../../../client/class/dashboard/DashboardTabs.svelte';
-import CodePlate from '../../../../client/game/room/joining/CodePlate.svelte';
-import {
-  recallOwnClass,
-  rememberOwnClass,
-  useReplacementToken,
-} from '../../../../client/platform/net/instructor-credentials.ts';
-import OwnLink from '../../../../client/class/dashboard/settings/OwnLink.svelte';
-import RosterCard from '../../../../client/class/dashboard/roster/RosterCard.svelte';
-import WallCode from '../../../../client/class/projector/WallCode.svelte';
-import { withRoster } from '../../../../shared/class/students/identify.ts';
-import { rosterEffect } from '../../../../shared/class/students/roster-effect.ts';
-import { refused } from '../../../../shared/wire/refusal.ts';
+import WayBackIn from '#client/class/dashboard/WayBackIn.svelte';
+import { readPublicUrl } from '#client/platform/browser/public-url.svelte.ts';
+import { addressesFor, chooseAddress, inviteAddress } from '#client/platform/net/invite-address.svelte.ts';
+import WhoIsHere from '#client/class/steps/arrive/WhoIsHere.svelte';
+import End, { info as endInfo } from '#client/class/steps/end.svelte';
+import DashboardTabs from '#client/class/dashboard/DashboardTabs.svelte';
+import CodePlate from '#client/game/room/joining/CodePlate.svelte';
+import { recallOwnClass, rememberOwnClass, useReplacementToken } from '#client/platform/net/instructor-credentials.ts';
+import OwnLink from '#client/class/dashboard/settings/OwnLink.svelte';
+import RosterCard from '#client/class/dashboard/roster/RosterCard.svelte';
+import WallCode from '#client/class/projector/WallCode.svelte';
+import { withRoster } from '#shared/class/students/identify.ts';
+import { rosterEffect } from '#shared/class/students/roster-effect.ts';
+import { refused } from '#shared/wire/refusal.ts';
 import { deskView, fakeModel, STUDENTS, student } from '../../support/dashboard.ts';
 import { listed } from '../../../support/listed.ts';
 

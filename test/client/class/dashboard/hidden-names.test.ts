@@ -1,13 +1,13 @@
 /** What the Teach tab opens, apart from its rooms, while names are hidden. */
 import { cleanup, fireEvent, render, screen, waitFor } from '../../support/render.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import DashboardNotices from '../../../../client/class/dashboard/students/DashboardNotices.svelte';
-import DamagedRecords from '../../../../client/class/dashboard/students/DamagedRecords.svelte';
-import AssignDialog from '../../../../client/class/homework/AssignDialog.svelte';
-import { setHiddenOnScreen } from '../../../../client/class/model/hidden.svelte.ts';
-import { roomWithNames } from '../../../../client/class/model/roster-names.ts';
-import WhoIsHere from '../../../../client/class/steps/arrive/WhoIsHere.svelte';
-import { redCommanderName, namesByPseudonym } from '../../../../client/replay/library/players-of.ts';
+import DashboardNotices from '#client/class/dashboard/students/DashboardNotices.svelte';
+import DamagedRecords from '#client/class/dashboard/students/DamagedRecords.svelte';
+import AssignDialog from '#client/class/homework/AssignDialog.svelte';
+import { setHiddenOnScreen } from '#client/class/model/hidden.svelte.ts';
+import { roomWithNames } from '#client/class/model/roster-names.ts';
+import WhoIsHere from '#client/class/steps/arrive/WhoIsHere.svelte';
+import { redCommanderName, namesByPseudonym } from '#client/replay/library/players-of.ts';
 import { hostedRoom } from '../../support/board.ts';
 import { deskView, fakeModel } from '../../support/dashboard.ts';
 import { settled } from '../../support/fake-socket.ts';

@@ -1,12 +1,12 @@
 /** An instructor's link: it waits for a press, and survives mail and chat. */
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, expect, test } from 'vitest';
-import { recallOwnClass, rememberOwnClass } from '../../../../client/platform/net/instructor-credentials.ts';
-import { secretIn } from '../../../../client/platform/net/link-secrets.ts';
-import { newToken } from '../../../../client/platform/net/new-token.ts';
-import DashboardPage from '../../../../client/pages/DashboardPage.svelte';
-import WallPage from '../../../../client/pages/WallPage.svelte';
-import { refused } from '../../../../shared/wire/refusal.ts';
+import { recallOwnClass, rememberOwnClass } from '#client/platform/net/instructor-credentials.ts';
+import { secretIn } from '#client/platform/net/link-secrets.ts';
+import { newToken } from '#client/platform/net/new-token.ts';
+import DashboardPage from '#client/pages/DashboardPage.svelte';
+import WallPage from '#client/pages/WallPage.svelte';
+import { refused } from '#shared/wire/refusal.ts';
 import { settled } from '../../support/fake-socket.ts';
 import { fakeLines, fakeWays } from '../../support/stand-ins.ts';
 

@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
-import LaptopNote from '../../../../client/class/homework/LaptopNote.svelte';
+import LaptopNote from '#client/class/homework/LaptopNote.svelte';
 import { cleanup, render } from '../../support/render.ts';
 
 afterEach(cleanup);

@@ -1,9 +1,9 @@
 import Papa from 'papaparse';
 import { describe, expect, test } from 'vitest';
-import { readMarks } from '../../../../client/class/dashboard/uploaded-marks/marks-sheet.ts';
-import { matchMarks } from '../../../../client/class/dashboard/uploaded-marks/match-marks.ts';
-import { columnsFor, gradeRowsOf } from '../../../../server/programs/grading/grades-csv.ts';
-import { downloadLayoutOf } from '../../../../server/programs/grading/layouts.ts';
+import { readMarks } from '#client/class/dashboard/uploaded-marks/marks-sheet.ts';
+import { matchMarks } from '#client/class/dashboard/uploaded-marks/match-marks.ts';
+import { columnsFor, gradeRowsOf } from '#server/programs/grading/grades-csv.ts';
+import { downloadLayoutOf } from '#server/programs/grading/layouts.ts';
 import { roleNamed } from '../../../support/programs/roles.ts';
 
 const STUDENTS = [

@@ -1,27 +1,27 @@
 /** The Meetings tab and its editor, on the real rules of a class. `teach` stands for a colleague. */
 import { cleanup, fireEvent, render, screen, waitFor } from '../../support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
-import MeetingsTab from '../../../../client/class/dashboard/term/MeetingsTab.svelte';
-import AddUnit from '../../../../client/class/material/AddUnit.svelte';
+import MeetingsTab from '#client/class/dashboard/term/MeetingsTab.svelte';
+import AddUnit from '#client/class/material/AddUnit.svelte';
 import {
   adoptEarlierDraft,
   copyRehearsalEdits,
   rehearsedMeeting,
   rehearsedSteps,
   storedEdits,
-} from '../../../../client/class/model/unsaved-agenda.ts';
-import paxos from '../../../../client/protocols/paxos/index.ts';
-import { decideClass, evolveClass, NO_CLASS } from '../../../../shared/class/class.ts';
-import { BATTLE_AGENDAS, minutesOf, newAgenda, AGENDAS, withIds } from '../../../../shared/class/model/agenda.ts';
-import { findMeeting, meetingsIn, meetingSummaries } from '../../../../shared/class/state/meeting-list.ts';
-import { ALL_PROTOCOLS } from '../../../../shared/protocols/registry.ts';
-import { meetingView } from '../../../../shared/wire/meeting-view.ts';
+} from '#client/class/model/unsaved-agenda.ts';
+import paxos from '#client/protocols/paxos/index.ts';
+import { decideClass, evolveClass, NO_CLASS } from '#shared/class/class.ts';
+import { BATTLE_AGENDAS, minutesOf, newAgenda, AGENDAS, withIds } from '#shared/class/model/agenda.ts';
+import { findMeeting, meetingsIn, meetingSummaries } from '#shared/class/state/meeting-list.ts';
+import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
+import { meetingView } from '#shared/wire/meeting-view.ts';
 import { CLASS_DEFAULTS } from '../../../support/class-state.ts';
 import { PATIENCE_MS } from '../../../support/patience.ts';
 import { deskView, fakeModel } from '../../support/dashboard.ts';
 import { agenda } from '../../support/agenda.ts';
-import PastPuzzle from '../../../../client/class/dashboard/past/PastPuzzle.svelte';
-import { shortestSolution } from '../../../../shared/learning/puzzles/puzzles.ts';
+import PastPuzzle from '#client/class/dashboard/past/PastPuzzle.svelte';
+import { shortestSolution } from '#shared/learning/puzzles/puzzles.ts';
 
 afterEach(() => {
   cleanup();

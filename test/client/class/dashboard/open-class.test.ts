@@ -1,9 +1,9 @@
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { tick } from 'svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { refused } from '../../../../shared/wire/refusal.ts';
+import { refused } from '#shared/wire/refusal.ts';
 import { FakeLine, settled } from '../../support/fake-socket.ts';
-import { secretIn } from '../../../../client/platform/net/link-secrets.ts';
+import { secretIn } from '#client/platform/net/link-secrets.ts';
 import {
   forgetOwnClass,
   linkOf,
@@ -13,11 +13,11 @@ import {
   recallOwnClass,
   rememberOwnClass,
   useReplacementToken,
-} from '../../../../client/platform/net/instructor-credentials.ts';
-import OpenClass from '../../../../client/class/dashboard/OpenClass.svelte';
-import BackLinks from '../../../../client/pages/home/BackLinks.svelte';
-import DesksPage from '../../../../client/pages/OwnClassesPage.svelte';
-import NoLink from '../../../../client/class/dashboard/NoLink.svelte';
+} from '#client/platform/net/instructor-credentials.ts';
+import OpenClass from '#client/class/dashboard/OpenClass.svelte';
+import BackLinks from '#client/pages/home/BackLinks.svelte';
+import DesksPage from '#client/pages/OwnClassesPage.svelte';
+import NoLink from '#client/class/dashboard/NoLink.svelte';
 import { fakeLines, fakeWays } from '../../support/stand-ins.ts';
 
 const lines = fakeLines();

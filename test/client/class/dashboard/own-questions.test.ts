@@ -1,20 +1,20 @@
-import { paxos } from '../../../../shared/protocols/paxos/index.ts';
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import * as v from 'valibot';
 import { afterEach, expect, test } from 'vitest';
-import EvidenceList from '../../../../client/class/results/EvidenceList.svelte';
-import OwnMarks from '../../../../client/class/student/OwnMarks.svelte';
-import OwnResults from '../../../../client/class/results/OwnResults.svelte';
-import { BLANK_QUESTION } from '../../../../client/learning/questions/question-draft.ts';
-import QuestionForm from '../../../../client/learning/questions/QuestionForm.svelte';
-import { splitText } from '../../../../client/learning/questions/words.ts';
-import { agendaFormFaultWords, agendaFaultWords } from '../../../../client/ui/words/agenda-faults.ts';
-import { faultInAgenda } from '../../../../shared/class/agenda-file.ts';
-import { keyOwnQuestion, type OwnQuestion } from '../../../../shared/class/model/questions.ts';
-import { NO_WORK } from '../../../../shared/class/model/evidence.ts';
-import { ticketMarks } from '../../../../shared/class/marks/marks.ts';
-import { ownQuestionSchema } from '../../../../shared/class/steps/step-rules.ts';
+import EvidenceList from '#client/class/results/EvidenceList.svelte';
+import OwnMarks from '#client/class/student/OwnMarks.svelte';
+import OwnResults from '#client/class/results/OwnResults.svelte';
+import { BLANK_QUESTION } from '#client/learning/questions/question-draft.ts';
+import QuestionForm from '#client/learning/questions/QuestionForm.svelte';
+import { splitText } from '#client/learning/questions/words.ts';
+import { agendaFormFaultWords, agendaFaultWords } from '#client/ui/words/agenda-faults.ts';
+import { faultInAgenda } from '#shared/class/agenda-file.ts';
+import { keyOwnQuestion, type OwnQuestion } from '#shared/class/model/questions.ts';
+import { NO_WORK } from '#shared/class/model/evidence.ts';
+import { ticketMarks } from '#shared/class/marks/marks.ts';
+import { ownQuestionSchema } from '#shared/class/steps/step-rules.ts';
 
 afterEach(cleanup);
 

@@ -1,14 +1,14 @@
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { createRawSnippet } from 'svelte';
 import { afterEach, expect, test, vi } from 'vitest';
-import AgendaBar from '../../../../client/class/dashboard/agenda/AgendaBar.svelte';
-import AgendaChoice from '../../../../client/class/dashboard/agenda/AgendaChoice.svelte';
-import TeachTab from '../../../../client/class/dashboard/agenda/TeachTab.svelte';
-import SlidePicture from '../../../../client/protocols/paxos/class/SlidePicture.svelte';
-import CommitPicture from '../../../../client/protocols/two-phase-commit/class/SlidePicture.svelte';
-import { lecture as commitLecture } from '../../../../client/protocols/two-phase-commit/class/lecture.ts';
-import { attendanceOf, rollOf } from '../../../../client/ui/words/identities.ts';
-import { AGENDAS, SLIDES, type MeetingStep } from '../../../../shared/class/model/agenda.ts';
+import AgendaBar from '#client/class/dashboard/agenda/AgendaBar.svelte';
+import AgendaChoice from '#client/class/dashboard/agenda/AgendaChoice.svelte';
+import TeachTab from '#client/class/dashboard/agenda/TeachTab.svelte';
+import SlidePicture from '#client/protocols/paxos/class/SlidePicture.svelte';
+import CommitPicture from '#client/protocols/two-phase-commit/class/SlidePicture.svelte';
+import { lecture as commitLecture } from '#client/protocols/two-phase-commit/class/lecture.ts';
+import { attendanceOf, rollOf } from '#client/ui/words/identities.ts';
+import { AGENDAS, SLIDES, type MeetingStep } from '#shared/class/model/agenda.ts';
 import { deskView, fakeModel, student } from '../../support/dashboard.ts';
 import { agenda } from '../../support/agenda.ts';
 

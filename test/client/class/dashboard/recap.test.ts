@@ -1,9 +1,9 @@
 /** How a recap is laid out, where its playhead goes, and how its moments get into an agenda. */
 import { describe, expect, test } from 'vitest';
-import { withDebrief, withMoment } from '../../../../client/class/dashboard/recap/debrief-steps.ts';
-import { placeAfter, placeAtTime, placeOfGame } from '../../../../client/class/dashboard/recap/place.ts';
-import { columnsOf, lanesOf, marksOverTime, playerLanesOf } from '../../../../client/class/dashboard/recap/timeline.ts';
-import { headlineWords, stepResultWords } from '../../../../client/class/dashboard/recap/words.ts';
+import { withDebrief, withMoment } from '#client/class/dashboard/recap/debrief-steps.ts';
+import { placeAfter, placeAtTime, placeOfGame } from '#client/class/dashboard/recap/place.ts';
+import { columnsOf, lanesOf, marksOverTime, playerLanesOf } from '#client/class/dashboard/recap/timeline.ts';
+import { headlineWords, stepResultWords } from '#client/class/dashboard/recap/words.ts';
 
 const MINUTE = 60_000;
 const mark = (at, more = {}) => ({ seq: at, at, seat: 'A1', rule: 'G3', kind: 'made', student: 'r1', ...more });

@@ -1,7 +1,7 @@
 /** Which class a projector shows while its instructor rehearses. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { projectRehearsal, projectedClass, rehearsalOf } from '../../../../client/class/meetings/rehearsal.ts';
-import { rememberOwnClass } from '../../../../client/platform/net/instructor-credentials.ts';
+import { projectRehearsal, projectedClass, rehearsalOf } from '#client/class/meetings/rehearsal.ts';
+import { rememberOwnClass } from '#client/platform/net/instructor-credentials.ts';
 
 const place = (code: string) => ({ code, token: code.padEnd(32, '-') });
 const shown = () => ['REAL22', 'FIRST2'].map((code) => projectedClass(place(code)).code);

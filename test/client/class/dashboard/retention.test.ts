@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '../../support/render.ts';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
-import Retention from '../../../../client/class/dashboard/settings/Retention.svelte';
+import Retention from '#client/class/dashboard/settings/Retention.svelte';
 import { deskView, fakeModel } from '../../support/dashboard.ts';
 import { KEEPING } from '../../support/retention.ts';
 

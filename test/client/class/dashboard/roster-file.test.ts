@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { strToU8, zipSync } from 'fflate';
 import { describe, expect, test, vi } from 'vitest';
-import { ENCODINGS, type Encoding } from '../../../../client/class/dashboard/roster/roster-encoding.ts';
-import { openRoster } from '../../../../client/class/dashboard/roster/roster-file.ts';
-import { likeliestSheet, parseRoster } from '../../../../client/class/dashboard/roster/roster.ts';
+import { ENCODINGS, type Encoding } from '#client/class/dashboard/roster/roster-encoding.ts';
+import { openRoster } from '#client/class/dashboard/roster/roster-file.ts';
+import { likeliestSheet, parseRoster } from '#client/class/dashboard/roster/roster.ts';
 import { relationship, workbook, workbookOf } from '../../../support/workbook.ts';
 
 async function read(content: Uint8Array | string, encoding?: Encoding) {

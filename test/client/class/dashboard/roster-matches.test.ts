@@ -1,10 +1,10 @@
 /** A second list may write the same students differently. */
 import { cleanup, fireEvent, render, screen, waitFor } from '../../support/render.ts';
 import { afterEach, expect, test } from 'vitest';
-import { matchedWith } from '../../../../client/class/dashboard/roster/roster-matches.ts';
-import { parseRoster } from '../../../../client/class/dashboard/roster/roster.ts';
-import RosterCard from '../../../../client/class/dashboard/roster/RosterCard.svelte';
-import { correctedRoster, identifiersOf, rosterChange } from '../../../../shared/class/students/roster.ts';
+import { matchedWith } from '#client/class/dashboard/roster/roster-matches.ts';
+import { parseRoster } from '#client/class/dashboard/roster/roster.ts';
+import RosterCard from '#client/class/dashboard/roster/RosterCard.svelte';
+import { correctedRoster, identifiersOf, rosterChange } from '#shared/class/students/roster.ts';
 import { deskView, fakeModel } from '../../support/dashboard.ts';
 
 const GITHUB = 'identifier,github_username,github_id,name\n';

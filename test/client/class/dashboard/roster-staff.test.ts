@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseRoster } from '../../../../client/class/dashboard/roster/roster.ts';
+import { parseRoster } from '#client/class/dashboard/roster/roster.ts';
 
 const names = (entries) => entries.map(({ name }) => name).join();
 

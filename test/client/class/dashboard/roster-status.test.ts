@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { leaversOn } from '../../../../client/class/dashboard/roster/roster-leavers.ts';
-import { parseRoster } from '../../../../client/class/dashboard/roster/roster.ts';
+import { leaversOn } from '#client/class/dashboard/roster/roster-leavers.ts';
+import { parseRoster } from '#client/class/dashboard/roster/roster.ts';
 
 const names = (entries) => entries.map(({ name }) => name);
 

@@ -1,6 +1,6 @@
 /** Submitty's lists, which write a dropped student as a section and may write a role as a number. */
 import { expect, test } from 'vitest';
-import { parseRoster } from '../../../../client/class/dashboard/roster/roster.ts';
+import { parseRoster } from '#client/class/dashboard/roster/roster.ts';
 
 const PEOPLE = ['awu,Ann,Wu', 'blee,Bo,Lee', 'cray,Cy,Ray', 'dma,Di,Ma', 'eng,Ed,Ng'];
 

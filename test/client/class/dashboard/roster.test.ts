@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { decodeText, ENCODINGS, guessEncoding } from '../../../../client/class/dashboard/roster/roster-encoding.ts';
-import { parseRoster } from '../../../../client/class/dashboard/roster/roster.ts';
+import { decodeText, ENCODINGS, guessEncoding } from '#client/class/dashboard/roster/roster-encoding.ts';
+import { parseRoster } from '#client/class/dashboard/roster/roster.ts';
 
 const names = (text: string) => parseRoster(text).students.map(({ name }) => name);
 /** As short as it can be said: name, id, e-mail. */

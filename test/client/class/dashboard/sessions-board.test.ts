@@ -2,9 +2,9 @@ import { fireEvent, screen } from '@testing-library/svelte';
 import { unzipSync } from 'fflate';
 import { tick } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import { OFFLINE } from '../../../../client/platform/net/response.ts';
-import { refused } from '../../../../shared/wire/refusal.ts';
+import { language } from '#client/platform/i18n/language.svelte.ts';
+import { OFFLINE } from '#client/platform/net/response.ts';
+import { refused } from '#shared/wire/refusal.ts';
 import { roomView } from '../../support/rooms.ts';
 import {
   MORNING,

@@ -1,7 +1,7 @@
 import { fireEvent, screen } from '@testing-library/svelte';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { OFFLINE } from '../../../../client/platform/net/response.ts';
-import { refused } from '../../../../shared/wire/refusal.ts';
+import { OFFLINE } from '#client/platform/net/response.ts';
+import { refused } from '#shared/wire/refusal.ts';
 import { roomView } from '../../support/rooms.ts';
 import {
   answerAll,

@@ -1,18 +1,13 @@
 import { unzipSync } from 'fflate';
 import Papa from 'papaparse';
 import { describe, expect, test } from 'vitest';
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
-import { actRowsCsv } from '../../../../client/class/dashboard/games/acts-csv.ts';
-import {
-  actsCsv,
-  gameFileName,
-  gamesZip,
-  type ExportedGame,
-} from '../../../../client/class/dashboard/games/exports.ts';
-import type { StudentsByAlias } from '../../../../client/class/dashboard/gradebook/students.ts';
-import { actRows, type ActRow } from '../../../../shared/class/marks/acts-spreadsheet.ts';
-import { writeRecord } from '../../../../shared/engine/game/record.ts';
-import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { actRowsCsv } from '#client/class/dashboard/games/acts-csv.ts';
+import { actsCsv, gameFileName, gamesZip, type ExportedGame } from '#client/class/dashboard/games/exports.ts';
+import type { StudentsByAlias } from '#client/class/dashboard/gradebook/students.ts';
+import { actRows, type ActRow } from '#shared/class/marks/acts-spreadsheet.ts';
+import { writeRecord } from '#shared/engine/game/record.ts';
+import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
 import { headerFor, newPlay, playWithBots } from '../../../support/play.ts';
 
 const GAME = { round: 2, room: 'K7Q4MX', session: 'abc', at: null, lesson: null, gone: false } as const;

@@ -1,8 +1,8 @@
 /** Rosters and sheets of marks share one reader, which refuses an oversized table before anything parses or shows it. */
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
-import { openRoster } from '../../../../client/class/dashboard/roster/roster-file.ts';
-import SheetInput from '../../../../client/class/dashboard/roster/SheetInput.svelte';
+import { openRoster } from '#client/class/dashboard/roster/roster-file.ts';
+import SheetInput from '#client/class/dashboard/roster/SheetInput.svelte';
 import { workbookOf } from '../../../support/workbook.ts';
 
 const ROW = '<row><c t="inlineStr"><is><t>Ann</t></is></c></row>';

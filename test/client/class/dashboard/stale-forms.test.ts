@@ -1,15 +1,15 @@
 /** Dashboard forms that stay open while a colleague changes the same thing, and the tools beside a mark. */
 import { fireEvent, render, screen, waitFor, within } from '../../support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import OwnMarks from '../../../../client/class/student/OwnMarks.svelte';
-import AssignmentDialog from '../../../../client/class/dashboard/term/AssignmentDialog.svelte';
-import RosterCard from '../../../../client/class/dashboard/roster/RosterCard.svelte';
-import StudentDialog from '../../../../client/class/dashboard/students/StudentDialog.svelte';
-import Gradebook from '../../../../client/class/dashboard/gradebook/Gradebook.svelte';
-import { marksOf } from '../../../../shared/class/marks/marks.ts';
-import { changeAdjustment, conflictsOf } from '../../../../shared/class/students/adjustments.ts';
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
-import { refused } from '../../../../shared/wire/refusal.ts';
+import OwnMarks from '#client/class/student/OwnMarks.svelte';
+import AssignmentDialog from '#client/class/dashboard/term/AssignmentDialog.svelte';
+import RosterCard from '#client/class/dashboard/roster/RosterCard.svelte';
+import StudentDialog from '#client/class/dashboard/students/StudentDialog.svelte';
+import Gradebook from '#client/class/dashboard/gradebook/Gradebook.svelte';
+import { marksOf } from '#shared/class/marks/marks.ts';
+import { changeAdjustment, conflictsOf } from '#shared/class/students/adjustments.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { refused } from '#shared/wire/refusal.ts';
 import { PAXOS_QUESTIONS } from '../../../support/class-state.ts';
 import { PATIENCE_MS } from '../../../support/patience.ts';
 import { deskView, fakeModel } from '../../support/dashboard.ts';

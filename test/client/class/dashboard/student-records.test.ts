@@ -1,16 +1,16 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from '../../support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
-import * as files from '../../../../client/platform/browser/save-file.ts';
-import DamagedRecords from '../../../../client/class/dashboard/students/DamagedRecords.svelte';
-import PersonalLinks from '../../../../client/class/dashboard/students/PersonalLinks.svelte';
-import RecordNotices from '../../../../client/class/dashboard/students/RecordNotices.svelte';
-import { likelyMatches } from '../../../../client/class/dashboard/students/search.ts';
-import { mergeSuggester } from '../../../../client/class/dashboard/students/suggested-merges.ts';
-import { roomWithNames, rosterNames, withRosterNames } from '../../../../client/class/model/roster-names.ts';
-import StudentDialog from '../../../../client/class/dashboard/students/StudentDialog.svelte';
-import StudentsTab from '../../../../client/class/dashboard/students/StudentsTab.svelte';
-import type { RecordView } from '../../../../shared/class/students/records.ts';
-import { refused } from '../../../../shared/wire/refusal.ts';
+import * as files from '#client/platform/browser/save-file.ts';
+import DamagedRecords from '#client/class/dashboard/students/DamagedRecords.svelte';
+import PersonalLinks from '#client/class/dashboard/students/PersonalLinks.svelte';
+import RecordNotices from '#client/class/dashboard/students/RecordNotices.svelte';
+import { likelyMatches } from '#client/class/dashboard/students/search.ts';
+import { mergeSuggester } from '#client/class/dashboard/students/suggested-merges.ts';
+import { roomWithNames, rosterNames, withRosterNames } from '#client/class/model/roster-names.ts';
+import StudentDialog from '#client/class/dashboard/students/StudentDialog.svelte';
+import StudentsTab from '#client/class/dashboard/students/StudentsTab.svelte';
+import type { RecordView } from '#shared/class/students/records.ts';
+import { refused } from '#shared/wire/refusal.ts';
 import { listed } from '../../../support/listed.ts';
 import { deskView, fakeModel, student } from '../../support/dashboard.ts';
 

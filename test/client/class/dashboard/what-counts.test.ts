@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, expect, test } from 'vitest';
-import WhatCounts from '../../../../client/class/rooms/WhatCounts.svelte';
+import WhatCounts from '#client/class/rooms/WhatCounts.svelte';
 import { deskView, fakeModel } from '../../support/dashboard.ts';
 
 afterEach(cleanup);

@@ -1,17 +1,17 @@
 import { cleanup, fireEvent, OFFERED_PROTOCOLS, paxos, render, screen } from '../../support/render.ts';
 import * as v from 'valibot';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import StepFields from '../../../../client/class/dashboard/agenda/StepFields.svelte';
-import { unitMaterial } from '../../../../client/class/material/unit.ts';
-import { lectureFor, nearestAgenda } from '../../../../client/class/meetings/meeting-list.ts';
-import { stepNotesOf } from '../../../../client/class/steps/table.ts';
-import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import { materialSchema } from '../../../../shared/class/material/schema.ts';
-import { minutesOf } from '../../../../shared/class/model/agenda.ts';
-import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-import { defaultSettings } from '../../../../shared/engine/room/settings.ts';
-import { conceptsOf } from '../../../../shared/learning/questions/concepts.ts';
-import { ALL_PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import StepFields from '#client/class/dashboard/agenda/StepFields.svelte';
+import { unitMaterial } from '#client/class/material/unit.ts';
+import { lectureFor, nearestAgenda } from '#client/class/meetings/meeting-list.ts';
+import { stepNotesOf } from '#client/class/steps/table.ts';
+import { language } from '#client/platform/i18n/language.svelte.ts';
+import { materialSchema } from '#shared/class/material/schema.ts';
+import { minutesOf } from '#shared/class/model/agenda.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+import { defaultSettings } from '#shared/engine/room/settings.ts';
+import { conceptsOf } from '#shared/learning/questions/concepts.ts';
+import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
 import { deskView } from '../../support/dashboard.ts';
 import { agenda } from '../../support/agenda.ts';
 

@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import type { ViewEvent } from '../../../../shared/protocols/paxos/play/redact.ts';
-import type { ClassView } from '../../../../shared/wire/class-view.ts';
-import { generateQuestion } from '../../../../shared/protocols/paxos/questions/generate.ts';
-import { refused } from '../../../../shared/wire/refusal.ts';
-import type { RoomView } from '../../../../shared/wire/room-view.ts';
-import { ClassModel } from '../../../../client/class/model/class-model.svelte.ts';
-import { Connection } from '../../../../client/platform/net/connection.svelte.ts';
+import type { ViewEvent } from '#shared/protocols/paxos/play/redact.ts';
+import type { ClassView } from '#shared/wire/class-view.ts';
+import { generateQuestion } from '#shared/protocols/paxos/questions/generate.ts';
+import { refused } from '#shared/wire/refusal.ts';
+import type { RoomView } from '#shared/wire/room-view.ts';
+import { ClassModel } from '#client/class/model/class-model.svelte.ts';
+import { Connection } from '#client/platform/net/connection.svelte.ts';
 import { deskView, seatedView, studentDiscussion, studentView } from '../../support/classes.ts';
 import { FakeLine, settled } from '../../support/fake-socket.ts';
 import { OFFERED_PROTOCOLS } from '../../support/render.ts';

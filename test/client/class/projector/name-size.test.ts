@@ -1,6 +1,6 @@
 /** Sixty names on the wall are read from the last row. */
 import { describe, expect, test } from 'vitest';
-import { nameGridFor, nameFontSize, SOFT_HYPHEN, splitAtBreaks } from '../../../../client/class/projector/name-size.ts';
+import { nameGridFor, nameFontSize, SOFT_HYPHEN, splitAtBreaks } from '#client/class/projector/name-size.ts';
 
 const NAMES = ['Christophorus Maximilian', 'MaximilianTheFirstOfMany', '阿依古丽', 'Ada', 'Jonas', 'Student 45'];
 const sixtyOf = (names: readonly string[]) => Array.from({ length: 60 }, (_, i) => names[i % names.length] ?? '');

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { projectedNames, withRosterNames } from '../../../../client/class/model/roster-names.ts';
+import { projectedNames, withRosterNames } from '#client/class/model/roster-names.ts';
 import { deskView, student } from '../../support/dashboard.ts';
 
 /** The names on the projector. Student `i` is matched to entry `i` of the roster, if there is one. */

@@ -1,9 +1,9 @@
 /** What the projector shows while a class plays battles. */
 import { afterEach, expect, test } from 'vitest';
-import { battleOnWall } from '../../../../client/class/projector/wall-battle.ts';
-import WallBattles from '../../../../client/class/steps/WallBattles.svelte';
-import { instructorReviewOf } from '../../../../client/class/rooms/review.ts';
-import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
+import { battleOnWall } from '#client/class/projector/wall-battle.ts';
+import WallBattles from '#client/class/steps/WallBattles.svelte';
+import { instructorReviewOf } from '#client/class/rooms/review.ts';
+import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
 import { scene } from '../../../shared/protocols/paxos/table/games.ts';
 import { deskRoom, fakeClass } from '../../support/board.ts';
 import { paxos } from '../../support/class-protocols.ts';

@@ -1,13 +1,13 @@
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { flushSync } from 'svelte';
 import { afterEach, expect, test } from 'vitest';
-import WallReplay from '../../../../client/class/projector/WallReplay.svelte';
-import { DebriefFollower, firstDebriefCursor } from '../../../../client/platform/net/debrief-follow.svelte.ts';
-import type { DebriefPosition } from '../../../../shared/wire/debrief.ts';
+import WallReplay from '#client/class/projector/WallReplay.svelte';
+import { DebriefFollower, firstDebriefCursor } from '#client/platform/net/debrief-follow.svelte.ts';
+import type { DebriefPosition } from '#shared/wire/debrief.ts';
 import { settled } from '../../support/fake-socket.ts';
 import { caption, exampleSession } from '../../support/replays.ts';
 import { fakeJudge } from '../../support/stand-ins.ts';
-import LeadDebrief from '../../../../client/pages/LeadDebrief.svelte';
+import LeadDebrief from '#client/pages/LeadDebrief.svelte';
 
 fakeJudge('at once');
 

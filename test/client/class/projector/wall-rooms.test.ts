@@ -1,9 +1,9 @@
 /** What the projector shows while the rooms play. */
-import { projector } from '../../../../client/class/steps/end.svelte';
+import { projector } from '#client/class/steps/end.svelte';
 import { paxos } from '../../support/class-protocols.ts';
 import { cleanup, render, screen, within } from '../../support/render.ts';
 import { afterEach, expect, test } from 'vitest';
-import WallGame from '../../../../client/class/steps/WallGame.svelte';
+import WallGame from '#client/class/steps/WallGame.svelte';
 import { deskRoom, fakeClass, type DeskRoom } from '../../support/board.ts';
 import { deskView, student } from '../../support/dashboard.ts';
 import { PLAYING } from '../../support/agenda.ts';

@@ -1,14 +1,14 @@
-import { ALL_PROTOCOLS, PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { ALL_PROTOCOLS, PROTOCOLS } from '#shared/protocols/registry.ts';
 import { cleanup, render, screen, waitFor } from '../../support/render.ts';
 import { afterEach, expect, test } from 'vitest';
-import EvidenceList from '../../../../client/class/results/EvidenceList.svelte';
-import OwnMarks from '../../../../client/class/student/OwnMarks.svelte';
-import { NO_WORK } from '../../../../shared/class/model/evidence.ts';
-import { ticketMarks } from '../../../../shared/class/marks/marks.ts';
-import { keyOwnQuestion } from '../../../../shared/class/model/questions.ts';
-import { allConcepts } from '../../../../shared/learning/questions/concepts.ts';
-import { generateQuestion } from '../../../../shared/learning/questions/question.ts';
-import { studentMarksView } from '../../../../shared/wire/marks-view.ts';
+import EvidenceList from '#client/class/results/EvidenceList.svelte';
+import OwnMarks from '#client/class/student/OwnMarks.svelte';
+import { NO_WORK } from '#shared/class/model/evidence.ts';
+import { ticketMarks } from '#shared/class/marks/marks.ts';
+import { keyOwnQuestion } from '#shared/class/model/questions.ts';
+import { allConcepts } from '#shared/learning/questions/concepts.ts';
+import { generateQuestion } from '#shared/learning/questions/question.ts';
+import { studentMarksView } from '#shared/wire/marks-view.ts';
 
 afterEach(cleanup);
 

@@ -1,14 +1,14 @@
 /** Every screen that says who has understood follows one rule. */
 import { expect, test } from 'vitest';
-import { fetchDetailColumns } from '../../../../client/class/dashboard/gradebook/column-details.ts';
-import { proposedPractice } from '../../../../client/class/homework/practice.ts';
-import { conceptColumns } from '../../../../client/class/results/concept-columns.ts';
-import { classNeeds } from '../../../../shared/class/marks/class-needs.ts';
-import { conceptsNeedingWork, needsPractice } from '../../../../shared/class/marks/standing.ts';
-import { masterySet } from '../../../../shared/class/state/assignments.ts';
-import { Dice } from '../../../../shared/engine/game/dice.ts';
-import { CONCEPTS } from '../../../../shared/protocols/paxos/questions/concepts.ts';
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { fetchDetailColumns } from '#client/class/dashboard/gradebook/column-details.ts';
+import { proposedPractice } from '#client/class/homework/practice.ts';
+import { conceptColumns } from '#client/class/results/concept-columns.ts';
+import { classNeeds } from '#shared/class/marks/class-needs.ts';
+import { conceptsNeedingWork, needsPractice } from '#shared/class/marks/standing.ts';
+import { masterySet } from '#shared/class/state/assignments.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
+import { CONCEPTS } from '#shared/protocols/paxos/questions/concepts.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { BattleClass } from '../../../support/battle-class.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 

@@ -1,7 +1,7 @@
 /** The sum beside a mark, checked by doing the arithmetic of its text. */
 import { expect, test } from 'vitest';
-import { sumsOfCell } from '../../../../client/class/results/cell-sums.ts';
-import { cellLines, sumLines } from '../../../../client/class/results/sum-words.ts';
+import { sumsOfCell } from '#client/class/results/cell-sums.ts';
+import { cellLines, sumLines } from '#client/class/results/sum-words.ts';
 import {
   activitiesSum,
   answersSum,
@@ -9,7 +9,7 @@ import {
   masterySum,
   shareSum,
   tasksSum,
-} from '../../../../shared/class/marks/mark-sums.ts';
+} from '#shared/class/marks/mark-sums.ts';
 
 function valueOf(term) {
   const fraction = /^\((\d+) − (\d+) × ⅓\) ÷ (\d+)$/.exec(term);

@@ -1,14 +1,14 @@
 /** Who the dashboard lists in simulated classes, held against what each student's own seat asks of them. */
 import { expect, test } from 'vitest';
-import { updateSummary, newSummaryFold, roomSummaryOf } from '../../../../client/class/rooms/room-summary.ts';
-import { newWatchedGame, watchEvent } from '../../../../shared/engine/diagram/watched-game.ts';
-import { Dice } from '../../../../shared/engine/game/dice.ts';
-import { isAcceptor, seatsOf } from '../../../../shared/engine/game/seats.ts';
-import { perspectiveOf } from '../../../../shared/engine/replay/perspective.ts';
-import { generalBot, unansweredRequests } from '../../../../shared/protocols/paxos/play/bots/general-bot.ts';
-import { adviceForOfficer } from '../../../../shared/protocols/paxos/play/help.ts';
-import { isRefused, WAIT_FOR_ORDER_MS } from '../../../../shared/protocols/paxos/play/patience.ts';
-import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
+import { updateSummary, newSummaryFold, roomSummaryOf } from '#client/class/rooms/room-summary.ts';
+import { newWatchedGame, watchEvent } from '#shared/engine/diagram/watched-game.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
+import { isAcceptor, seatsOf } from '#shared/engine/game/seats.ts';
+import { perspectiveOf } from '#shared/engine/replay/perspective.ts';
+import { generalBot, unansweredRequests } from '#shared/protocols/paxos/play/bots/general-bot.ts';
+import { adviceForOfficer } from '#shared/protocols/paxos/play/help.ts';
+import { isRefused, WAIT_FOR_ORDER_MS } from '#shared/protocols/paxos/play/patience.ts';
+import { readRecord } from '#shared/protocols/paxos/play/record.ts';
 import { BattleClass } from '../../../support/battle-class.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 import { hostedRoom } from '../../support/board.ts';

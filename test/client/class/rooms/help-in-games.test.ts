@@ -1,12 +1,12 @@
 /** Who is listed as idle in each kind of game, when one player never moves and the others play correctly. */
 import { expect, test } from 'vitest';
 import { fakeClock } from '../../../../tools/bench/support/fake-clock.ts';
-import { studentStatuses } from '../../../../client/class/rooms/people.ts';
-import { updateSummary, newSummaryFold, roomSummaryOf } from '../../../../client/class/rooms/room-summary.ts';
-import { newWatchedGame, watchEvent } from '../../../../shared/engine/diagram/watched-game.ts';
-import { isAcceptor } from '../../../../shared/engine/game/seats.ts';
-import { campaignSettings } from '../../../../shared/engine/room/campaign.ts';
-import { defaultSettings } from '../../../../shared/engine/room/settings.ts';
+import { studentStatuses } from '#client/class/rooms/people.ts';
+import { updateSummary, newSummaryFold, roomSummaryOf } from '#client/class/rooms/room-summary.ts';
+import { newWatchedGame, watchEvent } from '#shared/engine/diagram/watched-game.ts';
+import { isAcceptor } from '#shared/engine/game/seats.ts';
+import { campaignSettings } from '#shared/engine/room/campaign.ts';
+import { defaultSettings } from '#shared/engine/room/settings.ts';
 import * as host from '../../../shared/host/entry.ts';
 import { hostTable } from '../../../support/host-table.ts';
 import { hostedRoom } from '../../support/board.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { roomRanksOf, missionAdvice, missionProgress } from '../../../../client/class/rooms/mission-progress.ts';
-import { outline } from '../../../../shared/protocols/paxos/outline.ts';
+import { roomRanksOf, missionAdvice, missionProgress } from '#client/class/rooms/mission-progress.ts';
+import { outline } from '#shared/protocols/paxos/outline.ts';
 
 describe('missionProgress', () => {
   it('counts the games of this step in rooms that have begun', () => {

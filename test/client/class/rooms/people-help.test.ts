@@ -1,18 +1,18 @@
-import type { Seat } from '../../../../shared/engine/game/seats.ts';
-import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
-import type { StudentOfClass } from '../../../../shared/wire/class-view.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
+import type { StudentOfClass } from '#shared/wire/class-view.ts';
 import { deskRoom, fakeClass, hostedRoom, type DeskRoom } from '../../support/board.ts';
 import { settled } from '../../support/fake-socket.ts';
 import { render, cleanup, fireEvent, screen, within } from '../../support/render.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import RoomsBoard from '../../../../client/class/rooms/RoomsBoard.svelte';
-import { setHiddenOnScreen } from '../../../../client/class/model/hidden.svelte.ts';
-import StudentsTab from '../../../../client/class/dashboard/students/StudentsTab.svelte';
+import RoomsBoard from '#client/class/rooms/RoomsBoard.svelte';
+import { setHiddenOnScreen } from '#client/class/model/hidden.svelte.ts';
+import StudentsTab from '#client/class/dashboard/students/StudentsTab.svelte';
 import { PATIENCE_MS } from '../../../support/patience.ts';
 import { headerFor } from '../../../support/play.ts';
-import { ROOM_DEFAULTS } from '../../../../shared/protocols/paxos/room/settings.ts';
-import StudentWork from '../../../../client/class/results/StudentWork.svelte';
-import { provideWorkDialog } from '../../../../client/class/rooms/work-dialog.ts';
+import { ROOM_DEFAULTS } from '#shared/protocols/paxos/room/settings.ts';
+import StudentWork from '#client/class/results/StudentWork.svelte';
+import { provideWorkDialog } from '#client/class/rooms/work-dialog.ts';
 
 let rooms: readonly DeskRoom[] = [];
 

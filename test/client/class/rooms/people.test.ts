@@ -1,24 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import {
-  sortedHelpQueue,
-  studentStatuses,
-  type PersonInRoom,
-  type RoomSnapshot,
-} from '../../../../client/class/rooms/people.ts';
-import {
-  updateSummary,
-  newSummaryFold,
-  MOVE_OVERDUE_MS,
-  roomSummaryOf,
-} from '../../../../client/class/rooms/room-summary.ts';
-import { newWatchedGame, watchEvent } from '../../../../shared/engine/diagram/watched-game.ts';
-import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
-import type { LessonScript } from '../../../../shared/protocols/paxos/lessons/scripts/script.ts';
-import { seatsOf, type Seat } from '../../../../shared/engine/game/seats.ts';
-import type { StudentOfClass } from '../../../../shared/wire/class-view.ts';
-import type { SeatView } from '../../../../shared/wire/room-view.ts';
+import { sortedHelpQueue, studentStatuses, type PersonInRoom, type RoomSnapshot } from '#client/class/rooms/people.ts';
+import { updateSummary, newSummaryFold, MOVE_OVERDUE_MS, roomSummaryOf } from '#client/class/rooms/room-summary.ts';
+import { newWatchedGame, watchEvent } from '#shared/engine/diagram/watched-game.ts';
+import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
+import type { LessonScript } from '#shared/protocols/paxos/lessons/scripts/script.ts';
+import { seatsOf, type Seat } from '#shared/engine/game/seats.ts';
+import type { StudentOfClass } from '#shared/wire/class-view.ts';
+import type { SeatView } from '#shared/wire/room-view.ts';
 import { hostedRoom } from '../../support/board.ts';
-import { ROOM_IDLE_MS } from '../../../../client/class/model/protocol-parts.ts';
+import { ROOM_IDLE_MS } from '#client/class/model/protocol-parts.ts';
 import { paxos } from '../../support/class-protocols.ts';
 
 const LATE = ROOM_IDLE_MS + 5000;

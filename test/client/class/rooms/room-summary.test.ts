@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
-import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
-import { seatsOf } from '../../../../shared/engine/game/seats.ts';
+import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
+import { readRecord } from '#shared/protocols/paxos/play/record.ts';
+import { seatsOf } from '#shared/engine/game/seats.ts';
 import {
   roomSummaryOf,
   updateSummary,
@@ -9,12 +9,12 @@ import {
   MOVE_OVERDUE_MS,
   type RoomSummary,
   type SummaryFold,
-} from '../../../../client/class/rooms/room-summary.ts';
-import { newWatchedGame, watchEvent, type WatchedGame } from '../../../../shared/engine/diagram/watched-game.ts';
+} from '#client/class/rooms/room-summary.ts';
+import { newWatchedGame, watchEvent, type WatchedGame } from '#shared/engine/diagram/watched-game.ts';
 import { exampleText } from '../../../support/example-text.ts';
 import { headerFor, newPlay, playWithBots } from '../../../support/play.ts';
 import { hostedRoom } from '../../support/board.ts';
-import { ROOM_IDLE_MS } from '../../../../client/class/model/protocol-parts.ts';
+import { ROOM_IDLE_MS } from '#client/class/model/protocol-parts.ts';
 import { paxos } from '../../support/class-protocols.ts';
 
 const SETTINGS = { armies: 3, acceptRule: 'textbook', tent: 'separate' } as const;

@@ -1,25 +1,20 @@
 /** What the dashboard says about a room of students while a scene runs. */
 import { describe, expect, test } from 'vitest';
-import {
-  updateSummary,
-  newSummaryFold,
-  MOVE_OVERDUE_MS,
-  roomSummaryOf,
-} from '../../../../client/class/rooms/room-summary.ts';
-import { newWatchedGame, watchEvent } from '../../../../shared/engine/diagram/watched-game.ts';
-import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
-import { nextArrival } from '../../../../shared/engine/game/delivery.ts';
-import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
-import { promptedMove } from '../../../../shared/protocols/paxos/play/scene/moves.ts';
-import { hasEnded } from '../../../../shared/engine/game/state.ts';
-import { lessonRoomSettings } from '../../../../shared/learning/lessons/settings-of.ts';
-import { seatsOf, type Seat } from '../../../../shared/engine/game/seats.ts';
-import { gameHeader } from '../../../../shared/engine/room/settings.ts';
+import { updateSummary, newSummaryFold, MOVE_OVERDUE_MS, roomSummaryOf } from '#client/class/rooms/room-summary.ts';
+import { newWatchedGame, watchEvent } from '#shared/engine/diagram/watched-game.ts';
+import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import { nextArrival } from '#shared/engine/game/delivery.ts';
+import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
+import { promptedMove } from '#shared/protocols/paxos/play/scene/moves.ts';
+import { hasEnded } from '#shared/engine/game/state.ts';
+import { lessonRoomSettings } from '#shared/learning/lessons/settings-of.ts';
+import { seatsOf, type Seat } from '#shared/engine/game/seats.ts';
+import { gameHeader } from '#shared/engine/room/settings.ts';
 import { act, newPlay, take, viewOf, direct, playPrologue } from '../../../support/play.ts';
 import { hostedRoom } from '../../support/board.ts';
 import { paxos } from '../../support/class-protocols.ts';
 import { builtIn } from '../../support/lessons.ts';
-import { ROOM_IDLE_MS } from '../../../../client/class/model/protocol-parts.ts';
+import { ROOM_IDLE_MS } from '#client/class/model/protocol-parts.ts';
 
 /** Yields the dashboard's summary whenever the students have dawdled for a minute. Then one of them moves. */
 function* dawdling(id: string, people: readonly Seat[] = seatsOf(3)) {

@@ -1,15 +1,15 @@
 /** The dashboard knows the numbers of a student's mistake in every kind of game, and where it is on their table. */
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { newSummaryFold, updateSummary } from '../../../../client/class/rooms/room-summary.ts';
-import { withWrongMove } from '../../../../client/protocols/paxos/desk/marked-table.ts';
-import { wrongMoveWords } from '../../../../client/ui/words/wrong-move.ts';
-import { newWatchedGame, watchEvent } from '../../../../shared/engine/diagram/watched-game.ts';
-import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-import { readRecord } from '../../../../shared/engine/judge/judge.ts';
-import { perspectiveOf } from '../../../../shared/engine/replay/perspective.ts';
-import { playerTable } from '../../../../shared/protocols/paxos/table/seen.ts';
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { newSummaryFold, updateSummary } from '#client/class/rooms/room-summary.ts';
+import { withWrongMove } from '#client/protocols/paxos/desk/marked-table.ts';
+import { wrongMoveWords } from '#client/ui/words/wrong-move.ts';
+import { newWatchedGame, watchEvent } from '#shared/engine/diagram/watched-game.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+import { readRecord } from '#shared/engine/judge/judge.ts';
+import { perspectiveOf } from '#shared/engine/replay/perspective.ts';
+import { playerTable } from '#shared/protocols/paxos/table/seen.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { exampleText } from '../../../support/example-text.ts';
 import { playedNight } from '../../../support/played-night.ts';
 import { CLASS_PROTOCOLS } from '../../support/class-protocols.ts';

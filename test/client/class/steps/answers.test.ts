@@ -1,15 +1,15 @@
 /** The results of the exit ticket and of votes, on the dashboard. */
 import { cleanup, fireEvent, paxos, render, screen, within } from '../../support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
-import { setHiddenOnScreen } from '../../../../client/class/model/hidden.svelte.ts';
-import { answerRowsOf } from '../../../../client/class/results/answer-rows.ts';
-import Shortlist from '../../../../client/class/steps/discuss/Shortlist.svelte';
-import VoteResults from '../../../../client/class/steps/discuss/VoteResults.svelte';
-import Ticket from '../../../../client/class/steps/ticket.svelte';
-import { withoutKey } from '../../../../shared/class/model/questions.ts';
-import { generateQuestion } from '../../../../shared/learning/questions/question.ts';
-import { cast } from '../../../../client/protocols/paxos/words/cast.ts';
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { setHiddenOnScreen } from '#client/class/model/hidden.svelte.ts';
+import { answerRowsOf } from '#client/class/results/answer-rows.ts';
+import Shortlist from '#client/class/steps/discuss/Shortlist.svelte';
+import VoteResults from '#client/class/steps/discuss/VoteResults.svelte';
+import Ticket from '#client/class/steps/ticket.svelte';
+import { withoutKey } from '#shared/class/model/questions.ts';
+import { generateQuestion } from '#shared/learning/questions/question.ts';
+import { cast } from '#client/protocols/paxos/words/cast.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { deskView } from '../../support/classes.ts';
 
 afterEach(() => {

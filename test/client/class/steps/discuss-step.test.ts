@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { info as discuss } from '../../../../client/class/steps/discuss.svelte';
-import { titleOf } from '../../../../client/class/steps/table.ts';
-import { conceptWords } from '../../../../client/ui/words/by-id.ts';
+import { info as discuss } from '#client/class/steps/discuss.svelte';
+import { titleOf } from '#client/class/steps/table.ts';
+import { conceptWords } from '#client/ui/words/by-id.ts';
 
 const shot = (index: number | null) => ({ type: 'show-shot', discussion: 1, shot: index });
 const stage = (name: string) => ({ type: 'advance-discussion', discussion: 1, stage: name });

@@ -1,19 +1,19 @@
 /** The film of a discussion, at every moment that the shortlist offers for the example games. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
-import { namedCast } from '../../../../client/ui/words/named-cast.ts';
-import { OFFERED_PROTOCOLS } from '../../../../client/protocols/registry.ts';
-import { openSession } from '../../../../client/replay/viewer/open-session.ts';
-import { storyExcerpt } from '../../../../client/class/steps/discuss/shots.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { namedCast } from '#client/ui/words/named-cast.ts';
+import { OFFERED_PROTOCOLS } from '#client/protocols/registry.ts';
+import { openSession } from '#client/replay/viewer/open-session.ts';
+import { storyExcerpt } from '#client/class/steps/discuss/shots.ts';
 import {
   filmAround,
   candidateMomentsIn,
   pickBestMoments,
   momentQuestions,
-} from '../../../../shared/class/questions/instructive-moments.ts';
-import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-import { trailsOf } from '../../../../shared/engine/replay/letter-trails.ts';
+} from '#shared/class/questions/instructive-moments.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+import { trailsOf } from '#shared/engine/replay/letter-trails.ts';
 import { headerFor } from '../../../support/play.ts';
 import { CLASS_PROTOCOLS } from '../../support/class-protocols.ts';
 

@@ -2,15 +2,15 @@
 import { paxos } from '../../support/class-protocols.ts';
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import Missions from '../../../../client/class/steps/missions.svelte';
-import PlayEditor from '../../../../client/class/steps/PlayEditor.svelte';
-import Play from '../../../../client/class/steps/play.svelte';
-import { stepViewsOf } from '../../../../client/class/steps/table.ts';
-import type { GamesStatus, PlayStep } from '../../../../shared/class/model/agenda.ts';
+import Missions from '#client/class/steps/missions.svelte';
+import PlayEditor from '#client/class/steps/PlayEditor.svelte';
+import Play from '#client/class/steps/play.svelte';
+import { stepViewsOf } from '#client/class/steps/table.ts';
+import type { GamesStatus, PlayStep } from '#shared/class/model/agenda.ts';
 import { deskRoom, fakeClass, type DeskRoom } from '../../support/board.ts';
 import { settled } from '../../support/fake-socket.ts';
 import { agenda } from '../../support/agenda.ts';
-import { ROOM_DEFAULTS } from '../../../../shared/protocols/paxos/room/settings.ts';
+import { ROOM_DEFAULTS } from '#shared/protocols/paxos/room/settings.ts';
 
 let rooms: readonly DeskRoom[] = [];
 afterEach(() => {

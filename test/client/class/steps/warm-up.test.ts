@@ -1,16 +1,16 @@
 import { cleanup, fireEvent, render, screen, within } from '../../support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
-import { info } from '../../../../client/class/steps/warm-up.svelte';
-import { attemptFrameOf } from '../../../../client/class/steps/warm-up/attempt-frame.ts';
-import PuzzleDashboard from '../../../../client/class/steps/warm-up/PuzzleDashboard.svelte';
-import { reportProgress } from '../../../../client/class/student/report-progress.ts';
-import paxos from '../../../../client/protocols/paxos/puzzles/kit.ts';
-import raft from '../../../../client/protocols/raft/puzzles/kit.ts';
-import twoPhase from '../../../../client/protocols/two-phase-commit/puzzles/kit.ts';
-import { allClassPuzzles, protocolOfPuzzle, shortestSolution } from '../../../../shared/learning/puzzles/puzzles.ts';
-import { ALL_PROTOCOLS } from '../../../../shared/protocols/registry.ts';
-import { withRosterNames } from '../../../../client/class/model/roster-names.ts';
-import { rosterKeysOf } from '../../../../shared/class/students/roster.ts';
+import { info } from '#client/class/steps/warm-up.svelte';
+import { attemptFrameOf } from '#client/class/steps/warm-up/attempt-frame.ts';
+import PuzzleDashboard from '#client/class/steps/warm-up/PuzzleDashboard.svelte';
+import { reportProgress } from '#client/class/student/report-progress.ts';
+import paxos from '#client/protocols/paxos/puzzles/kit.ts';
+import raft from '#client/protocols/raft/puzzles/kit.ts';
+import twoPhase from '#client/protocols/two-phase-commit/puzzles/kit.ts';
+import { allClassPuzzles, protocolOfPuzzle, shortestSolution } from '#shared/learning/puzzles/puzzles.ts';
+import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
+import { withRosterNames } from '#client/class/model/roster-names.ts';
+import { rosterKeysOf } from '#shared/class/students/roster.ts';
 import { deskView, fakeModel } from '../../support/dashboard.ts';
 
 afterEach(cleanup);

@@ -1,9 +1,9 @@
 import Papa from 'papaparse';
 import { describe, expect, test } from 'vitest';
-import { attemptsCsv } from '../../../../client/class/dashboard/gradebook/attempts-csv.ts';
-import { bestAttempts, withStudents } from '../../../../client/class/dashboard/gradebook/best-attempts.ts';
-import type { LessonResult } from '../../../../shared/learning/lessons/result.ts';
-import type { LessonAssignmentView, AttemptView } from '../../../../shared/wire/class-view.ts';
+import { attemptsCsv } from '#client/class/dashboard/gradebook/attempts-csv.ts';
+import { bestAttempts, withStudents } from '#client/class/dashboard/gradebook/best-attempts.ts';
+import type { LessonResult } from '#shared/learning/lessons/result.ts';
+import type { LessonAssignmentView, AttemptView } from '#shared/wire/class-view.ts';
 
 const ASSIGNMENT: LessonAssignmentView = {
   assignment: 2,

@@ -1,8 +1,8 @@
 /** Which of a page's entries into a class count as attending. */
 import { afterEach, expect, test, vi } from 'vitest';
-import { noteHowOpened } from '../../../../client/platform/browser/opened-by-user.ts';
-import { ClassModel } from '../../../../client/class/model/class-model.svelte.ts';
-import { Connection } from '../../../../client/platform/net/connection.svelte.ts';
+import { noteHowOpened } from '#client/platform/browser/opened-by-user.ts';
+import { ClassModel } from '#client/class/model/class-model.svelte.ts';
+import { Connection } from '#client/platform/net/connection.svelte.ts';
 import { FakeLine, settled } from '../../support/fake-socket.ts';
 
 const place = { code: 'CLASS2', token: 'a'.repeat(32) };

@@ -1,11 +1,11 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { afterEach, expect, test, vi } from 'vitest';
-import CourseSolution from '../../../../client/class/student/CourseSolution.svelte';
-import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
-import kit from '../../../../client/protocols/paxos/puzzles/kit.ts';
-import { PuzzleRun } from '../../../../client/learning/puzzles/puzzle-run.svelte.ts';
-import { shortestSolution } from '../../../../shared/learning/puzzles/puzzles.ts';
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import CourseSolution from '#client/class/student/CourseSolution.svelte';
+import { progress } from '#client/learning/progress/progress.svelte.ts';
+import kit from '#client/protocols/paxos/puzzles/kit.ts';
+import { PuzzleRun } from '#client/learning/puzzles/puzzle-run.svelte.ts';
+import { shortestSolution } from '#shared/learning/puzzles/puzzles.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 
 afterEach(cleanup);
 

@@ -1,14 +1,14 @@
 /** What a homework's page says about its deadline and its progress while it stays open. The server's clock is years from the device's. */
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import AssignmentPage from '../../../../client/pages/AssignmentPage.svelte';
-import * as socket from '../../../../client/platform/net/socket-interface.ts';
-import { classCredentials } from '../../../../client/platform/net/student-credentials.ts';
-import { keyOwnQuestion, withoutKey } from '../../../../shared/class/model/questions.ts';
-import { lessonCard } from '../../../../shared/host/class/assignment-views.ts';
-import { paxos } from '../../../../shared/protocols/paxos/index.ts';
-import { oneOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
-import { refused } from '../../../../shared/wire/refusal.ts';
+import AssignmentPage from '#client/pages/AssignmentPage.svelte';
+import * as socket from '#client/platform/net/socket-interface.ts';
+import { classCredentials } from '#client/platform/net/student-credentials.ts';
+import { keyOwnQuestion, withoutKey } from '#shared/class/model/questions.ts';
+import { lessonCard } from '#shared/host/class/assignment-views.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
+import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
+import { refused } from '#shared/wire/refusal.ts';
 import { FakeLine } from '../../support/fake-socket.ts';
 import { fakeWays } from '../../support/stand-ins.ts';
 

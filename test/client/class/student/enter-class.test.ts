@@ -1,12 +1,12 @@
 /** The way into a class by its code: the name, the wait where many come at once, and the way back to a place that was lost. */
-import EnterByCode from '../../../../client/game/room/joining/EnterByCode.svelte';
+import EnterByCode from '#client/game/room/joining/EnterByCode.svelte';
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { tick } from 'svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { refused } from '../../../../shared/wire/refusal.ts';
+import { refused } from '#shared/wire/refusal.ts';
 import { FakeLine, settled } from '../../support/fake-socket.ts';
-import { roomCredentials } from '../../../../client/platform/net/credentials.ts';
-import { classCredentials } from '../../../../client/platform/net/student-credentials.ts';
+import { roomCredentials } from '#client/platform/net/credentials.ts';
+import { classCredentials } from '#client/platform/net/student-credentials.ts';
 import { fakeLines, fakeWays } from '../../support/stand-ins.ts';
 
 const lines = fakeLines();

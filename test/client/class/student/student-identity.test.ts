@@ -3,21 +3,21 @@ import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { tick } from 'svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { declineDeletion, leaveSideLines } from '../../support/signing-out.ts';
-import { m } from '../../../../client/platform/i18n/generated/messages.js';
-import { recallPlace, rememberPlace } from '../../../../client/platform/net/credentials.ts';
+import { m } from '#messages';
+import { recallPlace, rememberPlace } from '#client/platform/net/credentials.ts';
 import {
   classCredentials,
   keepPersonalLink,
   recallAttempt,
   rememberAttempt,
-} from '../../../../client/platform/net/student-credentials.ts';
-import AssignmentPage from '../../../../client/pages/AssignmentPage.svelte';
-import { keyOwnQuestion } from '../../../../shared/class/model/questions.ts';
-import { paxos } from '../../../../shared/protocols/paxos/index.ts';
-import type { AssignmentCard } from '../../../../shared/wire/class-view.ts';
-import { refused } from '../../../../shared/wire/refusal.ts';
-import type { RequestName } from '../../../../shared/wire/schemas.ts';
-import type { Answer } from '../../../../shared/wire/wire.ts';
+} from '#client/platform/net/student-credentials.ts';
+import AssignmentPage from '#client/pages/AssignmentPage.svelte';
+import { keyOwnQuestion } from '#shared/class/model/questions.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
+import type { AssignmentCard } from '#shared/wire/class-view.ts';
+import { refused } from '#shared/wire/refusal.ts';
+import type { RequestName } from '#shared/wire/schemas.ts';
+import type { Answer } from '#shared/wire/wire.ts';
 import { settled } from '../../support/fake-socket.ts';
 import { fakeLines, fakeWays } from '../../support/stand-ins.ts';
 

@@ -1,9 +1,9 @@
 /** One student's questions on two devices. Homework hears of the other device in replies, and an exit ticket at once. */
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, describe, expect, test } from 'vitest';
-import Quiz from '../../../../client/class/student/Quiz.svelte';
-import { keyOwnQuestion, withoutKey } from '../../../../shared/class/model/questions.ts';
-import { paxos } from '../../../../shared/protocols/paxos/index.ts';
+import Quiz from '#client/class/student/Quiz.svelte';
+import { keyOwnQuestion, withoutKey } from '#shared/class/model/questions.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
 import { settled } from '../../support/fake-socket.ts';
 
 afterEach(cleanup);

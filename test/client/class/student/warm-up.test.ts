@@ -1,12 +1,12 @@
 /** The puzzles that follow a solved warm-up. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import WarmUpPhone from '../../../../client/class/steps/warm-up/WarmUpPhone.svelte';
-import { PuzzleSearch } from '../../../../client/learning/puzzles/search.svelte.ts';
-import kit from '../../../../client/protocols/two-phase-commit/puzzles/kit.ts';
-import { puzzleTitle } from '../../../../client/ui/words/by-id.ts';
-import { extraPuzzles, shortestSolution } from '../../../../shared/learning/puzzles/puzzles.ts';
-import { ALL_PROTOCOLS } from '../../../../shared/protocols/registry.ts';
-import { outline } from '../../../../shared/protocols/two-phase-commit/outline.ts';
+import WarmUpPhone from '#client/class/steps/warm-up/WarmUpPhone.svelte';
+import { PuzzleSearch } from '#client/learning/puzzles/search.svelte.ts';
+import kit from '#client/protocols/two-phase-commit/puzzles/kit.ts';
+import { puzzleTitle } from '#client/ui/words/by-id.ts';
+import { extraPuzzles, shortestSolution } from '#shared/learning/puzzles/puzzles.ts';
+import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
+import { outline } from '#shared/protocols/two-phase-commit/outline.ts';
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 
 const [FIRST, SECOND] = outline.classPuzzles;

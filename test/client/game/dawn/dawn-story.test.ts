@@ -1,13 +1,13 @@
 /** What dawn says about a game: its cause, its turning points and its credits. */
 import { beforeEach, describe, expect, test } from 'vitest';
-import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-import { ReplayedGame } from '../../../../client/replay/viewer/game.svelte.ts';
-import { replayPartOf } from '../../../../client/replay/viewer/replay-part.ts';
-import { storyForRedArmy } from '../../../../client/replay/viewer/story.ts';
-import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import { namedCast } from '../../../../client/ui/words/named-cast.ts';
-import { readRecord } from '../../../../shared/engine/judge/judge.ts';
-import { PROTOCOLS as BUILT_IN } from '../../../../shared/protocols/registry.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+import { ReplayedGame } from '#client/replay/viewer/game.svelte.ts';
+import { replayPartOf } from '#client/replay/viewer/replay-part.ts';
+import { storyForRedArmy } from '#client/replay/viewer/story.ts';
+import { language } from '#client/platform/i18n/language.svelte.ts';
+import { namedCast } from '#client/ui/words/named-cast.ts';
+import { readRecord } from '#shared/engine/judge/judge.ts';
+import { PROTOCOLS as BUILT_IN } from '#shared/protocols/registry.ts';
 import { AnyGame, headerOf, player, RED } from '../../../support/any-game.ts';
 import { exampleText } from '../../../support/example-text.ts';
 import { parseScene } from '../../../support/scene/parse.ts';

@@ -4,26 +4,26 @@ import { BattleTable } from '../../../../tools/bench/support/battle-table.ts';
 import { Commander } from '../../../../tools/bench/support/commander.ts';
 import { gather, pass } from '../../../../tools/bench/support/friend.ts';
 import { SimulatedHost } from '../../../../tools/bench/support/simulated-host.ts';
-import { language } from '../../../../client/platform/i18n/language.svelte.ts';
+import { language } from '#client/platform/i18n/language.svelte.ts';
 import {
   dawnCaptionsOf,
   dawnTakeawayWords,
   revealSceneWords,
   dawnNarrationFor,
-} from '../../../../client/protocols/paxos/judge/dawn-words.ts';
-import { mistakeWords } from '../../../../client/protocols/paxos/judge/point-words.ts';
-import { revealTimelineOf } from '../../../../client/protocols/paxos/judge/reveal.ts';
-import { storyOf } from '../../../../client/protocols/paxos/judge/story.ts';
-import { takesCamp } from '../../../../client/ui/board/battle.ts';
-import { namedCast } from '../../../../client/ui/words/named-cast.ts';
-import { quorumOf, seatsOf } from '../../../../shared/engine/game/seats.ts';
-import { TRICKS } from '../../../../shared/engine/room/battle-set.ts';
-import { storySettings } from '../../../../shared/engine/room/battle.ts';
-import { dawnSummaryOf } from '../../../../shared/protocols/paxos/account/dawn.ts';
-import { outline } from '../../../../shared/protocols/paxos/outline.ts';
-import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
-import { promptedMove } from '../../../../shared/protocols/paxos/play/scene/moves.ts';
-import { foldRows } from '../../../../shared/protocols/paxos/table/table.ts';
+} from '#client/protocols/paxos/judge/dawn-words.ts';
+import { mistakeWords } from '#client/protocols/paxos/judge/point-words.ts';
+import { revealTimelineOf } from '#client/protocols/paxos/judge/reveal.ts';
+import { storyOf } from '#client/protocols/paxos/judge/story.ts';
+import { takesCamp } from '#client/ui/board/battle.ts';
+import { namedCast } from '#client/ui/words/named-cast.ts';
+import { quorumOf, seatsOf } from '#shared/engine/game/seats.ts';
+import { TRICKS } from '#shared/engine/room/battle-set.ts';
+import { storySettings } from '#shared/engine/room/battle.ts';
+import { dawnSummaryOf } from '#shared/protocols/paxos/account/dawn.ts';
+import { outline } from '#shared/protocols/paxos/outline.ts';
+import { readRecord } from '#shared/protocols/paxos/play/record.ts';
+import { promptedMove } from '#shared/protocols/paxos/play/scene/moves.ts';
+import { foldRows } from '#shared/protocols/paxos/table/table.ts';
 import { correctGames, example, judged, wildGames, withEvents } from '../../../shared/protocols/paxos/table/games.ts';
 import { castOf } from '../../support/render.ts';
 

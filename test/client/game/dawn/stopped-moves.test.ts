@@ -1,9 +1,9 @@
 /** What the ending of a game tells a player about their moves that the referee stopped. */
 import { cleanup } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
-import { stoppedMovesWords } from '../../../../client/game/dawn/stopped-words.ts';
-import { noteObjection, stoppedMovesIn } from '../../../../client/game/model/stopped-moves.ts';
-import { m } from '../../../../client/platform/i18n/generated/messages.js';
+import { stoppedMovesWords } from '#client/game/dawn/stopped-words.ts';
+import { noteObjection, stoppedMovesIn } from '#client/game/model/stopped-moves.ts';
+import { m } from '#messages';
 import { tap } from '../../support/desk.ts';
 import { battle, lateProposal } from '../../support/seated-game.ts';
 

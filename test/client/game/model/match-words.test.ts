@@ -1,6 +1,6 @@
 /** What a match's screens say about a turn. */
 import { expect, test } from 'vitest';
-import { lastTurnWords } from '../../../../client/game/model/match-words.ts';
+import { lastTurnWords } from '#client/game/model/match-words.ts';
 import '../../support/render.ts';
 
 test.each([

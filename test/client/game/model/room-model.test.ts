@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import type { ViewEvent } from '../../../../shared/protocols/paxos/play/redact.ts';
-import { refused } from '../../../../shared/wire/refusal.ts';
-import type { RoomView } from '../../../../shared/wire/room-view.ts';
-import type { LogFrame } from '../../../../shared/wire/wire.ts';
-import { Connection } from '../../../../client/platform/net/connection.svelte.ts';
-import { RoomModel } from '../../../../client/game/model/room-model.svelte.ts';
+import type { ViewEvent } from '#shared/protocols/paxos/play/redact.ts';
+import { refused } from '#shared/wire/refusal.ts';
+import type { RoomView } from '#shared/wire/room-view.ts';
+import type { LogFrame } from '#shared/wire/wire.ts';
+import { Connection } from '#client/platform/net/connection.svelte.ts';
+import { RoomModel } from '#client/game/model/room-model.svelte.ts';
 import { FakeLine, settled } from '../../support/fake-socket.ts';
 import { OFFERED_PROTOCOLS } from '../../support/render.ts';
 import { roomView } from '../../support/rooms.ts';

@@ -1,25 +1,20 @@
-import { lessonFromView } from '../../../../client/game/model/room-view.ts';
+import { lessonFromView } from '#client/game/model/room-view.ts';
 import { cleanup, fireEvent, render, screen, within, OFFERED_PROTOCOLS, paxos } from '../../support/render.ts';
 import { tick } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import type { Point } from '../../../../client/ui/board/hill.ts';
-import { sidesOf } from '../../../../client/ui/board/layout.ts';
-import { placeInLanes } from '../../../../client/game/red-army/lanes.ts';
-import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import { Connection } from '../../../../client/platform/net/connection.svelte.ts';
-import {
-  applyRedEvent,
-  newRedView,
-  estimateProgress,
-  type RedView,
-} from '../../../../client/game/model/red-army-view.ts';
-import { RedArmyGame } from '../../../../client/game/model/red-army-game.svelte.ts';
-import type { RoomView } from '../../../../shared/wire/room-view.ts';
-import RedTable from '../../../../client/game/red-army/RedTable.svelte';
-import { RoomModel } from '../../../../client/game/model/room-model.svelte.ts';
-import type { RedEvent } from '../../../../shared/engine/game/redact.ts';
-import type { RedCommand } from '../../../../shared/engine/game/commands.ts';
-import type { Seat } from '../../../../shared/engine/game/seats.ts';
+import type { Point } from '#client/ui/board/hill.ts';
+import { sidesOf } from '#client/ui/board/layout.ts';
+import { placeInLanes } from '#client/game/red-army/lanes.ts';
+import { language } from '#client/platform/i18n/language.svelte.ts';
+import { Connection } from '#client/platform/net/connection.svelte.ts';
+import { applyRedEvent, newRedView, estimateProgress, type RedView } from '#client/game/model/red-army-view.ts';
+import { RedArmyGame } from '#client/game/model/red-army-game.svelte.ts';
+import type { RoomView } from '#shared/wire/room-view.ts';
+import RedTable from '#client/game/red-army/RedTable.svelte';
+import { RoomModel } from '#client/game/model/room-model.svelte.ts';
+import type { RedEvent } from '#shared/engine/game/redact.ts';
+import type { RedCommand } from '#shared/engine/game/commands.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
 import { FakeLine, settled } from '../../support/fake-socket.ts';
 import { gameView, roomView } from '../../support/rooms.ts';
 

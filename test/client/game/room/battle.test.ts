@@ -1,15 +1,15 @@
 /** What a room shows during and after a battle. */
 import { afterEach, expect, test, vi } from 'vitest';
-import { ladderHeadline } from '../../../../client/game/model/match-words.ts';
-import AfterBattle from '../../../../client/game/room/AfterBattle.svelte';
-import OtherGames from '../../../../client/game/room/OtherGames.svelte';
+import { ladderHeadline } from '#client/game/model/match-words.ts';
+import AfterBattle from '#client/game/room/AfterBattle.svelte';
+import OtherGames from '#client/game/room/OtherGames.svelte';
 import { settled } from '../../support/desk.ts';
 import { paxos, prepare } from '../../support/seated-game.ts';
-import StallNotice from '../../../../client/game/room/notices/StallNotice.svelte';
-import { outline } from '../../../../shared/protocols/paxos/outline.ts';
-import { battleSettings, friendsSettings, storySettings } from '../../../../shared/engine/room/battle.ts';
-import WishFields from '../../../../client/protocols/paxos/WishFields.svelte';
-import { areDefaultWishes } from '../../../../shared/protocols/paxos/settings.ts';
+import StallNotice from '#client/game/room/notices/StallNotice.svelte';
+import { outline } from '#shared/protocols/paxos/outline.ts';
+import { battleSettings, friendsSettings, storySettings } from '#shared/engine/room/battle.ts';
+import WishFields from '#client/protocols/paxos/WishFields.svelte';
+import { areDefaultWishes } from '#shared/protocols/paxos/settings.ts';
 import { friendsView } from '../../support/friends.ts';
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 

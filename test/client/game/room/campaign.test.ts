@@ -1,15 +1,15 @@
 /** The panel between nights, the finale and its honours. */
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { cleanup, fireEvent, render, screen, within, castOf } from '../../support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { OFFERED_PROTOCOLS } from '../../../../client/protocols/registry.ts';
-import { nightConductIn, type PlayerConduct } from '../../../../client/game/room/campaign/conduct.ts';
-import { honoursOf } from '../../../../client/game/room/campaign/honours.ts';
-import { teamRankOf } from '../../../../client/game/room/campaign/score.ts';
-import NextMission from '../../../../client/game/room/campaign/NextMission.svelte';
-import { nightBriefing, nightTitle } from '../../../../client/ui/words/nights.ts';
-import type { SeatOrRed } from '../../../../shared/engine/room/state.ts';
-import type { CampaignView, NightView, RoomView } from '../../../../shared/wire/room-view.ts';
+import { OFFERED_PROTOCOLS } from '#client/protocols/registry.ts';
+import { nightConductIn, type PlayerConduct } from '#client/game/room/campaign/conduct.ts';
+import { honoursOf } from '#client/game/room/campaign/honours.ts';
+import { teamRankOf } from '#client/game/room/campaign/score.ts';
+import NextMission from '#client/game/room/campaign/NextMission.svelte';
+import { nightBriefing, nightTitle } from '#client/ui/words/nights.ts';
+import type { SeatOrRed } from '#shared/engine/room/state.ts';
+import type { CampaignView, NightView, RoomView } from '#shared/wire/room-view.ts';
 import { exampleText } from '../../../support/example-text.ts';
 import { friendsView } from '../../support/friends.ts';
 

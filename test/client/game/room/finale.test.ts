@@ -12,11 +12,11 @@ import {
   reportsFrom,
   withBallot,
   type BallotRow,
-} from '../../../../client/protocols/paxos/course/induction.ts';
-import WhyHighest from '../../../../client/protocols/paxos/course/WhyHighest.svelte';
-import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
-import { castVote, recordGrant, newAcceptorState } from '../../../../shared/protocols/paxos/acceptor-state.ts';
-import { valuesAllowedBy, allowsValue } from '../../../../shared/protocols/paxos/safe-values.ts';
+} from '#client/protocols/paxos/course/induction.ts';
+import WhyHighest from '#client/protocols/paxos/course/WhyHighest.svelte';
+import { progress } from '#client/learning/progress/progress.svelte.ts';
+import { castVote, recordGrant, newAcceptorState } from '#shared/protocols/paxos/acceptor-state.ts';
+import { valuesAllowedBy, allowsValue } from '#shared/protocols/paxos/safe-values.ts';
 
 beforeEach(() => {
   localStorage.clear();

@@ -1,10 +1,10 @@
 /** What a host presses while a game is on. */
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
-import type { RoomModel } from '../../../../client/game/model/room-model.svelte.ts';
-import HostControls from '../../../../client/game/room/HostControls.svelte';
-import RoomNotices from '../../../../client/pages/RoomNotices.svelte';
-import LeaveButton from '../../../../client/game/seat/LeaveButton.svelte';
+import type { RoomModel } from '#client/game/model/room-model.svelte.ts';
+import HostControls from '#client/game/room/HostControls.svelte';
+import RoomNotices from '#client/pages/RoomNotices.svelte';
+import LeaveButton from '#client/game/seat/LeaveButton.svelte';
 import { roomView } from '../../support/rooms.ts';
 
 afterEach(cleanup);

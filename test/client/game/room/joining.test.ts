@@ -1,13 +1,13 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { refused } from '../../../../shared/wire/refusal.ts';
+import { refused } from '#shared/wire/refusal.ts';
 import { FakeLine, settled } from '../../support/fake-socket.ts';
 import { studentView } from '../../support/classes.ts';
 import { roomView } from '../../support/rooms.ts';
-import { enterByName as enter, lookUpCode } from '../../../../client/platform/net/join-requests.ts';
-import { JoinBackoff } from '../../../../client/platform/net/join-backoff.svelte.ts';
-import { connectTo } from '../../../../client/platform/net/kept-connections.ts';
-import { roomCredentials } from '../../../../client/platform/net/credentials.ts';
-import { classCredentials } from '../../../../client/platform/net/student-credentials.ts';
+import { enterByName as enter, lookUpCode } from '#client/platform/net/join-requests.ts';
+import { JoinBackoff } from '#client/platform/net/join-backoff.svelte.ts';
+import { connectTo } from '#client/platform/net/kept-connections.ts';
+import { roomCredentials } from '#client/platform/net/credentials.ts';
+import { classCredentials } from '#client/platform/net/student-credentials.ts';
 import { fakeLines } from '../../support/stand-ins.ts';
 
 const lines = fakeLines();
@@ -129,7 +129,7 @@ describe.each([
     if (isNew) sessionStorage.clear();
     vi.useRealTimers();
     vi.resetModules();
-    const { credentialsIn } = await import('../../../../client/platform/net/credentials.ts');
+    const { credentialsIn } = await import('#client/platform/net/credentials.ts');
     return credentialsIn(kind);
   }
 

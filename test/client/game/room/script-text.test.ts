@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { ScriptLine } from '../../../../shared/engine/game/network.ts';
-import { paxos } from '../../../../shared/protocols/paxos/index.ts';
-import { readScript, writeScript } from '../../../../client/game/room/settings/script-text.ts';
+import type { ScriptLine } from '#shared/engine/game/network.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
+import { readScript, writeScript } from '#client/game/room/settings/script-text.ts';
 
 const SCRIPT: readonly ScriptLine[] = [
   { match: { from: 'P1', to: 'A3', kind: 'prepare', nth: 1 }, do: 'capture' },

@@ -1,8 +1,8 @@
 /** Scenery is slow to compute, and a redraw that gives the same picture leaves no trace in the DOM. So calls are counted. */
 import { cleanup, render } from '../../support/render.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import * as hill from '../../../../client/ui/board/hill.ts';
-import * as layout from '../../../../client/ui/board/layout.ts';
+import * as hill from '#client/ui/board/hill.ts';
+import * as layout from '#client/ui/board/layout.ts';
 import { Night } from '../../../support/march.ts';
 import { sit } from '../../support/march-seat.ts';
 import { battle, prepare, twoPhaseCommit } from '../../support/seated-game.ts';

@@ -4,12 +4,12 @@
  */
 import { cleanup } from '../../support/render.ts';
 import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { m } from '../../../../client/platform/i18n/generated/messages.js';
-import { Dice } from '../../../../shared/engine/game/dice.ts';
-import { nextMarchMove, DEFAULT_STRATEGY } from '../../../../shared/protocols/paxos/march/bots.ts';
-import { generalBot } from '../../../../shared/protocols/paxos/play/bots/general-bot.ts';
-import { adviceForOfficer } from '../../../../shared/protocols/paxos/play/help.ts';
-import { nextMove as commitMove } from '../../../../shared/protocols/two-phase-commit/help.ts';
+import { m } from '#messages';
+import { Dice } from '#shared/engine/game/dice.ts';
+import { nextMarchMove, DEFAULT_STRATEGY } from '#shared/protocols/paxos/march/bots.ts';
+import { generalBot } from '#shared/protocols/paxos/play/bots/general-bot.ts';
+import { adviceForOfficer } from '#shared/protocols/paxos/play/help.ts';
+import { nextMove as commitMove } from '#shared/protocols/two-phase-commit/help.ts';
 import { Night } from '../../../support/march.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 import { settled, tap } from '../../support/desk.ts';

@@ -1,9 +1,9 @@
 /** The page on which a student builds the argument for safety. */
 import { cleanup, render, screen } from '../../support/render.ts';
 import { afterEach, expect, test } from 'vitest';
-import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
-import { LINKS } from '../../../../client/protocols/paxos/course/argument.ts';
-import Argument from '../../../../client/protocols/paxos/course/Argument.svelte';
+import { progress } from '#client/learning/progress/progress.svelte.ts';
+import { LINKS } from '#client/protocols/paxos/course/argument.ts';
+import Argument from '#client/protocols/paxos/course/Argument.svelte';
 import { tap } from '../../support/desk.ts';
 
 afterEach(() => {

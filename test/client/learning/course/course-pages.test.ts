@@ -1,9 +1,9 @@
 /** The core path's pages on who knows the outcome and on the replicated log. */
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { tabStorage } from '../../../../client/platform/browser/storage.ts';
-import Opening from '../../../../client/learning/course/Opening.svelte';
-import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
+import { tabStorage } from '#client/platform/browser/storage.ts';
+import Opening from '#client/learning/course/Opening.svelte';
+import { progress } from '#client/learning/progress/progress.svelte.ts';
 import {
   acceptSlot,
   chosenIn,
@@ -13,11 +13,11 @@ import {
   prepare,
   LOG_REPLICAS,
   reportedIn,
-} from '../../../../client/protocols/paxos/course/log.ts';
-import ReplicatedLog from '../../../../client/protocols/paxos/course/ReplicatedLog.svelte';
-import { MOMENTS, whoKnowsScene } from '../../../../client/protocols/paxos/course/who-knows.ts';
-import WhoKnows from '../../../../client/protocols/paxos/course/WhoKnows.svelte';
-import WhyHighest from '../../../../client/protocols/paxos/course/WhyHighest.svelte';
+} from '#client/protocols/paxos/course/log.ts';
+import ReplicatedLog from '#client/protocols/paxos/course/ReplicatedLog.svelte';
+import { MOMENTS, whoKnowsScene } from '#client/protocols/paxos/course/who-knows.ts';
+import WhoKnows from '#client/protocols/paxos/course/WhoKnows.svelte';
+import WhyHighest from '#client/protocols/paxos/course/WhyHighest.svelte';
 
 beforeEach(() => {
   localStorage.clear();

@@ -1,16 +1,16 @@
 /** The header says where the student is in the course, and Next says where it leads. */
 import { cleanup, render, screen } from '../../support/render.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import * as navigation from '../../../../client/platform/browser/navigation.ts';
-import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import NextInCourse from '../../../../client/learning/lessons/NextInCourse.svelte';
-import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
-import CoursePage from '../../../../client/pages/CoursePage.svelte';
-import LessonPage from '../../../../client/pages/LessonPage.svelte';
-import PuzzlePage from '../../../../client/pages/PuzzlePage.svelte';
-import { PuzzleSearch } from '../../../../client/learning/puzzles/search.svelte.ts';
-import SeatBar from '../../../../client/game/seat/SeatBar.svelte';
-import { CHAPTERS } from '../../../../shared/learning/course/course.ts';
+import * as navigation from '#client/platform/browser/navigation.ts';
+import { language } from '#client/platform/i18n/language.svelte.ts';
+import NextInCourse from '#client/learning/lessons/NextInCourse.svelte';
+import { progress } from '#client/learning/progress/progress.svelte.ts';
+import CoursePage from '#client/pages/CoursePage.svelte';
+import LessonPage from '#client/pages/LessonPage.svelte';
+import PuzzlePage from '#client/pages/PuzzlePage.svelte';
+import { PuzzleSearch } from '#client/learning/puzzles/search.svelte.ts';
+import SeatBar from '#client/game/seat/SeatBar.svelte';
+import { CHAPTERS } from '#shared/learning/course/course.ts';
 import { roomView } from '../../support/rooms.ts';
 
 beforeEach(() => language.choose('en'));

@@ -1,11 +1,11 @@
 /** The course, read in order: what it says before a term or a condition has been taught, and what the glossary covers. */
 import { cleanup, paxos, render, twoPhaseCommit } from '../../support/render.ts';
 import { afterEach, describe, expect, test } from 'vitest';
-import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import { WORKSHOP_TASKS } from '../../../../client/protocols/paxos/workshop/kit.ts';
-import GlossaryPage from '../../../../client/pages/GlossaryPage.svelte';
+import { language } from '#client/platform/i18n/language.svelte.ts';
+import { WORKSHOP_TASKS } from '#client/protocols/paxos/workshop/kit.ts';
+import GlossaryPage from '#client/pages/GlossaryPage.svelte';
 import { readMessages } from '../../../../tools/message-catalogue.ts';
-import { FIRST_TRACK, trackWith, type Item } from '../../../../shared/learning/course/course.ts';
+import { FIRST_TRACK, trackWith, type Item } from '#shared/learning/course/course.ts';
 import { ALL_LESSONS } from '../../../support/built-in-lessons.ts';
 
 const en = readMessages('en');

@@ -2,17 +2,17 @@
 import { readFileSync } from 'node:fs';
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import * as navigation from '../../../../client/platform/browser/navigation.ts';
-import CourseStart from '../../../../client/learning/course/CourseStart.svelte';
-import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import Opening from '../../../../client/learning/course/Opening.svelte';
-import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
-import LessonsPage from '../../../../client/pages/LessonsPage.svelte';
-import QuietTerm from '../../../../client/protocols/raft/course/QuietTerm.svelte';
-import RaftAndPaxos from '../../../../client/protocols/raft/course/RaftAndPaxos.svelte';
+import * as navigation from '#client/platform/browser/navigation.ts';
+import CourseStart from '#client/learning/course/CourseStart.svelte';
+import { language } from '#client/platform/i18n/language.svelte.ts';
+import Opening from '#client/learning/course/Opening.svelte';
+import { progress } from '#client/learning/progress/progress.svelte.ts';
+import LessonsPage from '#client/pages/LessonsPage.svelte';
+import QuietTerm from '#client/protocols/raft/course/QuietTerm.svelte';
+import RaftAndPaxos from '#client/protocols/raft/course/RaftAndPaxos.svelte';
 import { readMessages } from '../../../../tools/message-catalogue.ts';
-import { FIRST_TRACK, trackProgressOf, trackWith } from '../../../../shared/learning/course/course.ts';
-import { CORE_PUZZLE_IDS } from '../../../../shared/protocols/raft/puzzles.ts';
+import { FIRST_TRACK, trackProgressOf, trackWith } from '#shared/learning/course/course.ts';
+import { CORE_PUZZLE_IDS } from '#shared/protocols/raft/puzzles.ts';
 
 beforeEach(() => {
   history.replaceState(null, '', '/');

@@ -1,22 +1,17 @@
 /** The course's exam: what it may ask, and its page. */
 import { createHash } from 'node:crypto';
-import PaxosExam from '../../../../client/protocols/paxos/course/PaxosExam.svelte';
+import PaxosExam from '#client/protocols/paxos/course/PaxosExam.svelte';
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { tick } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { recall, remember } from '../../../../client/platform/browser/storage.ts';
-import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
-import {
-  drawExam,
-  examQuestions,
-  itemToRevisit,
-  EXAM_COVERAGE,
-} from '../../../../client/protocols/paxos/course/exam.ts';
-import { newExamAttempt, parseExamAttempt } from '../../../../client/learning/course/exam.ts';
-import { explanationWords, questionHeading } from '../../../../client/protocols/paxos/questions/words.ts';
-import { COURSE_ITEMS } from '../../../../shared/learning/course/course.ts';
-import type { Letter } from '../../../../shared/protocols/paxos/letters.ts';
-import type { Question } from '../../../../shared/protocols/paxos/questions/question.ts';
+import { recall, remember } from '#client/platform/browser/storage.ts';
+import { progress } from '#client/learning/progress/progress.svelte.ts';
+import { drawExam, examQuestions, itemToRevisit, EXAM_COVERAGE } from '#client/protocols/paxos/course/exam.ts';
+import { newExamAttempt, parseExamAttempt } from '#client/learning/course/exam.ts';
+import { explanationWords, questionHeading } from '#client/protocols/paxos/questions/words.ts';
+import { COURSE_ITEMS } from '#shared/learning/course/course.ts';
+import type { Letter } from '#shared/protocols/paxos/letters.ts';
+import type { Question } from '#shared/protocols/paxos/questions/question.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 
 const longExam = (seed: string) => drawExam(seed, false).map(({ question }) => question as Question);

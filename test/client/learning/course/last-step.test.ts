@@ -2,13 +2,13 @@
 import { readFileSync } from 'node:fs';
 import { cleanup, render, screen } from '../../support/render.ts';
 import { afterEach, describe, expect, test } from 'vitest';
-import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
-import { Workbench } from '../../../../client/learning/workshop/bench.svelte.ts';
-import OneSeat from '../../../../client/protocols/paxos/course/OneSeat.svelte';
-import { kit, WORKSHOP_TASKS } from '../../../../client/protocols/paxos/workshop/kit.ts';
-import Workshop from '../../../../client/protocols/paxos/workshop/PaxosWorkshop.svelte';
-import { FIRST_TRACK, isStillRequired } from '../../../../shared/learning/course/course.ts';
-import { TEXTBOOK } from '../../../../shared/protocols/paxos/puzzles/design.ts';
+import { progress } from '#client/learning/progress/progress.svelte.ts';
+import { Workbench } from '#client/learning/workshop/bench.svelte.ts';
+import OneSeat from '#client/protocols/paxos/course/OneSeat.svelte';
+import { kit, WORKSHOP_TASKS } from '#client/protocols/paxos/workshop/kit.ts';
+import Workshop from '#client/protocols/paxos/workshop/PaxosWorkshop.svelte';
+import { FIRST_TRACK, isStillRequired } from '#shared/learning/course/course.ts';
+import { TEXTBOOK } from '#shared/protocols/paxos/puzzles/design.ts';
 import { tap } from '../../support/desk.ts';
 
 afterEach(() => {

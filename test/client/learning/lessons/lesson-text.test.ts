@@ -1,13 +1,7 @@
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { LESSONS } from '../../../support/built-in-lessons.ts';
-import {
-  offsetOf,
-  rangeOfPath,
-  valueAtPath,
-  withAt,
-  writeJson,
-} from '../../../../client/learning/lessons/json-text.ts';
+import { offsetOf, rangeOfPath, valueAtPath, withAt, writeJson } from '#client/learning/lessons/json-text.ts';
 
 const found = (text: string, path: string) => {
   const { from, to } = rangeOfPath(text, path);

@@ -2,15 +2,15 @@
 import { cleanup, fireEvent, render, screen, within } from '../../support/render.ts';
 import { tick } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import GlossaryPage from '../../../../client/pages/GlossaryPage.svelte';
-import LabPage from '../../../../client/pages/LabPage.svelte';
-import RaftLabPage from '../../../../client/pages/RaftLabPage.svelte';
-import LessonsPage from '../../../../client/pages/LessonsPage.svelte';
-import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
-import { itemAddress, FIRST_TRACK, STORY } from '../../../../shared/learning/course/course.ts';
-import { DEFINITIONS } from '../../../../shared/learning/lessons/lesson.ts';
-import { RULES } from '../../../../shared/protocols/paxos/rules.ts';
+import { language } from '#client/platform/i18n/language.svelte.ts';
+import GlossaryPage from '#client/pages/GlossaryPage.svelte';
+import LabPage from '#client/pages/LabPage.svelte';
+import RaftLabPage from '#client/pages/RaftLabPage.svelte';
+import LessonsPage from '#client/pages/LessonsPage.svelte';
+import { progress } from '#client/learning/progress/progress.svelte.ts';
+import { itemAddress, FIRST_TRACK, STORY } from '#shared/learning/course/course.ts';
+import { DEFINITIONS } from '#shared/learning/lessons/lesson.ts';
+import { RULES } from '#shared/protocols/paxos/rules.ts';
 
 beforeEach(() => {
   localStorage.clear();

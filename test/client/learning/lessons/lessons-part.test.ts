@@ -1,17 +1,17 @@
 /** A seat's part of a lesson, as its player is told it, and the rules that come with it. */
 import { beforeEach, describe, expect, test } from 'vitest';
-import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import { m } from '../../../../client/platform/i18n/generated/messages.js';
-import { cast } from '../../../../client/protocols/paxos/words/cast.ts';
-import { nextStepFor } from '../../../../client/protocols/paxos/lessons/next-step.ts';
-import { LessonContext } from '../../../../client/protocols/paxos/lessons/lesson-context.svelte.ts';
-import { hasSeenEvent, timesSeen } from '../../../../shared/protocols/paxos/lessons/scripts/questions.ts';
-import { scriptedCommand, scriptedStep } from '../../../../client/protocols/paxos/lessons/scripts/script.ts';
-import { cardRulesOf } from '../../../../client/protocols/paxos/lessons/rule-cards.ts';
-import type { ScriptCue } from '../../../../shared/protocols/paxos/lessons/scripts/script.ts';
-import type { KeyDecision } from '../../../../shared/learning/lessons/lesson.ts';
-import { RULES } from '../../../../shared/protocols/paxos/rules.ts';
-import type { LessonPartView } from '../../../../shared/engine/room/hosting.ts';
+import { language } from '#client/platform/i18n/language.svelte.ts';
+import { m } from '#messages';
+import { cast } from '#client/protocols/paxos/words/cast.ts';
+import { nextStepFor } from '#client/protocols/paxos/lessons/next-step.ts';
+import { LessonContext } from '#client/protocols/paxos/lessons/lesson-context.svelte.ts';
+import { hasSeenEvent, timesSeen } from '#shared/protocols/paxos/lessons/scripts/questions.ts';
+import { scriptedCommand, scriptedStep } from '#client/protocols/paxos/lessons/scripts/script.ts';
+import { cardRulesOf } from '#client/protocols/paxos/lessons/rule-cards.ts';
+import type { ScriptCue } from '#shared/protocols/paxos/lessons/scripts/script.ts';
+import type { KeyDecision } from '#shared/learning/lessons/lesson.ts';
+import { RULES } from '#shared/protocols/paxos/rules.ts';
+import type { LessonPartView } from '#shared/engine/room/hosting.ts';
 import { accept, GENERALS, paxos, prepare, promised, type SeatedGame } from '../../support/seated-game.ts';
 
 beforeEach(() => {

@@ -1,23 +1,23 @@
 /** A lesson in its room: what stands above the table, what is asked meanwhile, and what comes of it. */
-import { scriptAnswers } from '../../../../client/protocols/paxos/lessons/scripts/answers.ts';
-import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
-import { findBuiltInLesson } from '../../../../shared/learning/lessons/built-in.ts';
-import { forPlayers } from '../../../../shared/learning/lessons/for-players.ts';
-import type { PlayerEvent } from '../../../../shared/protocols/paxos/play/redact.ts';
-import type { LessonPartView } from '../../../../shared/engine/room/hosting.ts';
-import type { RoomView } from '../../../../shared/wire/room-view.ts';
+import { scriptAnswers } from '#client/protocols/paxos/lessons/scripts/answers.ts';
+import { language } from '#client/platform/i18n/language.svelte.ts';
+import { progress } from '#client/learning/progress/progress.svelte.ts';
+import { findBuiltInLesson } from '#shared/learning/lessons/built-in.ts';
+import { forPlayers } from '#shared/learning/lessons/for-players.ts';
+import type { PlayerEvent } from '#shared/protocols/paxos/play/redact.ts';
+import type { LessonPartView } from '#shared/engine/room/hosting.ts';
+import type { RoomView } from '#shared/wire/room-view.ts';
 import { canTap, page, prompt, tap } from '../../support/desk.ts';
 import { settled } from '../../support/fake-socket.ts';
 import { lessonRoom, lessonView } from '../../support/lessons.ts';
 import { render, cleanup, fireEvent, screen, within, OFFERED_PROTOCOLS } from '../../support/render.ts';
 import { tick } from 'svelte';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import LessonQuestion from '../../../../client/protocols/paxos/lessons/scripts/LessonQuestion.svelte';
-import RoomPages from '../../../../client/pages/RoomPages.svelte';
+import LessonQuestion from '#client/protocols/paxos/lessons/scripts/LessonQuestion.svelte';
+import RoomPages from '#client/pages/RoomPages.svelte';
 import released from '../../../shared/learning/lessons/version-1/one-after-another.json' with { type: 'json' };
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
-import { parseLesson } from '../../../../shared/protocols/paxos/lessons/files/parse.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { parseLesson } from '#shared/protocols/paxos/lessons/files/parse.ts';
 
 beforeEach(() => {
   localStorage.clear();

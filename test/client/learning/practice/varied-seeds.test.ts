@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { variedSeeds } from '../../../../client/learning/practice/varied-seeds.ts';
-import { generateQuestion } from '../../../../shared/learning/questions/question.ts';
-import { ALL_PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { variedSeeds } from '#client/learning/practice/varied-seeds.ts';
+import { generateQuestion } from '#shared/learning/questions/question.ts';
+import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
 
 const protocol = ALL_PROTOCOLS.find(({ outline }) => outline.id === 'paxos');
 

@@ -7,9 +7,9 @@ import {
   parseProgress,
   PROGRESS_FORMAT,
   type StoredProgress,
-} from '../../../../client/learning/progress/stored-progress.ts';
-import { ruleToPractise } from '../../../../client/learning/lessons/recommendation.ts';
-import { LearnerProgress, type LessonGameResult } from '../../../../client/learning/progress/progress.svelte.ts';
+} from '#client/learning/progress/stored-progress.ts';
+import { ruleToPractise } from '#client/learning/lessons/recommendation.ts';
+import { LearnerProgress, type LessonGameResult } from '#client/learning/progress/progress.svelte.ts';
 import { OFFERED_PROTOCOLS } from '../../support/render.ts';
 
 beforeEach(() => {

@@ -1,8 +1,8 @@
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, expect, test } from 'vitest';
-import ProgressFile from '../../../../client/learning/progress/ProgressFile.svelte';
-import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
-import { NO_PROGRESS } from '../../../../client/learning/progress/stored-progress.ts';
+import ProgressFile from '#client/learning/progress/ProgressFile.svelte';
+import { progress } from '#client/learning/progress/progress.svelte.ts';
+import { NO_PROGRESS } from '#client/learning/progress/stored-progress.ts';
 
 afterEach(() => {
   cleanup();

@@ -2,14 +2,14 @@
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { createRawSnippet } from 'svelte';
 import { afterEach, expect, test, vi } from 'vitest';
-import AttackScreen from '../../../../client/learning/puzzles/AttackScreen.svelte';
-import { PuzzleAttack } from '../../../../client/learning/puzzles/attempt.svelte.ts';
-import { PuzzleSearch } from '../../../../client/learning/puzzles/search.svelte.ts';
-import kit from '../../../../client/protocols/paxos/puzzles/kit.ts';
-import { analyse } from '../../../../shared/learning/puzzles/search.ts';
-import { generalRefuses, play, startRound } from '../../../../shared/protocols/paxos/puzzles/moves.ts';
-import { generalIn, officerIn, timesChosen } from '../../../../shared/protocols/paxos/puzzles/position.ts';
-import { HEAD_STARTS, PUZZLES } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
+import AttackScreen from '#client/learning/puzzles/AttackScreen.svelte';
+import { PuzzleAttack } from '#client/learning/puzzles/attempt.svelte.ts';
+import { PuzzleSearch } from '#client/learning/puzzles/search.svelte.ts';
+import kit from '#client/protocols/paxos/puzzles/kit.ts';
+import { analyse } from '#shared/learning/puzzles/search.ts';
+import { generalRefuses, play, startRound } from '#shared/protocols/paxos/puzzles/moves.ts';
+import { generalIn, officerIn, timesChosen } from '#shared/protocols/paxos/puzzles/position.ts';
+import { HEAD_STARTS, PUZZLES } from '#shared/protocols/paxos/puzzles/puzzles.ts';
 import { finish, movesIn, randomMoves } from '../../../support/puzzles.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { textDifferences } from '../../../../client/learning/puzzles/differences.ts';
+import { textDifferences } from '#client/learning/puzzles/differences.ts';
 
 test.each([
   ['whole words', ['Use the first report', 'Use the fittest report'], ['first', 'fittest']],

@@ -1,15 +1,15 @@
 /** A student who knows no protocol must not be able to pick the right option of a fixed question by its shape. */
 import { cleanup, render } from '../../support/render.ts';
 import { afterEach, describe, expect, test } from 'vitest';
-import RepairChoice from '../../../../client/learning/puzzles/RepairChoice.svelte';
-import { gapOfLine } from '../../../../client/learning/workshop/kit.ts';
-import { m } from '../../../../client/platform/i18n/generated/messages.js';
-import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import paxosKit from '../../../../client/protocols/paxos/puzzles/kit.ts';
-import { kit as workshop } from '../../../../client/protocols/paxos/workshop/kit.ts';
-import raftKit from '../../../../client/protocols/raft/puzzles/kit.ts';
-import commitKit from '../../../../client/protocols/two-phase-commit/puzzles/kit.ts';
-import { ALL_PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import RepairChoice from '#client/learning/puzzles/RepairChoice.svelte';
+import { gapOfLine } from '#client/learning/workshop/kit.ts';
+import { m } from '#messages';
+import { language } from '#client/platform/i18n/language.svelte.ts';
+import paxosKit from '#client/protocols/paxos/puzzles/kit.ts';
+import { kit as workshop } from '#client/protocols/paxos/workshop/kit.ts';
+import raftKit from '#client/protocols/raft/puzzles/kit.ts';
+import commitKit from '#client/protocols/two-phase-commit/puzzles/kit.ts';
+import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
 
 afterEach(() => language.choose('en'));
 

@@ -2,23 +2,23 @@
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { tick } from 'svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
-import paxosKit from '../../../../client/protocols/paxos/puzzles/kit.ts';
-import type { PuzzleKit } from '../../../../client/learning/puzzles/kit.ts';
-import { PuzzleRun } from '../../../../client/learning/puzzles/puzzle-run.svelte.ts';
-import PuzzleStages from '../../../../client/learning/puzzles/PuzzleStages.svelte';
-import { PuzzleSearch } from '../../../../client/learning/puzzles/search.svelte.ts';
-import PlanCard from '../../../../client/ui/parts/PlanCard.svelte';
-import commitKit from '../../../../client/protocols/two-phase-commit/puzzles/kit.ts';
+import { progress } from '#client/learning/progress/progress.svelte.ts';
+import paxosKit from '#client/protocols/paxos/puzzles/kit.ts';
+import type { PuzzleKit } from '#client/learning/puzzles/kit.ts';
+import { PuzzleRun } from '#client/learning/puzzles/puzzle-run.svelte.ts';
+import PuzzleStages from '#client/learning/puzzles/PuzzleStages.svelte';
+import { PuzzleSearch } from '#client/learning/puzzles/search.svelte.ts';
+import PlanCard from '#client/ui/parts/PlanCard.svelte';
+import commitKit from '#client/protocols/two-phase-commit/puzzles/kit.ts';
 import {
   protocolOfPuzzle,
   allPuzzles,
   shortestSolution,
   solvesPuzzle,
   type PuzzleId,
-} from '../../../../shared/learning/puzzles/puzzles.ts';
-import { analyse, runSearch } from '../../../../shared/learning/puzzles/search.ts';
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+} from '#shared/learning/puzzles/puzzles.ts';
+import { analyse, runSearch } from '#shared/learning/puzzles/search.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { randomWin } from '../../../support/puzzles.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 import { tap } from '../../support/desk.ts';

@@ -1,14 +1,14 @@
 /** Whatever a student does in a puzzle, the page has a sentence for it. */
 import { describe, expect, test } from 'vitest';
-import { puzzleHintWords, lossWords, turnWords } from '../../../../client/protocols/paxos/puzzles/words.ts';
-import commitKit from '../../../../client/protocols/two-phase-commit/puzzles/kit.ts';
-import { hintsFor } from '../../../../shared/protocols/paxos/puzzles/advice.ts';
-import { startPosition } from '../../../../shared/protocols/paxos/puzzles/challenge.ts';
-import { positionsOf } from '../../../../shared/protocols/paxos/puzzles/moves.ts';
-import { PUZZLES, withRepair } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
-import { puzzles as model } from '../../../../shared/protocols/paxos/puzzles/model.ts';
-import { analyse, searchForWin } from '../../../../shared/learning/puzzles/search.ts';
-import { PUZZLES as COMMIT_PUZZLES } from '../../../../shared/protocols/two-phase-commit/puzzles/model.ts';
+import { puzzleHintWords, lossWords, turnWords } from '#client/protocols/paxos/puzzles/words.ts';
+import commitKit from '#client/protocols/two-phase-commit/puzzles/kit.ts';
+import { hintsFor } from '#shared/protocols/paxos/puzzles/advice.ts';
+import { startPosition } from '#shared/protocols/paxos/puzzles/challenge.ts';
+import { positionsOf } from '#shared/protocols/paxos/puzzles/moves.ts';
+import { PUZZLES, withRepair } from '#shared/protocols/paxos/puzzles/puzzles.ts';
+import { puzzles as model } from '#shared/protocols/paxos/puzzles/model.ts';
+import { analyse, searchForWin } from '#shared/learning/puzzles/search.ts';
+import { PUZZLES as COMMIT_PUZZLES } from '#shared/protocols/two-phase-commit/puzzles/model.ts';
 import { finish, movesIn, randomGameOf, randomMoves, shortestWin } from '../../../support/puzzles.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 

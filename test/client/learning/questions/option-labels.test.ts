@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { answerWords, optionLabel } from '../../../../client/learning/questions/words.ts';
-import presenter from '../../../../client/protocols/raft/questions/presenter.ts';
-import { keyOwnQuestion } from '../../../../shared/class/model/questions.ts';
-import { generateQuestion } from '../../../../shared/learning/questions/question.ts';
-import { outline } from '../../../../shared/protocols/raft/outline.ts';
-import { ALL_PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { answerWords, optionLabel } from '#client/learning/questions/words.ts';
+import presenter from '#client/protocols/raft/questions/presenter.ts';
+import { keyOwnQuestion } from '#shared/class/model/questions.ts';
+import { generateQuestion } from '#shared/learning/questions/question.ts';
+import { outline } from '#shared/protocols/raft/outline.ts';
+import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
 
 test('options in Raft questions are lettered from P, unlike its servers, and the answer quotes the option’s text', () => {
   const protocols = [{ outline, full: { value: { presenter } } }];

@@ -1,8 +1,8 @@
 /** What a slide takes from the clipboard. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { readMarkdown } from '../../../../client/ui/parts/markdown/markdown-nodes.ts';
-import { pastedTableOf, isPastedPicture } from '../../../../client/learning/questions/pasted.ts';
+import { readMarkdown } from '#client/ui/parts/markdown/markdown-nodes.ts';
+import { pastedTableOf, isPastedPicture } from '#client/learning/questions/pasted.ts';
 
 const TABLE = '<style>td { color: black }</style><table><tr><td>n</td></tr></table>';
 const tableOf = (text: string, html = TABLE) => pastedTableOf({ text, html, fileNames: [] });

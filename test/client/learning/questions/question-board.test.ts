@@ -1,10 +1,10 @@
 /** Every question lists what its seat has seen, and its options are stamps. */
 import { cleanup, render, screen } from '../../support/render.ts';
 import { afterEach, expect, test } from 'vitest';
-import QuestionCard from '../../../../client/learning/questions/QuestionCard.svelte';
-import { allConcepts } from '../../../../shared/learning/questions/concepts.ts';
-import { generateQuestion, type Question } from '../../../../shared/learning/questions/question.ts';
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import QuestionCard from '#client/learning/questions/QuestionCard.svelte';
+import { allConcepts } from '#shared/learning/questions/concepts.ts';
+import { generateQuestion, type Question } from '#shared/learning/questions/question.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import InCast from '../../support/InCast.svelte';
 
 afterEach(cleanup);

@@ -1,18 +1,18 @@
 /** The text of generated questions gives nothing away, in either language. */
 import { afterEach, describe, expect, test } from 'vitest';
-import { language } from '../../../../client/platform/i18n/language.svelte.ts';
+import { language } from '#client/platform/i18n/language.svelte.ts';
 import {
   explanationWords,
   optionSpeech,
   misconceptionWords,
   optionFaces,
   questionWords,
-} from '../../../../client/learning/questions/words.ts';
-import { pictureOf } from '../../../../client/protocols/paxos/questions/picture.ts';
-import { OFFERED_PROTOCOLS } from '../../../../client/protocols/registry.ts';
-import { allConcepts } from '../../../../shared/learning/questions/concepts.ts';
-import { generateQuestion, type Question } from '../../../../shared/learning/questions/question.ts';
-import { ALL_PROTOCOLS as PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+} from '#client/learning/questions/words.ts';
+import { pictureOf } from '#client/protocols/paxos/questions/picture.ts';
+import { OFFERED_PROTOCOLS } from '#client/protocols/registry.ts';
+import { allConcepts } from '#shared/learning/questions/concepts.ts';
+import { generateQuestion, type Question } from '#shared/learning/questions/question.ts';
+import { ALL_PROTOCOLS as PROTOCOLS } from '#shared/protocols/registry.ts';
 import { isLong } from '../../../support/seeds.ts';
 
 afterEach(() => {

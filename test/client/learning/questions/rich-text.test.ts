@@ -1,13 +1,13 @@
 /** Formulas and pictures in an instructor's text. */
 import { cleanup, render } from '../../support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
-import * as assets from '../../../../client/platform/browser/assets.ts';
-import OwnResults from '../../../../client/class/results/OwnResults.svelte';
-import Markdown from '../../../../client/ui/parts/markdown/Markdown.svelte';
-import QuestionCard from '../../../../client/learning/questions/QuestionCard.svelte';
-import SlidesEditor from '../../../../client/class/steps/SlidesEditor.svelte';
-import { keyOwnQuestion } from '../../../../shared/class/model/questions.ts';
-import { paxos } from '../../../../shared/protocols/paxos/index.ts';
+import * as assets from '#client/platform/browser/assets.ts';
+import OwnResults from '#client/class/results/OwnResults.svelte';
+import Markdown from '#client/ui/parts/markdown/Markdown.svelte';
+import QuestionCard from '#client/learning/questions/QuestionCard.svelte';
+import SlidesEditor from '#client/class/steps/SlidesEditor.svelte';
+import { keyOwnQuestion } from '#shared/class/model/questions.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
 import { eventually } from '../../../support/eventually.ts';
 
 // KaTeX refuses a page without a doctype, and this one has no server to fetch styles from.

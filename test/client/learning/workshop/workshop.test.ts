@@ -1,19 +1,19 @@
 /** The workshop's tasks, and the words for whatever design a student makes. */
 import { cleanup, fireEvent, render, screen, within } from '../../support/render.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import { highlight } from '../../../../client/protocols/paxos/puzzles/film.ts';
-import { sceneOf } from '../../../../client/protocols/paxos/puzzles/scene.ts';
-import { turnWords } from '../../../../client/protocols/paxos/puzzles/words.ts';
-import { planLines } from '../../../../client/protocols/paxos/words/plan.ts';
-import { kit, WORKSHOP_TASKS } from '../../../../client/protocols/paxos/workshop/kit.ts';
-import Workshop from '../../../../client/protocols/paxos/workshop/PaxosWorkshop.svelte';
-import { Workbench } from '../../../../client/learning/workshop/bench.svelte.ts';
-import { designFaultWords } from '../../../../client/learning/workshop/kit.ts';
-import { blankSavedWork } from '../../../../client/learning/workshop/stored-work.ts';
-import { PuzzleSearch } from '../../../../client/learning/puzzles/search.svelte.ts';
-import SearchStatus from '../../../../client/learning/puzzles/SearchStatus.svelte';
-import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
+import { language } from '#client/platform/i18n/language.svelte.ts';
+import { highlight } from '#client/protocols/paxos/puzzles/film.ts';
+import { sceneOf } from '#client/protocols/paxos/puzzles/scene.ts';
+import { turnWords } from '#client/protocols/paxos/puzzles/words.ts';
+import { planLines } from '#client/protocols/paxos/words/plan.ts';
+import { kit, WORKSHOP_TASKS } from '#client/protocols/paxos/workshop/kit.ts';
+import Workshop from '#client/protocols/paxos/workshop/PaxosWorkshop.svelte';
+import { Workbench } from '#client/learning/workshop/bench.svelte.ts';
+import { designFaultWords } from '#client/learning/workshop/kit.ts';
+import { blankSavedWork } from '#client/learning/workshop/stored-work.ts';
+import { PuzzleSearch } from '#client/learning/puzzles/search.svelte.ts';
+import SearchStatus from '#client/learning/puzzles/SearchStatus.svelte';
+import { progress } from '#client/learning/progress/progress.svelte.ts';
 import {
   attackChallenge,
   CHOICES,
@@ -22,9 +22,9 @@ import {
   planOf,
   SANDBOX_CHOICES,
   TEXTBOOK,
-} from '../../../../shared/protocols/paxos/puzzles/design.ts';
-import { legalMoves, moveId, positionsOf } from '../../../../shared/protocols/paxos/puzzles/moves.ts';
-import { challengeOf } from '../../../../shared/protocols/paxos/puzzles/sandbox.ts';
+} from '#shared/protocols/paxos/puzzles/design.ts';
+import { legalMoves, moveId, positionsOf } from '#shared/protocols/paxos/puzzles/moves.ts';
+import { challengeOf } from '#shared/protocols/paxos/puzzles/sandbox.ts';
 import { prngOf } from '../../../support/prng.ts';
 import { randomMoves, solve } from '../../../support/puzzles.ts';
 import { seedsFrom } from '../../../support/seeds.ts';

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { whenUserIdle } from '../../../../client/platform/browser/at-rest.ts';
+import { whenUserIdle } from '#client/platform/browser/at-rest.ts';
 
 test.each(['pointerdown', 'keydown'])('each %s postpones the idle callback, which runs only once', (type) => {
   vi.useFakeTimers();

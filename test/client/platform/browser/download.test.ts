@@ -1,7 +1,7 @@
 /** Downloads over a faulty line, in simulated time. test/e2e/late-files.spec.ts has the browser's part. */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { download, downloads } from '../../../../client/platform/browser/download.svelte.ts';
-import { sleepMs } from '../../../../client/platform/browser/reachable.ts';
+import { download, downloads } from '#client/platform/browser/download.svelte.ts';
+import { sleepMs } from '#client/platform/browser/reachable.ts';
 
 const whole = () => new Response('content');
 const never = () => new Promise(() => undefined);

@@ -2,9 +2,9 @@ import { render as renderBare } from '@testing-library/svelte';
 import { cleanup, fireEvent, render, screen, waitFor } from '../../support/render.ts';
 import { createRawSnippet } from 'svelte';
 import { afterEach, expect, test, vi } from 'vitest';
-import { keepFocusNear } from '../../../../client/platform/browser/keep-focus.ts';
-import Dialog from '../../../../client/ui/parts/Dialog.svelte';
-import SureButton from '../../../../client/ui/parts/SureButton.svelte';
+import { keepFocusNear } from '#client/platform/browser/keep-focus.ts';
+import Dialog from '#client/ui/parts/Dialog.svelte';
+import SureButton from '#client/ui/parts/SureButton.svelte';
 
 /** Not `runAllTimers`: the page is shared, and a repeating timer that another file left behind would never end. */
 const settle = () => vi.advanceTimersByTimeAsync(100);

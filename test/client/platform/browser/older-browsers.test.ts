@@ -7,7 +7,7 @@ const read = (file: string): string => readFileSync(path.join(import.meta.dirnam
 
 test('the copying array methods of ES2023 are supplied', async () => {
   for (const name of ['toSorted', 'toReversed', 'toSpliced', 'with']) Reflect.deleteProperty(Array.prototype, name);
-  await import('../../../../client/platform/browser/older-browsers.ts');
+  await import('#client/platform/browser/older-browsers.ts');
   const list = [3, 1, 2];
   expect(list.toSorted((a, b) => a - b)).toEqual([1, 2, 3]);
   expect(list.toReversed()).toEqual([2, 1, 3]);
@@ -46,7 +46,7 @@ test('the build targets, the unsupported-browser notice and the docs name the sa
 });
 
 test('the popover polyfill opens on its button, and closes on the button, an outside click or Escape', async () => {
-  const { polyfillPopovers: openPopovers } = await import('../../../../client/platform/browser/older-browsers.ts');
+  const { polyfillPopovers: openPopovers } = await import('#client/platform/browser/older-browsers.ts');
   const page = document.implementation.createHTMLDocument();
   page.body.innerHTML = '<button popovertarget="sheet">Menu</button><div popover id="sheet"><i></i></div><p></p>';
   openPopovers(page);

@@ -1,7 +1,7 @@
 /** What the page makes of a picture's file and pixels before it uploads them. */
 import { expect, test } from 'vitest';
-import { pictureFormatOf, isAnimated } from '../../../../client/platform/browser/picture-formats.ts';
-import { backdropFor, shrink } from '../../../../client/platform/browser/picture-pixels.ts';
+import { pictureFormatOf, isAnimated } from '#client/platform/browser/picture-formats.ts';
+import { backdropFor, shrink } from '#client/platform/browser/picture-pixels.ts';
 import { ANIMATIONS, STILLS } from '../../../support/pictures.ts';
 
 test.each(['GIF', 'PNG', 'WebP'])('isAnimated distinguishes an animated %s from a still one', (format) => {

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { safeName, saveFile } from '../../../../client/platform/browser/save-file.ts';
+import { safeName, saveFile } from '#client/platform/browser/save-file.ts';
 
 beforeEach(() => {
   vi.useFakeTimers();

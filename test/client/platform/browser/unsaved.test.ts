@@ -1,16 +1,16 @@
 /** Full or blocked storage: the warning, the downloads that it offers, and reloading after a server upgrade. */
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { forget, recall, remember, tabStorage } from '../../../../client/platform/browser/storage.ts';
-import { FailedSaves, failedSaves } from '../../../../client/platform/browser/unsaved.svelte.ts';
-import { reloadIfUpgraded, appUpdate } from '../../../../client/platform/browser/update.svelte.ts';
-import { ownLessons } from '../../../../client/learning/lessons/own-lessons.svelte.ts';
-import { LearnerProgress, progress } from '../../../../client/learning/progress/progress.svelte.ts';
-import ProgressFile from '../../../../client/learning/progress/ProgressFile.svelte';
-import { NO_PROGRESS } from '../../../../client/learning/progress/stored-progress.ts';
-import { recallOwnClass, rememberOwnClass } from '../../../../client/platform/net/instructor-credentials.ts';
-import { outboxStorage } from '../../../../client/platform/net/outbox-storage.ts';
-import PageNotices from '../../../../client/PageNotices.svelte';
+import { forget, recall, remember, tabStorage } from '#client/platform/browser/storage.ts';
+import { FailedSaves, failedSaves } from '#client/platform/browser/unsaved.svelte.ts';
+import { reloadIfUpgraded, appUpdate } from '#client/platform/browser/update.svelte.ts';
+import { ownLessons } from '#client/learning/lessons/own-lessons.svelte.ts';
+import { LearnerProgress, progress } from '#client/learning/progress/progress.svelte.ts';
+import ProgressFile from '#client/learning/progress/ProgressFile.svelte';
+import { NO_PROGRESS } from '#client/learning/progress/stored-progress.ts';
+import { recallOwnClass, rememberOwnClass } from '#client/platform/net/instructor-credentials.ts';
+import { outboxStorage } from '#client/platform/net/outbox-storage.ts';
+import PageNotices from '#client/PageNotices.svelte';
 
 let isFull = false;
 let files: Blob[] = [];

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { keepAwake } from '../../../../client/platform/browser/wake-lock.ts';
+import { keepAwake } from '#client/platform/browser/wake-lock.ts';
 import { settled } from '../../support/fake-socket.ts';
 
 function fakeWakeLock() {

@@ -2,9 +2,9 @@
 import { waitFor } from '@testing-library/svelte';
 import compile from 'icu-minify/compile';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { catalogues } from '../../../../client/platform/i18n/catalogues.ts';
-import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import { m } from '../../../../client/platform/i18n/message-functions.ts';
+import { catalogues } from '#client/platform/i18n/catalogues.ts';
+import { language } from '#client/platform/i18n/language.svelte.ts';
+import { m } from '#client/platform/i18n/message-functions.ts';
 
 const preloaded = { ...catalogues };
 const CHINESE = { letters: compile('{count} 封信') };
@@ -66,11 +66,7 @@ test('the language chosen last stays, even if an earlier choice’s catalogue ar
 
 test('a lazily loaded chunk’s messages are added to the catalogue, and a failed fetch can be retried', async () => {
   // A copy of the module, because other tests share the real one.
-  const {
-    catalogues: loaded,
-    loadCatalogue,
-    loadMessages,
-  } = await import('../../../../client/platform/i18n/catalogues.ts?copy');
+  const { catalogues: loaded, loadCatalogue, loadMessages } = await import('#client/platform/i18n/catalogues.ts?copy');
   await loadCatalogue('zh');
   fetching.mockResolvedValue(new Response('', { status: 404 }));
   await expect(loadMessages('/assets/Page.')).rejects.toThrow('404');

@@ -1,11 +1,11 @@
 /** A user's right-to-left text keeps its order in the fields and sentences of a left-to-right page. */
 import { cleanup, render, screen } from '../../support/render.ts';
 import { afterEach, expect, test } from 'vitest';
-import { questionWords } from '../../../../client/learning/questions/words.ts';
-import { m } from '../../../../client/platform/i18n/generated/messages.js';
-import LimitedField from '../../../../client/ui/parts/LimitedField.svelte';
-import Markdown from '../../../../client/ui/parts/markdown/Markdown.svelte';
-import TextField from '../../../../client/ui/parts/TextField.svelte';
+import { questionWords } from '#client/learning/questions/words.ts';
+import { m } from '#messages';
+import LimitedField from '#client/ui/parts/LimitedField.svelte';
+import Markdown from '#client/ui/parts/markdown/Markdown.svelte';
+import TextField from '#client/ui/parts/TextField.svelte';
 
 afterEach(cleanup);
 

@@ -1,8 +1,8 @@
 /** What a browser keeps of games that are played alone, with the IndexedDB of a test. */
 import { IDBFactory, IDBKeyRange, IDBObjectStore } from 'fake-indexeddb';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { fallbackStore } from '../../../../client/platform/net/solo/fallback-store.ts';
-import { browserStore } from '../../../../client/platform/net/solo/indexeddb-store.ts';
+import { fallbackStore } from '#client/platform/net/solo/fallback-store.ts';
+import { browserStore } from '#client/platform/net/solo/indexeddb-store.ts';
 import { storeContract } from '../../../support/store-contract.ts';
 
 let stores = 0;

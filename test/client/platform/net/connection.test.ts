@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { Connection } from '../../../../client/platform/net/connection.svelte.ts';
-import { OFFLINE } from '../../../../client/platform/net/response.ts';
+import { Connection } from '#client/platform/net/connection.svelte.ts';
+import { OFFLINE } from '#client/platform/net/response.ts';
 import { FakeLine, settled } from '../../support/fake-socket.ts';
 
 const ROOM = { code: 'K7Q4MX', phase: 'lobby', armies: 3, free: 6 } as const;

@@ -1,5 +1,5 @@
 import { beforeEach, expect, test, vi } from 'vitest';
-import { findJoinCode } from '../../../../shared/wire/altered-links.ts';
+import { findJoinCode } from '#shared/wire/altered-links.ts';
 import {
   type Credential,
   credentialsIn,
@@ -7,7 +7,7 @@ import {
   recallPlace,
   rememberPlace,
   formatCode,
-} from '../../../../client/platform/net/credentials.ts';
+} from '#client/platform/net/credentials.ts';
 
 const PLACE = { code: 'K7Q4MX', token: 't'.repeat(32) };
 
@@ -36,7 +36,7 @@ test('a room’s credentials survive a reload, until they are forgotten', async 
   expect([recallPlace('K7Q4MX'), recallPlace('ABCDEF')]).toEqual([PLACE, null]);
   // As after a reload: only what is stored is left.
   vi.resetModules();
-  const reloaded = await import('../../../../client/platform/net/credentials.ts');
+  const reloaded = await import('#client/platform/net/credentials.ts');
   expect(reloaded.recallPlace('K7Q4MX')).toEqual(PLACE);
   reloaded.forgetPlace('K7Q4MX');
   expect(reloaded.recallPlace('K7Q4MX')).toBeNull();

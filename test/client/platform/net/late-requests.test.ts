@@ -1,8 +1,8 @@
 /** Single cases of requests and answers that a poor line delays, with the pages' real models and the real host. */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { battleSettings } from '../../../../shared/engine/room/battle.ts';
-import { campaignSettings } from '../../../../shared/engine/room/campaign.ts';
-import { defaultSettings } from '../../../../shared/engine/room/settings.ts';
+import { battleSettings } from '#shared/engine/room/battle.ts';
+import { campaignSettings } from '#shared/engine/room/campaign.ts';
+import { defaultSettings } from '#shared/engine/room/settings.ts';
 import { FAKED, LectureHall, moveOnScreen } from '../../support/lecture-hall.ts';
 import { march, paxos } from '../../support/render.ts';
 

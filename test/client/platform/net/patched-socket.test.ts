@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { ClassModel } from '../../../../client/class/model/class-model.svelte.ts';
-import { Connection } from '../../../../client/platform/net/connection.svelte.ts';
-import { withPatches } from '../../../../client/platform/net/patched-socket.ts';
+import { ClassModel } from '#client/class/model/class-model.svelte.ts';
+import { Connection } from '#client/platform/net/connection.svelte.ts';
+import { withPatches } from '#client/platform/net/patched-socket.ts';
 import { deskView } from '../../support/classes.ts';
 import { FakeLine, settled } from '../../support/fake-socket.ts';
 import { OFFERED_PROTOCOLS } from '../../support/render.ts';

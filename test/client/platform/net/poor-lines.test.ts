@@ -1,13 +1,13 @@
 /** People play correctly by their own screens while every line misbehaves. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { STAGES } from '../../../../shared/class/model/discussion.ts';
-import { votingRoundOf } from '../../../../shared/class/state/discussion.ts';
-import { isMistake } from '../../../../shared/engine/game/verdict.ts';
-import { battleSettings, storySettings } from '../../../../shared/engine/room/battle.ts';
-import { campaignSettings } from '../../../../shared/engine/room/campaign.ts';
-import { judge, readRecord } from '../../../../shared/engine/judge/judge.ts';
-import { RunningGame } from '../../../../shared/host/room/game.ts';
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { STAGES } from '#shared/class/model/discussion.ts';
+import { votingRoundOf } from '#shared/class/state/discussion.ts';
+import { isMistake } from '#shared/engine/game/verdict.ts';
+import { battleSettings, storySettings } from '#shared/engine/room/battle.ts';
+import { campaignSettings } from '#shared/engine/room/campaign.ts';
+import { judge, readRecord } from '#shared/engine/judge/judge.ts';
+import { RunningGame } from '#shared/host/room/game.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 import { FAKED, LectureHall, moveOnScreen, TICK_MS } from '../../support/lecture-hall.ts';
 import { march, paxos, twoPhaseCommit } from '../../support/render.ts';

@@ -1,10 +1,10 @@
 /** While a device sleeps, `performance.now()` and the timers stand still, and the connection may survive. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { ClassModel } from '../../../../client/class/model/class-model.svelte.ts';
-import { stepTimeLeft } from '../../../../client/class/model/step-times.ts';
-import { Connection } from '../../../../client/platform/net/connection.svelte.ts';
-import { RoomModel } from '../../../../client/game/model/room-model.svelte.ts';
-import NextMission from '../../../../client/game/room/campaign/NextMission.svelte';
+import { ClassModel } from '#client/class/model/class-model.svelte.ts';
+import { stepTimeLeft } from '#client/class/model/step-times.ts';
+import { Connection } from '#client/platform/net/connection.svelte.ts';
+import { RoomModel } from '#client/game/model/room-model.svelte.ts';
+import NextMission from '#client/game/room/campaign/NextMission.svelte';
 import { deskView } from '../../support/classes.ts';
 import { FakeLine, settled } from '../../support/fake-socket.ts';
 import { friendsView } from '../../support/friends.ts';

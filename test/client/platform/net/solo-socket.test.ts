@@ -1,8 +1,8 @@
 /** The line to the games of this browser: what the page asks comes to their worker once. */
 import { expect, test, vi } from 'vitest';
-import { soloSocket } from '../../../../client/platform/net/solo-worker-socket.ts';
-import type { WorkerRequest, WorkerConnect } from '../../../../client/platform/net/solo-worker-messages.ts';
-import { Connection } from '../../../../client/platform/net/connection.svelte.ts';
+import { soloSocket } from '#client/platform/net/solo-worker-socket.ts';
+import type { WorkerRequest, WorkerConnect } from '#client/platform/net/solo-worker-messages.ts';
+import { Connection } from '#client/platform/net/connection.svelte.ts';
 
 test('a request made before the solo worker is connected is sent exactly once', async () => {
   const asked: string[] = [];

@@ -1,9 +1,9 @@
 /** What a question card shows after each kind of wrong answer. */
 import { cleanup, render, screen, waitFor } from '../../support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
-import QuestionCard from '../../../../client/learning/questions/QuestionCard.svelte';
-import { generateQuestion } from '../../../../shared/protocols/paxos/questions/generate.ts';
-import { withoutKey } from '../../../../shared/class/model/questions.ts';
+import QuestionCard from '#client/learning/questions/QuestionCard.svelte';
+import { generateQuestion } from '#shared/protocols/paxos/questions/generate.ts';
+import { withoutKey } from '#shared/class/model/questions.ts';
 
 afterEach(cleanup);
 

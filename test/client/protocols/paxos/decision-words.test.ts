@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { lessons } from '../../../../shared/protocols/paxos/lessons/lessons.ts';
-import { wasRightFirstTry, noteChoice } from '../../../../client/learning/lessons/choices.ts';
-import { whyRightWords } from '../../../../client/protocols/paxos/lessons/decision-words.ts';
-import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
+import { lessons } from '#shared/protocols/paxos/lessons/lessons.ts';
+import { wasRightFirstTry, noteChoice } from '#client/learning/lessons/choices.ts';
+import { whyRightWords } from '#client/protocols/paxos/lessons/decision-words.ts';
+import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
 import { paxos, prepare, proposedTo } from '../../support/seated-game.ts';
 
 test('feedback on a correct proposal names the highest-numbered report, or says that no time was reported', () => {

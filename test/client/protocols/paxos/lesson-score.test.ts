@@ -1,9 +1,9 @@
 /** What the red army reads of its score. */
 import { cleanup, render, screen } from '../../support/render.ts';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import LessonScore from '../../../../client/protocols/paxos/lessons/LessonScore.svelte';
-import type { DelayScore } from '../../../../shared/protocols/paxos/lessons/score.ts';
+import { language } from '#client/platform/i18n/language.svelte.ts';
+import LessonScore from '#client/protocols/paxos/lessons/LessonScore.svelte';
+import type { DelayScore } from '#shared/protocols/paxos/lessons/score.ts';
 
 beforeEach(() => {
   language.choose('en');

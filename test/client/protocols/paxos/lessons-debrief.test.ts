@@ -1,15 +1,15 @@
 /** What comes of a lesson: its goals, its end, and what is kept of it. */
-import { scriptAnswers } from '../../../../client/protocols/paxos/lessons/scripts/answers.ts';
-import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import { sceneAnswers } from '../../../../client/learning/lessons/choices.ts';
-import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
-import { judge } from '../../../../shared/engine/judge/judge.ts';
-import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
-import type { PlayerEvent } from '../../../../shared/protocols/paxos/play/redact.ts';
-import { generateQuestion } from '../../../../shared/protocols/paxos/questions/generate.ts';
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
-import type { RoomView } from '../../../../shared/wire/room-view.ts';
-import type { VerdictFrame } from '../../../../shared/wire/wire.ts';
+import { scriptAnswers } from '#client/protocols/paxos/lessons/scripts/answers.ts';
+import { language } from '#client/platform/i18n/language.svelte.ts';
+import { sceneAnswers } from '#client/learning/lessons/choices.ts';
+import { progress } from '#client/learning/progress/progress.svelte.ts';
+import { judge } from '#shared/engine/judge/judge.ts';
+import { readRecord } from '#shared/protocols/paxos/play/record.ts';
+import type { PlayerEvent } from '#shared/protocols/paxos/play/redact.ts';
+import { generateQuestion } from '#shared/protocols/paxos/questions/generate.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import type { RoomView } from '#shared/wire/room-view.ts';
+import type { VerdictFrame } from '#shared/wire/wire.ts';
 import { settled } from '../../support/fake-socket.ts';
 import { lessonRoom, lessonView } from '../../support/lessons.ts';
 import { render, cleanup, fireEvent, screen, within } from '../../support/render.ts';
@@ -17,7 +17,7 @@ import { LESSONS } from '../../../support/built-in-lessons.ts';
 import { exampleText } from '../../../support/example-text.ts';
 import { tick } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import RoomPages from '../../../../client/pages/RoomPages.svelte';
+import RoomPages from '#client/pages/RoomPages.svelte';
 
 beforeEach(() => {
   localStorage.clear();

@@ -1,10 +1,10 @@
 import { afterEach, describe, expect, test } from 'vitest';
-import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import { parseTypedTime } from '../../../../client/protocols/paxos/words/typed-time.ts';
-import { letterLabel, letterWords } from '../../../../client/protocols/paxos/words/letters.ts';
-import type { Letter } from '../../../../shared/protocols/paxos/letters.ts';
-import { fromToWords } from '../../../../client/ui/words/named-cast.ts';
-import { cast } from '../../../../client/protocols/paxos/words/cast.ts';
+import { language } from '#client/platform/i18n/language.svelte.ts';
+import { parseTypedTime } from '#client/protocols/paxos/words/typed-time.ts';
+import { letterLabel, letterWords } from '#client/protocols/paxos/words/letters.ts';
+import type { Letter } from '#shared/protocols/paxos/letters.ts';
+import { fromToWords } from '#client/ui/words/named-cast.ts';
+import { cast } from '#client/protocols/paxos/words/cast.ts';
 
 afterEach(() => {
   language.choose('en');

@@ -1,20 +1,20 @@
 import { readFileSync } from 'node:fs';
-import type { KeyValueStorage } from '../../../../client/platform/browser/storage.ts';
-import { writeJson } from '../../../../client/learning/lessons/json-text.ts';
-import { lessonIdIn, OwnLessons } from '../../../../client/learning/lessons/own-lessons.svelte.ts';
-import { EditedLesson } from '../../../../client/protocols/paxos/lessons/edit/edited-lesson.svelte.ts';
-import { LessonImporter } from '../../../../client/protocols/paxos/lessons/edit/lesson-intake.svelte.ts';
-import { nameOf, newLessonText } from '../../../../client/protocols/paxos/lessons/edit/new-lesson.ts';
-import type { ScriptLesson } from '../../../../shared/protocols/paxos/lessons/scripts/format.ts';
-import { crossingLesson } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
-import { oneOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
-import type { SceneLesson } from '../../../../shared/protocols/paxos/lessons/lesson.ts';
+import type { KeyValueStorage } from '#client/platform/browser/storage.ts';
+import { writeJson } from '#client/learning/lessons/json-text.ts';
+import { lessonIdIn, OwnLessons } from '#client/learning/lessons/own-lessons.svelte.ts';
+import { EditedLesson } from '#client/protocols/paxos/lessons/edit/edited-lesson.svelte.ts';
+import { LessonImporter } from '#client/protocols/paxos/lessons/edit/lesson-intake.svelte.ts';
+import { nameOf, newLessonText } from '#client/protocols/paxos/lessons/edit/new-lesson.ts';
+import type { ScriptLesson } from '#shared/protocols/paxos/lessons/scripts/format.ts';
+import { crossingLesson } from '#shared/protocols/paxos/lessons/ladder/crossing.ts';
+import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
+import type { SceneLesson } from '#shared/protocols/paxos/lessons/lesson.ts';
 import { render, cleanup, fireEvent, screen, within } from '../../support/render.ts';
 import { LESSONS } from '../../../support/built-in-lessons.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import LessonEditor from '../../../../client/protocols/paxos/lessons/edit/LessonEditor.svelte';
-import { checkLesson } from '../../../../shared/protocols/paxos/lessons/files/check.ts';
-import { parseLesson } from '../../../../shared/protocols/paxos/lessons/files/parse.ts';
+import LessonEditor from '#client/protocols/paxos/lessons/edit/LessonEditor.svelte';
+import { checkLesson } from '#shared/protocols/paxos/lessons/files/check.ts';
+import { parseLesson } from '#shared/protocols/paxos/lessons/files/parse.ts';
 
 afterEach(cleanup);
 

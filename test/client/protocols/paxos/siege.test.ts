@@ -1,11 +1,11 @@
 /** The course's attack on the finished Paxos. */
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
-import { PuzzleSearch } from '../../../../client/learning/puzzles/search.svelte.ts';
-import { tabStorage } from '../../../../client/platform/browser/storage.ts';
-import kit from '../../../../client/protocols/paxos/puzzles/kit.ts';
-import { Dice } from '../../../../shared/engine/game/dice.ts';
+import { progress } from '#client/learning/progress/progress.svelte.ts';
+import { PuzzleSearch } from '#client/learning/puzzles/search.svelte.ts';
+import { tabStorage } from '#client/platform/browser/storage.ts';
+import kit from '#client/protocols/paxos/puzzles/kit.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 
 // There is no worker here.

@@ -2,14 +2,9 @@
 import { fireEvent } from '@testing-library/svelte';
 import * as fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
-import {
-  layOutMap,
-  foldLetters,
-  firstDivergentStep,
-  stepsShown,
-} from '../../../../client/protocols/raft/board/layout.ts';
-import RaftBoard from '../../../../client/protocols/raft/board/RaftBoard.svelte';
-import LogRepair from '../../../../client/protocols/raft/course/LogRepair.svelte';
+import { layOutMap, foldLetters, firstDivergentStep, stepsShown } from '#client/protocols/raft/board/layout.ts';
+import RaftBoard from '#client/protocols/raft/board/RaftBoard.svelte';
+import LogRepair from '#client/protocols/raft/course/LogRepair.svelte';
 import { cleanup, render, screen } from '../../support/render.ts';
 
 afterEach(cleanup);

@@ -1,9 +1,9 @@
 /** The played pages of Raft's track, with the wrong turns that a student may take. */
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
-import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import LogRepair from '../../../../client/protocols/raft/course/LogRepair.svelte';
+import { progress } from '#client/learning/progress/progress.svelte.ts';
+import { language } from '#client/platform/i18n/language.svelte.ts';
+import LogRepair from '#client/protocols/raft/course/LogRepair.svelte';
 import {
   electionMoves,
   isSplitVote,
@@ -11,9 +11,9 @@ import {
   playTimedMoves,
   randomTimeouts,
   tiedTermMoves,
-} from '../../../../client/protocols/raft/course/split-vote.ts';
-import SplitVote from '../../../../client/protocols/raft/course/SplitVote.svelte';
-import TwoEndings from '../../../../client/protocols/raft/course/TwoEndings.svelte';
+} from '#client/protocols/raft/course/split-vote.ts';
+import SplitVote from '#client/protocols/raft/course/SplitVote.svelte';
+import TwoEndings from '#client/protocols/raft/course/TwoEndings.svelte';
 
 const motion = vi.hoisted(() => ({ current: true }));
 vi.mock('svelte/motion', async (original) => ({

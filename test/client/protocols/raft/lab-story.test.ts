@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { fireEvent } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
-import LabStory from '../../../../client/protocols/raft/lab/LabStory.svelte';
-import { shrinkFailure } from '../../../../shared/learning/lab/check.ts';
-import { recordedGame } from '../../../../shared/protocols/raft/programs/saved-game.ts';
+import LabStory from '#client/protocols/raft/lab/LabStory.svelte';
+import { shrinkFailure } from '#shared/learning/lab/check.ts';
+import { recordedGame } from '#shared/protocols/raft/programs/saved-game.ts';
 import { raft, variant } from '../../../support/programs/raft-variants.ts';
 import { cleanup, render, screen } from '../../support/render.ts';
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import presenter from '../../../../client/protocols/raft/questions/presenter.ts';
-import { generateQuestion } from '../../../../shared/learning/questions/question.ts';
-import { lastTermOf, NAMES } from '../../../../shared/protocols/raft/position.ts';
-import { positionAfter } from '../../../../shared/protocols/raft/questions/question.ts';
-import { ALL_PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import presenter from '#client/protocols/raft/questions/presenter.ts';
+import { generateQuestion } from '#shared/learning/questions/question.ts';
+import { lastTermOf, NAMES } from '#shared/protocols/raft/position.ts';
+import { positionAfter } from '#shared/protocols/raft/questions/question.ts';
+import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
 
 test('the explanation of Figure 8 names the general who could overwrite the entry', () => {
   const questions = Array.from({ length: 60 }, (_, seed) => generateQuestion(ALL_PROTOCOLS, 'committing', `${seed}`));

@@ -2,15 +2,15 @@
 import { cleanup, fireEvent, screen } from '@testing-library/svelte';
 import * as fc from 'fast-check';
 import { afterEach, expect, test } from 'vitest';
-import { PuzzleAttack } from '../../../../client/learning/puzzles/attempt.svelte.ts';
-import { PuzzleRun } from '../../../../client/learning/puzzles/puzzle-run.svelte.ts';
-import SceneBoard from '../../../../client/learning/puzzles/SceneBoard.svelte';
-import kit from '../../../../client/protocols/raft/puzzles/kit.ts';
+import { PuzzleAttack } from '#client/learning/puzzles/attempt.svelte.ts';
+import { PuzzleRun } from '#client/learning/puzzles/puzzle-run.svelte.ts';
+import SceneBoard from '#client/learning/puzzles/SceneBoard.svelte';
+import kit from '#client/protocols/raft/puzzles/kit.ts';
 import { readMessages } from '../../../../tools/message-catalogue.ts';
-import { runSearch, searchForWin } from '../../../../shared/learning/puzzles/search.ts';
-import { attackChallenge, storedAttack } from '../../../../shared/protocols/raft/attacks.ts';
-import { CHOICES, RAFT } from '../../../../shared/protocols/raft/design.ts';
-import { outline } from '../../../../shared/protocols/raft/outline.ts';
+import { runSearch, searchForWin } from '#shared/learning/puzzles/search.ts';
+import { attackChallenge, storedAttack } from '#shared/protocols/raft/attacks.ts';
+import { CHOICES, RAFT } from '#shared/protocols/raft/design.ts';
+import { outline } from '#shared/protocols/raft/outline.ts';
 import { isLong } from '../../../support/seeds.ts';
 import { render } from '../../support/render.ts';
 

@@ -1,13 +1,13 @@
 /** The code that names two-phase commit's letters uses the reader's language. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import classWords from '../../../../client/protocols/two-phase-commit/class/class-words.ts';
-import { highlight } from '../../../../client/protocols/two-phase-commit/puzzles/film.ts';
-import { moveWords, turnWords } from '../../../../client/protocols/two-phase-commit/puzzles/words.ts';
-import { optionFace, pictureOf } from '../../../../client/protocols/two-phase-commit/questions/picture.ts';
-import words from '../../../../client/protocols/two-phase-commit/words.ts';
-import { REPLIES } from '../../../../shared/protocols/two-phase-commit/letters.ts';
-import { GAME } from '../../../../shared/protocols/two-phase-commit/puzzles/position.ts';
+import { language } from '#client/platform/i18n/language.svelte.ts';
+import classWords from '#client/protocols/two-phase-commit/class/class-words.ts';
+import { highlight } from '#client/protocols/two-phase-commit/puzzles/film.ts';
+import { moveWords, turnWords } from '#client/protocols/two-phase-commit/puzzles/words.ts';
+import { optionFace, pictureOf } from '#client/protocols/two-phase-commit/questions/picture.ts';
+import words from '#client/protocols/two-phase-commit/words.ts';
+import { REPLIES } from '#shared/protocols/two-phase-commit/letters.ts';
+import { GAME } from '#shared/protocols/two-phase-commit/puzzles/position.ts';
 
 beforeAll(() => language.choose('zh'));
 afterAll(() => language.choose('en'));

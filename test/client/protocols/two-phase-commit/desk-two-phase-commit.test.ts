@@ -1,11 +1,11 @@
 /** A seat's desk in two-phase commit. */
 import { cleanup, screen } from '@testing-library/svelte';
 import { afterEach, describe, expect, test } from 'vitest';
-import { m } from '../../../../client/platform/i18n/generated/messages.js';
-import { namedCast } from '../../../../client/ui/words/named-cast.ts';
-import { storyOf } from '../../../../client/protocols/two-phase-commit/verdict/story.ts';
-import { accountOf } from '../../../../shared/protocols/two-phase-commit/account.ts';
-import { judgeRecord } from '../../../../shared/protocols/two-phase-commit/judge.ts';
+import { m } from '#messages';
+import { namedCast } from '#client/ui/words/named-cast.ts';
+import { storyOf } from '#client/protocols/two-phase-commit/verdict/story.ts';
+import { accountOf } from '#shared/protocols/two-phase-commit/account.ts';
+import { judgeRecord } from '#shared/protocols/two-phase-commit/judge.ts';
 import {
   canTap,
   heard,

@@ -1,8 +1,8 @@
 /** A question states whatever its key depends on, without the board's help. */
 import { expect, test } from 'vitest';
-import { optionFace, pictureOf } from '../../../../client/protocols/two-phase-commit/questions/picture.ts';
-import { CONCEPTS } from '../../../../shared/protocols/two-phase-commit/concepts.ts';
-import { standaloneQuestion } from '../../../../shared/protocols/two-phase-commit/questions/generate.ts';
+import { optionFace, pictureOf } from '#client/protocols/two-phase-commit/questions/picture.ts';
+import { CONCEPTS } from '#shared/protocols/two-phase-commit/concepts.ts';
+import { standaloneQuestion } from '#shared/protocols/two-phase-commit/questions/generate.ts';
 
 const QUESTIONS = CONCEPTS.flatMap((concept) =>
   Array.from({ length: 100 }, (_, seed) => standaloneQuestion(concept, String(seed))),

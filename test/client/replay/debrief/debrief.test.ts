@@ -1,12 +1,12 @@
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { flushSync } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { Connection } from '../../../../client/platform/net/connection.svelte.ts';
-import { DebriefFollower, firstDebriefCursor } from '../../../../client/platform/net/debrief-follow.svelte.ts';
-import LeadDebrief from '../../../../client/pages/LeadDebrief.svelte';
-import * as stored from '../../../../client/replay/library/stored-names.ts';
-import { refused } from '../../../../shared/wire/refusal.ts';
-import type { DebriefCursor } from '../../../../shared/wire/debrief.ts';
+import { Connection } from '#client/platform/net/connection.svelte.ts';
+import { DebriefFollower, firstDebriefCursor } from '#client/platform/net/debrief-follow.svelte.ts';
+import LeadDebrief from '#client/pages/LeadDebrief.svelte';
+import * as stored from '#client/replay/library/stored-names.ts';
+import { refused } from '#shared/wire/refusal.ts';
+import type { DebriefCursor } from '#shared/wire/debrief.ts';
 import { exampleText } from '../../../support/example-text.ts';
 import { PATIENCE_MS } from '../../../support/patience.ts';
 import { FakeLine, settled } from '../../support/fake-socket.ts';

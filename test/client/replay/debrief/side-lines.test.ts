@@ -3,13 +3,13 @@ import { cleanup, fireEvent, render, screen, within } from '../../support/render
 import { randomBytes } from 'node:crypto';
 import { flushSync } from 'svelte';
 import { afterEach, expect, test } from 'vitest';
-import WallReplay from '../../../../client/class/projector/WallReplay.svelte';
-import { DebriefFollower, firstDebriefCursor } from '../../../../client/platform/net/debrief-follow.svelte.ts';
-import FollowReplay from '../../../../client/replay/debrief/FollowReplay.svelte';
-import LeadReplay from '../../../../client/replay/debrief/LeadReplay.svelte';
-import { packFragment } from '../../../../client/replay/library/packing.ts';
-import { savedLines, saveLines } from '../../../../client/replay/library/saved-lines.ts';
-import type { DebriefCursor } from '../../../../shared/wire/debrief.ts';
+import WallReplay from '#client/class/projector/WallReplay.svelte';
+import { DebriefFollower, firstDebriefCursor } from '#client/platform/net/debrief-follow.svelte.ts';
+import FollowReplay from '#client/replay/debrief/FollowReplay.svelte';
+import LeadReplay from '#client/replay/debrief/LeadReplay.svelte';
+import { packFragment } from '#client/replay/library/packing.ts';
+import { savedLines, saveLines } from '#client/replay/library/saved-lines.ts';
+import type { DebriefCursor } from '#shared/wire/debrief.ts';
 import { exampleSession, gameOf } from '../../support/replays.ts';
 
 const session = exampleSession('story-stubborn');

@@ -1,11 +1,11 @@
 /** What signing out leaves in a browser, and what the other tabs make of it. */
 import { afterEach, expect, test, vi } from 'vitest';
-import { rememberBalancerKey } from '../../../../client/platform/net/balancer-key.ts';
-import { recallPlace, rememberPlace, roomCredentials } from '../../../../client/platform/net/credentials.ts';
-import { followOtherTabs } from '../../../../client/platform/net/other-tabs.ts';
-import { classCredentials, rememberAttempt, signOut } from '../../../../client/platform/net/student-credentials.ts';
-import { deleteLeftoverData, findLeftoverData } from '../../../../client/replay/library/left-behind.ts';
-import { library } from '../../../../client/replay/library/library.ts';
+import { rememberBalancerKey } from '#client/platform/net/balancer-key.ts';
+import { recallPlace, rememberPlace, roomCredentials } from '#client/platform/net/credentials.ts';
+import { followOtherTabs } from '#client/platform/net/other-tabs.ts';
+import { classCredentials, rememberAttempt, signOut } from '#client/platform/net/student-credentials.ts';
+import { deleteLeftoverData, findLeftoverData } from '#client/replay/library/left-behind.ts';
+import { library } from '#client/replay/library/library.ts';
 
 afterEach(() => {
   localStorage.clear();

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
-import { judge } from '../../../../shared/engine/judge/judge.ts';
-import type { PlayerEvent } from '../../../../shared/protocols/paxos/play/redact.ts';
-import type { PlayerLog } from '../../../../shared/engine/replay/perspective.ts';
-import { storeOwnLog, storeRecord, OWN_LOG_LIMIT, ownLogsIn } from '../../../../client/replay/library/store-session.ts';
-import { browserLibrary } from '../../../../client/replay/library/library.ts';
-import { withLessonTitle } from '../../../../client/replay/library/lesson-title.ts';
-import { findBuiltInLesson } from '../../../../shared/learning/lessons/built-in.ts';
-import { sessionTitle } from '../../../../client/replay/library/words.ts';
-import { OFFERED_PROTOCOLS } from '../../../../client/protocols/registry.ts';
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { readRecord } from '#shared/protocols/paxos/play/record.ts';
+import { judge } from '#shared/engine/judge/judge.ts';
+import type { PlayerEvent } from '#shared/protocols/paxos/play/redact.ts';
+import type { PlayerLog } from '#shared/engine/replay/perspective.ts';
+import { storeOwnLog, storeRecord, OWN_LOG_LIMIT, ownLogsIn } from '#client/replay/library/store-session.ts';
+import { browserLibrary } from '#client/replay/library/library.ts';
+import { withLessonTitle } from '#client/replay/library/lesson-title.ts';
+import { findBuiltInLesson } from '#shared/learning/lessons/built-in.ts';
+import { sessionTitle } from '#client/replay/library/words.ts';
+import { OFFERED_PROTOCOLS } from '#client/protocols/registry.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { gameView } from '../../support/rooms.ts';
 
 const HEAD = { format: 'three-armies.record/1', id: 's1', armies: 3, acceptRule: 'textbook', tent: 'separate' };

@@ -1,14 +1,14 @@
 /** What this browser played stays here when it is over, and nothing of what others did. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { PlayerEvent } from '../../../../shared/protocols/paxos/play/redact.ts';
-import type { OwnMemberView } from '../../../../shared/wire/room-view.ts';
-import type { LogFrame, VerdictFrame } from '../../../../shared/wire/wire.ts';
-import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
-import { judge } from '../../../../shared/engine/judge/judge.ts';
-import { library } from '../../../../client/replay/library/library.ts';
-import { Connection } from '../../../../client/platform/net/connection.svelte.ts';
-import { RoomModel } from '../../../../client/game/model/room-model.svelte.ts';
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import type { PlayerEvent } from '#shared/protocols/paxos/play/redact.ts';
+import type { OwnMemberView } from '#shared/wire/room-view.ts';
+import type { LogFrame, VerdictFrame } from '#shared/wire/wire.ts';
+import { readRecord } from '#shared/protocols/paxos/play/record.ts';
+import { judge } from '#shared/engine/judge/judge.ts';
+import { library } from '#client/replay/library/library.ts';
+import { Connection } from '#client/platform/net/connection.svelte.ts';
+import { RoomModel } from '#client/game/model/room-model.svelte.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { FakeLine, settled } from '../../support/fake-socket.ts';
 import { OFFERED_PROTOCOLS } from '../../support/render.ts';
 import { roomView } from '../../support/rooms.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { playersOf } from '../../../../client/replay/library/players-of.ts';
+import { playersOf } from '#client/replay/library/players-of.ts';
 import { roomView } from '../../support/rooms.ts';
 
 const during = roomView({ seat: 'P1' });

@@ -1,12 +1,12 @@
 import { cleanup, fireEvent, render, screen, waitFor, paxos } from '../../support/render.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import * as alone from '../../../../client/platform/net/solo-worker-socket.ts';
-import { openFork } from '../../../../client/platform/net/fork-game.ts';
-import { recallPlace } from '../../../../client/platform/net/credentials.ts';
-import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
+import { language } from '#client/platform/i18n/language.svelte.ts';
+import * as alone from '#client/platform/net/solo-worker-socket.ts';
+import { openFork } from '#client/platform/net/fork-game.ts';
+import { recallPlace } from '#client/platform/net/credentials.ts';
+import { readRecord } from '#shared/protocols/paxos/play/record.ts';
 import { exampleText } from '../../../support/example-text.ts';
-import OpenSession from '../../../../client/pages/OpenSession.svelte';
+import OpenSession from '#client/pages/OpenSession.svelte';
 import { exampleSession, ownSession } from '../../support/replays.ts';
 import { fakeJudge, fakeWays } from '../../support/stand-ins.ts';
 

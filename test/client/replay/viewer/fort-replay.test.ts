@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { diagramPartOf } from '../../../../client/ui/diagram/diagram-part.ts';
-import { letterTitle, markTitle } from '../../../../client/ui/diagram/picture-words.ts';
-import { OFFERED_PROTOCOLS } from '../../../../client/protocols/registry.ts';
-import { fortNames, fortSession, fortEventOf, withFortName } from '../../../../client/replay/viewer/forts.ts';
-import { ReplayedGame } from '../../../../client/replay/viewer/game.svelte.ts';
-import { openRecord, openSession } from '../../../../client/replay/viewer/open-session.ts';
-import { namedCast } from '../../../../client/ui/words/named-cast.ts';
+import { diagramPartOf } from '#client/ui/diagram/diagram-part.ts';
+import { letterTitle, markTitle } from '#client/ui/diagram/picture-words.ts';
+import { OFFERED_PROTOCOLS } from '#client/protocols/registry.ts';
+import { fortNames, fortSession, fortEventOf, withFortName } from '#client/replay/viewer/forts.ts';
+import { ReplayedGame } from '#client/replay/viewer/game.svelte.ts';
+import { openRecord, openSession } from '#client/replay/viewer/open-session.ts';
+import { namedCast } from '#client/ui/words/named-cast.ts';
 import { firstEditionNight } from '../../../support/first-edition.ts';
 import { playedNight } from '../../../support/played-night.ts';
 

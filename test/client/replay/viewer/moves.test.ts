@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { namedCast } from '../../../../client/ui/words/named-cast.ts';
+import { namedCast } from '#client/ui/words/named-cast.ts';
 import { OFFERED_PROTOCOLS } from '../../support/render.ts';
 import { exampleSession, gameOf } from '../../support/replays.ts';
 

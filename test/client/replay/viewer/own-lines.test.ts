@@ -1,13 +1,13 @@
 /** Nothing that a reader has prepared is lost by opening another address, another tab or another game. */
 import { cleanup, fireEvent, render, screen, within } from '../../support/render.ts';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
-import BoardPage from '../../../../client/pages/BoardPage.svelte';
-import { m } from '../../../../client/platform/i18n/generated/messages.js';
-import { packFragment, unpackFragment } from '../../../../client/replay/library/packing.ts';
-import { savedLines, saveLines } from '../../../../client/replay/library/saved-lines.ts';
-import { packedLinesIn } from '../../../../client/replay/viewer/address.ts';
-import { RECORD_FORMAT } from '../../../../shared/engine/game/header.ts';
-import { applyReaderAction } from '../../../../shared/protocols/paxos/replay/play-on.ts';
+import BoardPage from '#client/pages/BoardPage.svelte';
+import { m } from '#messages';
+import { packFragment, unpackFragment } from '#client/replay/library/packing.ts';
+import { savedLines, saveLines } from '#client/replay/library/saved-lines.ts';
+import { packedLinesIn } from '#client/replay/viewer/address.ts';
+import { RECORD_FORMAT } from '#shared/engine/game/header.ts';
+import { applyReaderAction } from '#shared/protocols/paxos/replay/play-on.ts';
 import { PATIENCE_MS } from '../../../support/patience.ts';
 import { exampleSession, openDesk } from '../../support/replays.ts';
 

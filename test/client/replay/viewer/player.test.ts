@@ -3,9 +3,9 @@ import { cleanup, fireEvent, screen } from '@testing-library/svelte';
 import { flushSync } from 'svelte';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { playBattle } from '../../../../tools/bench/support/battle-table.ts';
-import { writeRecord } from '../../../../shared/engine/game/record.ts';
-import { generalStanding } from '../../../../client/protocols/paxos/boards/standing.ts';
-import { language } from '../../../../client/platform/i18n/language.svelte.ts';
+import { writeRecord } from '#shared/engine/game/record.ts';
+import { generalStanding } from '#client/protocols/paxos/boards/standing.ts';
+import { language } from '#client/platform/i18n/language.svelte.ts';
 import { campText, caption, exampleSession, openDesk, sessionOf, showDiagram } from '../../support/replays.ts';
 
 const crossing = exampleSession('story-crossing');

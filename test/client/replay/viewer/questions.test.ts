@@ -1,11 +1,11 @@
 /** "What if?": the questions that a replay offers, and the titles of the lines that answer them. */
 import { afterEach, expect, test } from 'vitest';
 import { playBattle } from '../../../../tools/bench/support/battle-table.ts';
-import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import { sideLineQuestion } from '../../../../client/replay/viewer/questions.ts';
-import { WhatIfSuggester } from '../../../../client/replay/viewer/suggester.ts';
-import { namedCast } from '../../../../client/ui/words/named-cast.ts';
-import { writeRecord } from '../../../../shared/engine/game/record.ts';
+import { language } from '#client/platform/i18n/language.svelte.ts';
+import { sideLineQuestion } from '#client/replay/viewer/questions.ts';
+import { WhatIfSuggester } from '#client/replay/viewer/suggester.ts';
+import { namedCast } from '#client/ui/words/named-cast.ts';
+import { writeRecord } from '#shared/engine/game/record.ts';
 import { randomGame } from '../../../support/random-game.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 import { cleanup, fireEvent, screen, within } from '../../support/render.ts';

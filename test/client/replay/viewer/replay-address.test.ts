@@ -1,8 +1,8 @@
 import { cleanup, render, screen } from '../../support/render.ts';
 import { flushSync } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { replayPlaceIn, searchWith } from '../../../../client/replay/viewer/address.ts';
-import OpenSession from '../../../../client/pages/OpenSession.svelte';
+import { replayPlaceIn, searchWith } from '#client/replay/viewer/address.ts';
+import OpenSession from '#client/pages/OpenSession.svelte';
 import { exampleSession, ownSession } from '../../support/replays.ts';
 import { fakeJudge } from '../../support/stand-ins.ts';
 

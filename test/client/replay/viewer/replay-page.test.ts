@@ -1,9 +1,9 @@
 import { cleanup, render, screen } from '../../support/render.ts';
 import { flushSync } from 'svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { library } from '../../../../client/replay/library/library.ts';
-import type { StoredBody } from '../../../../client/replay/library/stored-session.ts';
-import ReplayPage from '../../../../client/pages/ReplayPage.svelte';
+import { library } from '#client/replay/library/library.ts';
+import type { StoredBody } from '#client/replay/library/stored-session.ts';
+import ReplayPage from '#client/pages/ReplayPage.svelte';
 import { exampleText } from '../../../support/example-text.ts';
 import { fakeJudge, fakeWays } from '../../support/stand-ins.ts';
 

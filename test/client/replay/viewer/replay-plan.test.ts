@@ -1,16 +1,16 @@
 /** The replay and the library card of a game in which everyone follows a plan. */
 import { cleanup, fireEvent, OFFERED_PROTOCOLS, render, screen } from '../../support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
-import { library } from '../../../../client/replay/library/library.ts';
-import { storyOfGame } from '../../../../client/replay/viewer/story-of-game.ts';
-import ReplayPage from '../../../../client/pages/ReplayPage.svelte';
-import kit from '../../../../client/protocols/paxos/puzzles/kit.ts';
-import { PuzzleAttack } from '../../../../client/learning/puzzles/attempt.svelte.ts';
-import type { PuzzleKit } from '../../../../client/learning/puzzles/kit.ts';
-import commitKit from '../../../../client/protocols/two-phase-commit/puzzles/kit.ts';
-import { writeRecord } from '../../../../shared/engine/game/record.ts';
-import { startIn } from '../../../../shared/learning/puzzles/part.ts';
-import { searchForWin } from '../../../../shared/learning/puzzles/search.ts';
+import { library } from '#client/replay/library/library.ts';
+import { storyOfGame } from '#client/replay/viewer/story-of-game.ts';
+import ReplayPage from '#client/pages/ReplayPage.svelte';
+import kit from '#client/protocols/paxos/puzzles/kit.ts';
+import { PuzzleAttack } from '#client/learning/puzzles/attempt.svelte.ts';
+import type { PuzzleKit } from '#client/learning/puzzles/kit.ts';
+import commitKit from '#client/protocols/two-phase-commit/puzzles/kit.ts';
+import { writeRecord } from '#shared/engine/game/record.ts';
+import { startIn } from '#shared/learning/puzzles/part.ts';
+import { searchForWin } from '#shared/learning/puzzles/search.ts';
 import { finish } from '../../../support/puzzles.ts';
 import { fakeJudge, fakeWays } from '../../support/stand-ins.ts';
 

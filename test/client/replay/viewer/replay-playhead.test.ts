@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { Playhead } from '../../../../client/replay/viewer/playhead.svelte.ts';
+import { Playhead } from '#client/replay/viewer/playhead.svelte.ts';
 import { fakeMotion } from '../../support/stand-ins.ts';
 
 const motion = fakeMotion();

@@ -1,10 +1,10 @@
 import { cleanup, fireEvent, screen, within } from '@testing-library/svelte';
 import { flushSync } from 'svelte';
 import { afterEach, describe, expect, test } from 'vitest';
-import type { Session } from '../../../../client/replay/viewer/open-session.ts';
+import type { Session } from '#client/replay/viewer/open-session.ts';
 import { exampleSession, openDesk, ownSession, sessionOf, showDiagram } from '../../support/replays.ts';
 import { longRecord } from '../../../../tools/bench/support/long-record.ts';
-import { writeRecord } from '../../../../shared/engine/game/record.ts';
+import { writeRecord } from '#shared/engine/game/record.ts';
 
 const crossing = exampleSession('story-crossing');
 

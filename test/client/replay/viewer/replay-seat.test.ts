@@ -1,11 +1,11 @@
 import { cleanup, screen, within } from '@testing-library/svelte';
 import { flushSync } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import type { Session } from '../../../../client/replay/viewer/open-session.ts';
-import type { Viewpoint } from '../../../../client/replay/viewer/track.ts';
+import type { Session } from '#client/replay/viewer/open-session.ts';
+import type { Viewpoint } from '#client/replay/viewer/track.ts';
 import { playBattle } from '../../../../tools/bench/support/battle-table.ts';
-import { writeRecord } from '../../../../shared/engine/game/record.ts';
-import { seatsOf } from '../../../../shared/engine/game/seats.ts';
+import { writeRecord } from '#shared/engine/game/record.ts';
+import { seatsOf } from '#shared/engine/game/seats.ts';
 import { notebook, stamps } from '../../support/desk.ts';
 import { castOf } from '../../support/render.ts';
 import { exampleSession, gameOf, openDesk, ownSession, sessionOf } from '../../support/replays.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { writeRecord } from '../../../../shared/engine/game/record.ts';
-import { seatsOf } from '../../../../shared/engine/game/seats.ts';
+import { writeRecord } from '#shared/engine/game/record.ts';
+import { seatsOf } from '#shared/engine/game/seats.ts';
 import { headerFor, newPlay, playWithBots } from '../../../support/play.ts';
 import { castOf } from '../../support/render.ts';
 import { exampleSession, gameOf, sessionOf } from '../../support/replays.ts';

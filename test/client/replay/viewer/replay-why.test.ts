@@ -1,14 +1,14 @@
 import { cleanup, screen, within, paxos, castOf } from '../../support/render.ts';
 import { flushSync } from 'svelte';
 import { afterEach, describe, expect, test } from 'vitest';
-import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import { sessionFrom, type FullSession } from '../../../../client/replay/viewer/open-session.ts';
-import { stopsOf } from '../../../../client/protocols/paxos/replay/stop-words.ts';
-import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
+import { language } from '#client/platform/i18n/language.svelte.ts';
+import { sessionFrom, type FullSession } from '#client/replay/viewer/open-session.ts';
+import { stopsOf } from '#client/protocols/paxos/replay/stop-words.ts';
+import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
 import { exampleText } from '../../../support/example-text.ts';
 import { exampleSession, gameOf, openDesk, pressButton } from '../../support/replays.ts';
 import { readdirSync } from 'node:fs';
-import { namedCast } from '../../../../client/ui/words/named-cast.ts';
+import { namedCast } from '#client/ui/words/named-cast.ts';
 
 afterEach(() => {
   cleanup();

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import Board from '../../../../client/ui/board/Board.svelte';
+import Board from '#client/ui/board/Board.svelte';
 import { render } from '../../support/render.ts';
 
 test('a letter carries the offset to its sender’s gate, where its animation starts', () => {

@@ -1,15 +1,15 @@
 /** The diagram's labels, in their real words. */
 import { afterEach, describe, expect, test } from 'vitest';
-import { diagramPartOf } from '../../../../client/ui/diagram/diagram-part.ts';
-import { pictureWords } from '../../../../client/ui/diagram/picture-words.ts';
-import { replayPartForGame } from '../../../../client/replay/viewer/plan-game.ts';
-import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import { lineCrossesBox, boxesOverlap, contains } from '../../../../shared/engine/diagram/labels.ts';
-import { overviewOf } from '../../../../shared/engine/diagram/overview.ts';
-import { pictureOf, unitsForWidth } from '../../../../shared/engine/diagram/picture.ts';
-import { layOutInRows, rowPictureOptions, MS_PER_UNIT } from '../../../../shared/engine/diagram/rows.ts';
-import { markBox } from '../../../../shared/engine/diagram/view.ts';
-import { wholeViewport } from '../../../../shared/engine/diagram/viewport.ts';
+import { diagramPartOf } from '#client/ui/diagram/diagram-part.ts';
+import { pictureWords } from '#client/ui/diagram/picture-words.ts';
+import { replayPartForGame } from '#client/replay/viewer/plan-game.ts';
+import { language } from '#client/platform/i18n/language.svelte.ts';
+import { lineCrossesBox, boxesOverlap, contains } from '#shared/engine/diagram/labels.ts';
+import { overviewOf } from '#shared/engine/diagram/overview.ts';
+import { pictureOf, unitsForWidth } from '#shared/engine/diagram/picture.ts';
+import { layOutInRows, rowPictureOptions, MS_PER_UNIT } from '#shared/engine/diagram/rows.ts';
+import { markBox } from '#shared/engine/diagram/view.ts';
+import { wholeViewport } from '#shared/engine/diagram/viewport.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 import { sloppyGame } from '../../../support/sloppy-game.ts';
 import { paxos, twoPhaseCommit } from '../../support/render.ts';

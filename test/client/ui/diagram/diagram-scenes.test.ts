@@ -1,12 +1,12 @@
 /** The story's two scenes at their size, step for step, in the words that readers see. */
 import { afterEach, describe, expect, test } from 'vitest';
-import { diagramPartOf } from '../../../../client/ui/diagram/diagram-part.ts';
-import { pictureWords } from '../../../../client/ui/diagram/picture-words.ts';
-import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import { lineCrossesBox, boxesOverlap, type Box } from '../../../../shared/engine/diagram/labels.ts';
-import { pictureOf, type Picture, type PictureLetter } from '../../../../shared/engine/diagram/picture.ts';
-import { VIEWPORT_MS } from '../../../../shared/engine/diagram/viewport.ts';
-import { armyOf } from '../../../../shared/engine/game/seats.ts';
+import { diagramPartOf } from '#client/ui/diagram/diagram-part.ts';
+import { pictureWords } from '#client/ui/diagram/picture-words.ts';
+import { language } from '#client/platform/i18n/language.svelte.ts';
+import { lineCrossesBox, boxesOverlap, type Box } from '#shared/engine/diagram/labels.ts';
+import { pictureOf, type Picture, type PictureLetter } from '#shared/engine/diagram/picture.ts';
+import { VIEWPORT_MS } from '#shared/engine/diagram/viewport.ts';
+import { armyOf } from '#shared/engine/game/seats.ts';
 import { drawn, exampleGame } from '../../../support/witnessed-game.ts';
 import { paxos } from '../../support/render.ts';
 

@@ -1,8 +1,8 @@
 import { cleanup, fireEvent, render, paxos } from '../../support/render.ts';
 import { afterEach, describe, expect, test } from 'vitest';
-import ScrollingDiagram from '../../../../client/ui/diagram/ScrollingDiagram.svelte';
-import { LiveDiagram } from '../../../../client/ui/diagram/drawing.ts';
-import type { JudgedEvent } from '../../../../shared/protocols/paxos/judged-event.ts';
+import ScrollingDiagram from '#client/ui/diagram/ScrollingDiagram.svelte';
+import { LiveDiagram } from '#client/ui/diagram/drawing.ts';
+import type { JudgedEvent } from '#shared/protocols/paxos/judged-event.ts';
 import { drawn, exampleGame } from '../../../support/witnessed-game.ts';
 
 const { armies, seen } = exampleGame('story-crossing');

@@ -1,7 +1,7 @@
 /** The headline of a lesson's ending reports the player's goals, whatever happened in the battle. */
 import { beforeEach, expect, test } from 'vitest';
-import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import { goalsHeadline } from '../../../../client/ui/words/lesson-result.ts';
+import { language } from '#client/platform/i18n/language.svelte.ts';
+import { goalsHeadline } from '#client/ui/words/lesson-result.ts';
 
 beforeEach(() => {
   language.choose('en');

@@ -1,8 +1,8 @@
 import { afterEach, expect, test } from 'vitest';
-import { refused } from '../../../../shared/wire/refusal.ts';
-import { OFFLINE } from '../../../../client/platform/net/response.ts';
-import { refusalWords } from '../../../../client/ui/words/refusals.ts';
-import { language } from '../../../../client/platform/i18n/language.svelte.ts';
+import { refused } from '#shared/wire/refusal.ts';
+import { OFFLINE } from '#client/platform/net/response.ts';
+import { refusalWords } from '#client/ui/words/refusals.ts';
+import { language } from '#client/platform/i18n/language.svelte.ts';
 
 afterEach(() => {
   language.choose('en');

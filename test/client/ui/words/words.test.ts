@@ -1,9 +1,9 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { dateWords, timeWords } from '../../../../client/ui/words/dates.ts';
-import { initialLanguage, language, regionalTag } from '../../../../client/platform/i18n/language.svelte.ts';
-import { recordErrorWords } from '../../../../client/ui/words/by-id.ts';
-import { eventNumbersWords } from '../../../../client/ui/words/events.ts';
-import { seatLabel } from '../../../../client/ui/words/seats.ts';
+import { dateWords, timeWords } from '#client/ui/words/dates.ts';
+import { initialLanguage, language, regionalTag } from '#client/platform/i18n/language.svelte.ts';
+import { recordErrorWords } from '#client/ui/words/by-id.ts';
+import { eventNumbersWords } from '#client/ui/words/events.ts';
+import { seatLabel } from '#client/ui/words/seats.ts';
 
 afterEach(() => {
   language.choose('en');

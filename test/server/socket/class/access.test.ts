@@ -1,11 +1,11 @@
 /** Every request and command against every kind of sender. The expectations follow docs/instructors/team.md, not the server's table. */
 import { expect, test } from 'vitest';
-import { hashToken, newToken } from '../../../../server/system/random-ids.ts';
-import { crossingLesson } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { hashToken, newToken } from '#server/system/random-ids.ts';
+import { crossingLesson } from '#shared/protocols/paxos/lessons/ladder/crossing.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { QUICK } from '../../../support/live-class.ts';
 import { teamClass } from '../../../support/team-class.ts';
-import { requestSchemas } from '../../../../shared/wire/schemas.ts';
+import { requestSchemas } from '#shared/wire/schemas.ts';
 
 const DENIALS = ['not-entered', 'not-instructor', 'not-permitted', 'other-section'];
 

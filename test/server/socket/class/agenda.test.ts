@@ -1,6 +1,6 @@
 /** A class that is led by its agenda alone: games begin and end with its steps. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
 import { instructorAt, studentsAt, type LiveInstructor, LiveStudent } from '../../../support/live-class.ts';
 import { moodyStore } from '../../../support/moody-store.ts';
 import { startServer, type LiveServer } from '../../../support/live-server.ts';

@@ -1,22 +1,22 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { newToken } from '../../../../server/system/random-ids.ts';
-import { MOST_ATTEMPTS } from '../../../../shared/class/model/homework.ts';
-import { classStream, roomStream } from '../../../../shared/host/base/stream-names.ts';
-import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
-import type { Store } from '../../../../shared/host/base/store.ts';
-import { oneOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
-import type { Lesson } from '../../../../shared/learning/lessons/lesson.ts';
-import { cuedQuestion } from '../../../../shared/learning/lessons/scene-questions.ts';
-import type { AttemptView } from '../../../../shared/wire/class-view.ts';
-import type { Requests } from '../../../../shared/wire/schemas.ts';
-import type { Answer } from '../../../../shared/wire/wire.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { MOST_ATTEMPTS } from '#shared/class/model/homework.ts';
+import { classStream, roomStream } from '#shared/host/base/stream-names.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import type { Store } from '#shared/host/base/store.ts';
+import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
+import type { Lesson } from '#shared/learning/lessons/lesson.ts';
+import { cuedQuestion } from '#shared/learning/lessons/scene-questions.ts';
+import type { AttemptView } from '#shared/wire/class-view.ts';
+import type { Requests } from '#shared/wire/schemas.ts';
+import type { Answer } from '#shared/wire/wire.ts';
 import { eventually, metricAt } from '../../../support/eventually.ts';
 import { instructorAt, type LiveInstructor } from '../../../support/live-class.ts';
 import { LivePlayer } from '../../../support/live-player.ts';
 import { startServer, type LiveServer } from '../../../support/live-server.ts';
 import { modelMove } from '../../../support/scene-table.ts';
 import { scriptLesson } from '../../../support/script-lesson.ts';
-import { paxos } from '../../../../shared/protocols/paxos/index.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
 
 const ALL = ['A1', 'A2', 'A3'] as const;
 /** Letters at once, and bots that do not wait. */

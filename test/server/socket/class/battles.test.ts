@@ -1,11 +1,11 @@
 /** A class plays battles: who sits where, how the rooms go on by themselves, and what that does to the marks. */
 import { describe, expect, test, vi } from 'vitest';
-import { Dice } from '../../../../shared/engine/game/dice.ts';
-import { defaultSettings } from '../../../../shared/engine/room/settings.ts';
-import { outline as twoPhaseCommit } from '../../../../shared/protocols/two-phase-commit/outline.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
+import { defaultSettings } from '#shared/engine/room/settings.ts';
+import { outline as twoPhaseCommit } from '#shared/protocols/two-phase-commit/outline.ts';
 import { BattleClass } from '../../../support/battle-class.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
-import { newToken } from '../../../../server/system/random-ids.ts';
+import { newToken } from '#server/system/random-ids.ts';
 
 async function started(students, step, seed = 'battles') {
   const live = await BattleClass.open(seed, step);

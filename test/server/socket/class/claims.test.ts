@@ -1,8 +1,8 @@
 /** The instructor's side of two devices under one name. */
 import { describe, expect, test, vi } from 'vitest';
-import { gradeFile } from '../../../../client/class/dashboard/gradebook/grade-files.ts';
-import { newToken } from '../../../../server/system/random-ids.ts';
-import { hasWaitingWork } from '../../../../shared/class/marks/gradebook.ts';
+import { gradeFile } from '#client/class/dashboard/gradebook/grade-files.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { hasWaitingWork } from '#shared/class/marks/gradebook.ts';
 import { deviceClass, NOTE, RIGHT, WRONG } from '../../../support/device-class.ts';
 import { teamClass } from '../../../support/team-class.ts';
 import { accepted } from '../../../support/term-class.ts';

@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { parseRoster } from '../../../../client/class/dashboard/roster/roster.ts';
-import { LONGEST_EMAIL, LONGEST_ID } from '../../../../shared/class/students/roster.ts';
-import { LONGEST_NAME, MOST_NAMES } from '../../../../shared/engine/room/names.ts';
-import { newToken } from '../../../../server/system/random-ids.ts';
-import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
-import type { Store } from '../../../../shared/host/base/store.ts';
+import { parseRoster } from '#client/class/dashboard/roster/roster.ts';
+import { LONGEST_EMAIL, LONGEST_ID } from '#shared/class/students/roster.ts';
+import { LONGEST_NAME, MOST_NAMES } from '#shared/engine/room/names.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import type { Store } from '#shared/host/base/store.ts';
 import { instructorAt, LiveInstructor, LiveStudent, ONE_GAME, studentsAt } from '../../../support/live-class.ts';
 import { listed } from '../../../support/listed.ts';
 import { startServer, type LiveServer } from '../../../support/live-server.ts';

@@ -1,11 +1,11 @@
 /** Chapters of the course and the instructor's own questions as homework. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { DesignChecks } from '../../../../server/judge/design-checks.ts';
-import { newToken } from '../../../../server/system/random-ids.ts';
-import { assignableItems, courseTask } from '../../../../shared/class/course-work.ts';
-import { COURSE_ITEMS, trackWith } from '../../../../shared/learning/course/course.ts';
-import { shortestSolution } from '../../../../shared/learning/puzzles/puzzles.ts';
-import { ALL_PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { DesignChecks } from '#server/judge/design-checks.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { assignableItems, courseTask } from '#shared/class/course-work.ts';
+import { COURSE_ITEMS, trackWith } from '#shared/learning/course/course.ts';
+import { shortestSolution } from '#shared/learning/puzzles/puzzles.ts';
+import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
 import { instructorAt, LiveStudent } from '../../../support/live-class.ts';
 import { startServer } from '../../../support/live-server.ts';
 

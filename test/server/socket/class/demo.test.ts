@@ -1,7 +1,7 @@
 /** The demo's students, on the real handlers. The page only gives them sockets and a timer. */
 import { expect, test } from 'vitest';
-import { CONCEPTS } from '../../../../shared/protocols/paxos/questions/concepts.ts';
-import { DEMO_STUDENTS, habitOf, isOffline } from '../../../../shared/simulation/casts.ts';
+import { CONCEPTS } from '#shared/protocols/paxos/questions/concepts.ts';
+import { DEMO_STUDENTS, habitOf, isOffline } from '#shared/simulation/casts.ts';
 import { BattleClass } from '../../../support/battle-class.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 

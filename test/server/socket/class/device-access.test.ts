@@ -3,11 +3,11 @@
  * instructor has written a note, and Ben has done homework too.
  */
 import { expect, test } from 'vitest';
-import { checkAccess } from '../../../../server/socket/access.ts';
-import { newToken } from '../../../../server/system/random-ids.ts';
-import { oneOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
-import { requestSchemas } from '../../../../shared/wire/schemas.ts';
+import { checkAccess } from '#server/socket/access.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { requestSchemas } from '#shared/wire/schemas.ts';
 import { deviceClass, NOTE, RIGHT } from '../../../support/device-class.ts';
 import { LiveStudent } from '../../../support/live-class.ts';
 import { WELL_FORMED } from '../../../support/hostile.ts';

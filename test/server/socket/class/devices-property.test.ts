@@ -3,8 +3,8 @@
  * changes another's work or the instructor's notes, and no work is lost or counted twice.
  */
 import { expect, test } from 'vitest';
-import { newToken } from '../../../../server/system/random-ids.ts';
-import { Dice } from '../../../../shared/engine/game/dice.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
 import { deviceClass, NOTE } from '../../../support/device-class.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 import { accepted, pick } from '../../../support/term-class.ts';

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { newToken } from '../../../../server/system/random-ids.ts';
-import { MOST_ASSIGNMENTS } from '../../../../shared/class/model/homework.ts';
-import { crossingLesson } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { MOST_ASSIGNMENTS } from '#shared/class/model/homework.ts';
+import { crossingLesson } from '#shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { accepted, TermClass } from '../../../support/term-class.ts';
 
 const questions = [{ text: 'Unseen question', options: ['Yes', 'No'], answer: 1 }];

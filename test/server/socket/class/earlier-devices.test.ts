@@ -1,6 +1,6 @@
 /** A class that release 0.10.0 stored, which noted no devices and kept homework's token only in its tab. */
 import { expect, test } from 'vitest';
-import { classStream, rosterStream, snapshotStream } from '../../../../shared/host/base/stream-names.ts';
+import { classStream, rosterStream, snapshotStream } from '#shared/host/base/stream-names.ts';
 import { deviceClass, NOTE, RIGHT, WRONG } from '../../../support/device-class.ts';
 import { eventually } from '../../../support/eventually.ts';
 import { accepted } from '../../../support/term-class.ts';

@@ -1,6 +1,6 @@
 /** What a change of step costs must not grow with the number of rooms. Each commit to a class rebuilds every student's view. */
 import { expect, test, vi } from 'vitest';
-import { classStream, sessionStream } from '../../../../shared/host/base/stream-names.ts';
+import { classStream, sessionStream } from '#shared/host/base/stream-names.ts';
 import { BattleClass } from '../../../support/battle-class.ts';
 
 const ROOMS = 9;

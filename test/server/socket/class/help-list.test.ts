@@ -1,6 +1,6 @@
 /** What the server remembers for the dashboard's help list, and holding one room at its verdict. */
 import { expect, test } from 'vitest';
-import { newToken } from '../../../../server/system/random-ids.ts';
+import { newToken } from '#server/system/random-ids.ts';
 import { BattleClass } from '../../../support/battle-class.ts';
 
 async function started(...groups) {

@@ -1,8 +1,8 @@
 /** An instructor on several devices: the passphrase adds one, and a new passphrase or link signs others out. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { hashToken, newToken } from '../../../../server/system/random-ids.ts';
-import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
-import { classStream } from '../../../../shared/host/base/stream-names.ts';
+import { hashToken, newToken } from '#server/system/random-ids.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import { classStream } from '#shared/host/base/stream-names.ts';
 import { LiveInstructor, studentsAt } from '../../../support/live-class.ts';
 import { startServer } from '../../../support/live-server.ts';
 

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { LIMITS } from '../../../../server/limits/limits.ts';
-import { newToken } from '../../../../server/system/random-ids.ts';
+import { LIMITS } from '#server/limits/limits.ts';
+import { newToken } from '#server/system/random-ids.ts';
 import { instructorAt, LiveStudent, type LiveInstructor } from '../../../support/live-class.ts';
 import { startServer, type LiveServer } from '../../../support/live-server.ts';
 

@@ -1,16 +1,16 @@
 /** The lessons of a class: its own, and what its rooms play. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { MOST_LESSONS } from '../../../../shared/class/model/homework.ts';
-import { crossingLesson } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
-import { oneOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
-import type { Lesson } from '../../../../shared/learning/lessons/lesson.ts';
-import { lessonRoomSettings } from '../../../../shared/learning/lessons/settings-of.ts';
-import type { RoomSettings } from '../../../../shared/engine/room/settings.ts';
-import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
-import type { Store } from '../../../../shared/host/base/store.ts';
+import { MOST_LESSONS } from '#shared/class/model/homework.ts';
+import { crossingLesson } from '#shared/protocols/paxos/lessons/ladder/crossing.ts';
+import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
+import type { Lesson } from '#shared/learning/lessons/lesson.ts';
+import { lessonRoomSettings } from '#shared/learning/lessons/settings-of.ts';
+import type { RoomSettings } from '#shared/engine/room/settings.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import type { Store } from '#shared/host/base/store.ts';
 import { instructorAt, studentsAt, type LiveInstructor } from '../../../support/live-class.ts';
 import { startServer, type LiveServer } from '../../../support/live-server.ts';
-import { paxos } from '../../../../shared/protocols/paxos/index.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
 
 let store: Store;
 let server: LiveServer;

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { newToken } from '../../../../server/system/random-ids.ts';
-import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
-import { oneOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { instructorAt, studentsAt, type LiveInstructor } from '../../../support/live-class.ts';
 import { LivePlayer } from '../../../support/live-player.ts';
 import { startServer, type LiveServer } from '../../../support/live-server.ts';

@@ -1,12 +1,12 @@
 /** Preparing meetings ahead, and opening past ones. */
 import { expect, test } from 'vitest';
-import { digestOf } from '../../../../shared/class/agenda-edits.ts';
-import { snapshotStream } from '../../../../shared/host/base/stream-names.ts';
-import { crossingLesson } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
+import { digestOf } from '#shared/class/agenda-edits.ts';
+import { snapshotStream } from '#shared/host/base/stream-names.ts';
+import { crossingLesson } from '#shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { teamClass } from '../../../support/team-class.ts';
 import { accepted } from '../../../support/term-class.ts';
-import { shortestSolution } from '../../../../shared/learning/puzzles/puzzles.ts';
-import { ALL_PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { shortestSolution } from '#shared/learning/puzzles/puzzles.ts';
+import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
 
 const planWith = (text) => [
   { id: 'arrive', kind: 'arrive', minutes: 1 },

@@ -1,7 +1,7 @@
 /** Why a student missed an activity, and the instructor's excuse for it. */
 import { expect, onTestFinished, test } from 'vitest';
 import { openSimulatedClass } from '../../../../tools/bench/support/simulated-class.ts';
-import { cellOf } from '../../../../shared/class/marks/gradebook.ts';
+import { cellOf } from '#shared/class/marks/gradebook.ts';
 
 const VOTE = { kind: 'vote', question: { text: 'Which?', options: ['This', 'That'], answer: 0 } };
 const GUIDED = { kind: 'play', lesson: null };

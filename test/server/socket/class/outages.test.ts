@@ -1,6 +1,6 @@
 /** Deadlines that pass while the server is off. */
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { Dice } from '../../../../shared/engine/game/dice.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
 import { BattleClass } from '../../../support/battle-class.ts';
 import { mortalStore } from '../../../support/mortal-store.ts';
 import { seedsFrom } from '../../../support/seeds.ts';

@@ -1,7 +1,7 @@
 /** Whose deadline the server gives to a student who has only typed a name, and to everybody else. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { newToken } from '../../../../server/system/random-ids.ts';
-import { oneOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { accepted, DAY, entry, TermClass } from '../../../support/term-class.ts';
 
 let term: TermClass;

@@ -1,16 +1,16 @@
 /** Two dashboards watch the same class: one is sent whole views, and the other patches. */
 import { expect, test } from 'vitest';
 import { InProcessServer, type Line } from '../../../../tools/bench/support/in-process-server.ts';
-import { newToken } from '../../../../server/system/random-ids.ts';
-import type { ClassCommand } from '../../../../shared/class/model/class.ts';
-import { isTeachable } from '../../../../shared/class/protocol.ts';
-import { stageAfter } from '../../../../shared/class/state/discussion.ts';
-import { AGENDAS } from '../../../../shared/class/model/agenda.ts';
-import { Dice } from '../../../../shared/engine/game/dice.ts';
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
-import { SimulatedStudent, type StudentSocket } from '../../../../shared/simulation/student.ts';
-import type { DashboardView } from '../../../../shared/wire/class-view.ts';
-import { LastViews, type PatchFrame } from '../../../../shared/wire/view-patches.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import type { ClassCommand } from '#shared/class/model/class.ts';
+import { isTeachable } from '#shared/class/protocol.ts';
+import { stageAfter } from '#shared/class/state/discussion.ts';
+import { AGENDAS } from '#shared/class/model/agenda.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { SimulatedStudent, type StudentSocket } from '#shared/simulation/student.ts';
+import type { DashboardView } from '#shared/wire/class-view.ts';
+import { LastViews, type PatchFrame } from '#shared/wire/view-patches.ts';
 import { PAXOS_QUESTIONS } from '../../../support/class-state.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 

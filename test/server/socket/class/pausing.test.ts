@@ -1,8 +1,8 @@
 /** A class that goes back in its agenda pauses its rooms. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
-import type { Store } from '../../../../shared/host/base/store.ts';
-import type { RoomView } from '../../../../shared/wire/room-view.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import type { Store } from '#shared/host/base/store.ts';
+import type { RoomView } from '#shared/wire/room-view.ts';
 import { instructorAt, LiveInstructor, ONE_GAME, studentsAt } from '../../../support/live-class.ts';
 import { startServer, type LiveServer } from '../../../support/live-server.ts';
 

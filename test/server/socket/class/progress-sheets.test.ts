@@ -1,6 +1,6 @@
 /** Nothing makes progress sheets or polls any more, but a class's log may contain them. */
 import { expect, test } from 'vitest';
-import { classStream } from '../../../../shared/host/base/stream-names.ts';
+import { classStream } from '#shared/host/base/stream-names.ts';
 import { teamClass } from '../../../support/team-class.ts';
 import { accepted } from '../../../support/term-class.ts';
 

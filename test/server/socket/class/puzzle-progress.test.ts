@@ -1,8 +1,8 @@
 /** Following and projecting attempts at a meeting's puzzle. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { openSimulatedClass } from '../../../../tools/bench/support/simulated-class.ts';
-import { shortestSolution } from '../../../../shared/learning/puzzles/puzzles.ts';
-import { ALL_PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { shortestSolution } from '#shared/learning/puzzles/puzzles.ts';
+import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
 
 const puzzle = 'accept-everything';
 const SOLUTION = shortestSolution(ALL_PROTOCOLS, puzzle);

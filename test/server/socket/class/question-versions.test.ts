@@ -1,9 +1,9 @@
 /** Which version of Paxos's generator a class's tickets and homework draw on, and what suits a first meeting. */
 import { expect, onTestFinished, test } from 'vitest';
-import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
-import { CONCEPTS } from '../../../../shared/protocols/paxos/questions/concepts.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import { CONCEPTS } from '#shared/protocols/paxos/questions/concepts.ts';
 import { accepted, TermClass } from '../../../support/term-class.ts';
-import { versionOfSeed } from '../../../../shared/learning/questions/question.ts';
+import { versionOfSeed } from '#shared/learning/questions/question.ts';
 
 const NAMES = Array.from({ length: 12 }, (_, i) => `Student ${i + 1}`);
 

@@ -1,13 +1,13 @@
 /** The lines that students write with their second vote. */
 import path from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { backUp, restoreBackup } from '../../../../server/store/backup.ts';
-import { databaseFileIn } from '../../../../server/store/open-data-folder.ts';
-import { openPostgres } from '../../../../server/store/open-postgres.ts';
-import { sqliteStore } from '../../../../server/store/sqlite-store.ts';
-import { newToken } from '../../../../server/system/random-ids.ts';
-import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
-import { classStream, reasonsStream } from '../../../../shared/host/base/stream-names.ts';
+import { backUp, restoreBackup } from '#server/store/backup.ts';
+import { databaseFileIn } from '#server/store/open-data-folder.ts';
+import { openPostgres } from '#server/store/open-postgres.ts';
+import { sqliteStore } from '#server/store/sqlite-store.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import { classStream, reasonsStream } from '#shared/host/base/stream-names.ts';
 import { isInstalled } from '../../../../tools/programs.ts';
 import { BattleClass } from '../../../support/battle-class.ts';
 import { eventually } from '../../../support/eventually.ts';

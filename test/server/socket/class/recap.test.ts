@@ -1,13 +1,13 @@
 /** The replay of a whole sitting, as the server gives it. */
 import { describe, expect, test, vi } from 'vitest';
-import { placeOfMark, placeOfMoment } from '../../../../client/class/dashboard/recap/place.ts';
-import { actRows } from '../../../../shared/class/marks/acts-spreadsheet.ts';
-import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-import { isMistake } from '../../../../shared/engine/game/verdict.ts';
-import { instanceId } from '../../../../shared/engine/judge/instances.ts';
-import { readRecord } from '../../../../shared/engine/judge/judge.ts';
-import { digestsStream } from '../../../../shared/host/base/stream-names.ts';
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { placeOfMark, placeOfMoment } from '#client/class/dashboard/recap/place.ts';
+import { actRows } from '#shared/class/marks/acts-spreadsheet.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+import { isMistake } from '#shared/engine/game/verdict.ts';
+import { instanceId } from '#shared/engine/judge/instances.ts';
+import { readRecord } from '#shared/engine/judge/judge.ts';
+import { digestsStream } from '#shared/host/base/stream-names.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { isLong, seedsFrom } from '../../../support/seeds.ts';
 import { assistantOf, GAMES, playedClass, recapOf, taughtClass } from '../../../support/taught-class.ts';
 

@@ -1,17 +1,17 @@
 /** Whatever happens to a class, no mark is lost, doubled or given to someone else, and every export agrees with the gradebook. */
 import Papa from 'papaparse';
 import { expect, test, vi } from 'vitest';
-import { columnTitle, gradeFile, gradeItemTitle } from '../../../../client/class/dashboard/gradebook/grade-files.ts';
-import { readMarks } from '../../../../client/class/dashboard/uploaded-marks/marks-sheet.ts';
-import { matchMarks } from '../../../../client/class/dashboard/uploaded-marks/match-marks.ts';
-import { newToken } from '../../../../server/system/random-ids.ts';
-import { SHORTEST_ACTIVITY_MS } from '../../../../shared/class/marks/counting.ts';
-import { averageOf, cellOf, type Gradebook, type GradebookRow } from '../../../../shared/class/marks/gradebook.ts';
-import { Dice } from '../../../../shared/engine/game/dice.ts';
+import { columnTitle, gradeFile, gradeItemTitle } from '#client/class/dashboard/gradebook/grade-files.ts';
+import { readMarks } from '#client/class/dashboard/uploaded-marks/marks-sheet.ts';
+import { matchMarks } from '#client/class/dashboard/uploaded-marks/match-marks.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { SHORTEST_ACTIVITY_MS } from '#shared/class/marks/counting.ts';
+import { averageOf, cellOf, type Gradebook, type GradebookRow } from '#shared/class/marks/gradebook.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
 import { LiveInstructor } from '../../../support/live-class.ts';
 import { isLong, seedsFrom } from '../../../support/seeds.ts';
 import { accepted, DAY, entry, STEPS, TermClass, type Said } from '../../../support/term-class.ts';
-import { questionSetSum } from '../../../../shared/class/marks/marks.ts';
+import { questionSetSum } from '#shared/class/marks/marks.ts';
 
 const NAMES = ['王伟', '王伟', "Sean O'Dell", 'Sean O’Dell', 'Ann Wu', '=Bo Lee', 'Points Possible'];
 const SECTIONS = ['A', 'B'];

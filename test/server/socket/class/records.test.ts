@@ -1,8 +1,8 @@
 /** One record for each student: merging, the roster, leaving, deletion, personal links and the instructor's last word. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { newToken } from '../../../../server/system/random-ids.ts';
-import { averageOf, cellOf } from '../../../../shared/class/marks/gradebook.ts';
-import { oneOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { averageOf, cellOf } from '#shared/class/marks/gradebook.ts';
+import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { eventually } from '../../../support/eventually.ts';
 import { accepted, DAY, entry, TermClass } from '../../../support/term-class.ts';
 

@@ -1,6 +1,6 @@
 /** A rehearsal tells everybody that it is one, and admits nobody once it has ended. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { newToken } from '../../../../server/system/random-ids.ts';
+import { newToken } from '#server/system/random-ids.ts';
 import { instructorAt, LiveStudent, studentsAt } from '../../../support/live-class.ts';
 import { startServer, type LiveServer } from '../../../support/live-server.ts';
 

@@ -1,6 +1,6 @@
 /** A whole class joins again from new devices, as it does when the server's address has changed. */
 import { expect, test } from 'vitest';
-import { newToken } from '../../../../server/system/random-ids.ts';
+import { newToken } from '#server/system/random-ids.ts';
 import { BattleClass } from '../../../support/battle-class.ts';
 
 /** Its students have lost their connections, and with them their tokens. */

@@ -1,6 +1,6 @@
 /** What today's marking scheme changes, and that a script can still name the earlier one. */
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { cellOf } from '../../../../shared/class/marks/gradebook.ts';
+import { cellOf } from '#shared/class/marks/gradebook.ts';
 import { BattleClass } from '../../../support/battle-class.ts';
 import { accepted, DAY, entry, TermClass } from '../../../support/term-class.ts';
 

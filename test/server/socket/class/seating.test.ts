@@ -1,7 +1,7 @@
 /** Who sits where in the rooms of a class, and what they see there. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
-import type { Store } from '../../../../shared/host/base/store.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import type { Store } from '#shared/host/base/store.ts';
 import { instructorAt, LiveStudent, studentsAt, type LiveInstructor } from '../../../support/live-class.ts';
 import { startServer, type LiveServer } from '../../../support/live-server.ts';
 

@@ -1,11 +1,11 @@
 /** Who may start a class or a rehearsal on a server whose operator has set no password. */
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { configFrom } from '../../../../server/config.ts';
-import { needsOwnPassword } from '../../../../server/socket/class-password.ts';
-import { storedPassword } from '../../../../server/store/server-password.ts';
-import { newToken } from '../../../../server/system/random-ids.ts';
-import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
-import { DAY_MS } from '../../../../shared/host/class/retention-policy.ts';
+import { configFrom } from '#server/config.ts';
+import { needsOwnPassword } from '#server/socket/class-password.ts';
+import { storedPassword } from '#server/store/server-password.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import { DAY_MS } from '#shared/host/class/retention-policy.ts';
 import { eventually } from '../../../support/eventually.ts';
 import { LiveInstructor, studentsAt } from '../../../support/live-class.ts';
 import { startServer } from '../../../support/live-server.ts';

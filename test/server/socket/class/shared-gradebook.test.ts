@@ -1,6 +1,6 @@
 /** Two instructors, one gradebook: neither a merge nor a stale form discards what one of them entered. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { newToken } from '../../../../server/system/random-ids.ts';
+import { newToken } from '#server/system/random-ids.ts';
 import { accepted, DAY, entry, TermClass } from '../../../support/term-class.ts';
 
 const column = 'homework_1';

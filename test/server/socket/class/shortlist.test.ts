@@ -1,11 +1,11 @@
 /** Choosing a discussion on a real server, after a game that the instructor cut short. */
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { SHORTEST_ACTIVITY_MS } from '../../../../shared/class/marks/counting.ts';
-import type { DiscussionStage } from '../../../../shared/class/model/discussion.ts';
-import type { ClassEvent } from '../../../../shared/class/model/class.ts';
-import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
-import type { Store } from '../../../../shared/host/base/store.ts';
-import { classStream } from '../../../../shared/host/base/stream-names.ts';
+import { SHORTEST_ACTIVITY_MS } from '#shared/class/marks/counting.ts';
+import type { DiscussionStage } from '#shared/class/model/discussion.ts';
+import type { ClassEvent } from '#shared/class/model/class.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import type { Store } from '#shared/host/base/store.ts';
+import { classStream } from '#shared/host/base/stream-names.ts';
 import { instructorAt, QUICK, studentsAt, type LiveInstructor, type LiveStudent } from '../../../support/live-class.ts';
 import { startServer, type LiveServer } from '../../../support/live-server.ts';
 

@@ -1,8 +1,8 @@
 /** Leaving a question of the exit ticket or of homework blank. */
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { cellOf } from '../../../../shared/class/marks/gradebook.ts';
-import { MARK_KINDS } from '../../../../shared/class/model/marks.ts';
-import { Dice } from '../../../../shared/engine/game/dice.ts';
+import { cellOf } from '#shared/class/marks/gradebook.ts';
+import { MARK_KINDS } from '#shared/class/model/marks.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 import { accepted, DAY, pick, TermClass } from '../../../support/term-class.ts';
 

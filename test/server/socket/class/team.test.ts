@@ -1,7 +1,7 @@
 /** Colleagues' links over time, the authors of changes to marks, and deleting a class. */
 import { expect, onTestFinished, test } from 'vitest';
-import { newToken } from '../../../../server/system/random-ids.ts';
-import { crossingLesson } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { crossingLesson } from '#shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { startServer } from '../../../support/live-server.ts';
 import { teamClass } from '../../../support/team-class.ts';
 import { accepted, DAY } from '../../../support/term-class.ts';

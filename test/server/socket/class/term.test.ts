@@ -1,21 +1,17 @@
 /** Meetings' dates, the homework that follows a meeting, and the Meetings tab's summary of both. */
 import { expect, onTestFinished, test, vi } from 'vitest';
-import {
-  sittingAttendance,
-  sparesAbsentees,
-  understandingAt,
-} from '../../../../client/class/dashboard/term/results.ts';
-import { homeworkProgressOf } from '../../../../client/class/meetings/term.ts';
-import { deadlineInAWeek } from '../../../../client/class/meetings/dates.ts';
-import { endCommand, homeworkAfter, sittingStatusOf, usualDeadline } from '../../../../client/class/meetings/term.ts';
-import { SHORTEST_ACTIVITY_MS } from '../../../../shared/class/marks/counting.ts';
-import { isFallingBehind } from '../../../../shared/class/marks/gradebook.ts';
-import { splitMaterial } from '../../../../shared/class/material/parts.ts';
+import { sittingAttendance, sparesAbsentees, understandingAt } from '#client/class/dashboard/term/results.ts';
+import { homeworkProgressOf } from '#client/class/meetings/term.ts';
+import { deadlineInAWeek } from '#client/class/meetings/dates.ts';
+import { endCommand, homeworkAfter, sittingStatusOf, usualDeadline } from '#client/class/meetings/term.ts';
+import { SHORTEST_ACTIVITY_MS } from '#shared/class/marks/counting.ts';
+import { isFallingBehind } from '#shared/class/marks/gradebook.ts';
+import { splitMaterial } from '#shared/class/material/parts.ts';
 import { loadClass, saveClass } from '../../../support/class-material.ts';
 import { accepted, DAY, entry, STEPS, TermClass } from '../../../support/term-class.ts';
 
 // The page's messages need a browser, and the summaries use none.
-vi.mock('../../../../client/platform/i18n/generated/messages.js', () => ({ m: {} }));
+vi.mock('#messages', () => ({ m: {} }));
 
 const steps = STEPS.map((step) => ({ ...step, id: step.kind }));
 const task = { kind: 'questions', concepts: ['promising'], count: 3 };

@@ -1,14 +1,14 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { newToken } from '../../../../server/system/random-ids.ts';
-import { cuedQuestion } from '../../../../shared/learning/lessons/scene-questions.ts';
-import { shortestSolution } from '../../../../shared/learning/puzzles/puzzles.ts';
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
-import type { PlayerView } from '../../../../shared/protocols/two-phase-commit/view.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { cuedQuestion } from '#shared/learning/lessons/scene-questions.ts';
+import { shortestSolution } from '#shared/learning/puzzles/puzzles.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import type { PlayerView } from '#shared/protocols/two-phase-commit/view.ts';
 import { promptOf } from '../../../support/any-committer.ts';
 import { instructorAt, type LiveInstructor } from '../../../support/live-class.ts';
 import { LivePlayer } from '../../../support/live-player.ts';
 import { startServer, type LiveServer } from '../../../support/live-server.ts';
-import { twoPhaseCommit } from '../../../../shared/protocols/two-phase-commit/index.ts';
+import { twoPhaseCommit } from '#shared/protocols/two-phase-commit/index.ts';
 import { eventually } from '../../../support/eventually.ts';
 
 let server: LiveServer;

@@ -1,13 +1,13 @@
 /** One class holds a meeting on two-phase commit and then one on Paxos, with simulated students over the wire. */
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { openSimulatedClass } from '../../../../tools/bench/support/simulated-class.ts';
-import { actsCsv } from '../../../../client/class/dashboard/games/exports.ts';
-import { questionSet } from '../../../../shared/class/state/assignments.ts';
-import { AGENDAS } from '../../../../shared/class/model/agenda.ts';
-import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-import { readRecord } from '../../../../shared/engine/judge/judge.ts';
-import { conceptsOf } from '../../../../shared/learning/questions/concepts.ts';
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { actsCsv } from '#client/class/dashboard/games/exports.ts';
+import { questionSet } from '#shared/class/state/assignments.ts';
+import { AGENDAS } from '#shared/class/model/agenda.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+import { readRecord } from '#shared/engine/judge/judge.ts';
+import { conceptsOf } from '#shared/learning/questions/concepts.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 
 const COMMIT = { protocol: 'two-phase-commit' };
 /** Nine students make a room of five and a room of four. */

@@ -1,9 +1,9 @@
 /** A typed name lets a device take part and hand in work. It never shows or changes anything else, and reveals no roster. */
 import { describe, expect, test } from 'vitest';
-import { newToken } from '../../../../server/system/random-ids.ts';
-import { masterySet } from '../../../../shared/class/state/assignments.ts';
-import { classStream } from '../../../../shared/host/base/stream-names.ts';
-import { oneOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { masterySet } from '#shared/class/state/assignments.ts';
+import { classStream } from '#shared/host/base/stream-names.ts';
+import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { deviceClass, NOTE, RIGHT, WRONG } from '../../../support/device-class.ts';
 import { eventually } from '../../../support/eventually.ts';
 import { accepted, DAY } from '../../../support/term-class.ts';

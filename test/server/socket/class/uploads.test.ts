@@ -1,12 +1,12 @@
 import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { gradeFile } from '../../../../client/class/dashboard/gradebook/grade-files.ts';
-import { readMarks } from '../../../../client/class/dashboard/uploaded-marks/marks-sheet.ts';
-import { matchMarks } from '../../../../client/class/dashboard/uploaded-marks/match-marks.ts';
-import { previewUpload } from '../../../../client/class/dashboard/uploaded-marks/upload-preview.ts';
-import { averageOf, cellOf } from '../../../../shared/class/marks/gradebook.ts';
-import { clashesBetween } from '../../../../shared/class/students/adjustments.ts';
-import { rosterStream } from '../../../../shared/host/base/stream-names.ts';
+import { gradeFile } from '#client/class/dashboard/gradebook/grade-files.ts';
+import { readMarks } from '#client/class/dashboard/uploaded-marks/marks-sheet.ts';
+import { matchMarks } from '#client/class/dashboard/uploaded-marks/match-marks.ts';
+import { previewUpload } from '#client/class/dashboard/uploaded-marks/upload-preview.ts';
+import { averageOf, cellOf } from '#shared/class/marks/gradebook.ts';
+import { clashesBetween } from '#shared/class/students/adjustments.ts';
+import { rosterStream } from '#shared/host/base/stream-names.ts';
 import { accepted, entry, TermClass } from '../../../support/term-class.ts';
 
 const ROSTER = [entry('Ann', '701'), entry('Bo', '702'), entry('Cy', '703')];

@@ -1,7 +1,7 @@
 /** The wrap-up can decide on every activity of its sitting. */
 import { expect, test } from 'vitest';
-import { newToken } from '../../../../server/system/random-ids.ts';
-import { Dice } from '../../../../shared/engine/game/dice.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
 import { BattleClass } from '../../../support/battle-class.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 

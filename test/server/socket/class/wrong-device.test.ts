@@ -1,7 +1,7 @@
 /** Somebody has worked under a classmate's name: their device is signed out, and the homework can be done again. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { newToken } from '../../../../server/system/random-ids.ts';
-import { oneOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { eventually } from '../../../support/eventually.ts';
 import { accepted, entry, TermClass } from '../../../support/term-class.ts';
 

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
-import type { Store } from '../../../../shared/host/base/store.ts';
-import type { FollowersFrame, DebriefCursor, DebriefFrame } from '../../../../shared/wire/debrief.ts';
+import { memoryStore } from '#shared/host/base/memory-store.ts';
+import type { Store } from '#shared/host/base/store.ts';
+import type { FollowersFrame, DebriefCursor, DebriefFrame } from '#shared/wire/debrief.ts';
 import { fakeClock, type FakeClock } from '../../../../tools/bench/support/fake-clock.ts';
 import { instructorAt, LiveStudent, QUICK, studentsAt, type LiveInstructor } from '../../../support/live-class.ts';
 import type { LivePlayer } from '../../../support/live-player.ts';

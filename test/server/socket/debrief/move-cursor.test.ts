@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { moveCursor, type DebriefAccess } from '../../../../server/socket/handlers/debrief.ts';
-import { DebriefPresenter } from '../../../../shared/host/base/debrief-presenter.ts';
-import type { Refused } from '../../../../shared/wire/refusal.ts';
-import type { DebriefCursor } from '../../../../shared/wire/debrief.ts';
+import { moveCursor, type DebriefAccess } from '#server/socket/handlers/debrief.ts';
+import { DebriefPresenter } from '#shared/host/base/debrief-presenter.ts';
+import type { Refused } from '#shared/wire/refusal.ts';
+import type { DebriefCursor } from '#shared/wire/debrief.ts';
 import { fakeClock } from '../../../../tools/bench/support/fake-clock.ts';
 
 const at = (session: string): DebriefCursor => ({ session, seq: 1, at: 0, eyes: 'all' });

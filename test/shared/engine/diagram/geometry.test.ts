@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { arrowOf, pointAt, reachOf } from '../../../../shared/engine/diagram/geometry.ts';
-import type { Flight } from '../../../../shared/engine/diagram/space-time.ts';
+import { arrowOf, pointAt, reachOf } from '#shared/engine/diagram/geometry.ts';
+import type { Flight } from '#shared/engine/diagram/space-time.ts';
 
 const HEAD = { length: 10, half: 4.2, gap: 2, eyeGap: 15 };
 const ABOVE = { x: 100, y: 78 };

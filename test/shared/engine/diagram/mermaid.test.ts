@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { mermaidText, type MermaidWords } from '../../../../shared/engine/diagram/mermaid.ts';
+import { mermaidText, type MermaidWords } from '#shared/engine/diagram/mermaid.ts';
 import { randomGame } from '../../../support/random-game.ts';
 import { drawn, exampleGame, witnessed } from '../../../support/witnessed-game.ts';
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { ballotNumbersIn } from '../../../../shared/engine/diagram/filter.ts';
-import { lineCrossesBox, boxesOverlap, placeLabels, type Box } from '../../../../shared/engine/diagram/labels.ts';
-import { pictureOf, type Picture } from '../../../../shared/engine/diagram/picture.ts';
-import type { PictureWords } from '../../../../shared/engine/diagram/picture-labels.ts';
-import { wholeViewport } from '../../../../shared/engine/diagram/viewport.ts';
+import { ballotNumbersIn } from '#shared/engine/diagram/filter.ts';
+import { lineCrossesBox, boxesOverlap, placeLabels, type Box } from '#shared/engine/diagram/labels.ts';
+import { pictureOf, type Picture } from '#shared/engine/diagram/picture.ts';
+import type { PictureWords } from '#shared/engine/diagram/picture-labels.ts';
+import { wholeViewport } from '#shared/engine/diagram/viewport.ts';
 import { randomGame } from '../../../support/random-game.ts';
 import { drawn, exampleGame, witnessed, type WitnessedGame } from '../../../support/witnessed-game.ts';
 

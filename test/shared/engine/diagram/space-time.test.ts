@@ -6,12 +6,12 @@ import {
   type Flight,
   type Mark,
   type SpaceTime,
-} from '../../../../shared/engine/diagram/space-time.ts';
-import { marksBetween, spansIn } from '../../../../shared/engine/diagram/view.ts';
-import { notation } from '../../../../shared/protocols/paxos/notation.ts';
-import { LONGEST_WAIT, drawnTimeOf, timeOfSeq } from '../../../../shared/engine/diagram/time-scale.ts';
-import { lanesOf } from '../../../../shared/engine/diagram/lanes.ts';
-import { paxos } from '../../../../shared/protocols/paxos/index.ts';
+} from '#shared/engine/diagram/space-time.ts';
+import { marksBetween, spansIn } from '#shared/engine/diagram/view.ts';
+import { notation } from '#shared/protocols/paxos/notation.ts';
+import { LONGEST_WAIT, drawnTimeOf, timeOfSeq } from '#shared/engine/diagram/time-scale.ts';
+import { lanesOf } from '#shared/engine/diagram/lanes.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
 import { randomGame } from '../../../support/random-game.ts';
 import { drawn, exampleGame, witnessed } from '../../../support/witnessed-game.ts';
 

@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
-import { isMistake } from '../../../../shared/engine/game/verdict.ts';
-import { boxesOverlap } from '../../../../shared/engine/diagram/labels.ts';
-import { pictureOf } from '../../../../shared/engine/diagram/picture.ts';
-import { markSizeOf } from '../../../../shared/engine/diagram/view.ts';
-import { wholeViewport } from '../../../../shared/engine/diagram/viewport.ts';
-import { readRecord } from '../../../../shared/engine/judge/judge.ts';
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
-import { perspectiveOf } from '../../../../shared/engine/replay/perspective.ts';
-import { indexRecord } from '../../../../shared/engine/replay/session-index.ts';
-import { twoPhaseCommit } from '../../../../shared/protocols/two-phase-commit/index.ts';
-import { judgeRecord } from '../../../../shared/protocols/two-phase-commit/judge.ts';
-import { notation } from '../../../../shared/protocols/two-phase-commit/notation.ts';
+import { isMistake } from '#shared/engine/game/verdict.ts';
+import { boxesOverlap } from '#shared/engine/diagram/labels.ts';
+import { pictureOf } from '#shared/engine/diagram/picture.ts';
+import { markSizeOf } from '#shared/engine/diagram/view.ts';
+import { wholeViewport } from '#shared/engine/diagram/viewport.ts';
+import { readRecord } from '#shared/engine/judge/judge.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { perspectiveOf } from '#shared/engine/replay/perspective.ts';
+import { indexRecord } from '#shared/engine/replay/session-index.ts';
+import { twoPhaseCommit } from '#shared/protocols/two-phase-commit/index.ts';
+import { judgeRecord } from '#shared/protocols/two-phase-commit/judge.ts';
+import { notation } from '#shared/protocols/two-phase-commit/notation.ts';
 import { exampleText } from '../../../support/example-text.ts';
 
 const NAMES = [

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { wholeViewport, clampViewport } from '../../../../shared/engine/diagram/viewport.ts';
+import { wholeViewport, clampViewport } from '#shared/engine/diagram/viewport.ts';
 
 const WHOLE = wholeViewport(300_000);
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
-import { newWatchedGame, watchEvent, type WatchedGame } from '../../../../shared/engine/diagram/watched-game.ts';
-import { progressAt } from '../../../../shared/engine/diagram/messenger-progress.ts';
-import { paxos } from '../../../../shared/protocols/paxos/index.ts';
+import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
+import { newWatchedGame, watchEvent, type WatchedGame } from '#shared/engine/diagram/watched-game.ts';
+import { progressAt } from '#shared/engine/diagram/messenger-progress.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
 
 const SETTINGS = { armies: 3, acceptRule: 'textbook', tent: 'separate' } as const;
 

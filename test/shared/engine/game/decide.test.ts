@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import type { Actor } from '../../../../shared/engine/game/commands.ts';
-import type { Command } from '../../../../shared/protocols/paxos/play/commands.ts';
-import { decide } from '../../../../shared/protocols/paxos/play/game.ts';
-import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
-import type { GameState } from '../../../../shared/protocols/paxos/play/state.ts';
-import type { NetworkSettings } from '../../../../shared/engine/game/network.ts';
-import type { Seat } from '../../../../shared/engine/game/seats.ts';
+import type { Actor } from '#shared/engine/game/commands.ts';
+import type { Command } from '#shared/protocols/paxos/play/commands.ts';
+import { decide } from '#shared/protocols/paxos/play/game.ts';
+import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
+import type { GameState } from '#shared/protocols/paxos/play/state.ts';
+import type { NetworkSettings } from '#shared/engine/game/network.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
 import { act, headerFor, newPlay, viewOf, type Play } from '../../../support/play.ts';
 
 const player = (seat: Seat): Actor => ({ role: 'player', seat });

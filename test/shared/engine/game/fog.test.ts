@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { evolve, newGame } from '../../../../shared/engine/game/evolve.ts';
-import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-import { isAcceptor } from '../../../../shared/engine/game/seats.ts';
-import { PROTOCOLS as ALL } from '../../../../shared/protocols/registry.ts';
+import { evolve, newGame } from '#shared/engine/game/evolve.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+import { isAcceptor } from '#shared/engine/game/seats.ts';
+import { PROTOCOLS as ALL } from '#shared/protocols/registry.ts';
 import { AnyGame, CLOCK, headerOf, HOST, player, PROTOCOLS, randomRaids, RED } from '../../../support/any-game.ts';
 import { headerFor, newPlay, playWithBots, viewOf } from '../../../support/play.ts';
 import { prngOf } from '../../../support/prng.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import type { Actor } from '../../../../shared/engine/game/commands.ts';
-import type { Command } from '../../../../shared/protocols/paxos/play/commands.ts';
-import { nextDeadline } from '../../../../shared/engine/game/delivery.ts';
-import type { NetworkSettings } from '../../../../shared/engine/game/network.ts';
+import type { Actor } from '#shared/engine/game/commands.ts';
+import type { Command } from '#shared/protocols/paxos/play/commands.ts';
+import { nextDeadline } from '#shared/engine/game/delivery.ts';
+import type { NetworkSettings } from '#shared/engine/game/network.ts';
 import { act, headerFor, newPlay, viewOf, type Play } from '../../../support/play.ts';
 
 const p1: Actor = { role: 'player', seat: 'P1' };

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { nextDeadline } from '../../../../shared/engine/game/delivery.ts';
-import { writeRecord } from '../../../../shared/engine/game/record.ts';
-import { readRecord } from '../../../../shared/engine/judge/judge.ts';
+import { nextDeadline } from '#shared/engine/game/delivery.ts';
+import { writeRecord } from '#shared/engine/game/record.ts';
+import { readRecord } from '#shared/engine/judge/judge.ts';
 import {
   AnyGame,
   botMove,
@@ -14,8 +14,8 @@ import {
   RED,
 } from '../../../support/any-game.ts';
 import { prngOf } from '../../../support/prng.ts';
-import { RAID_MS } from '../../../../shared/engine/game/commands.ts';
-import { PROTOCOLS as BUILT_IN } from '../../../../shared/protocols/registry.ts';
+import { RAID_MS } from '#shared/engine/game/commands.ts';
+import { PROTOCOLS as BUILT_IN } from '#shared/protocols/registry.ts';
 
 const raid = (seat) => ({ type: 'raid', seat });
 const recover = (seat) => ({ type: 'recover', seat });

@@ -1,11 +1,11 @@
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
-import { decodeJsonFile } from '../../../../shared/files/file-kind.ts';
-import type { RecordErrorCode } from '../../../../shared/engine/game/record-error.ts';
-import { MAX_LINE, writeRecord } from '../../../../shared/engine/game/record.ts';
-import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
-import { judge, readRecordFile } from '../../../../shared/engine/judge/judge.ts';
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { decodeJsonFile } from '#shared/files/file-kind.ts';
+import type { RecordErrorCode } from '#shared/engine/game/record-error.ts';
+import { MAX_LINE, writeRecord } from '#shared/engine/game/record.ts';
+import { readRecord } from '#shared/protocols/paxos/play/record.ts';
+import { judge, readRecordFile } from '#shared/engine/judge/judge.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { headerFor, newPlay, playWithBots } from '../../../support/play.ts';
 import { isLong } from '../../../support/seeds.ts';
 

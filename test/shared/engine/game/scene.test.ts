@@ -1,22 +1,22 @@
 /** What a scene does to a game: raids, rain, questions, changes of players and the fog over all of them. */
 import { describe, expect, test } from 'vitest';
-import { claimOf, highestPromisedRound } from '../../../../shared/protocols/paxos/play/bots/officer-bot.ts';
-import type { Viewer } from '../../../../shared/engine/game/redact.ts';
-import type { Scene, SceneStep } from '../../../../shared/protocols/paxos/play/scene/scene.ts';
-import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
+import { claimOf, highestPromisedRound } from '#shared/protocols/paxos/play/bots/officer-bot.ts';
+import type { Viewer } from '#shared/engine/game/redact.ts';
+import type { Scene, SceneStep } from '#shared/protocols/paxos/play/scene/scene.ts';
+import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
 import { LESSONS } from '../../../support/built-in-lessons.ts';
-import { crossingLesson } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
-import { lostNotebook } from '../../../../shared/protocols/paxos/lessons/ladder/lost-notebook.ts';
-import { accept, announce, ask, claim, prepare } from '../../../../shared/protocols/paxos/lessons/ladder/notation.ts';
-import { markScene, cuedQuestion } from '../../../../shared/learning/lessons/scene-questions.ts';
-import { EMPTY_NOTEBOOK } from '../../../../shared/protocols/paxos/notebook.ts';
-import { seatsOf, type Seat } from '../../../../shared/engine/game/seats.ts';
+import { crossingLesson } from '#shared/protocols/paxos/lessons/ladder/crossing.ts';
+import { lostNotebook } from '#shared/protocols/paxos/lessons/ladder/lost-notebook.ts';
+import { accept, announce, ask, claim, prepare } from '#shared/protocols/paxos/lessons/ladder/notation.ts';
+import { markScene, cuedQuestion } from '#shared/learning/lessons/scene-questions.ts';
+import { EMPTY_NOTEBOOK } from '#shared/protocols/paxos/notebook.ts';
+import { seatsOf, type Seat } from '#shared/engine/game/seats.ts';
 import { playLesson } from '../../../support/lesson-play.ts';
 import { act, viewOf } from '../../../support/play.ts';
 import { prngOf } from '../../../support/prng.ts';
 import { redacted } from '../../../support/redacted.ts';
 import { lessonHeader, sceneHeader, SceneTable } from '../../../support/scene-table.ts';
-import { paxos } from '../../../../shared/protocols/paxos/index.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
 
 const ALL = ['A1', 'A2', 'A3'] as const;
 

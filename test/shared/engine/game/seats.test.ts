@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { acceptorsOf, armyOf, MAX_ARMIES, proposersOf, type Seat } from '../../../../shared/engine/game/seats.ts';
+import { acceptorsOf, armyOf, MAX_ARMIES, proposersOf, type Seat } from '#shared/engine/game/seats.ts';
 
 test('armyOf: the army of every seat there can be', () => {
   const armies = Array.from({ length: MAX_ARMIES }, (_, i) => i + 1);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { UnstampedEvent } from '../../../../shared/protocols/paxos/play/events.ts';
-import { stampEvent } from '../../../../shared/engine/game/decide.ts';
+import type { UnstampedEvent } from '#shared/protocols/paxos/play/events.ts';
+import { stampEvent } from '#shared/engine/game/decide.ts';
 import { unionMembers } from '../../../support/union-members.ts';
 
 const messenger = { letter: 'L1', copy: 1, due: 5000, fate: 'arrive', until: null } as const;

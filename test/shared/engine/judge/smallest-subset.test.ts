@@ -1,6 +1,6 @@
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
-import { smallestSubset } from '../../../../shared/engine/judge/smallest-subset.ts';
+import { smallestSubset } from '#shared/engine/judge/smallest-subset.ts';
 
 const items = Array.from({ length: 60 }, (_, i) => i);
 /** Passes when it meets every one of these groups: the more, the better. */

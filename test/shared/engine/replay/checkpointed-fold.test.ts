@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { CheckpointedFold, type FoldDefinition } from '../../../../shared/engine/replay/checkpointed-fold.ts';
+import { CheckpointedFold, type FoldDefinition } from '#shared/engine/replay/checkpointed-fold.ts';
 import { prngOf } from '../../../support/prng.ts';
 
 /** A fold that counts what it does. */

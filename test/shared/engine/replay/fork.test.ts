@@ -1,17 +1,17 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
-import type { GameHeader } from '../../../../shared/protocols/paxos/play/header.ts';
-import { readRecord, type SessionRecord } from '../../../../shared/protocols/paxos/play/record.ts';
-import { writeRecord } from '../../../../shared/engine/game/record.ts';
-import { letterSentBy } from '../../../../shared/engine/game/events.ts';
-import { paxos } from '../../../../shared/protocols/paxos/index.ts';
-import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
-import { forkedEvents } from '../../../../shared/engine/replay/fork.ts';
-import { replayableEvents } from '../../../../shared/engine/replay/tolerant-reader.ts';
-import { gameHeader } from '../../../../shared/engine/room/settings.ts';
-import { forkSettingsOf } from '../../../../shared/protocols/paxos/room/forks.ts';
+import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
+import type { GameHeader } from '#shared/protocols/paxos/play/header.ts';
+import { readRecord, type SessionRecord } from '#shared/protocols/paxos/play/record.ts';
+import { writeRecord } from '#shared/engine/game/record.ts';
+import { letterSentBy } from '#shared/engine/game/events.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
+import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
+import { forkedEvents } from '#shared/engine/replay/fork.ts';
+import { replayableEvents } from '#shared/engine/replay/tolerant-reader.ts';
+import { gameHeader } from '#shared/engine/room/settings.ts';
+import { forkSettingsOf } from '#shared/protocols/paxos/room/forks.ts';
 import { exampleText } from '../../../support/example-text.ts';
 import { act, headerFor, newPlay, playWithBots, take } from '../../../support/play.ts';
 

@@ -1,15 +1,15 @@
 /** Live = replay: what a player sees of a record at any place is what its own page held when the game stood there. */
 import { describe, expect, test } from 'vitest';
-import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
-import { writeRecord } from '../../../../shared/engine/game/record.ts';
-import type { PlayerHeader } from '../../../../shared/protocols/paxos/play/header.ts';
-import type { PlayerEvent } from '../../../../shared/protocols/paxos/play/redact.ts';
-import { newView, viewEvent, type PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
-import { seatsOf, type Seat } from '../../../../shared/engine/game/seats.ts';
-import { sessionIndexOf, type SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
-import { countUpTo } from '../../../../shared/engine/replay/value-timeline.ts';
-import { perspectiveOf } from '../../../../shared/engine/replay/perspective.ts';
-import { CheckpointedFold } from '../../../../shared/engine/replay/checkpointed-fold.ts';
+import { readRecord } from '#shared/protocols/paxos/play/record.ts';
+import { writeRecord } from '#shared/engine/game/record.ts';
+import type { PlayerHeader } from '#shared/protocols/paxos/play/header.ts';
+import type { PlayerEvent } from '#shared/protocols/paxos/play/redact.ts';
+import { newView, viewEvent, type PlayerView } from '#shared/protocols/paxos/play/view.ts';
+import { seatsOf, type Seat } from '#shared/engine/game/seats.ts';
+import { sessionIndexOf, type SessionIndex } from '#shared/protocols/paxos/replay/session-index.ts';
+import { countUpTo } from '#shared/engine/replay/value-timeline.ts';
+import { perspectiveOf } from '#shared/engine/replay/perspective.ts';
+import { CheckpointedFold } from '#shared/engine/replay/checkpointed-fold.ts';
 import { exampleText } from '../../../support/example-text.ts';
 import { act, headerFor, newPlay, playWithBots, viewOf, type Play } from '../../../support/play.ts';
 import { prngOf } from '../../../support/prng.ts';

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { isProtocolEvent, readRecord, type SessionRecord } from '../../../../shared/protocols/paxos/play/record.ts';
-import { timeline } from '../../../../shared/protocols/paxos/judge/timeline.ts';
-import { acceptorsOf, proposersOf, seatsOf } from '../../../../shared/engine/game/seats.ts';
-import { sessionIndexOf, type SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
-import { valueAt } from '../../../../shared/engine/replay/value-timeline.ts';
-import { adjacentStop, replayStopsOf } from '../../../../shared/engine/replay/steps.ts';
+import { isProtocolEvent, readRecord, type SessionRecord } from '#shared/protocols/paxos/play/record.ts';
+import { timeline } from '#shared/protocols/paxos/judge/timeline.ts';
+import { acceptorsOf, proposersOf, seatsOf } from '#shared/engine/game/seats.ts';
+import { sessionIndexOf, type SessionIndex } from '#shared/protocols/paxos/replay/session-index.ts';
+import { valueAt } from '#shared/engine/replay/value-timeline.ts';
+import { adjacentStop, replayStopsOf } from '#shared/engine/replay/steps.ts';
 import { exampleText } from '../../../support/example-text.ts';
 import { headerFor, newPlay, playWithBots } from '../../../support/play.ts';
 import { randomGame } from '../../../support/random-game.ts';

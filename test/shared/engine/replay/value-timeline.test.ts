@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { valueAt, countUpTo, newTimeline, setValueFrom } from '../../../../shared/engine/replay/value-timeline.ts';
+import { valueAt, countUpTo, newTimeline, setValueFrom } from '#shared/engine/replay/value-timeline.ts';
 
 describe('a value timeline', () => {
   test('gives the initial value before the first change, and the latest value after it', () => {

@@ -1,11 +1,11 @@
 /** The settings that a host chooses for a campaign. */
 import { expect, test } from 'vitest';
-import { outline as march } from '../../../../shared/protocols/paxos/march/outline.ts';
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
-import { campaignSettings } from '../../../../shared/engine/room/campaign.ts';
-import { decideRoom } from '../../../../shared/engine/room/decide.ts';
-import { evolveRoom, NO_ROOM, seatOf } from '../../../../shared/engine/room/state.ts';
-import { outline as twoPhaseCommit } from '../../../../shared/protocols/two-phase-commit/outline.ts';
+import { outline as march } from '#shared/protocols/paxos/march/outline.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { campaignSettings } from '#shared/engine/room/campaign.ts';
+import { decideRoom } from '#shared/engine/room/decide.ts';
+import { evolveRoom, NO_ROOM, seatOf } from '#shared/engine/room/state.ts';
+import { outline as twoPhaseCommit } from '#shared/protocols/two-phase-commit/outline.ts';
 
 /** Plays a night with the `first` settings, and another after each change. */
 function afterNights(outline, first, ...changes) {

@@ -1,10 +1,10 @@
 /** What a room remembers from one night of the march to the next. */
 import { beforeEach, expect, test } from 'vitest';
-import { outline } from '../../../../shared/protocols/paxos/march/outline.ts';
-import { campaignSettings } from '../../../../shared/engine/room/campaign.ts';
-import { decideRoom } from '../../../../shared/engine/room/decide.ts';
-import { isNewRole, nightsSoFar } from '../../../../shared/engine/room/finished-nights.ts';
-import { evolveRoom, NO_ROOM, seatOf } from '../../../../shared/engine/room/state.ts';
+import { outline } from '#shared/protocols/paxos/march/outline.ts';
+import { campaignSettings } from '#shared/engine/room/campaign.ts';
+import { decideRoom } from '#shared/engine/room/decide.ts';
+import { isNewRole, nightsSoFar } from '#shared/engine/room/finished-nights.ts';
+import { evolveRoom, NO_ROOM, seatOf } from '#shared/engine/room/state.ts';
 
 let room, games;
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { bestGuessers, ladderOf, NEW_MATCH, withTurn } from '../../../../shared/engine/room/match.ts';
+import { bestGuessers, ladderOf, NEW_MATCH, withTurn } from '#shared/engine/room/match.ts';
 
 const turn = (commander, seconds, more = {}) => ({
   commander,

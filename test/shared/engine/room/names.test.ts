@@ -1,6 +1,6 @@
 /** Names as people bear them: none is damaged, in any script; and two that look alike are one. */
 import { describe, expect, test } from 'vitest';
-import { sameName, tidyName } from '../../../../shared/engine/room/names.ts';
+import { sameName, tidyName } from '#shared/engine/room/names.ts';
 
 /** By script. Joiners and selectors are written out, because nobody sees them. */
 const NAMES: Readonly<Record<string, readonly string[]>> = {

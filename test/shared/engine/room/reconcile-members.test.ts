@@ -1,11 +1,11 @@
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
-import { seatsOf, type Seat } from '../../../../shared/engine/game/seats.ts';
-import { reconcileMembers, type DesiredMember } from '../../../../shared/engine/room/reconcile-members.ts';
-import type { RoomEvent } from '../../../../shared/engine/room/events.ts';
-import { evolveRoom, seatOf, seatOrRedOf, type RoomState } from '../../../../shared/engine/room/state.ts';
+import { seatsOf, type Seat } from '#shared/engine/game/seats.ts';
+import { reconcileMembers, type DesiredMember } from '#shared/engine/room/reconcile-members.ts';
+import type { RoomEvent } from '#shared/engine/room/events.ts';
+import { evolveRoom, seatOf, seatOrRedOf, type RoomState } from '#shared/engine/room/state.ts';
 import { given, OPENED } from '../../../support/given-room.ts';
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 
 const HOST: readonly RoomEvent[] = [OPENED, { type: 'joined', member: 'm1', token: 'host' }];
 const at = (token: string, seat: Seat): DesiredMember => ({ token, as: 'player', seat });

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { seatsOf } from '../../../../shared/engine/game/seats.ts';
-import type { RoomCommand, RoomRefusal } from '../../../../shared/engine/room/commands.ts';
-import { decideRoomInternal, decideRoom } from '../../../../shared/engine/room/decide.ts';
-import type { RoomEvent } from '../../../../shared/engine/room/events.ts';
+import { seatsOf } from '#shared/engine/game/seats.ts';
+import type { RoomCommand, RoomRefusal } from '#shared/engine/room/commands.ts';
+import { decideRoomInternal, decideRoom } from '#shared/engine/room/decide.ts';
+import type { RoomEvent } from '#shared/engine/room/events.ts';
 import { given, OPEN, OPENED, OVER, PLAYING, sat } from '../../../support/given-room.ts';
 import { unionMembers } from '../../../support/union-members.ts';
-import { paxos } from '../../../../shared/protocols/paxos/index.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
 
 type Example = readonly [room: readonly RoomEvent[], by: string, command: RoomCommand];
 

@@ -2,13 +2,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { playerHeader } from '../../../../shared/protocols/paxos/play/header.ts';
-import { oneOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
-import { lessonRoomSettings } from '../../../../shared/learning/lessons/settings-of.ts';
-import { ROOM_DEFAULTS } from '../../../../shared/protocols/paxos/room/settings.ts';
-import { CUNNING_SETTINGS, gameHeader, settingTableOf } from '../../../../shared/engine/room/settings.ts';
-import { WIRE_VERSION } from '../../../../shared/wire/wire.ts';
-import { paxos } from '../../../../shared/protocols/paxos/index.ts';
+import { playerHeader } from '#shared/protocols/paxos/play/header.ts';
+import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
+import { lessonRoomSettings } from '#shared/learning/lessons/settings-of.ts';
+import { ROOM_DEFAULTS } from '#shared/protocols/paxos/room/settings.ts';
+import { CUNNING_SETTINGS, gameHeader, settingTableOf } from '#shared/engine/room/settings.ts';
+import { WIRE_VERSION } from '#shared/wire/wire.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
 import { fieldsOf } from '../../../support/union-members.ts';
 
 const textOf = (file: string): string => readFileSync(path.join(import.meta.dirname, '../../../..', file), 'utf8');

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { seatsOf } from '../../../../shared/engine/game/seats.ts';
-import { ROOM_DEFAULTS } from '../../../../shared/protocols/paxos/room/settings.ts';
-import { gameHeader } from '../../../../shared/engine/room/settings.ts';
-import { evolveRoom, NO_ROOM, seatOf } from '../../../../shared/engine/room/state.ts';
+import { seatsOf } from '#shared/engine/game/seats.ts';
+import { ROOM_DEFAULTS } from '#shared/protocols/paxos/room/settings.ts';
+import { gameHeader } from '#shared/engine/room/settings.ts';
+import { evolveRoom, NO_ROOM, seatOf } from '#shared/engine/room/state.ts';
 import { given, manned, OPEN, OVER, PLAYING, sat } from '../../../support/given-room.ts';
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
-import { paxos } from '../../../../shared/protocols/paxos/index.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
 
 const FREE = { member: null, bot: false };
 const BOT = { member: null, bot: true };

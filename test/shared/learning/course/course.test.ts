@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { CORE_PATH_EFFORT } from '../../../../shared/learning/course/core-counts.ts';
-import { minutesFor } from '../../../../shared/learning/course/duration.ts';
+import { CORE_PATH_EFFORT } from '#shared/learning/course/core-counts.ts';
+import { minutesFor } from '#shared/learning/course/duration.ts';
 import {
   chapterOfLesson,
   FIRST_TRACK,
@@ -9,11 +9,11 @@ import {
   trackProgressOf,
   TRACKS,
   type Item,
-} from '../../../../shared/learning/course/course.ts';
+} from '#shared/learning/course/course.ts';
 import { ALL_LESSONS } from '../../../support/built-in-lessons.ts';
-import { roleInLesson } from '../../../../shared/learning/course/lesson-outlines.ts';
-import { allPuzzles } from '../../../../shared/learning/puzzles/puzzles.ts';
-import { ALL_PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { roleInLesson } from '#shared/learning/course/lesson-outlines.ts';
+import { allPuzzles } from '#shared/learning/puzzles/puzzles.ts';
+import { ALL_PROTOCOLS } from '#shared/protocols/registry.ts';
 
 const idsOf = (items: readonly Pick<Item, 'id'>[]) => items.map(({ id }) => id);
 const CORE = FIRST_TRACK.items.filter(({ core }) => core);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { COURSE_ITEMS, findItem, TRACKS, type Item } from '../../../../shared/learning/course/course.ts';
-import { nextInCourse, placeOnPath } from '../../../../shared/learning/course/paths.ts';
+import { COURSE_ITEMS, findItem, TRACKS, type Item } from '#shared/learning/course/course.ts';
+import { nextInCourse, placeOnPath } from '#shared/learning/course/paths.ts';
 
 const idsOf = (items: readonly Item[]): string[] => items.map(({ id }) => id);
 const doneOf =

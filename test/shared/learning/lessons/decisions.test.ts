@@ -1,14 +1,14 @@
 /** Whether a player decided rightly, by the record: the first choice counts. */
 import { describe, expect, test } from 'vitest';
-import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
-import { decisionAt, hasActed, hasDecidedRight } from '../../../../shared/learning/lessons/decisions.ts';
-import { actIn, isCorrectMove } from '../../../../shared/protocols/paxos/lessons/decisions.ts';
+import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import { decisionAt, hasActed, hasDecidedRight } from '#shared/learning/lessons/decisions.ts';
+import { actIn, isCorrectMove } from '#shared/protocols/paxos/lessons/decisions.ts';
 import { LESSONS } from '../../../support/built-in-lessons.ts';
-import type { KeyDecision } from '../../../../shared/learning/lessons/lesson.ts';
-import { stubbornOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/stubborn-officer.ts';
-import { crossingLesson } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
+import type { KeyDecision } from '#shared/learning/lessons/lesson.ts';
+import { stubbornOfficer } from '#shared/protocols/paxos/lessons/ladder/stubborn-officer.ts';
+import { crossingLesson } from '#shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { playLesson } from '../../../support/lesson-play.ts';
-import { paxos } from '../../../../shared/protocols/paxos/index.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
 
 const THIRD: readonly KeyDecision[] = [{ by: 'P1', act: 'accept', n: 3 }];
 

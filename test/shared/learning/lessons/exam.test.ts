@@ -1,7 +1,7 @@
 /** A lesson as an examination. */
 import { expect, test } from 'vitest';
-import { checkLesson } from '../../../../shared/protocols/paxos/lessons/files/check.ts';
-import { examOf } from '../../../../shared/learning/lessons/lesson.ts';
+import { checkLesson } from '#shared/protocols/paxos/lessons/files/check.ts';
+import { examOf } from '#shared/learning/lessons/lesson.ts';
 import { LESSONS } from '../../../support/built-in-lessons.ts';
 
 test.each(LESSONS.map((lesson) => [lesson.id, lesson] as const))(

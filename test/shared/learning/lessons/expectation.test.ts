@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
-import { judge } from '../../../../shared/engine/judge/judge.ts';
-import { isAsExpected } from '../../../../shared/learning/lessons/expectation.ts';
-import { findBuiltInLesson } from '../../../../shared/learning/lessons/built-in.ts';
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { readRecord } from '#shared/protocols/paxos/play/record.ts';
+import { judge } from '#shared/engine/judge/judge.ts';
+import { isAsExpected } from '#shared/learning/lessons/expectation.ts';
+import { findBuiltInLesson } from '#shared/learning/lessons/built-in.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { exampleText } from '../../../support/example-text.ts';
-import { paxos } from '../../../../shared/protocols/paxos/index.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
 
 test.each([
   ['crossing', 'story-crossing', true],

@@ -1,17 +1,17 @@
 /** Goals of lessons, by the judge's own verdict on games that are told as scenes. */
 import { describe, expect, test } from 'vitest';
-import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
-import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
+import { readRecord } from '#shared/protocols/paxos/play/record.ts';
+import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
 import {
   gameTimesOf,
   goalsReached,
   ownViolations,
   type OwnContribution,
   type LessonRole,
-} from '../../../../shared/learning/lessons/goals.ts';
-import type { Goal } from '../../../../shared/learning/lessons/lesson.ts';
+} from '#shared/learning/lessons/goals.ts';
+import type { Goal } from '#shared/learning/lessons/lesson.ts';
 import { exampleText } from '../../../support/example-text.ts';
-import { paxos } from '../../../../shared/protocols/paxos/index.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
 
 function game(name: string) {
   const read = readRecord(exampleText(name));

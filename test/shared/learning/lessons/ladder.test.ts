@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { findBuiltInLesson } from '../../../../shared/learning/lessons/built-in.ts';
+import { findBuiltInLesson } from '#shared/learning/lessons/built-in.ts';
 import { LESSONS } from '../../../support/built-in-lessons.ts';
-import type { Citation } from '../../../../shared/learning/lessons/lesson.ts';
-import { RULES } from '../../../../shared/protocols/paxos/rules.ts';
+import type { Citation } from '#shared/learning/lessons/lesson.ts';
+import { RULES } from '#shared/protocols/paxos/rules.ts';
 import { playLesson } from '../../../support/lesson-play.ts';
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 
 const SEEDS = Array.from({ length: 10 }, (_, i) => i + 1);
 const BY_ID = LESSONS.map((lesson) => [lesson.id, lesson] as const);

@@ -1,15 +1,11 @@
 /** Answers to a lesson's questions, judged by what this player has read. */
 import { describe, expect, test } from 'vitest';
-import { newView, viewEvent, type PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
-import type { PlayerEvent } from '../../../../shared/protocols/paxos/play/redact.ts';
-import { FIXED_QUESTION_KINDS } from '../../../../shared/protocols/paxos/lessons/scripts/format.ts';
-import {
-  isRightReply,
-  fixedAnswerKey,
-  type OldAnswer,
-} from '../../../../shared/protocols/paxos/lessons/scripts/questions.ts';
-import type { Pair, Reply } from '../../../../shared/protocols/paxos/letters.ts';
-import type { Seat } from '../../../../shared/engine/game/seats.ts';
+import { newView, viewEvent, type PlayerView } from '#shared/protocols/paxos/play/view.ts';
+import type { PlayerEvent } from '#shared/protocols/paxos/play/redact.ts';
+import { FIXED_QUESTION_KINDS } from '#shared/protocols/paxos/lessons/scripts/format.ts';
+import { isRightReply, fixedAnswerKey, type OldAnswer } from '#shared/protocols/paxos/lessons/scripts/questions.ts';
+import type { Pair, Reply } from '#shared/protocols/paxos/letters.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
 
 const HEADER: PlayerView['header'] = {
   format: 'three-armies.record/1',

@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest';
-import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
-import { evolve, newGame } from '../../../../shared/protocols/paxos/play/game.ts';
-import type { SceneStep } from '../../../../shared/protocols/paxos/play/scene/scene.ts';
-import { checkLesson } from '../../../../shared/protocols/paxos/lessons/files/check.ts';
+import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
+import { evolve, newGame } from '#shared/protocols/paxos/play/game.ts';
+import type { SceneStep } from '#shared/protocols/paxos/play/scene/scene.ts';
+import { checkLesson } from '#shared/protocols/paxos/lessons/files/check.ts';
 import { LESSONS } from '../../../support/built-in-lessons.ts';
-import { accept, announce, claim, prepare } from '../../../../shared/protocols/paxos/lessons/ladder/notation.ts';
-import { oneOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
-import type { SceneLesson } from '../../../../shared/protocols/paxos/lessons/lesson.ts';
-import { rehearse } from '../../../../shared/protocols/paxos/lessons/files/rehearsal.ts';
-import { lessonRoomSettings } from '../../../../shared/learning/lessons/settings-of.ts';
-import { ROOM_DEFAULTS } from '../../../../shared/protocols/paxos/room/settings.ts';
-import { gameHeader } from '../../../../shared/engine/room/settings.ts';
+import { accept, announce, claim, prepare } from '#shared/protocols/paxos/lessons/ladder/notation.ts';
+import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
+import type { SceneLesson } from '#shared/protocols/paxos/lessons/lesson.ts';
+import { rehearse } from '#shared/protocols/paxos/lessons/files/rehearsal.ts';
+import { lessonRoomSettings } from '#shared/learning/lessons/settings-of.ts';
+import { ROOM_DEFAULTS } from '#shared/protocols/paxos/room/settings.ts';
+import { gameHeader } from '#shared/engine/room/settings.ts';
 import { playLesson } from '../../../support/lesson-play.ts';
 import { playPrologue } from '../../../support/play.ts';
-import { paxos } from '../../../../shared/protocols/paxos/index.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
 
 /** A lesson that passes the static checks. */
 function lessonOf(steps: readonly SceneStep[], change: Partial<SceneLesson> = {}): SceneLesson {

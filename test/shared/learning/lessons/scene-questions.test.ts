@@ -1,9 +1,9 @@
 /** Which version of the generator a scene's question comes from. */
 import { expect, test } from 'vitest';
-import { cuedQuestion, markScene } from '../../../../shared/learning/lessons/scene-questions.ts';
-import { generateQuestion } from '../../../../shared/learning/questions/question.ts';
-import { paxos } from '../../../../shared/protocols/paxos/index.ts';
-import { ask } from '../../../../shared/protocols/paxos/lessons/ladder/notation.ts';
+import { cuedQuestion, markScene } from '#shared/learning/lessons/scene-questions.ts';
+import { generateQuestion } from '#shared/learning/questions/question.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
+import { ask } from '#shared/protocols/paxos/lessons/ladder/notation.ts';
 import { sceneHeader, SceneTable } from '../../../support/scene-table.ts';
 
 const IDS = Array.from({ length: 40 }, (_, i) => `game-${i}`);

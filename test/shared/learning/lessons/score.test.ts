@@ -1,13 +1,13 @@
 /** The red army's score, on games that are told as scenes and on the red-army lesson as bots play it. */
 import { describe, expect, test } from 'vitest';
-import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
-import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
-import { findBuiltInLesson } from '../../../../shared/learning/lessons/built-in.ts';
-import { delayScoreOf } from '../../../../shared/protocols/paxos/lessons/score.ts';
-import { sessionIndexOf } from '../../../../shared/protocols/paxos/replay/session-index.ts';
+import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
+import { readRecord } from '#shared/protocols/paxos/play/record.ts';
+import { findBuiltInLesson } from '#shared/learning/lessons/built-in.ts';
+import { delayScoreOf } from '#shared/protocols/paxos/lessons/score.ts';
+import { sessionIndexOf } from '#shared/protocols/paxos/replay/session-index.ts';
 import { exampleText } from '../../../support/example-text.ts';
 import { playLesson } from '../../../support/lesson-play.ts';
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 
 function game(name: string) {
   const read = readRecord(exampleText(name));

@@ -1,12 +1,12 @@
 /** The story's two scenes, step by step, by its own numbering. */
 import { describe, expect, test } from 'vitest';
-import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
-import { oneAfterAnother } from '../../../../shared/protocols/paxos/lessons/ladder/one-after-another.ts';
-import { crossingLesson } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
-import type { Lesson } from '../../../../shared/learning/lessons/lesson.ts';
-import type { Letter, Pair } from '../../../../shared/protocols/paxos/letters.ts';
-import type { Notebook } from '../../../../shared/protocols/paxos/notebook.ts';
-import { isProposer } from '../../../../shared/engine/game/seats.ts';
+import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
+import { oneAfterAnother } from '#shared/protocols/paxos/lessons/ladder/one-after-another.ts';
+import { crossingLesson } from '#shared/protocols/paxos/lessons/ladder/crossing.ts';
+import type { Lesson } from '#shared/learning/lessons/lesson.ts';
+import type { Letter, Pair } from '#shared/protocols/paxos/letters.ts';
+import type { Notebook } from '#shared/protocols/paxos/notebook.ts';
+import { isProposer } from '#shared/engine/game/seats.ts';
 import { playLesson } from '../../../support/lesson-play.ts';
 
 /** What is done in one step, in whatever order; `x` marks a messenger that is caught. */

@@ -1,22 +1,19 @@
 /** Lessons in the first format still play by their scripts, even if a person departs from them. */
 import { describe, expect, test } from 'vitest';
-import {
-  newProgressBySeat,
-  advanceScripts,
-} from '../../../../shared/protocols/paxos/lessons/scripts/script-progress.ts';
-import { officerBot } from '../../../../shared/protocols/paxos/play/bots/officer-bot.ts';
-import { isAsExpected } from '../../../../shared/learning/lessons/expectation.ts';
-import { hasSeenEvent, witnessOf } from '../../../../shared/protocols/paxos/lessons/scripts/questions.ts';
-import { lessonResultOf } from '../../../../shared/learning/lessons/result.ts';
-import { examOf, type Lesson } from '../../../../shared/learning/lessons/lesson.ts';
-import { acceptorsOf, seatsOf, type Proposer } from '../../../../shared/engine/game/seats.ts';
-import { letterOf } from '../../../../shared/engine/game/message-log.ts';
+import { newProgressBySeat, advanceScripts } from '#shared/protocols/paxos/lessons/scripts/script-progress.ts';
+import { officerBot } from '#shared/protocols/paxos/play/bots/officer-bot.ts';
+import { isAsExpected } from '#shared/learning/lessons/expectation.ts';
+import { hasSeenEvent, witnessOf } from '#shared/protocols/paxos/lessons/scripts/questions.ts';
+import { lessonResultOf } from '#shared/learning/lessons/result.ts';
+import { examOf, type Lesson } from '#shared/learning/lessons/lesson.ts';
+import { acceptorsOf, seatsOf, type Proposer } from '#shared/engine/game/seats.ts';
+import { letterOf } from '#shared/engine/game/message-log.ts';
 import { act, viewOf } from '../../../support/play.ts';
 import { playLesson, type PlayedLesson } from '../../../support/lesson-play.ts';
 import { scriptLesson } from '../../../support/script-lesson.ts';
-import { withoutScript } from '../../../../shared/protocols/paxos/lessons/scripts/format.ts';
-import { paxos } from '../../../../shared/protocols/paxos/index.ts';
-import { checkLesson } from '../../../../shared/protocols/paxos/lessons/files/check.ts';
+import { withoutScript } from '#shared/protocols/paxos/lessons/scripts/format.ts';
+import { paxos } from '#shared/protocols/paxos/index.ts';
+import { checkLesson } from '#shared/protocols/paxos/lessons/files/check.ts';
 
 const SEEDS = Array.from({ length: 10 }, (_, i) => i + 1);
 

@@ -1,18 +1,18 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, test, vi } from 'vitest';
-import { writeRecord } from '../../../../shared/engine/game/record.ts';
-import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
-import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
+import { writeRecord } from '#shared/engine/game/record.ts';
+import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
+import { readRecord } from '#shared/protocols/paxos/play/record.ts';
 import {
   attackChallenge,
   CHOICES,
   lineAtFault,
   outageChallenge,
   TEXTBOOK,
-} from '../../../../shared/protocols/paxos/puzzles/design.ts';
-import { challengeOf } from '../../../../shared/protocols/paxos/puzzles/sandbox.ts';
-import { workshop } from '../../../../shared/protocols/paxos/puzzles/workshop.ts';
-import { changedLines, readDesign, writeDesign } from '../../../../shared/learning/puzzles/workshop.ts';
+} from '#shared/protocols/paxos/puzzles/design.ts';
+import { challengeOf } from '#shared/protocols/paxos/puzzles/sandbox.ts';
+import { workshop } from '#shared/protocols/paxos/puzzles/workshop.ts';
+import { changedLines, readDesign, writeDesign } from '#shared/learning/puzzles/workshop.ts';
 import { checkDesign, SUBJECTS } from '../../../../tools/explorers/designs.ts';
 import { isSafe, survivesOneDown } from '../../../support/design-oracle.ts';
 import { prngOf } from '../../../support/prng.ts';

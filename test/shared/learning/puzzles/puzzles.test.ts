@@ -1,23 +1,18 @@
 /** `npm run scenes` rewrites the solutions in examples/puzzles/. */
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
-import { writeRecord } from '../../../../shared/engine/game/record.ts';
-import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
-import { hintsFor, obstaclesIn, unmatchedVotes } from '../../../../shared/protocols/paxos/puzzles/advice.ts';
-import {
-  isWon,
-  startPosition,
-  wayToAgree,
-  type Challenge,
-} from '../../../../shared/protocols/paxos/puzzles/challenge.ts';
-import { PAXOS_PLAN } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
-import { legalMoves, play, positionsOf } from '../../../../shared/protocols/paxos/puzzles/moves.ts';
-import { timesChosen } from '../../../../shared/protocols/paxos/puzzles/position.ts';
-import { PUZZLE_IDS, PUZZLES, withRepair, type PuzzleId } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
-import { replayAttack } from '../../../../shared/protocols/paxos/puzzles/rematch.ts';
-import { puzzles as model } from '../../../../shared/protocols/paxos/puzzles/model.ts';
-import { analyse, searchForWin } from '../../../../shared/learning/puzzles/search.ts';
+import { readRecord } from '#shared/protocols/paxos/play/record.ts';
+import { writeRecord } from '#shared/engine/game/record.ts';
+import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
+import { hintsFor, obstaclesIn, unmatchedVotes } from '#shared/protocols/paxos/puzzles/advice.ts';
+import { isWon, startPosition, wayToAgree, type Challenge } from '#shared/protocols/paxos/puzzles/challenge.ts';
+import { PAXOS_PLAN } from '#shared/protocols/paxos/puzzles/plan.ts';
+import { legalMoves, play, positionsOf } from '#shared/protocols/paxos/puzzles/moves.ts';
+import { timesChosen } from '#shared/protocols/paxos/puzzles/position.ts';
+import { PUZZLE_IDS, PUZZLES, withRepair, type PuzzleId } from '#shared/protocols/paxos/puzzles/puzzles.ts';
+import { replayAttack } from '#shared/protocols/paxos/puzzles/rematch.ts';
+import { puzzles as model } from '#shared/protocols/paxos/puzzles/model.ts';
+import { analyse, searchForWin } from '#shared/learning/puzzles/search.ts';
 import {
   endOf,
   finish,

@@ -1,8 +1,8 @@
 /** The booking system of the course's last step, under every design that wins the workshop. */
 import { describe, expect, it } from 'vitest';
-import { Dice } from '../../../../shared/engine/game/dice.ts';
-import { planOf, TEXTBOOK } from '../../../../shared/protocols/paxos/puzzles/design.ts';
-import { officerIn, timesChosen } from '../../../../shared/protocols/paxos/puzzles/position.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
+import { planOf, TEXTBOOK } from '#shared/protocols/paxos/puzzles/design.ts';
+import { officerIn, timesChosen } from '#shared/protocols/paxos/puzzles/position.ts';
 import {
   buyerKnownTo,
   isSettled,
@@ -11,7 +11,7 @@ import {
   saleUnder,
   SERVERS,
   STALL_HEAD_START,
-} from '../../../../shared/protocols/paxos/puzzles/sale.ts';
+} from '#shared/protocols/paxos/puzzles/sale.ts';
 
 const GAMES = 300;
 const setupOf = (changes) => saleUnder(planOf({ ...TEXTBOOK, ...changes }));

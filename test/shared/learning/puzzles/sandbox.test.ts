@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
-import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
-import { writeRecord } from '../../../../shared/engine/game/record.ts';
-import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
-import { SANDBOX_CHOICES } from '../../../../shared/protocols/paxos/puzzles/design.ts';
-import { PAXOS_PLAN } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
-import { PUZZLES, withRepair } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
+import { readRecord } from '#shared/protocols/paxos/play/record.ts';
+import { writeRecord } from '#shared/engine/game/record.ts';
+import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
+import { SANDBOX_CHOICES } from '#shared/protocols/paxos/puzzles/design.ts';
+import { PAXOS_PLAN } from '#shared/protocols/paxos/puzzles/plan.ts';
+import { PUZZLES, withRepair } from '#shared/protocols/paxos/puzzles/puzzles.ts';
 import {
   challengeOf,
   DEFAULT_SANDBOX,
   sandboxQuery,
   readSandboxQuery,
-} from '../../../../shared/protocols/paxos/puzzles/sandbox.ts';
+} from '#shared/protocols/paxos/puzzles/sandbox.ts';
 import { prngOf } from '../../../support/prng.ts';
 import { endOf, randomMoves, recordAfter, shortestWin, solve } from '../../../support/puzzles.ts';
 import { seedsFrom } from '../../../support/seeds.ts';

@@ -1,26 +1,21 @@
 /** `npm run scenes` rewrites the solutions in examples/puzzles/. */
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-import { writeRecord } from '../../../../shared/engine/game/record.ts';
-import { readRecord } from '../../../../shared/engine/judge/judge.ts';
-import {
-  shortestSolution,
-  classPuzzlesOf,
-  solvesPuzzle,
-  allClassPuzzles,
-} from '../../../../shared/learning/puzzles/puzzles.ts';
-import { searchForWin } from '../../../../shared/learning/puzzles/search.ts';
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
-import { judgeRecord } from '../../../../shared/protocols/two-phase-commit/judge.ts';
-import { puzzles as model, PUZZLES } from '../../../../shared/protocols/two-phase-commit/puzzles/model.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+import { writeRecord } from '#shared/engine/game/record.ts';
+import { readRecord } from '#shared/engine/judge/judge.ts';
+import { shortestSolution, classPuzzlesOf, solvesPuzzle, allClassPuzzles } from '#shared/learning/puzzles/puzzles.ts';
+import { searchForWin } from '#shared/learning/puzzles/search.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { judgeRecord } from '#shared/protocols/two-phase-commit/judge.ts';
+import { puzzles as model, PUZZLES } from '#shared/protocols/two-phase-commit/puzzles/model.ts';
 import {
   campIn,
   isSplit,
   type Challenge,
   type Move,
   type Position,
-} from '../../../../shared/protocols/two-phase-commit/puzzles/position.ts';
+} from '#shared/protocols/two-phase-commit/puzzles/position.ts';
 import { finish, randomGameOf } from '../../../support/puzzles.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 

@@ -4,17 +4,17 @@
  */
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
-import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-import { conceptOfRule, conceptsOf, protocolOfTopic } from '../../../../shared/learning/questions/concepts.ts';
-import { generateQuestion, newQuestion } from '../../../../shared/learning/questions/question.ts';
-import { ALL_PROTOCOLS as PROTOCOLS } from '../../../../shared/protocols/registry.ts';
-import { standaloneQuestion } from '../../../../shared/protocols/two-phase-commit/questions/generate.ts';
-import type { Statement } from '../../../../shared/protocols/two-phase-commit/questions/question.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+import { conceptOfRule, conceptsOf, protocolOfTopic } from '#shared/learning/questions/concepts.ts';
+import { generateQuestion, newQuestion } from '#shared/learning/questions/question.ts';
+import { ALL_PROTOCOLS as PROTOCOLS } from '#shared/protocols/registry.ts';
+import { standaloneQuestion } from '#shared/protocols/two-phase-commit/questions/generate.ts';
+import type { Statement } from '#shared/protocols/two-phase-commit/questions/question.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 import * as commit from './commit-keys.ts';
 import * as paxos from './paxos-keys.ts';
 import * as raft from './raft-keys.ts';
-import { selectableProtocols } from '../../../../shared/engine/game/outline.ts';
+import { selectableProtocols } from '#shared/engine/game/outline.ts';
 
 /**
  * `rightOptions` gives null for a question that is too large to search. Classes store only a question's seed, so the

@@ -2,15 +2,10 @@
  * Works out the answers to questions about two-phase commit without the referee or the generator's search. It plays every
  * game of the textbook protocol step by step, and keeps the states that fit what the seat still knows.
  */
-import { Dice } from '../../../../shared/engine/game/dice.ts';
-import { acceptorsOf, armiesOf } from '../../../../shared/engine/game/seats.ts';
-import { BoardScene } from '../../../../shared/protocols/paxos/questions/scene.ts';
-import type {
-  Option,
-  Position,
-  Question,
-  Statement,
-} from '../../../../shared/protocols/two-phase-commit/questions/question.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
+import { acceptorsOf, armiesOf } from '#shared/engine/game/seats.ts';
+import { BoardScene } from '#shared/protocols/paxos/questions/scene.ts';
+import type { Option, Position, Question, Statement } from '#shared/protocols/two-phase-commit/questions/question.ts';
 
 /** Each camp's notebook, and every kind of letter that it may have sent on the way there. */
 type Game = Readonly<Record<string, { readonly state: string; readonly sent: readonly string[] }>>;

@@ -2,12 +2,12 @@
  * An oracle for keys about knowledge that shares no code with the solver. It visits every interleaving of Paxos.tla's
  * actions for three acceptors that does not contradict a position, and asks the referee what is true in those that fit.
  */
-import { castVote, recordGrant, newAcceptorState } from '../../../../shared/protocols/paxos/acceptor-state.ts';
-import { choosableValues } from '../../../../shared/protocols/paxos/choosable.ts';
-import type { Pair } from '../../../../shared/protocols/paxos/letters.ts';
-import { armyOf, isAcceptor } from '../../../../shared/engine/game/seats.ts';
-import type { Position } from '../../../../shared/protocols/paxos/questions/question.ts';
-import type { YesNoUnknown } from '../../../../shared/learning/questions/candidates.ts';
+import { castVote, recordGrant, newAcceptorState } from '#shared/protocols/paxos/acceptor-state.ts';
+import { choosableValues } from '#shared/protocols/paxos/choosable.ts';
+import type { Pair } from '#shared/protocols/paxos/letters.ts';
+import { armyOf, isAcceptor } from '#shared/engine/game/seats.ts';
+import type { Position } from '#shared/protocols/paxos/questions/question.ts';
+import type { YesNoUnknown } from '#shared/learning/questions/candidates.ts';
 
 const ARMIES = [1, 2, 3];
 const QUORUMS = [

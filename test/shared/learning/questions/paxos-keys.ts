@@ -2,24 +2,19 @@
  * Works out the answers to questions about Paxos from the referee's rules and an exhaustive search. It rebuilds the seat's
  * state from the position alone, so it also shows that a question gives all that it needs.
  */
-import { RECORD_FORMAT } from '../../../../shared/engine/game/header.ts';
-import { newView, viewEvent, type PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
-import { castVote, recordGrant, newAcceptorState } from '../../../../shared/protocols/paxos/acceptor-state.ts';
-import { textbookAnswer, mayReject, toReply, type ReplyDraft } from '../../../../shared/protocols/paxos/answer.ts';
-import { judgeGeneral } from '../../../../shared/protocols/paxos/general-rules.ts';
-import { canProve } from '../../../../shared/protocols/paxos/knowledge.ts';
-import { isRequest, type Letter, type Request } from '../../../../shared/protocols/paxos/letters.ts';
-import type { Notebook } from '../../../../shared/protocols/paxos/notebook.ts';
-import { judgeProposal } from '../../../../shared/protocols/paxos/officer-rules.ts';
-import { acceptorsOf, armyOf, quorumOf, type Acceptor, type Seat } from '../../../../shared/engine/game/seats.ts';
-import type { RuleSettings } from '../../../../shared/protocols/paxos/settings.ts';
-import { questionForPlayer } from '../../../../shared/protocols/paxos/questions/generate.ts';
-import {
-  TIMES,
-  type Option,
-  type Position,
-  type Question,
-} from '../../../../shared/protocols/paxos/questions/question.ts';
+import { RECORD_FORMAT } from '#shared/engine/game/header.ts';
+import { newView, viewEvent, type PlayerView } from '#shared/protocols/paxos/play/view.ts';
+import { castVote, recordGrant, newAcceptorState } from '#shared/protocols/paxos/acceptor-state.ts';
+import { textbookAnswer, mayReject, toReply, type ReplyDraft } from '#shared/protocols/paxos/answer.ts';
+import { judgeGeneral } from '#shared/protocols/paxos/general-rules.ts';
+import { canProve } from '#shared/protocols/paxos/knowledge.ts';
+import { isRequest, type Letter, type Request } from '#shared/protocols/paxos/letters.ts';
+import type { Notebook } from '#shared/protocols/paxos/notebook.ts';
+import { judgeProposal } from '#shared/protocols/paxos/officer-rules.ts';
+import { acceptorsOf, armyOf, quorumOf, type Acceptor, type Seat } from '#shared/engine/game/seats.ts';
+import type { RuleSettings } from '#shared/protocols/paxos/settings.ts';
+import { questionForPlayer } from '#shared/protocols/paxos/questions/generate.ts';
+import { TIMES, type Option, type Position, type Question } from '#shared/protocols/paxos/questions/question.ts';
 import { isLong } from '../../../support/seeds.ts';
 import {
   hasVoted,

@@ -1,22 +1,16 @@
 /** Paxos's keys about knowledge, in positions from real games, and their witnesses. answer-keys.test.ts has the rest. */
 import { describe, expect, test } from 'vitest';
-import { redactForPlayer, redactionContext } from '../../../../shared/protocols/paxos/play/redact.ts';
-import { viewEvent, type PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
-import { toReply } from '../../../../shared/protocols/paxos/answer.ts';
-import { choosableValues, choosableLater } from '../../../../shared/protocols/paxos/choosable.ts';
-import { type Letter, type Pair } from '../../../../shared/protocols/paxos/letters.ts';
-import {
-  advance,
-  findingsOnAct,
-  newReferee,
-  allRounds,
-  type Referee,
-} from '../../../../shared/protocols/paxos/referee.ts';
-import { allowsValue } from '../../../../shared/protocols/paxos/safe-values.ts';
-import { acceptorsOf, armyOf, seatsOf } from '../../../../shared/engine/game/seats.ts';
-import { CONCEPTS } from '../../../../shared/protocols/paxos/questions/concepts.ts';
-import { generateQuestion, questionForPlayer } from '../../../../shared/protocols/paxos/questions/generate.ts';
-import { type Question } from '../../../../shared/protocols/paxos/questions/question.ts';
+import { redactForPlayer, redactionContext } from '#shared/protocols/paxos/play/redact.ts';
+import { viewEvent, type PlayerView } from '#shared/protocols/paxos/play/view.ts';
+import { toReply } from '#shared/protocols/paxos/answer.ts';
+import { choosableValues, choosableLater } from '#shared/protocols/paxos/choosable.ts';
+import { type Letter, type Pair } from '#shared/protocols/paxos/letters.ts';
+import { advance, findingsOnAct, newReferee, allRounds, type Referee } from '#shared/protocols/paxos/referee.ts';
+import { allowsValue } from '#shared/protocols/paxos/safe-values.ts';
+import { acceptorsOf, armyOf, seatsOf } from '#shared/engine/game/seats.ts';
+import { CONCEPTS } from '#shared/protocols/paxos/questions/concepts.ts';
+import { generateQuestion, questionForPlayer } from '#shared/protocols/paxos/questions/generate.ts';
+import { type Question } from '#shared/protocols/paxos/questions/question.ts';
 import { randomGame, type RandomGameOptions } from '../../../support/random-game.ts';
 import { isLong, seedsFrom } from '../../../support/seeds.ts';
 import { labelsIn, searchVerdict, someTimeIsChosen } from './exhaustive-search.ts';

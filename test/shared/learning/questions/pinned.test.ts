@@ -1,13 +1,13 @@
 /** Answers store a topic and a seed, so every version of every protocol's generator must keep giving the same questions. */
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { evolve, newGame, newRedactor } from '../../../../shared/engine/game/evolve.ts';
-import { cuedQuestion } from '../../../../shared/learning/lessons/scene-questions.ts';
-import { generateQuestion } from '../../../../shared/learning/questions/question.ts';
-import { ALL_PROTOCOLS as PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { evolve, newGame, newRedactor } from '#shared/engine/game/evolve.ts';
+import { cuedQuestion } from '#shared/learning/lessons/scene-questions.ts';
+import { generateQuestion } from '#shared/learning/questions/question.ts';
+import { ALL_PROTOCOLS as PROTOCOLS } from '#shared/protocols/registry.ts';
 import { AnyGame, headerOf, player } from '../../../support/any-game.ts';
 import { expectPinned, PINNED, pinnedText, seedsOf } from '../../../support/pinned-questions.ts';
-import { selectableProtocols } from '../../../../shared/engine/game/outline.ts';
+import { selectableProtocols } from '#shared/engine/game/outline.ts';
 
 const NEW_VERSION = `To ask different questions:
 1. Leave the generator as it is, and write the new one beside it. It may call the old one for the concepts that stay.

@@ -1,6 +1,6 @@
 /** Answers Raft's questions by replaying their moves in the plain model, and trying what could happen next. */
-import { RAFT } from '../../../../shared/protocols/raft/design.ts';
-import { moveId } from '../../../../shared/protocols/raft/position.ts';
+import { RAFT } from '#shared/protocols/raft/design.ts';
+import { moveId } from '#shared/protocols/raft/position.ts';
 import { after, opening } from '../../protocols/raft/plain-model.ts';
 
 const NAMES = ['A', 'B', 'C'];

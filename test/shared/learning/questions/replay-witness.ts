@@ -1,17 +1,11 @@
 /** Plays a witness letter by letter before the referee, and reports what the position's seat sees of it. */
-import { textbookAnswer, toReply } from '../../../../shared/protocols/paxos/answer.ts';
-import type { ProtocolAct } from '../../../../shared/protocols/paxos/events.ts';
-import type { Letter, Request } from '../../../../shared/protocols/paxos/letters.ts';
-import { paxosImpossibility } from '../../../../shared/protocols/paxos/possible.ts';
-import {
-  advance,
-  findingsOnAct,
-  generalIn,
-  newReferee,
-  type Referee,
-} from '../../../../shared/protocols/paxos/referee.ts';
-import { acceptorOf, armiesOf, armyOf, isProposer, type Proposer } from '../../../../shared/engine/game/seats.ts';
-import type { Position, WitnessGame } from '../../../../shared/protocols/paxos/questions/question.ts';
+import { textbookAnswer, toReply } from '#shared/protocols/paxos/answer.ts';
+import type { ProtocolAct } from '#shared/protocols/paxos/events.ts';
+import type { Letter, Request } from '#shared/protocols/paxos/letters.ts';
+import { paxosImpossibility } from '#shared/protocols/paxos/possible.ts';
+import { advance, findingsOnAct, generalIn, newReferee, type Referee } from '#shared/protocols/paxos/referee.ts';
+import { acceptorOf, armiesOf, armyOf, isProposer, type Proposer } from '#shared/engine/game/seats.ts';
+import type { Position, WitnessGame } from '#shared/protocols/paxos/questions/question.ts';
 import { labelsIn } from './exhaustive-search.ts';
 
 /** A letter without its ids. */

@@ -1,12 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { textbookAnswer, toReply } from '../../../../shared/protocols/paxos/answer.ts';
-import {
-  castVote,
-  recordGrant,
-  newAcceptorState,
-  type AcceptorState,
-} from '../../../../shared/protocols/paxos/acceptor-state.ts';
-import { judgeGeneral, type GeneralAct } from '../../../../shared/protocols/paxos/general-rules.ts';
+import { textbookAnswer, toReply } from '#shared/protocols/paxos/answer.ts';
+import { castVote, recordGrant, newAcceptorState, type AcceptorState } from '#shared/protocols/paxos/acceptor-state.ts';
+import { judgeGeneral, type GeneralAct } from '#shared/protocols/paxos/general-rules.ts';
 import type {
   AcceptLetter,
   AnnounceLetter,
@@ -14,9 +9,9 @@ import type {
   PrepareLetter,
   Reply,
   Request,
-} from '../../../../shared/protocols/paxos/letters.ts';
-import type { Notebook } from '../../../../shared/protocols/paxos/notebook.ts';
-import type { Proposer } from '../../../../shared/engine/game/seats.ts';
+} from '#shared/protocols/paxos/letters.ts';
+import type { Notebook } from '#shared/protocols/paxos/notebook.ts';
+import type { Proposer } from '#shared/engine/game/seats.ts';
 
 const X = '06:00';
 const Y = '07:00';

@@ -5,10 +5,10 @@ import {
   notePrepare,
   notePromise,
   type ProposerState,
-} from '../../../../shared/protocols/paxos/proposer-state.ts';
-import type { Pair } from '../../../../shared/protocols/paxos/letters.ts';
-import { judgeProposal } from '../../../../shared/protocols/paxos/officer-rules.ts';
-import { valuesAllowedBy, highestReported } from '../../../../shared/protocols/paxos/safe-values.ts';
+} from '#shared/protocols/paxos/proposer-state.ts';
+import type { Pair } from '#shared/protocols/paxos/letters.ts';
+import { judgeProposal } from '#shared/protocols/paxos/officer-rules.ts';
+import { valuesAllowedBy, highestReported } from '#shared/protocols/paxos/safe-values.ts';
 
 const X = '06:00';
 const Y = '07:00';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { startIn } from '../../../../shared/learning/puzzles/part.ts';
-import { runSearch, searchForWin } from '../../../../shared/learning/puzzles/search.ts';
-import { RAFT } from '../../../../shared/protocols/raft/design.ts';
-import { puzzles as model, CORE_PUZZLE_IDS } from '../../../../shared/protocols/raft/puzzles.ts';
+import { startIn } from '#shared/learning/puzzles/part.ts';
+import { runSearch, searchForWin } from '#shared/learning/puzzles/search.ts';
+import { RAFT } from '#shared/protocols/raft/design.ts';
+import { puzzles as model, CORE_PUZZLE_IDS } from '#shared/protocols/raft/puzzles.ts';
 
 const FEWEST = {
   'two-leaders': 6,

@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { runSearch, searchForWin } from '../../../../shared/learning/puzzles/search.ts';
-import { attackChallenge, ATTACK_LIMITS, storedAttack } from '../../../../shared/protocols/raft/attacks.ts';
-import { CHOICES, RAFT } from '../../../../shared/protocols/raft/design.ts';
-import { positionKey } from '../../../../shared/protocols/raft/key.ts';
-import { game } from '../../../../shared/protocols/raft/moves.ts';
-import { moveId, NAMES, divergenceStep } from '../../../../shared/protocols/raft/position.ts';
+import { runSearch, searchForWin } from '#shared/learning/puzzles/search.ts';
+import { attackChallenge, ATTACK_LIMITS, storedAttack } from '#shared/protocols/raft/attacks.ts';
+import { CHOICES, RAFT } from '#shared/protocols/raft/design.ts';
+import { positionKey } from '#shared/protocols/raft/key.ts';
+import { game } from '#shared/protocols/raft/moves.ts';
+import { moveId, NAMES, divergenceStep } from '#shared/protocols/raft/position.ts';
 import { isLong } from '../../../support/seeds.ts';
 import * as plain from './plain-model.ts';
 

@@ -1,6 +1,6 @@
 /** The questions that a class's own game of two-phase commit gives. */
 import { expect, test } from 'vitest';
-import { questionBeforeMove } from '../../../../shared/protocols/two-phase-commit/questions/from-game.ts';
+import { questionBeforeMove } from '#shared/protocols/two-phase-commit/questions/from-game.ts';
 import { playScene } from './scene.ts';
 
 const VOTED = 'armies 2; P1 prepare -> A1 A2; deliver prepare; A1 A2 answer prepare with [prepared] yes; deliver yes';

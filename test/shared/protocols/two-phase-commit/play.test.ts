@@ -1,17 +1,17 @@
 /** Live games: moves, help and bots. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { CALM_VALLEY } from '../../../../shared/engine/game/network.ts';
-import { writeRecord } from '../../../../shared/engine/game/record.ts';
-import { readRecord } from '../../../../shared/engine/judge/judge.ts';
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
-import { defaultSettings } from '../../../../shared/engine/room/settings.ts';
-import { playerHeader, readinessOf } from '../../../../shared/protocols/two-phase-commit/header.ts';
-import { hintsOn, nextMove, botPatience } from '../../../../shared/protocols/two-phase-commit/help.ts';
-import { judgeRecord } from '../../../../shared/protocols/two-phase-commit/judge.ts';
-import { kindsSentBy, REPLIES, writableStates } from '../../../../shared/protocols/two-phase-commit/letters.ts';
-import { RULES } from '../../../../shared/protocols/two-phase-commit/outline.ts';
-import { hosted } from '../../../../shared/protocols/two-phase-commit/hosted.ts';
+import { CALM_VALLEY } from '#shared/engine/game/network.ts';
+import { writeRecord } from '#shared/engine/game/record.ts';
+import { readRecord } from '#shared/engine/judge/judge.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { defaultSettings } from '#shared/engine/room/settings.ts';
+import { playerHeader, readinessOf } from '#shared/protocols/two-phase-commit/header.ts';
+import { hintsOn, nextMove, botPatience } from '#shared/protocols/two-phase-commit/help.ts';
+import { judgeRecord } from '#shared/protocols/two-phase-commit/judge.ts';
+import { kindsSentBy, REPLIES, writableStates } from '#shared/protocols/two-phase-commit/letters.ts';
+import { RULES } from '#shared/protocols/two-phase-commit/outline.ts';
+import { hosted } from '#shared/protocols/two-phase-commit/hosted.ts';
 import { prngOf } from '../../../support/prng.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 import { naiveVerdict } from './naive-referee.ts';

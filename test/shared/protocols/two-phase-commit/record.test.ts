@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { writeRecord } from '../../../../shared/engine/game/record.ts';
-import { readRecord } from '../../../../shared/engine/judge/judge.ts';
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
-import { judgeRecord } from '../../../../shared/protocols/two-phase-commit/judge.ts';
+import { writeRecord } from '#shared/engine/game/record.ts';
+import { readRecord } from '#shared/engine/judge/judge.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { judgeRecord } from '#shared/protocols/two-phase-commit/judge.ts';
 import { headerOf } from './scene.ts';
 
 const sent = (from, kind, to, id = 'L1') => ({ type: 'sent', letter: { id, from, to, kind } });

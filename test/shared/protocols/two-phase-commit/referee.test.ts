@@ -1,9 +1,9 @@
 /** The corner cases of docs/reference/two-phase-commit.md. Whole games are in scenes/. */
 import { describe, expect, test } from 'vitest';
-import { writeRecord } from '../../../../shared/engine/game/record.ts';
-import { readRecord } from '../../../../shared/engine/judge/judge.ts';
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
-import { judgeRecord, timeline } from '../../../../shared/protocols/two-phase-commit/judge.ts';
+import { writeRecord } from '#shared/engine/game/record.ts';
+import { readRecord } from '#shared/engine/judge/judge.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { judgeRecord, timeline } from '#shared/protocols/two-phase-commit/judge.ts';
 import { playScene } from './scene.ts';
 
 const ASKED = 'armies 2; P1 prepare -> A1 A2; deliver prepare';

@@ -2,11 +2,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { writeRecord } from '../../../../shared/engine/game/record.ts';
-import { readRecord } from '../../../../shared/engine/judge/judge.ts';
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
-import { judgeRecord } from '../../../../shared/protocols/two-phase-commit/judge.ts';
-import { RULES } from '../../../../shared/protocols/two-phase-commit/outline.ts';
+import { writeRecord } from '#shared/engine/game/record.ts';
+import { readRecord } from '#shared/engine/judge/judge.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { judgeRecord } from '#shared/protocols/two-phase-commit/judge.ts';
+import { RULES } from '#shared/protocols/two-phase-commit/outline.ts';
 import { naiveVerdict } from './naive-referee.ts';
 import { playScene } from './scene.ts';
 

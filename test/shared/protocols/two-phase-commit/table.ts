@@ -1,9 +1,9 @@
 /** A live game of two-phase commit on the real engine, with every player's view. */
-import { decide } from '../../../../shared/engine/game/decide.ts';
-import { nextDeadline } from '../../../../shared/engine/game/delivery.ts';
-import { evolve, newGame, newRedactor } from '../../../../shared/engine/game/evolve.ts';
-import { CALM_VALLEY } from '../../../../shared/engine/game/network.ts';
-import { protocol } from '../../../../shared/protocols/two-phase-commit/protocol.ts';
+import { decide } from '#shared/engine/game/decide.ts';
+import { nextDeadline } from '#shared/engine/game/delivery.ts';
+import { evolve, newGame, newRedactor } from '#shared/engine/game/evolve.ts';
+import { CALM_VALLEY } from '#shared/engine/game/network.ts';
+import { protocol } from '#shared/protocols/two-phase-commit/protocol.ts';
 import { headerOf } from './scene.ts';
 
 /** `onseen` gets each event that a seat sees. */

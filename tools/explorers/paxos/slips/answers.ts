@@ -1,9 +1,9 @@
 /** What a general may do with a letter where slips are let happen: what its notebook asks for, and the slips. */
-import { textbookAnswer, toReply } from '../../../../shared/protocols/paxos/answer.ts';
-import { stateFromNotebook, hasVoted, type AcceptorState } from '../../../../shared/protocols/paxos/acceptor-state.ts';
-import { judgeGeneral } from '../../../../shared/protocols/paxos/general-rules.ts';
-import { samePair, type Request } from '../../../../shared/protocols/paxos/letters.ts';
-import type { Notebook } from '../../../../shared/protocols/paxos/notebook.ts';
+import { textbookAnswer, toReply } from '#shared/protocols/paxos/answer.ts';
+import { stateFromNotebook, hasVoted, type AcceptorState } from '#shared/protocols/paxos/acceptor-state.ts';
+import { judgeGeneral } from '#shared/protocols/paxos/general-rules.ts';
+import { samePair, type Request } from '#shared/protocols/paxos/letters.ts';
+import type { Notebook } from '#shared/protocols/paxos/notebook.ts';
 import type { GeneralMove, GeneralPast } from './general.ts';
 import { slipOf, type SlipId } from './id.ts';
 import { notebooksFor, draftsFor } from '../possible-acts.ts';

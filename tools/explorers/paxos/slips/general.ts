@@ -1,15 +1,10 @@
 /** A general of the exploration with slips: unlike an acceptor of Paxos.tla, its notebook may belie what it did. */
-import { toReply, type ReplyDraft } from '../../../../shared/protocols/paxos/answer.ts';
-import {
-  castVote,
-  recordGrant,
-  newAcceptorState,
-  type AcceptorState,
-} from '../../../../shared/protocols/paxos/acceptor-state.ts';
-import { voteOf } from '../../../../shared/protocols/paxos/general-rules.ts';
-import { samePair, type Pair, type Request } from '../../../../shared/protocols/paxos/letters.ts';
-import { EMPTY_NOTEBOOK, type Notebook } from '../../../../shared/protocols/paxos/notebook.ts';
-import type { Proposer } from '../../../../shared/engine/game/seats.ts';
+import { toReply, type ReplyDraft } from '#shared/protocols/paxos/answer.ts';
+import { castVote, recordGrant, newAcceptorState, type AcceptorState } from '#shared/protocols/paxos/acceptor-state.ts';
+import { voteOf } from '#shared/protocols/paxos/general-rules.ts';
+import { samePair, type Pair, type Request } from '#shared/protocols/paxos/letters.ts';
+import { EMPTY_NOTEBOOK, type Notebook } from '#shared/protocols/paxos/notebook.ts';
+import type { Proposer } from '#shared/engine/game/seats.ts';
 import { otherValue } from '../setting.ts';
 
 export interface SentPromise {

@@ -1,7 +1,7 @@
 /** The slips that an exploration can let happen: rules by their id, and G1 apart for its two severities. */
-import type { Finding } from '../../../../shared/protocols/paxos/finding.ts';
-import { RULES, type RuleId, type RuleIdWith } from '../../../../shared/protocols/paxos/rules.ts';
-import type { Severity } from '../../../../shared/engine/game/verdict.ts';
+import type { Finding } from '#shared/protocols/paxos/finding.ts';
+import { RULES, type RuleId, type RuleIdWith } from '#shared/protocols/paxos/rules.ts';
+import type { Severity } from '#shared/engine/game/verdict.ts';
 
 /**
  * A slip breaks a rule about requests and replies. `G1` is the unsafe one, where the notebook fell with the promise; with

@@ -2,8 +2,8 @@
  * Requests as bits, and sets of them as masks: which were sent, and which a general has granted by a promise or a vote.
  * A vote is for a value, whoever asked for it.
  */
-import type { Request } from '../../../../shared/protocols/paxos/letters.ts';
-import { armyOf } from '../../../../shared/engine/game/seats.ts';
+import type { Request } from '#shared/protocols/paxos/letters.ts';
+import { armyOf } from '#shared/engine/game/seats.ts';
 import type { GeneralPast } from './general.ts';
 import { ARMIES, MOST_NUMBERS, numbersUpTo, QUORUMS, VALUES } from '../setting.ts';
 

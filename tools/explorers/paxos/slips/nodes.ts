@@ -1,5 +1,5 @@
 /** Equal pasts are one object with one id, so that what may follow from a past is found out only once. */
-import type { Request } from '../../../../shared/protocols/paxos/letters.ts';
+import type { Request } from '#shared/protocols/paxos/letters.ts';
 import { honestAnswer, slipsWith, type Answering } from './answers.ts';
 import { afterMove, keyOfGeneral, keyOfPromises, mirrored, type GeneralPast } from './general.ts';
 import type { SlipId } from './id.ts';

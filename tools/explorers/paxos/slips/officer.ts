@@ -5,10 +5,10 @@ import {
   notePrepare,
   notePromise,
   type ProposerState,
-} from '../../../../shared/protocols/paxos/proposer-state.ts';
-import type { Pair, Request } from '../../../../shared/protocols/paxos/letters.ts';
-import { judgeProposal } from '../../../../shared/protocols/paxos/officer-rules.ts';
-import { proposersOf, type Proposer } from '../../../../shared/engine/game/seats.ts';
+} from '#shared/protocols/paxos/proposer-state.ts';
+import type { Pair, Request } from '#shared/protocols/paxos/letters.ts';
+import { judgeProposal } from '#shared/protocols/paxos/officer-rules.ts';
+import { proposersOf, type Proposer } from '#shared/engine/game/seats.ts';
 import { ACCEPTORS, ARMIES, numbersUpTo, otherValue, QUORUM, VALUES, type Value } from '../setting.ts';
 import type { SentPromise } from './general.ts';
 import { slipOf, type SlipId } from './id.ts';

@@ -1,8 +1,8 @@
 /** A way to a broken agreement as the events of a game: only the letters that it takes, and no delivery that it does not. */
-import { toReply } from '../../../../shared/protocols/paxos/answer.ts';
-import type { ProtocolEvent, Sent } from '../../../../shared/protocols/paxos/events.ts';
-import { samePair, type PromiseLetter, type Request } from '../../../../shared/protocols/paxos/letters.ts';
-import { armyOf, type Proposer } from '../../../../shared/engine/game/seats.ts';
+import { toReply } from '#shared/protocols/paxos/answer.ts';
+import type { ProtocolEvent, Sent } from '#shared/protocols/paxos/events.ts';
+import { samePair, type PromiseLetter, type Request } from '#shared/protocols/paxos/letters.ts';
+import { armyOf, type Proposer } from '#shared/engine/game/seats.ts';
 import { ACCEPTORS } from '../setting.ts';
 import type { GeneralMove } from './general.ts';
 import { keyOfRequest, type Delivery, type OfficerMove } from './officer.ts';

@@ -1,5 +1,5 @@
 /** The shortest way to a broken agreement, slips allowed: A*, by the number of acts and what a break still takes. */
-import { proposerOf, type Proposer } from '../../../../shared/engine/game/seats.ts';
+import { proposerOf, type Proposer } from '#shared/engine/game/seats.ts';
 import { ARMIES, numbersUpTo } from '../setting.ts';
 import { boundFor } from './bound.ts';
 import type { SlipId } from './id.ts';

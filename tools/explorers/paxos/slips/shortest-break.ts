@@ -1,5 +1,5 @@
 /** What a slip can do: the shortest game that breaks agreement with it, or the certainty that there is none. */
-import type { ProtocolEvent } from '../../../../shared/protocols/paxos/events.ts';
+import type { ProtocolEvent } from '#shared/protocols/paxos/events.ts';
 import type { SlipId } from './id.ts';
 import { eventsOf } from './record.ts';
 import { search } from './search.ts';

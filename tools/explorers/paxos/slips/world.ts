@@ -1,5 +1,5 @@
 /** The states of the exploration with slips, and the acts that lead from one to the next. */
-import type { Request } from '../../../../shared/protocols/paxos/letters.ts';
+import type { Request } from '#shared/protocols/paxos/letters.ts';
 import { ACCEPTORS } from '../setting.ts';
 import { NEW_GENERAL, type GeneralMove } from './general.ts';
 import type { SlipId } from './id.ts';

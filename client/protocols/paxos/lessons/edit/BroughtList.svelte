@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { withBase } from '../../../../platform/browser/base.ts';
-  import { goToOwnLesson } from '../../../../platform/browser/navigation.ts';
-  import { m } from '../../../../platform/i18n/generated/messages.js';
-  import Icon from '../../../../ui/parts/Icon.svelte';
-  import { fileFaultWords } from '../../../../ui/words/files.ts';
-  import FaultList from '../../../../learning/lessons/form/FaultList.svelte';
+  import { withBase } from '#client/platform/browser/base.ts';
+  import { goToOwnLesson } from '#client/platform/browser/navigation.ts';
+  import { m } from '#messages';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import { fileFaultWords } from '#client/ui/words/files.ts';
+  import FaultList from '#client/learning/lessons/form/FaultList.svelte';
   import type { ImportedFile, LessonImporter } from './lesson-intake.svelte.ts';
 
   let { intake }: { intake: LessonImporter } = $props();

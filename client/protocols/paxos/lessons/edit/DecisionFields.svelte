@@ -1,13 +1,13 @@
 <script lang="ts">
-  import { DECISION_ACTS } from '../../../../../shared/protocols/paxos/lessons/lesson.ts';
-  import { seatsOf } from '../../../../../shared/engine/game/seats.ts';
-  import { m } from '../../../../platform/i18n/generated/messages.js';
+  import { DECISION_ACTS } from '#shared/protocols/paxos/lessons/lesson.ts';
+  import { seatsOf } from '#shared/engine/game/seats.ts';
+  import { m } from '#messages';
   import { decisionWords } from '../decision-words.ts';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
-  import ListOf from '../../../../learning/lessons/form/ListOf.svelte';
+  import ListOf from '#client/learning/lessons/form/ListOf.svelte';
   import { seatOptions } from './options.ts';
-  import PickField from '../../../../learning/lessons/form/PickField.svelte';
-  import PlainField from '../../../../learning/lessons/form/PlainField.svelte';
+  import PickField from '#client/learning/lessons/form/PickField.svelte';
+  import PlainField from '#client/learning/lessons/form/PlainField.svelte';
 
   /** Edits the decisions that players make alone. The game fills in nothing for them there. */
   let { editing }: { editing: EditedLesson } = $props();

@@ -1,12 +1,12 @@
 <script lang="ts">
-  import { withBase } from '../../../../platform/browser/base.ts';
-  import { m } from '../../../../platform/i18n/generated/messages.js';
-  import Page from '../../../../ui/parts/Page.svelte';
-  import RoomNote from '../../../../ui/parts/RoomNote.svelte';
-  import { route } from '../../../../platform/browser/navigation.ts';
+  import { withBase } from '#client/platform/browser/base.ts';
+  import { m } from '#messages';
+  import Page from '#client/ui/parts/Page.svelte';
+  import RoomNote from '#client/ui/parts/RoomNote.svelte';
+  import { route } from '#client/platform/browser/navigation.ts';
   import LessonEditor from './LessonEditor.svelte';
   import { nameOf } from './new-lesson.ts';
-  import { ownLessons } from '../../../../learning/lessons/own-lessons.svelte.ts';
+  import { ownLessons } from '#client/learning/lessons/own-lessons.svelte.ts';
 
   const kept = $derived(ownLessons.find(String(route.params.id ?? '')));
 </script>

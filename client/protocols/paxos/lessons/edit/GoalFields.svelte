@@ -1,15 +1,15 @@
 <script lang="ts">
-  import type { Goal } from '../../../../../shared/protocols/paxos/lessons/lesson.ts';
-  import { RULES } from '../../../../../shared/protocols/paxos/rules.ts';
+  import type { Goal } from '#shared/protocols/paxos/lessons/lesson.ts';
+  import { RULES } from '#shared/protocols/paxos/rules.ts';
   import { parseTypedTime } from '../../words/typed-time.ts';
-  import { m } from '../../../../platform/i18n/generated/messages.js';
-  import { lessonGoalWords } from '../../../../ui/words/lessons.ts';
+  import { m } from '#messages';
+  import { lessonGoalWords } from '#client/ui/words/lessons.ts';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
-  import ListOf from '../../../../learning/lessons/form/ListOf.svelte';
+  import ListOf from '#client/learning/lessons/form/ListOf.svelte';
   import { ruleOptions } from './options.ts';
-  import PickField from '../../../../learning/lessons/form/PickField.svelte';
-  import PlainField from '../../../../learning/lessons/form/PlainField.svelte';
-  import SelectField from '../../../../learning/lessons/form/SelectField.svelte';
+  import PickField from '#client/learning/lessons/form/PickField.svelte';
+  import PlainField from '#client/learning/lessons/form/PlainField.svelte';
+  import SelectField from '#client/learning/lessons/form/SelectField.svelte';
 
   let { editing }: { editing: EditedLesson } = $props();
 

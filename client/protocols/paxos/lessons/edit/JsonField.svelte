@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { m } from '../../../../platform/i18n/generated/messages.js';
+  import { m } from '#messages';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
-  import type { TextRange } from '../../../../learning/lessons/json-text.ts';
+  import type { TextRange } from '#client/learning/lessons/json-text.ts';
 
   let { editing }: { editing: EditedLesson } = $props();
 

@@ -1,23 +1,23 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { LessonFault } from '../../../../../shared/learning/lessons/fault.ts';
-  import { m } from '../../../../platform/i18n/generated/messages.js';
-  import Icon from '../../../../ui/parts/Icon.svelte';
-  import StartButton from '../../../../learning/lessons/StartButton.svelte';
+  import type { LessonFault } from '#shared/learning/lessons/fault.ts';
+  import { m } from '#messages';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import StartButton from '#client/learning/lessons/StartButton.svelte';
   import { EditedLesson } from './edited-lesson.svelte.ts';
   import DecisionFields from './DecisionFields.svelte';
-  import FaultList from '../../../../learning/lessons/form/FaultList.svelte';
-  import { focusField } from '../../../../learning/lessons/form/focus-field.ts';
+  import FaultList from '#client/learning/lessons/form/FaultList.svelte';
+  import { focusField } from '#client/learning/lessons/form/focus-field.ts';
   import GoalFields from './GoalFields.svelte';
   import JsonField from './JsonField.svelte';
-  import type { TextRange } from '../../../../learning/lessons/json-text.ts';
+  import type { TextRange } from '#client/learning/lessons/json-text.ts';
   import { nameOf } from './new-lesson.ts';
-  import { exportLesson, type OwnLesson, type OwnLessons } from '../../../../learning/lessons/own-lessons.svelte.ts';
+  import { exportLesson, type OwnLesson, type OwnLessons } from '#client/learning/lessons/own-lessons.svelte.ts';
   import PlayFields from './PlayFields.svelte';
   import QuestionFields from './QuestionFields.svelte';
   import SceneFields from './SceneFields.svelte';
   import StoryFields from './StoryFields.svelte';
-  import { SCRIPT_FORMAT } from '../../../../../shared/protocols/paxos/lessons/scripts/format.ts';
+  import { SCRIPT_FORMAT } from '#shared/protocols/paxos/lessons/scripts/format.ts';
 
   /** Edits a custom lesson, with a form for common fields and JSON text for all. Every change is saved at once. */
   let { own, kept }: { own: OwnLessons; kept: OwnLesson } = $props();

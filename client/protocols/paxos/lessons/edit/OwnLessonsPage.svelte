@@ -1,22 +1,22 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import type { Lesson } from '../../../../../shared/protocols/paxos/lessons/lesson.ts';
-  import { PAXOS_LESSONS } from '../../../../../shared/protocols/paxos/lessons/lessons.ts';
-  import { withBase } from '../../../../platform/browser/base.ts';
-  import { m } from '../../../../platform/i18n/generated/messages.js';
-  import { dateWords } from '../../../../ui/words/dates.ts';
+  import type { Lesson } from '#shared/protocols/paxos/lessons/lesson.ts';
+  import { PAXOS_LESSONS } from '#shared/protocols/paxos/lessons/lessons.ts';
+  import { withBase } from '#client/platform/browser/base.ts';
+  import { m } from '#messages';
+  import { dateWords } from '#client/ui/words/dates.ts';
   import DropZone from './DropZone.svelte';
-  import Icon from '../../../../ui/parts/Icon.svelte';
-  import Page from '../../../../ui/parts/Page.svelte';
-  import SureButton from '../../../../ui/parts/SureButton.svelte';
-  import { goToOwnLesson } from '../../../../platform/browser/navigation.ts';
-  import { localized } from '../../../../ui/words/lesson-texts.ts';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import Page from '#client/ui/parts/Page.svelte';
+  import SureButton from '#client/ui/parts/SureButton.svelte';
+  import { goToOwnLesson } from '#client/platform/browser/navigation.ts';
+  import { localized } from '#client/ui/words/lesson-texts.ts';
   import BroughtList from './BroughtList.svelte';
   import { LessonImporter } from './lesson-intake.svelte.ts';
   import { nameOf, newLessonText } from './new-lesson.ts';
-  import { exportLesson, ownLessons, type OwnLesson } from '../../../../learning/lessons/own-lessons.svelte.ts';
-  import SelectField from '../../../../learning/lessons/form/SelectField.svelte';
-  import { parseLesson } from '../../../../../shared/protocols/paxos/lessons/files/parse.ts';
+  import { exportLesson, ownLessons, type OwnLesson } from '#client/learning/lessons/own-lessons.svelte.ts';
+  import SelectField from '#client/learning/lessons/form/SelectField.svelte';
+  import { parseLesson } from '#shared/protocols/paxos/lessons/files/parse.ts';
 
   const own = ownLessons;
   own.look();

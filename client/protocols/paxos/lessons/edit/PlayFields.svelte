@@ -1,15 +1,15 @@
 <script lang="ts">
-  import type { LessonRole } from '../../../../../shared/learning/lessons/goals.ts';
-  import { OUTCOMES, type Outcome } from '../../../../../shared/protocols/paxos/lessons/lesson.ts';
-  import { seatsOf } from '../../../../../shared/engine/game/seats.ts';
-  import { m } from '../../../../platform/i18n/generated/messages.js';
-  import SettingsFields from '../../../../game/room/settings/SettingsFields.svelte';
-  import { lessonGoalWords, roleWords } from '../../../../ui/words/lessons.ts';
+  import type { LessonRole } from '#shared/learning/lessons/goals.ts';
+  import { OUTCOMES, type Outcome } from '#shared/protocols/paxos/lessons/lesson.ts';
+  import { seatsOf } from '#shared/engine/game/seats.ts';
+  import { m } from '#messages';
+  import SettingsFields from '#client/game/room/settings/SettingsFields.svelte';
+  import { lessonGoalWords, roleWords } from '#client/ui/words/lessons.ts';
   import { cast } from '../../words/cast.ts';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
-  import PlainField from '../../../../learning/lessons/form/PlainField.svelte';
-  import SelectField from '../../../../learning/lessons/form/SelectField.svelte';
-  import TicksField from '../../../../learning/lessons/form/TicksField.svelte';
+  import PlainField from '#client/learning/lessons/form/PlainField.svelte';
+  import SelectField from '#client/learning/lessons/form/SelectField.svelte';
+  import TicksField from '#client/learning/lessons/form/TicksField.svelte';
 
   let { editing }: { editing: EditedLesson } = $props();
 

@@ -1,13 +1,13 @@
 <script lang="ts">
-  import type { ReleaseTrigger } from '../../../../../shared/engine/game/network.ts';
-  import { FIXED_QUESTION_KINDS } from '../../../../../shared/protocols/paxos/lessons/scripts/format.ts';
-  import { m } from '../../../../platform/i18n/generated/messages.js';
+  import type { ReleaseTrigger } from '#shared/engine/game/network.ts';
+  import { FIXED_QUESTION_KINDS } from '#shared/protocols/paxos/lessons/scripts/format.ts';
+  import { m } from '#messages';
   import { askWords } from '../scripts/script-words.ts';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
-  import ListOf from '../../../../learning/lessons/form/ListOf.svelte';
+  import ListOf from '#client/learning/lessons/form/ListOf.svelte';
   import { anyLetter, seatOptionsWithAny } from './options.ts';
-  import PickField from '../../../../learning/lessons/form/PickField.svelte';
-  import PlainField from '../../../../learning/lessons/form/PlainField.svelte';
+  import PickField from '#client/learning/lessons/form/PickField.svelte';
+  import PlainField from '#client/learning/lessons/form/PlainField.svelte';
 
   let { editing }: { editing: EditedLesson } = $props();
 

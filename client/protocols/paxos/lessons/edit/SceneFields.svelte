@@ -1,12 +1,12 @@
 <script lang="ts">
-  import { SABOTAGE_RULES } from '../../../../../shared/protocols/paxos/lessons/lesson.ts';
-  import { proposersOf } from '../../../../../shared/engine/game/seats.ts';
-  import { m } from '../../../../platform/i18n/generated/messages.js';
+  import { SABOTAGE_RULES } from '#shared/protocols/paxos/lessons/lesson.ts';
+  import { proposersOf } from '#shared/engine/game/seats.ts';
+  import { m } from '#messages';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
-  import FlagField from '../../../../learning/lessons/form/FlagField.svelte';
-  import ListOf from '../../../../learning/lessons/form/ListOf.svelte';
+  import FlagField from '#client/learning/lessons/form/FlagField.svelte';
+  import ListOf from '#client/learning/lessons/form/ListOf.svelte';
   import { ruleOptions, seatOptions } from './options.ts';
-  import PickField from '../../../../learning/lessons/form/PickField.svelte';
+  import PickField from '#client/learning/lessons/form/PickField.svelte';
   import StepFields from './StepFields.svelte';
 
   let { editing }: { editing: EditedLesson } = $props();

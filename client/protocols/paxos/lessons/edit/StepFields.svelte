@@ -1,18 +1,18 @@
 <script lang="ts">
-  import { TURN_GOALS } from '../../../../../shared/protocols/paxos/play/scene/scene.ts';
-  import { acceptorsOf, proposersOf, seatsOf, type Seat } from '../../../../../shared/engine/game/seats.ts';
-  import { m } from '../../../../platform/i18n/generated/messages.js';
-  import Icon from '../../../../ui/parts/Icon.svelte';
-  import { seatLabel } from '../../../../ui/words/seats.ts';
+  import { TURN_GOALS } from '#shared/protocols/paxos/play/scene/scene.ts';
+  import { acceptorsOf, proposersOf, seatsOf, type Seat } from '#shared/engine/game/seats.ts';
+  import { m } from '#messages';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import { seatLabel } from '#client/ui/words/seats.ts';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
-  import FlagField from '../../../../learning/lessons/form/FlagField.svelte';
-  import { focusField } from '../../../../learning/lessons/form/focus-field.ts';
-  import ListOf from '../../../../learning/lessons/form/ListOf.svelte';
+  import FlagField from '#client/learning/lessons/form/FlagField.svelte';
+  import { focusField } from '#client/learning/lessons/form/focus-field.ts';
+  import ListOf from '#client/learning/lessons/form/ListOf.svelte';
   import { anyLetter, seatOptionsWithAny, seatOptions, stepOptions, topicOptions } from './options.ts';
-  import PickField from '../../../../learning/lessons/form/PickField.svelte';
-  import SelectField from '../../../../learning/lessons/form/SelectField.svelte';
-  import TextPair from '../../../../learning/lessons/form/TextPair.svelte';
-  import TicksField from '../../../../learning/lessons/form/TicksField.svelte';
+  import PickField from '#client/learning/lessons/form/PickField.svelte';
+  import SelectField from '#client/learning/lessons/form/SelectField.svelte';
+  import TextPair from '#client/learning/lessons/form/TextPair.svelte';
+  import TicksField from '#client/learning/lessons/form/TicksField.svelte';
 
   let { editing, path, name }: { editing: EditedLesson; path: string; name: string } = $props();
 

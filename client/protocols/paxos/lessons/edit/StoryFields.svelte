@@ -1,15 +1,15 @@
 <script lang="ts">
-  import { DEFINITIONS, type Citation } from '../../../../../shared/learning/lessons/lesson.ts';
-  import { RULES } from '../../../../../shared/protocols/paxos/rules.ts';
-  import { plainText } from '../../../../../shared/engine/room/typed-text.ts';
-  import { m } from '../../../../platform/i18n/generated/messages.js';
-  import { definitionName } from '../../../../ui/words/definitions.ts';
+  import { DEFINITIONS, type Citation } from '#shared/learning/lessons/lesson.ts';
+  import { RULES } from '#shared/protocols/paxos/rules.ts';
+  import { plainText } from '#shared/engine/room/typed-text.ts';
+  import { m } from '#messages';
+  import { definitionName } from '#client/ui/words/definitions.ts';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
-  import ListOf from '../../../../learning/lessons/form/ListOf.svelte';
+  import ListOf from '#client/learning/lessons/form/ListOf.svelte';
   import { ruleOptions } from './options.ts';
-  import PlainField from '../../../../learning/lessons/form/PlainField.svelte';
-  import PickField from '../../../../learning/lessons/form/PickField.svelte';
-  import TextPair from '../../../../learning/lessons/form/TextPair.svelte';
+  import PlainField from '#client/learning/lessons/form/PlainField.svelte';
+  import PickField from '#client/learning/lessons/form/PickField.svelte';
+  import TextPair from '#client/learning/lessons/form/TextPair.svelte';
 
   let { editing }: { editing: EditedLesson } = $props();
 

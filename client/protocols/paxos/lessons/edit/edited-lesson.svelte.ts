@@ -1,18 +1,18 @@
 /** A lesson being edited. Its JSON text is the source of truth, and the form edits that text. */
 import * as v from 'valibot';
-import { offsetOf, rangeOfPath, valueAtPath, withAt, type TextRange } from '../../../../learning/lessons/json-text.ts';
-import { parseJson } from '../../../../../shared/files/parse-json.ts';
-import type { EditableSettings } from '../../../../game/room/settings/settings-editor.svelte.ts';
-import { CALM_VALLEY } from '../../../../../shared/engine/game/network.ts';
-import { armies, span } from '../../../../../shared/engine/game/schemas.ts';
-import { MAX_ARMIES, proposersOf } from '../../../../../shared/engine/game/seats.ts';
-import type { LessonFault } from '../../../../../shared/learning/lessons/fault.ts';
-import { rehearse } from '../../../../../shared/protocols/paxos/lessons/files/rehearsal.ts';
-import { time, valley } from '../../../../../shared/protocols/paxos/play/command-schemas.ts';
-import { ROOM_DEFAULTS, type RoomSettings } from '../../../../../shared/protocols/paxos/room/settings.ts';
-import type { SceneLesson } from '../../../../../shared/protocols/paxos/lessons/lesson.ts';
-import { lessonFaultWords } from '../../../../ui/words/by-id.ts';
-import { parseLesson } from '../../../../../shared/protocols/paxos/lessons/files/parse.ts';
+import { offsetOf, rangeOfPath, valueAtPath, withAt, type TextRange } from '#client/learning/lessons/json-text.ts';
+import { parseJson } from '#shared/files/parse-json.ts';
+import type { EditableSettings } from '#client/game/room/settings/settings-editor.svelte.ts';
+import { CALM_VALLEY } from '#shared/engine/game/network.ts';
+import { armies, span } from '#shared/engine/game/schemas.ts';
+import { MAX_ARMIES, proposersOf } from '#shared/engine/game/seats.ts';
+import type { LessonFault } from '#shared/learning/lessons/fault.ts';
+import { rehearse } from '#shared/protocols/paxos/lessons/files/rehearsal.ts';
+import { time, valley } from '#shared/protocols/paxos/play/command-schemas.ts';
+import { ROOM_DEFAULTS, type RoomSettings } from '#shared/protocols/paxos/room/settings.ts';
+import type { SceneLesson } from '#shared/protocols/paxos/lessons/lesson.ts';
+import { lessonFaultWords } from '#client/ui/words/by-id.ts';
+import { parseLesson } from '#shared/protocols/paxos/lessons/files/parse.ts';
 
 export class EditedLesson implements EditableSettings {
   readonly #text: () => string;

@@ -1,11 +1,11 @@
 /** Imports lesson files. A file with faults is not imported. If the id already exists, the user decides what to do. */
-import { wrongKindFault } from '../../../../../shared/files/file-kind.ts';
-import type { FileFault } from '../../../../../shared/files/text-file.ts';
-import { parseLesson } from '../../../../../shared/protocols/paxos/lessons/files/parse.ts';
-import type { LessonFault } from '../../../../../shared/learning/lessons/fault.ts';
-import { readText } from '../../../../platform/browser/read-file.ts';
+import { wrongKindFault } from '#shared/files/file-kind.ts';
+import type { FileFault } from '#shared/files/text-file.ts';
+import { parseLesson } from '#shared/protocols/paxos/lessons/files/parse.ts';
+import type { LessonFault } from '#shared/learning/lessons/fault.ts';
+import { readText } from '#client/platform/browser/read-file.ts';
 import { withFreeId } from './new-lesson.ts';
-import type { OwnLessons } from '../../../../learning/lessons/own-lessons.svelte.ts';
+import type { OwnLessons } from '#client/learning/lessons/own-lessons.svelte.ts';
 
 export interface LessonFile {
   readonly name: string;

@@ -1,18 +1,13 @@
 /** Creates the starting text of a custom lesson: a copy of another lesson, or an empty template. */
-import { CALM_VALLEY } from '../../../../../shared/engine/game/network.ts';
-import { chapterOfLesson } from '../../../../../shared/learning/course/course.ts';
-import { LESSON_FORMAT } from '../../../../../shared/learning/lessons/lesson.ts';
-import type { Lesson } from '../../../../../shared/protocols/paxos/lessons/lesson.ts';
-import { lessons } from '../../../../../shared/protocols/paxos/lessons/lessons.ts';
-import { m } from '../../../../platform/i18n/generated/messages.js';
-import { localized } from '../../../../ui/words/lesson-texts.ts';
-import { writeJson, valueAtPath, withAt } from '../../../../learning/lessons/json-text.ts';
-import {
-  lessonIdIn,
-  jsonIn,
-  type OwnLesson,
-  type OwnLessons,
-} from '../../../../learning/lessons/own-lessons.svelte.ts';
+import { CALM_VALLEY } from '#shared/engine/game/network.ts';
+import { chapterOfLesson } from '#shared/learning/course/course.ts';
+import { LESSON_FORMAT } from '#shared/learning/lessons/lesson.ts';
+import type { Lesson } from '#shared/protocols/paxos/lessons/lesson.ts';
+import { lessons } from '#shared/protocols/paxos/lessons/lessons.ts';
+import { m } from '#messages';
+import { localized } from '#client/ui/words/lesson-texts.ts';
+import { writeJson, valueAtPath, withAt } from '#client/learning/lessons/json-text.ts';
+import { lessonIdIn, jsonIn, type OwnLesson, type OwnLessons } from '#client/learning/lessons/own-lessons.svelte.ts';
 
 const LONGEST_ID = 40;
 

@@ -1,12 +1,12 @@
-import type { SceneStep } from '../../../../../shared/protocols/paxos/play/scene/scene.ts';
-import type { LetterKind } from '../../../../../shared/protocols/paxos/letters.ts';
-import type { RuleId } from '../../../../../shared/protocols/paxos/rules.ts';
-import { seatsOf, type Seat } from '../../../../../shared/engine/game/seats.ts';
-import { CONCEPTS } from '../../../../../shared/protocols/paxos/questions/concepts.ts';
-import { m } from '../../../../platform/i18n/generated/messages.js';
-import { seatLabel } from '../../../../ui/words/seats.ts';
+import type { SceneStep } from '#shared/protocols/paxos/play/scene/scene.ts';
+import type { LetterKind } from '#shared/protocols/paxos/letters.ts';
+import type { RuleId } from '#shared/protocols/paxos/rules.ts';
+import { seatsOf, type Seat } from '#shared/engine/game/seats.ts';
+import { CONCEPTS } from '#shared/protocols/paxos/questions/concepts.ts';
+import { m } from '#messages';
+import { seatLabel } from '#client/ui/words/seats.ts';
 import { kindWords } from '../../words/letters.ts';
-import { ruleWords, conceptWords } from '../../../../ui/words/by-id.ts';
+import { ruleWords, conceptWords } from '#client/ui/words/by-id.ts';
 
 type Options<Value extends string = string> = readonly (readonly [value: Value, words: string])[];
 

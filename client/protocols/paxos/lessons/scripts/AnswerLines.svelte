@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { m } from '../../../../platform/i18n/generated/messages.js';
-  import Icon from '../../../../ui/parts/Icon.svelte';
+  import { m } from '#messages';
+  import Icon from '#client/ui/parts/Icon.svelte';
   import type { ScriptAnswer } from './answers.ts';
   import { scriptAnswerWords, askWords } from './script-words.ts';
-  import { sentences } from '../../../../ui/words/text.ts';
+  import { sentences } from '#client/ui/words/text.ts';
 
   let { answers }: { answers: readonly ScriptAnswer[] } = $props();
 </script>

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import type { FixedQuestionKind } from '../../../../../shared/protocols/paxos/lessons/scripts/format.ts';
-  import type { OldAnswer } from '../../../../../shared/protocols/paxos/lessons/scripts/questions.ts';
-  import { seatsOf, type Seat } from '../../../../../shared/engine/game/seats.ts';
-  import { m } from '../../../../platform/i18n/generated/messages.js';
-  import SeatName from '../../../../ui/parts/SeatName.svelte';
+  import type { FixedQuestionKind } from '#shared/protocols/paxos/lessons/scripts/format.ts';
+  import type { OldAnswer } from '#shared/protocols/paxos/lessons/scripts/questions.ts';
+  import { seatsOf, type Seat } from '#shared/engine/game/seats.ts';
+  import { m } from '#messages';
+  import SeatName from '#client/ui/parts/SeatName.svelte';
   import { scriptAnswerWords, askWords } from './script-words.ts';
-  import { withTick } from '../../../../ui/parts/ticks.ts';
+  import { withTick } from '#client/ui/parts/ticks.ts';
 
   /** The answer buttons for a question. One press answers, except for the question of who knows a time. */
   let { ask, armies, onanswer }: { ask: FixedQuestionKind; armies: number; onanswer: (answer: OldAnswer) => void } =

@@ -1,28 +1,28 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { FixedQuestion } from '../../../../../shared/protocols/paxos/lessons/scripts/format.ts';
-  import { lessons } from '../../../../../shared/protocols/paxos/lessons/lessons.ts';
-  import type { Refused } from '../../../../../shared/wire/refusal.ts';
-  import type { RoomView } from '../../../../../shared/wire/room-view.ts';
-  import { m } from '../../../../platform/i18n/generated/messages.js';
-  import AskSheet from '../../../../ui/parts/AskSheet.svelte';
-  import Icon from '../../../../ui/parts/Icon.svelte';
-  import type { RoomModel } from '../../../../game/model/room-model.svelte.ts';
+  import type { FixedQuestion } from '#shared/protocols/paxos/lessons/scripts/format.ts';
+  import { lessons } from '#shared/protocols/paxos/lessons/lessons.ts';
+  import type { Refused } from '#shared/wire/refusal.ts';
+  import type { RoomView } from '#shared/wire/room-view.ts';
+  import { m } from '#messages';
+  import AskSheet from '#client/ui/parts/AskSheet.svelte';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import type { RoomModel } from '#client/game/model/room-model.svelte.ts';
   import {
     isRightReply,
     hasSeenEvent,
     fixedAnswerKey,
     type OldAnswer,
-  } from '../../../../../shared/protocols/paxos/lessons/scripts/questions.ts';
+  } from '#shared/protocols/paxos/lessons/scripts/questions.ts';
   import { scriptAnswers, type ScriptAnswer } from './answers.ts';
   import AskForm from './AskForm.svelte';
-  import { isOnlyPlayer, lessonFromView } from '../../../../game/model/room-view.ts';
+  import { isOnlyPlayer, lessonFromView } from '#client/game/model/room-view.ts';
   import { askWords, answerFeedbackWords } from './script-words.ts';
   import type { PlayerGame } from '../../player-game.ts';
-  import { positionFromView } from '../../../../../shared/protocols/paxos/questions/knowledge.ts';
+  import { positionFromView } from '#shared/protocols/paxos/questions/knowledge.ts';
   import { pictureOfPosition } from '../../questions/picture.ts';
   import { reasonWords } from '../../questions/words.ts';
-  import PositionBoard from '../../../../learning/questions/PositionBoard.svelte';
+  import PositionBoard from '#client/learning/questions/PositionBoard.svelte';
 
   /** Asks a solo player the lesson's questions at their set moments. The game pauses for each question. */
   let { model, view, session }: { model: RoomModel; view: RoomView; session: string } = $props();

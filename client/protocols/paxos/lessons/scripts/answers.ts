@@ -1,10 +1,7 @@
 /** Stores a learner's answers to a version-1 lesson's questions, and whether each was right given the letters read. */
-import {
-  FIXED_QUESTION_KINDS,
-  type FixedQuestionKind,
-} from '../../../../../shared/protocols/paxos/lessons/scripts/format.ts';
-import type { OldAnswer } from '../../../../../shared/protocols/paxos/lessons/scripts/questions.ts';
-import { GameNotes, type ResultNote } from '../../../../learning/lessons/game-notes.ts';
+import { FIXED_QUESTION_KINDS, type FixedQuestionKind } from '#shared/protocols/paxos/lessons/scripts/format.ts';
+import type { OldAnswer } from '#shared/protocols/paxos/lessons/scripts/questions.ts';
+import { GameNotes, type ResultNote } from '#client/learning/lessons/game-notes.ts';
 
 export interface ScriptAnswer extends ResultNote {
   readonly ask: FixedQuestionKind;

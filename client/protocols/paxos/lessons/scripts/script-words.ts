@@ -1,12 +1,12 @@
-import { armyOf, isAcceptor, type Seat } from '../../../../../shared/engine/game/seats.ts';
-import type { FixedQuestionKind } from '../../../../../shared/protocols/paxos/lessons/scripts/format.ts';
-import type { OldAnswer } from '../../../../../shared/protocols/paxos/lessons/scripts/questions.ts';
-import type { LetterKind } from '../../../../../shared/protocols/paxos/letters.ts';
-import type { NotebookChange } from '../../../../../shared/protocols/paxos/play/commands.ts';
-import type { AnswerTarget, CueAction } from '../../../../../shared/protocols/paxos/lessons/scripts/script.ts';
-import { m } from '../../../../platform/i18n/generated/messages.js';
-import { seatLabel } from '../../../../ui/words/seats.ts';
-import { capitalised, listed } from '../../../../ui/words/text.ts';
+import { armyOf, isAcceptor, type Seat } from '#shared/engine/game/seats.ts';
+import type { FixedQuestionKind } from '#shared/protocols/paxos/lessons/scripts/format.ts';
+import type { OldAnswer } from '#shared/protocols/paxos/lessons/scripts/questions.ts';
+import type { LetterKind } from '#shared/protocols/paxos/letters.ts';
+import type { NotebookChange } from '#shared/protocols/paxos/play/commands.ts';
+import type { AnswerTarget, CueAction } from '#shared/protocols/paxos/lessons/scripts/script.ts';
+import { m } from '#messages';
+import { seatLabel } from '#client/ui/words/seats.ts';
+import { capitalised, listed } from '#client/ui/words/text.ts';
 import { kindWords } from '../../words/letters.ts';
 
 const QUESTIONS = {

@@ -1,13 +1,13 @@
 /** What the script of a version-1 lesson asks of the player at a desk. */
-import type { PlayerCommand } from '../../../../../shared/protocols/paxos/play/commands.ts';
-import type { ScriptView } from '../../../../../shared/protocols/paxos/lessons/scripts/script.ts';
-import { matchesLetter } from '../../../../../shared/engine/game/network.ts';
-import type { PlayerView } from '../../../../../shared/protocols/paxos/play/view.ts';
-import { samePair, voteIn, type Pair, type Request } from '../../../../../shared/protocols/paxos/letters.ts';
-import type { LessonPartView } from '../../../../../shared/engine/room/hosting.ts';
-import { isAcceptor } from '../../../../../shared/engine/game/seats.ts';
-import { hintsOn } from '../../../../../shared/protocols/paxos/play/help.ts';
-import { m } from '../../../../platform/i18n/generated/messages.js';
+import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import type { ScriptView } from '#shared/protocols/paxos/lessons/scripts/script.ts';
+import { matchesLetter } from '#shared/engine/game/network.ts';
+import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
+import { samePair, voteIn, type Pair, type Request } from '#shared/protocols/paxos/letters.ts';
+import type { LessonPartView } from '#shared/engine/room/hosting.ts';
+import { isAcceptor } from '#shared/engine/game/seats.ts';
+import { hintsOn } from '#shared/protocols/paxos/play/help.ts';
+import { m } from '#messages';
 import type { LessonContext } from '../lesson-context.svelte.ts';
 import { ask, stepForMove, waitFor, waitingWords, type NextStep } from '../next-step.ts';
 import { cueActionWords } from './script-words.ts';

@@ -1,5 +1,5 @@
 /** Follows the scripts of a version-1 lesson in a game that the dashboard watches. Without scripts, every seat is free. */
-import { scriptBotMove } from '../../../../../shared/protocols/paxos/lessons/scripts/script-bot.ts';
+import { scriptBotMove } from '#shared/protocols/paxos/lessons/scripts/script-bot.ts';
 import {
   answerCue,
   dueCue,
@@ -7,16 +7,16 @@ import {
   isScriptOver,
   newProgressBySeat,
   type ProgressBySeat,
-} from '../../../../../shared/protocols/paxos/lessons/scripts/script-progress.ts';
-import type { LessonScript } from '../../../../../shared/protocols/paxos/lessons/scripts/script.ts';
-import type { Seat } from '../../../../../shared/engine/game/seats.ts';
-import type { Letter } from '../../../../../shared/protocols/paxos/letters.ts';
-import { honestBot } from '../../../../../shared/protocols/paxos/play/bots/honest-bot.ts';
-import type { OfficerBotOptions } from '../../../../../shared/protocols/paxos/play/bots/officer-bot.ts';
-import type { PlayerCommand } from '../../../../../shared/protocols/paxos/play/commands.ts';
-import type { GameEvent } from '../../../../../shared/protocols/paxos/play/events.ts';
-import type { PlayerView } from '../../../../../shared/protocols/paxos/play/view.ts';
-import type { RoomSettings } from '../../../../../shared/protocols/paxos/room/settings.ts';
+} from '#shared/protocols/paxos/lessons/scripts/script-progress.ts';
+import type { LessonScript } from '#shared/protocols/paxos/lessons/scripts/script.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import type { Letter } from '#shared/protocols/paxos/letters.ts';
+import { honestBot } from '#shared/protocols/paxos/play/bots/honest-bot.ts';
+import type { OfficerBotOptions } from '#shared/protocols/paxos/play/bots/officer-bot.ts';
+import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
+import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
+import type { RoomSettings } from '#shared/protocols/paxos/room/settings.ts';
 
 export class WatchedScripts {
   readonly #parts: ProgressBySeat;

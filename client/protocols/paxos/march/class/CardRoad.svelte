@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { runOf } from '../../../../../shared/protocols/paxos/march/referee.ts';
-  import { m } from '../../../../platform/i18n/generated/messages.js';
+  import { runOf } from '#shared/protocols/paxos/march/referee.ts';
+  import { m } from '#messages';
   import { watchedTiles } from '../tiles.ts';
   import Road from '../Road.svelte';
   import type { MarchReading } from './room-reader.ts';

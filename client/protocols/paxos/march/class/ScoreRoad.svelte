@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { MarchProgress } from '../../../../../shared/engine/game/verdict.ts';
-  import { m } from '../../../../platform/i18n/generated/messages.js';
+  import type { MarchProgress } from '#shared/engine/game/verdict.ts';
+  import { m } from '#messages';
   import Road from '../Road.svelte';
   import type { FortTile } from '../tiles.ts';
   import { fortName } from '../../words/forts.ts';

@@ -1,8 +1,8 @@
-import { runOf } from '../../../../../shared/protocols/paxos/march/referee.ts';
-import type { DashboardPart } from '../../../../class/model/protocol-parts.ts';
-import { m } from '../../../../platform/i18n/generated/messages.js';
-import { formatGameTime } from '../../../../ui/words/events.ts';
-import { listed } from '../../../../ui/words/text.ts';
+import { runOf } from '#shared/protocols/paxos/march/referee.ts';
+import type { DashboardPart } from '#client/class/model/protocol-parts.ts';
+import { m } from '#messages';
+import { formatGameTime } from '#client/ui/words/events.ts';
+import { listed } from '#client/ui/words/text.ts';
 import paxos from '../../class/dashboard.ts';
 import { fortName } from '../../words/forts.ts';
 import picture from './CardRoad.svelte';

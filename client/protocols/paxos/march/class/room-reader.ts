@@ -1,38 +1,34 @@
 /** Reads a running night for its card on the dashboard: how each fort stands, and what each player has left undone. */
-import { actingSeatOf } from '../../../../../shared/class/marks/acts-spreadsheet.ts';
-import type { WatchedGame } from '../../../../../shared/engine/diagram/watched-game.ts';
-import { letterOf } from '../../../../../shared/engine/game/message-log.ts';
-import { redact } from '../../../../../shared/engine/game/redact.ts';
-import { isAcceptor, seatsOf, type Seat } from '../../../../../shared/engine/game/seats.ts';
-import { paxosMarking } from '../../../../../shared/protocols/paxos/class/marking.ts';
-import {
-  isPointlessToAnswer,
-  nextMarchMove,
-  DEFAULT_STRATEGY,
-} from '../../../../../shared/protocols/paxos/march/bots.ts';
-import { fortOf, type MarchEvent, type MarchPlayerEvent } from '../../../../../shared/protocols/paxos/march/events.ts';
+import { actingSeatOf } from '#shared/class/marks/acts-spreadsheet.ts';
+import type { WatchedGame } from '#shared/engine/diagram/watched-game.ts';
+import { letterOf } from '#shared/engine/game/message-log.ts';
+import { redact } from '#shared/engine/game/redact.ts';
+import { isAcceptor, seatsOf, type Seat } from '#shared/engine/game/seats.ts';
+import { paxosMarking } from '#shared/protocols/paxos/class/marking.ts';
+import { isPointlessToAnswer, nextMarchMove, DEFAULT_STRATEGY } from '#shared/protocols/paxos/march/bots.ts';
+import { fortOf, type MarchEvent, type MarchPlayerEvent } from '#shared/protocols/paxos/march/events.ts';
 import {
   atFort,
   fortNumbers,
   PATIENCE_FACTOR,
   type PlayerHeader,
   type MarchSetup,
-} from '../../../../../shared/protocols/paxos/march/header.ts';
+} from '#shared/protocols/paxos/march/header.ts';
 import {
   redactMarchEvent,
   runOf,
   fortStatuses,
   type FortStatus,
   type MarchReferee,
-} from '../../../../../shared/protocols/paxos/march/referee.ts';
-import { isTooLate, newView, viewEvent, type MarchView } from '../../../../../shared/protocols/paxos/march/view.ts';
-import type { GameEvent } from '../../../../../shared/protocols/paxos/play/events.ts';
-import { hintsOn } from '../../../../../shared/protocols/paxos/play/help.ts';
-import type { GameReader, GameStatus, SeatTask } from '../../../../class/model/protocol-parts.ts';
+} from '#shared/protocols/paxos/march/referee.ts';
+import { isTooLate, newView, viewEvent, type MarchView } from '#shared/protocols/paxos/march/view.ts';
+import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
+import { hintsOn } from '#shared/protocols/paxos/play/help.ts';
+import type { GameReader, GameStatus, SeatTask } from '#client/class/model/protocol-parts.ts';
 import { fortName } from '../../words/forts.ts';
 import { attackersIn } from '../tiles.ts';
-import { outline as paxosOutline } from '../../../../../shared/protocols/paxos/outline.ts';
-import { decisionOfMove } from '../../../../../shared/class/marks/open-mistake.ts';
+import { outline as paxosOutline } from '#shared/protocols/paxos/outline.ts';
+import { decisionOfMove } from '#shared/class/marks/open-mistake.ts';
 
 export interface MarchReading extends GameStatus, MarchSetup {
   readonly statuses: readonly FortStatus[];

@@ -1,21 +1,21 @@
 <script lang="ts">
   import { tick, type Snippet } from 'svelte';
-  import { atFort } from '../../../../../shared/protocols/paxos/march/header.ts';
-  import CreditList from '../../../../game/dawn/CreditList.svelte';
-  import EndingColumns from '../../../../game/dawn/EndingColumns.svelte';
-  import OwnSlip from '../../../../game/dawn/OwnSlip.svelte';
-  import ResultHeader from '../../../../game/dawn/ResultHeader.svelte';
-  import TeamStars from '../../../../game/dawn/TeamStars.svelte';
-  import { m } from '../../../../platform/i18n/generated/messages.js';
-  import Badge from '../../../../ui/parts/Badge.svelte';
-  import Icon from '../../../../ui/parts/Icon.svelte';
+  import { atFort } from '#shared/protocols/paxos/march/header.ts';
+  import CreditList from '#client/game/dawn/CreditList.svelte';
+  import EndingColumns from '#client/game/dawn/EndingColumns.svelte';
+  import OwnSlip from '#client/game/dawn/OwnSlip.svelte';
+  import ResultHeader from '#client/game/dawn/ResultHeader.svelte';
+  import TeamStars from '#client/game/dawn/TeamStars.svelte';
+  import { m } from '#messages';
+  import Badge from '#client/ui/parts/Badge.svelte';
+  import Icon from '#client/ui/parts/Icon.svelte';
   import Road from '../Road.svelte';
   import { withStars } from '../tiles.ts';
   import FortSheet from './FortSheet.svelte';
   import LongLetters from './LongLetters.svelte';
   import NearMiss from './NearMiss.svelte';
   import type { NightStory } from './story.ts';
-  import { sentenceGap, sentences } from '../../../../ui/words/text.ts';
+  import { sentenceGap, sentences } from '#client/ui/words/text.ts';
 
   /** The result of a night: how far the army got, why it stopped, and who did what. */
   interface Props {

@@ -1,17 +1,17 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { proposersOf } from '../../../../../shared/engine/game/seats.ts';
-  import { FILM_TICK_MS } from '../../../../game/dawn/timeline.ts';
-  import FilmFrame from '../../../../game/dawn/FilmFrame.svelte';
-  import { m } from '../../../../platform/i18n/generated/messages.js';
-  import Badge from '../../../../ui/parts/Badge.svelte';
-  import { useCast } from '../../../../ui/parts/cast.ts';
-  import { PolledValue } from '../../../../ui/parts/ticking.svelte.ts';
+  import { proposersOf } from '#shared/engine/game/seats.ts';
+  import { FILM_TICK_MS } from '#client/game/dawn/timeline.ts';
+  import FilmFrame from '#client/game/dawn/FilmFrame.svelte';
+  import { m } from '#messages';
+  import Badge from '#client/ui/parts/Badge.svelte';
+  import { useCast } from '#client/ui/parts/cast.ts';
+  import { PolledValue } from '#client/ui/parts/ticking.svelte.ts';
   import Road from '../Road.svelte';
   import { withStars, type FortTile } from '../tiles.ts';
   import type { NightStory } from './story.ts';
   import { nightFrameAt } from './timeline.ts';
-  import { sentences } from '../../../../ui/words/text.ts';
+  import { sentences } from '#client/ui/words/text.ts';
 
   /** The army takes fort after fort, and stops at the gap. Then the turncoat is unmasked. */
   interface Props {

@@ -1,14 +1,14 @@
 <script lang="ts">
-  import CreditList from '../../../../game/dawn/CreditList.svelte';
-  import TurningPoints from '../../../../game/dawn/TurningPoints.svelte';
-  import { m } from '../../../../platform/i18n/generated/messages.js';
-  import { useCast } from '../../../../ui/parts/cast.ts';
-  import Dialog from '../../../../ui/parts/Dialog.svelte';
-  import Icon from '../../../../ui/parts/Icon.svelte';
-  import ChargeList from '../../../../replay/viewer/ChargeList.svelte';
+  import CreditList from '#client/game/dawn/CreditList.svelte';
+  import TurningPoints from '#client/game/dawn/TurningPoints.svelte';
+  import { m } from '#messages';
+  import { useCast } from '#client/ui/parts/cast.ts';
+  import Dialog from '#client/ui/parts/Dialog.svelte';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import ChargeList from '#client/replay/viewer/ChargeList.svelte';
   import NearMiss from './NearMiss.svelte';
   import type { FortStory } from './story.ts';
-  import { sentences } from '../../../../ui/words/text.ts';
+  import { sentences } from '#client/ui/words/text.ts';
 
   /** One fort's account. `onopen` is left out if the reader has no replay of it. */
   let { fort, onopen, onclose }: { fort: FortStory; onopen: (() => void) | undefined; onclose: () => void } = $props();

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { m } from '../../../../platform/i18n/generated/messages.js';
-  import Emblem from '../../../../ui/parts/Emblem.svelte';
-  import Icon from '../../../../ui/parts/Icon.svelte';
+  import { m } from '#messages';
+  import Emblem from '#client/ui/parts/Emblem.svelte';
+  import Icon from '#client/ui/parts/Icon.svelte';
   import type { LongLetterStory } from './long-letter-story.ts';
-  import { sentenceGap } from '../../../../ui/words/text.ts';
+  import { sentenceGap } from '#client/ui/words/text.ts';
 
   /** The letters that were saved, and the road as a log with its leaders. `story` is null without the record. */
   let { story, explains }: { story: LongLetterStory | null; explains: boolean } = $props();

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { m } from '../../../../platform/i18n/generated/messages.js';
-  import Badge from '../../../../ui/parts/Badge.svelte';
+  import { m } from '#messages';
+  import Badge from '#client/ui/parts/Badge.svelte';
   import type { NearMissStory } from './near-miss-story.ts';
-  import { sentenceGap } from '../../../../ui/words/text.ts';
+  import { sentenceGap } from '#client/ui/words/text.ts';
 
   /** Each step shows its generals in fixed columns, so that the reader can see where two majorities meet. */
   let { story }: { story: NearMissStory } = $props();

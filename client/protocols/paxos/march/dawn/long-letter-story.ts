@@ -1,10 +1,10 @@
 /** What the night's long letters saved or cost, in words. */
-import { armyOf } from '../../../../../shared/engine/game/seats.ts';
-import type { NightAccount } from '../../../../../shared/protocols/paxos/march/account.ts';
-import type { LongLetterSummary } from '../../../../../shared/protocols/paxos/march/long-letters.ts';
-import { m } from '../../../../platform/i18n/generated/messages.js';
+import { armyOf } from '#shared/engine/game/seats.ts';
+import type { NightAccount } from '#shared/protocols/paxos/march/account.ts';
+import type { LongLetterSummary } from '#shared/protocols/paxos/march/long-letters.ts';
+import { m } from '#messages';
 import type { NightVoice } from './night-voice.ts';
-import { sentences } from '../../../../ui/words/text.ts';
+import { sentences } from '#client/ui/words/text.ts';
 
 export interface LongLetterStory extends Pick<LongLetterSummary, 'postage'> {
   readonly title: string;

@@ -1,11 +1,11 @@
 /** How a harmless mistake could have split its fort, in a few steps. */
-import { acceptorsOf, type Acceptor, type Seat } from '../../../../../shared/engine/game/seats.ts';
-import type { Phase } from '../../../../../shared/protocols/paxos/account/split-search.ts';
-import type { FortAccount } from '../../../../../shared/protocols/paxos/march/account.ts';
-import { m } from '../../../../platform/i18n/generated/messages.js';
-import type { Reader } from '../../../../replay/viewer/story.ts';
-import { moverNameAt } from '../../../../replay/viewer/voice.ts';
-import { listed, sentences } from '../../../../ui/words/text.ts';
+import { acceptorsOf, type Acceptor, type Seat } from '#shared/engine/game/seats.ts';
+import type { Phase } from '#shared/protocols/paxos/account/split-search.ts';
+import type { FortAccount } from '#shared/protocols/paxos/march/account.ts';
+import { m } from '#messages';
+import type { Reader } from '#client/replay/viewer/story.ts';
+import { moverNameAt } from '#client/replay/viewer/voice.ts';
+import { listed, sentences } from '#client/ui/words/text.ts';
 import { mistakeWords, narrationContextOf } from '../../judge/point-words.ts';
 import { pairSign } from '../../words/letters.ts';
 

@@ -1,12 +1,12 @@
 /** Names the players and the forts of a night, for each part of its story. */
-import type { NightAccount } from '../../../../../shared/protocols/paxos/march/account.ts';
-import type { FortMove } from '../../../../../shared/protocols/paxos/march/fort-game.ts';
-import { atFort } from '../../../../../shared/protocols/paxos/march/header.ts';
-import type { MoveRef } from '../../../../../shared/engine/replay/account.ts';
-import { m } from '../../../../platform/i18n/generated/messages.js';
-import type { Reader } from '../../../../replay/viewer/story.ts';
-import { storyPhrases } from '../../../../replay/viewer/voice.ts';
-import { listed } from '../../../../ui/words/text.ts';
+import type { NightAccount } from '#shared/protocols/paxos/march/account.ts';
+import type { FortMove } from '#shared/protocols/paxos/march/fort-game.ts';
+import { atFort } from '#shared/protocols/paxos/march/header.ts';
+import type { MoveRef } from '#shared/engine/replay/account.ts';
+import { m } from '#messages';
+import type { Reader } from '#client/replay/viewer/story.ts';
+import { storyPhrases } from '#client/replay/viewer/voice.ts';
+import { listed } from '#client/ui/words/text.ts';
 import { letterLabel } from '../../words/letters.ts';
 import { fortName } from '../../words/forts.ts';
 

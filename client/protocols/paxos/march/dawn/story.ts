@@ -1,20 +1,20 @@
 /** Puts the account of a night into words. Each fort is told by Paxos's own story. Each call reads the current language. */
-import { armyOf } from '../../../../../shared/engine/game/seats.ts';
-import type { FortAccount, NightAccount } from '../../../../../shared/protocols/paxos/march/account.ts';
-import { DEEDS } from '../../../../../shared/protocols/paxos/march/deeds.ts';
-import { atFort } from '../../../../../shared/protocols/paxos/march/header.ts';
-import { seatingAt, type MoveRef } from '../../../../../shared/engine/replay/account.ts';
-import { m } from '../../../../platform/i18n/generated/messages.js';
-import type { RuleCharge, PlayerCredit, Reader, Story } from '../../../../replay/viewer/story.ts';
-import { moverNameAt } from '../../../../replay/viewer/voice.ts';
-import { messageFor } from '../../../../ui/words/by-id.ts';
+import { armyOf } from '#shared/engine/game/seats.ts';
+import type { FortAccount, NightAccount } from '#shared/protocols/paxos/march/account.ts';
+import { DEEDS } from '#shared/protocols/paxos/march/deeds.ts';
+import { atFort } from '#shared/protocols/paxos/march/header.ts';
+import { seatingAt, type MoveRef } from '#shared/engine/replay/account.ts';
+import { m } from '#messages';
+import type { RuleCharge, PlayerCredit, Reader, Story } from '#client/replay/viewer/story.ts';
+import { moverNameAt } from '#client/replay/viewer/voice.ts';
+import { messageFor } from '#client/ui/words/by-id.ts';
 import { storyOf as paxosStoryOf } from '../../judge/story.ts';
 import { tileOf, type FortTile } from '../tiles.ts';
 import { longLetterStory, type LongLetterStory } from './long-letter-story.ts';
 import { nearMissStory, type NearMissStory } from './near-miss-story.ts';
 import { nightVoice, type NightVoice } from './night-voice.ts';
 import { treasonStory, type TreasonStory } from './treason-story.ts';
-import { listed, sentences } from '../../../../ui/words/text.ts';
+import { listed, sentences } from '#client/ui/words/text.ts';
 
 export interface FortStory {
   readonly tile: FortTile;

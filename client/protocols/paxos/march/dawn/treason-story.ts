@@ -1,11 +1,11 @@
-import type { Seat } from '../../../../../shared/engine/game/seats.ts';
-import type { NightAccount } from '../../../../../shared/protocols/paxos/march/account.ts';
-import { TREASON_KINDS, type TreasonReport, type Trick } from '../../../../../shared/protocols/paxos/march/treason.ts';
-import { m } from '../../../../platform/i18n/generated/messages.js';
-import type { IconName } from '../../../../ui/parts/drawings.ts';
-import { formatGameTime } from '../../../../ui/words/events.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import type { NightAccount } from '#shared/protocols/paxos/march/account.ts';
+import { TREASON_KINDS, type TreasonReport, type Trick } from '#shared/protocols/paxos/march/treason.ts';
+import { m } from '#messages';
+import type { IconName } from '#client/ui/parts/drawings.ts';
+import { formatGameTime } from '#client/ui/words/events.ts';
 import type { NightVoice } from './night-voice.ts';
-import { sentences } from '../../../../ui/words/text.ts';
+import { sentences } from '#client/ui/words/text.ts';
 
 export interface TreasonStory {
   readonly seat: Seat;

@@ -1,14 +1,14 @@
 <script lang="ts">
-  import type { Seat } from '../../../../../shared/engine/game/seats.ts';
-  import type { MarchPlayerEvent } from '../../../../../shared/protocols/paxos/march/events.ts';
-  import type { PlayerHeader } from '../../../../../shared/protocols/paxos/march/header.ts';
-  import { newView, viewEvent, type FortView } from '../../../../../shared/protocols/paxos/march/view.ts';
-  import { m } from '../../../../platform/i18n/generated/messages.js';
-  import { useCast } from '../../../../ui/parts/cast.ts';
+  import type { Seat } from '#shared/engine/game/seats.ts';
+  import type { MarchPlayerEvent } from '#shared/protocols/paxos/march/events.ts';
+  import type { PlayerHeader } from '#shared/protocols/paxos/march/header.ts';
+  import { newView, viewEvent, type FortView } from '#shared/protocols/paxos/march/view.ts';
+  import { m } from '#messages';
+  import { useCast } from '#client/ui/parts/cast.ts';
   import Road from '../Road.svelte';
   import { fallenTile, fortsPassed, withStars, type FortTile } from '../tiles.ts';
   import { fortName } from '../../words/forts.ts';
-  import { sentenceGap } from '../../../../ui/words/text.ts';
+  import { sentenceGap } from '#client/ui/words/text.ts';
 
   /** The road at the end of a night, from one player's log. It shows the orders that the player had heard of. */
   interface Props {

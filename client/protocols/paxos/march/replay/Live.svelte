@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { PlayerHeader } from '../../../../../shared/protocols/paxos/march/header.ts';
-  import { runOf, fortStatuses, type MarchReferee } from '../../../../../shared/protocols/paxos/march/referee.ts';
-  import { m } from '../../../../platform/i18n/generated/messages.js';
+  import type { PlayerHeader } from '#shared/protocols/paxos/march/header.ts';
+  import { runOf, fortStatuses, type MarchReferee } from '#shared/protocols/paxos/march/referee.ts';
+  import { m } from '#messages';
   import Road from '../Road.svelte';
   import { fortName } from '../../words/forts.ts';
   import { attackersIn, watchedTiles } from '../tiles.ts';

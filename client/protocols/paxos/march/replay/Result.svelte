@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { nightAccountOf } from '../../../../../shared/protocols/paxos/march/account.ts';
-  import { judgeNight } from '../../../../../shared/protocols/paxos/march/judge.ts';
-  import type { NightRecord } from '../../../../../shared/protocols/paxos/march/record.ts';
-  import type { SessionIndex } from '../../../../../shared/engine/replay/session-index.ts';
-  import { useCast } from '../../../../ui/parts/cast.ts';
+  import { nightAccountOf } from '#shared/protocols/paxos/march/account.ts';
+  import { judgeNight } from '#shared/protocols/paxos/march/judge.ts';
+  import type { NightRecord } from '#shared/protocols/paxos/march/record.ts';
+  import type { SessionIndex } from '#shared/engine/replay/session-index.ts';
+  import { useCast } from '#client/ui/parts/cast.ts';
   import Ending from '../dawn/Ending.svelte';
   import { nightStoryOf } from '../dawn/story.ts';
 

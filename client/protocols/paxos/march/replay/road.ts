@@ -1,12 +1,12 @@
-import { fortOf } from '../../../../../shared/protocols/paxos/march/events.ts';
-import { fortNote } from '../../../../../shared/protocols/paxos/march/fort-game.ts';
+import { fortOf } from '#shared/protocols/paxos/march/events.ts';
+import { fortNote } from '#shared/protocols/paxos/march/fort-game.ts';
 import {
   fortHeaderFields,
   fortNumbers,
   type PlayerHeader,
   type MarchSetup,
-} from '../../../../../shared/protocols/paxos/march/header.ts';
-import { runOf, fortStatuses, type MarchReferee } from '../../../../../shared/protocols/paxos/march/referee.ts';
+} from '#shared/protocols/paxos/march/header.ts';
+import { runOf, fortStatuses, type MarchReferee } from '#shared/protocols/paxos/march/referee.ts';
 import { fortName } from '../../words/forts.ts';
 import Ending from '../dawn/Ending.svelte';
 import Film from '../dawn/Film.svelte';

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { isAcceptor, proposersOf, type Seat } from '../../../../../shared/engine/game/seats.ts';
-  import { mayAccuse } from '../../../../../shared/protocols/paxos/march/decide.ts';
-  import { ACCUSE_FROM_MS } from '../../../../../shared/protocols/paxos/march/header.ts';
-  import { m } from '../../../../platform/i18n/generated/messages.js';
-  import Badge from '../../../../ui/parts/Badge.svelte';
-  import { useCast } from '../../../../ui/parts/cast.ts';
+  import { isAcceptor, proposersOf, type Seat } from '#shared/engine/game/seats.ts';
+  import { mayAccuse } from '#shared/protocols/paxos/march/decide.ts';
+  import { ACCUSE_FROM_MS } from '#shared/protocols/paxos/march/header.ts';
+  import { m } from '#messages';
+  import Badge from '#client/ui/parts/Badge.svelte';
+  import { useCast } from '#client/ui/parts/cast.ts';
   import type { MarchDeskState } from './at-desk.svelte.ts';
   import { requestsFrom } from './reading.ts';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { m } from '../../../../platform/i18n/generated/messages.js';
-  import Obstacle from '../../../../game/seat/Obstacle.svelte';
+  import { m } from '#messages';
+  import Obstacle from '#client/game/seat/Obstacle.svelte';
   import Accusation from './Accusation.svelte';
   import type { MarchDeskState } from './at-desk.svelte.ts';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { m } from '../../../../platform/i18n/generated/messages.js';
-  import Stamp from '../../../../ui/board/Stamp.svelte';
-  import Icon from '../../../../ui/parts/Icon.svelte';
+  import { m } from '#messages';
+  import Stamp from '#client/ui/board/Stamp.svelte';
+  import Icon from '#client/ui/parts/Icon.svelte';
 
   /** The switch that sends a general's next reply by horse. `rest`: the seconds until the horse is back. */
   let { rest, isSaddled = $bindable() }: { rest: number; isSaddled: boolean } = $props();

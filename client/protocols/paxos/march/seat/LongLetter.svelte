@@ -1,16 +1,16 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Request } from '../../../../../shared/protocols/paxos/letters.ts';
-  import type { PageAnswer } from '../../../../../shared/protocols/paxos/march/events.ts';
-  import { atFort } from '../../../../../shared/protocols/paxos/march/header.ts';
-  import type { PendingRequest } from '../../../../../shared/protocols/paxos/march/view.ts';
-  import Notebook from '../../../../ui/board/Notebook.svelte';
-  import Slip from '../../../../ui/board/Slip.svelte';
-  import Stamp from '../../../../ui/board/Stamp.svelte';
-  import { m } from '../../../../platform/i18n/generated/messages.js';
-  import type { MoveDrafts } from '../../../../game/seat/drafts.svelte.ts';
-  import Panels from '../../../../game/seat/Panels.svelte';
-  import Row from '../../../../game/seat/Row.svelte';
+  import type { Request } from '#shared/protocols/paxos/letters.ts';
+  import type { PageAnswer } from '#shared/protocols/paxos/march/events.ts';
+  import { atFort } from '#shared/protocols/paxos/march/header.ts';
+  import type { PendingRequest } from '#shared/protocols/paxos/march/view.ts';
+  import Notebook from '#client/ui/board/Notebook.svelte';
+  import Slip from '#client/ui/board/Slip.svelte';
+  import Stamp from '#client/ui/board/Stamp.svelte';
+  import { m } from '#messages';
+  import type { MoveDrafts } from '#client/game/seat/drafts.svelte.ts';
+  import Panels from '#client/game/seat/Panels.svelte';
+  import Row from '#client/game/seat/Row.svelte';
   import { ballotLabel, kindWords, pairSign } from '../../words/letters.ts';
   import { fortName } from '../../words/forts.ts';
   import type { MarchDeskState } from './at-desk.svelte.ts';

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { FortView } from '../../../../../shared/protocols/paxos/march/view.ts';
-  import type { Offer } from '../../../../game/seat/offer.ts';
-  import { heldUntilChange } from '../../../../game/seat/places.svelte.ts';
-  import Stamps from '../../../../game/seat/Stamps.svelte';
-  import { m } from '../../../../platform/i18n/generated/messages.js';
+  import type { FortView } from '#shared/protocols/paxos/march/view.ts';
+  import type { Offer } from '#client/game/seat/offer.ts';
+  import { heldUntilChange } from '#client/game/seat/places.svelte.ts';
+  import Stamps from '#client/game/seat/Stamps.svelte';
+  import { m } from '#messages';
   import { chosenEvidenceIn, timeOptionsIn } from '../../desk/letters.ts';
   import { ballotLabel } from '../../words/letters.ts';
   import type { MarchOfficer } from './officer.svelte.ts';

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { armyOf, isAcceptor } from '../../../../../shared/engine/game/seats.ts';
-  import { messengersPerOfficer } from '../../../../../shared/protocols/paxos/march/header.ts';
-  import { floodedGeneral, messengersHome } from '../../../../../shared/protocols/paxos/march/view.ts';
-  import Weather from '../../../../ui/board/Weather.svelte';
-  import { m } from '../../../../platform/i18n/generated/messages.js';
+  import { armyOf, isAcceptor } from '#shared/engine/game/seats.ts';
+  import { messengersPerOfficer } from '#shared/protocols/paxos/march/header.ts';
+  import { floodedGeneral, messengersHome } from '#shared/protocols/paxos/march/view.ts';
+  import Weather from '#client/ui/board/Weather.svelte';
+  import { m } from '#messages';
   import type { MarchDeskState } from './at-desk.svelte.ts';
   import type { NightNews } from './reading.ts';
 

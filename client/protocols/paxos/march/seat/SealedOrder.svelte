@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { TURNCOAT_TOLD_AT_MS } from '../../../../../shared/protocols/paxos/march/nights.ts';
-  import { m } from '../../../../platform/i18n/generated/messages.js';
-  import Icon from '../../../../ui/parts/Icon.svelte';
+  import { TURNCOAT_TOLD_AT_MS } from '#shared/protocols/paxos/march/nights.ts';
+  import { m } from '#messages';
+  import Icon from '#client/ui/parts/Icon.svelte';
   import type { MarchDeskState } from './at-desk.svelte.ts';
 
   /** An officer's secret order. All officers get one that looks alike, so a neighbour's screen tells nothing. */

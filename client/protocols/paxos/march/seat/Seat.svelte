@@ -1,31 +1,26 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
-  import { acceptorsOf, isAcceptor, proposersOf, type Seat } from '../../../../../shared/engine/game/seats.ts';
-  import { mayAccuse } from '../../../../../shared/protocols/paxos/march/decide.ts';
-  import { isVanguards, fortStepsOf, type MarchMove } from '../../../../../shared/protocols/paxos/march/events.ts';
-  import { atFort, ANNOUNCE_GRACE_MS, RAID_MS } from '../../../../../shared/protocols/paxos/march/header.ts';
-  import {
-    ARREST_PENALTY,
-    floodedGeneral,
-    isTooLate,
-    type MarchView,
-  } from '../../../../../shared/protocols/paxos/march/view.ts';
-  import { hintsOn } from '../../../../../shared/protocols/paxos/play/help.ts';
-  import { heldUntilChange } from '../../../../game/seat/places.svelte.ts';
-  import Stamp from '../../../../ui/board/Stamp.svelte';
-  import { m } from '../../../../platform/i18n/generated/messages.js';
-  import { useCast } from '../../../../ui/parts/cast.ts';
-  import Dialog from '../../../../ui/parts/Dialog.svelte';
-  import type { DeskProps } from '../../../../game/seat/desk-props.ts';
-  import { MoveDrafts } from '../../../../game/seat/drafts.svelte.ts';
-  import type { Drawer } from '../../../../game/seat/Drawers.svelte';
-  import Row from '../../../../game/seat/Row.svelte';
-  import SeatScreen from '../../../../game/seat/SeatScreen.svelte';
-  import { soundSettingIn } from '../../../../game/seat/sound.svelte.ts';
-  import { MoveSubmitter } from '../../../../game/seat/submission.svelte.ts';
-  import { arrivingMessengers } from '../../../../game/seat/walkers.ts';
-  import { nightBriefing } from '../../../../ui/words/nights.ts';
+  import { acceptorsOf, isAcceptor, proposersOf, type Seat } from '#shared/engine/game/seats.ts';
+  import { mayAccuse } from '#shared/protocols/paxos/march/decide.ts';
+  import { isVanguards, fortStepsOf, type MarchMove } from '#shared/protocols/paxos/march/events.ts';
+  import { atFort, ANNOUNCE_GRACE_MS, RAID_MS } from '#shared/protocols/paxos/march/header.ts';
+  import { ARREST_PENALTY, floodedGeneral, isTooLate, type MarchView } from '#shared/protocols/paxos/march/view.ts';
+  import { hintsOn } from '#shared/protocols/paxos/play/help.ts';
+  import { heldUntilChange } from '#client/game/seat/places.svelte.ts';
+  import Stamp from '#client/ui/board/Stamp.svelte';
+  import { m } from '#messages';
+  import { useCast } from '#client/ui/parts/cast.ts';
+  import Dialog from '#client/ui/parts/Dialog.svelte';
+  import type { DeskProps } from '#client/game/seat/desk-props.ts';
+  import { MoveDrafts } from '#client/game/seat/drafts.svelte.ts';
+  import type { Drawer } from '#client/game/seat/Drawers.svelte';
+  import Row from '#client/game/seat/Row.svelte';
+  import SeatScreen from '#client/game/seat/SeatScreen.svelte';
+  import { soundSettingIn } from '#client/game/seat/sound.svelte.ts';
+  import { MoveSubmitter } from '#client/game/seat/submission.svelte.ts';
+  import { arrivingMessengers } from '#client/game/seat/walkers.ts';
+  import { nightBriefing } from '#client/ui/words/nights.ts';
   import GeneralDesk from '../../desk/GeneralDesk.svelte';
   import OfficerDesk from './OfficerDesk.svelte';
   import { replyProgressOf } from '../../desk/general.ts';
@@ -47,7 +42,7 @@
   import SealedOrder from './SealedOrder.svelte';
   import Signals from './Signals.svelte';
   import { standInNamer } from './stand-ins.ts';
-  import { sentenceGap, sentences, uncapitalised } from '../../../../ui/words/text.ts';
+  import { sentenceGap, sentences, uncapitalised } from '#client/ui/words/text.ts';
 
   /** A seat on the march: the usual board and desk at one fort, under the road as this player knows it. */
   const desk: DeskProps<MarchView, MarchMove> = $props();

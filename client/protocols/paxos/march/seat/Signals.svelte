@@ -1,10 +1,10 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { isAcceptor } from '../../../../../shared/engine/game/seats.ts';
-  import { SIGNALS } from '../../../../../shared/protocols/paxos/march/events.ts';
-  import Stamp from '../../../../ui/board/Stamp.svelte';
-  import { m } from '../../../../platform/i18n/generated/messages.js';
-  import Row from '../../../../game/seat/Row.svelte';
+  import { isAcceptor } from '#shared/engine/game/seats.ts';
+  import { SIGNALS } from '#shared/protocols/paxos/march/events.ts';
+  import Stamp from '#client/ui/board/Stamp.svelte';
+  import { m } from '#messages';
+  import Row from '#client/game/seat/Row.svelte';
   import { fortName } from '../../words/forts.ts';
   import { signalWords } from '../words.ts';
   import type { MarchDeskState } from './at-desk.svelte.ts';

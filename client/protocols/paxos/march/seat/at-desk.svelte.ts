@@ -1,8 +1,8 @@
-import type { MarchMove } from '../../../../../shared/protocols/paxos/march/events.ts';
-import type { MarchView } from '../../../../../shared/protocols/paxos/march/view.ts';
-import type { PlayerGame } from '../../../../ui/board/player-game.ts';
-import type { MoveSubmitter } from '../../../../game/seat/submission.svelte.ts';
-import { PolledValue } from '../../../../ui/parts/ticking.svelte.ts';
+import type { MarchMove } from '#shared/protocols/paxos/march/events.ts';
+import type { MarchView } from '#shared/protocols/paxos/march/view.ts';
+import type { PlayerGame } from '#client/ui/board/player-game.ts';
+import type { MoveSubmitter } from '#client/game/seat/submission.svelte.ts';
+import { PolledValue } from '#client/ui/parts/ticking.svelte.ts';
 import { nextFort } from './reading.ts';
 
 /** The state that the components of a seat on the march share. */

@@ -1,26 +1,21 @@
 /** A general's state on the march: which waiting letter is open on the desk, and how its reply travels. */
 import { untrack } from 'svelte';
-import type { Seat } from '../../../../../shared/engine/game/seats.ts';
-import type { ReplyDraft } from '../../../../../shared/protocols/paxos/answer.ts';
-import { isRequest, type Reply } from '../../../../../shared/protocols/paxos/letters.ts';
-import {
-  envelopeOf,
-  isVanguards,
-  type MarchMove,
-  type PageAnswer,
-} from '../../../../../shared/protocols/paxos/march/events.ts';
-import { atFort } from '../../../../../shared/protocols/paxos/march/header.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import type { ReplyDraft } from '#shared/protocols/paxos/answer.ts';
+import { isRequest, type Reply } from '#shared/protocols/paxos/letters.ts';
+import { envelopeOf, isVanguards, type MarchMove, type PageAnswer } from '#shared/protocols/paxos/march/events.ts';
+import { atFort } from '#shared/protocols/paxos/march/header.ts';
 import {
   pendingEnvelopes,
   floodedGeneral,
   pagesInEnvelope,
   type MarchView,
   type PendingRequest,
-} from '../../../../../shared/protocols/paxos/march/view.ts';
-import type { PlayerCommand } from '../../../../../shared/protocols/paxos/play/commands.ts';
-import type { PinnedCard } from '../../../../ui/board/pieces.ts';
-import { m } from '../../../../platform/i18n/generated/messages.js';
-import type { Cast } from '../../../../ui/words/protocol-words.ts';
+} from '#shared/protocols/paxos/march/view.ts';
+import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import type { PinnedCard } from '#client/ui/board/pieces.ts';
+import { m } from '#messages';
+import type { Cast } from '#client/ui/words/protocol-words.ts';
 import { fortName } from '../../words/forts.ts';
 import { ballotLabel, kindWords } from '../../words/letters.ts';
 import type { MarchDeskState } from './at-desk.svelte.ts';

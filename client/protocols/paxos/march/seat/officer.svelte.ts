@@ -1,8 +1,8 @@
 /** An officer at the open fort: what the usual desk and the generals' hills offer there, given the messengers in camp. */
-import { acceptorsOf, armyOf, quorumOf, type Acceptor } from '../../../../../shared/engine/game/seats.ts';
-import { isRequest, type Reply } from '../../../../../shared/protocols/paxos/letters.ts';
-import type { MarchMove } from '../../../../../shared/protocols/paxos/march/events.ts';
-import { atFort, hasLongLetters, fortOwner } from '../../../../../shared/protocols/paxos/march/header.ts';
+import { acceptorsOf, armyOf, quorumOf, type Acceptor } from '#shared/engine/game/seats.ts';
+import { isRequest, type Reply } from '#shared/protocols/paxos/letters.ts';
+import type { MarchMove } from '#shared/protocols/paxos/march/events.ts';
+import { atFort, hasLongLetters, fortOwner } from '#shared/protocols/paxos/march/header.ts';
 import {
   fortsToResend,
   floodedGeneral,
@@ -10,16 +10,16 @@ import {
   newNumber,
   prepareFor,
   type FortView,
-} from '../../../../../shared/protocols/paxos/march/view.ts';
-import type { PinnedCard } from '../../../../ui/board/pieces.ts';
-import { m } from '../../../../platform/i18n/generated/messages.js';
+} from '#shared/protocols/paxos/march/view.ts';
+import type { PinnedCard } from '#client/ui/board/pieces.ts';
+import { m } from '#messages';
 import { letterCardOf, type ChosenEvidence } from '../../desk/letters.ts';
 import { letterLabel } from '../../words/letters.ts';
 import { OpenOfficerStep, type OfficerStep } from './open-step.svelte.ts';
 import { fortName } from '../../words/forts.ts';
 import type { MarchDeskState } from './at-desk.svelte.ts';
 import { fortStageAt, type FortStage } from './reading.ts';
-import { sentences } from '../../../../ui/words/text.ts';
+import { sentences } from '#client/ui/words/text.ts';
 
 /** The forts that one prepare may cover, besides the open one. */
 interface Reach {

@@ -1,6 +1,6 @@
 /** What a seat's screen says about the night, from that seat's view alone. */
-import { armyOf, isAcceptor, proposersOf, quorumOf, type Seat } from '../../../../../shared/engine/game/seats.ts';
-import { envelopeOf, fortOfLetter, isVanguards } from '../../../../../shared/protocols/paxos/march/events.ts';
+import { armyOf, isAcceptor, proposersOf, quorumOf, type Seat } from '#shared/engine/game/seats.ts';
+import { envelopeOf, fortOfLetter, isVanguards } from '#shared/protocols/paxos/march/events.ts';
 import {
   ACCUSE_FROM_MS,
   hasLongLetters,
@@ -8,7 +8,7 @@ import {
   fortOwner,
   RAID_MS,
   MESSENGER_TIMEOUT_MS,
-} from '../../../../../shared/protocols/paxos/march/header.ts';
+} from '#shared/protocols/paxos/march/header.ts';
 import {
   ARREST_PENALTY,
   messengersAway,
@@ -18,13 +18,13 @@ import {
   type MarchView,
   type FortView,
   type PendingRequest,
-} from '../../../../../shared/protocols/paxos/march/view.ts';
-import type { Letter } from '../../../../../shared/protocols/paxos/letters.ts';
-import { isOwnNumber } from '../../../../../shared/protocols/paxos/own-numbers.ts';
-import type { Walker } from '../../../../ui/board/pieces.ts';
-import { m } from '../../../../platform/i18n/generated/messages.js';
-import type { Cast } from '../../../../ui/words/protocol-words.ts';
-import { uncapitalised } from '../../../../ui/words/text.ts';
+} from '#shared/protocols/paxos/march/view.ts';
+import type { Letter } from '#shared/protocols/paxos/letters.ts';
+import { isOwnNumber } from '#shared/protocols/paxos/own-numbers.ts';
+import type { Walker } from '#client/ui/board/pieces.ts';
+import { m } from '#messages';
+import type { Cast } from '#client/ui/words/protocol-words.ts';
+import { uncapitalised } from '#client/ui/words/text.ts';
 import type { OfficerStep } from './open-step.svelte.ts';
 import { ballotLabel, letterLabel } from '../../words/letters.ts';
 import { fallenTile, fortsPassed, type FortTile } from '../tiles.ts';

@@ -1,8 +1,8 @@
 /** Attributes a bot's moves to the bot, not to the seat's player. A seat's log doesn't say who played, so this uses the room. */
-import type { Seat } from '../../../../../shared/engine/game/seats.ts';
-import type { RoomView } from '../../../../../shared/wire/room-view.ts';
-import { m } from '../../../../platform/i18n/generated/messages.js';
-import type { NamedCast } from '../../../../ui/words/named-cast.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import type { RoomView } from '#shared/wire/room-view.ts';
+import { m } from '#messages';
+import type { NamedCast } from '#client/ui/words/named-cast.ts';
 
 /** What to call the author of a move that was heard of at this game time. Null if it was the seat's usual player. */
 export type StandInNamer = (by: Seat, at: number) => string | null;

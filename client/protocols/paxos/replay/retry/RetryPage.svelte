@@ -1,15 +1,15 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { SvelteSet } from 'svelte/reactivity';
-  import { withBase } from '../../../../platform/browser/base.ts';
-  import { focusContent } from '../../../../platform/browser/keep-focus.ts';
-  import { goBack, route, queryParam } from '../../../../platform/browser/navigation.ts';
-  import { m } from '../../../../platform/i18n/generated/messages.js';
-  import { playableProtocols } from '../../../../protocol.ts';
-  import ReplayNote from '../../../../replay/viewer/ReplayNote.svelte';
-  import Icon from '../../../../ui/parts/Icon.svelte';
-  import WithProtocol from '../../../../ui/parts/WithProtocol.svelte';
-  import { ruleWords } from '../../../../ui/words/by-id.ts';
+  import { withBase } from '#client/platform/browser/base.ts';
+  import { focusContent } from '#client/platform/browser/keep-focus.ts';
+  import { goBack, route, queryParam } from '#client/platform/browser/navigation.ts';
+  import { m } from '#messages';
+  import { playableProtocols } from '#client/protocol.ts';
+  import ReplayNote from '#client/replay/viewer/ReplayNote.svelte';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import WithProtocol from '#client/ui/parts/WithProtocol.svelte';
+  import { ruleWords } from '#client/ui/words/by-id.ts';
   import RetrySeat from './RetrySeat.svelte';
   import { isSolved, noteSolved, ownRetryTasks, tasksIn, type RetryTask } from './tasks.ts';
 

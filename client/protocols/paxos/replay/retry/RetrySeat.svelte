@@ -1,23 +1,23 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import { actIn } from '../../../../../shared/protocols/paxos/lessons/decisions.ts';
-  import type { PlayerCommand } from '../../../../../shared/protocols/paxos/play/commands.ts';
-  import { protocol } from '../../../../../shared/protocols/paxos/protocol.ts';
+  import { actIn } from '#shared/protocols/paxos/lessons/decisions.ts';
+  import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+  import { protocol } from '#shared/protocols/paxos/protocol.ts';
   import {
     eventsOf,
     solutionFor,
     isCorrectRetry,
     hintsAgainst,
     type RetryAttempt,
-  } from '../../../../../shared/protocols/paxos/replay/retry.ts';
-  import { LivePlayerGame } from '../../../../game/model/live-player-game.svelte.ts';
-  import type { MoveRetry } from '../../../../game/seat/desk-props.ts';
-  import SeatBar from '../../../../game/seat/SeatBar.svelte';
-  import { m } from '../../../../platform/i18n/generated/messages.js';
-  import { provideCast } from '../../../../ui/parts/cast.ts';
-  import Page from '../../../../ui/parts/Page.svelte';
-  import { hintWords, ruleWords } from '../../../../ui/words/by-id.ts';
-  import { sentences } from '../../../../ui/words/text.ts';
+  } from '#shared/protocols/paxos/replay/retry.ts';
+  import { LivePlayerGame } from '#client/game/model/live-player-game.svelte.ts';
+  import type { MoveRetry } from '#client/game/seat/desk-props.ts';
+  import SeatBar from '#client/game/seat/SeatBar.svelte';
+  import { m } from '#messages';
+  import { provideCast } from '#client/ui/parts/cast.ts';
+  import Page from '#client/ui/parts/Page.svelte';
+  import { hintWords, ruleWords } from '#client/ui/words/by-id.ts';
+  import { sentences } from '#client/ui/words/text.ts';
   import Desk from '../../desk/Desk.svelte';
   import { helpWords, whyRightWords } from '../../lessons/decision-words.ts';
   import type { PlayerGame } from '../../player-game.ts';

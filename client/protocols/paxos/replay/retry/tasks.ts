@@ -1,21 +1,21 @@
 /** The mistakes in stored games that a player can retry, and which of them this browser has solved. */
-import { seatsOf } from '../../../../../shared/engine/game/seats.ts';
-import { instanceId } from '../../../../../shared/engine/judge/instances.ts';
+import { seatsOf } from '#shared/engine/game/seats.ts';
+import { instanceId } from '#shared/engine/judge/instances.ts';
 import {
   continuesMistake,
   mistakesIn,
   type PlayerMistake,
   type PlayerLog,
-} from '../../../../../shared/protocols/paxos/replay/retry.ts';
-import { recall, remember } from '../../../../platform/browser/storage.ts';
-import { library } from '../../../../replay/library/library.ts';
-import { ownLogsIn } from '../../../../replay/library/store-session.ts';
-import { playerNamesOf } from '../../../../replay/library/stored-names.ts';
-import type { StoredBody } from '../../../../replay/library/stored-session.ts';
-import { dashboardCredential } from '../../../../replay/library/way-back.ts';
-import { fortBody, fortNames } from '../../../../replay/viewer/forts.ts';
-import { openSession, type ReplayProtocols } from '../../../../replay/viewer/open-session.ts';
-import type { Names } from '../../../../ui/words/named-cast.ts';
+} from '#shared/protocols/paxos/replay/retry.ts';
+import { recall, remember } from '#client/platform/browser/storage.ts';
+import { library } from '#client/replay/library/library.ts';
+import { ownLogsIn } from '#client/replay/library/store-session.ts';
+import { playerNamesOf } from '#client/replay/library/stored-names.ts';
+import type { StoredBody } from '#client/replay/library/stored-session.ts';
+import { dashboardCredential } from '#client/replay/library/way-back.ts';
+import { fortBody, fortNames } from '#client/replay/viewer/forts.ts';
+import { openSession, type ReplayProtocols } from '#client/replay/viewer/open-session.ts';
+import type { Names } from '#client/ui/words/named-cast.ts';
 import { paxosLogOf } from '../../replayed-session.ts';
 
 export interface RetryTask {

@@ -1,26 +1,22 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { acceptorsOf, isProposer, seatsOf, type Seat } from '../../../../../shared/engine/game/seats.ts';
-  import { viewAt } from '../../../../../shared/engine/game/state.ts';
-  import { plainText } from '../../../../../shared/engine/room/typed-text.ts';
-  import { isRequest, type Request } from '../../../../../shared/protocols/paxos/letters.ts';
-  import { claimOf } from '../../../../../shared/protocols/paxos/play/bots/officer-bot.ts';
-  import type { PlayerCommand } from '../../../../../shared/protocols/paxos/play/commands.ts';
-  import { advisedAnswer } from '../../../../../shared/protocols/paxos/play/help.ts';
-  import { dueMove, prepareNewRound } from '../../../../../shared/protocols/paxos/replay/correct-players.ts';
-  import { moveAction } from '../../../../../shared/protocols/paxos/replay/play-on.ts';
-  import type { Board } from '../../../../../shared/protocols/paxos/replay/analysis-board.ts';
-  import {
-    grantingAnswer,
-    previewOf,
-    refusingAnswer,
-  } from '../../../../../shared/protocols/paxos/replay/candidate-moves.ts';
-  import { m } from '../../../../platform/i18n/generated/messages.js';
-  import type { GameAnalysis } from '../../../../replay/viewer/analysis.svelte.ts';
-  import Badge from '../../../../ui/parts/Badge.svelte';
-  import { useCast } from '../../../../ui/parts/cast.ts';
-  import { ruleWords } from '../../../../ui/words/by-id.ts';
-  import { refusalWords } from '../../../../ui/words/refusals.ts';
+  import { acceptorsOf, isProposer, seatsOf, type Seat } from '#shared/engine/game/seats.ts';
+  import { viewAt } from '#shared/engine/game/state.ts';
+  import { plainText } from '#shared/engine/room/typed-text.ts';
+  import { isRequest, type Request } from '#shared/protocols/paxos/letters.ts';
+  import { claimOf } from '#shared/protocols/paxos/play/bots/officer-bot.ts';
+  import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+  import { advisedAnswer } from '#shared/protocols/paxos/play/help.ts';
+  import { dueMove, prepareNewRound } from '#shared/protocols/paxos/replay/correct-players.ts';
+  import { moveAction } from '#shared/protocols/paxos/replay/play-on.ts';
+  import type { Board } from '#shared/protocols/paxos/replay/analysis-board.ts';
+  import { grantingAnswer, previewOf, refusingAnswer } from '#shared/protocols/paxos/replay/candidate-moves.ts';
+  import { m } from '#messages';
+  import type { GameAnalysis } from '#client/replay/viewer/analysis.svelte.ts';
+  import Badge from '#client/ui/parts/Badge.svelte';
+  import { useCast } from '#client/ui/parts/cast.ts';
+  import { ruleWords } from '#client/ui/words/by-id.ts';
+  import { refusalWords } from '#client/ui/words/refusals.ts';
   import { letterLabel, pairSign } from '../../words/letters.ts';
 
   /** A form for any move of one seat, right or wrong, prefilled with the correct one. A different position creates a new form. */

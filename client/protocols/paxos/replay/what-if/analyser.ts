@@ -1,10 +1,10 @@
 /** Paxos's side lines. They need the engine, so a replay loads this file only after it has first rendered. */
-import { judgeRecord } from '../../../../../shared/protocols/paxos/judge/judge.ts';
-import type { GameEvent } from '../../../../../shared/protocols/paxos/play/events.ts';
-import type { SessionRecord } from '../../../../../shared/protocols/paxos/play/record.ts';
-import { applyReaderAction } from '../../../../../shared/protocols/paxos/replay/play-on.ts';
-import type { SideLineAnalyser } from '../../../../replay/viewer/analysis.svelte.ts';
-import { refusalWords } from '../../../../ui/words/refusals.ts';
+import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
+import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
+import type { SessionRecord } from '#shared/protocols/paxos/play/record.ts';
+import { applyReaderAction } from '#shared/protocols/paxos/replay/play-on.ts';
+import type { SideLineAnalyser } from '#client/replay/viewer/analysis.svelte.ts';
+import { refusalWords } from '#client/ui/words/refusals.ts';
 import { alternativesTo } from './rows.ts';
 
 const analyser: SideLineAnalyser = {

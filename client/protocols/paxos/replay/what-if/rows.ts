@@ -1,17 +1,17 @@
 /** The rows of "What if?": each letter that is waiting for something, and each officer, with what they can do. */
-import { acceptorsOf, isProposer, type Seat } from '../../../../../shared/engine/game/seats.ts';
-import { viewAt } from '../../../../../shared/engine/game/state.ts';
-import type { Action } from '../../../../../shared/engine/replay/side-line.ts';
-import { isRequest, type Letter } from '../../../../../shared/protocols/paxos/letters.ts';
-import type { PlayerCommand } from '../../../../../shared/protocols/paxos/play/commands.ts';
-import { letterSentBy, type GameEvent } from '../../../../../shared/protocols/paxos/play/events.ts';
-import type { SessionRecord } from '../../../../../shared/protocols/paxos/play/record.ts';
-import { boardAfter, type Board } from '../../../../../shared/protocols/paxos/replay/analysis-board.ts';
-import { moveAction } from '../../../../../shared/protocols/paxos/replay/play-on.ts';
-import { answersTo, officerMoves, previewOf } from '../../../../../shared/protocols/paxos/replay/candidate-moves.ts';
-import type { RuleId } from '../../../../../shared/protocols/paxos/rules.ts';
-import { m } from '../../../../platform/i18n/generated/messages.js';
-import type { Alternative } from '../../../../replay/viewer/suggester.ts';
+import { acceptorsOf, isProposer, type Seat } from '#shared/engine/game/seats.ts';
+import { viewAt } from '#shared/engine/game/state.ts';
+import type { Action } from '#shared/engine/replay/side-line.ts';
+import { isRequest, type Letter } from '#shared/protocols/paxos/letters.ts';
+import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import { letterSentBy, type GameEvent } from '#shared/protocols/paxos/play/events.ts';
+import type { SessionRecord } from '#shared/protocols/paxos/play/record.ts';
+import { boardAfter, type Board } from '#shared/protocols/paxos/replay/analysis-board.ts';
+import { moveAction } from '#shared/protocols/paxos/replay/play-on.ts';
+import { answersTo, officerMoves, previewOf } from '#shared/protocols/paxos/replay/candidate-moves.ts';
+import type { RuleId } from '#shared/protocols/paxos/rules.ts';
+import { m } from '#messages';
+import type { Alternative } from '#client/replay/viewer/suggester.ts';
 import { letterLabel } from '../../words/letters.ts';
 
 interface Choice {

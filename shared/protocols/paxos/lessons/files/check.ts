@@ -1,12 +1,12 @@
 /** Validates a lesson and reports all its faults, each once. */
 import { utf8ToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
-import type { LessonFault } from '../../../../learning/lessons/fault.ts';
+import type { LessonFault } from '#shared/learning/lessons/fault.ts';
 import type { Lesson } from '../lesson.ts';
 import { SCENE_LESSON_SCHEMA } from './schema.ts';
 import { sceneLessonFaults, semanticFaults, type ValidPaths } from './sense.ts';
-import { shapeFault, unknownFields } from '../../../../learning/lessons/shape-faults.ts';
-import { LESSON_FORMAT } from '../../../../learning/lessons/lesson.ts';
+import { shapeFault, unknownFields } from '#shared/learning/lessons/shape-faults.ts';
+import { LESSON_FORMAT } from '#shared/learning/lessons/lesson.ts';
 import { scriptLessonFaults } from '../scripts/faults.ts';
 import { SCRIPT_FORMAT } from '../scripts/format.ts';
 import { isVersion1, LESSON_V1_SCHEMA } from '../scripts/schema.ts';

@@ -1,6 +1,6 @@
 /** Goals and expectations of a lesson that cannot be true together. */
 import { severityOf } from '../../rules.ts';
-import type { LessonFault } from '../../../../learning/lessons/fault.ts';
+import type { LessonFault } from '#shared/learning/lessons/fault.ts';
 import type { Goal, Lesson } from '../lesson.ts';
 
 export function contradictionFaults({ goals, expect, seats }: Lesson): readonly LessonFault[] {

@@ -1,7 +1,7 @@
 /** Finds rule violations that a guided lesson expects but can't get, because the guided level blocks wrong acts on every seat. */
-import { isBlocked } from '../../../../engine/game/header.ts';
+import { isBlocked } from '#shared/engine/game/header.ts';
 import { ruleCauseOf, severityOf, type RuleId } from '../../rules.ts';
-import type { LessonFault } from '../../../../learning/lessons/fault.ts';
+import type { LessonFault } from '#shared/learning/lessons/fault.ts';
 import type { Lesson } from '../lesson.ts';
 import { stepsIn } from './scene-faults.ts';
 

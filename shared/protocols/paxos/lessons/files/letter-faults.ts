@@ -1,7 +1,7 @@
 /** Finds references in a lesson to seats that don't exist, impossible addressees, and moments that can never occur. */
-import type { LetterMatch, ReleaseTrigger } from '../../../../engine/game/network.ts';
-import { armyOf, isAcceptor, isProposer, type Seat } from '../../../../engine/game/seats.ts';
-import type { LessonFault } from '../../../../learning/lessons/fault.ts';
+import type { LetterMatch, ReleaseTrigger } from '#shared/engine/game/network.ts';
+import { armyOf, isAcceptor, isProposer, type Seat } from '#shared/engine/game/seats.ts';
+import type { LessonFault } from '#shared/learning/lessons/fault.ts';
 
 /** `armies` is null where the lesson does not say how many. */
 export function seatFaults(seat: Seat, path: string, armies: number | null): readonly LessonFault[] {

@@ -1,7 +1,7 @@
 /** Checks a lesson's text. Apart from check.ts, which every room uses, so that only the editor loads the parser. */
 import { utf8ToBytes } from '@noble/hashes/utils.js';
-import { parseJson } from '../../../../files/parse-json.ts';
-import { DEEPEST_JSON } from '../../../../files/text-file.ts';
+import { parseJson } from '#shared/files/parse-json.ts';
+import { DEEPEST_JSON } from '#shared/files/text-file.ts';
 import { checkLesson, LARGEST_LESSON, tooBig, type CheckedLesson } from './check.ts';
 
 /** A text longer than this, not counting whitespace, isn't parsed. The factor allows for JSON's six-byte escapes. */

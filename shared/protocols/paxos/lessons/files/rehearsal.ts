@@ -4,21 +4,21 @@
  */
 import type { SessionRecord } from '../../play/record.ts';
 import type { GameState } from '../../play/state.ts';
-import { playByBots } from '../../../../learning/lessons/by-bots.ts';
+import { playByBots } from '#shared/learning/lessons/by-bots.ts';
 import { isTurnAchieved } from '../../play/scene/conditions.ts';
 import { MOST_MESSENGERS } from '../../play/scene/turns.ts';
-import { isTurn } from '../../../../engine/game/scene/scene.ts';
+import { isTurn } from '#shared/engine/game/scene/scene.ts';
 import { judgeRecord } from '../../judge/judge.ts';
 import type { Verdict } from '../../judge/verdict.ts';
-import { isAsExpected } from '../../../../learning/lessons/expectation.ts';
-import type { LessonFault } from '../../../../learning/lessons/fault.ts';
+import { isAsExpected } from '#shared/learning/lessons/expectation.ts';
+import type { LessonFault } from '#shared/learning/lessons/fault.ts';
 import type { SceneLesson } from '../lesson.ts';
-import { lessonResultOf } from '../../../../learning/lessons/result.ts';
+import { lessonResultOf } from '#shared/learning/lessons/result.ts';
 import { stepsIn } from './scene-faults.ts';
 import { protocol } from '../../protocol.ts';
 import { lessons } from '../lessons.ts';
-import type { Protocol } from '../../../../engine/game/protocol.ts';
-import type { WithLessons } from '../../../../learning/lessons/part.ts';
+import type { Protocol } from '#shared/engine/game/protocol.ts';
+import type { WithLessons } from '#shared/learning/lessons/part.ts';
 
 const paxos = { ...protocol, lessons } as unknown as Protocol & WithLessons;
 

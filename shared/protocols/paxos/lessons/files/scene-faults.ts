@@ -1,11 +1,11 @@
 /** Finds what can't be played in a version-2 lesson, without playing it. rehearsal.ts finds the rest by playing. */
-import { isTurn } from '../../../../engine/game/scene/scene.ts';
+import { isTurn } from '#shared/engine/game/scene/scene.ts';
 import type { Scene, SceneStep, Turn } from '../../play/scene/scene.ts';
-import { acceptorsOf, isAcceptor, quorumOf, type Seat } from '../../../../engine/game/seats.ts';
-import type { LessonFault, LessonFaultCode } from '../../../../learning/lessons/fault.ts';
+import { acceptorsOf, isAcceptor, quorumOf, type Seat } from '#shared/engine/game/seats.ts';
+import type { LessonFault, LessonFaultCode } from '#shared/learning/lessons/fault.ts';
 import type { Goal, SceneLesson } from '../lesson.ts';
 import { seatFaults, routeFaults } from './letter-faults.ts';
-import { MOST_QUESTIONS } from '../../../../learning/lessons/schema.ts';
+import { MOST_QUESTIONS } from '#shared/learning/lessons/schema.ts';
 
 /** Tests the shape of the value at a path. See sense.ts. */
 type Shape = (path: string) => boolean;

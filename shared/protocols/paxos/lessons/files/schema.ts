@@ -1,12 +1,12 @@
 /** The schema of a lesson file. The semantic checks are in sense.ts. */
 import * as v from 'valibot';
-import { acceptor, armies, durationSchema, number, some, seat } from '../../../../engine/game/schemas.ts';
-import { MAX_ARMIES, type Proposer, type Seat } from '../../../../engine/game/seats.ts';
-import type { LessonForPlayers } from '../../../../learning/lessons/for-players.ts';
-import { DEFINITIONS, LESSON_FORMAT, type Text } from '../../../../learning/lessons/lesson.ts';
-import { lessonId, LONGEST_TITLE } from '../../../../learning/lessons/schema.ts';
-import { settingSchemas } from '../../../../engine/room/settings-schema.ts';
-import type { PlotSetting } from '../../../../engine/room/settings.ts';
+import { acceptor, armies, durationSchema, number, some, seat } from '#shared/engine/game/schemas.ts';
+import { MAX_ARMIES, type Proposer, type Seat } from '#shared/engine/game/seats.ts';
+import type { LessonForPlayers } from '#shared/learning/lessons/for-players.ts';
+import { DEFINITIONS, LESSON_FORMAT, type Text } from '#shared/learning/lessons/lesson.ts';
+import { lessonId, LONGEST_TITLE } from '#shared/learning/lessons/schema.ts';
+import { settingSchemas } from '#shared/engine/room/settings-schema.ts';
+import type { PlotSetting } from '#shared/engine/room/settings.ts';
 import { outline } from '../../outline.ts';
 import type { RoomSettings } from '../../room/settings.ts';
 import { DECISION_ACTS, OUTCOMES, ROUTINES, SABOTAGE_RULES, type Goal, type SceneLesson } from '../lesson.ts';

@@ -1,7 +1,7 @@
 /** Semantic checks of a lesson. Each part is checked if its own shape is valid. */
-import { isAcceptor } from '../../../../engine/game/seats.ts';
+import { isAcceptor } from '#shared/engine/game/seats.ts';
 import { contradictionFaults } from './contradictions.ts';
-import type { LessonFault } from '../../../../learning/lessons/fault.ts';
+import type { LessonFault } from '#shared/learning/lessons/fault.ts';
 import { guidedFaults } from './guided-faults.ts';
 import type { Lesson, SceneLesson } from '../lesson.ts';
 import { untilFaults, seatFaults, routeFaults } from './letter-faults.ts';

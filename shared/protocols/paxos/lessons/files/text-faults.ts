@@ -1,6 +1,6 @@
 /** Checks that every text exists in all of the lesson's languages, and that no text is empty. */
-import type { LessonFault } from '../../../../learning/lessons/fault.ts';
-import type { Text } from '../../../../learning/lessons/lesson.ts';
+import type { LessonFault } from '#shared/learning/lessons/fault.ts';
+import type { Text } from '#shared/learning/lessons/lesson.ts';
 import type { Lesson } from '../lesson.ts';
 import { stepsIn } from './scene-faults.ts';
 

@@ -1,9 +1,9 @@
 /** Shorthand for writing the built-in lessons. It yields plain data, the same as a lesson file holds. */
 import type { SceneStep, Turn } from '../../play/scene/scene.ts';
-import type { Acceptor, Proposer } from '../../../../engine/game/seats.ts';
+import type { Acceptor, Proposer } from '#shared/engine/game/seats.ts';
 import type { Topic } from '../../questions/concepts.ts';
-import { lessonOutlineOf, type LessonId } from '../../../../learning/course/lesson-outlines.ts';
-import { card, LESSON_BASICS, text, type LessonSource } from '../../../../learning/lessons/lesson.ts';
+import { lessonOutlineOf, type LessonId } from '#shared/learning/course/lesson-outlines.ts';
+import { card, LESSON_BASICS, text, type LessonSource } from '#shared/learning/lessons/lesson.ts';
 import type { SceneLesson } from '../lesson.ts';
 
 export { card, text };

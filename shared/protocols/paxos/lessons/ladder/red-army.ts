@@ -1,4 +1,4 @@
-import { CALM_VALLEY } from '../../../../engine/game/network.ts';
+import { CALM_VALLEY } from '#shared/engine/game/network.ts';
 import { card, courseLesson, text } from './notation.ts';
 
 const MINUTE = 60_000;

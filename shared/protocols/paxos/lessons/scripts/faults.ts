@@ -1,7 +1,7 @@
 /** Finds what can't be played in a version-1 lesson, such as a script in which an officer answers. */
 import type { CueAction, SeatScript, LessonScript } from './script.ts';
-import { armyOf, isAcceptor, type Seat } from '../../../../engine/game/seats.ts';
-import type { LessonFault } from '../../../../learning/lessons/fault.ts';
+import { armyOf, isAcceptor, type Seat } from '#shared/engine/game/seats.ts';
+import type { LessonFault } from '#shared/learning/lessons/fault.ts';
 import { untilFaults, seatFaults, routeFaults } from '../files/letter-faults.ts';
 import { guidedConflict, isBlockedWhenGuided } from '../files/guided-faults.ts';
 import type { ValidPaths } from '../files/sense.ts';

@@ -1,8 +1,8 @@
 /** Version 1 of the lesson format, which has a script for each seat and fixed questions in place of a scene. */
 import type { Lesson } from '../lesson.ts';
 import type { LetterEvent, LessonScript } from './script.ts';
-import type { LessonRole } from '../../../../learning/lessons/goals.ts';
-import type { Lesson as AnyLesson } from '../../../../learning/lessons/lesson.ts';
+import type { LessonRole } from '#shared/learning/lessons/goals.ts';
+import type { Lesson as AnyLesson } from '#shared/learning/lessons/lesson.ts';
 
 export const SCRIPT_FORMAT = 'three-armies.lesson/1';
 

@@ -1,18 +1,18 @@
 /** Grades the answers to a lesson's in-game questions. Each grade depends on what the player had read by then. */
-import type { SessionRecord as AnyRecord } from '../../../../engine/game/record.ts';
-import type { Lesson } from '../../../../learning/lessons/lesson.ts';
+import type { SessionRecord as AnyRecord } from '#shared/engine/game/record.ts';
+import type { Lesson } from '#shared/learning/lessons/lesson.ts';
 import type { GameEvent } from '../../play/events.ts';
 import { playerHeader, type GameHeader } from '../../play/header.ts';
 import { isProtocolEvent, type SessionRecord } from '../../play/record.ts';
 import { redactForPlayer, redactionContext } from '../../play/redact.ts';
 import { newView, viewEvent } from '../../play/view.ts';
-import type { LessonRole } from '../../../../learning/lessons/goals.ts';
+import type { LessonRole } from '#shared/learning/lessons/goals.ts';
 import type { FixedQuestion } from './format.ts';
 import { isRightReply, hasSeenEvent } from './questions.ts';
-import type { AnswerMark } from '../../../../learning/lessons/result.ts';
+import type { AnswerMark } from '#shared/learning/lessons/result.ts';
 import { advance, newReferee } from '../../referee.ts';
-import type { LessonAnswer } from '../../../../engine/room/events.ts';
-import type { Evidence } from '../../../../class/model/evidence.ts';
+import type { LessonAnswer } from '#shared/engine/room/events.ts';
+import type { Evidence } from '#shared/class/model/evidence.ts';
 
 /** The fixed questions are all about what the player can know in their own game. Only Paxos's lessons have any. */
 export function gradeReplies(

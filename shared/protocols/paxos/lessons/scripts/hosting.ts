@@ -1,12 +1,12 @@
 /** Plays the scripts of version-1 lessons in a room: bots follow them, and people are shown them. */
-import { letterOf } from '../../../../engine/game/message-log.ts';
-import { isAcceptor, type Seat } from '../../../../engine/game/seats.ts';
+import { letterOf } from '#shared/engine/game/message-log.ts';
+import { isAcceptor, type Seat } from '#shared/engine/game/seats.ts';
 import { honestBot } from '../../play/bots/honest-bot.ts';
 import type { PlayerCommand } from '../../play/commands.ts';
 import type { PlayerView } from '../../play/view.ts';
 import { botTiming } from '../../room/bot-policy.ts';
 import type { hosting as paxosHosting } from '../../room/hosting.ts';
-import type { BotPolicy, BotTable } from '../../../../engine/room/hosting.ts';
+import type { BotPolicy, BotTable } from '#shared/engine/room/hosting.ts';
 import { scriptBotMove } from './script-bot.ts';
 import { dueCue, advanceScripts, newProgressBySeat, type Part } from './script-progress.ts';
 import { LEAST_PATIENCE, type ScriptView, type LessonScript } from './script.ts';

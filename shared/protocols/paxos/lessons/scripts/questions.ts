@@ -3,10 +3,10 @@ import type { PlayerView } from '../../play/view.ts';
 import { deduce } from '../../questions/deductions.ts';
 import { deduceIsChosen, deduceIsOpen, positionFromView } from '../../questions/knowledge.ts';
 import type { Reason } from '../../questions/question.ts';
-import type { LessonAnswer } from '../../../../engine/room/events.ts';
+import type { LessonAnswer } from '#shared/engine/room/events.ts';
 import type { FixedQuestionKind } from './format.ts';
-import { matchesLetter } from '../../../../engine/game/network.ts';
-import type { Seat } from '../../../../engine/game/seats.ts';
+import { matchesLetter } from '#shared/engine/game/network.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
 import type { LetterEvent } from './script.ts';
 
 export type OldAnswer = LessonAnswer['answer'];

@@ -9,9 +9,9 @@ import {
   type SeatScript,
   type LessonScript,
 } from './script.ts';
-import { acceptor, durationSchema, number, seat, some } from '../../../../engine/game/schemas.ts';
-import { LESSON_FORMAT } from '../../../../learning/lessons/lesson.ts';
-import { MOST_QUESTIONS } from '../../../../learning/lessons/schema.ts';
+import { acceptor, durationSchema, number, seat, some } from '#shared/engine/game/schemas.ts';
+import { LESSON_FORMAT } from '#shared/learning/lessons/lesson.ts';
+import { MOST_QUESTIONS } from '#shared/learning/lessons/schema.ts';
 import { LESSON_FIELDS, listOf, ruleSchema, PLAYER_FIELDS } from '../files/schema.ts';
 import { entry, reply, time, happening, match } from '../../play/command-schemas.ts';
 

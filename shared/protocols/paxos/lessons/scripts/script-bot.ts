@@ -5,7 +5,7 @@
 import { textbookAnswer } from '../../answer.ts';
 import { stateFromNotebook } from '../../acceptor-state.ts';
 import type { Request } from '../../letters.ts';
-import { isAcceptor } from '../../../../engine/game/seats.ts';
+import { isAcceptor } from '#shared/engine/game/seats.ts';
 import type { PlayerCommand } from '../../play/commands.ts';
 import { answerCue, dueCue, isScriptOver, type Part } from './script-progress.ts';
 import type { CueAction } from './script.ts';

@@ -4,12 +4,12 @@
  */
 import type { Letter } from '../../letters.ts';
 import type { Notebook } from '../../notebook.ts';
-import { armyOf, type Seat } from '../../../../engine/game/seats.ts';
+import { armyOf, type Seat } from '#shared/engine/game/seats.ts';
 import type { NotebookChange } from '../../play/commands.ts';
 import { letterSentBy, type GameEvent } from '../../play/events.ts';
 import type { ScriptCue, CueAction, SeatScript, LessonScript } from './script.ts';
-import { matchesUntil, lettersMoved } from '../../../../engine/game/state.ts';
-import { matchesLetter } from '../../../../engine/game/network.ts';
+import { matchesUntil, lettersMoved } from '#shared/engine/game/state.ts';
+import { matchesLetter } from '#shared/engine/game/network.ts';
 
 export interface Part {
   readonly plan: SeatScript;

@@ -2,12 +2,12 @@
  * The script of a version-1 lesson: which seats act by it, and which bots err on purpose. Bots follow it, and people are shown
  * it. Neither `decide` nor the referee reads it. Records call it `stage`, and its acts `cues`.
  */
-import type { Acceptor, Seat } from '../../../../engine/game/seats.ts';
+import type { Acceptor, Seat } from '#shared/engine/game/seats.ts';
 import type { ReplyDraft } from '../../answer.ts';
 import type { NotebookChange } from '../../play/commands.ts';
-import type { LetterMatch, ReleaseTrigger } from '../../../../engine/game/network.ts';
+import type { LetterMatch, ReleaseTrigger } from '#shared/engine/game/network.ts';
 import type { SeatInstructions } from '../../play/stage.ts';
-import type { LessonPartView } from '../../../../engine/room/hosting.ts';
+import type { LessonPartView } from '#shared/engine/room/hosting.ts';
 
 /** This many events (by default 1) of this type with a matching letter, counted from the beginning of the game. */
 export interface LetterEvent extends ReleaseTrigger {

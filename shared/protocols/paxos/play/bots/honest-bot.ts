@@ -1,5 +1,5 @@
 /** A bot that follows the protocol in either role. It sees only its seat's redacted log. */
-import { isAcceptor, isProposer, seatsOf, type Seat } from '../../../../engine/game/seats.ts';
+import { isAcceptor, isProposer, seatsOf, type Seat } from '#shared/engine/game/seats.ts';
 import { firstKnownAt } from '../../knowledge.ts';
 import type { PlayerCommand } from '../commands.ts';
 import type { PlayerView } from '../view.ts';

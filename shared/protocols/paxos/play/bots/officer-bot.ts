@@ -6,7 +6,7 @@ import { canProve, firstKnownAt } from '../../knowledge.ts';
 import { numberAbove } from '../../own-numbers.ts';
 import { highestReported } from '../../safe-values.ts';
 import { samePair, voteIn } from '../../letters.ts';
-import { acceptorsOf, armiesOf, armyOf, quorumOf, seatsOf } from '../../../../engine/game/seats.ts';
+import { acceptorsOf, armiesOf, armyOf, quorumOf, seatsOf } from '#shared/engine/game/seats.ts';
 import type { PlayerCommand } from '../commands.ts';
 import type { PlayerView } from '../view.ts';
 

@@ -1,6 +1,6 @@
-import { letterOf } from '../../../../engine/game/message-log.ts';
-import { acceptorsOf, isProposer, type Acceptor } from '../../../../engine/game/seats.ts';
-import { viewAt } from '../../../../engine/game/state.ts';
+import { letterOf } from '#shared/engine/game/message-log.ts';
+import { acceptorsOf, isProposer, type Acceptor } from '#shared/engine/game/seats.ts';
+import { viewAt } from '#shared/engine/game/state.ts';
 import type { Letter } from '../../letters.ts';
 import { hasClaimed, highestPromisedRound, armiesNotYetTold } from '../bots/officer-bot.ts';
 import type { GameState, SceneState } from '../state.ts';

@@ -2,7 +2,7 @@
 import { believedTime } from '../../knowledge.ts';
 import { valueSent } from '../../proposer-state.ts';
 import { highestReported } from '../../safe-values.ts';
-import { acceptorsOf, proposersOf } from '../../../../engine/game/seats.ts';
+import { acceptorsOf, proposersOf } from '#shared/engine/game/seats.ts';
 import { correctAnswerTo, unansweredRequests } from '../bots/general-bot.ts';
 import { nextNumber, closingMoves, highestPromisedRound } from '../bots/officer-bot.ts';
 import type { PlayerCommand } from '../commands.ts';

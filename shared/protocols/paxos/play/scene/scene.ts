@@ -1,6 +1,6 @@
 /** Paxos's part of a scene. Its turns name no ballot numbers and no times, so any correct play fits them. */
-import type * as Engine from '../../../../engine/game/scene/scene.ts';
-import type { Acceptor, Proposer } from '../../../../engine/game/seats.ts';
+import type * as Engine from '#shared/engine/game/scene/scene.ts';
+import type { Acceptor, Proposer } from '#shared/engine/game/seats.ts';
 
 /**
  * What an officer has to achieve in its turn. conditions.ts says when each is achieved.

@@ -1,10 +1,10 @@
 /** Paxos's part in directing a scene: it plays the bots, cues people, and holds back letters that are out of turn. */
-import { nextArrival } from '../../../../engine/game/delivery.ts';
-import type { DirectorAction, LetterFate } from '../../../../engine/game/protocol.ts';
-import { cue, playAs } from '../../../../engine/game/scene/director.ts';
-import { isTurn } from '../../../../engine/game/scene/scene.ts';
-import { acceptorOf, armiesOf, proposerOf, type Acceptor, type Seat } from '../../../../engine/game/seats.ts';
-import { viewAt } from '../../../../engine/game/state.ts';
+import { nextArrival } from '#shared/engine/game/delivery.ts';
+import type { DirectorAction, LetterFate } from '#shared/engine/game/protocol.ts';
+import { cue, playAs } from '#shared/engine/game/scene/director.ts';
+import { isTurn } from '#shared/engine/game/scene/scene.ts';
+import { acceptorOf, armiesOf, proposerOf, type Acceptor, type Seat } from '#shared/engine/game/seats.ts';
+import { viewAt } from '#shared/engine/game/state.ts';
 import { isRequest, type Letter, type Request } from '../../letters.ts';
 import { ownNumbers } from '../../own-numbers.ts';
 import { correctAnswerTo, unansweredRequests } from '../bots/general-bot.ts';

@@ -1,5 +1,5 @@
 /** A game that fits a position and breaks no rule, but in which a claim about that position is false. */
-import { acceptorOf } from '../../../../engine/game/seats.ts';
+import { acceptorOf } from '#shared/engine/game/seats.ts';
 import { hasVoted } from '../../acceptor-state.ts';
 import { judgeRecord } from '../../judge/judge.ts';
 import type { Verdict } from '../../judge/verdict.ts';

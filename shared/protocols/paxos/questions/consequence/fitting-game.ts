@@ -1,6 +1,6 @@
 /** Writes out a game that fits a position: the letters that its seat has seen, and the hidden moves that they imply. */
-import { RECORD_FORMAT } from '../../../../engine/game/header.ts';
-import { acceptorOf, armyOf, isAcceptor, proposerOf, quorumOf, type Proposer } from '../../../../engine/game/seats.ts';
+import { RECORD_FORMAT } from '#shared/engine/game/header.ts';
+import { acceptorOf, armyOf, isAcceptor, proposerOf, quorumOf, type Proposer } from '#shared/engine/game/seats.ts';
 import { collect, lineFrom, play, replyTo, type Line } from '../../account/line.ts';
 import type { ProtocolEvent } from '../../events.ts';
 import { highestNumberIn, isRequest, voteIn, type Letter, type Pair } from '../../letters.ts';

@@ -1,5 +1,5 @@
 /** The shortest game that fits a position, in which one unsafe move is the only mistake, and that ends badly. */
-import { acceptorOf, acceptorsOf, armyOf, proposerOf } from '../../../../engine/game/seats.ts';
+import { acceptorOf, acceptorsOf, armyOf, proposerOf } from '#shared/engine/game/seats.ts';
 import { analyseGame } from '../../account/ballots.ts';
 import { collect, giveOrders, lineFrom, play, replyTo, type Line } from '../../account/line.ts';
 import { actsOf, searchAfter, splitPlans, type Position as Start, type Round } from '../../account/split-search.ts';

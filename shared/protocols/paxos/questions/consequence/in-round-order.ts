@@ -1,5 +1,5 @@
 /** Puts a game's events in the order that is easiest to follow: round by round, as far as cause and effect allow. */
-import { isAcceptor, type Seat } from '../../../../engine/game/seats.ts';
+import { isAcceptor, type Seat } from '#shared/engine/game/seats.ts';
 import type { ProtocolEvent } from '../../events.ts';
 import type { Letter } from '../../letters.ts';
 

@@ -1,5 +1,5 @@
 /** What kind of mistake a wrong option is, and the move or the claim that it stands for. */
-import { acceptorOf, armiesOf, armyOf, proposerOf } from '../../../../engine/game/seats.ts';
+import { acceptorOf, armiesOf, armyOf, proposerOf } from '#shared/engine/game/seats.ts';
 import { newAcceptorState, stateFromNotebook } from '../../acceptor-state.ts';
 import { toReply, type ReplyDraft } from '../../answer.ts';
 import { judgeGeneral } from '../../general-rules.ts';

@@ -1,23 +1,19 @@
 /** The desk's line and its stamps, without a page. */
 import { afterEach, describe, expect, test } from 'vitest';
-import { m } from '../../../../../client/platform/i18n/generated/messages.js';
-import { deskPromptOf, deskNextStep } from '../../../../../client/protocols/paxos/desk/prompt.ts';
-import { LocalDeskActions } from '../../../../../client/protocols/paxos/desk/asides.svelte.ts';
-import { replyOffers } from '../../../../../client/protocols/paxos/desk/general.ts';
-import { statusLineOf } from '../../../../../client/protocols/paxos/desk/line.ts';
-import { orderOffers } from '../../../../../client/protocols/paxos/desk/offers.ts';
-import { NO_LESSON } from '../../../../../client/protocols/paxos/lessons/lesson-context.svelte.ts';
-import { hintWords } from '../../../../../client/ui/words/by-id.ts';
-import { namedCast } from '../../../../../client/ui/words/named-cast.ts';
-import { Dice } from '../../../../../shared/engine/game/dice.ts';
-import { isAcceptor, seatsOf } from '../../../../../shared/engine/game/seats.ts';
-import {
-  correctAnswerTo,
-  generalBot,
-  unansweredRequests,
-} from '../../../../../shared/protocols/paxos/play/bots/general-bot.ts';
-import { adviceForOfficer, hintsOn, retryAt } from '../../../../../shared/protocols/paxos/play/help.ts';
-import { isRefused } from '../../../../../shared/protocols/paxos/play/patience.ts';
+import { m } from '#messages';
+import { deskPromptOf, deskNextStep } from '#client/protocols/paxos/desk/prompt.ts';
+import { LocalDeskActions } from '#client/protocols/paxos/desk/asides.svelte.ts';
+import { replyOffers } from '#client/protocols/paxos/desk/general.ts';
+import { statusLineOf } from '#client/protocols/paxos/desk/line.ts';
+import { orderOffers } from '#client/protocols/paxos/desk/offers.ts';
+import { NO_LESSON } from '#client/protocols/paxos/lessons/lesson-context.svelte.ts';
+import { hintWords } from '#client/ui/words/by-id.ts';
+import { namedCast } from '#client/ui/words/named-cast.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
+import { isAcceptor, seatsOf } from '#shared/engine/game/seats.ts';
+import { correctAnswerTo, generalBot, unansweredRequests } from '#shared/protocols/paxos/play/bots/general-bot.ts';
+import { adviceForOfficer, hintsOn, retryAt } from '#shared/protocols/paxos/play/help.ts';
+import { isRefused } from '#shared/protocols/paxos/play/patience.ts';
 import { seedsFrom } from '../../../../support/seeds.ts';
 import { castOf } from '../../../support/render.ts';
 import {

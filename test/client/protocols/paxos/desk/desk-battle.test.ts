@@ -1,8 +1,8 @@
 /** A battle's seat: one line, the table, and a tap for each decision, right or wrong. */
 import { cleanup, screen } from '@testing-library/svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { m } from '../../../../../client/platform/i18n/generated/messages.js';
-import { experienceIn } from '../../../../../client/protocols/paxos/experience.ts';
+import { m } from '#messages';
+import { experienceIn } from '#client/protocols/paxos/experience.ts';
 import { canTap, control, page, prompt, round, settled, stamps, tap, warning } from '../../../support/desk.ts';
 import { builtIn } from '../../../support/lessons.ts';
 import { roomView } from '../../../support/rooms.ts';

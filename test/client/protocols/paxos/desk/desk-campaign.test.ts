@@ -1,12 +1,12 @@
 /** A seat during a night of a campaign: the briefing, chimes and the clock. */
 import { cleanup, render, screen, castOf } from '../../../support/render.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { m } from '../../../../../client/platform/i18n/generated/messages.js';
-import ResumedNotice from '../../../../../client/game/room/notices/ResumedNotice.svelte';
-import RoomSound from '../../../../../client/game/seat/RoomSound.svelte';
-import SeatBar from '../../../../../client/game/seat/SeatBar.svelte';
-import SoundSwitch from '../../../../../client/game/seat/SoundSwitch.svelte';
-import { nightBriefing } from '../../../../../client/ui/words/nights.ts';
+import { m } from '#messages';
+import ResumedNotice from '#client/game/room/notices/ResumedNotice.svelte';
+import RoomSound from '#client/game/seat/RoomSound.svelte';
+import SeatBar from '#client/game/seat/SeatBar.svelte';
+import SoundSwitch from '#client/game/seat/SoundSwitch.svelte';
+import { nightBriefing } from '#client/ui/words/nights.ts';
 import { canTap, control, page, prompt, settled, tap, warning } from '../../../support/desk.ts';
 import { roomView } from '../../../support/rooms.ts';
 import { chosen, paxos, prepare, promised, type SeatedGame } from '../../../support/seated-game.ts';

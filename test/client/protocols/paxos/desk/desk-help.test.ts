@@ -2,9 +2,9 @@
 import { cleanup } from '@testing-library/svelte';
 import { SvelteMap } from 'svelte/reactivity';
 import { afterEach, describe, expect, test } from 'vitest';
-import { newStuckReporter } from '../../../../../shared/wire/stumbles.ts';
-import { m } from '../../../../../client/platform/i18n/generated/messages.js';
-import { progress } from '../../../../../client/learning/progress/progress.svelte.ts';
+import { newStuckReporter } from '#shared/wire/stumbles.ts';
+import { m } from '#messages';
+import { progress } from '#client/learning/progress/progress.svelte.ts';
 import { canTap, prompt, settled, showMe, shown, tap, warning } from '../../../support/desk.ts';
 import { accept, crossing, paxos, prepare, type SeatedGame } from '../../../support/seated-game.ts';
 

@@ -1,22 +1,22 @@
 /** Every lesson can be played to its verdict on the board alone. The real host plays the bots and gives the cues. */
 import { cleanup } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
-import { m } from '../../../../../client/platform/i18n/generated/messages.js';
-import { progress } from '../../../../../client/learning/progress/progress.svelte.ts';
-import { scriptedCommand } from '../../../../../client/protocols/paxos/lessons/scripts/script.ts';
-import type { Lesson } from '../../../../../shared/learning/lessons/lesson.ts';
-import { cuedQuestion } from '../../../../../shared/learning/lessons/scene-questions.ts';
-import { generalBot } from '../../../../../shared/protocols/paxos/play/bots/general-bot.ts';
-import { promptedMove } from '../../../../../shared/protocols/paxos/play/scene/moves.ts';
-import { nextMove, unansweredLetters } from '../../../../../shared/protocols/two-phase-commit/help.ts';
-import { moveForCue } from '../../../../../shared/protocols/two-phase-commit/scenes.ts';
+import { m } from '#messages';
+import { progress } from '#client/learning/progress/progress.svelte.ts';
+import { scriptedCommand } from '#client/protocols/paxos/lessons/scripts/script.ts';
+import type { Lesson } from '#shared/learning/lessons/lesson.ts';
+import { cuedQuestion } from '#shared/learning/lessons/scene-questions.ts';
+import { generalBot } from '#shared/protocols/paxos/play/bots/general-bot.ts';
+import { promptedMove } from '#shared/protocols/paxos/play/scene/moves.ts';
+import { nextMove, unansweredLetters } from '#shared/protocols/two-phase-commit/help.ts';
+import { moveForCue } from '#shared/protocols/two-phase-commit/scenes.ts';
 import { ALL_LESSONS } from '../../../../support/built-in-lessons.ts';
 import { scriptLesson } from '../../../../support/script-lesson.ts';
 import { isLong } from '../../../../support/seeds.ts';
 import { canTap, page, prompt, showMe, shown, stamps, tap, warning } from '../../../support/desk.ts';
 import { soloLesson, type SoloLesson } from '../../../support/solo-lesson.ts';
-import { PROTOCOLS } from '../../../../../shared/protocols/registry.ts';
-import { protocolIn } from '../../../../../shared/engine/game/protocol-id.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 
 afterEach(() => {
   cleanup();

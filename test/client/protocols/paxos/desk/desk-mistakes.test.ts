@@ -1,10 +1,10 @@
 /** Every honest mistake can be made by tapping the board, as easily as the right move, and the referee names it. */
 import { cleanup } from '@testing-library/svelte';
 import { afterEach, describe, expect, test } from 'vitest';
-import { m } from '../../../../../client/platform/i18n/generated/messages.js';
-import { hintWords } from '../../../../../client/ui/words/by-id.ts';
-import { hintsOn } from '../../../../../shared/protocols/paxos/play/help.ts';
-import { hintsOn as commitHintsOn } from '../../../../../shared/protocols/two-phase-commit/help.ts';
+import { m } from '#messages';
+import { hintWords } from '#client/ui/words/by-id.ts';
+import { hintsOn } from '#shared/protocols/paxos/play/help.ts';
+import { hintsOn as commitHintsOn } from '#shared/protocols/two-phase-commit/help.ts';
 import { canTap, page, tap, warning } from '../../../support/desk.ts';
 import {
   accept,

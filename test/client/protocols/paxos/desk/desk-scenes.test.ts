@@ -1,13 +1,13 @@
 /** A player's desk while a scene runs. The real host plays the bots and gives the cues. */
 import { cleanup, screen, within } from '@testing-library/svelte';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { lessons } from '../../../../../shared/protocols/paxos/lessons/lessons.ts';
-import { m } from '../../../../../client/platform/i18n/generated/messages.js';
-import { language } from '../../../../../client/platform/i18n/language.svelte.ts';
-import { lessonMistakesIn } from '../../../../../client/learning/lessons/choices.ts';
-import { progress } from '../../../../../client/learning/progress/progress.svelte.ts';
-import { promptedMove } from '../../../../../shared/protocols/paxos/play/scene/moves.ts';
-import { cuedQuestion } from '../../../../../shared/learning/lessons/scene-questions.ts';
+import { lessons } from '#shared/protocols/paxos/lessons/lessons.ts';
+import { m } from '#messages';
+import { language } from '#client/platform/i18n/language.svelte.ts';
+import { lessonMistakesIn } from '#client/learning/lessons/choices.ts';
+import { progress } from '#client/learning/progress/progress.svelte.ts';
+import { promptedMove } from '#shared/protocols/paxos/play/scene/moves.ts';
+import { cuedQuestion } from '#shared/learning/lessons/scene-questions.ts';
 import {
   canTap,
   fill,
@@ -23,8 +23,8 @@ import {
 } from '../../../support/desk.ts';
 import { builtIn } from '../../../support/lessons.ts';
 import { quiet, soloLesson, type SoloLesson } from '../../../support/solo-lesson.ts';
-import { PROTOCOLS } from '../../../../../shared/protocols/registry.ts';
-import { protocolIn } from '../../../../../shared/engine/game/protocol-id.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
+import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 
 beforeEach(() => {
   localStorage.clear();

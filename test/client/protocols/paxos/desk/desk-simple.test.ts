@@ -1,10 +1,10 @@
 /** A lesson's seat: its task, the controls that it offers, the camps on its board, and a move that is half made. */
 import { cleanup, screen, within } from '@testing-library/svelte';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { m } from '../../../../../client/platform/i18n/generated/messages.js';
-import SeatPicture from '../../../../../client/learning/lessons/SeatPicture.svelte';
-import { lessonCard } from '../../../../../shared/host/class/assignment-views.ts';
-import { promptedMove } from '../../../../../shared/protocols/paxos/play/scene/moves.ts';
+import { m } from '#messages';
+import SeatPicture from '#client/learning/lessons/SeatPicture.svelte';
+import { lessonCard } from '#shared/host/class/assignment-views.ts';
+import { promptedMove } from '#shared/protocols/paxos/play/scene/moves.ts';
 import { LESSONS } from '../../../../support/built-in-lessons.ts';
 import { canTap, control, notebook, settled, stamps, tap } from '../../../support/desk.ts';
 import { render } from '../../../support/render.ts';

@@ -1,7 +1,7 @@
 /** Outside a battle, a general writes as a step of its own. The line says how, without deciding anything for the player. */
 import { cleanup } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
-import { m } from '../../../../../client/platform/i18n/generated/messages.js';
+import { m } from '#messages';
 import { prompt, stamps, tap, warning } from '../../../support/desk.ts';
 import { chosen, lateProposal, paxos, prepare, proposedTo } from '../../../support/seated-game.ts';
 

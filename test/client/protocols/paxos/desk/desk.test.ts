@@ -1,9 +1,9 @@
 /** A seat's desk in Paxos: what it shows, and what its taps send. */
 import { cleanup, fireEvent, screen } from '@testing-library/svelte';
 import { afterEach, describe, expect, test } from 'vitest';
-import { m } from '../../../../../client/platform/i18n/generated/messages.js';
-import { language } from '../../../../../client/platform/i18n/language.svelte.ts';
-import { refused } from '../../../../../shared/wire/refusal.ts';
+import { m } from '#messages';
+import { language } from '#client/platform/i18n/language.svelte.ts';
+import { refused } from '#shared/wire/refusal.ts';
 import {
   canTap,
   control,

@@ -1,16 +1,16 @@
 /** Every rule, at every level of help, in either language: what the referee says before a move is sent. */
 import { cleanup, render, screen } from '../../../support/render.ts';
 import { afterEach, expect, test } from 'vitest';
-import { hintWords } from '../../../../../client/ui/words/by-id.ts';
-import { language } from '../../../../../client/platform/i18n/language.svelte.ts';
-import Obstacle from '../../../../../client/game/seat/Obstacle.svelte';
-import { MoveSubmitter } from '../../../../../client/game/seat/submission.svelte.ts';
-import type { PlayerCommand } from '../../../../../shared/protocols/paxos/play/commands.ts';
-import type { HelpLevel } from '../../../../../shared/engine/game/header.ts';
-import { hintsOn } from '../../../../../shared/protocols/paxos/play/help.ts';
-import { HINT_SENTENCES, type Hint, type HintSentence } from '../../../../../shared/protocols/paxos/play/hint.ts';
-import type { PlayerView } from '../../../../../shared/protocols/paxos/play/view.ts';
-import { RULES, type RuleId } from '../../../../../shared/protocols/paxos/rules.ts';
+import { hintWords } from '#client/ui/words/by-id.ts';
+import { language } from '#client/platform/i18n/language.svelte.ts';
+import Obstacle from '#client/game/seat/Obstacle.svelte';
+import { MoveSubmitter } from '#client/game/seat/submission.svelte.ts';
+import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import type { HelpLevel } from '#shared/engine/game/header.ts';
+import { hintsOn } from '#shared/protocols/paxos/play/help.ts';
+import { HINT_SENTENCES, type Hint, type HintSentence } from '#shared/protocols/paxos/play/hint.ts';
+import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
+import { RULES, type RuleId } from '#shared/protocols/paxos/rules.ts';
 import { acts } from '../../../../support/acts.ts';
 import { headerFor, newPlay, viewOf } from '../../../../support/play.ts';
 import { randomGame } from '../../../../support/random-game.ts';

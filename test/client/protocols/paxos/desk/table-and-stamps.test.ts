@@ -2,16 +2,16 @@
 import { afterAll, describe, expect, test } from 'vitest';
 import { BattleTable } from '../../../../../tools/bench/support/battle-table.ts';
 import { Commander, TACTICS } from '../../../../../tools/bench/support/commander.ts';
-import { LocalDeskActions } from '../../../../../client/protocols/paxos/desk/asides.svelte.ts';
-import { hasOrdered } from '../../../../../client/protocols/paxos/desk/officer.ts';
-import { deskPromptOf } from '../../../../../client/protocols/paxos/desk/prompt.ts';
-import { NO_LESSON } from '../../../../../client/protocols/paxos/lessons/lesson-context.svelte.ts';
-import { namedCast } from '../../../../../client/ui/words/named-cast.ts';
-import { Dice } from '../../../../../shared/engine/game/dice.ts';
-import { isProposer, quorumOf } from '../../../../../shared/engine/game/seats.ts';
-import { hintsOn } from '../../../../../shared/protocols/paxos/play/help.ts';
-import { isRefused } from '../../../../../shared/protocols/paxos/play/patience.ts';
-import { countCells } from '../../../../../shared/protocols/paxos/table/table.ts';
+import { LocalDeskActions } from '#client/protocols/paxos/desk/asides.svelte.ts';
+import { hasOrdered } from '#client/protocols/paxos/desk/officer.ts';
+import { deskPromptOf } from '#client/protocols/paxos/desk/prompt.ts';
+import { NO_LESSON } from '#client/protocols/paxos/lessons/lesson-context.svelte.ts';
+import { namedCast } from '#client/ui/words/named-cast.ts';
+import { Dice } from '#shared/engine/game/dice.ts';
+import { isProposer, quorumOf } from '#shared/engine/game/seats.ts';
+import { hintsOn } from '#shared/protocols/paxos/play/help.ts';
+import { isRefused } from '#shared/protocols/paxos/play/patience.ts';
+import { countCells } from '#shared/protocols/paxos/table/table.ts';
 import { seedsFrom } from '../../../../support/seeds.ts';
 import { castOf } from '../../../support/render.ts';
 

@@ -1,7 +1,7 @@
 /** Write freely makes any move that a protocol can express, honest or not. */
 import { cleanup, screen } from '@testing-library/svelte';
 import { afterEach, describe, expect, test } from 'vitest';
-import { m } from '../../../../../client/platform/i18n/generated/messages.js';
+import { m } from '#messages';
 import { canTap, fill, tap, warning, writeFreely } from '../../../support/desk.ts';
 import {
   accept,

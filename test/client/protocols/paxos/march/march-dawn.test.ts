@@ -1,8 +1,8 @@
 /** What dawn says about a night of the march. */
 import { afterEach, describe, expect, test } from 'vitest';
-import { nightStoryOf } from '../../../../../client/protocols/paxos/march/dawn/story.ts';
-import { countMistakes } from '../../../../../client/replay/viewer/story.ts';
-import { namedCast } from '../../../../../client/ui/words/named-cast.ts';
+import { nightStoryOf } from '#client/protocols/paxos/march/dawn/story.ts';
+import { countMistakes } from '#client/replay/viewer/story.ts';
+import { namedCast } from '#client/ui/words/named-cast.ts';
 import { accountOfNight, ScriptedNight } from '../../../../shared/protocols/paxos/march/scripted-night.ts';
 import { firstEditionNight } from '../../../../support/first-edition.ts';
 import { castOf, cleanup, march, render } from '../../../support/render.ts';

@@ -1,9 +1,9 @@
 /** The road that every page of the march draws. */
 import { cleanup, fireEvent, march, render, screen } from '../../../support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
-import Road from '../../../../../client/protocols/paxos/march/Road.svelte';
-import { tileOf, withStars } from '../../../../../client/protocols/paxos/march/tiles.ts';
-import Live from '../../../../../client/protocols/paxos/march/replay/Live.svelte';
+import Road from '#client/protocols/paxos/march/Road.svelte';
+import { tileOf, withStars } from '#client/protocols/paxos/march/tiles.ts';
+import Live from '#client/protocols/paxos/march/replay/Live.svelte';
 import { Night } from '../../../../support/march.ts';
 
 afterEach(cleanup);

@@ -1,7 +1,7 @@
 /** The seats of the march, over a night that runs in the engine. */
 import { cleanup, fireEvent, march, screen } from '../../../support/render.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { judgeText } from '../../../../../shared/engine/judge/judge.ts';
+import { judgeText } from '#shared/engine/judge/judge.ts';
 import { Night } from '../../../../support/march.ts';
 import { canTap, letters, page, prompt, stamps, tap, warning } from '../../../support/desk.ts';
 import { sit } from '../../../support/march-seat.ts';

@@ -1,8 +1,8 @@
 /** An instructor's Markdown is shown as elements, and everything outside the subset as the text that was typed. */
 import { cleanup, render } from '../../../support/render.ts';
 import { afterEach, expect, test } from 'vitest';
-import Markdown from '../../../../../client/ui/parts/markdown/Markdown.svelte';
-import { firstLine } from '../../../../../client/ui/words/first-line.ts';
+import Markdown from '#client/ui/parts/markdown/Markdown.svelte';
+import { firstLine } from '#client/ui/words/first-line.ts';
 
 afterEach(cleanup);
 

@@ -1,14 +1,14 @@
 /** What dawn says of random games is checked against their records. */
 import { expect, test } from 'vitest';
-import { armyOf, isAcceptor, proposerOf, seatsOf } from '../../../../../shared/engine/game/seats.ts';
-import { dawnSummaryOf } from '../../../../../shared/protocols/paxos/account/dawn.ts';
-import { playerDebriefOf } from '../../../../../shared/protocols/paxos/account/what-if.ts';
-import { hasVoted } from '../../../../../shared/protocols/paxos/acceptor-state.ts';
-import { judgeRecord } from '../../../../../shared/protocols/paxos/judge/judge.ts';
-import { review } from '../../../../../shared/protocols/paxos/judge/review.ts';
-import { samePair } from '../../../../../shared/protocols/paxos/letters.ts';
-import { isProtocolEvent } from '../../../../../shared/protocols/paxos/play/record.ts';
-import { generalIn, knowledgeOf } from '../../../../../shared/protocols/paxos/referee.ts';
+import { armyOf, isAcceptor, proposerOf, seatsOf } from '#shared/engine/game/seats.ts';
+import { dawnSummaryOf } from '#shared/protocols/paxos/account/dawn.ts';
+import { playerDebriefOf } from '#shared/protocols/paxos/account/what-if.ts';
+import { hasVoted } from '#shared/protocols/paxos/acceptor-state.ts';
+import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
+import { review } from '#shared/protocols/paxos/judge/review.ts';
+import { samePair } from '#shared/protocols/paxos/letters.ts';
+import { isProtocolEvent } from '#shared/protocols/paxos/play/record.ts';
+import { generalIn, knowledgeOf } from '#shared/protocols/paxos/referee.ts';
 import { correctGames, judged, wildGames } from '../table/games.ts';
 
 const GAMES = [...correctGames(), ...wildGames()]

@@ -1,12 +1,12 @@
 /** What dawn claims about a player's move is checked against the side line's record, as the judge reads it from text. */
 import { describe, expect, test } from 'vitest';
 import { playBattle } from '../../../../../tools/bench/support/battle-table.ts';
-import { seatsOf } from '../../../../../shared/engine/game/seats.ts';
-import { perspectiveOf } from '../../../../../shared/engine/replay/perspective.ts';
-import { keyMoveIn, loneAttackRisk } from '../../../../../shared/protocols/paxos/account/own-move.ts';
-import { judgeRecord } from '../../../../../shared/protocols/paxos/judge/judge.ts';
-import { readRecord } from '../../../../../shared/protocols/paxos/play/record.ts';
-import { sessionIndexOf } from '../../../../../shared/protocols/paxos/replay/session-index.ts';
+import { seatsOf } from '#shared/engine/game/seats.ts';
+import { perspectiveOf } from '#shared/engine/replay/perspective.ts';
+import { keyMoveIn, loneAttackRisk } from '#shared/protocols/paxos/account/own-move.ts';
+import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
+import { readRecord } from '#shared/protocols/paxos/play/record.ts';
+import { sessionIndexOf } from '#shared/protocols/paxos/replay/session-index.ts';
 import { exampleText } from '../../../../support/example-text.ts';
 import { parseScene } from '../../../../support/scene/parse.ts';
 import { playScene } from '../../../../support/scene/play.ts';

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { RECORD_FORMAT } from '../../../../../shared/engine/game/header.ts';
-import { findingsAsPlayed, repairGame } from '../../../../../shared/protocols/paxos/judge/repair.ts';
-import { review } from '../../../../../shared/protocols/paxos/judge/review.ts';
-import { judgeRecord } from '../../../../../shared/protocols/paxos/judge/judge.ts';
-import type { Violation } from '../../../../../shared/protocols/paxos/finding.ts';
-import { paxosImpossibility } from '../../../../../shared/protocols/paxos/possible.ts';
-import { agreementHolds } from '../../../../../shared/protocols/paxos/referee.ts';
-import { addToLog, newMessageLog } from '../../../../../shared/engine/game/message-log.ts';
+import { RECORD_FORMAT } from '#shared/engine/game/header.ts';
+import { findingsAsPlayed, repairGame } from '#shared/protocols/paxos/judge/repair.ts';
+import { review } from '#shared/protocols/paxos/judge/review.ts';
+import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
+import type { Violation } from '#shared/protocols/paxos/finding.ts';
+import { paxosImpossibility } from '#shared/protocols/paxos/possible.ts';
+import { agreementHolds } from '#shared/protocols/paxos/referee.ts';
+import { addToLog, newMessageLog } from '#shared/engine/game/message-log.ts';
 import { randomGame, type RandomGame } from '../../../../support/random-game.ts';
 
 /** Broken games, by seed. */

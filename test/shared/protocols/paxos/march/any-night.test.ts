@@ -1,12 +1,12 @@
 /** Random nights, with every fault at once and with players who choose freely, or also slip. */
 import { describe, expect, test } from 'vitest';
-import { writeRecord } from '../../../../../shared/engine/game/record.ts';
-import { isMistake } from '../../../../../shared/engine/game/verdict.ts';
-import { judgeText, readRecord } from '../../../../../shared/engine/judge/judge.ts';
-import { battleOutcomeOf } from '../../../../../shared/protocols/paxos/judge/battle.ts';
-import { protocol as march } from '../../../../../shared/protocols/paxos/march/protocol.ts';
-import { fortStatuses, fortStatusOf } from '../../../../../shared/protocols/paxos/march/referee.ts';
-import { protocol as paxos } from '../../../../../shared/protocols/paxos/protocol.ts';
+import { writeRecord } from '#shared/engine/game/record.ts';
+import { isMistake } from '#shared/engine/game/verdict.ts';
+import { judgeText, readRecord } from '#shared/engine/judge/judge.ts';
+import { battleOutcomeOf } from '#shared/protocols/paxos/judge/battle.ts';
+import { protocol as march } from '#shared/protocols/paxos/march/protocol.ts';
+import { fortStatuses, fortStatusOf } from '#shared/protocols/paxos/march/referee.ts';
+import { protocol as paxos } from '#shared/protocols/paxos/protocol.ts';
 import { firstEditionNight } from '../../../../support/first-edition.ts';
 import { randomNight } from '../../../../support/random-night.ts';
 import { seedsFrom } from '../../../../support/seeds.ts';

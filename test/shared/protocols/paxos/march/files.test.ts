@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { writeRecord } from '../../../../../shared/engine/game/record.ts';
-import { instanceRecordText, splitInstanceId } from '../../../../../shared/engine/judge/instances.ts';
-import { judgeText, readRecord } from '../../../../../shared/engine/judge/judge.ts';
-import { protocol as march } from '../../../../../shared/protocols/paxos/march/protocol.ts';
-import { PROTOCOLS } from '../../../../../shared/protocols/registry.ts';
+import { writeRecord } from '#shared/engine/game/record.ts';
+import { instanceRecordText, splitInstanceId } from '#shared/engine/judge/instances.ts';
+import { judgeText, readRecord } from '#shared/engine/judge/judge.ts';
+import { protocol as march } from '#shared/protocols/paxos/march/protocol.ts';
+import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { playedNight } from '../../../../support/played-night.ts';
 
 const { text, lines } = playedNight('turncoat');

@@ -1,9 +1,9 @@
 /** The continuation that dawn shows after a harmless mistake is a real game, in which that mistake splits the fort. */
 import { expect, test } from 'vitest';
-import { writeRecord } from '../../../../../shared/engine/game/record.ts';
-import { isMistake } from '../../../../../shared/engine/game/verdict.ts';
-import { judgeText } from '../../../../../shared/engine/judge/judge.ts';
-import { protocol as paxos } from '../../../../../shared/protocols/paxos/protocol.ts';
+import { writeRecord } from '#shared/engine/game/record.ts';
+import { isMistake } from '#shared/engine/game/verdict.ts';
+import { judgeText } from '#shared/engine/judge/judge.ts';
+import { protocol as paxos } from '#shared/protocols/paxos/protocol.ts';
 import { randomNight } from '../../../../support/random-night.ts';
 import { seedsFrom } from '../../../../support/seeds.ts';
 import { accountOfNight, ScriptedNight } from './scripted-night.ts';

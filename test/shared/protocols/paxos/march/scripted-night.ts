@@ -1,9 +1,9 @@
 /** A night that a test plays move by move. Every letter has arrived or is lost before the next move. */
 import { expect } from 'vitest';
-import { readRecord } from '../../../../../shared/engine/judge/judge.ts';
-import { nightAccountOf } from '../../../../../shared/protocols/paxos/march/account.ts';
-import { hosted } from '../../../../../shared/protocols/paxos/march/hosted.ts';
-import { advisedAnswer } from '../../../../../shared/protocols/paxos/play/help.ts';
+import { readRecord } from '#shared/engine/judge/judge.ts';
+import { nightAccountOf } from '#shared/protocols/paxos/march/account.ts';
+import { hosted } from '#shared/protocols/paxos/march/hosted.ts';
+import { advisedAnswer } from '#shared/protocols/paxos/play/help.ts';
 import { Night } from '../../../../support/march.ts';
 
 export function accountOfNight({ text }) {

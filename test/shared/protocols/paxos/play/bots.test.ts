@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { judgeRecord } from '../../../../../shared/protocols/paxos/judge/judge.ts';
-import { readRecord } from '../../../../../shared/protocols/paxos/play/record.ts';
-import { writeRecord } from '../../../../../shared/engine/game/record.ts';
+import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
+import { readRecord } from '#shared/protocols/paxos/play/record.ts';
+import { writeRecord } from '#shared/engine/game/record.ts';
 import { headerFor, newPlay, playWithBots } from '../../../../support/play.ts';
 import { seedsFrom } from '../../../../support/seeds.ts';
 

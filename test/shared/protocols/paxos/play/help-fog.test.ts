@@ -1,8 +1,8 @@
 /** Help tells a player nothing that they couldn't know (SPEC.md, "Fog of war"). */
 import { expect, test } from 'vitest';
-import { armyOf, isAcceptor, seatsOf, type Seat } from '../../../../../shared/engine/game/seats.ts';
-import { adviceForOfficer, advisedAnswer, hintsOn } from '../../../../../shared/protocols/paxos/play/help.ts';
-import { playerTable } from '../../../../../shared/protocols/paxos/table/seen.ts';
+import { armyOf, isAcceptor, seatsOf, type Seat } from '#shared/engine/game/seats.ts';
+import { adviceForOfficer, advisedAnswer, hintsOn } from '#shared/protocols/paxos/play/help.ts';
+import { playerTable } from '#shared/protocols/paxos/table/seen.ts';
 import { acts } from '../../../../support/acts.ts';
 import { randomGame, type RandomGame } from '../../../../support/random-game.ts';
 import { WatchedGame } from '../../../../support/watched-game.ts';

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { readMessages } from '../../../../../tools/message-catalogue.ts';
-import type { PlayerCommand } from '../../../../../shared/protocols/paxos/play/commands.ts';
-import { hintsOn } from '../../../../../shared/protocols/paxos/play/help.ts';
-import { HINT_SENTENCES, type Hint } from '../../../../../shared/protocols/paxos/play/hint.ts';
-import { armyKnowsOrWasTold, findingsOnAct } from '../../../../../shared/protocols/paxos/referee.ts';
-import { armyOf } from '../../../../../shared/engine/game/seats.ts';
+import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import { hintsOn } from '#shared/protocols/paxos/play/help.ts';
+import { HINT_SENTENCES, type Hint } from '#shared/protocols/paxos/play/hint.ts';
+import { armyKnowsOrWasTold, findingsOnAct } from '#shared/protocols/paxos/referee.ts';
+import { armyOf } from '#shared/engine/game/seats.ts';
 import { acts } from '../../../../support/acts.ts';
 import { randomGame } from '../../../../support/random-game.ts';
 import { act, headerFor, newPlay, viewOf } from '../../../../support/play.ts';

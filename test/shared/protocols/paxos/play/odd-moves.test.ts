@@ -1,11 +1,11 @@
 /** The guided level lets odd moves through, and still blocks whatever is worse. */
 import { expect, test } from 'vitest';
-import type { Seat } from '../../../../../shared/engine/game/seats.ts';
-import { isBlocked } from '../../../../../shared/engine/game/header.ts';
-import { crossingLesson } from '../../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
-import { unansweredRequests } from '../../../../../shared/protocols/paxos/play/bots/general-bot.ts';
-import type { PlayerCommand } from '../../../../../shared/protocols/paxos/play/commands.ts';
-import { hintsOn } from '../../../../../shared/protocols/paxos/play/help.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import { isBlocked } from '#shared/engine/game/header.ts';
+import { crossingLesson } from '#shared/protocols/paxos/lessons/ladder/crossing.ts';
+import { unansweredRequests } from '#shared/protocols/paxos/play/bots/general-bot.ts';
+import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import { hintsOn } from '#shared/protocols/paxos/play/help.ts';
 import { lessonHeader, SceneTable } from '../../../../support/scene-table.ts';
 
 const guided = (seat: Seat) => new SceneTable(lessonHeader({ ...crossingLesson, level: 'guided' }), seat);

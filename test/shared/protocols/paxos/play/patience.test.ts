@@ -1,7 +1,7 @@
 /** When a battle's officer may ask again. Times are in seconds. */
 import { describe, expect, test } from 'vitest';
-import { retryAt } from '../../../../../shared/protocols/paxos/play/help.ts';
-import { newView, viewEvent } from '../../../../../shared/protocols/paxos/play/view.ts';
+import { retryAt } from '#shared/protocols/paxos/play/help.ts';
+import { newView, viewEvent } from '#shared/protocols/paxos/play/view.ts';
 
 const ask = (n: number) => ({ type: 'sent', letter: { id: `ask ${n}`, kind: 'prepare', from: 'P2', to: 'A1', n } });
 const reply = (kind: string, from: string, n: number, id = `${kind} ${from} ${n}`) => ({

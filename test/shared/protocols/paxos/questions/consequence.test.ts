@@ -1,12 +1,12 @@
 /** What a wrong answer leads to, over every form of question. Each game is read back and judged afresh. */
 import { describe, expect, test } from 'vitest';
-import { writeRecord } from '../../../../../shared/engine/game/record.ts';
-import { judgeRecord } from '../../../../../shared/protocols/paxos/judge/judge.ts';
-import { CONCEPTS } from '../../../../../shared/protocols/paxos/questions/concepts.ts';
-import { consequenceOf } from '../../../../../shared/protocols/paxos/questions/consequence/consequence.ts';
-import { wrongAnswerOf } from '../../../../../shared/protocols/paxos/questions/consequence/wrong-answer.ts';
-import { generateQuestion, questionForPlayer } from '../../../../../shared/protocols/paxos/questions/generate.ts';
-import { readRecord } from '../../../../../shared/protocols/paxos/play/record.ts';
+import { writeRecord } from '#shared/engine/game/record.ts';
+import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
+import { CONCEPTS } from '#shared/protocols/paxos/questions/concepts.ts';
+import { consequenceOf } from '#shared/protocols/paxos/questions/consequence/consequence.ts';
+import { wrongAnswerOf } from '#shared/protocols/paxos/questions/consequence/wrong-answer.ts';
+import { generateQuestion, questionForPlayer } from '#shared/protocols/paxos/questions/generate.ts';
+import { readRecord } from '#shared/protocols/paxos/play/record.ts';
 import { seedsFrom } from '../../../../support/seeds.ts';
 import { AnyGame, headerOf } from '../../../../support/any-game.ts';
 import { contentOf } from '../../../learning/questions/replay-witness.ts';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { readRecord, type SessionRecord } from '../../../../../shared/protocols/paxos/play/record.ts';
-import { judgeRecord } from '../../../../../shared/protocols/paxos/judge/judge.ts';
-import type { Seat } from '../../../../../shared/engine/game/seats.ts';
-import { insightOf } from '../../../../../shared/protocols/paxos/account/insight.ts';
-import { sessionIndexOf } from '../../../../../shared/protocols/paxos/replay/session-index.ts';
+import { readRecord, type SessionRecord } from '#shared/protocols/paxos/play/record.ts';
+import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import { insightOf } from '#shared/protocols/paxos/account/insight.ts';
+import { sessionIndexOf } from '#shared/protocols/paxos/replay/session-index.ts';
 import { exampleText } from '../../../../support/example-text.ts';
 
 function example(name: string): SessionRecord {

@@ -1,18 +1,18 @@
 /** Games of clumsy players by seed: what each did wrong by its own knowledge can be tried again, and mended. */
 import { describe, expect, test } from 'vitest';
-import { RECORD_FORMAT } from '../../../../../shared/engine/game/header.ts';
-import type { SessionRecord } from '../../../../../shared/protocols/paxos/play/record.ts';
-import { judgeRecord } from '../../../../../shared/protocols/paxos/judge/judge.ts';
-import { armyOf, seatsOf } from '../../../../../shared/engine/game/seats.ts';
-import { sessionIndexOf } from '../../../../../shared/protocols/paxos/replay/session-index.ts';
-import { perspectiveOf, type Perspective, type PlayerLog } from '../../../../../shared/engine/replay/perspective.ts';
+import { RECORD_FORMAT } from '#shared/engine/game/header.ts';
+import type { SessionRecord } from '#shared/protocols/paxos/play/record.ts';
+import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
+import { armyOf, seatsOf } from '#shared/engine/game/seats.ts';
+import { sessionIndexOf } from '#shared/protocols/paxos/replay/session-index.ts';
+import { perspectiveOf, type Perspective, type PlayerLog } from '#shared/engine/replay/perspective.ts';
 import {
   mistakesIn,
   solutionFor,
   isCorrectRetry,
   viewBeforeMistake,
   type PlayerMistake,
-} from '../../../../../shared/protocols/paxos/replay/retry.ts';
+} from '#shared/protocols/paxos/replay/retry.ts';
 import { randomGame } from '../../../../support/random-game.ts';
 
 const SEEDS = Array.from({ length: 120 }, (_, i) => 4200 + i);

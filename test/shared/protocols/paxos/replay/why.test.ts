@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { accountOf } from '../../../../../shared/protocols/paxos/account/account.ts';
-import { isProtocolEvent, readRecord, type SessionRecord } from '../../../../../shared/protocols/paxos/play/record.ts';
-import { judgeRecord } from '../../../../../shared/protocols/paxos/judge/judge.ts';
-import { sessionIndexOf } from '../../../../../shared/protocols/paxos/replay/session-index.ts';
-import { repairedGame } from '../../../../../shared/protocols/paxos/replay/repaired-game.ts';
+import { accountOf } from '#shared/protocols/paxos/account/account.ts';
+import { isProtocolEvent, readRecord, type SessionRecord } from '#shared/protocols/paxos/play/record.ts';
+import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
+import { sessionIndexOf } from '#shared/protocols/paxos/replay/session-index.ts';
+import { repairedGame } from '#shared/protocols/paxos/replay/repaired-game.ts';
 import { exampleText } from '../../../../support/example-text.ts';
 import { randomGame } from '../../../../support/random-game.ts';
 import { seedsFrom } from '../../../../support/seeds.ts';

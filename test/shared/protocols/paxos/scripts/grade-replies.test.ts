@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { gradeAnswers } from '../../../../../shared/protocols/paxos/lessons/scripts/grade-replies.ts';
-import type { FixedQuestion } from '../../../../../shared/protocols/paxos/lessons/scripts/format.ts';
-import { oneOfficer } from '../../../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
-import type { LessonAnswer } from '../../../../../shared/engine/room/events.ts';
+import { gradeAnswers } from '#shared/protocols/paxos/lessons/scripts/grade-replies.ts';
+import type { FixedQuestion } from '#shared/protocols/paxos/lessons/scripts/format.ts';
+import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
+import type { LessonAnswer } from '#shared/engine/room/events.ts';
 import { playLesson } from '../../../../support/lesson-play.ts';
 
 const { play } = playLesson(oneOfficer, 7);

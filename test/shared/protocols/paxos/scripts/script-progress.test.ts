@@ -6,12 +6,12 @@ import {
   newProgressBySeat,
   type Part,
   type ProgressBySeat,
-} from '../../../../../shared/protocols/paxos/lessons/scripts/script-progress.ts';
-import type { LessonScript } from '../../../../../shared/protocols/paxos/lessons/scripts/script.ts';
-import type { PlayerCommand } from '../../../../../shared/protocols/paxos/play/commands.ts';
-import type { Seat } from '../../../../../shared/engine/game/seats.ts';
-import { letterOf } from '../../../../../shared/engine/game/message-log.ts';
-import { judgeRecord } from '../../../../../shared/protocols/paxos/judge/judge.ts';
+} from '#shared/protocols/paxos/lessons/scripts/script-progress.ts';
+import type { LessonScript } from '#shared/protocols/paxos/lessons/scripts/script.ts';
+import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import type { Seat } from '#shared/engine/game/seats.ts';
+import { letterOf } from '#shared/engine/game/message-log.ts';
+import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
 import { act, headerFor, newPlay, viewOf, type Play } from '../../../../support/play.ts';
 import { playStage } from '../../../../support/stage.ts';
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { CONCEPTS } from '../../../../../shared/protocols/paxos/questions/concepts.ts';
-import { generateQuestion } from '../../../../../shared/protocols/paxos/questions/generate.ts';
-import { votesSeen } from '../../../../../shared/protocols/paxos/questions/knowledge.ts';
-import { positionTable } from '../../../../../shared/protocols/paxos/table/asked.ts';
+import { CONCEPTS } from '#shared/protocols/paxos/questions/concepts.ts';
+import { generateQuestion } from '#shared/protocols/paxos/questions/generate.ts';
+import { votesSeen } from '#shared/protocols/paxos/questions/knowledge.ts';
+import { positionTable } from '#shared/protocols/paxos/table/asked.ts';
 
 const QUESTIONS = CONCEPTS.flatMap((concept) =>
   Array.from({ length: 40 }, (_, seed) => generateQuestion(concept, String(seed))),

@@ -1,11 +1,11 @@
 /** The games on which the table and dawn are tested. Each is named by its header's id. */
-import { acceptorsOf, seatsOf } from '../../../../../shared/engine/game/seats.ts';
-import { accountOf } from '../../../../../shared/protocols/paxos/account/account.ts';
-import { analyseGame } from '../../../../../shared/protocols/paxos/account/ballots.ts';
-import { judgeRecord } from '../../../../../shared/protocols/paxos/judge/judge.ts';
-import { EMPTY_NOTEBOOK } from '../../../../../shared/protocols/paxos/notebook.ts';
-import { readRecord } from '../../../../../shared/protocols/paxos/play/record.ts';
-import { sessionIndexOf } from '../../../../../shared/protocols/paxos/replay/session-index.ts';
+import { acceptorsOf, seatsOf } from '#shared/engine/game/seats.ts';
+import { accountOf } from '#shared/protocols/paxos/account/account.ts';
+import { analyseGame } from '#shared/protocols/paxos/account/ballots.ts';
+import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
+import { EMPTY_NOTEBOOK } from '#shared/protocols/paxos/notebook.ts';
+import { readRecord } from '#shared/protocols/paxos/play/record.ts';
+import { sessionIndexOf } from '#shared/protocols/paxos/replay/session-index.ts';
 import { exampleText } from '../../../../support/example-text.ts';
 import { prngOf } from '../../../../support/prng.ts';
 import { randomGame } from '../../../../support/random-game.ts';

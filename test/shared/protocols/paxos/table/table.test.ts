@@ -1,26 +1,21 @@
 /** The table of rounds, checked against the referee. That it sees nothing through the fog is tested in help-fog.test.ts. */
 import { describe, expect, test } from 'vitest';
-import { armyOf, isProposer, seatsOf } from '../../../../../shared/engine/game/seats.ts';
-import { perspectiveOf } from '../../../../../shared/engine/replay/perspective.ts';
-import { hasVoted } from '../../../../../shared/protocols/paxos/acceptor-state.ts';
-import { review } from '../../../../../shared/protocols/paxos/judge/review.ts';
-import { canProve } from '../../../../../shared/protocols/paxos/knowledge.ts';
-import { samePair } from '../../../../../shared/protocols/paxos/letters.ts';
-import { isProtocolEvent } from '../../../../../shared/protocols/paxos/play/record.ts';
-import { newView, viewEvent } from '../../../../../shared/protocols/paxos/play/view.ts';
-import { protocol } from '../../../../../shared/protocols/paxos/protocol.ts';
-import { positionFromView } from '../../../../../shared/protocols/paxos/questions/knowledge.ts';
-import {
-  assuming,
-  armyBit,
-  findGame,
-  partialGameOf,
-} from '../../../../../shared/protocols/paxos/questions/possible-games.ts';
-import { findingsOnAct, generalIn, knowledgeOf } from '../../../../../shared/protocols/paxos/referee.ts';
-import { playerTable } from '../../../../../shared/protocols/paxos/table/seen.ts';
-import { countCells, foldRows, rowKey } from '../../../../../shared/protocols/paxos/table/table.ts';
-import { wholeGameTable } from '../../../../../shared/protocols/paxos/table/whole.ts';
-import { bitCount } from '../../../../../shared/protocols/paxos/tally.ts';
+import { armyOf, isProposer, seatsOf } from '#shared/engine/game/seats.ts';
+import { perspectiveOf } from '#shared/engine/replay/perspective.ts';
+import { hasVoted } from '#shared/protocols/paxos/acceptor-state.ts';
+import { review } from '#shared/protocols/paxos/judge/review.ts';
+import { canProve } from '#shared/protocols/paxos/knowledge.ts';
+import { samePair } from '#shared/protocols/paxos/letters.ts';
+import { isProtocolEvent } from '#shared/protocols/paxos/play/record.ts';
+import { newView, viewEvent } from '#shared/protocols/paxos/play/view.ts';
+import { protocol } from '#shared/protocols/paxos/protocol.ts';
+import { positionFromView } from '#shared/protocols/paxos/questions/knowledge.ts';
+import { assuming, armyBit, findGame, partialGameOf } from '#shared/protocols/paxos/questions/possible-games.ts';
+import { findingsOnAct, generalIn, knowledgeOf } from '#shared/protocols/paxos/referee.ts';
+import { playerTable } from '#shared/protocols/paxos/table/seen.ts';
+import { countCells, foldRows, rowKey } from '#shared/protocols/paxos/table/table.ts';
+import { wholeGameTable } from '#shared/protocols/paxos/table/whole.ts';
+import { bitCount } from '#shared/protocols/paxos/tally.ts';
 import { WatchedGame } from '../../../../support/watched-game.ts';
 import { correctGames, judged, raidOn, scene, wildGames, withEvents } from './games.ts';
 
