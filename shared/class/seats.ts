@@ -20,7 +20,7 @@ import {
   type RoomVacancies,
   type SeatingRules,
 } from './state/seating.ts';
-import { gameKindIn } from './steps/traits.ts';
+import { gameKindIn } from './model/step-traits.ts';
 
 /** A bot's seat for a student who arrives during a game. Null if there is none, because only the instructor opens another room. */
 export function botSeatFor(outline: Outline, state: ClassState, student: Student): SeatPlace | null {

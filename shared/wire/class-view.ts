@@ -1,6 +1,6 @@
 /** A class as its instructor or a student sees it. Like a room's view, it contains only the fields listed here. */
 import type { CountableActivity } from '../class/marks/activities.ts';
-import type { CountingStatus } from '../class/marks/counting.ts';
+import type { CountingStatus } from '../class/state/counting.ts';
 import type { Person, RecordId, SeatPlace, Student } from '../class/model/people.ts';
 import type { Task, Worksheet } from '../class/model/homework.ts';
 import type { QuizView, TicketView } from '../class/questions/quiz.ts';

@@ -19,7 +19,7 @@ import type { DiscussionNotes, ShortlistEntry } from '../class/questions/discuss
 import type { ListedReason } from '../class/model/reasons.ts';
 import type { AttemptChanges } from '../class/model/puzzle-attempts.ts';
 import type { AskedQuestion, TicketGrid } from '../class/questions/ticket-answers.ts';
-import type { WorksheetView } from '../class/questions/worksheets.ts';
+import type { WorksheetView } from '../class/marks/worksheets.ts';
 import type { Member } from '../engine/room/events.ts';
 import type { Refused, WireRefusal } from './refusal.ts';
 import type {

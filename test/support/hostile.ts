@@ -1,7 +1,7 @@
 /** Requests as they should be, and what a hostile program puts in the place of each of their fields, as JSON text. */
 import { CLASS_DEFAULTS } from './class-state.ts';
 import type { RequestName } from '#shared/wire/schemas.ts';
-import { ROOM_DEFAULTS } from '#shared/protocols/paxos/room/settings.ts';
+import { ROOM_DEFAULTS } from '#shared/protocols/paxos/play/room-settings.ts';
 
 const ID = 'a-command-id';
 const MATCH = { from: 'P1', to: 'A2', kind: 'prepare', n: 1, nth: 1 };

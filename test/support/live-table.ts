@@ -1,6 +1,6 @@
 /** A room with somebody on every seat, and a game that has begun. */
 import type { Seat } from '#shared/engine/game/seats.ts';
-import { ROOM_DEFAULTS } from '#shared/protocols/paxos/room/settings.ts';
+import { ROOM_DEFAULTS } from '#shared/protocols/paxos/play/room-settings.ts';
 import { defaultSettings, type RoomSettings } from '#shared/engine/room/settings.ts';
 import type { LiveServer } from './live-server.ts';
 import { LivePlayer } from './live-player.ts';

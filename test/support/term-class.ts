@@ -3,7 +3,7 @@ import { pino } from 'pino';
 import { expect } from 'vitest';
 import { newToken } from '#server/system/random-ids.ts';
 import type { ClassCommand } from '#shared/class/model/class.ts';
-import { SHORTEST_ACTIVITY_MS } from '#shared/class/marks/counting.ts';
+import { SHORTEST_ACTIVITY_MS } from '#shared/class/state/counting.ts';
 import { cellOf } from '#shared/class/marks/gradebook.ts';
 import type { QuizView } from '#shared/class/questions/quiz.ts';
 import type { RecordCommand } from '#shared/class/students/records.ts';

@@ -26,6 +26,8 @@ test.each([
   ['client/ui/parts', 'client/game/seat'],
   ['client/class/steps', 'client/class/dashboard/agenda'],
   ['server', 'test'],
+  ['shared/class/state', 'shared/class/marks'],
+  ['shared/protocols/paxos/judge', 'shared/protocols/paxos/account'],
 ])('%s may not import %s', (from, to) => {
   expect(faultOf(from, to)).toContain('is not above');
 });
@@ -41,6 +43,11 @@ test.each([
 ])('%s may import neither Paxos nor the registry', (from) => {
   expect(faultOf(from, 'shared/protocols/paxos')).toContain('Only an entry point');
   expect(faultsIn([[`${from}/a.ts`, 'shared/protocols/registry.ts']])).toHaveLength(1);
+});
+
+test.each(['#server/config.ts', '#client/main.ts', '#messages'])('the core may not import %s', (specifier) => {
+  const imports = importsOf('shared/engine/game/a.ts', `import { a } from '${specifier}';`);
+  expect(faultsIn(imports).join()).toContain('is not above');
 });
 
 test('a folder that is missing from layers.js is reported', () => {

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { keysUsedBy } from '../../tools/message-chunks.ts';
 
 const KEYS = ['title', 'rule_A1_name', 'rule_A1_why', 'lobby_road', 'lobby_road_hint', 'lobby_roads'];
-const IMPORTS = "import { m } from './messages.js';\nimport { messageFor, ruleWords } from './by-id.ts';\n";
+const IMPORTS = "import { m } from '#messages';\nimport { messageFor, ruleWords } from './by-id.ts';\n";
 
 test.each([
   ['const words = m.title;', ['title']],

@@ -22,7 +22,7 @@ import {
   type Strategy,
 } from '#shared/protocols/paxos/march/bots.ts';
 import { mayAccuse } from '#shared/protocols/paxos/march/decide.ts';
-import { isVanguards, fortStepsOf, type MarchMove, type PageAnswer } from '#shared/protocols/paxos/march/events.ts';
+import { fortStepsOf, type MarchMove, type PageAnswer } from '#shared/protocols/paxos/march/events.ts';
 import { atFort, fortOwner } from '#shared/protocols/paxos/march/header.ts';
 import { outline } from '#shared/protocols/paxos/march/outline.ts';
 import { protocol } from '#shared/protocols/paxos/march/protocol.ts';
@@ -32,6 +32,7 @@ import { campaignSettings } from '#shared/engine/room/campaign.ts';
 import { march, muster, type Habits } from './support/marcher.ts';
 import { SimulatedHost } from './support/simulated-host.ts';
 import { report, type Targets } from './support/targets.ts';
+import { isVanguards } from '#shared/protocols/paxos/forts.ts';
 
 const TARGETS: Targets = {
   generalsWait: {

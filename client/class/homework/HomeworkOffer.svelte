@@ -16,7 +16,7 @@
   import HomeworkForms from './HomeworkForms.svelte';
   import HomeworkProgress from './HomeworkProgress.svelte';
   import LaptopNote from './LaptopNote.svelte';
-  import { isOnlyPlay } from '#shared/class/steps/traits.ts';
+  import { isOnlyPlay } from '#shared/class/model/step-traits.ts';
 
   /** A meeting's homework. One press assigns its draft, or else questions on its concepts. */
   interface Props extends DashboardProps {

@@ -2,7 +2,7 @@ import type { MeetingKey, MeetingSummary } from '#shared/class/model/meetings.ts
 import { minutesOf, presetAgendas, type MeetingStep } from '#shared/class/model/agenda.ts';
 import { digestOf } from '#shared/class/agenda-edits.ts';
 import { positionIn } from '#shared/class/state/meeting-list.ts';
-import { currentTraits, traitsOf } from '#shared/class/steps/traits.ts';
+import { currentTraits, traitsOf } from '#shared/class/model/step-traits.ts';
 import type { Outline } from '#shared/engine/game/outline.ts';
 import { protocolIdOf } from '#shared/engine/game/protocol-id.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';

@@ -16,7 +16,7 @@ import { newToken } from '../../platform/net/new-token.ts';
 import { openSocket } from '../../platform/net/open-socket.ts';
 import type { Reply } from '../../platform/net/response.ts';
 import { currentKey } from './meeting-list.ts';
-import { traitsOf } from '#shared/class/steps/traits.ts';
+import { traitsOf } from '#shared/class/model/step-traits.ts';
 import { withoutDebriefs } from '#shared/class/model/agenda.ts';
 
 const RENEW_MS = 2000;

@@ -4,7 +4,7 @@ import type { ClassCommand } from '#shared/class/model/class.ts';
 import type { MeetingKey, MeetingSummary } from '#shared/class/model/meetings.ts';
 import type { Section, Sitting } from '#shared/class/model/sections.ts';
 import { positionIn } from '#shared/class/state/meeting-list.ts';
-import { currentTraits } from '#shared/class/steps/traits.ts';
+import { currentTraits } from '#shared/class/model/step-traits.ts';
 import type { AssignmentView, DashboardView, HomeworkDraftView, SittingView } from '#shared/wire/class-view.ts';
 import { meetingTimeOf, deadlineInAWeek } from './dates.ts';
 import { isUnstarted } from './meeting-list.ts';

@@ -1,6 +1,6 @@
 /** The discussions with which a meeting picks up what the class still needs. */
 import { minutesOf, type MeetingStep } from '#shared/class/model/agenda.ts';
-import { traitsOf } from '#shared/class/steps/traits.ts';
+import { traitsOf } from '#shared/class/model/step-traits.ts';
 import type { Concept } from '#shared/learning/questions/concepts.ts';
 
 const MOST_OPENERS = 2;

@@ -2,7 +2,7 @@
 import { cellOf, type Gradebook, type GradebookRow } from '#shared/class/marks/gradebook.ts';
 import { TICKET_GRACE_MS } from '#shared/class/model/agenda.ts';
 import { isGuest } from '#shared/class/state/sittings.ts';
-import { currentTraits } from '#shared/class/steps/traits.ts';
+import { currentTraits } from '#shared/class/model/step-traits.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
 import { isUnstarted } from '../meetings/meeting-list.ts';
 

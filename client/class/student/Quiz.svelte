@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tick, untrack, type Snippet } from 'svelte';
   import { unansweredSkips, type QuizCommand } from '#shared/class/model/questions.ts';
-  import { masteredIn } from '#shared/class/questions/mastery.ts';
+  import { masteredIn } from '#shared/class/model/mastery.ts';
   import type { QuizView } from '#shared/class/questions/quiz.ts';
   import { m } from '#messages';
   import type { Failure } from '../../platform/net/retry-when-busy.ts';

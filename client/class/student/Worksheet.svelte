@@ -2,7 +2,7 @@
   import { onDestroy, untrack, type Snippet } from 'svelte';
   import { protocolOfItem } from '#shared/class/course-work.ts';
   import { contentsOf, type Task, type WorksheetCommand } from '#shared/class/model/homework.ts';
-  import type { WorksheetView } from '#shared/class/questions/worksheets.ts';
+  import type { WorksheetView } from '#shared/class/marks/worksheets.ts';
   import { findItem } from '#shared/learning/course/course.ts';
   import { roleInLesson } from '#shared/learning/course/lesson-outlines.ts';
   import { goToRoom } from '../../platform/browser/navigation.ts';

@@ -6,7 +6,7 @@
   import Emblem from '../../ui/parts/Emblem.svelte';
   import { seatLabel } from '../../ui/words/seats.ts';
   import type { EditableSettings } from '../../game/room/settings/settings-editor.svelte.ts';
-  import type { RoomSettings } from '#shared/protocols/paxos/room/settings.ts';
+  import type { RoomSettings } from '#shared/protocols/paxos/play/room-settings.ts';
 
   let { draft }: { draft: EditableSettings<RoomSettings> } = $props();
 

@@ -8,7 +8,7 @@ import type { Person } from '#shared/class/model/people.ts';
 import type { WorkerCaller } from '#shared/host/class/homework-workers.ts';
 import { INSTRUCTOR } from '#shared/host/class/class-presence.ts';
 import type { Classroom } from '#shared/host/class/classroom.ts';
-import { worksheetView, type WorksheetView } from '#shared/class/questions/worksheets.ts';
+import { worksheetView, type WorksheetView } from '#shared/class/marks/worksheets.ts';
 import { assignmentCard, attemptViews, deadlineView, worksheetResults } from '#shared/host/class/assignment-views.ts';
 import { hashToken } from '../../system/random-ids.ts';
 import type { Assignment, Worksheet } from '#shared/class/model/homework.ts';

@@ -10,12 +10,12 @@ import {
 } from '../model/evidence.ts';
 import type { ClassState, EventOf } from '../model/class.ts';
 import { hasLegacyGrades } from '../state/games.ts';
-import { countingStatusOf, type CountingStatus } from './counting.ts';
+import { countingStatusOf, type CountingStatus } from '../state/counting.ts';
 import { participationOf } from './marks.ts';
 import { missCauseOf, type MissCause } from './misses.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
 import { isGame, markedWork } from '../state/turnout.ts';
-import { currentTraits } from '../steps/traits.ts';
+import { currentTraits } from '../model/step-traits.ts';
 import { ACTIVITY_RULES, countingAt, fullPortfolio } from '../steps/table.ts';
 import type { ActivityRules } from '../steps/step-rules.ts';
 

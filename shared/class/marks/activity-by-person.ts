@@ -10,7 +10,7 @@ import type { SeatOrRed } from '../../engine/room/state.ts';
 import type { Student } from '../model/people.ts';
 import type { PlayedProtocol } from '../protocol.ts';
 import { actRows, isSeating } from './acts-spreadsheet.ts';
-import { SHORTEST_ACTIVITY_MS } from './counting.ts';
+import { SHORTEST_ACTIVITY_MS } from '../state/counting.ts';
 
 export interface PersonActivity {
   /** The person acted at least once. The acts of a substitute bot do not count. */

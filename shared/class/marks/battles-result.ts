@@ -7,7 +7,7 @@ import { memo } from '../collections.ts';
 import type { ClassState } from '../model/class.ts';
 import { workIn, type Activity, type Evidence } from '../model/evidence.ts';
 import { playActivity } from '../state/turnout.ts';
-import { isOnlyPlay, traitsOf, type StepTraits } from '../steps/traits.ts';
+import { isOnlyPlay, traitsOf, type StepTraits } from '../model/step-traits.ts';
 import { countedRecords, type Register } from '../students/records.ts';
 import { classNeeds, type ClassNeed } from './class-needs.ts';
 import { currentWeek, pastOf, standingsOfStudent, type WeekInView } from './meeting-standings.ts';

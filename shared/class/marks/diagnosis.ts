@@ -5,7 +5,7 @@ import { grouped } from '../collections.ts';
 import { isUnanswered, type Evidence, type Work, countedActivities } from '../model/evidence.ts';
 import type { ClassState } from '../model/class.ts';
 import { conceptsNeedingWork, isMissed, type Standings } from './standing.ts';
-import { currentTraits } from '../steps/traits.ts';
+import { currentTraits } from '../model/step-traits.ts';
 import type { StepActivity } from '../model/evidence.ts';
 
 /** Every student is credited with this many right attempts, so that two misses in two rank below nine in ten. */

@@ -7,11 +7,11 @@ import { isOwnAnswer, NO_WORK, scopeKey, workIn, type Scope } from '../model/evi
 import { contentsOf, ownTask, requiredStreakOf } from '../model/homework.ts';
 import type { RecordId } from '../model/people.ts';
 import type { Section } from '../model/sections.ts';
-import { masteredIn, masteryOf } from '../questions/mastery.ts';
+import { masteredIn, masteryOf } from '../model/mastery.ts';
 import { markedByCurrentKeys } from '../state/answer-keys.ts';
 import { assignmentIn } from '../state/assignments.ts';
 import { isGuest, sittingOf, sittingsOf, storedScopes } from '../state/sittings.ts';
-import { currentTraits } from '../steps/traits.ts';
+import { currentTraits } from '../model/step-traits.ts';
 import { countedRecords, type Register, type StudentRecord } from '../students/records.ts';
 import { sectionOf } from '../students/sections.ts';
 import { sealedMeetings } from './sealed-tickets.ts';

@@ -7,9 +7,9 @@ import { assignmentIn, hasSharedBlueprint, worksheetsAt } from '../state/assignm
 import { isGradedByTicket, schemeOf } from '../state/sittings.ts';
 import { masterySum, resultOf, shareSum, tasksSum, type MarkSum } from './mark-sums.ts';
 import { attemptsSum, questionSetMarks, questionSetSum, marksOf, participationOf, ticketMarks } from './marks.ts';
-import { masteredIn, masteryOf, questionsLeft, type Mastery } from '../questions/mastery.ts';
+import { masteredIn, masteryOf, questionsLeft, type Mastery } from '../model/mastery.ts';
 import { markedWork, withMissedWork } from '../state/turnout.ts';
-import { currentTraits } from '../steps/traits.ts';
+import { currentTraits } from '../model/step-traits.ts';
 
 export function marksInScope(protocols: Outlined, state: ClassState, scope: Scope): Readonly<Record<string, Marks>> {
   const sheets = 'assignment' in scope ? worksheetsAt(state, scope.assignment) : [];

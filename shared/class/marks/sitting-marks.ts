@@ -9,7 +9,7 @@ import { hasTicketAnswers, withoutRepeats } from '../students/claims.ts';
 import { recordOf, type Register, type StudentRecord } from '../students/records.ts';
 import { sectionOf } from '../students/sections.ts';
 import { sittingResultsOf } from './scope-marks.ts';
-import { currentTraits } from '../steps/traits.ts';
+import { currentTraits } from '../model/step-traits.ts';
 
 export interface HeldSitting extends SittingResult, Sitting {
   readonly number: number;

@@ -9,7 +9,7 @@ import type { ClassState } from '../model/class.ts';
 import { workIn } from '../model/evidence.ts';
 import type { Assignment } from '../model/homework.ts';
 import { MARK_KINDS, uploadsIn, type ColumnId } from '../model/marks.ts';
-import { currentTraits } from '../steps/traits.ts';
+import { currentTraits } from '../model/step-traits.ts';
 import { isDamaged, recordsIn, type Register, type StudentRecord } from '../students/records.ts';
 import { sectionOf, sectionsIn } from '../students/sections.ts';
 import { homeworkColumnId } from './gradebook.ts';

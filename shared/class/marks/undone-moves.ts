@@ -6,7 +6,7 @@ import type { SessionRecord } from '../../engine/game/record.ts';
 import type { Seat } from '../../engine/game/seats.ts';
 import type { Member } from '../../engine/room/events.ts';
 import type { PlayedProtocol } from '../protocol.ts';
-import { SHORTEST_ACTIVITY_MS } from './counting.ts';
+import { SHORTEST_ACTIVITY_MS } from '../state/counting.ts';
 
 /** The people in these seats who left a due move unmade for `SHORTEST_ACTIVITY_MS`, or until a bot covered for them. */
 export function playersWhoStalled(

@@ -1,7 +1,7 @@
 /** Moves a class through its agenda, forwards and back, and changes the agenda. The kinds of step supply the details. */
 import type { Outline } from '../../engine/game/outline.ts';
 import { Dice } from '../../engine/game/dice.ts';
-import { hasLastedEnough } from '../marks/counting.ts';
+import { hasLastedEnough } from '../state/counting.ts';
 import type { ClassPart, Deciding } from '../model/class-part.ts';
 import type { ClassEvent, ClassState, CommandOf, EventOf } from '../model/class.ts';
 import { done, eventsOf, refuse, type ClassDecision } from '../model/decision.ts';
@@ -34,7 +34,7 @@ import { withShownAgendas } from '../state/shown-agenda.ts';
 import { schemeOf } from '../state/sittings.ts';
 import { playActivity } from '../state/turnout.ts';
 import { ACTIVITY_RULES, rulesOf } from '../steps/table.ts';
-import { traitsOf } from '../steps/traits.ts';
+import { traitsOf } from '../model/step-traits.ts';
 import { adoptTickets, beginCounting, setScheme } from './marks.ts';
 import { isStale, reviseMeeting } from './meeting-list.ts';
 import { withProtocol } from './rooms.ts';

@@ -16,7 +16,7 @@ import {
 } from '../model/homework.ts';
 import type { Person } from '../model/people.ts';
 import type { Section } from '../model/sections.ts';
-import { passLesson } from '../questions/worksheets.ts';
+import { passLesson } from '../marks/worksheets.ts';
 import {
   attemptRefusal,
   assignmentIn,

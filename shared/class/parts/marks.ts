@@ -1,7 +1,7 @@
 /** The evidence behind the marks, what counts, the rules by which a meeting is marked, and the choices in the gradebook. */
 import { sameName } from '../../engine/room/names.ts';
 import { mapped, withEntry, withItem, without } from '../collections.ts';
-import { offerActivity } from '../marks/counting.ts';
+import { offerActivity } from '../state/counting.ts';
 import { logAsEvent, type ClassPart } from '../model/class-part.ts';
 import type { ClassEvent, ClassState, CommandOf } from '../model/class.ts';
 import { done, refuse, type ClassDecision } from '../model/decision.ts';

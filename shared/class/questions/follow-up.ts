@@ -4,7 +4,7 @@ import { conceptOfMisconception, type Concept, type Misconception } from '../../
 import { generateQuestion, type Question } from '../../learning/questions/question.ts';
 import type { ClassState } from '../model/class.ts';
 import type { ClassProtocol } from '../protocol.ts';
-import { traitsOf } from '../steps/traits.ts';
+import { traitsOf } from '../model/step-traits.ts';
 import { stepPuzzleOf } from '../state/puzzle-work.ts';
 
 const MOST_DRAWS = 200;

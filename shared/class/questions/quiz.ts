@@ -15,7 +15,7 @@ import {
   type QuestionSources,
 } from '../../learning/questions/question.ts';
 import { memo } from '../collections.ts';
-import { closeActivity, offerActivity } from '../marks/counting.ts';
+import { closeActivity, offerActivity } from '../state/counting.ts';
 import {
   isOwn,
   rightOptions,
@@ -46,9 +46,9 @@ import { TICKET_GRACE_MS } from '../model/agenda.ts';
 import { isFirstMeetingOn } from '../state/meeting-list.ts';
 import { isGradedByTicket, schemeOf, sittingOf, timeSince } from '../state/sittings.ts';
 import { conceptBlueprint, coveringBlueprint, nextAdaptiveConcept } from './blueprint.ts';
-import { conceptAfter, type Mastery } from './mastery.ts';
+import { conceptAfter, type Mastery } from '../model/mastery.ts';
 import { ownResults, ticketContents, type OwnQuestionResult } from './ticket-contents.ts';
-import { currentTraits } from '../steps/traits.ts';
+import { currentTraits } from '../model/step-traits.ts';
 import { BOTH_SIDES_FROM, keepsBothSides, type ConceptSeries } from './both-sides.ts';
 
 /** How many seeds are tried to find a question about a new situation, and how many to find any question that isn't a repeat. */

@@ -7,7 +7,7 @@ import type { StoredStep } from '../model/agenda.ts';
 import { keyOwnQuestion, type KeyedOwn } from '../model/questions.ts';
 import type { ClassState } from '../model/class.ts';
 import { sittingOf, ticketSittings } from '../state/sittings.ts';
-import { traitsOf } from '../steps/traits.ts';
+import { traitsOf } from '../model/step-traits.ts';
 import { conceptBlueprint } from './blueprint.ts';
 
 /** An exit ticket has two more generated questions than its step has minutes, within these bounds. */

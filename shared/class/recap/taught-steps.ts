@@ -10,7 +10,7 @@ import { talliesIn, wasRevealed } from '../state/discussion.ts';
 import { activityPuzzleOf } from '../state/puzzle-work.ts';
 import { shownSteps } from '../state/shown-agenda.ts';
 import { fullPortfolio } from '../steps/table.ts';
-import { traitsOf } from '../steps/traits.ts';
+import { traitsOf } from '../model/step-traits.ts';
 
 export interface Share {
   readonly count: number;

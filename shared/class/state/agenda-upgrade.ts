@@ -6,7 +6,7 @@ import { AGENDAS, minutesOf, type StoredStep } from '../model/agenda.ts';
 import type { ClassCommand, ClassEvent, ClassState } from '../model/class.ts';
 import { isCurrentMeeting } from './meeting-list.ts';
 import { isHiddenStep, isRetiredStep, shownAgenda } from './shown-agenda.ts';
-import { currentTraits } from '../steps/traits.ts';
+import { currentTraits } from '../model/step-traits.ts';
 
 /** The events to store before this command. They also end an open poll, which then counts, so loading a class never does it. */
 export function upgradeAgenda(state: ClassState, command: ClassCommand): readonly ClassEvent[] {

@@ -19,9 +19,8 @@ import {
   type Task,
   type Worksheet,
 } from '../model/homework.ts';
-import type { Person } from '../model/people.ts';
+import type { RecordId, Person } from '../model/people.ts';
 import type { ClassState } from '../model/class.ts';
-import type { StudentRecord } from '../students/records.ts';
 import type { Section } from '../model/sections.ts';
 
 /** A generated set that is long enough to tell a misconception from a slip: about two questions on each non-core concept. */
@@ -57,12 +56,19 @@ export function assignmentIn({ assignments }: Assigning, number: number): Assign
   return found === undefined || found.gone ? null : found;
 }
 
+/** What homework needs of a student's record. */
+interface Assignee {
+  readonly pseudonyms: readonly string[];
+  readonly parts: readonly { readonly id: RecordId }[];
+  readonly since?: number;
+}
+
 /**
  * Whether this student gets the assignment. A chosen record passes it on to the one that it is merged into, and whoever has
  * begun it keeps it when their work is moved to another record. `record` is null for a stranger, who may do any of them, or
  * trying names would show who was chosen.
  */
-export function isAssignedTo(state: ClassState, number: number, record: StudentRecord | null): boolean {
+export function isAssignedTo(state: ClassState, number: number, record: Assignee | null): boolean {
   const chosen = state.assignments[number - 1]?.records;
   if (chosen === undefined || record === null || cameAfter(record, number)) return true;
   const hasWorked = (who: string): boolean => hasBegun(state, number, who) || isRestarted(state, number, who);
@@ -70,13 +76,13 @@ export function isAssignedTo(state: ClassState, number: number, record: StudentR
 }
 
 /** Whether a device without proof came after the assignment was given. It then isn't told whom that is for. */
-export const cameAfter = ({ since = 0 }: StudentRecord, number: number): boolean => number <= since;
+export const cameAfter = ({ since = 0 }: Assignee, number: number): boolean => number <= since;
 
 /** The concepts of an assignment's `practice` that are this student's. Undefined if they get the whole task. */
 export function conceptsFor(
   state: ClassState,
   number: number,
-  record: StudentRecord | null,
+  record: Assignee | null,
 ): readonly Concept[] | undefined {
   const { practice } = state.assignments[number - 1] ?? {};
   if (practice === undefined || record === null) return undefined;
@@ -118,7 +124,7 @@ export function isRestarted({ assignments }: Assigning, assignment: number, who:
 }
 
 /** Whether the student has answered the last question, solved the last puzzle or played the lesson to its end. */
-export function hasFinished({ portfolio }: ClassState, assignment: number, record: StudentRecord | null): boolean {
+export function hasFinished({ portfolio }: ClassState, assignment: number, record: Assignee | null): boolean {
   const isDone = (who: string) => workIn(portfolio, { assignment }).get(who)?.activities['homework end'] === true;
   return record?.pseudonyms.some((who) => who.startsWith('p') && isDone(who)) ?? false;
 }

@@ -13,7 +13,7 @@ import {
 import { stepId, type GameMoment } from '../model/agenda.ts';
 import type { ClassState } from '../model/class.ts';
 import { splitInstanceId } from '../../engine/judge/instances.ts';
-import { currentTraits } from '../steps/traits.ts';
+import { currentTraits } from '../model/step-traits.ts';
 import type { ClassQuestion } from '../model/questions.ts';
 
 /** A step with a concept has a shortlist too. */

@@ -4,7 +4,7 @@ import type { GradebookState } from '../model/marks.ts';
 import type { ClassState } from '../model/class.ts';
 import { campaignOutline, type Outlined, type Outline } from '../../engine/game/outline.ts';
 import { protocolIn } from '../../engine/game/protocol-id.ts';
-import { gameKindIn } from '../steps/traits.ts';
+import { gameKindIn } from '../model/step-traits.ts';
 
 /** The periods after which an instructor can have games deleted. */
 export const DELETING_DAYS = [7, 30] as const;

@@ -13,7 +13,7 @@ import {
   type StoredStep,
 } from '../model/agenda.ts';
 import type { ClassState } from '../model/class.ts';
-import { traitsOf } from '../steps/traits.ts';
+import { traitsOf } from '../model/step-traits.ts';
 
 export const isRetiredStep = (step: StoredStep): step is RetiredStep => ['sit', 'ask', 'look-back'].includes(step.kind);
 

@@ -7,7 +7,7 @@ import type { Student } from '../model/people.ts';
 import type { Section, Sitting } from '../model/sections.ts';
 import type { ClassState } from '../model/class.ts';
 import type { Scope } from '../model/evidence.ts';
-import { traitsOf } from '../steps/traits.ts';
+import { traitsOf } from '../model/step-traits.ts';
 import type { Named } from '../../engine/game/protocol-id.ts';
 
 type Held = Pick<ClassState, 'meeting' | 'sittings'>;

@@ -17,7 +17,7 @@ import {
 } from '../model/evidence.ts';
 import { gamesAt, agendaStepAt, stepId, type Agenda } from '../model/agenda.ts';
 import type { ClassState } from '../model/class.ts';
-import { traitsOf } from '../steps/traits.ts';
+import { traitsOf } from '../model/step-traits.ts';
 import { schemeOf } from './sittings.ts';
 
 /** Null unless the games of this step count as one activity. By default, it is the step whose games are running. */

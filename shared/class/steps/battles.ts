@@ -14,7 +14,7 @@ import { areGamesPaused, agendaStepAt, stepId, type BattlesStep } from '../model
 import { studentsOnSeat, isOnlooker, placesIn, type RoomPlaces } from '../state/seating.ts';
 import { playActivityRules } from './playing.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';
-import { gameKindIn } from './traits.ts';
+import { gameKindIn } from '../model/step-traits.ts';
 import { memo, withEntry } from '../collections.ts';
 import type { ClassPart } from '../model/class-part.ts';
 import { isHeldBack } from '../model/agenda.ts';

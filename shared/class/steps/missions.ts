@@ -24,7 +24,7 @@ import {
 import { outlineInPlay } from '../state/games.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';
 import { Dice } from '../../engine/game/dice.ts';
-import { gameKindIn } from './traits.ts';
+import { gameKindIn } from '../model/step-traits.ts';
 import { playActivityRules } from './playing.ts';
 import { withEntry } from '../collections.ts';
 import { nextRoundIfPlayed } from '../seats.ts';

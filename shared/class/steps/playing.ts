@@ -1,5 +1,5 @@
 /** Marks participation once for all of a step's games. `GameMarker` logs who took part as each game ends. */
-import { closeActivity, type OpenActivity } from '../marks/counting.ts';
+import { closeActivity, type OpenActivity } from '../state/counting.ts';
 import type { ClassState } from '../model/class.ts';
 import { playActivity } from '../state/turnout.ts';
 import { gamesAt } from '../model/agenda.ts';

@@ -8,7 +8,7 @@ import type { ClassEvent, ClassState, StudentCommand, ClassCommand } from '../mo
 import { AGENDA_LIMITS, type SlidePlace, type StepView, type StoredStep } from '../model/agenda.ts';
 import { QUESTION_LIMITS, type OwnQuestion } from '../model/questions.ts';
 import type { SettingsSources } from '../../engine/room/settings-schema.ts';
-import type { OpenActivity } from '../marks/counting.ts';
+import type { OpenActivity } from '../state/counting.ts';
 import type { Activity, ActivityDetail, StepActivity, Work, Portfolio } from '../model/evidence.ts';
 import type { SeatPlace, Student } from '../model/people.ts';
 import type { Deciding } from '../model/class-part.ts';

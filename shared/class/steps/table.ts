@@ -22,7 +22,7 @@ import { endStepRules, ticketStepRules, ticketPart } from './ticket.ts';
 import { discussStepRules, discussionPart, voteStepRules } from './vote.ts';
 import { warmUpStepRules, warmUpPart } from './warm-up.ts';
 import type { SettingsSources } from '../../engine/room/settings-schema.ts';
-import { countingStatusOf, type CountingStatus, type OpenActivity } from '../marks/counting.ts';
+import { countingStatusOf, type CountingStatus, type OpenActivity } from '../state/counting.ts';
 import type { ClassState } from '../model/class.ts';
 import type { Portfolio } from '../model/evidence.ts';
 import { battlesStepRules, battlesPart } from './battles.ts';

@@ -35,7 +35,7 @@ import {
   type StepRules,
   type SubjectSource,
 } from './step-rules.ts';
-import { expectedVoters, isVoteInMarks, leaveVote, voteActivityOf, revealVote } from '../marks/vote-marks.ts';
+import { expectedVoters, isVoteInMarks, leaveVote, voteActivityOf, revealVote } from './vote-marks.ts';
 import { withEntry, without } from '../collections.ts';
 import type { ClassPart, Deciding } from '../model/class-part.ts';
 import type { ClassCommand, ClassEvent, ClassState, CommandOf } from '../model/class.ts';

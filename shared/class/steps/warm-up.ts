@@ -8,7 +8,7 @@ import {
   solvesPuzzle,
   type PuzzleId,
 } from '../../learning/puzzles/puzzles.ts';
-import { closeActivity, offerActivity, type OpenActivity } from '../marks/counting.ts';
+import { closeActivity, offerActivity, type OpenActivity } from '../state/counting.ts';
 import type { ShownAttempt, SolveCommand, TryCommand } from '../model/puzzle-attempts.ts';
 import type { ClassDecision } from '../model/decision.ts';
 import type { ClassEvent, ClassState, CommandOf } from '../model/class.ts';
@@ -20,7 +20,7 @@ import { stepSchema, type StepRules } from './step-rules.ts';
 import { defaultPuzzle, activityPuzzleOf, stepPuzzleOf } from '../state/puzzle-work.ts';
 import { meetingsIn } from '../state/meeting-list.ts';
 import { sittingOf, sittingsOf } from '../state/sittings.ts';
-import { currentTraits } from './traits.ts';
+import { currentTraits } from '../model/step-traits.ts';
 import { mapped, withEntry, without } from '../collections.ts';
 import type { ClassPart, Deciding, StudentContext } from '../model/class-part.ts';
 

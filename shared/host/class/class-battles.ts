@@ -12,7 +12,7 @@ import {
   startsBattles,
   type LiveAttendance,
 } from '../../class/steps/battles.ts';
-import { gameKindIn } from '../../class/steps/traits.ts';
+import { gameKindIn } from '../../class/model/step-traits.ts';
 import type { Outline } from '../../engine/game/outline.ts';
 import type { RuleId } from '../../engine/game/verdict.ts';
 import { BOT_TAKEOVER_MS } from '../../engine/room/battle.ts';

@@ -20,7 +20,7 @@ import type { ClassDeps } from './deps.ts';
 import type { StoredLog } from './snapshots.ts';
 import type { ClassDecision } from '../../class/model/decision.ts';
 import { timeSince } from '../../class/state/sittings.ts';
-import { currentTraits } from '../../class/steps/traits.ts';
+import { currentTraits } from '../../class/model/step-traits.ts';
 import { evolveClass } from '../../class/class.ts';
 
 interface Listeners {

@@ -19,7 +19,7 @@ import { isSizedToGroup, placesOf, settingsIn } from '../../class/state/seating.
 import { outlineInPlay } from '../../class/state/games.ts';
 import type { RoomSettings } from '../../engine/room/settings.ts';
 import { protocolIn } from '../../engine/game/protocol-id.ts';
-import { gameKindIn, currentTraits } from '../../class/steps/traits.ts';
+import { gameKindIn, currentTraits } from '../../class/model/step-traits.ts';
 import { ClassBattles } from './class-battles.ts';
 
 /** A value that matches no token's hash. */

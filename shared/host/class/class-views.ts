@@ -31,7 +31,7 @@ import type { ClassClaims } from './class-claims.ts';
 import { protocolField } from '../../engine/game/protocol-id.ts';
 import { hasEarlierTicket, isGuest, isInRecess, sittingOf, timeSince } from '../../class/state/sittings.ts';
 import { meetingSummaries } from '../../class/state/meeting-list.ts';
-import { currentTraits, isOnlyPlay, traitsOf } from '../../class/steps/traits.ts';
+import { currentTraits, isOnlyPlay, traitsOf } from '../../class/model/step-traits.ts';
 import {
   currentWeek,
   revisitedConcepts,

@@ -12,7 +12,7 @@ import { isRestarted, peopleIn } from '../../class/state/assignments.ts';
 import type { Student } from '../../class/model/people.ts';
 import { everyStudent, teacherByToken } from '../../class/state/students.ts';
 import { findClassGame, type ClassGameEntry } from '../../class/state/games.ts';
-import { decideWorksheet } from '../../class/questions/worksheets.ts';
+import { decideWorksheet } from '../../class/marks/worksheets.ts';
 import { CLOSED_CODES, refused } from '../../wire/refusal.ts';
 import type { ClassView, DashboardView, RetentionDays, LimitWarning } from '../../wire/class-view.ts';
 import type { RegistryItem } from '../base/registry.ts';

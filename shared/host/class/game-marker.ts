@@ -1,6 +1,6 @@
 /** Marks the finished games of a class. The evidence goes into the class's log, so that it outlives the records. */
 import { activityByStudent, lastMinutePlayers, type GameActivity } from '../../class/marks/activity-by-person.ts';
-import { SHORTEST_ACTIVITY_MS } from '../../class/marks/counting.ts';
+import { SHORTEST_ACTIVITY_MS } from '../../class/state/counting.ts';
 import {
   hasEvidence,
   workIn,

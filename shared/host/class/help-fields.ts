@@ -6,7 +6,7 @@ import { attemptsSince, openMistakeIn } from '../../class/marks/open-mistake.ts'
 import { isMissed } from '../../class/marks/standing.ts';
 import type { Work } from '../../class/model/evidence.ts';
 import type { Student } from '../../class/model/people.ts';
-import { currentTraits } from '../../class/steps/traits.ts';
+import { currentTraits } from '../../class/model/step-traits.ts';
 import type { StudentRecord } from '../../class/students/records.ts';
 import type { StudentOfClass } from '../../wire/class-view.ts';
 

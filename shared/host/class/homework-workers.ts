@@ -12,7 +12,7 @@ import {
   personFor,
   personToContinue,
   type Doing,
-} from '../../class/students/homework-persons.ts';
+} from '../../class/marks/homework-persons.ts';
 import type { Introduction, Newcomer } from '../../class/students/newcomers.ts';
 import { namedRecord, partWith, type StudentRecord } from '../../class/students/records.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';

@@ -3,7 +3,7 @@
  * raid happens, and the next game starts after the result. Nothing here is stored, so after a restart the timers begin
  * again, and a host whose countdown was running must start the game again.
  */
-import { SHORTEST_ACTIVITY_MS } from '../../class/marks/counting.ts';
+import { SHORTEST_ACTIVITY_MS } from '../../class/state/counting.ts';
 import type { Seat } from '../../engine/game/seats.ts';
 import { MAX_READY_WAIT_MS, PREVIEW_MS, READY_WAIT_MS } from '../../engine/room/campaign.ts';
 import { BOT_TAKEOVER_MS, NEXT_GAME_NOTICE_MS } from '../../engine/room/battle.ts';

@@ -1,7 +1,7 @@
 /** What a host needs to run a room of Paxos. The worker for solo games loads only this much. */
 import { defineFullProtocol } from '../../full-protocol.ts';
 import { withCunning } from './cunning/red-army.ts';
-import { withScripts } from './lessons/scripts/hosting.ts';
+import { withScripts } from './room/scripted-lessons.ts';
 import { forking } from './room/forks.ts';
 import { hosting } from './room/hosting.ts';
 import { settingsSchema } from './room/settings-schema.ts';

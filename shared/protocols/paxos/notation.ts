@@ -5,7 +5,7 @@ import type { Seat } from '../../engine/game/seats.ts';
 import type { JudgedEvent } from './judged-event.ts';
 import { isRequest, type Letter, type LetterKind, type Pair } from './letters.ts';
 import type { GameEvent } from './play/events.ts';
-import { isVanguardEvent } from './march/fort-game.ts';
+import { isVanguardEvent } from './play/fort-game.ts';
 
 export interface VoteMark extends MarkPosition, Pair {
   readonly type: 'vote';

@@ -3,7 +3,7 @@ import { agenda } from './agenda.ts';
 import { vi } from 'vitest';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
 import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
-import { ROOM_DEFAULTS } from '#shared/protocols/paxos/room/settings.ts';
+import { ROOM_DEFAULTS } from '#shared/protocols/paxos/play/room-settings.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
 import type { RoomView, SeatView } from '#shared/wire/room-view.ts';
 import type { ClassModel } from '#client/class/model/class-model.svelte.ts';

@@ -2,7 +2,7 @@
 import { io } from 'socket.io-client';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { defaultSettings } from '#shared/engine/room/settings.ts';
-import { ROOM_DEFAULTS } from '#shared/protocols/paxos/room/settings.ts';
+import { ROOM_DEFAULTS } from '#shared/protocols/paxos/play/room-settings.ts';
 import { outline as twoPhaseCommit } from '#shared/protocols/two-phase-commit/outline.ts';
 import { WELL_FORMED } from '../../support/hostile.ts';
 import { LivePlayer } from '../../support/live-player.ts';

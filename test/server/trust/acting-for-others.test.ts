@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { RoomCommand } from '#shared/engine/room/commands.ts';
-import { ROOM_DEFAULTS } from '#shared/protocols/paxos/room/settings.ts';
+import { ROOM_DEFAULTS } from '#shared/protocols/paxos/play/room-settings.ts';
 import type { WireCommand } from '#shared/wire/schemas.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { allHeard, wholeLog } from '../../support/live-return.ts';

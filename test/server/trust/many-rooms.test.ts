@@ -3,7 +3,7 @@ import { getHeapStatistics } from 'node:v8';
 import { afterEach, expect, test, vi } from 'vitest';
 import { memoryStore } from '#shared/host/base/memory-store.ts';
 import type { Store } from '#shared/host/base/store.ts';
-import { ROOM_DEFAULTS } from '#shared/protocols/paxos/room/settings.ts';
+import { ROOM_DEFAULTS } from '#shared/protocols/paxos/play/room-settings.ts';
 import { eventually, metricAt } from '../../support/eventually.ts';
 import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { LivePlayer } from '../../support/live-player.ts';

@@ -8,7 +8,7 @@ import { quizAtStep } from '#shared/class/questions/quiz.ts';
 import { paxos } from '#shared/protocols/paxos/index.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
 import { decideClass, decideClassInternal, decideStudent, NO_CLASS } from '#shared/class/class.ts';
-import { decideWorksheet } from '#shared/class/questions/worksheets.ts';
+import { decideWorksheet } from '#shared/class/marks/worksheets.ts';
 import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 import { conceptsOf, isCore, allConcepts, type Concept } from '#shared/learning/questions/concepts.ts';
 import { generateQuestion, type Question } from '#shared/learning/questions/question.ts';

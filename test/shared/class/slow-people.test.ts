@@ -5,7 +5,7 @@ import { findBuiltInLesson } from '#shared/learning/lessons/built-in.ts';
 import { allAtOnce } from '#shared/protocols/paxos/lessons/rooms/all-at-once.ts';
 import { lessonRoomSettings } from '#shared/learning/lessons/settings-of.ts';
 import { seatsOf, type Seat } from '#shared/engine/game/seats.ts';
-import { ROOM_DEFAULTS } from '#shared/protocols/paxos/room/settings.ts';
+import { ROOM_DEFAULTS } from '#shared/protocols/paxos/play/room-settings.ts';
 import { gameHeader, type RoomSettings } from '#shared/engine/room/settings.ts';
 import { act, newPlay, viewOf, type Play } from '../../support/play.ts';
 import { prngOf } from '../../support/prng.ts';

@@ -8,7 +8,7 @@ import { newView, viewEvent } from '#shared/protocols/paxos/play/view.ts';
 import { botPolicy } from '#shared/protocols/paxos/room/bot-policy.ts';
 import { fakeClock } from '../../../tools/bench/support/fake-clock.ts';
 import { settingsWith } from '../../support/live-table.ts';
-import { scriptPolicy } from '#shared/protocols/paxos/lessons/scripts/hosting.ts';
+import { scriptPolicy } from '#shared/protocols/paxos/room/scripted-lessons.ts';
 import { paxos } from '#shared/protocols/paxos/index.ts';
 
 /** When officer 1 writes, nobody ever answering: in the first seconds of game time, or minutes among people. */

@@ -8,7 +8,7 @@ import type { RoomCommand } from '#shared/engine/room/commands.ts';
 import type { RoomSettings } from '#shared/engine/room/settings.ts';
 import { SimulatedHost } from '../../../tools/bench/support/simulated-host.ts';
 import { prngOf } from '../../support/prng.ts';
-import { ROOM_DEFAULTS } from '#shared/protocols/paxos/room/settings.ts';
+import { ROOM_DEFAULTS } from '#shared/protocols/paxos/play/room-settings.ts';
 
 const MISSION = { ...ROOM_DEFAULTS, mission: 1 };
 

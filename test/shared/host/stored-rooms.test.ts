@@ -7,7 +7,7 @@ import { gameHeader } from '#shared/engine/room/settings.ts';
 import { roomStream, sessionStream } from '#shared/host/base/stream-names.ts';
 import { outline as march } from '#shared/protocols/paxos/march/outline.ts';
 import { outline as paxos } from '#shared/protocols/paxos/outline.ts';
-import { ROOM_DEFAULTS } from '#shared/protocols/paxos/room/settings.ts';
+import { ROOM_DEFAULTS } from '#shared/protocols/paxos/play/room-settings.ts';
 import { firstEditionNight } from '../../support/first-edition.ts';
 
 const CODE = 'K7Q4MX';

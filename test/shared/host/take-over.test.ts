@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { SimulatedHost } from '../../../tools/bench/support/simulated-host.ts';
 import { campaignSettings } from '#shared/engine/room/campaign.ts';
 import { outline as march } from '#shared/protocols/paxos/march/outline.ts';
-import { ROOM_DEFAULTS } from '#shared/protocols/paxos/room/settings.ts';
+import { ROOM_DEFAULTS } from '#shared/protocols/paxos/play/room-settings.ts';
 
 const nothing = (): undefined => undefined;
 const TAKE_OVER = { type: 'take-over' } as const;

@@ -9,7 +9,7 @@ import { lessonRoomSettings } from '#shared/learning/lessons/settings-of.ts';
 import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { CONCEPTS } from '#shared/protocols/paxos/questions/concepts.ts';
 import { generateQuestion } from '#shared/protocols/paxos/questions/generate.ts';
-import { ROOM_DEFAULTS } from '#shared/protocols/paxos/room/settings.ts';
+import { ROOM_DEFAULTS } from '#shared/protocols/paxos/play/room-settings.ts';
 import { FIRST_FAULT, type RequestName } from '#shared/wire/schemas.ts';
 import { ALIEN_KEYS, BARE, extended, WELL_FORMED, withEach } from '../../support/hostile.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';

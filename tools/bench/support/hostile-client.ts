@@ -4,7 +4,7 @@ import { LIMITS } from '#server/limits/limits.ts';
 import { newToken } from '#server/system/random-ids.ts';
 import { RECORD_FORMAT } from '#shared/engine/game/header.ts';
 import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
-import { ROOM_DEFAULTS } from '#shared/protocols/paxos/room/settings.ts';
+import { ROOM_DEFAULTS } from '#shared/protocols/paxos/play/room-settings.ts';
 import type { RequestName } from '#shared/wire/schemas.ts';
 import { WIRE_VERSION } from '#shared/wire/wire.ts';
 import { SocketIoClient } from './socket-io-client.ts';

@@ -1,6 +1,6 @@
 /** Our server under load: its rooms are opened, joined and started with the requests that the page sends. */
 import type { RoomSettings } from '#shared/engine/room/settings.ts';
-import { ROOM_DEFAULTS } from '#shared/protocols/paxos/room/settings.ts';
+import { ROOM_DEFAULTS } from '#shared/protocols/paxos/play/room-settings.ts';
 import { WIRE_VERSION } from '#shared/wire/wire.ts';
 import { BUILT_SERVER } from '../../build.ts';
 import { between, numberAfter, SEATS, type Board, type BoardListener, type Contender } from './contender.ts';

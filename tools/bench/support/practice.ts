@@ -5,7 +5,7 @@ import type { ClassState } from '#shared/class/model/class.ts';
 import { eventsOf, type ClassDecision } from '#shared/class/model/decision.ts';
 import type { PosedClassQuestion, QuizCommand } from '#shared/class/model/questions.ts';
 import { isTeachable } from '#shared/class/protocol.ts';
-import { decideWorksheet, worksheetView } from '#shared/class/questions/worksheets.ts';
+import { decideWorksheet, worksheetView } from '#shared/class/marks/worksheets.ts';
 import { masterySet } from '#shared/class/state/assignments.ts';
 import { Dice } from '#shared/engine/game/dice.ts';
 import type { Concept } from '#shared/learning/questions/concepts.ts';

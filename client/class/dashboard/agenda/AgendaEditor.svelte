@@ -26,7 +26,7 @@
   import { watchMeeting } from '../../meetings/watch-meeting.svelte.ts';
   import { meetingTitle } from '../../meetings/meeting-list.ts';
   import StepLine from './StepLine.svelte';
-  import { traitsOf } from '#shared/class/steps/traits.ts';
+  import { traitsOf } from '#shared/class/model/step-traits.ts';
 
   /** Edits the agenda of any meeting. It keeps editing the same meeting even if the class moves on to another. */
   interface Props extends DashboardProps {

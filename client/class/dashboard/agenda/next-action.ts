@@ -7,7 +7,7 @@ import type { StepAction, StepContext } from '../../steps/step-views.ts';
 import { titleOf, stepViewsOf } from '../../steps/table.ts';
 import { agendaStepName } from '#client/ui/words/by-id.ts';
 import { sentences } from '#client/ui/words/text.ts';
-import { traitsOf } from '#shared/class/steps/traits.ts';
+import { traitsOf } from '#shared/class/model/step-traits.ts';
 
 export type MeetingContext = Omit<StepContext<StepKind>, 'step'>;
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack, type ComponentProps } from 'svelte';
   import { homeworkColumnId, columnTraits } from '#shared/class/marks/gradebook.ts';
-  import { SHORTEST_ACTIVITY_MS } from '#shared/class/marks/counting.ts';
+  import { SHORTEST_ACTIVITY_MS } from '#shared/class/state/counting.ts';
   import { protocolOfLesson } from '#shared/learning/course/lesson-outlines.ts';
   import { isMistakeIn } from '#shared/engine/game/outline.ts';
   import { protocolIn } from '#shared/engine/game/protocol-id.ts';

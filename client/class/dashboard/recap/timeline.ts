@@ -3,7 +3,7 @@ import { grouped } from '#shared/class/collections.ts';
 import type { RecordId } from '#shared/class/model/people.ts';
 import type { RuleMark } from '#shared/class/recap/game-digest.ts';
 import type { TaughtStep } from '#shared/class/recap/taught-steps.ts';
-import { traitsOf } from '#shared/class/steps/traits.ts';
+import { traitsOf } from '#shared/class/model/step-traits.ts';
 import type { RecapGame, RecapView } from '#shared/wire/recap-view.ts';
 
 /** Times are in milliseconds since 1970. */

@@ -23,7 +23,7 @@
     REHEARSAL_STUDENTS,
     type StudentProfile,
   } from '#shared/simulation/casts.ts';
-  import { currentTraits } from '#shared/class/steps/traits.ts';
+  import { currentTraits } from '#shared/class/model/step-traits.ts';
 
   /** Plays the students of a rehearsal for as long as its dashboard is open. */
   let { model, view, onrecap }: DashboardProps & { onrecap: (meeting: number) => Promise<unknown> } = $props();

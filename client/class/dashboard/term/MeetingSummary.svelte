@@ -15,7 +15,7 @@
   import { sittingAttendance, understandingAt } from './results.ts';
   import { recapPath } from '../../meetings/recap-path.ts';
   import { minutesOf, momentsOfStep } from '#shared/class/model/agenda.ts';
-  import { isOnlyPlay } from '#shared/class/steps/traits.ts';
+  import { isOnlyPlay } from '#shared/class/model/step-traits.ts';
 
   /** The Teach tab between two meetings: how the last one went, its homework, and the way to start the next. */
   let { model, view, sitting, access }: DashboardProps & { sitting: Sitting; access: Snippet } = $props();

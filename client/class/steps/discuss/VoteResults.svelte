@@ -3,7 +3,7 @@
   import { isOwn } from '#shared/class/model/questions.ts';
   import { commonestWrongOption, votingRoundOf, tallyVotes } from '#shared/class/state/discussion.ts';
   import type { DashboardDiscussion } from '#shared/class/questions/discussion-views.ts';
-  import { currentTraits } from '#shared/class/steps/traits.ts';
+  import { currentTraits } from '#shared/class/model/step-traits.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
   import { m } from '#messages';

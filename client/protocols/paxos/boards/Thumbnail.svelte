@@ -8,7 +8,7 @@
   import type { SessionIndex } from '#shared/protocols/paxos/replay/session-index.ts';
   import { playerTable } from '#shared/protocols/paxos/table/seen.ts';
   import { countCells, type Row } from '#shared/protocols/paxos/table/table.ts';
-  import { wholeGameTable } from '#shared/protocols/paxos/table/whole.ts';
+  import { wholeGameTable } from '#shared/protocols/paxos/account/whole-table.ts';
   import type { ThumbnailProps } from '#client/protocol.ts';
   import RoundTable from './RoundTable.svelte';
 

@@ -7,7 +7,7 @@ import type { Header } from '#shared/protocols/paxos/play/header.ts';
 import type { SessionRecord } from '#shared/protocols/paxos/play/record.ts';
 import { sessionIndexOf } from '#shared/protocols/paxos/replay/session-index.ts';
 import type { Table } from '#shared/protocols/paxos/table/table.ts';
-import { wholeGameTable } from '#shared/protocols/paxos/table/whole.ts';
+import { wholeGameTable } from '#shared/protocols/paxos/account/whole-table.ts';
 
 /** The table of rounds so far, for a host who sees everything. Null for a fort and a game of announcements, which keep their boards. */
 export function watchedTableOf({ seen, setting }: WatchedGame): Table | null {

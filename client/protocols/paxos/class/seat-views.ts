@@ -10,7 +10,7 @@ import type { Letter } from '#shared/protocols/paxos/letters.ts';
 import { EMPTY_NOTEBOOK, type Notebook } from '#shared/protocols/paxos/notebook.ts';
 import { seatsOf, type Seat } from '#shared/engine/game/seats.ts';
 import type { RuleSettings } from '#shared/protocols/paxos/settings.ts';
-import type { RoomSettings } from '#shared/protocols/paxos/room/settings.ts';
+import type { RoomSettings } from '#shared/protocols/paxos/play/room-settings.ts';
 import { WatchedScripts } from '../lessons/scripts/watched-scripts.ts';
 
 /** What a lesson asks of its seats: a scene, or the scripts of a version-1 lesson. */

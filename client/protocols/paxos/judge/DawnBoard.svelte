@@ -7,7 +7,7 @@
   import type { Verdict } from '#shared/protocols/paxos/judge/verdict.ts';
   import type { SessionIndex } from '#shared/protocols/paxos/replay/session-index.ts';
   import { hasLinkCell, type Round } from '#shared/protocols/paxos/table/table.ts';
-  import { wholeGameTable } from '#shared/protocols/paxos/table/whole.ts';
+  import { wholeGameTable } from '#shared/protocols/paxos/account/whole-table.ts';
   import type { BattleDawnProps, DawnBoardProps } from '#client/game/room/protocol-parts.ts';
   import { m } from '#messages';
   import { takesCamp } from '#client/ui/board/battle.ts';

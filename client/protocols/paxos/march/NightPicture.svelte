@@ -3,10 +3,10 @@
   import Messenger from '#client/ui/board/Messenger.svelte';
   import { m } from '#messages';
   import type { NightId } from '#shared/protocols/paxos/march/outline.ts';
-  import { MOST_FORTS } from '#shared/protocols/paxos/march/header.ts';
   import { fortName } from '../words/forts.ts';
   import Fort from './Fort.svelte';
   import { SOLDIER_PATH, type FortTile } from './tiles.ts';
+  import { MOST_FORTS } from '#shared/protocols/paxos/forts.ts';
 
   /** A night's one idea, drawn with the board's own pieces. It is an example, and shows nothing of the game to come. */
   let { night }: { night: string } = $props();

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Question } from '#shared/protocols/paxos/questions/question.ts';
-  import { witnessTable } from '#shared/protocols/paxos/table/asked.ts';
+  import { witnessTable } from '#shared/protocols/paxos/questions/question-table.ts';
   import { m } from '#messages';
   import GameTable from './GameTable.svelte';
 

@@ -7,7 +7,7 @@
   import type { Verdict } from '#shared/protocols/paxos/judge/verdict.ts';
   import type { SessionIndex } from '#shared/protocols/paxos/replay/session-index.ts';
   import type { Cell, Row } from '#shared/protocols/paxos/table/table.ts';
-  import { wholeGameTable } from '#shared/protocols/paxos/table/whole.ts';
+  import { wholeGameTable } from '#shared/protocols/paxos/account/whole-table.ts';
   import { m } from '#messages';
   import type { ReplayTableProps } from '#client/replay/viewer/replay-panels.ts';
   import { useCast } from '#client/ui/parts/cast.ts';

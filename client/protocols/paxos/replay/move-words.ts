@@ -1,5 +1,5 @@
 import { samePair, type Letter } from '#shared/protocols/paxos/letters.ts';
-import { isLongLetterPage } from '#shared/protocols/paxos/march/fort-game.ts';
+import { isLongLetterPage } from '#shared/protocols/paxos/play/fort-game.ts';
 import { m } from '#messages';
 import { pairSign } from '../words/letters.ts';
 

@@ -14,7 +14,7 @@ import { paxosStandingOf } from '../boards/standing.ts';
 import { storyOf } from '../judge/story.ts';
 import { planGameStops } from './plan-stops.ts';
 import { phasesOf, stopsOf } from './stop-words.ts';
-import { readFortNote } from '#shared/protocols/paxos/march/fort-game.ts';
+import { readFortNote } from '#shared/protocols/paxos/play/fort-game.ts';
 import { fortNameInNote } from '../words/forts.ts';
 import { repairedGame } from '#shared/protocols/paxos/replay/repaired-game.ts';
 import { whatIfQuestion, letterMoveWords } from './move-words.ts';

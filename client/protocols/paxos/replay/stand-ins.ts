@@ -1,6 +1,6 @@
 import type { Setting } from '#shared/engine/game/header.ts';
 import { seatsOf, type Seat } from '#shared/engine/game/seats.ts';
-import { readFortNote } from '#shared/protocols/paxos/march/fort-game.ts';
+import { readFortNote } from '#shared/protocols/paxos/play/fort-game.ts';
 import { m } from '#messages';
 import type { SeenEvents } from '#client/replay/viewer/replay-part.ts';
 import words from '../words/words.ts';

@@ -1,14 +1,15 @@
 /** The names of forts, and descriptions of a fort's events that happen in the players' seats but aren't their moves. */
 import type { Seat } from '#shared/engine/game/seats.ts';
 import type { Letter } from '#shared/protocols/paxos/letters.ts';
-import { fortOfLetter, isVanguards } from '#shared/protocols/paxos/march/events.ts';
-import { isReplyToVanguard, isVanguardEvent, type FortNote } from '#shared/protocols/paxos/march/fort-game.ts';
+import { fortOfLetter } from '#shared/protocols/paxos/march/events.ts';
+import { isReplyToVanguard, isVanguardEvent, type FortNote } from '#shared/protocols/paxos/play/fort-game.ts';
 import type { MarchRules } from '#shared/protocols/paxos/march/header.ts';
 import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
 import { m } from '#messages';
 import type { Cast } from '#client/ui/words/protocol-words.ts';
 import { cast } from './cast.ts';
 import { letterLabel } from './letters.ts';
+import { isVanguards } from '#shared/protocols/paxos/forts.ts';
 
 export function fortNameInNote({ night, of, number }: FortNote): string {
   return night === 'first' && number === of ? m.march_citadel() : (m.march_fort_names().split(',')[number - 1] ?? '');

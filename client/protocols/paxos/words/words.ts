@@ -1,7 +1,6 @@
 /** Paxos's short texts, for lists, diagrams and labels. */
 import type { Letter } from '#shared/protocols/paxos/letters.ts';
-import { isVanguards } from '#shared/protocols/paxos/march/events.ts';
-import { isReplyToVanguard, lastVanguardSeq } from '#shared/protocols/paxos/march/fort-game.ts';
+import { isReplyToVanguard, lastVanguardSeq } from '#shared/protocols/paxos/play/fort-game.ts';
 import type { Notebook } from '#shared/protocols/paxos/notebook.ts';
 import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
 import { m } from '#messages';
@@ -9,6 +8,7 @@ import { defineWords, type Cast } from '#client/ui/words/protocol-words.ts';
 import { cast } from './cast.ts';
 import { letterFaceOf, kindWords, letterLabel, notebookWords } from './letters.ts';
 import { fortEventWords } from './forts.ts';
+import { isVanguards } from '#shared/protocols/paxos/forts.ts';
 
 function moveWords(event: GameEvent, { label }: Cast): string | null {
   if (event.type === 'claimed') return m.watch_claimed({ who: label(event.by), n: event.n, value: event.value });

@@ -18,7 +18,7 @@ import { insightOf, type Insight } from './insight.ts';
 import { mistakeDetailsOf, type Mistake } from './mistakes.ts';
 import { keyMomentsIn, sceneMomentsIn, type StoryPoint } from './points.ts';
 import type { GameHeader } from '../play/header.ts';
-import type { FortNote } from '../march/fort-game.ts';
+import type { FortNote } from '../play/fort-game.ts';
 
 /**
  * How the game ended. All but the first three have exactly one chosen time.

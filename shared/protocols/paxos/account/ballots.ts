@@ -4,9 +4,9 @@ import type { MoveRef } from '#shared/engine/replay/account.ts';
 import { arrivedBy, trailsOf, type Trail } from '#shared/engine/replay/letter-trails.ts';
 import type { Verdict } from '../judge/verdict.ts';
 import { isRequest, samePair, voteIn, type Letter, type Pair, type PromiseLetter } from '../letters.ts';
-import type { GameHeader } from '../play/header.ts';
 import type { SessionIndex } from '../replay/session-index.ts';
-import { readFortNote, lastVanguardSeq, type FortNote } from '../march/fort-game.ts';
+import { readFortNote, lastVanguardSeq, type FortNote } from '../play/fort-game.ts';
+import { wantedTimeOf } from '../play/header.ts';
 
 export interface Ballot {
   readonly officer: Proposer;
@@ -89,12 +89,6 @@ function ballotOf({ header }: SessionIndex, trails: readonly Trail<Letter>[], va
   const gaveUp = report !== null && wish !== proposal?.value ? wish : null;
   const promises = relied.slice(0, quorumOf(header.armies));
   return [{ officer, n, seq: first.sent, trails, promises, proposal, report, gaveUp }];
-}
-
-/** The time that an officer wanted. A record from another program has none. */
-export function wantedTimeOf(header: object, officer: Proposer): string | null {
-  const wish: unknown = (header as Partial<GameHeader>).wishes?.[officer];
-  return typeof wish === 'string' ? wish : null;
 }
 
 export function ballotFor({ ballots }: IndexedGame, pair: Pair): Ballot | undefined {

@@ -11,7 +11,7 @@ import type { PlayerEvent } from '../play/redact.ts';
 import { newView, viewEvent, type PlayerView } from '../play/view.ts';
 import { mayHaveBeenChosen } from '../table/seen.ts';
 import { coversRound, type Round, type Table } from '../table/table.ts';
-import { votersOf, wholeGameTable } from '../table/whole.ts';
+import { votersOf, wholeGameTable } from './whole-table.ts';
 import type { Account, ArmyAttack } from './account.ts';
 import type { IndexedGame } from './ballots.ts';
 import type { Mistake } from './mistakes.ts';

@@ -2,7 +2,8 @@
 import { seatingAt, type MoveRef } from '#shared/engine/replay/account.ts';
 import { isMistake } from '#shared/engine/game/verdict.ts';
 import type { Account } from './account.ts';
-import { wantedTimeOf, type IndexedGame } from './ballots.ts';
+import { type IndexedGame } from './ballots.ts';
+import { wantedTimeOf } from '../play/header.ts';
 
 /**
  * The most creditable first.

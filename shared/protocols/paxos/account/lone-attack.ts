@@ -13,7 +13,7 @@ import type { SessionRecord } from '../play/record.ts';
 import { generalIn, knowledgeOf } from '../referee.ts';
 import { sessionIndexOf } from '../replay/session-index.ts';
 import { SETTINGS } from '../settings.ts';
-import { analyseGame, wantedTimeOf } from './ballots.ts';
+import { analyseGame } from './ballots.ts';
 import {
   announce,
   beliefOf,
@@ -28,6 +28,7 @@ import {
 } from './line.ts';
 import { nearMissPlans } from './near-miss.ts';
 import type { Phase } from './split-search.ts';
+import { wantedTimeOf } from '../play/header.ts';
 
 export interface LoneAttack {
   /** This army is the only one to attack at `value`. */

@@ -10,8 +10,8 @@ import { isProtocolEvent, type SessionRecord } from '../play/record.ts';
 import { advance, findingsOnAct, newReferee, officerIn, type Referee } from '../referee.ts';
 import type { RuleId } from '../rules.ts';
 import { highestReported } from '../safe-values.ts';
-import { wantedTimeOf } from './ballots.ts';
 import { loneAttackAfter, type LoneAttack } from './lone-attack.ts';
+import { wantedTimeOf } from '../play/header.ts';
 
 /**
  * What a player did right, the most telling first, with the tempting alternative.

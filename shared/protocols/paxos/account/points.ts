@@ -16,7 +16,7 @@ import {
   type StallReason,
 } from './cause.ts';
 import type { Mistake } from './mistakes.ts';
-import { isReplyToVanguard } from '../march/fort-game.ts';
+import { isReplyToVanguard } from '../play/fort-game.ts';
 
 /** `letters` are those that the moment is about. */
 export type StoryPoint = { readonly seq: number; readonly letters: readonly Letter[]; readonly result?: true } & (

@@ -13,7 +13,8 @@ import { isProtocolEvent, type SessionRecord } from '../play/record.ts';
 import { generalIn } from '../referee.ts';
 import { highestReported } from '../safe-values.ts';
 import { subsets } from '../tally.ts';
-import { votesFor, wantedTimeOf, type IndexedGame } from './ballots.ts';
+import { votesFor, type IndexedGame } from './ballots.ts';
+import { wantedTimeOf } from '../play/header.ts';
 
 export interface Proposal extends Pair {
   readonly officer: Proposer;

@@ -11,7 +11,7 @@ import {
 import { provenClaim } from '../play/bots/officer-bot.ts';
 import { advisedAnswer } from '../play/help.ts';
 import { highestReported } from '../safe-values.ts';
-import { isVanguards, type MarchMove, type PageAnswer } from './events.ts';
+import { type MarchMove, type PageAnswer } from './events.ts';
 import { atFort, hasLongLetters, PATIENCE_FACTOR, fortOwner } from './header.ts';
 import {
   fortsToResend,
@@ -29,6 +29,7 @@ import {
   type FortView,
   type PendingRequest,
 } from './view.ts';
+import { isVanguards } from '../forts.ts';
 
 export interface Strategy {
   /** Milliseconds until a request is given up for lost. */

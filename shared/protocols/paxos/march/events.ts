@@ -110,9 +110,6 @@ export function fortOfLetter(id: string): number | null {
   return dot > 0 ? Number(id.slice(0, dot)) : null;
 }
 
-export const vanguardId = (fort: number, count: number): string => `${fort}.vanguard.${count}`;
-export const isVanguards = (id: string): boolean => id.includes('.vanguard.');
-
 /** The fort whose game this event belongs to. `all` for one that every fort's game has, and null for one that none has. */
 export function fortOf(event: MarchEvent | MarchPlayerEvent): number | 'all' | null {
   switch (event.type) {

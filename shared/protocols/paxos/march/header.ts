@@ -8,7 +8,6 @@ export type ClockSetting = NonNullable<Settings['clock']>;
 /** How many times longer everyone is given at each pace, before a bot resends, takes a fort over or covers a seat. */
 export const PATIENCE_FACTOR: Readonly<Record<ClockSetting, number>> = { brisk: 1, relaxed: 2, none: 5 };
 
-export const MOST_FORTS = 12;
 /** A messenger who hasn't returned after this long is replaced. */
 export const MESSENGER_TIMEOUT_MS = 15_000;
 export const HORSE_REST_MS = 12_000;

@@ -8,10 +8,11 @@ import type { HostingDefinition } from '#shared/engine/room/hosting.ts';
 import { MOVE_SCHEMAS } from '../room/hosting.ts';
 import { isPointlessToAnswer, nextMarchMove, DEFAULT_STRATEGY } from './bots.ts';
 import { SIGNALS } from './events.ts';
-import { PATIENCE_FACTOR, MOST_FORTS } from './header.ts';
+import { PATIENCE_FACTOR } from './header.ts';
 import { dealNight } from './nights.ts';
 import { protocol, type Types } from './protocol.ts';
 import { isTooLate } from './view.ts';
+import { MOST_FORTS } from '../forts.ts';
 
 const [prepare, accept, answer, , claim] = MOVE_SCHEMAS;
 const { re, entry, reply } = answer.entries;

@@ -3,7 +3,7 @@ import { quorumOf } from '#shared/engine/game/seats.ts';
 import type { Ballot, IndexedGame } from '../account/ballots.ts';
 import { outbidRoundsIn } from '../account/cause.ts';
 import { envelopeOf } from './events.ts';
-import { isLongLetterPage, type FortMove } from './fort-game.ts';
+import { isLongLetterPage, type FortMove } from '../play/fort-game.ts';
 
 /** The letters of phase 1 for some forts. Each promise takes two: a prepare and its reply. */
 interface Postage {

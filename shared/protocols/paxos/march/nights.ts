@@ -4,8 +4,9 @@ import { CALM_VALLEY, type NetworkSettings } from '#shared/engine/game/network.t
 import { acceptorsOf, proposersOf, type Seat } from '#shared/engine/game/seats.ts';
 import { newSeed, MIN_PLAYERS_FOR_RED } from '#shared/engine/room/campaign.ts';
 import type { DealtNight, NightSetup } from '#shared/engine/room/hosting.ts';
-import { fortNumbers, ANNOUNCE_GRACE_MS, PATIENCE_FACTOR, MOST_FORTS, RAID_MS, type NightPlot } from './header.ts';
+import { fortNumbers, ANNOUNCE_GRACE_MS, PATIENCE_FACTOR, RAID_MS, type NightPlot } from './header.ts';
 import { outline, type NightId, type Settings } from './outline.ts';
+import { MOST_FORTS } from '../forts.ts';
 
 export const TIMES = ['04:00', '05:00', '06:00', '07:00', '08:00', '09:00', '10:00'];
 

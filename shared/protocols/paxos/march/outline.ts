@@ -3,6 +3,7 @@ import { seatsOf } from '#shared/engine/game/seats.ts';
 import type { SettingsOf } from '#shared/engine/game/setting-table.ts';
 import { RULES } from '../rules.ts';
 import { CAMPAIGN_PACES } from '#shared/engine/room/campaign.ts';
+import { NIGHTS } from '../forts.ts';
 
 export const outline = {
   id: 'march',
@@ -10,7 +11,7 @@ export const outline = {
   armies: { least: 3, most: 5 },
   seats: seatsOf,
   rules: RULES,
-  nights: ['first', 'road', 'storm', 'raids', 'turncoat'],
+  nights: NIGHTS,
   noRedSeat: true,
   settings: {
     clock: { is: CAMPAIGN_PACES, fallback: 'brisk', label: 'lobby_clock', inCampaign: true },

@@ -18,9 +18,10 @@ import type { SessionRecord } from '#shared/engine/game/record.ts';
 import * as Paxos from '../play/record.ts';
 import { ROUTING } from '../possible.ts';
 import { fortOf, fortOfLetter, type MarchEvent } from './events.ts';
-import { fortHeaderFields, fortNumbers, MOST_FORTS, type MarchHeader } from './header.ts';
+import { fortHeaderFields, fortNumbers, type MarchHeader } from './header.ts';
 import { outline } from './outline.ts';
-import { fortNote } from './fort-game.ts';
+import { fortNote } from '../play/fort-game.ts';
+import { MOST_FORTS } from '../forts.ts';
 
 declare module '../../../engine/game/record-error.ts' {
   interface ProtocolCodes {

@@ -4,7 +4,7 @@ import type { MoveRef } from '#shared/engine/replay/account.ts';
 import type { Ballot, IndexedGame } from '../account/ballots.ts';
 import { isLastMinute, outbidRoundsIn, raidStallOf } from '../account/cause.ts';
 import type { MarchEvent } from './events.ts';
-import type { FortMove } from './fort-game.ts';
+import type { FortMove } from '../play/fort-game.ts';
 import { fortOwner } from './header.ts';
 import { starsOf, type MarchVerdict } from './judge.ts';
 

@@ -7,10 +7,11 @@ import { acceptorsOf, proposerOf, proposersOf, quorumOf, type Acceptor } from '#
 import { toReply } from '../answer.ts';
 import type { Request } from '../letters.ts';
 import { EMPTY_NOTEBOOK, type Notebook } from '../notebook.ts';
-import { vanguardId, type MarchAct } from './events.ts';
+import { type MarchAct } from './events.ts';
 import { atFort, fortNumbers, fortOwner, type MarchHeader } from './header.ts';
 import { TIMES } from './nights.ts';
 import type { NightId } from './outline.ts';
+import { vanguardId } from '../forts.ts';
 
 /** A prepare or, with a `value`, an accept. The letters to `late` generals are still on the road. */
 interface Sending {

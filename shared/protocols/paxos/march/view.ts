@@ -9,7 +9,6 @@ import {
   atFortsOfEvent,
   envelopeOf,
   fortOfLetter,
-  isVanguards,
   type MarchMove,
   type SignalKind,
   type MarchPlayerEvent,
@@ -26,6 +25,7 @@ import {
   SIGNAL_COOLDOWN_MS,
   type PlayerHeader,
 } from './header.ts';
+import { isVanguards } from '../forts.ts';
 
 /** An officer's latest round at a fort. A raid clears only its `replies`. */
 export interface OfficerRound {

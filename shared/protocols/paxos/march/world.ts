@@ -7,18 +7,12 @@ import { redact } from '#shared/engine/game/redact.ts';
 import { armyOf, seatsOf, type Seat } from '#shared/engine/game/seats.ts';
 import { viewAt, type GameState } from '#shared/engine/game/state.ts';
 import { isRequest, type Letter, type Pair } from '../letters.ts';
-import {
-  fortOfLetter,
-  isVanguards,
-  type MarchAct,
-  type MarchEvent,
-  type MarchPlayerEvent,
-  type SignalLetter,
-} from './events.ts';
+import { fortOfLetter, type MarchAct, type MarchEvent, type MarchPlayerEvent, type SignalLetter } from './events.ts';
 import { atFort, COUNCIL_MS, ANNOUNCE_GRACE_MS, playerHeader, type MarchHeader } from './header.ts';
 import { advance, armyHaltAt, redactMarchEvent, type MarchReferee } from './referee.ts';
 import { vanguardEvents } from './vanguard.ts';
 import { newView, viewEvent, type MarchView } from './view.ts';
+import { isVanguards } from '../forts.ts';
 
 export interface MarchState extends GameState {
   readonly header: MarchHeader;

@@ -89,3 +89,9 @@ function isOnlyOfficer({ armies, scene, stage }: GameHeader, seat: Seat | null):
     proposersOf(armies).filter((one) => stage?.[one]?.then !== 'rest' || (stage[one].cues ?? []).length > 0);
   return active.length === 1 && active[0] === seat;
 }
+
+/** The time that an officer wanted. A record from another program has none. */
+export function wantedTimeOf(header: object, officer: Proposer): string | null {
+  const wish: unknown = (header as Partial<GameHeader>).wishes?.[officer];
+  return typeof wish === 'string' ? wish : null;
+}

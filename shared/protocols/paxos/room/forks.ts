@@ -9,7 +9,7 @@ import { time, until } from '../play/command-schemas.ts';
 import type { Header } from '../play/header.ts';
 import { proposersOf } from '#shared/engine/game/seats.ts';
 import { GAME_SETTINGS } from '../lessons/files/schema.ts';
-import { ROOM_DEFAULTS, type RoomSettings } from './settings.ts';
+import { ROOM_DEFAULTS, type RoomSettings } from '../play/room-settings.ts';
 
 /** Game time in milliseconds, limited to about thirty years. */
 const moment = v.pipe(v.number(), v.minValue(0), v.maxValue(1e12), v.transform(Math.round));

@@ -4,7 +4,7 @@ import { sceneFaults } from '../lessons/files/scene-faults.ts';
 import { ROOM_LESSON_SCHEMAS, SCENE_SCHEMA } from '../lessons/files/schema.ts';
 import { outline } from '../outline.ts';
 import { valley } from '../play/command-schemas.ts';
-import type { RoomSettings } from './settings.ts';
+import type { RoomSettings } from '../play/room-settings.ts';
 import { wrongBattleField } from '#shared/engine/room/battle.ts';
 import { settingSchemas, withFirstNight } from '#shared/engine/room/settings-schema.ts';
 import { checkFields, type FieldPath } from '#shared/engine/game/schemas.ts';

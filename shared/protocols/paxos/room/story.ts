@@ -3,7 +3,7 @@ import { CALM_VALLEY } from '#shared/engine/game/network.ts';
 import { accept, BOTH_PREPARE, BOTH_PROPOSE, claim, LESSON_DEFAULTS, prepare } from '../lessons/ladder/notation.ts';
 import type { StoryId } from '../outline.ts';
 import type { SceneStep } from '../play/scene/scene.ts';
-import type { RoomSettings } from './settings.ts';
+import type { RoomSettings } from '../play/room-settings.ts';
 
 type Plot = Partial<RoomSettings>;
 

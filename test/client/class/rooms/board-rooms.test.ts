@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
 import { readRecord } from '#shared/protocols/paxos/play/record.ts';
 import { judge } from '#shared/engine/judge/judge.ts';
-import { ROOM_DEFAULTS } from '#shared/protocols/paxos/room/settings.ts';
+import { ROOM_DEFAULTS } from '#shared/protocols/paxos/play/room-settings.ts';
 import type { DashboardView, StudentOfClass } from '#shared/wire/class-view.ts';
 import { refused } from '#shared/wire/refusal.ts';
 import RoomsBoard from '#client/class/rooms/RoomsBoard.svelte';

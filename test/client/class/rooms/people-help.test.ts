@@ -10,7 +10,7 @@ import { setHiddenOnScreen } from '#client/class/model/hidden.svelte.ts';
 import StudentsTab from '#client/class/dashboard/students/StudentsTab.svelte';
 import { PATIENCE_MS } from '../../../support/patience.ts';
 import { headerFor } from '../../../support/play.ts';
-import { ROOM_DEFAULTS } from '#shared/protocols/paxos/room/settings.ts';
+import { ROOM_DEFAULTS } from '#shared/protocols/paxos/play/room-settings.ts';
 import StudentWork from '#client/class/results/StudentWork.svelte';
 import { provideWorkDialog } from '#client/class/rooms/work-dialog.ts';
 

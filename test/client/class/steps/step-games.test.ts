@@ -10,7 +10,7 @@ import type { GamesStatus, PlayStep } from '#shared/class/model/agenda.ts';
 import { deskRoom, fakeClass, type DeskRoom } from '../../support/board.ts';
 import { settled } from '../../support/fake-socket.ts';
 import { agenda } from '../../support/agenda.ts';
-import { ROOM_DEFAULTS } from '#shared/protocols/paxos/room/settings.ts';
+import { ROOM_DEFAULTS } from '#shared/protocols/paxos/play/room-settings.ts';
 
 let rooms: readonly DeskRoom[] = [];
 afterEach(() => {

@@ -3,7 +3,7 @@ import { paxos } from '#shared/protocols/paxos/index.ts';
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
-import { ROOM_DEFAULTS } from '#shared/protocols/paxos/room/settings.ts';
+import { ROOM_DEFAULTS } from '#shared/protocols/paxos/play/room-settings.ts';
 import AgendaEditor from '#client/class/dashboard/agenda/AgendaEditor.svelte';
 import JoinForm from '#client/pages/home/JoinForm.svelte';
 import { EditedLesson } from '#client/protocols/paxos/lessons/edit/edited-lesson.svelte.ts';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { newToken } from '#server/system/random-ids.ts';
-import { SHORTEST_ACTIVITY_MS } from '#shared/class/marks/counting.ts';
+import { SHORTEST_ACTIVITY_MS } from '#shared/class/state/counting.ts';
 import { questionSet } from '#shared/class/state/assignments.ts';
 import type { StudentCommand } from '#shared/class/model/class.ts';
 import type { WorksheetCommand } from '#shared/class/model/homework.ts';

@@ -5,7 +5,7 @@ import { columnTitle, gradeFile, gradeItemTitle } from '#client/class/dashboard/
 import { readMarks } from '#client/class/dashboard/uploaded-marks/marks-sheet.ts';
 import { matchMarks } from '#client/class/dashboard/uploaded-marks/match-marks.ts';
 import { newToken } from '#server/system/random-ids.ts';
-import { SHORTEST_ACTIVITY_MS } from '#shared/class/marks/counting.ts';
+import { SHORTEST_ACTIVITY_MS } from '#shared/class/state/counting.ts';
 import { averageOf, cellOf, type Gradebook, type GradebookRow } from '#shared/class/marks/gradebook.ts';
 import { Dice } from '#shared/engine/game/dice.ts';
 import { LiveInstructor } from '../../../support/live-class.ts';

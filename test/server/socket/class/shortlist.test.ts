@@ -1,6 +1,6 @@
 /** Choosing a discussion on a real server, after a game that the instructor cut short. */
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { SHORTEST_ACTIVITY_MS } from '#shared/class/marks/counting.ts';
+import { SHORTEST_ACTIVITY_MS } from '#shared/class/state/counting.ts';
 import type { DiscussionStage } from '#shared/class/model/discussion.ts';
 import type { ClassEvent } from '#shared/class/model/class.ts';
 import { memoryStore } from '#shared/host/base/memory-store.ts';

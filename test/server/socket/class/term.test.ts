@@ -4,7 +4,7 @@ import { sittingAttendance, sparesAbsentees, understandingAt } from '#client/cla
 import { homeworkProgressOf } from '#client/class/meetings/term.ts';
 import { deadlineInAWeek } from '#client/class/meetings/dates.ts';
 import { endCommand, homeworkAfter, sittingStatusOf, usualDeadline } from '#client/class/meetings/term.ts';
-import { SHORTEST_ACTIVITY_MS } from '#shared/class/marks/counting.ts';
+import { SHORTEST_ACTIVITY_MS } from '#shared/class/state/counting.ts';
 import { isFallingBehind } from '#shared/class/marks/gradebook.ts';
 import { splitMaterial } from '#shared/class/material/parts.ts';
 import { loadClass, saveClass } from '../../../support/class-material.ts';

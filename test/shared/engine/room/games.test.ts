@@ -3,7 +3,7 @@ import { seatsOf } from '#shared/engine/game/seats.ts';
 import type { RoomCommand, InternalRoomCommand } from '#shared/engine/room/commands.ts';
 import { decideRoomInternal, decideRoom } from '#shared/engine/room/decide.ts';
 import type { RoomEvent } from '#shared/engine/room/events.ts';
-import { ROOM_DEFAULTS } from '#shared/protocols/paxos/room/settings.ts';
+import { ROOM_DEFAULTS } from '#shared/protocols/paxos/play/room-settings.ts';
 import { given, manned, OPEN, OVER, PLAYING, sat } from '../../../support/given-room.ts';
 import { done, refused } from '../../../support/room-decides.ts';
 import { paxos } from '#shared/protocols/paxos/index.ts';

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { playerHeader } from '#shared/protocols/paxos/play/header.ts';
 import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { lessonRoomSettings } from '#shared/learning/lessons/settings-of.ts';
-import { ROOM_DEFAULTS } from '#shared/protocols/paxos/room/settings.ts';
+import { ROOM_DEFAULTS } from '#shared/protocols/paxos/play/room-settings.ts';
 import { CUNNING_SETTINGS, gameHeader, settingTableOf } from '#shared/engine/room/settings.ts';
 import { WIRE_VERSION } from '#shared/wire/wire.ts';
 import { paxos } from '#shared/protocols/paxos/index.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { seatsOf } from '#shared/engine/game/seats.ts';
-import { ROOM_DEFAULTS } from '#shared/protocols/paxos/room/settings.ts';
+import { ROOM_DEFAULTS } from '#shared/protocols/paxos/play/room-settings.ts';
 import { gameHeader } from '#shared/engine/room/settings.ts';
 import { evolveRoom, NO_ROOM, seatOf } from '#shared/engine/room/state.ts';
 import { given, manned, OPEN, OVER, PLAYING, sat } from '../../../support/given-room.ts';

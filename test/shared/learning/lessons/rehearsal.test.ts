@@ -9,7 +9,7 @@ import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.t
 import type { SceneLesson } from '#shared/protocols/paxos/lessons/lesson.ts';
 import { rehearse } from '#shared/protocols/paxos/lessons/files/rehearsal.ts';
 import { lessonRoomSettings } from '#shared/learning/lessons/settings-of.ts';
-import { ROOM_DEFAULTS } from '#shared/protocols/paxos/room/settings.ts';
+import { ROOM_DEFAULTS } from '#shared/protocols/paxos/play/room-settings.ts';
 import { gameHeader } from '#shared/engine/room/settings.ts';
 import { playLesson } from '../../../support/lesson-play.ts';
 import { playPrologue } from '../../../support/play.ts';

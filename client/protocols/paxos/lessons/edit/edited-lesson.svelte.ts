@@ -9,7 +9,7 @@ import { MAX_ARMIES, proposersOf } from '#shared/engine/game/seats.ts';
 import type { LessonFault } from '#shared/learning/lessons/fault.ts';
 import { rehearse } from '#shared/protocols/paxos/lessons/files/rehearsal.ts';
 import { time, valley } from '#shared/protocols/paxos/play/command-schemas.ts';
-import { ROOM_DEFAULTS, type RoomSettings } from '#shared/protocols/paxos/room/settings.ts';
+import { ROOM_DEFAULTS, type RoomSettings } from '#shared/protocols/paxos/play/room-settings.ts';
 import type { SceneLesson } from '#shared/protocols/paxos/lessons/lesson.ts';
 import { lessonFaultWords } from '#client/ui/words/by-id.ts';
 import { parseLesson } from '#shared/protocols/paxos/lessons/files/parse.ts';

@@ -16,7 +16,7 @@ import type { OfficerBotOptions } from '#shared/protocols/paxos/play/bots/office
 import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
 import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
 import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
-import type { RoomSettings } from '#shared/protocols/paxos/room/settings.ts';
+import type { RoomSettings } from '#shared/protocols/paxos/play/room-settings.ts';
 
 export class WatchedScripts {
   readonly #parts: ProgressBySeat;

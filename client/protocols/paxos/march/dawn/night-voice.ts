@@ -1,6 +1,6 @@
 /** Names the players and the forts of a night, for each part of its story. */
 import type { NightAccount } from '#shared/protocols/paxos/march/account.ts';
-import type { FortMove } from '#shared/protocols/paxos/march/fort-game.ts';
+import type { FortMove } from '#shared/protocols/paxos/play/fort-game.ts';
 import { atFort } from '#shared/protocols/paxos/march/header.ts';
 import type { MoveRef } from '#shared/engine/replay/account.ts';
 import { m } from '#messages';

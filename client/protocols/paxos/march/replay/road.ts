@@ -1,5 +1,5 @@
 import { fortOf } from '#shared/protocols/paxos/march/events.ts';
-import { fortNote } from '#shared/protocols/paxos/march/fort-game.ts';
+import { fortNote } from '#shared/protocols/paxos/play/fort-game.ts';
 import {
   fortHeaderFields,
   fortNumbers,

@@ -3,7 +3,7 @@
   import { MediaQuery } from 'svelte/reactivity';
   import { acceptorsOf, isAcceptor, proposersOf, type Seat } from '#shared/engine/game/seats.ts';
   import { mayAccuse } from '#shared/protocols/paxos/march/decide.ts';
-  import { isVanguards, fortStepsOf, type MarchMove } from '#shared/protocols/paxos/march/events.ts';
+  import { fortStepsOf, type MarchMove } from '#shared/protocols/paxos/march/events.ts';
   import { atFort, ANNOUNCE_GRACE_MS, RAID_MS } from '#shared/protocols/paxos/march/header.ts';
   import { ARREST_PENALTY, floodedGeneral, isTooLate, type MarchView } from '#shared/protocols/paxos/march/view.ts';
   import { hintsOn } from '#shared/protocols/paxos/play/help.ts';
@@ -43,6 +43,7 @@
   import Signals from './Signals.svelte';
   import { standInNamer } from './stand-ins.ts';
   import { sentenceGap, sentences, uncapitalised } from '#client/ui/words/text.ts';
+  import { isVanguards } from '#shared/protocols/paxos/forts.ts';
 
   /** A seat on the march: the usual board and desk at one fort, under the road as this player knows it. */
   const desk: DeskProps<MarchView, MarchMove> = $props();

@@ -1,6 +1,5 @@
 /** The advice that follows the desk's prompt. It says what to weigh, and never which number, report or time is right. */
 import { quorumOf } from '#shared/engine/game/seats.ts';
-import { isVanguards } from '#shared/protocols/paxos/march/events.ts';
 import { hasLongLetters, fortOwner } from '#shared/protocols/paxos/march/header.ts';
 import type { NightId } from '#shared/protocols/paxos/march/outline.ts';
 import type { MarchView, FortView } from '#shared/protocols/paxos/march/view.ts';
@@ -9,6 +8,7 @@ import type { Cast } from '#client/ui/words/protocol-words.ts';
 import type { MarchGeneral } from './general.svelte.ts';
 import type { MarchOfficer } from './officer.svelte.ts';
 import { rivalAt } from './reading.ts';
+import { isVanguards } from '#shared/protocols/paxos/forts.ts';
 
 const STEPS = {
   ask: m.march_guide_ask,

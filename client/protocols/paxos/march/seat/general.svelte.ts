@@ -3,7 +3,7 @@ import { untrack } from 'svelte';
 import type { Seat } from '#shared/engine/game/seats.ts';
 import type { ReplyDraft } from '#shared/protocols/paxos/answer.ts';
 import { isRequest, type Reply } from '#shared/protocols/paxos/letters.ts';
-import { envelopeOf, isVanguards, type MarchMove, type PageAnswer } from '#shared/protocols/paxos/march/events.ts';
+import { envelopeOf, type MarchMove, type PageAnswer } from '#shared/protocols/paxos/march/events.ts';
 import { atFort } from '#shared/protocols/paxos/march/header.ts';
 import {
   pendingEnvelopes,
@@ -20,6 +20,7 @@ import { fortName } from '../../words/forts.ts';
 import { ballotLabel, kindWords } from '../../words/letters.ts';
 import type { MarchDeskState } from './at-desk.svelte.ts';
 import { letterSummaryWords, letterSubjectWords } from './reading.ts';
+import { isVanguards } from '#shared/protocols/paxos/forts.ts';
 
 /** After news has interrupted the general, letters open by themselves again once the gate has been empty for this long. */
 const PAUSE_MS = 3000;

@@ -1,6 +1,6 @@
 /** What a seat's screen says about the night, from that seat's view alone. */
 import { armyOf, isAcceptor, proposersOf, quorumOf, type Seat } from '#shared/engine/game/seats.ts';
-import { envelopeOf, fortOfLetter, isVanguards } from '#shared/protocols/paxos/march/events.ts';
+import { envelopeOf, fortOfLetter } from '#shared/protocols/paxos/march/events.ts';
 import {
   ACCUSE_FROM_MS,
   hasLongLetters,
@@ -31,6 +31,7 @@ import { fallenTile, fortsPassed, type FortTile } from '../tiles.ts';
 import { fortName } from '../../words/forts.ts';
 import { signalWords } from '../words.ts';
 import type { StandInNamer } from './stand-ins.ts';
+import { isVanguards } from '#shared/protocols/paxos/forts.ts';
 
 /** Where an officer stands at a fort. It counts replies, and leaves reading them to the player. */
 export type FortStage = 'ask' | 'wait' | 'silent' | 'refused' | 'propose' | 'attack';

@@ -8,7 +8,7 @@ import { lessonId, LONGEST_TITLE } from '#shared/learning/lessons/schema.ts';
 import { settingSchemas } from '#shared/engine/room/settings-schema.ts';
 import type { PlotSetting } from '#shared/engine/room/settings.ts';
 import { outline } from '../../outline.ts';
-import type { RoomSettings } from '../../room/settings.ts';
+import type { RoomSettings } from '../../play/room-settings.ts';
 import { DECISION_ACTS, OUTCOMES, ROUTINES, SABOTAGE_RULES, type Goal, type SceneLesson } from '../lesson.ts';
 import { time, match, valley } from '../../play/command-schemas.ts';
 import { TURN_GOALS, type Scene, type SceneStep } from '../../play/scene/scene.ts';

@@ -6,7 +6,7 @@ import type { SessionRecord } from '../../play/record.ts';
 import { sessionIndexOf } from '../../replay/session-index.ts';
 import { MISREPORTS, type RuleId } from '../../rules.ts';
 import type { Cell, Row, Table } from '../../table/table.ts';
-import { wholeGameTable } from '../../table/whole.ts';
+import { wholeGameTable } from '../../account/whole-table.ts';
 import { counterexampleTo } from './counterexample.ts';
 import { withNotebookLetters } from './fitting-game.ts';
 import { harmOf, type Harm } from './harm.ts';

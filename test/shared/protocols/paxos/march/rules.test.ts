@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { judgeText } from '#shared/engine/judge/judge.ts';
 import { nextMarchMove, DEFAULT_STRATEGY } from '#shared/protocols/paxos/march/bots.ts';
-import { isVanguards } from '#shared/protocols/paxos/march/events.ts';
 import { ACCUSE_FROM_MS, HORSE_REST_MS, MESSENGER_TIMEOUT_MS } from '#shared/protocols/paxos/march/header.ts';
 import { protocol } from '#shared/protocols/paxos/march/protocol.ts';
 import { messengersHome } from '#shared/protocols/paxos/march/view.ts';
 import { advisedAnswer } from '#shared/protocols/paxos/play/help.ts';
 import { firstEditionNight } from '../../../../support/first-edition.ts';
 import { Night } from '../../../../support/march.ts';
+import { isVanguards } from '#shared/protocols/paxos/forts.ts';
 
 const ALL = ['A1', 'A2', 'A3'];
 const ask = (fort, to = ALL, n = 4) => ({ type: 'prepare', fort, n, to });

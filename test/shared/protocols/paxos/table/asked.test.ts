@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { CONCEPTS } from '#shared/protocols/paxos/questions/concepts.ts';
 import { generateQuestion } from '#shared/protocols/paxos/questions/generate.ts';
 import { votesSeen } from '#shared/protocols/paxos/questions/knowledge.ts';
-import { positionTable } from '#shared/protocols/paxos/table/asked.ts';
+import { positionTable } from '#shared/protocols/paxos/questions/question-table.ts';
 
 const QUESTIONS = CONCEPTS.flatMap((concept) =>
   Array.from({ length: 40 }, (_, seed) => generateQuestion(concept, String(seed))),

@@ -14,7 +14,7 @@ import { assuming, armyBit, findGame, partialGameOf } from '#shared/protocols/pa
 import { findingsOnAct, generalIn, knowledgeOf } from '#shared/protocols/paxos/referee.ts';
 import { playerTable } from '#shared/protocols/paxos/table/seen.ts';
 import { countCells, foldRows, rowKey } from '#shared/protocols/paxos/table/table.ts';
-import { wholeGameTable } from '#shared/protocols/paxos/table/whole.ts';
+import { wholeGameTable } from '#shared/protocols/paxos/account/whole-table.ts';
 import { bitCount } from '#shared/protocols/paxos/tally.ts';
 import { WatchedGame } from '../../../../support/watched-game.ts';
 import { correctGames, judged, raidOn, scene, wildGames, withEvents } from './games.ts';

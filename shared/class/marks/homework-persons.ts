@@ -1,14 +1,14 @@
 /** Which pseudonym a device does an assignment under. */
 import type { Outlined } from '../../engine/game/outline.ts';
-import { marksInScope } from '../marks/scope-marks.ts';
-import { countedIn } from '../marks/term-marks.ts';
+import { marksInScope } from './scope-marks.ts';
+import { countedIn } from './term-marks.ts';
 import type { ClassState } from '../model/class.ts';
 import type { Person } from '../model/people.ts';
 import { devicesAt, hasBegun, hasFinished, hasTried, isRestarted } from '../state/assignments.ts';
-import { precedenceIn } from './claims.ts';
-import { holderOf, isConfirmed, type Device, type Enrolled } from './devices.ts';
-import { secondPartOf, type Newcomer } from './newcomers.ts';
-import type { NameOf, StudentRecord } from './records.ts';
+import { precedenceIn } from '../students/claims.ts';
+import { holderOf, isConfirmed, type Device, type Enrolled } from '../students/devices.ts';
+import { secondPartOf, type Newcomer } from '../students/newcomers.ts';
+import type { NameOf, StudentRecord } from '../students/records.ts';
 
 export interface Doing extends Enrolled {
   readonly protocols: Outlined;

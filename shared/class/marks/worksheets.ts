@@ -2,7 +2,7 @@
 import { solvesPuzzle, type PuzzleSources } from '../../learning/puzzles/puzzles.ts';
 import type { LessonResult } from '../../learning/lessons/result.ts';
 import { generatorField, type QuestionSources } from '../../learning/questions/question.ts';
-import { worksheetScore } from '../marks/scope-marks.ts';
+import { worksheetScore } from './scope-marks.ts';
 import {
   contentsOf,
   ownTask,
@@ -20,9 +20,9 @@ import type { Student } from '../model/people.ts';
 import type { ClassProtocols } from '../protocol.ts';
 import { ownQuestionsIn } from '../state/answer-keys.ts';
 import { assignmentIn, isAcceptingWork, hasSharedBlueprint } from '../state/assignments.ts';
-import { coveringBlueprint } from './blueprint.ts';
-import { masteryOf, questionsLeft, waitAfterMistake, waitForTomorrow, type Mastery } from './mastery.ts';
-import { answersTo, decideQuiz, posedIn, quizView, sealedQuiz, type Quiz, type QuizView } from './quiz.ts';
+import { coveringBlueprint } from '../questions/blueprint.ts';
+import { masteryOf, questionsLeft, waitAfterMistake, waitForTomorrow, type Mastery } from '../model/mastery.ts';
+import { answersTo, decideQuiz, posedIn, quizView, sealedQuiz, type Quiz, type QuizView } from '../questions/quiz.ts';
 import type { Section } from '../model/sections.ts';
 
 export interface WorksheetView {

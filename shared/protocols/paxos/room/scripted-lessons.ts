@@ -1,15 +1,15 @@
 /** Plays the scripts of version-1 lessons in a room: bots follow them, and people are shown them. */
 import { letterOf } from '#shared/engine/game/message-log.ts';
 import { isAcceptor, type Seat } from '#shared/engine/game/seats.ts';
-import { honestBot } from '../../play/bots/honest-bot.ts';
-import type { PlayerCommand } from '../../play/commands.ts';
-import type { PlayerView } from '../../play/view.ts';
-import { botTiming } from '../../room/bot-policy.ts';
-import type { hosting as paxosHosting } from '../../room/hosting.ts';
+import { honestBot } from '../play/bots/honest-bot.ts';
+import type { PlayerCommand } from '../play/commands.ts';
+import type { PlayerView } from '../play/view.ts';
+import { botTiming } from './bot-policy.ts';
+import type { hosting as paxosHosting } from './hosting.ts';
 import type { BotPolicy, BotTable } from '#shared/engine/room/hosting.ts';
-import { scriptBotMove } from './script-bot.ts';
-import { dueCue, advanceScripts, newProgressBySeat, type Part } from './script-progress.ts';
-import { LEAST_PATIENCE, type ScriptView, type LessonScript } from './script.ts';
+import { scriptBotMove } from '../lessons/scripts/script-bot.ts';
+import { dueCue, advanceScripts, newProgressBySeat, type Part } from '../lessons/scripts/script-progress.ts';
+import { LEAST_PATIENCE, type ScriptView, type LessonScript } from '../lessons/scripts/script.ts';
 
 export function withScripts(hosting: typeof paxosHosting): typeof paxosHosting {
   return {

@@ -5,8 +5,8 @@
 import type { ClassEvent, ClassState } from '../model/class.ts';
 import type { Activity } from '../model/evidence.ts';
 import type { Student } from '../model/people.ts';
-import { timeSince } from '../state/sittings.ts';
-import { currentTraits } from '../steps/traits.ts';
+import { timeSince } from './sittings.ts';
+import { currentTraits } from '../model/step-traits.ts';
 
 /** An activity shorter than this counts against nobody, because the class may move on just after it has begun. */
 export const SHORTEST_ACTIVITY_MS = 45_000;

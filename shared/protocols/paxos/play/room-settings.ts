@@ -1,8 +1,8 @@
 import type * as Room from '#shared/engine/room/settings.ts';
 import { defaultSettings } from '#shared/engine/room/settings.ts';
 import { outline } from '../outline.ts';
-import type { Scene } from '../play/scene/scene.ts';
-import type { InstructionsBySeat } from '../play/stage.ts';
+import type { Scene } from './scene/scene.ts';
+import type { InstructionsBySeat } from './stage.ts';
 import type { PaxosSettings } from '../settings.ts';
 
 export interface RoomSettings extends Room.RoomSettings, PaxosSettings {

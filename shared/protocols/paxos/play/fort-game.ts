@@ -1,17 +1,15 @@
 /** What sets a fort's game apart from other games of Paxos, for the code that displays or explains it. */
 import { isObject, isPositive } from '#shared/engine/game/record-validation.ts';
 import type { MoveRef } from '#shared/engine/replay/account.ts';
-import type { GameEvent } from '../play/events.ts';
-import { isVanguards } from './events.ts';
-import { MOST_FORTS, type MarchRules } from './header.ts';
-import { outline } from './outline.ts';
+import type { GameEvent } from './events.ts';
 import type { Letter } from '../letters.ts';
+import { isVanguards, MOST_FORTS, NIGHTS } from '../forts.ts';
 
 /** In a fort's header, as `fort`. The judge ignores it. */
 export interface FortNote {
   readonly number: number;
   readonly of: number;
-  readonly night: MarchRules['night'];
+  readonly night: (typeof NIGHTS)[number];
 }
 
 /** Its `seq` counts that fort's events. */
@@ -21,13 +19,16 @@ export interface FortMove extends MoveRef {
 
 export const isLongLetterPage = (letter: Letter): boolean => 'envelope' in letter;
 
-export const fortNote = ({ forts, night }: MarchRules, number: number): FortNote => ({ number, of: forts, night });
+export const fortNote = (
+  { forts, night }: Pick<FortNote, 'night'> & { readonly forts: number },
+  number: number,
+): FortNote => ({ number, of: forts, night });
 
 /** The header's fort note, or null for any other game. It is validated here, because the record's reader doesn't check it. */
 export function readFortNote(header: object): FortNote | null {
   if (!('fort' in header) || !isObject(header.fort)) return null;
   const { number, of, night: named } = header.fort;
-  const night = outline.nights.find((one) => one === named);
+  const night = NIGHTS.find((one) => one === named);
   return night && isPositive(number) && isPositive(of) && number <= of && of <= MOST_FORTS
     ? { number, of, night }
     : null;

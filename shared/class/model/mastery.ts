@@ -1,7 +1,7 @@
 /** The rules of homework that goes on until each concept is mastered. */
 import type { Concept } from '../../learning/questions/concepts.ts';
-import type { Evidence } from '../model/evidence.ts';
-import type { QuizEntry } from '../model/questions.ts';
+import type { Evidence } from './evidence.ts';
+import type { QuizEntry } from './questions.ts';
 
 /** Bounds the log. The limit is per day, because anybody could use up a limit on the whole homework under a classmate's name. */
 const MOST_A_DAY = 100;

@@ -4,8 +4,8 @@ import type { ClassEvent, ClassState } from '../model/class.ts';
 import { workIn, type Evidence } from '../model/evidence.ts';
 import type { Student } from '../model/people.ts';
 import { currentDiscussion, isWatchingFilm, wasRevealed } from '../state/discussion.ts';
-import { closeActivity, offerActivity, type OpenActivity } from './counting.ts';
-import { isOnlyPlay } from '../steps/traits.ts';
+import { closeActivity, offerActivity, type OpenActivity } from '../state/counting.ts';
+import { isOnlyPlay } from '../model/step-traits.ts';
 
 export function voteActivityOf(state: ClassState): OpenActivity | null {
   const vote = currentDiscussion(state);

@@ -2,7 +2,7 @@
  * The traits of each kind of step, read by the fold, the marks and the pages. They are separate from the rules
  * (`table.ts`), which depend on the fold and the marks. Code outside this folder checks a trait or rule, not a kind.
  */
-import { gamesAt, agendaStepAt, type Agenda, type StepKind, type StoredStep } from '../model/agenda.ts';
+import { gamesAt, agendaStepAt, type Agenda, type StepKind, type StoredStep } from './agenda.ts';
 
 export interface StepTraits {
   /** `single`: every room plays one game. `battles`, `nights`: each plays one after another, at its own pace. */

@@ -12,8 +12,8 @@ import { isHeld } from '#shared/engine/diagram/messenger-progress.ts';
 import type { MoveRef } from '#shared/engine/replay/account.ts';
 import { arrivedBy, type Trail } from '#shared/engine/replay/letter-trails.ts';
 import { valueAt } from '#shared/engine/replay/value-timeline.ts';
-import type { IndexedGame } from '../account/ballots.ts';
-import type { Mistake } from '../account/mistakes.ts';
+import type { IndexedGame } from './ballots.ts';
+import type { Mistake } from './mistakes.ts';
 import { isRequest, samePair, voteIn, type Letter, type Pair, type Request } from '../letters.ts';
 import {
   coversRound,
@@ -23,7 +23,7 @@ import {
   type CellState,
   type Round,
   type Table,
-} from './table.ts';
+} from '../table/table.ts';
 
 type Fault = Pick<Mistake, 'seq' | 'by' | 'rule' | 'severity'>;
 

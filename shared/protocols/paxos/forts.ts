@@ -1,0 +1,8 @@
+/** The facts about the march that Paxos needs to read one fort's game. */
+
+export const MOST_FORTS = 12;
+
+export const NIGHTS = ['first', 'road', 'storm', 'raids', 'turncoat'] as const;
+
+export const vanguardId = (fort: number, count: number): string => `${fort}.vanguard.${count}`;
+export const isVanguards = (id: string): boolean => id.includes('.vanguard.');
