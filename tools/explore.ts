@@ -5,7 +5,7 @@
  */
 import { parseArgs } from 'node:util';
 import { explore, type Exploration } from './explorers/paxos/explore.ts';
-import { MOST_NUMBERS, SETTINGS } from './explorers/paxos/setting.ts';
+import { MAX_NUMBERS, SETTINGS } from './explorers/paxos/setting.ts';
 import { isSlipId, SLIPS, type SlipId } from './explorers/paxos/slips/id.ts';
 import { shortestBreak } from './explorers/paxos/slips/shortest-break.ts';
 import { checkDesign, SUBJECTS } from './explorers/designs.ts';
@@ -33,7 +33,7 @@ or of two-phase commit with three resource managers.
 
 Options:
   --protocol P   paxos (default), raft or two-phase-commit
-  --numbers N    The highest proposal number, from 1 to ${MOST_NUMBERS} (default: 3)
+  --numbers N    The highest proposal number, from 1 to ${MAX_NUMBERS} (default: 3)
   --slip ID      Allow one violation of each listed rule, and print the shortest game that breaks agreement as a record
   --design D     Attack a design from the workshop, given as the lines that differ from the textbook, and end with a line of JSON
   --record FILE  With --design, write the shortest attack on Paxos as a record
@@ -98,7 +98,7 @@ function parse(args: string[]): Arguments | string {
         return `--design: "${fault}" is not one of the choices for ${name} below, or repeats a line.`;
     }
     const numbers = /^\d+$/.test(highest) ? Number(highest) : 0;
-    if (numbers < 1 || numbers > MOST_NUMBERS) return `--numbers must be an integer from 1 to ${MOST_NUMBERS}.`;
+    if (numbers < 1 || numbers > MAX_NUMBERS) return `--numbers must be an integer from 1 to ${MAX_NUMBERS}.`;
     const ids = values.slip?.split(',') ?? [];
     const unknown = ids.find((id) => !isSlipId(id));
     if (unknown !== undefined) return `--slip: unknown rule "${unknown}".`;

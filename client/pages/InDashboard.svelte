@@ -76,7 +76,7 @@
 
   const view = $derived(model.view?.role === 'instructor' ? withRosterNames(model.view) : null);
   provideCast(() => view?.settings.room ?? {});
-  const title = $derived(view?.name ?? m.desk_title({ code: formatCode(place.code) }));
+  const title = $derived(view?.name ?? m.dashboard_title({ code: formatCode(place.code) }));
   const trouble = $derived(model.trouble);
   const lost = $derived(trouble === 'removed' || trouble?.code === 'bad-token');
 

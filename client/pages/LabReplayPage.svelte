@@ -17,8 +17,8 @@
     if (trial !== null) {
       // Switches to the textbook's terms, which the terminal also uses for this game.
       terms.choose(true);
-      const { default: LabStory } = await import('../protocols/raft/lab/LabStory.svelte');
-      return { trial, LabStory };
+      const { default: FailureReport } = await import('../protocols/raft/lab/FailureReport.svelte');
+      return { trial, FailureReport };
     }
     const opened = await openRecord(protocols, text);
     if (!opened.ok) throw new Error(opened.flaw.code);
@@ -28,9 +28,9 @@
 
 {#await open()}
   <ReplayNote title={m.lab_replay()}><p role="status">{m.replay_opening()}</p></ReplayNote>
-{:then { trial, LabStory, session }}
+{:then { trial, FailureReport, session }}
   {#if trial}
-    <LabStory {trial} />
+    <FailureReport {trial} />
   {:else}
     <OpenSession id={null} name={m.lab_replay()} {session} />
   {/if}

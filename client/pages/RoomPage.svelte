@@ -4,8 +4,8 @@
   import { findJoinCode } from '#shared/wire/altered-links.ts';
   import {
     formatCode,
-    forgetPlace,
-    recallPlace,
+    forgetRoomCredential,
+    recallRoomCredential,
     roomCredentials,
     type Credential,
   } from '../platform/net/credentials.ts';
@@ -23,7 +23,7 @@
   const prefetch = (): void => prefetchAfterJoining('room', protocols);
 
   const code = $derived(findJoinCode(route.params.code ?? ''));
-  let place = $derived<Credential | null>(code === null ? null : recallPlace(code));
+  let place = $derived<Credential | null>(code === null ? null : recallRoomCredential(code));
 
   // With `?player=new`, this tab joins as somebody else. The query is then removed, so that a reload keeps the new player.
   $effect.pre(() => {
@@ -35,7 +35,7 @@
   });
 
   function lose(): void {
-    if (place !== null) forgetPlace(place.code);
+    if (place !== null) forgetRoomCredential(place.code);
     place = null;
   }
 
@@ -51,7 +51,7 @@
   <NeedsServerPage />
 {:else if place === null}
   {#key code}
-    <EnterByCode {code} of="room" onform={prefetch} onentered={() => (place = recallPlace(code))} />
+    <EnterByCode {code} of="room" onform={prefetch} onentered={() => (place = recallRoomCredential(code))} />
   {/key}
 {:else}
   <Joined

@@ -17,7 +17,7 @@
   import FactList from '../replay/viewer/FactList.svelte';
   import { ReplayedGame } from '../replay/viewer/game.svelte.ts';
   import { sessionFrom, type FullSession } from '../replay/viewer/open-session.ts';
-  import type { Story } from '../replay/viewer/story.ts';
+  import type { GameSummary } from '../replay/viewer/summary.ts';
   import { playersOf } from '../replay/library/players-of.ts';
   import type { RoomProps } from '../game/model/room-model.svelte.ts';
   import AfterBattle from '../game/room/AfterBattle.svelte';
@@ -190,7 +190,7 @@
   {/if}
 {/snippet}
 
-{#snippet details(story: Story | null)}
+{#snippet details(story: GameSummary | null)}
   <div class="stack-2">
     <div class="screen-only"><RecordButtons {model} {view} /></div>
     {#if !isBrief && story !== null && (view.game === null || words.cast.isPlain?.(view.game.header) !== true)}
@@ -224,7 +224,7 @@
     {const played = $derived(view.game)}
     {#key judged}
       <RoomDawn {model} {view} {played} {verdict} {game} {onresult} next={onward}>
-        {#snippet children(story: Story)}
+        {#snippet children(story: GameSummary)}
           {#if isOver}{@render details(story)}{/if}
         {/snippet}
       </RoomDawn>

@@ -39,7 +39,7 @@
 {#snippet needsLink()}
   <NotFoundPage
     title={m.desk_wall_title({ code: formatCode(code ?? '') })}
-    heading={m.desk_need_link()}
+    heading={m.dashboard_need_link()}
     words={m.desk_wall_no_link()}
   />
 {/snippet}

@@ -1,6 +1,6 @@
 import { ClassModel } from '../class/model/class-model.svelte.ts';
 import { RoomModel } from '../game/model/room-model.svelte.ts';
-import { recallPlace } from '../platform/net/credentials.ts';
+import { recallRoomCredential } from '../platform/net/credentials.ts';
 import { notedDetour } from '../platform/net/detour-note.ts';
 import { connectTo } from '../platform/net/kept-connections.ts';
 import { classCredentials } from '../platform/net/student-credentials.ts';
@@ -11,7 +11,7 @@ import { beginDetour } from './detour.svelte.ts';
 export function resumeDetour(protocols: readonly Offered[]): void {
   const from = notedDetour();
   if (from === null) return;
-  const place = from.kind === 'class' ? classCredentials.recall(from.code) : recallPlace(from.code);
+  const place = from.kind === 'class' ? classCredentials.recall(from.code) : recallRoomCredential(from.code);
   const Model = from.kind === 'class' ? ClassModel : RoomModel;
   if (place !== null) beginDetour(place, new Model(protocols.filter(isPlayableProtocol), connectTo(place.code), place));
 }

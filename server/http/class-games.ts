@@ -28,7 +28,7 @@ import { gameAccessFor, finishedGameView, type ShareDeps } from './replay-links.
  * The most games that are read for a list, since a large class has thousands. Older ones are listed unread until a search
  * needs them, and the page drops any that it can't show.
  */
-const MOST_READ = 200;
+const MAX_READ = 200;
 
 const textOf = (view: SharedLog): string => ('text' in view ? view.text : JSON.stringify(view.log.events));
 
@@ -79,7 +79,7 @@ export async function listGames(
   }
 
   const all = playedGames(state, names).filter((game) => !game.gone && isTheirs(game));
-  const games: ListedGame[] = describe === 'all' ? [] : all.slice(0, -MOST_READ);
+  const games: ListedGame[] = describe === 'all' ? [] : all.slice(0, -MAX_READ);
   for (const game of all.slice(games.length)) {
     // A damaged game doesn't hide the others.
     const one = await listed(game).catch(() => null);

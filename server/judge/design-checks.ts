@@ -4,8 +4,8 @@ import { refused, type Refused } from '#shared/wire/refusal.ts';
 
 export type JudgeDesign = (item: string, design: string) => Promise<boolean>;
 
-const MOST_CACHED = 2000;
-const MOST_SEARCHES = 16;
+const MAX_CACHED = 2000;
+const MAX_SEARCHES = 16;
 
 export class DesignChecks {
   readonly #judge: JudgeDesign;
@@ -21,11 +21,11 @@ export class DesignChecks {
     const key = `${command.item} ${command.design}`;
     const known = this.#verdicts.get(key);
     if (known !== undefined) return { ...command, passes: await known };
-    if (this.#searching.has(who) || this.#searching.size >= MOST_SEARCHES) return refused('too-fast', { seconds: 2 });
+    if (this.#searching.has(who) || this.#searching.size >= MAX_SEARCHES) return refused('too-fast', { seconds: 2 });
 
     const verdict = this.#judge(command.item, command.design);
     const [oldest = ''] = this.#verdicts.set(key, verdict).keys();
-    if (this.#verdicts.size > MOST_CACHED) this.#verdicts.delete(oldest);
+    if (this.#verdicts.size > MAX_CACHED) this.#verdicts.delete(oldest);
     this.#searching.add(who);
     try {
       return { ...command, passes: await verdict };

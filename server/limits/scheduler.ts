@@ -26,7 +26,7 @@ export interface ConnectionLane {
 const SLICE_MS = 2;
 /** When other work makes event loop turns long, the time slice grows too. Otherwise a busy server would start one job a turn. */
 const LONG_SLICE = { share: 1 / 4, mostMs: 100 };
-const MOST_PER_TURN = 32;
+const MAX_PER_TURN = 32;
 /** The most spare time that can be saved up, and the most that can be owed. */
 const CREDIT_MS = 10;
 const DEBT_MS = 30;
@@ -100,7 +100,7 @@ export class Scheduler {
       job?.start();
     }
     if (this.#normal.instructors.isEmpty && this.#normal.others.isEmpty && this.#background.isEmpty) return;
-    for (; this.#tries < MOST_PER_TURN; this.#tries += 1) this.#clock.soon(this.#try);
+    for (; this.#tries < MAX_PER_TURN; this.#tries += 1) this.#clock.soon(this.#try);
   }
 
   readonly #try = (): void => {

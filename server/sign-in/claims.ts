@@ -8,7 +8,7 @@ export type Claims = Readonly<Record<string, unknown>>;
 type Rules = Pick<ProviderSettings, 'matchClaim' | 'matchField' | 'tenant' | 'instructors'>;
 
 const LONGEST = 254;
-const MOST_IDENTIFIERS = 10;
+const MAX_IDENTIFIERS = 10;
 const ROUNDING_SECONDS = 2;
 
 /** A claim's values as text. It may be a number or a list. A dotted name that isn't itself a claim is a path into objects. */
@@ -63,7 +63,7 @@ export function accountIn(claims: Claims, person: string, { matchClaim, matchFie
     ...vouched.map((value) => ({ value, ...(matchField && { field: matchField }) })),
   ]
     .filter(({ value }) => value.length <= LONGEST)
-    .slice(0, MOST_IDENTIFIERS);
+    .slice(0, MAX_IDENTIFIERS);
   const shown = (...texts: readonly (string | undefined)[]): string | undefined =>
     texts.flatMap((text) => tidyText(text ?? '', LONGEST) ?? [])[0];
   const first = (name: string): string | undefined => valuesOf(claims, name)[0];

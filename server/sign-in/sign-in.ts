@@ -37,7 +37,7 @@ interface SignInDeps {
 }
 
 /** The maximum number of claim names in a proof, so that it fits in a request. */
-const MOST_CLAIMS = 40;
+const MAX_CLAIMS = 40;
 const LIFETIME_MS = 60 * 60_000;
 const IV_BYTES = 12;
 const TAG_BYTES = 16;
@@ -109,7 +109,7 @@ export class SignIn {
     const signedIn = {
       account,
       secret,
-      claims: names.slice(0, MOST_CLAIMS),
+      claims: names.slice(0, MAX_CLAIMS),
       mayStartClass: mayStartClass(claims, account, this.#settings),
     };
     return { ok: true, to: flow.to, proof: await this.#seal('proof', signedIn), label: account.label, ...wayOut };

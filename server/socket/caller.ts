@@ -301,7 +301,7 @@ function isClosingCommand({ command }: Requests['act' | 'arrange']): boolean {
   return command.type === 'end' || command.type === 'release' || command.type === 'leave';
 }
 
-const MOST_HOMES = 10_000;
+const MAX_HOMES = 10_000;
 
 /**
  * Refuses further connections for a home whose logs a newer server version wrote, so the load balancer tries another
@@ -310,7 +310,7 @@ const MOST_HOMES = 10_000;
 async function refuseNewerLogs(home: string, request: object, { classes, elsewhere }: SocketDeps): Promise<void> {
   const code = 'code' in request ? String(request.code) : null;
   if (code !== home && !(await isNewerClass(home, code, classes))) return;
-  if (elsewhere.size >= MOST_HOMES) elsewhere.clear();
+  if (elsewhere.size >= MAX_HOMES) elsewhere.clear();
   elsewhere.add(home);
 }
 

@@ -8,7 +8,7 @@ import { lessonId, LONGEST_TITLE } from '../learning/lessons/schema.ts';
 import { allClassPuzzles } from '../learning/puzzles/puzzles.ts';
 import { allConcepts } from '../learning/questions/concepts.ts';
 import { solvableItems } from './course-work.ts';
-import { STREAK_LIMITS, MOST_SET_QUESTIONS, type HomeworkDraft } from './model/homework.ts';
+import { STREAK_LIMITS, MAX_SET_QUESTIONS, type HomeworkDraft } from './model/homework.ts';
 import type { MeetingKey } from './model/meetings.ts';
 import { QUESTION_LIMITS } from './model/questions.ts';
 import { ownQuestionSchema } from './steps/step-rules.ts';
@@ -37,7 +37,7 @@ export function homeworkSchemas<Time>(
     v.strictObject({
       kind: v.literal('questions'),
       concepts: choiceOf(allConcepts(protocols)),
-      count: v.pipe(number, v.maxValue(MOST_SET_QUESTIONS)),
+      count: v.pipe(number, v.maxValue(MAX_SET_QUESTIONS)),
       inARow: v.exactOptional(v.pipe(number, v.minValue(STREAK_LIMITS.least), v.maxValue(STREAK_LIMITS.most))),
     }),
     v.strictObject({ kind: v.literal('puzzles'), puzzles: choiceOf(allClassPuzzles(protocols)) }),

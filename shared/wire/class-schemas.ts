@@ -7,9 +7,9 @@ import { PINNED_SCREENS } from '../class/model/agenda.ts';
 import { number, wholeNumber, seat } from '../engine/game/schemas.ts';
 import { lessonId } from '../learning/lessons/schema.ts';
 import { allPuzzles } from '../learning/puzzles/puzzles.ts';
-import { MOST_NAMES } from '../engine/room/names.ts';
+import { MAX_NAMES } from '../engine/room/names.ts';
 import { protocolId, anySettingsSchema } from '../engine/room/settings-schema.ts';
-import { MOST_MOVES } from '../class/model/puzzle-attempts.ts';
+import { MAX_MOVES } from '../class/model/puzzle-attempts.ts';
 import { KEEP_DAYS } from '../class/state/games.ts';
 import { MARK_KINDS, MARKING_SCHEME } from '../class/model/marks.ts';
 import { STAGES } from '../class/model/discussion.ts';
@@ -20,7 +20,7 @@ import type { SeatPlace } from '../class/model/people.ts';
 import { columnIdSchema, moment, record, student } from './student-schemas.ts';
 import type { BaseProtocols } from '../full-protocol.ts';
 import { LONGEST_SECTION } from '../class/model/sections.ts';
-import { LONGEST_TOPIC, MOST_DATES } from '../class/model/meetings.ts';
+import { LONGEST_TOPIC, MAX_DATES } from '../class/model/meetings.ts';
 import { allConcepts } from '../learning/questions/concepts.ts';
 
 const section = tidyLine(LONGEST_SECTION);
@@ -37,7 +37,7 @@ const assignmentTerms = {
   title: v.nullable(homeworkTitleSchema),
   until: v.nullable(moment),
   /** A class can have as many students off its roster as on it. */
-  records: v.exactOptional(v.pipe(v.array(record), v.minLength(1), v.maxLength(2 * MOST_NAMES))),
+  records: v.exactOptional(v.pipe(v.array(record), v.minLength(1), v.maxLength(2 * MAX_NAMES))),
   leftOut: v.exactOptional(v.boolean()),
   draft: v.exactOptional(number),
   after: v.exactOptional(wholeNumber),
@@ -77,7 +77,7 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
 
   const puzzleMoves = {
     puzzle: v.picklist(allPuzzles(protocols)),
-    moves: v.pipe(v.array(shortId), v.maxLength(MOST_MOVES), v.readonly()),
+    moves: v.pipe(v.array(shortId), v.maxLength(MAX_MOVES), v.readonly()),
   };
 
   /** Commands for generated questions and puzzles, in a meeting or on a worksheet. */
@@ -132,7 +132,7 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
             checkDay(),
           ),
         ),
-        v.maxLength(MOST_DATES),
+        v.maxLength(MAX_DATES),
       ),
     }),
     v.strictObject({

@@ -4,9 +4,9 @@ import type { StudentCommand } from '../class/model/class.ts';
 import type { RoomCommand } from '../engine/room/commands.ts';
 import { isEngineCommand, type Move } from '../engine/game/commands.ts';
 import { checkFields, letterId, durationSchema, number, wholeNumber, seat } from '../engine/game/schemas.ts';
-import { lessonId, MOST_QUESTIONS } from '../learning/lessons/schema.ts';
+import { lessonId, MAX_QUESTIONS } from '../learning/lessons/schema.ts';
 import { MAX_ARMIES } from '../engine/game/seats.ts';
-import { MOST_NAMES } from '../engine/room/names.ts';
+import { MAX_NAMES } from '../engine/room/names.ts';
 import { JOIN_CODE_PATTERN, normalizeCode } from '../engine/room/typed-text.ts';
 import { anySettingsSchema, type SettingsSchema } from '../engine/room/settings-schema.ts';
 import { SPEEDS } from '../engine/room/settings.ts';
@@ -118,7 +118,7 @@ const roomCommand = (settings: SettingsSchema): v.GenericSchema<unknown, RoomCom
     v.strictObject({ type: v.literal('speed'), speed: v.picklist(SPEEDS) }),
     v.strictObject({
       type: v.literal('reply'),
-      question: v.pipe(wholeNumber, v.maxValue(MOST_QUESTIONS - 1)),
+      question: v.pipe(wholeNumber, v.maxValue(MAX_QUESTIONS - 1)),
       answer: v.nullable(v.lazy((input) => (Array.isArray(input) ? seats : v.boolean()))),
     }),
   ]);
@@ -260,7 +260,7 @@ export function requestSchemas(protocols: BaseProtocols) {
     claim: v.strictObject({ code, name: rawName, token, again: v.boolean(), identifier }),
     /** Approves those of these claims that have no `doubt`. */
     admitClaims: v.strictObject({
-      claims: v.pipe(v.array(v.strictObject({ claim, student: v.union([student, person]) })), v.maxLength(MOST_NAMES)),
+      claims: v.pipe(v.array(v.strictObject({ claim, student: v.union([student, person]) })), v.maxLength(MAX_NAMES)),
     }),
     answerClaim: v.strictObject({
       claim,

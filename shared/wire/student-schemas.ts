@@ -7,7 +7,7 @@ import type { RecordCommand } from '../class/students/records.ts';
 import type { RosterCorrection, RosterEntry } from '../class/students/roster.ts';
 import type { UploadCommand } from '../class/students/uploaded-marks.ts';
 import { checkFields, firstRepeat, number } from '../engine/game/schemas.ts';
-import { MOST_NAMES, tidyText } from '../engine/room/names.ts';
+import { MAX_NAMES, tidyText } from '../engine/room/names.ts';
 import { tidyLine } from '../class/tidy-line.ts';
 
 export const rawName = v.pipe(v.string(), v.maxLength(200));
@@ -58,10 +58,10 @@ const rosterCorrection: v.GenericSchema<unknown, RosterCorrection> = v.strictObj
 /** Has either `students` or `names`. */
 export const rosterSchema = v.pipe(
   v.strictObject({
-    students: v.exactOptional(v.pipe(v.array(rosterEntry), v.maxLength(MOST_NAMES))),
-    names: v.exactOptional(v.pipe(v.array(rawName), v.maxLength(MOST_NAMES))),
+    students: v.exactOptional(v.pipe(v.array(rosterEntry), v.maxLength(MAX_NAMES))),
+    names: v.exactOptional(v.pipe(v.array(rawName), v.maxLength(MAX_NAMES))),
     /** Applied to the stored roster before it is compared with this one. */
-    corrections: v.exactOptional(v.pipe(v.array(rosterCorrection), v.maxLength(MOST_NAMES))),
+    corrections: v.exactOptional(v.pipe(v.array(rosterCorrection), v.maxLength(MAX_NAMES))),
     only: v.boolean(),
     mode: v.exactOptional(v.picklist(['add', 'replace'])),
     preview: v.exactOptional(v.boolean()),
@@ -107,7 +107,7 @@ const percent = v.pipe(v.number(), v.minValue(0), v.maxValue(HIGHEST_BONUS));
 export const markListSchema = <Given extends { readonly record: string }>(given: v.GenericSchema<unknown, Given>) =>
   v.pipe(
     v.array(given),
-    v.maxLength(5 * MOST_NAMES),
+    v.maxLength(5 * MAX_NAMES),
     checkFields((all) =>
       firstRepeat(
         all.map((one) => one.record),

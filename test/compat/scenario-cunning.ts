@@ -6,7 +6,7 @@ const WISHES = ['06:00', '07:00', '08:00'];
 const CUNNING = { ...SETTINGS, armies: 3, wishes: WISHES, level: 'exam', battle: true, cunning: true };
 const GENERALS = ['A1', 'A2', 'A3'];
 const MAJORITY = 2;
-const MOST_TURNS = 60;
+const MAX_TURNS = 60;
 
 type Seated = Record<string, Client>;
 type Letter = SeenEvent['letter'];
@@ -62,7 +62,7 @@ async function continueRound(officer: Client, army: number): Promise<void> {
 /** Everyone makes the moves that are due, a second apart, until `isDone`. */
 export async function playUntil(seats: Seated, isDone: (turn: number) => boolean, careless = false): Promise<void> {
   for (let turn = 0; !isDone(turn); turn += 1) {
-    if (turn === MOST_TURNS) throw new Error('The battle is stuck.');
+    if (turn === MAX_TURNS) throw new Error('The battle is stuck.');
     for (const [seat, player] of Object.entries(seats).sort()) {
       await (seat.startsWith('A') ? answerLetters(player, careless) : continueRound(player, Number(seat[1])));
     }

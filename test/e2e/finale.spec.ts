@@ -10,12 +10,12 @@ import { picture } from './support/picture.ts';
 test.use({ viewport: PHONE, locale: 'en-US' });
 
 /** More controls than any of these screens has. */
-const MOST_TABS = 30;
+const MAX_TABS = 30;
 
 async function activate(page: Page, control: Locator): Promise<void> {
   const hasFocus = (): Promise<boolean> => control.evaluate((element) => element === document.activeElement);
   for (let tabs = 0; !(await hasFocus()); tabs += 1) {
-    if (tabs === MOST_TABS) throw new Error(`Tab never reaches ${String(await control.textContent())}`);
+    if (tabs === MAX_TABS) throw new Error(`Tab never reaches ${String(await control.textContent())}`);
     await page.keyboard.press('Tab');
   }
   await page.keyboard.press('Enter');

@@ -15,7 +15,7 @@ const MOST = { 'en-US': 45, 'zh-CN': 90, controls: 8 } as const;
  * Where a lesson begins with a letter or in mid-game, the first screen is a whole desk: notebook, stamps and drawers. On a
  * slow machine, its opening may have played to the first prompt before the second language is measured.
  */
-const MOST_IN_PLAY = { 'en-US': 80, 'zh-CN': 130, controls: 17 } as const;
+const MAX_IN_PLAY = { 'en-US': 80, 'zh-CN': 130, controls: 17 } as const;
 
 const LESSONS = [...LADDER, ...ALL_LESSONS.filter(({ protocol }) => protocol !== undefined)];
 
@@ -50,7 +50,7 @@ test('each lesson’s first game screen stays within its limits of words and con
       const { words, controls, text } = await inSight(page);
       const most =
         scene?.prologue || (await page.locator('.seat :is(article, .board button, tbody tr)').count()) > 0
-          ? MOST_IN_PLAY
+          ? MAX_IN_PLAY
           : MOST;
       const state = `${id}, ${locale}: ${words} words, ${controls} controls: ${text}`;
       expect.soft(words, state).toBeLessThanOrEqual(most[locale]);

@@ -67,11 +67,11 @@ const timer = (page: Page, left: RegExp): Locator => page.getByRole('timer').fil
 
 const STEP_MS = 500;
 /** Twice the length of the game. */
-const MOST_STEPS = 240;
+const MAX_STEPS = 240;
 
 /** Lets time pass until `goal` is shown, and keeps capturing the messengers whose letters have this text. */
 async function captureUntil(page: Page, pass, text: string, goal: Locator): Promise<void> {
-  for (let step = 0; step < MOST_STEPS && !(await goal.isVisible()); step += 1) {
+  for (let step = 0; step < MAX_STEPS && !(await goal.isVisible()); step += 1) {
     await pass(STEP_MS);
     // Officers don't try again if all their messengers fall in the instant of leaving, which only a stopped clock allows.
     if (text !== '' || step % 3 === 0) await page.evaluate(capture, text);

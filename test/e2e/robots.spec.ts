@@ -93,7 +93,7 @@ for (const [index, lesson] of LESSONS.entries()) {
 /** The masher gives up once it has pressed the same control on the same screen this often. */
 const REPEATS = 3;
 /** Ends a game in which every press changes something, such as ever higher ballot numbers. */
-const MOST_PRESSES = 600;
+const MAX_PRESSES = 600;
 const LOOK_MS = 100;
 
 /** Presses the most prominent control until the lesson ends or nothing changes any more. Returns what it pressed. */
@@ -101,7 +101,7 @@ async function mash(page: Page, role: LessonRole, isLucky: boolean): Promise<rea
   const pressed: string[] = [];
   const screens: string[] = [];
   const desk = role === 'red' ? ':has(> #picked-messenger)' : '.seat :is(.controls:not(.isWarning), .choice)';
-  while (pressed.length < MOST_PRESSES) {
+  while (pressed.length < MAX_PRESSES) {
     const control = (await page.waitForFunction(mostProminent, desk)).asElement();
     if (control === null || (await verdictOn(page).isVisible())) break;
     const name = (await control.innerText()).replaceAll(/\s+/g, ' ').trim();

@@ -5,7 +5,7 @@
 import type { Design } from '#shared/protocols/paxos/puzzles/design.ts';
 
 const GENERALS = [0, 1, 2];
-const MOST_RAIDS = 3;
+const MAX_RAIDS = 3;
 
 /** Three rounds, each with its officer, its number and the time that it wants. */
 function schedulesOf({ numbers, count }) {
@@ -55,7 +55,7 @@ function* successors(design, rounds, { generals, proposals, raids }) {
       yield changed(g, { promised: raised, vote: pair, votes: added(votes, pair) });
     }
   }
-  if (design.store === 'memory' && raids < MOST_RAIDS)
+  if (design.store === 'memory' && raids < MAX_RAIDS)
     for (const g of GENERALS) yield { ...changed(g, { promised: 0, vote: '' }), raids: raids + 1 };
 }
 

@@ -14,7 +14,7 @@ import { workshop as raft } from '#shared/protocols/raft/workshop.ts';
 
 const BYTES_PER_POSITION = 400;
 /** As many as fit in the heap, and in a Set. */
-const MOST_POSITIONS = Math.min(getHeapStatistics().heap_size_limit / BYTES_PER_POSITION, 16_000_000);
+const MAX_POSITIONS = Math.min(getHeapStatistics().heap_size_limit / BYTES_PER_POSITION, 16_000_000);
 
 interface Subject<T extends Types, D extends Design> {
   readonly name: string;
@@ -44,7 +44,7 @@ export function checkDesign<T extends Types, D extends Design>(
   { name, workshop, bound, moveText }: Subject<T, D>,
   text: string,
   file?: string,
-  limit = MOST_POSITIONS,
+  limit = MAX_POSITIONS,
 ): number {
   const { model } = workshop;
   const { design } = readDesign(workshop, text);

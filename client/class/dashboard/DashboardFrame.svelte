@@ -43,7 +43,9 @@
   </a>
   {#if view?.name === undefined && view !== null && view.rehearsal === undefined && model.may('co-instructor')}
     <p class="name muted">
-      <button class="bare-button text-button" onclick={() => (address.tab = 'settings')}>{m.desk_name_class()}</button>
+      <button class="bare-button text-button" onclick={() => (address.tab = 'settings')}>
+        {m.dashboard_name_class()}
+      </button>
     </p>
   {:else}
     <p class="name heading-3 one-line" title={view?.name} data-cuts><bdi>{view?.name ?? m.title()}</bdi></p>
@@ -53,19 +55,19 @@
     {const { here, all } = $derived(attendanceOf(view))}
     {#if address.tab !== 'teach' && isMeetingLive(view)}
       <button class="live bare-button text-button tap-line" onclick={() => address.showStep()}>
-        <span class="chip soft-good">{m.desk_live({ meeting: view.meeting })}</span>
+        <span class="chip soft-good">{m.dashboard_live({ meeting: view.meeting })}</span>
       </button>
     {:else if !view.recess}
       <p class="online muted one-line" data-cuts>
         {#if view.meeting > 1 || view.sittings}<span>{currentSittingWords(view)}</span> ·{/if}
-        <span>{here === all ? m.desk_online_all({ here }) : m.desk_online({ here, all })}</span>
+        <span>{here === all ? m.dashboard_online_all({ here }) : m.dashboard_online({ here, all })}</span>
       </p>
     {/if}
   {/if}
   <div class="code row-2"><CodeAndStatus {code} {model} terse /></div>
   {#if view !== null && !view.otherSection}
     <a class="button new-tab" href={withBase(`/desk/${code}/wall`)} target="_blank" aria-label={m.plan_wall_open()}>
-      <Icon name="screen" /><span>{m.desk_projector()}</span>
+      <Icon name="screen" /><span>{m.dashboard_projector()}</span>
     </a>
   {/if}
 {/snippet}

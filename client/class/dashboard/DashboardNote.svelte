@@ -40,7 +40,7 @@
     // The instructor's own link needs no passphrase.
     const secret = passphrase === '' ? secretIn(typed) : null;
     if (wanted === null) error = { at: 'code', words: m.join_code_missing };
-    else if (passphrase === '' && secret === null) error = { at: 'passphrase', words: m.desk_passphrase_missing };
+    else if (passphrase === '' && secret === null) error = { at: 'passphrase', words: m.dashboard_passphrase_missing };
     else {
       recovering = true;
       const reply = await (secret === null ? recoverDashboard(wanted, passphrase) : adoptLink(wanted, secret));
@@ -48,7 +48,7 @@
       const place = reply.ok ? recallOwnClass(wanted) : null;
       if (place !== null) return onrecovered(place);
       if (!reply.ok) {
-        const words = reply.code === 'bad-token' ? m.desk_link_refused : () => refusalWords(reply);
+        const words = reply.code === 'bad-token' ? m.dashboard_link_refused : () => refusalWords(reply);
         error = { at: reply.code === 'unknown-class' ? 'code' : 'passphrase', words };
       }
     }
@@ -62,25 +62,30 @@
     <h1 class="heading-6">{heading}</h1>
     {#if HAS_SIGN_IN}<SignedIn {code} />{/if}
     {@render children()}
-    {#if isAtPublicUrl() && !HAS_SIGN_IN && ownClasses().length === 0}<p>{m.desk_other_address()}</p>{/if}
-    <form class="card pad-4 stack-3" novalidate aria-label={m.desk_recover()} onsubmit={(event) => void recover(event)}>
+    {#if isAtPublicUrl() && !HAS_SIGN_IN && ownClasses().length === 0}<p>{m.dashboard_other_address()}</p>{/if}
+    <form
+      class="card pad-4 stack-3"
+      novalidate
+      aria-label={m.dashboard_recover()}
+      onsubmit={(event) => void recover(event)}
+    >
       <TextField
         id="code"
         kind="code"
-        label={m.desk_code()}
+        label={m.dashboard_code()}
         bind:value={typed}
         error={error?.at === 'code' ? error.words() : null}
       />
       <TextField
         id="passphrase"
         kind="password"
-        label={m.desk_passphrase_of_class()}
+        label={m.dashboard_passphrase_of_class()}
         bind:value={passphrase}
         error={error?.at === 'passphrase' ? error.words() : null}
       />
-      <button class={['button', { primary: code !== '' }]} aria-disabled={recovering}>{m.desk_recover()}</button>
-      <p class="quiet small">{m.desk_recover_words()}</p>
-      <p class="quiet small">{m.desk_recover_operator()}</p>
+      <button class={['button', { primary: code !== '' }]} aria-disabled={recovering}>{m.dashboard_recover()}</button>
+      <p class="quiet small">{m.dashboard_recover_words()}</p>
+      <p class="quiet small">{m.dashboard_recover_operator()}</p>
     </form>
     <p><a class="button" href={withBase('/')}>{m.lost_home()}</a></p>
   </section>

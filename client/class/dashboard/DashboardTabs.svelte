@@ -14,11 +14,11 @@
   let { tab = $bindable(), panel, hands }: Props = $props();
 
   const WORDS: Readonly<Record<DashboardTab, () => string>> = {
-    teach: m.desk_tab_teach,
-    students: m.desk_tab_students,
-    meetings: m.desk_tab_meetings,
-    marks: m.desk_tab_marks,
-    settings: m.desk_tab_settings,
+    teach: m.dashboard_tab_teach,
+    students: m.dashboard_tab_students,
+    meetings: m.dashboard_tab_meetings,
+    marks: m.dashboard_tab_marks,
+    settings: m.dashboard_tab_settings,
   };
 
   function move(event: KeyboardEvent): void {
@@ -31,7 +31,7 @@
   }
 </script>
 
-<div class="tabs" role="tablist" aria-label={m.desk_tabs()}>
+<div class="tabs" role="tablist" aria-label={m.dashboard_tabs()}>
   {#each TABS as one (one)}
     <button
       class="muted bare-button"
@@ -45,7 +45,7 @@
     >
       {WORDS[one]()}
       {#if one === 'teach' && hands > 0}
-        <span class="chip hands" role="img" aria-label={m.desk_hands({ count: hands })}>
+        <span class="chip hands" role="img" aria-label={m.dashboard_hands({ count: hands })}>
           <Icon name="hand" />{hands}
         </span>
       {/if}

@@ -53,16 +53,22 @@
   {@render children()}
 {:else}
   {const { secret, refusal } = $derived(link)}
-  {const title = $derived(m.desk_title({ code: formatCode(code) }))}
+  {const title = $derived(m.dashboard_title({ code: formatCode(code) }))}
   <Page {title}>
     {#if secret === null || refusal?.code === 'bad-token'}
-      <RoomNote heading={m.link_failed()} words={secret === null ? m.desk_link_damaged() : m.desk_link_refused()}>
+      <RoomNote
+        heading={m.link_failed()}
+        words={secret === null ? m.dashboard_link_damaged() : m.dashboard_link_refused()}
+      >
         <button class="button primary" onclick={close}>{m.link_without()}</button>
       </RoomNote>
     {:else}
-      <RoomNote heading={title} words={refusal === undefined ? m.desk_link_confirm_words() : refusalWords(refusal)}>
+      <RoomNote
+        heading={title}
+        words={refusal === undefined ? m.dashboard_link_confirm_words() : refusalWords(refusal)}
+      >
         <button class="button primary" aria-disabled={isBusy} onclick={() => void adopt(secret)}>
-          {m.desk_link_confirm()}
+          {m.dashboard_link_confirm()}
         </button>
         <button class="button" onclick={close}>{m.link_without()}</button>
       </RoomNote>

@@ -13,10 +13,10 @@
 </script>
 
 <DashboardNote
-  title={m.desk_title({ code: formatCode(code) })}
-  heading={replaced ? m.desk_link_dead() : m.desk_need_link()}
+  title={m.dashboard_title({ code: formatCode(code) })}
+  heading={replaced ? m.dashboard_link_dead() : m.dashboard_need_link()}
   {code}
   {onrecovered}
 >
-  <p>{replaced ? m.desk_link_dead_words() : m.desk_need_link_words()}</p>
+  <p>{replaced ? m.dashboard_link_dead_words() : m.dashboard_need_link_words()}</p>
 </DashboardNote>

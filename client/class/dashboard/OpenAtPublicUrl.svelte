@@ -12,7 +12,7 @@
   <!-- A link would show its secret in the status bar, and the class may see this screen. -->
   <p class="small muted">
     <button class="bare-button text-button tap-line" onclick={() => open(linkOf(place), '_blank', 'noopener')}>
-      {m.desk_open_public()}
+      {m.dashboard_open_public()}
     </button>
   </p>
 {/if}

@@ -23,7 +23,7 @@
   let opening = $state(false);
   let refusal = $state.raw<Exclude<Reply<'openClass'>, { ok: true }> | null>(null);
 
-  const label = $derived(demo ? m.rehearsal_demo() : inDemo ? m.rehearsal_real() : m.desk_open_button());
+  const label = $derived(demo ? m.rehearsal_demo() : inDemo ? m.rehearsal_real() : m.dashboard_open_button());
   const wrong = $derived(refusal?.code === 'wrong-password' ? refusalWords(refusal) : null);
 
   async function open(event: SubmitEvent): Promise<void> {
@@ -47,11 +47,11 @@
 
 <form class="wrap-0-3" novalidate aria-label={label} onsubmit={(event) => void open(event)}>
   {#if asked}
-    <TextField id="class-password" kind="password" label={m.desk_password()} bind:value={password} error={wrong} />
+    <TextField id="class-password" kind="password" label={m.dashboard_password()} bind:value={password} error={wrong} />
   {/if}
   <button class={['button', { primary: !demo && !inDemo }]} data-early="class" aria-disabled={opening}>{label}</button>
   <p class="no-gap" role="status">
-    {#if opening}{m.desk_opening()}{/if}
+    {#if opening}{m.dashboard_opening()}{/if}
     {#if refusal !== null && wrong === null}
       <span class="fault-text">
         {refusalWords(refusal)}

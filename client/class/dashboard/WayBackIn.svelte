@@ -25,9 +25,11 @@
 
 {#if isUnsecured && hasMarks}
   <div class="callout spread wrap-2 screen-only">
-    <p class="stretched">{m.desk_unsecured_marks()}</p>
-    <a class="button" href={withBase(settings)}>{m.desk_secure()}</a>
+    <p class="stretched">{m.dashboard_unsecured_marks()}</p>
+    <a class="button" href={withBase(settings)}>{m.dashboard_secure()}</a>
   </div>
 {:else if isUnsecured && !onlyIfUrgent}
-  <p class="small muted">{m.desk_unsecured()} <a class="muted" href={withBase(settings)}>{m.desk_secure()}</a></p>
+  <p class="small muted">
+    {m.dashboard_unsecured()} <a class="muted" href={withBase(settings)}>{m.dashboard_secure()}</a>
+  </p>
 {/if}

@@ -43,12 +43,12 @@
 
   async function save(lesson: Lesson): Promise<void> {
     if ((await model.teach({ type: 'keep-lesson', lesson })) !== null) return;
-    said = () => m.desk_lesson_saved({ title: localized(lesson.title) });
+    said = () => m.dashboard_lesson_saved({ title: localized(lesson.title) });
   }
 
   async function drop({ id, title }: Pick<Lesson, 'id' | 'title'>): Promise<void> {
     if ((await model.teach({ type: 'drop-lesson', lesson: id })) !== null) return;
-    said = () => m.desk_lesson_dropped({ title: localized(title) });
+    said = () => m.dashboard_lesson_dropped({ title: localized(title) });
   }
 </script>
 
@@ -60,14 +60,14 @@
 {/snippet}
 
 <div class="stack-2">
-  {#if view.lessons.length === 0}<p class="quiet">{m.desk_lesson_own_none()}</p>{/if}
+  {#if view.lessons.length === 0}<p class="quiet">{m.dashboard_lesson_own_none()}</p>{/if}
   <ul class="stack-2">
     {#each view.lessons as lesson (lesson.id)}
       {const title = $derived(localized(lesson.title))}
       {const label = $derived(m.own_lesson_about({ what: m.keep_delete(), name: title }))}
       <li class="line-2 ruled">
         <b class="stretched breaks"><bdi>{title}</bdi></b>
-        {@render action(m.desk_lesson_edit(), title, () => withWhole(lesson.id, edit))}
+        {@render action(m.dashboard_lesson_edit(), title, () => withWhole(lesson.id, edit))}
         {@render action(m.own_lesson_export(), title, () => withWhole(lesson.id, exportLesson))}
         <SureButton sure={m.keep_delete_sure()} {label} onsure={() => void drop(lesson)}>
           {m.keep_delete()}
@@ -77,12 +77,12 @@
     {#each drafts as lesson, i (i)}
       {const title = $derived(localized(lesson.title))}
       <li class="line-2 ruled">
-        <b class="stretched breaks"><bdi>{title}</bdi> <span class="chip">{m.desk_lesson_browser()}</span></b>
-        {@render action(m.desk_lesson_save(), title, () => save(lesson))}
+        <b class="stretched breaks"><bdi>{title}</bdi> <span class="chip">{m.dashboard_lesson_browser()}</span></b>
+        {@render action(m.dashboard_lesson_save(), title, () => save(lesson))}
       </li>
     {/each}
   </ul>
   <p class="no-gap" role="status">{said()}</p>
   <Fault of={refusal} />
-  <p><a class="button" href={withBase('/lessons/edit')}>{m.desk_lesson_write()}</a></p>
+  <p><a class="button" href={withBase('/lessons/edit')}>{m.dashboard_lesson_write()}</a></p>
 </div>

@@ -5,8 +5,8 @@
   let { choices }: { choices: readonly LessonOption[] } = $props();
 
   const GROUPS = [
-    ['ladder', m.desk_lesson_ladder],
-    ['class', m.desk_lesson_class],
+    ['ladder', m.dashboard_lesson_ladder],
+    ['class', m.dashboard_lesson_class],
   ] as const;
 </script>
 

@@ -166,14 +166,14 @@
       </div>
     {/if}
     {#if password !== null}
-      <TextField id="{uid}-password" kind="password" label={m.desk_password()} bind:value={password} />
+      <TextField id="{uid}-password" kind="password" label={m.dashboard_password()} bind:value={password} />
     {/if}
     <Fault of={refusal && m.material_failed({ reason: refusalWords(refusal) })} />
     <p class="line-3">
       <button class="button primary" aria-disabled={progress !== null}>
         {isWarned && passphrase === '' ? m.material_create_unsecured() : m.material_create()}
       </button>
-      {#if progress !== null}<progress value={progress} aria-label={m.desk_opening()}></progress>{/if}
+      {#if progress !== null}<progress value={progress} aria-label={m.dashboard_opening()}></progress>{/if}
     </p>
     <SignInToTeach {refusal} />
     {#if isDay(day) && calendar.length > 0}

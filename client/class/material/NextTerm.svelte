@@ -1,6 +1,6 @@
 <script lang="ts">
   import { writeClassFile, type ClassFile } from '#shared/class/material/class-file.ts';
-  import { MOST_MEETINGS } from '#shared/class/model/meetings.ts';
+  import { MAX_MEETINGS } from '#shared/class/model/meetings.ts';
   import { FILE_LIMITS, sizeFault } from '#shared/files/text-file.ts';
   import { saveText } from '../../platform/browser/save-file.ts';
   import { m } from '#messages';
@@ -28,7 +28,7 @@
     error = null;
     const reply = await fetchMaterial(model.request);
     if (!reply.ok) error = () => refusalWords(reply);
-    else if (reply.material.meetings.length > MOST_MEETINGS) error = () => m.material_too_many({ most: MOST_MEETINGS });
+    else if (reply.material.meetings.length > MAX_MEETINGS) error = () => m.material_too_many({ most: MAX_MEETINGS });
     else if (to === 'file') await save(inLocalTime(reply.material));
     // The server already has the pictures, and the new class will hold them too.
     else copied = { material: inLocalTime(reply.material), pictures: {} };

@@ -20,7 +20,7 @@
 <div class="wall">
   <section class="way on-valley">
     <p class="label">{m.wall_join({ address: asTyped(home) })}</p>
-    <h1 translate="no" aria-label={m.desk_title({ code: [...view.code].join(' ') })}>{formatCode(view.code)}</h1>
+    <h1 translate="no" aria-label={m.dashboard_title({ code: [...view.code].join(' ') })}>{formatCode(view.code)}</h1>
     <div class="qr">
       <QrCode text={joinLink(home, view.code)} label={m.desk_qr({ address: joinLink(home, view.code) })} />
     </div>

@@ -14,7 +14,7 @@ const LONGEST = 18;
 /** The soft hyphen. It is visible only if the line breaks there. */
 export const SOFT_HYPHEN = '\u00ad';
 const LINE = 1.15;
-const MOST_LINES = 4;
+const MAX_LINES = 4;
 
 const guessed = (text: string): number =>
   [...text].reduce((sum, one) => sum + (WIDTHS.find(([letters]) => letters.test(one))?.[1] ?? LETTER), 0);
@@ -78,7 +78,7 @@ function widthIn(lines: number, pieces: readonly string[]): number {
 /** The font size for a cell of this width and height, all in pixels. Never larger than `most`. */
 export function nameFontSize(name: string, width: number, height: number, most: number): number {
   const pieces = splitAtBreaks(name);
-  const sizes = Array.from({ length: MOST_LINES }, (_, i) =>
+  const sizes = Array.from({ length: MAX_LINES }, (_, i) =>
     Math.min(height / ((i + 1) * LINE), width / widthIn(i + 1, pieces)),
   );
   return Math.floor(Math.min(most, Math.max(...sizes)) * 10) / 10;

@@ -70,7 +70,7 @@
             <button tabindex="-1" onclick={() => onstudent(row)}>
               <PersonName name={row.name} />
               {#if row.unlisted !== undefined}
-                <span class="small fault-text">{row.dropped ? m.book_dropped() : m.desk_unlisted()}</span>
+                <span class="small fault-text">{row.dropped ? m.book_dropped() : m.dashboard_unlisted()}</span>
               {:else if namesakes.get(plainKey(row.name ?? ''))?.length !== 1}
                 <span class="small quiet">
                   {identifiersOf({ id: null, email: null, username: null, ...row })[0] ?? ''}

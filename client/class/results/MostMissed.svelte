@@ -18,7 +18,7 @@
   const protocols = offeredProtocols();
   const uid = $props.id();
   /** Misconceptions beyond this many are grouped as other wrong answers. */
-  const MOST_BELIEFS = 3;
+  const MAX_BELIEFS = 3;
 
   const { choices, selected, worst, rows } = $derived(results);
   const scope = $derived({ meeting: view.meeting });
@@ -39,7 +39,7 @@
         good: false,
       }))
       .sort((a, b) => b.count - a.count)
-      .slice(0, MOST_BELIEFS);
+      .slice(0, MAX_BELIEFS);
     const rest = answered - right - beliefs.reduce((sum, { count }) => sum + count, 0);
     return [
       { text: m.answers_right_answer(), count: right, good: true },

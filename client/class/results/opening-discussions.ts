@@ -3,14 +3,14 @@ import { minutesOf, type MeetingStep } from '#shared/class/model/agenda.ts';
 import { traitsOf } from '#shared/class/model/step-traits.ts';
 import type { Concept } from '#shared/learning/questions/concepts.ts';
 
-const MOST_OPENERS = 2;
+const MAX_OPENERS = 2;
 /** An opener takes a tenth of the meeting, within these bounds. */
 const MINUTES = { least: 2, most: 4 };
 
 /** The weakest concepts that the agenda doesn't discuss yet. `weakest` is worst first. */
 export function conceptsToOpenWith(steps: readonly MeetingStep[], weakest: readonly Concept[]): readonly Concept[] {
   const discussed = steps.flatMap((step) => (step.kind === 'discuss' && step.concept) || []);
-  return weakest.slice(0, MOST_OPENERS).filter((concept) => !discussed.includes(concept));
+  return weakest.slice(0, MAX_OPENERS).filter((concept) => !discussed.includes(concept));
 }
 
 /** The discussions come straight after the arrival. The meeting keeps its length, so their time comes from its longest steps. */

@@ -16,7 +16,7 @@ const DOES: Readonly<Record<SeatActivity, () => string>> = {
   writes: m.people_does_writes,
   waits: m.people_does_waits,
   bot: m.people_does_bot,
-  away: m.desk_away,
+  away: m.dashboard_away,
   still: m.people_does_still,
 };
 

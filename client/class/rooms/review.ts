@@ -8,7 +8,7 @@ import type { Account } from '#shared/engine/replay/account.ts';
 import { DEBRIEF_START, type DebriefPosition } from '#shared/wire/debrief.ts';
 import type { DashboardProtocol } from '../model/class-protocols.ts';
 import { replayPartOf } from '../../replay/viewer/replay-part.ts';
-import type { Reader, Story } from '../../replay/viewer/story.ts';
+import type { Reader, GameSummary } from '../../replay/viewer/summary.ts';
 import { namedCast } from '../../ui/words/named-cast.ts';
 import { m } from '#messages';
 
@@ -20,7 +20,7 @@ export interface InstructorReview {
   readonly isGoalMet: boolean | null;
   /** The moment right before the turning point, so that the class can be asked what comes next. */
   readonly from: DebriefPosition;
-  readonly story: (names?: Pick<Reader, 'people' | 'red'>) => Story;
+  readonly story: (names?: Pick<Reader, 'people' | 'red'>) => GameSummary;
 }
 
 /** `goals` are those of the game's lesson. */
@@ -51,7 +51,7 @@ export function instructorReviewOf(
 }
 
 /** The turning point: the move to blame, or else the gravest mistake, the decision or the raid, or the last event. */
-function turnOf({ blame, mistakes, won }: Account, { beats }: Story): number {
+function turnOf({ blame, mistakes, won }: Account, { beats }: GameSummary): number {
   const mistake = blame[0] ?? mistakes.find(({ severity }) => severity === 'unsafe') ?? mistakes[0];
   const decisive = beats.find(({ tone }) => tone === (won ? 'chosen' : 'warning'));
   return (mistake ?? decisive ?? beats.at(-1))?.seq ?? 0;

@@ -25,8 +25,8 @@ export function roomWords({ rooms }: DashboardView, room: string): string {
 }
 
 export function placeWords(cast: Cast, view: DashboardView, place: SeatPlace | null): string {
-  if (place === null) return m.desk_waiting_room();
-  return m.desk_place({ room: roomWords(view, place.room), as: seatPlaceWords(cast, place) });
+  if (place === null) return m.dashboard_waiting_room();
+  return m.dashboard_place({ room: roomWords(view, place.room), as: seatPlaceWords(cast, place) });
 }
 
 export function seatPlaceWords(cast: Cast, { role, seat }: SeatPlace): string {
@@ -35,9 +35,9 @@ export function seatPlaceWords(cast: Cast, { role, seat }: SeatPlace): string {
     case 'player':
       return who;
     case 'partner':
-      return m.desk_second({ who });
+      return m.dashboard_second({ who });
     case 'watcher':
-      return m.desk_watches();
+      return m.dashboard_watches();
     case 'red':
       return m.desk_red();
   }
@@ -58,9 +58,9 @@ export function movesFor(
         const player = holder(seat, 'player');
         const who = cast.label(seat);
         if (player === undefined) return { seat, role: 'player', label: who } as const;
-        return { seat, role: 'partner', label: m.desk_beside({ who, name: nameWords(player) }) } as const;
+        return { seat, role: 'partner', label: m.dashboard_beside({ who, name: nameWords(player) }) } as const;
       }),
-      { seat: null, role: 'watcher', label: m.desk_watch() } as const,
+      { seat: null, role: 'watcher', label: m.dashboard_watch() } as const,
       ...(!view.marching && holder(null, 'red') === undefined
         ? [{ seat: null, role: 'red', label: m.desk_red() } as const]
         : []),
@@ -79,12 +79,12 @@ export function swapsFor(
   { student, place: own }: StudentOfClass,
 ): readonly OptionGroup[] {
   return [...view.rooms, ...(own === null ? [] : [undefined])].map((room) => ({
-    label: room === undefined ? m.desk_waiting_room() : roomWords(view, room),
+    label: room === undefined ? m.dashboard_waiting_room() : roomWords(view, room),
     options: view.students
       .filter((other) => other.student !== student && other.place?.room === room)
       .map(({ place, ...other }) => ({
         label: place
-          ? m.desk_swap_with({ name: nameWords(other), place: seatPlaceWords(cast, place) })
+          ? m.dashboard_swap_with({ name: nameWords(other), place: seatPlaceWords(cast, place) })
           : nameWords(other),
         value: { type: 'swap', students: [student, other.student] },
       })),
@@ -95,8 +95,8 @@ export function swapsFor(
 export function presenceWords({ is, awayFor }: Pick<StudentOfClass, 'is' | 'awayFor'>, since: number): string {
   if (is === 'here') return '';
   const minutes = Math.floor((awayFor + since) / 60);
-  if (is === 'gone') return m.desk_gone({ minutes });
-  return minutes === 0 ? m.desk_away() : m.desk_away_for({ minutes });
+  if (is === 'gone') return m.dashboard_gone({ minutes });
+  return minutes === 0 ? m.dashboard_away() : m.dashboard_away_for({ minutes });
 }
 
 /** Says who has a seat. Before a game `hasBegun`, an empty seat is meant for a bot. */

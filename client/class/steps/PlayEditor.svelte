@@ -69,5 +69,5 @@
   {:else if step.lesson && picked === undefined}
     <p class="fault-text">{m.plan_play_missing()}</p>
   {/if}
-  <Fold heading={m.desk_lesson_own()}><ClassLessons {model} {view} /></Fold>
+  <Fold heading={m.dashboard_lesson_own()}><ClassLessons {model} {view} /></Fold>
 </div>

@@ -29,14 +29,14 @@
   const tally = $derived(protocol.dashboard?.rooms.tally);
 
   /** With more rooms, their tiles need all the space. */
-  const MOST_BESIDE_SCORE = 30;
-  const Score = $derived(view.rooms.length > MOST_BESIDE_SCORE ? undefined : played.dashboard?.rooms.score);
+  const MAX_BESIDE_SCORE = 30;
+  const Score = $derived(view.rooms.length > MAX_BESIDE_SCORE ? undefined : played.dashboard?.rooms.score);
   const ranks = $derived(roomRanksOf(progress));
   const leader = $derived(progress.find(({ room }) => ranks.get(room) === 1));
   const lastNight = $derived(leader?.nights.at(-1));
 
   /** With more rooms, the night's picture is shown only until they start. */
-  const MOST_BESIDE_PICTURE = 12;
+  const MAX_BESIDE_PICTURE = 12;
   const marching = $derived(
     view.rooms
       .flatMap((code) => model.rooms.get(code)?.view ?? [])
@@ -44,7 +44,7 @@
   );
   /** The night that the median room is playing, or is about to play. */
   const night = $derived.by(() => {
-    if (games !== 'on' || (view.rooms.length > MOST_BESIDE_PICTURE && !marching.every(awaitsFirstNight)))
+    if (games !== 'on' || (view.rooms.length > MAX_BESIDE_PICTURE && !marching.every(awaitsFirstNight)))
       return undefined;
     const numbers = marching.flatMap(({ mission }) => (mission ? mission.number + Number(mission.finished) : []));
     return numbers.sort((a, b) => a - b)[Math.floor(numbers.length / 2)];

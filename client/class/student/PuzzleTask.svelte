@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import { MOST_MOVES, type SolveCommand, type TryCommand } from '#shared/class/model/puzzle-attempts.ts';
+  import { MAX_MOVES, type SolveCommand, type TryCommand } from '#shared/class/model/puzzle-attempts.ts';
   import type { PuzzleId } from '#shared/learning/puzzles/puzzles.ts';
   import { tabStorage } from '../../platform/browser/storage.ts';
   import { m } from '#messages';
@@ -73,7 +73,7 @@
   });
   const progress = () => ({
     puzzle: id,
-    moves: attempt.moveIds.slice(0, MOST_MOVES),
+    moves: attempt.moveIds.slice(0, MAX_MOVES),
     lost: attempt.isLost,
     hinted: attempt.isAided,
   });

@@ -2,7 +2,7 @@
   import { m } from '#messages';
   import Badge from '../../ui/parts/Badge.svelte';
   import { useCast } from '../../ui/parts/cast.ts';
-  import type { PlayerCredit } from '../../replay/viewer/story.ts';
+  import type { PlayerCredit } from '../../replay/viewer/summary.ts';
 
   let { credits }: { credits: readonly PlayerCredit[] } = $props();
 

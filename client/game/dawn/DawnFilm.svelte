@@ -12,7 +12,7 @@
   import { pageProtocol } from '../../protocol.ts';
   import GameBoard from '../../replay/viewer/GameBoard.svelte';
   import { replayPartOf, type SeatCard } from '../../replay/viewer/replay-part.ts';
-  import type { Story } from '../../replay/viewer/story.ts';
+  import type { GameSummary } from '../../replay/viewer/summary.ts';
   import type { EndingBoardSnippet } from './GameEnding.svelte';
   import FilmFrame from './FilmFrame.svelte';
   import { filmFrameAt, pausedFrame, FILM_TICK_MS } from './timeline.ts';
@@ -25,7 +25,7 @@
     setting: Pick<Setting, 'protocol' | 'armies'>;
     /** Null if the record is unavailable. While it is undefined, the film waits at its opening. */
     index: SessionIndex | null | undefined;
-    story: Story;
+    story: GameSummary;
     /** How many milliseconds ago the film began for everyone else. */
     since?: number;
     /** Takes the place of the usual board. */

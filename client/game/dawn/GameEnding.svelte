@@ -18,9 +18,9 @@
   import type { Headline } from '../../ui/words/protocol-words.ts';
   import CreditList from './CreditList.svelte';
   import EndingColumns from './EndingColumns.svelte';
-  import OwnSlip from './OwnSlip.svelte';
+  import OwnMistake from './OwnMistake.svelte';
   import ResultHeader from './ResultHeader.svelte';
-  import type { Story } from '../../replay/viewer/story.ts';
+  import type { GameSummary } from '../../replay/viewer/summary.ts';
   import TeamStars from './TeamStars.svelte';
   import TurningPoints from './TurningPoints.svelte';
   import { sentences } from '../../ui/words/text.ts';
@@ -30,7 +30,7 @@
     setting: Pick<PlayerHeader, 'protocol' | 'armies'>;
     /** Null if the reader may not have the record, or while it loads. */
     index: SessionIndex | null;
-    story: Story;
+    story: GameSummary;
     headline: Headline;
     cause: readonly string[];
     board: EndingBoardSnippet | undefined;
@@ -54,7 +54,7 @@
 <EndingColumns>
   <div class="stack-3">
     <ResultHeader {headline} />
-    <OwnSlip words={story.ownSlip} />
+    <OwnMistake words={story.ownMistake} />
     {#if cause.length > 0}
       <p class="cause breaks">{sentences(cause.map(cast.sentence))}</p>
     {/if}

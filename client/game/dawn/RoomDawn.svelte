@@ -27,7 +27,7 @@
   import type { Headline } from '../../ui/words/protocol-words.ts';
   import DawnFilm from './DawnFilm.svelte';
   import GameEnding from './GameEnding.svelte';
-  import { storyForRedArmy, type Story } from '../../replay/viewer/story.ts';
+  import { summaryForRedArmy, type GameSummary } from '../../replay/viewer/summary.ts';
   import { stoppedMovesWords } from './stopped-words.ts';
   import { MAX_FILM_MS } from './timeline.ts';
 
@@ -42,7 +42,7 @@
     /** Gets the headline once it is shown. */
     onresult: (words: string) => void;
     next: Snippet;
-    children: Snippet<[story: Story]>;
+    children: Snippet<[story: GameSummary]>;
   }
   let { model, view, played, verdict, game, onresult, next, children }: Props = $props();
 
@@ -71,11 +71,13 @@
   });
   const told = $derived(part.story(account, reader));
   /** A game of announcements comes before the rules are taught, so nothing in it counts as a slip. */
-  const ownSlip = $derived(
+  const ownMistake = $derived(
     seat === null || reader.plain ? '' : stoppedMovesWords(stoppedMovesIn(header.id, seat), atDawn.you.stopped),
   );
   const usual = $derived(
-    place === 'red' && lesson === null ? storyForRedArmy(told) : { ...told, headline: scored(told.headline), ownSlip },
+    place === 'red' && lesson === null
+      ? summaryForRedArmy(told)
+      : { ...told, headline: scored(told.headline), ownMistake },
   );
   const turn = $derived(view.versus?.match?.last);
   const story = $derived({ ...usual, headline: (turn && turnHeadline(view, turn)) ?? usual.headline });

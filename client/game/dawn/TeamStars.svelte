@@ -2,9 +2,9 @@
   import { m } from '#messages';
   import { useCast } from '../../ui/parts/cast.ts';
   import Star from '../../ui/parts/Star.svelte';
-  import type { Story } from '../../replay/viewer/story.ts';
+  import type { GameSummary } from '../../replay/viewer/summary.ts';
 
-  let { stars }: { stars: Story['stars'] } = $props();
+  let { stars }: { stars: GameSummary['stars'] } = $props();
 
   const cast = useCast();
   const all = $derived(Object.values(stars));

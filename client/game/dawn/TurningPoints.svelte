@@ -1,9 +1,9 @@
 <script lang="ts">
   import { m } from '#messages';
   import { useCast } from '../../ui/parts/cast.ts';
-  import type { Story } from '../../replay/viewer/story.ts';
+  import type { GameSummary } from '../../replay/viewer/summary.ts';
 
-  let { beats }: Pick<Story, 'beats'> = $props();
+  let { beats }: Pick<GameSummary, 'beats'> = $props();
 
   const uid = $props.id();
   const cast = useCast();

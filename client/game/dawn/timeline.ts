@@ -1,5 +1,5 @@
 /** The film's timeline. It depends only on the story, so every phone shows the same moment. */
-import { MOST_TURNING_POINTS } from '#shared/engine/replay/account.ts';
+import { MAX_TURNING_POINTS } from '#shared/engine/replay/account.ts';
 
 // Milliseconds.
 const FOG = 2000;
@@ -31,4 +31,4 @@ export function pausedFrame(beat: number, beats: number, elapsed: number): DawnF
 }
 
 /** The maximum length of a film, in milliseconds. */
-export const MAX_FILM_MS = FOG + MOST_TURNING_POINTS * BEAT + CHARGE + CLASH;
+export const MAX_FILM_MS = FOG + MAX_TURNING_POINTS * BEAT + CHARGE + CLASH;

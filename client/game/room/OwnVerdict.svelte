@@ -4,10 +4,10 @@
   import ChargeList from '../../replay/viewer/ChargeList.svelte';
   import { useCast } from '../../ui/parts/cast.ts';
   import Fold from '../../ui/parts/Fold.svelte';
-  import { countMistakes, type Story } from '../../replay/viewer/story.ts';
+  import { countMistakes, type GameSummary } from '../../replay/viewer/summary.ts';
 
   interface Props {
-    story: Story;
+    story: GameSummary;
     seat: Seat;
   }
   let { story, seat }: Props = $props();

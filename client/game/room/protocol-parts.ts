@@ -14,7 +14,7 @@ import type { SeatCard } from '../../replay/viewer/replay-part.ts';
 import type { Account } from '#shared/engine/replay/account.ts';
 import type { SessionIndex } from '#shared/engine/replay/session-index.ts';
 import type { DawnBattle } from '../../ui/board/battle.ts';
-import type { Reader, Story } from '../../replay/viewer/story.ts';
+import type { Reader, GameSummary } from '../../replay/viewer/summary.ts';
 import type { Headline } from '../../ui/words/protocol-words.ts';
 import type { EditableSettings } from './settings/settings-editor.svelte.ts';
 
@@ -47,7 +47,7 @@ export interface LessonEndingProps<V = Verdict> {
   verdict: V;
   /** Null if the reader may not have the record. Undefined while it loads. */
   game: ReplayedGame<FullSession> | null | undefined;
-  story: Story;
+  story: GameSummary;
   /** Lays out the game around the lesson's headline, its result and its closing story. */
   layout: Snippet<[headline: Headline, result: Snippet, story: Snippet]>;
   /** What a guest or a class does next. */
@@ -92,7 +92,7 @@ export interface DawnBoardProps<I = SessionIndex, V = Verdict, A = Account> exte
 }
 
 export interface BattleDawnProps<I = SessionIndex, V = Verdict, A = Account> extends Finished<I, V, A> {
-  story: Story;
+  story: GameSummary;
   /** When the reveal began for everyone, on the clock of `performance.now()`. With null, dawn goes straight to its result. */
   startedAt: number | null;
   predictions: NonNullable<RoomView['predictions']>;

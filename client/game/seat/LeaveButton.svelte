@@ -1,6 +1,6 @@
 <script lang="ts">
   import { m } from '#messages';
-  import { forgetPlace } from '../../platform/net/credentials.ts';
+  import { forgetRoomCredential } from '../../platform/net/credentials.ts';
   import SureButton from '../../ui/parts/SureButton.svelte';
   import { goHome } from '../../platform/browser/navigation.ts';
   import type { RoomModel } from '../model/room-model.svelte.ts';
@@ -9,7 +9,7 @@
 
   async function leave(): Promise<void> {
     if ((await model.arrange({ type: 'leave' })) !== null) return;
-    forgetPlace(code);
+    forgetRoomCredential(code);
     await goHome();
   }
 </script>

@@ -1,7 +1,7 @@
 /** The messages in the course's opening: from a client to a replica, or from an officer to a general. */
 import { acceptorOf, armyOf, isAcceptor, proposerOf, quorumOf } from '#shared/engine/game/seats.ts';
 import { m } from '#messages';
-import type { BoardCamp, BoardScene, RoadSpot } from '../puzzles/scene.ts';
+import type { BoardCamp, BoardPosition, RoadSpot } from '../puzzles/board-position.ts';
 
 export const REPLICAS: readonly number[] = [1, 2, 3];
 export const OPENING_CLIENTS: readonly number[] = [1, 2];
@@ -25,7 +25,7 @@ export function replicaValue(replica: number, messages: readonly Message[]): str
 }
 
 /** The same messages as letters in the valley. A letter's move is named after its general. `red` names the red camp. */
-export function valleySceneOf(messages: readonly Message[], red: string): BoardScene {
+export function valleySceneOf(messages: readonly Message[], red: string): BoardPosition {
   const delivered = messages.filter(({ fate }) => fate === 'delivered');
   const waiting = messages.filter(({ fate }) => fate !== 'delivered');
   const roadOf = ({ from, to }: Message): RoadSpot => ({ from: proposerOf(from), to: acceptorOf(to), row: 0 });

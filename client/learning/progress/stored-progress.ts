@@ -79,7 +79,7 @@ export const NO_PROGRESS: StoredProgress = {
 export const MAX_COUNTED_GAMES = 60;
 export const MAX_RECENT_ANSWERS = 5;
 /** The most lessons, rules or concepts that are read. Custom lessons can be added and removed without end. */
-const MOST_IDS = 200;
+const MAX_IDS = 200;
 /** The largest valid count. Nobody plays more often. */
 const MOST = 1_000_000;
 const ID = /^[A-Za-z0-9-]{1,80}$/;
@@ -93,7 +93,7 @@ export function parseProgress(text: string): StoredProgress | null {
     lessons: Object.fromEntries(
       Object.entries(objectIn(given['lessons']))
         .filter(([id]) => ID.test(id))
-        .slice(0, MOST_IDS)
+        .slice(0, MAX_IDS)
         .flatMap(([id, climbed]) => {
           const read = climbedIn(objectIn(climbed));
           return read === null ? [] : [[id, read]];
@@ -249,7 +249,7 @@ const keysIn = (given: unknown): readonly string[] => Object.keys(objectIn(given
 
 /** Any well-formed id is kept, because it may belong to a protocol that only a newer version has. */
 function idsIn(given: readonly unknown[]): readonly string[] {
-  return [...new Set(given)].filter((id): id is string => typeof id === 'string' && ID.test(id)).slice(0, MOST_IDS);
+  return [...new Set(given)].filter((id): id is string => typeof id === 'string' && ID.test(id)).slice(0, MAX_IDS);
 }
 
 function listIn(given: unknown): readonly unknown[] {

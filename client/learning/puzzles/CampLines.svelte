@@ -2,7 +2,7 @@
   import { m } from '#messages';
   import Badge from '../../ui/parts/Badge.svelte';
   import { useCast } from '../../ui/parts/cast.ts';
-  import type { BoardCamp, CampLabel } from './scene.ts';
+  import type { BoardCamp, CampLabel } from './board-position.ts';
 
   /** What a seat has written down or keeps in mind, under its name. */
   let { camp, active }: { camp: BoardCamp; active: boolean } = $props();

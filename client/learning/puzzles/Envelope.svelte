@@ -3,7 +3,7 @@
   import type { Seat } from '#shared/engine/game/seats.ts';
   import Card from '../../ui/board/Card.svelte';
   import Badge from '../../ui/parts/Badge.svelte';
-  import type { BoardLetter } from './scene.ts';
+  import type { BoardLetter } from './board-position.ts';
 
   interface Props {
     letter: BoardLetter;

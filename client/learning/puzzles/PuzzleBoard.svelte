@@ -16,7 +16,7 @@
   import Envelope from './Envelope.svelte';
   import OrderLabel from './OrderLabel.svelte';
   import { minValleyHeight, layOutLetterRows } from './rows.ts';
-  import type { BoardMove, Controls, BoardScene, RoadSpot } from './scene.ts';
+  import type { BoardMove, Controls, BoardPosition, RoadSpot } from './board-position.ts';
 
   /** The board with nothing hidden, where letters wait until they are let through. `--board-size` sets its text size. */
   let {
@@ -27,7 +27,7 @@
     ending,
     stars,
     tripMs = 950,
-  }: Controls & { scene: BoardScene } = $props();
+  }: Controls & { scene: BoardPosition } = $props();
 
   /** The fraction of a trip's animation that the letter takes. The reply takes the rest. */
   const OUTWARD = 0.2;

@@ -12,8 +12,8 @@
   const shown = $derived(positions.slice(0, Math.max(1, at)));
   /** The board outlines the camp and the road of the move that is asked about, not those of the move before. */
   const scene = $derived.by(() => {
-    const now = kit.sceneOf(challenge, shown);
-    const next = kit.sceneOf(challenge, positions.slice(0, at + 1));
+    const now = kit.boardPositionOf(challenge, shown);
+    const next = kit.boardPositionOf(challenge, positions.slice(0, at + 1));
     return 'Board' in now || 'Board' in next ? now : { ...now, active: next.active, used: next.used };
   });
 

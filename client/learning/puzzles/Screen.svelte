@@ -6,7 +6,7 @@
   import { useCast } from '../../ui/parts/cast.ts';
   import PlanCard from '../../ui/parts/PlanCard.svelte';
   import { listed } from '../../ui/words/text.ts';
-  import SceneBoard from './SceneBoard.svelte';
+  import PositionBoard from './PositionBoard.svelte';
 
   /** The layout of every puzzle stage: the rule under attack (the whole plan on a laptop), board and text. */
   interface Props {
@@ -24,7 +24,7 @@
     reveals?: boolean;
     /** Stops the board from shrinking to make room for that text. */
     isSteady?: boolean;
-    board?: ComponentProps<typeof SceneBoard>;
+    board?: ComponentProps<typeof PositionBoard>;
     picture?: Snippet;
     children?: Snippet;
     actions: Snippet;
@@ -133,7 +133,7 @@
   {#if isPlaying}
     <div class="board">
       {#if board}
-        <SceneBoard {...board} compact={isSideways || isTight} />
+        <PositionBoard {...board} compact={isSideways || isTight} />
         <p class="hidden" aria-live="polite">{dawnWords}</p>
       {/if}
       {@render picture?.()}

@@ -1,6 +1,6 @@
 <script lang="ts" generics="T extends Types">
   import type { Types } from '#shared/learning/puzzles/part.ts';
-  import { MOST_POSITIONS } from '#shared/learning/puzzles/search.ts';
+  import { MAX_POSITIONS } from '#shared/learning/puzzles/search.ts';
   import { m } from '#messages';
   import Note from './Note.svelte';
   import type { PuzzleSearch } from './search.svelte.ts';
@@ -18,7 +18,7 @@
 {#if search.progress !== null}
   <label class="stack-1">
     {m.puzzle_searching({ count: search.progress.searched, depth: search.progress.depth })}
-    <progress max={MOST_POSITIONS} value={search.progress.searched}></progress>
+    <progress max={MAX_POSITIONS} value={search.progress.searched}></progress>
   </label>
 {/if}
 <div class="no-gap" role="status">

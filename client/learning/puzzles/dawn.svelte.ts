@@ -2,7 +2,7 @@
 import { prefersReducedMotion } from 'svelte/motion';
 import { armyOf, proposerOf } from '#shared/engine/game/seats.ts';
 import { attackWaves, takesCamp, type DawnBattle } from '../../ui/board/battle.ts';
-import type { PuzzleEnding, BoardScene } from './scene.ts';
+import type { PuzzleEnding, BoardPosition } from './board-position.ts';
 
 // Milliseconds. The night lasts long enough for the last letter to arrive.
 const NIGHT = 700;
@@ -10,7 +10,7 @@ const CHARGE = 950;
 const CLASH = 650;
 
 /** Moves each army that follows its officer to that officer's camp, from where it then charges. */
-export function withArmiesAtOfficers(ending: PuzzleEnding, { officersOrder, near }: BoardScene): PuzzleEnding {
+export function withArmiesAtOfficers(ending: PuzzleEnding, { officersOrder, near }: BoardPosition): PuzzleEnding {
   if (officersOrder !== true) return ending;
   const orders = ending.orders.map((order) => {
     const seat = order.by ?? proposerOf(armyOf(order.seat));

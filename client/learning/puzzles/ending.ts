@@ -5,7 +5,7 @@ import type { Playable } from '../../protocol.ts';
 import { replayPartOf } from '../../replay/viewer/replay-part.ts';
 import { namedCast } from '../../ui/words/named-cast.ts';
 import type { PuzzleKit } from './kit.ts';
-import type { PuzzleEnding } from './scene.ts';
+import type { PuzzleEnding } from './board-position.ts';
 
 /** Undefined until the protocol has loaded, which the workshop doesn't otherwise need. It is reactive. */
 export function puzzleEndingOf<T extends Types>(

@@ -2,7 +2,7 @@ import type { Component, Snippet } from 'svelte';
 import type { SessionRecord } from '#shared/engine/game/record.ts';
 import type { Model, Types } from '#shared/learning/puzzles/part.ts';
 import type { PlanSection } from '../../ui/parts/plan-sections.ts';
-import type { ChosenNews, OwnScene, BoardScene } from './scene.ts';
+import type { ChosenNews, OwnBoardPosition, BoardPosition } from './board-position.ts';
 
 /** A hint may also point at a move on the board. */
 export interface Hint<T extends Types> {
@@ -63,7 +63,10 @@ export interface PuzzleKit<T extends Types = Types> {
   readonly model: Model<T>;
   /** The URL of a worker that calls `serveSearches` with the model. */
   readonly searchScript: string;
-  readonly sceneOf: (challenge: T['challenge'], positions: readonly T['position'][]) => BoardScene | OwnScene;
+  readonly boardPositionOf: (
+    challenge: T['challenge'],
+    positions: readonly T['position'][],
+  ) => BoardPosition | OwnBoardPosition;
 
   /** A plan may leave a line out until one of the game's `positions` has run it. */
   readonly planOf: (challenge: T['challenge'], positions?: readonly T['position'][]) => readonly PlanSection[];

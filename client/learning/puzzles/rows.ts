@@ -1,8 +1,8 @@
 /** Spaces the rows of waiting letters, in pixels, so that they overlap neither each other nor the red army's power buttons. */
 import { fanOutFraction, hillDepthOf } from '../../ui/board/layout.ts';
-import type { BoardScene } from './scene.ts';
+import type { BoardPosition } from './board-position.ts';
 
-type Rows = Pick<BoardScene, 'rows' | 'targets' | 'near'> & {
+type Rows = Pick<BoardPosition, 'rows' | 'targets' | 'near'> & {
   /** The window is as low as a phone on its side. */
   readonly isLow: boolean;
 };

@@ -1,7 +1,7 @@
 <script lang="ts">
   import Card from '../../ui/board/Card.svelte';
   import Notebook from '../../ui/board/Notebook.svelte';
-  import Slip from '../../ui/board/Slip.svelte';
+  import OpenLetter from '../../ui/board/OpenLetter.svelte';
   import { m } from '#messages';
   import Badge from '../../ui/parts/Badge.svelte';
   import { useCast } from '../../ui/parts/cast.ts';
@@ -41,7 +41,7 @@
   {/if}
   {#if open !== null || notebook !== null}
     <div class="papers line-1">
-      {#if open !== null}<Slip {...open} />{/if}
+      {#if open !== null}<OpenLetter {...open} />{/if}
       {#if notebook !== null}<Notebook lines={notebook} />{/if}
     </div>
   {/if}

@@ -8,7 +8,7 @@
   import Board from '../../ui/board/Board.svelte';
   import Dialog from '../../ui/parts/Dialog.svelte';
   import { DawnAnimation } from '../puzzles/dawn.svelte.ts';
-  import type { PuzzleEnding } from '../puzzles/scene.ts';
+  import type { PuzzleEnding } from '../puzzles/board-position.ts';
 
   /** The armies take the red camp together. At the end of a track, which has `uses`, the seat of its opening is sold only once. */
   interface Props {

@@ -10,7 +10,7 @@
   import { backLinkWords } from '../../ui/words/places.ts';
 
   /** Links back to this browser's latest rooms, its unfinished solo campaign and the classes that it leads. */
-  const MOST_ROOMS = 2;
+  const MAX_ROOMS = 2;
   const ICONS = { room: 'back', class: 'back', desk: 'host' } as const;
 
   const led = HAS_SERVER ? ownClasses() : [];
@@ -20,7 +20,7 @@
   const rooms = $derived(
     recent
       .filter((place) => (isSoloCode(place.code) ? place === solo : HAS_SERVER && place.kind !== 'desk'))
-      .slice(0, MOST_ROOMS),
+      .slice(0, MAX_ROOMS),
   );
   /** A single link covers all classes that this browser leads, however old they are. */
   const desks = $derived(

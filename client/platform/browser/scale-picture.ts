@@ -6,11 +6,11 @@ import { backdropFor, BACKDROPS, shrink, type PixelTile } from './picture-pixels
 import { nextTask } from './frame-queue.ts';
 
 /** A small file can declare more pixels than a browser has memory for. */
-const MOST_PIXELS = 210_000_000;
+const MAX_PIXELS = 210_000_000;
 
 const SIDE = 1920;
 /** Scaled down further than this, fine lines turn faint. */
-const MOST_REDUCTION = 5;
+const MAX_REDUCTION = 5;
 /** A picture is read in squares of this side, because browsers limit a canvas's size. */
 const TILE = 2048;
 
@@ -38,7 +38,7 @@ export async function scalePicture(file: Blob): Promise<Scaled | PictureFault | 
   // Browsers would draw the first half of a truncated picture.
   const header = inspectPicture(bytes);
   if (header === 'picture-damaged') return header;
-  if (typeof header === 'object' && header.width * header.height > MOST_PIXELS) return 'picture-too-large';
+  if (typeof header === 'object' && header.width * header.height > MAX_PIXELS) return 'picture-too-large';
   // Without a type, the browser goes by the content. It knows more formats, such as WebP, but never guesses SVG.
   const image = await createImageBitmap(new Blob([bytes])).catch(() => null);
   if (image === null) return typeof header === 'object' ? 'picture-damaged' : (pictureFormatOf(bytes) ?? header);
@@ -47,7 +47,7 @@ export async function scalePicture(file: Blob): Promise<Scaled | PictureFault | 
     const changes: PictureChange[] = [];
     if (isAnimated(bytes)) changes.push('still');
     if (backdrop !== 'white') changes.push('backdrop');
-    if (Math.max(image.width, image.height) > MOST_REDUCTION * SIDE) changes.push('reduced');
+    if (Math.max(image.width, image.height) > MAX_REDUCTION * SIDE) changes.push('reduced');
     for (const { type, side, bytes: most } of ENCODINGS) {
       const scaled = side === SIDE ? canvas : (await redraw(canvas, side)).canvas;
       const picture = await new Promise<Blob | null>((resolve) => {

@@ -147,7 +147,11 @@ function writePlaces(places: readonly NamedCredential[]): string {
 }
 
 export const roomCredentials = credentialsIn('room');
-export const { recall: recallPlace, remember: rememberPlace, forget: forgetPlace } = roomCredentials;
+export const {
+  recall: recallRoomCredential,
+  remember: rememberRoomCredential,
+  forget: forgetRoomCredential,
+} = roomCredentials;
 
 /** What a solo game calls a player without a name, in each language. Earlier releases stored it as the name. */
 const STAND_INS: ReadonlySet<string> = new Set(['Player', '玩家']);

@@ -3,7 +3,7 @@ import type { Seat } from '#shared/engine/game/seats.ts';
 import type { Refused } from '#shared/wire/refusal.ts';
 import { forkSoloGame } from './solo-worker-socket.ts';
 import { newToken } from './new-token.ts';
-import { rememberName, rememberPlace, type Credential } from './credentials.ts';
+import { rememberName, rememberRoomCredential, type Credential } from './credentials.ts';
 import { NEW_BALANCER_KEY } from './balancer-key.ts';
 import { post } from './http.ts';
 import type { Offline } from './response.ts';
@@ -33,7 +33,7 @@ export async function openFork(wish: ForkRequest, withOthers = false): Promise<F
   if (!reply.ok) return reply;
   unanswered = null;
   const { code, token } = reply;
-  rememberPlace({ code, token }, wish.name);
+  rememberRoomCredential({ code, token }, wish.name);
   rememberName(wish.name);
   return reply;
 }

@@ -15,7 +15,7 @@ import { newId } from './new-id.ts';
 import { newToken } from './new-token.ts';
 import {
   rememberName,
-  rememberPlace,
+  rememberRoomCredential,
   roomCredentials,
   type Credential,
   type CredentialStore,
@@ -235,6 +235,6 @@ export function playWithBots(name: string, seat: Seat | null, settings: RoomSett
 }
 
 function rememberJoinedRoom({ code, token }: Credential, name: string): void {
-  rememberPlace({ code, token }, name.trim());
+  rememberRoomCredential({ code, token }, name.trim());
   rememberName(name);
 }

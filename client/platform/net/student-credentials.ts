@@ -4,7 +4,7 @@ import { forget, keysUnder, recall, remember, tabStorage } from '../browser/stor
 import { balancerKeyOf } from './balancer-key.ts';
 import {
   credentialsIn,
-  recallPlace,
+  recallRoomCredential,
   rememberName,
   roomCredentials,
   type Credential,
@@ -59,7 +59,7 @@ const OWNER_LENGTH = 6;
 export function recallAttempt(code: string, assignment: number): string | null {
   const [room, owner = ''] = recall(`attempt/${code}/${assignment}`)?.split(' ') ?? [];
   const isOwn = (classCredentials.recall(code)?.token ?? '').startsWith(owner);
-  return room !== undefined && isOwn && recallPlace(room) !== null ? room : null;
+  return room !== undefined && isOwn && recallRoomCredential(room) !== null ? room : null;
 }
 
 export function rememberAttempt(code: string, assignment: number, room: string): void {

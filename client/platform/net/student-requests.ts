@@ -2,7 +2,7 @@
 import { withoutNumber } from '#shared/engine/room/names.ts';
 import type { Requests } from '#shared/wire/schemas.ts';
 import { rememberBalancerKey } from './balancer-key.ts';
-import { rememberName, rememberPlace } from './credentials.ts';
+import { rememberName, rememberRoomCredential } from './credentials.ts';
 import { withJoinToken } from './join-requests.ts';
 import { tryTokens } from './link-secrets.ts';
 import { sharedRequester } from './kept-connections.ts';
@@ -57,7 +57,7 @@ export async function beginAttempt(wish: Omit<Requests['attempt'], 'token'>): Pr
     sharedRequester(code)('attempt', { ...wish, token }),
   );
   if (!reply.ok) return reply;
-  rememberPlace(reply);
+  rememberRoomCredential(reply);
   rememberDevice(wish, reply);
   rememberAttempt(code, assignment, reply.code);
   rememberBalancerKey(reply.code, code);

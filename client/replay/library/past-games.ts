@@ -71,7 +71,7 @@ function dayWords(at: number): string {
 function companyWords(games: GameGroup): readonly (string | undefined)[] {
   const [{ origin, name, about, listed: inClass }] = games;
   const code = inClass?.code ?? about?.codes[1];
-  const ofClass = inClass?.name ?? (code && m.desk_title({ code: formatCode(code) }));
+  const ofClass = inClass?.name ?? (code && m.dashboard_title({ code: formatCode(code) }));
   if (inClass) {
     const { meeting = 1, assignment, section, rehearsal } = inClass;
     const part = assignment === undefined ? m.term_meeting({ meeting }) : m.term_homework({ number: assignment });

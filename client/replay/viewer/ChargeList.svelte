@@ -4,7 +4,7 @@
   import EventLink from '../../ui/parts/EventLink.svelte';
   import Icon from '../../ui/parts/Icon.svelte';
   import RuleMark from '../../ui/parts/RuleMark.svelte';
-  import type { RuleCharge } from './story.ts';
+  import type { RuleCharge } from './summary.ts';
   import { ruleWords } from '../../ui/words/by-id.ts';
   import { eventNumbersWords, SHOWN } from '../../ui/words/events.ts';
   import { listed } from '../../ui/words/text.ts';

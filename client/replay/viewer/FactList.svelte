@@ -1,7 +1,7 @@
 <script lang="ts">
   import EventLink from '../../ui/parts/EventLink.svelte';
   import SeatName from '../../ui/parts/SeatName.svelte';
-  import type { VerdictFact } from './story.ts';
+  import type { VerdictFact } from './summary.ts';
 
   let { facts }: { facts: readonly VerdictFact[] } = $props();
 </script>

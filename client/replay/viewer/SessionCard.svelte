@@ -7,14 +7,14 @@
   import Icon from '../../ui/parts/Icon.svelte';
   import { playableProtocols } from '../../protocol.ts';
   import { listed } from '../../ui/words/text.ts';
-  import { countMistakes } from './story.ts';
+  import { countMistakes } from './summary.ts';
   import { fetchClassGame } from '../library/class-games.ts';
   import type { PastGame } from '../library/games.ts';
   import { library } from '../library/library.ts';
   import NightStars from '../library/NightStars.svelte';
   import { gameTitle } from '../library/past-games.ts';
   import type { SessionSummary } from '../library/stored-session.ts';
-  import { storyOfGame, type PastGameStory } from './story-of-game.ts';
+  import { summaryOfGame, type PastGameSummary } from './summary-of-game.ts';
 
   /** A past game. It is read and judged only when it comes near the screen. */
   interface Props {
@@ -29,7 +29,7 @@
 
   let isNear = $state(false);
   let fetched = $state.raw<SessionSummary>();
-  let told = $state.raw<PastGameStory>({});
+  let told = $state.raw<PastGameSummary>({});
 
   const game = $derived({ ...card, ...fetched });
   const { cast, full } = $derived(protocolIn(protocols, game));
@@ -73,7 +73,7 @@
     const best = isRemote || given?.body.kind === 'record' ? given : null;
     fetched = best ? { ...best.card, lesson: card.lesson ?? null } : undefined;
     const kept = best ?? (await library.find(id));
-    if (kept !== null) told = await storyOfGame(protocols, { card: game, body: kept.body });
+    if (kept !== null) told = await summaryOfGame(protocols, { card: game, body: kept.body });
   }
 
   function watch(element: HTMLElement): () => void {

@@ -7,7 +7,7 @@
   import ChargeList from './ChargeList.svelte';
   import FactList from './FactList.svelte';
   import type { ReplayedGame } from './game.svelte.ts';
-  import { countMistakes } from './story.ts';
+  import { countMistakes } from './summary.ts';
 
   let { game }: { game: ReplayedGame } = $props();
 

@@ -15,7 +15,7 @@ import { sessionFrom, type FullSession, type Session } from './open-session.ts';
 import { Playhead } from './playhead.svelte.ts';
 import { followsPlan, replayPartForGame } from './plan-game.ts';
 import { mistakeStop, type TimelinePhase, type ReplayPart, type TourStop } from './replay-part.ts';
-import type { Story } from './story.ts';
+import type { GameSummary } from './summary.ts';
 import { trackOfRecord, trackOfSeat, type ReplayTrack, type Viewpoint } from './track.ts';
 import { moverNameAt } from './voice.ts';
 import { lineIndexAt, moveLinesOf, moveLineWords, noteChanges, divergenceOf, type MoveLine } from './moves.ts';
@@ -131,7 +131,7 @@ export class ReplayedGame<S extends Session = Session> {
   }
 
   /** Null until the game is judged. */
-  story(cast: NamedCast): Story | null {
+  story(cast: NamedCast): GameSummary | null {
     const moment = (seq: number): string => this.momentWords(seq);
     return this.account && this.part.story(this.account, { cast, plain: this.isPlain(cast), moment });
   }
@@ -261,7 +261,8 @@ function namedCastAt(
   return Object.create(cast, { label: { value: label } }) as NamedCast;
 }
 
-const endingWords = (story: Story | null): string => (story ? m.dawn_sentence({ words: story.headline.words }) : '');
+const endingWords = (story: GameSummary | null): string =>
+  story ? m.dawn_sentence({ words: story.headline.words }) : '';
 
 function trackOf(session: Session, as: Viewpoint): ReplayTrack {
   if (session.kind === 'own')

@@ -7,7 +7,7 @@ import type { PlayerHeader, Setting } from '#shared/engine/game/header.ts';
 import type { SessionRecord } from '#shared/engine/game/record.ts';
 import type { Referee } from '#shared/engine/game/state.ts';
 import type { PlayerLog } from '#shared/engine/replay/perspective.ts';
-import type { Story } from './story.ts';
+import type { GameSummary } from './summary.ts';
 import type { SessionIndex } from '#shared/engine/replay/session-index.ts';
 
 export interface RoadPart {
@@ -19,9 +19,9 @@ export interface RoadPart {
   /** The first fort where agreement broke, or else the one that the army is waiting for, or the last one once all have fallen. */
   fortToWatch(referee: Referee): number;
   /** Dawn's film and result. They are given the story that the protocol's `replay` tells. */
-  readonly Film: Component<{ story: Story; since: number; onend: () => void }>;
+  readonly Film: Component<{ story: GameSummary; since: number; onend: () => void }>;
   readonly Ending: Component<{
-    story: Story;
+    story: GameSummary;
     onopen?: ((fort: number) => void) | undefined;
     isLast?: boolean;
     children?: Snippet;

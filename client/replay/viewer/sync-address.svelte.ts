@@ -16,7 +16,7 @@ import type { Viewpoint } from './track.ts';
 const STANDS_MS = 300;
 const MOVES_MS = 2000;
 /** A game with more events than this wouldn't fit in a URL, so packing it isn't attempted. */
-const MOST_COPIED = 2000;
+const MAX_COPIED = 2000;
 
 /** Runs while the calling component is mounted. `isReading` is true while the address's lines are being unpacked. */
 export function syncAddress(
@@ -63,7 +63,7 @@ export function syncAddress(
   const isCopied =
     session.kind === 'record' &&
     !played.isOpen &&
-    session.record.events.length <= MOST_COPIED &&
+    session.record.events.length <= MAX_COPIED &&
     hashWithLines(location.hash, '') === '';
   let copier = $state.raw<typeof import('../library/share/lasting-link.ts')>();
   const copy = $derived(

@@ -8,7 +8,7 @@ import { m } from '#messages';
 import { ruleWords } from '../../ui/words/by-id.ts';
 import type { Words } from '../../ui/words/protocol-words.ts';
 import { listed, sentences } from '../../ui/words/text.ts';
-import type { StoryBeat, RuleCharge, PlayerCredit, Reader, Story } from './story.ts';
+import type { SummaryBeat, RuleCharge, PlayerCredit, Reader, GameSummary } from './summary.ts';
 
 /** The most kinds of mistake to name when explaining a missed star. The verdict lists them all. */
 const NAMED_MISTAKES = 3;
@@ -76,7 +76,7 @@ export function storyPhrases<L extends Letter>(account: Account, reader: Reader,
     }
   }
 
-  function hitchBeat(one: FailedLetter<L>): Pick<StoryBeat, 'words' | 'seats' | 'tone'> {
+  function hitchBeat(one: FailedLetter<L>): Pick<SummaryBeat, 'words' | 'seats' | 'tone'> {
     const { type, letter } = one;
     return {
       words: hitch(one, true),
@@ -122,7 +122,7 @@ export function storyPhrases<L extends Letter>(account: Account, reader: Reader,
   function common<M extends Mistake>(
     misses: { readonly agreed: readonly [label: string, miss: string]; readonly together: string },
     say: (mistake: M) => string = broke,
-  ): Pick<Story, 'stars' | 'charges' | 'catches'> {
+  ): Pick<GameSummary, 'stars' | 'charges' | 'catches'> {
     const { stars, mistakes, safeMoves, rain, won, catches } = account;
     const wrong = chargesOf('mistake', mistakes as readonly M[], say);
     const named = [...new Set(wrong.map(({ words }) => words))];
@@ -181,7 +181,7 @@ export function storyPhrases<L extends Letter>(account: Account, reader: Reader,
 export type StoryPhrases<L extends Letter> = ReturnType<typeof storyPhrases<L>>;
 
 /** The story of a protocol that tells none of its own: the outcome, and who broke which rule. */
-export function plainStory(account: Account, reader: Reader, words: Words): Story {
+export function plainStory(account: Account, reader: Reader, words: Words): GameSummary {
   const voice = storyPhrases(account, reader, words.kind);
   const { won, outcome } = account;
   const result = won ? m.outcome_decided() : outcome === 'broken' ? m.quadrant_fatal() : m.outcome_undecided();

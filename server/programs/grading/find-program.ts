@@ -25,7 +25,7 @@ const SET_ASIDE = /(?<![a-z])(old(er)?|bak|backups?|orig(inal)?|prev(ious)?|draf
 /** The files in which Moodle and Canvas put text that a student typed into a form. */
 const TYPED_TEXT = /^(onlinetext|text|link)\.html$/;
 const SETTINGS = /(makefile|dockerfile|\.(json|toml|ya?ml|lock|xml|mod|sum|cfg|ini|iml|csv|out|h))$/i;
-const MOST_NAMED = 4;
+const MAX_NAMED = 4;
 
 export interface LaunchSpec {
   readonly cwd: string;
@@ -216,7 +216,7 @@ const namesOf = ({ names }: WorkingCopy, files: readonly string[]): string =>
   fileListWords(files.map((file) => names.downloaded(file)));
 
 export const fileListWords = (files: readonly string[]): string =>
-  files.slice(0, MOST_NAMED).join(', ') + (files.length > MOST_NAMED ? ` and ${files.length - MOST_NAMED} more` : '');
+  files.slice(0, MAX_NAMED).join(', ') + (files.length > MAX_NAMED ? ` and ${files.length - MAX_NAMED} more` : '');
 
 /** Descends through the folders and archives that only wrap a project, perhaps beside a report. */
 function unwrap({ root, levels }: WorkingCopy, command: readonly string[]): string {

@@ -6,7 +6,7 @@ import { fromRandomAccessReaderPromise, RandomAccessReader, type ZipFile } from 
 import { MEGABYTE } from '#shared/files/text-file.ts';
 
 const OPTIONS = { decodeStrings: false };
-const MOST_PADDING = 16 * MEGABYTE;
+const MAX_PADDING = 16 * MEGABYTE;
 /** The "end of central directory" record, with the offsets of its fields, and what precedes it in a ZIP64 file. */
 const END = { signature: 'PK\x05\x06', length: 22, directorySize: 12, directoryStart: 16, commentLength: 20 };
 const LOCATOR = { signature: 'PK\x06\x07', length: 20 };
@@ -71,7 +71,7 @@ async function unpaddedSize(file: string): Promise<number | null> {
   const handle = await open(file);
   try {
     const { size } = await handle.stat();
-    const tail = Buffer.alloc(Math.min(size, MOST_PADDING));
+    const tail = Buffer.alloc(Math.min(size, MAX_PADDING));
     const start = size - tail.length;
     await handle.read(tail, 0, tail.length, start);
     const at = tail.lastIndexOf(END.signature, -END.length);

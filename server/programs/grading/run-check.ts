@@ -12,7 +12,7 @@ import { WRAPPER_VARIABLE } from '../wrapper.ts';
 const MARK = 'THREE_ARMIES_CHECK';
 /** How long the watchdog of a killed check gets to end the program's process group. */
 const WATCHDOG_MS = 250;
-const MOST_SWEEPS = 100;
+const MAX_SWEEPS = 100;
 
 export interface CheckOutput {
   readonly stdout: string;
@@ -58,7 +58,7 @@ export async function runCheck(
 /** Repeats until none is left, because a process can fork while the others are being killed. */
 async function sweep(mark: string): Promise<void> {
   if (process.platform !== 'linux') return;
-  for (let round = 0; round < MOST_SWEEPS; round += 1) {
+  for (let round = 0; round < MAX_SWEEPS; round += 1) {
     const killed = readdirSync('/proc').filter((pid) => /^\d+$/.test(pid) && killIfMarked(pid, mark));
     if (killed.length === 0) return;
     await sleep(10);

@@ -19,7 +19,7 @@ export interface ClassNeed {
 }
 
 /** More would be too many to revisit, or to practise at once. */
-const MOST_CONCEPTS = 3;
+const MAX_CONCEPTS = 3;
 
 /**
  * The concepts that the most students missed, worst first. A student who needs work counts twice, and a broken agreement
@@ -33,7 +33,7 @@ export function classNeeds(protocols: Outlined, everyone: Readonly<Record<Record
     .map((concept) => needOn(concept, students))
     .filter(({ needWork, missedBy, isHarmful }) => needWork > 0 || isHarmful || missedBy.length >= students.length / 4)
     .toSorted((a, b) => weight(b) - weight(a) || a.met - b.met)
-    .slice(0, MOST_CONCEPTS);
+    .slice(0, MAX_CONCEPTS);
 }
 
 /** The concepts of the protocols that the week had. A need from a week on Paxos is no reason to interrupt one on Raft. */

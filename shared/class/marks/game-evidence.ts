@@ -12,7 +12,7 @@ import type { Question } from '../../learning/questions/question.ts';
 import type { HelpReceived, Member } from '../../engine/room/events.ts';
 import { grouped } from '../collections.ts';
 import { answerEvidence, answeredLetterId, type Evidence, type PlayerSnapshot } from '../model/evidence.ts';
-import type { Decisions, MoveMarker } from '../part.ts';
+import type { Decisions, MoveMarker } from '../teaching-part.ts';
 import { playedIn, markingProtocolOf, type ClassProtocols, type PlayedProtocol } from '../protocol.ts';
 import type { RuleId, Verdict } from '../../engine/game/verdict.ts';
 
@@ -26,7 +26,7 @@ export interface GameParticipation {
  * How many letters are stored with a move, limited to what fits on a phone's board. `grounds`: those relevant to the
  * move. `others`: for a mistake, further ones that may have misled the player.
  */
-const MOST_HELD = { grounds: 10, others: 4 };
+const MAX_HELD = { grounds: 10, others: 4 };
 
 /** Each person's evidence from a game in a meeting. A game of many instances is a race, so its moves are never graded. */
 export function evidenceInMeeting(
@@ -239,8 +239,8 @@ class SeatAttempts {
   #held(command: Move, isWrong: boolean): PlayerSnapshot {
     const { header, notebook, received } = this.view;
     const all = [...received.values()].filter(({ letter }) => letter.id !== answeredLetterId(command));
-    const grounds = all.filter(({ letter }) => this.#marking.bearsOn(letter, command)).slice(-MOST_HELD.grounds);
-    const others = isWrong ? all.filter((one) => !grounds.includes(one)).slice(-MOST_HELD.others) : [];
+    const grounds = all.filter(({ letter }) => this.#marking.bearsOn(letter, command)).slice(-MAX_HELD.grounds);
+    const others = isWrong ? all.filter((one) => !grounds.includes(one)).slice(-MAX_HELD.others) : [];
     const letters = all
       .filter((one) => grounds.includes(one) || others.includes(one))
       .flatMap(({ letter, arrivals }) => {

@@ -6,7 +6,7 @@ import type { PlayerView } from '../../engine/game/view.ts';
 import { splitInstanceId } from '../../engine/judge/instances.ts';
 import { conceptOfRule, sidesOf, type Concept } from '../../learning/questions/concepts.ts';
 import { answeredLetterId, isUnanswered, type Evidence } from '../model/evidence.ts';
-import type { MoveMarker } from '../part.ts';
+import type { MoveMarker } from '../teaching-part.ts';
 import { isMissed, sideOf, type Standings } from './standing.ts';
 
 /** What a move or an answer shows. `side` is the one that it took. */

@@ -7,7 +7,7 @@ import { POLL_QUESTIONS, type PollView } from '../model/polls.ts';
 
 export const GRADE_WEIGHTS = { part: 40, answers: 40, rules: 20 } as const;
 /** With this many broken rules, the `rules` part earns no points. */
-const MOST_BROKEN = 4;
+const MAX_BROKEN = 4;
 
 export interface GradedGame {
   readonly round: number;
@@ -36,8 +36,8 @@ export function classGrade(student: Student | null, games: readonly GradedGame[]
     {
       what: 'rules',
       count: broken,
-      all: MOST_BROKEN,
-      points: worth(GRADE_WEIGHTS.rules * scale, Math.max(0, 1 - broken / MOST_BROKEN)),
+      all: MAX_BROKEN,
+      points: worth(GRADE_WEIGHTS.rules * scale, Math.max(0, 1 - broken / MAX_BROKEN)),
     },
   ]);
 }

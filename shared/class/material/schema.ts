@@ -5,10 +5,10 @@ import { sameName } from '../../engine/room/names.ts';
 import type { BaseProtocols } from '../../full-protocol.ts';
 import { calendarDay, checkDay } from '../calendar-day.ts';
 import { homeworkSchemas } from '../homework-schemas.ts';
-import { MOST_ASSIGNMENTS, MOST_LESSONS } from '../model/homework.ts';
-import { HIGHEST_WEIGHT, LONGEST_COLUMN_TITLE, MARK_KINDS, MOST_UPLOADS } from '../model/marks.ts';
+import { MAX_ASSIGNMENTS, MAX_LESSONS } from '../model/homework.ts';
+import { HIGHEST_WEIGHT, LONGEST_COLUMN_TITLE, MARK_KINDS, MAX_UPLOADS } from '../model/marks.ts';
 import type { Material } from '../model/material.ts';
-import { LONGEST_TOPIC, MOST_DATES, MOST_MEETINGS } from '../model/meetings.ts';
+import { LONGEST_TOPIC, MAX_DATES, MAX_MEETINGS } from '../model/meetings.ts';
 import { LONGEST_SECTION } from '../model/sections.ts';
 import { agendaSchema } from '../steps/table.ts';
 import { tidyLine } from '../tidy-line.ts';
@@ -29,9 +29,9 @@ const column = v.strictObject({
 
 const weights = v.strictObject({
   gradeBy: v.picklist(MARK_KINDS),
-  leftOutMeetings: list(v.pipe(number, v.maxValue(MOST_MEETINGS)), MOST_MEETINGS),
+  leftOutMeetings: list(v.pipe(number, v.maxValue(MAX_MEETINGS)), MAX_MEETINGS),
   columns: v.pipe(
-    list(column, MOST_UPLOADS),
+    list(column, MAX_UPLOADS),
     checkFields((all) => {
       const repeated = all.findIndex(({ title }, at) => all.slice(0, at).some((other) => sameName(other.title, title)));
       return repeated === -1 ? null : [repeated, 'title'];
@@ -49,14 +49,14 @@ export function materialSchema<Time>(protocols: BaseProtocols, time: v.GenericSc
     topic: v.nullable(tidyLine(LONGEST_TOPIC)),
     protocol: v.picklist(selectableProtocols(protocols).map(({ outline }) => outline.id)),
     steps: agendaSchema(protocols),
-    dates: v.exactOptional(list(date, MOST_DATES)),
+    dates: v.exactOptional(list(date, MAX_DATES)),
   });
   return v.strictObject({
     name: v.exactOptional(tidyLine(LONGEST_TOPIC)),
     start: v.exactOptional(time),
-    lessons: list(soundLesson, MOST_LESSONS),
-    meetings: list(meeting, MOST_MEETINGS),
-    homework: list(draft, MOST_ASSIGNMENTS),
+    lessons: list(soundLesson, MAX_LESSONS),
+    meetings: list(meeting, MAX_MEETINGS),
+    homework: list(draft, MAX_ASSIGNMENTS),
     weights: v.exactOptional(weights),
   }) as v.GenericSchema<unknown, Material<Time>>;
 }

@@ -91,7 +91,7 @@ export function uploadColumnId(number: number): ColumnId {
 }
 
 /** The limit on uploaded columns, including removed ones. */
-export const MOST_UPLOADS = 100;
+export const MAX_UPLOADS = 100;
 export const LONGEST_COLUMN_TITLE = 60;
 export const HIGHEST_WEIGHT = 100;
 

@@ -4,7 +4,7 @@ import type { Evidence } from './evidence.ts';
 import type { QuizEntry } from './questions.ts';
 
 /** Bounds the log. The limit is per day, because anybody could use up a limit on the whole homework under a classmate's name. */
-const MOST_A_DAY = 100;
+const MAX_A_DAY = 100;
 const DAY_MS = 24 * 60 * 60_000;
 
 /**
@@ -58,5 +58,5 @@ export function waitAfterMistake(
 }
 
 export function waitForTomorrow(posed: readonly QuizEntry[], now: number): number {
-  return Math.max(0, (posed.at(-MOST_A_DAY)?.at ?? -Infinity) + DAY_MS - now);
+  return Math.max(0, (posed.at(-MAX_A_DAY)?.at ?? -Infinity) + DAY_MS - now);
 }

@@ -5,9 +5,9 @@ import type { Section } from './sections.ts';
 /** In characters. It also limits the name of a class. */
 export const LONGEST_TOPIC = 80;
 /** The limit on prepared meetings. This many of the largest agendas can still be loaded into a new class without a pause. */
-export const MOST_MEETINGS = 200;
+export const MAX_MEETINGS = 200;
 /** The limit on dates across all meetings and sections, because every dashboard is sent them all. */
-export const MOST_DATES = 500;
+export const MAX_DATES = 500;
 
 /** A meeting's number, or the id under which it was prepared. An id stays valid once the meeting has a number. */
 export type MeetingKey = number | string;

@@ -33,7 +33,7 @@ export interface ShownAttempt {
   readonly model?: boolean;
 }
 
-export const MOST_MOVES = 200;
+export const MAX_MOVES = 200;
 
 /** Hands in a solution, in the warm-up or as homework. `moves` are named as `moveId` names them. */
 export interface SolveCommand {

@@ -4,7 +4,7 @@ import type { RecordId } from './people.ts';
 export type Section = string;
 
 /** The limit on adding sections by hand. */
-export const MOST_SECTIONS = 100;
+export const MAX_SECTIONS = 100;
 export const LONGEST_SECTION = 100;
 
 /** Instructors' edits to the roster's sections. They are in the log, so a roster upload can't undo them. Null means no section. */

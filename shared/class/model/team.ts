@@ -11,7 +11,7 @@ export type TeacherId = string;
 export const COLLEAGUE_ID = /^t[1-9]\d{0,2}$/;
 
 /** The limit on colleagues, including those whose links were revoked. */
-export const MOST_COLLEAGUES = 100;
+export const MAX_COLLEAGUES = 100;
 
 export interface Teacher {
   readonly id: TeacherId;

@@ -8,7 +8,7 @@ import { logAsEvent, type ClassPart } from '../model/class-part.ts';
 import type { ClassState } from '../model/class.ts';
 import { done, refuse } from '../model/decision.ts';
 import {
-  MOST_ATTEMPTS,
+  MAX_ATTEMPTS,
   type Attempt,
   type AttemptStart,
   type WorksheetStart,
@@ -96,7 +96,7 @@ declare module '../model/class.ts' {
   }
 }
 
-const MOST_TOKENS = 4;
+const MAX_TOKENS = 4;
 
 export const attemptsPart: ClassPart<Attempts> = {
   state: {
@@ -139,7 +139,7 @@ export const attemptsPart: ClassPart<Attempts> = {
       if (worksheetByToken(state, number, token) !== null) return { ok: true, events: [] };
       if (!isAcceptingWork(assignment, at, extension, section)) return { ok: false, code: 'assignment-closed' };
       const others = worksheetsAt(state, number).filter((sheet) => sheet.person !== person);
-      if (!isExpected && others.length >= MOST_ATTEMPTS) return { ok: false, code: 'attempts-used' };
+      if (!isExpected && others.length >= MAX_ATTEMPTS) return { ok: false, code: 'attempts-used' };
       const begun = { type: 'worksheet-begun', assignment: number, person, token, at } as const;
       return done({ ...begun, ...(concepts && { concepts }), ...(device && { device }) });
     },
@@ -185,7 +185,7 @@ export const attemptsPart: ClassPart<Attempts> = {
       const { assignment, person, at, token, concepts, device } = event;
       const blank = { assignment, person, at, ...(concepts && { concepts }), tokens: [], solved: [] };
       const sheet = state.worksheets.get(assignment)?.get(person) ?? blank;
-      const tokens = [...sheet.tokens, token].slice(-MOST_TOKENS);
+      const tokens = [...sheet.tokens, token].slice(-MAX_TOKENS);
       return {
         ...withSheet(state, { ...(device && { device }), ...sheet, tokens }),
         earlierWork: evolveEarlierWork(state, event),

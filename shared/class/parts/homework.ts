@@ -13,8 +13,8 @@ import type { ClassEvent, ClassState } from '../model/class.ts';
 import { done, refuse, type ClassDecision } from '../model/decision.ts';
 import {
   contentsOf,
-  MOST_ASSIGNMENTS,
-  MOST_LESSONS,
+  MAX_ASSIGNMENTS,
+  MAX_LESSONS,
   sealedDraft,
   showsKeysAtOnce,
   withoutQuestions,
@@ -128,7 +128,7 @@ export const homeworkPart: ClassPart<Assignments> = {
   state: { lessons: new Map(), assignments: [] },
   commands: {
     'keep-lesson'(state, { lesson }) {
-      const full = state.lessons.size >= MOST_LESSONS && !state.lessons.has(lesson.id);
+      const full = state.lessons.size >= MAX_LESSONS && !state.lessons.has(lesson.id);
       return full ? refuse('too-many-lessons') : done({ type: 'lesson-kept', lesson });
     },
     'drop-lesson'(state, { lesson }) {
@@ -306,7 +306,7 @@ function admit(protocols: ClassProtocols, state: ClassState, draft: HomeworkDraf
   const homework = homeworkOf(protocols, state, draft);
   if (homework === null) return 'unknown-lesson';
   if (!isOffered(protocols, homework)) return 'not-offered';
-  return replaces === undefined && homeworkCount(state) >= MOST_ASSIGNMENTS ? 'too-many-assignments' : homework;
+  return replaces === undefined && homeworkCount(state) >= MAX_ASSIGNMENTS ? 'too-many-assignments' : homework;
 }
 
 /** Gives each of two meetings the other's homework. A draft keeps its id, because what it says hasn't changed. */

@@ -20,7 +20,7 @@ import {
   type ShelvedTrails,
 } from '../model/evidence.ts';
 import {
-  MOST_UPLOADS,
+  MAX_UPLOADS,
   NEW_GRADEBOOK_STATE,
   uploadColumnId,
   uploadsIn,
@@ -275,7 +275,7 @@ export function decideUpload({ marking }: ClassState, command: CommandOf<'add-up
     return known === undefined ? refuse('unknown-column') : set({ ...known, ...command.changes });
   }
   const number = (marking.uploads?.length ?? 0) + 1;
-  if (number > MOST_UPLOADS) return refuse('too-many-columns');
+  if (number > MAX_UPLOADS) return refuse('too-many-columns');
   const { title, outOf } = command;
   return set({
     id: uploadColumnId(number),

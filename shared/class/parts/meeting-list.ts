@@ -6,8 +6,8 @@ import type { ClassPart } from '../model/class-part.ts';
 import type { ClassEvent, ClassState, CommandOf } from '../model/class.ts';
 import { done, refuse, type ClassDecision } from '../model/decision.ts';
 import {
-  MOST_DATES,
-  MOST_MEETINGS,
+  MAX_DATES,
+  MAX_MEETINGS,
   type DateChange,
   type MeetingKey,
   type MeetingAgenda,
@@ -83,14 +83,14 @@ export const meetingListPart: ClassPart<MeetingList> = {
       if (sent.some(({ meeting }) => findMeeting(meetings, meeting) === undefined)) return refuse('unknown-meeting');
       const dates = sent.map((one) => withKnownDay(one, findMeeting(meetings, one.meeting)?.dates));
       const schedule = rescheduled(meetings, dates);
-      if (schedule.flat().length > MOST_DATES) return refuse('too-many-dates');
+      if (schedule.flat().length > MAX_DATES) return refuse('too-many-dates');
       const isSame = digestOf(schedule) === digestOf(meetings.map((one) => one.dates ?? []));
       return isSame ? done() : done({ type: 'dates-set', dates });
     },
     'add-meeting'(state, command, { protocols }) {
       const { id, topic, protocol, steps } = command;
       if (findMeeting(meetingsIn(state), id) !== undefined) return refuse('changed-meanwhile');
-      if (meetingsIn(state).length >= MOST_MEETINGS) return refuse('too-many-meetings');
+      if (meetingsIn(state).length >= MAX_MEETINGS) return refuse('too-many-meetings');
       return ifFitting(protocols, command, { type: 'meeting-prepared', id, topic, protocol, steps });
     },
     'move-meeting'(state, { meeting, before }) {

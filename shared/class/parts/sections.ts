@@ -4,7 +4,7 @@ import type { ClassEvent, ClassState } from '../model/class.ts';
 import { done, refuse, type DecisionContext } from '../model/decision.ts';
 import type { RecordId } from '../model/people.ts';
 import {
-  MOST_SECTIONS,
+  MAX_SECTIONS,
   NO_SECTION_EDITS,
   type Section,
   type SectionEdits,
@@ -74,7 +74,7 @@ export const sectionsPart: ClassPart<Sections> = {
   commands: {
     'add-section'(_, command, { sections: { all } = NO_SECTIONS }) {
       if (all.some((one) => sameName(one, command.section))) return done();
-      return all.length >= MOST_SECTIONS ? refuse('too-many-sections') : done({ ...command, type: 'section-added' });
+      return all.length >= MAX_SECTIONS ? refuse('too-many-sections') : done({ ...command, type: 'section-added' });
     },
     'rename-section'(_, command, context) {
       if (isUnknownSection(command.section, context)) return refuse('unknown-section');

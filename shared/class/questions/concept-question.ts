@@ -7,7 +7,7 @@ import type { ClassState } from '../model/class.ts';
 import { withoutKey } from '../model/questions.ts';
 import type { ClassProtocols } from '../protocol.ts';
 
-const MOST_DRAWS = 200;
+const MAX_DRAWS = 200;
 
 /** The class gets only this question on the concept, and reads it on a projector, so it should be central and small. */
 const PLACE = { isIntroductory: true, opensConcept: true };
@@ -26,7 +26,7 @@ export function questionOnConcept(protocols: ClassProtocols, state: ClassState, 
   const { suits } = protocolOfTopic(protocols, concept).questions;
 
   let repeated: Question | undefined;
-  for (let draw = 0; draw < MOST_DRAWS; draw += 1) {
+  for (let draw = 0; draw < MAX_DRAWS; draw += 1) {
     const question = newQuestion(protocols, concept, `${seed} ${draw}`);
     if (!divides(question) || suits?.(question, PLACE) === false) continue;
     if (isNew(question)) return question;

@@ -7,7 +7,7 @@ import type { ClassProtocol } from '../protocol.ts';
 import { traitsOf } from '../model/step-traits.ts';
 import { stepPuzzleOf } from '../state/puzzle-work.ts';
 
-const MOST_DRAWS = 200;
+const MAX_DRAWS = 200;
 
 /** What the last puzzle refuted, unless the agenda has had games or another discussion since. */
 export function refutedBefore(outline: Outline, state: ClassState, index = state.plan.at): Misconception | undefined {
@@ -36,7 +36,7 @@ export function questionAgainst(
 ): Question | undefined {
   const concept = conceptOfMisconception([protocol], belief);
   const seed = seedFor(concept);
-  for (let draw = 0; draw < MOST_DRAWS; draw += 1) {
+  for (let draw = 0; draw < MAX_DRAWS; draw += 1) {
     const question = generateQuestion([protocol], concept, draw === 0 ? seed : `${seed} ${draw}`);
     if (Object.values(question.explanation.misconceptions).includes(belief)) return question;
   }

@@ -10,7 +10,7 @@ import type { GameFilm, Origin, Subject } from '../model/discussion.ts';
 import type { MoveSource } from '../model/evidence.ts';
 import type { Student } from '../model/people.ts';
 import { isOwn } from '../model/questions.ts';
-import type { MoveInGame, AgreementFailure } from '../part.ts';
+import type { MoveInGame, AgreementFailure } from '../teaching-part.ts';
 import type { ClassProtocol, PlayedProtocol } from '../protocol.ts';
 
 export interface FinishedGame {
@@ -82,7 +82,7 @@ function withUpset(
 }
 
 export const FEWEST_MOMENTS = 3;
-const MOST_MOMENTS = 6;
+const MAX_MOMENTS = 6;
 
 /** Each try replays a game's log, so only this many moves of one kind are tried. */
 const TRIES = 8;
@@ -154,7 +154,7 @@ export function pickBestMoments(
       list.push(best);
     }
   };
-  const most = Math.max(MOST_MOMENTS, fewest);
+  const most = Math.max(MAX_MOMENTS, fewest);
   for (const concept of leading) fill(list.length + 1, ({ question }) => question.concept === concept);
   const leaders = list.length;
   fill(most, (one) => isMistake(one) && isNewConcept(one));

@@ -39,7 +39,7 @@ import {
   type Evidence,
   type Scope,
 } from '../model/evidence.ts';
-import { MOST_SET_QUESTIONS } from '../model/homework.ts';
+import { MAX_SET_QUESTIONS } from '../model/homework.ts';
 import type { SchemeField } from '../model/marks.ts';
 import type { Student } from '../model/people.ts';
 import { TICKET_GRACE_MS } from '../model/agenda.ts';
@@ -413,7 +413,7 @@ function draw(protocols: QuestionSources, state: ClassState, quiz: Quiz, posed: 
   const last = posed.at(-1)?.concept;
   const planned = quiz.mastery ? conceptAfter(quiz.mastery, last) : quiz.blueprint?.(protocols)[posed.length];
   const concept = planned ?? conceptInDoubt(state, quiz, last, seed);
-  const recent = quiz.mastery ? posed.slice(-MOST_SET_QUESTIONS) : posed;
+  const recent = quiz.mastery ? posed.slice(-MAX_SET_QUESTIONS) : posed;
   const seen = new Set(recent.flatMap((one) => Object.values(likenessOf(protocols, one))));
   const protocol = protocolOfTopic(protocols, concept);
   const { generator = 1, mastery } = quiz;
@@ -448,13 +448,13 @@ function seriesOn(
 
 /** Caches recent questions. Each takes a millisecond to generate, and is needed to draw, show and mark it, and to draw the next. */
 const RECENT = new Map<string, Question>();
-const MOST_RECENT = 1000;
+const MAX_RECENT = 1000;
 
 function questionOf(protocols: QuestionSources, { concept, seed }: QuestionSeed): Question {
   const key = `${concept} ${seed}`;
   const question = RECENT.get(key) ?? generateQuestion(protocols, concept, seed);
   const [oldest = ''] = RECENT.set(key, question).keys();
-  if (RECENT.size > MOST_RECENT) RECENT.delete(oldest);
+  if (RECENT.size > MAX_RECENT) RECENT.delete(oldest);
   return question;
 }
 

@@ -12,7 +12,7 @@ export interface WorthShowing extends Pick<RankedSubject, 'upset'> {
 }
 
 /** One more is a move that was done well. */
-const MOST_MISTAKES = 4;
+const MAX_MISTAKES = 4;
 const GAMES_FOR_EACH = 2;
 
 const WEIGHTS = { decisive: 3, made: 2, stopped: 1 } as const;
@@ -30,7 +30,7 @@ export function conceptsToShow(
   const byConcept = grouped(marks, ({ rule }) => [conceptOfRule([protocol], rule)]);
   const erring = (concept: Concept): number => new Set(byConcept.get(concept)?.map(({ student }) => student)).size;
   const commonest = [...byConcept.keys()].sort((a, b) => erring(b) - erring(a));
-  return [...new Set([...needed.filter((concept) => byConcept.has(concept)), ...commonest])].slice(0, MOST_MISTAKES);
+  return [...new Set([...needed.filter((concept) => byConcept.has(concept)), ...commonest])].slice(0, MAX_MISTAKES);
 }
 
 /** The games with the gravest mistakes on each concept, and the longest without any, of which won games come first. */

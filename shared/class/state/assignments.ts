@@ -9,8 +9,8 @@ import { quizId, workIn } from '../model/evidence.ts';
 import {
   contentsOf,
   STREAK_LIMITS,
-  MOST_ATTEMPTS,
-  MOST_SET_QUESTIONS,
+  MAX_ATTEMPTS,
+  MAX_SET_QUESTIONS,
   type Assignment,
   type AssignmentTerms,
   type Attempt,
@@ -37,7 +37,7 @@ export function masterySet(concepts: readonly Concept[]): Extract<Task, { kind: 
 
 /** The `count` of a set that goes on until it is mastered: the questions that it takes without a mistake. */
 export function masteryCount(concepts: readonly Concept[], inARow: number): number {
-  return Math.min(MOST_SET_QUESTIONS, inARow * concepts.length);
+  return Math.min(MAX_SET_QUESTIONS, inARow * concepts.length);
 }
 
 type Assigning = Pick<ClassState, 'assignments' | 'attempts' | 'worksheets'>;
@@ -201,7 +201,7 @@ export function attemptRefusal(
   if (assignment === null || seats === null) return 'unknown-assignment';
   if (!isAcceptingWork(assignment, at, extension, section)) return 'assignment-closed';
   if (!seats.includes(role)) return 'no-such-seat';
-  return !isExpected && attemptsAt(state, number).length >= MOST_ATTEMPTS ? 'attempts-used' : null;
+  return !isExpected && attemptsAt(state, number).length >= MAX_ATTEMPTS ? 'attempts-used' : null;
 }
 
 /** The roles on offer. A worksheet's lesson has the one that the course gives it. Null if there is no such lesson. */

@@ -125,7 +125,7 @@ function label({ missions }: ClassState, room: string): { night: number } | unde
 }
 
 /** Once every room has this many more students than seats, latecomers wait for a new room. */
-const MOST_EXTRA = 2;
+const MAX_EXTRA = 2;
 
 export function isOnMissions({ plan }: ClassState): boolean {
   return gameKindIn(plan) === 'nights';
@@ -149,7 +149,7 @@ export function latecomerPlace(outline: Outline, state: ClassState): SeatPlace |
     botSeatsIn(outline, state, room).map((seat): SeatPlace => ({ room, seat, role: 'player' })),
   );
   const [shared] = rooms
-    .filter(({ places }) => places.size < usualSize(outline, state) + MOST_EXTRA)
+    .filter(({ places }) => places.size < usualSize(outline, state) + MAX_EXTRA)
     .flatMap(({ places }) => leastShared(places) ?? []);
   return own ?? shared ?? null;
 }

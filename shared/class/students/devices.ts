@@ -194,14 +194,14 @@ export function unapprovedIn(enrolled: Enrolled, record: StudentRecord): readonl
 }
 
 /** A student who has more devices than this is signed out on the one that was added first. */
-const MOST_DEVICES = 12;
+const MAX_DEVICES = 12;
 
 export function withDevices(register: Register, id: RecordId, tokens: readonly string[], hasProof: boolean): Register {
   const part = register.stored.get(id);
   if (part === undefined) return register;
   const others = (part.devices ?? []).filter(({ token }) => !tokens.includes(token));
   const added = tokens.map((token) => ({ token, ...(hasProof && { proof: true as const }) }));
-  const devices = [...others, ...added].slice(-MOST_DEVICES);
+  const devices = [...others, ...added].slice(-MAX_DEVICES);
   return withRecords(register, [{ ...part, devices, ...(hasProof && { confirmed: true, lockedOut: undefined }) }]);
 }
 

@@ -2,7 +2,7 @@
  * Matches people to student records. A name is only a label: it is matched to a record once, when somebody joins or when
  * the roster arrives, and from then on the record identifies them.
  */
-import { MOST_NAMES, isNamesake, nameKey, plainKey, sameName, withoutNumber } from '../../engine/room/names.ts';
+import { MAX_NAMES, isNamesake, nameKey, plainKey, sameName, withoutNumber } from '../../engine/room/names.ts';
 import { grouped } from '../collections.ts';
 import { hasAccount } from './accounts.ts';
 import { clashesBetween } from './adjustments.ts';
@@ -184,7 +184,7 @@ export function withRoster(
   const others = records.filter(({ id }) => !listedIds.has(id));
   // Links that were already sent must survive an upload of the wrong file. Removing the roster erases them.
   const linked = others.filter((one) => roster.length > 0 && isUnusedRecord(one) && personalLinkOf(one) !== null);
-  const spared = linked.slice(0, 2 * MOST_NAMES);
+  const spared = linked.slice(0, 2 * MAX_NAMES);
   const next = withRecords(
     { ...register, numbered },
     [...lines, ...others.flatMap(({ listed, parts: [own] }) => (listed ? [{ ...own, line: undefined }] : []))],

@@ -3,7 +3,7 @@ import type { ColumnId } from '../model/marks.ts';
 import type { Authorship } from '../model/team.ts';
 import { ADJUSTMENT_FIELDS, type Adjustment, type AdjustmentChanges } from './adjustments.ts';
 
-const MOST_CHANGES = 20;
+const MAX_CHANGES = 20;
 
 /** Has the fields that were changed. A note's text is left out, so that deleting the note deletes it. */
 export interface MarkChange extends Authorship, Omit<AdjustmentChanges, 'note'> {
@@ -29,5 +29,5 @@ export function changeBetween(before: Adjustment, after: Adjustment, author: Aut
 }
 
 export function withChange(history: MarkHistory | undefined, column: ColumnId, change: MarkChange): MarkHistory {
-  return { ...history, [column]: [...(history?.[column] ?? []), change].slice(-MOST_CHANGES) };
+  return { ...history, [column]: [...(history?.[column] ?? []), change].slice(-MAX_CHANGES) };
 }

@@ -93,7 +93,7 @@ export function secondPartOf({ id, parts }: StudentRecord): NonNullable<Newcomer
 }
 
 /** How many devices may wait under one name. */
-const MOST_WAITING = 5;
+const MAX_WAITING = 5;
 /** Each device that has waited stays in the register. A class keeps this many for each place, and every student half as many. */
 const DEVICES_PER_PLACE = 8;
 
@@ -106,7 +106,7 @@ function hasRoomToWait(
   const isExtra = ({ waitsFor, second }: StoredRecord): boolean => (waitsFor ?? second) !== undefined;
   const hasFew = [record, ...waiting].flatMap(({ parts }) => parts.filter(isExtra)).length < DEVICES_PER_PLACE / 2;
   return (
-    waiting.length < MOST_WAITING &&
+    waiting.length < MAX_WAITING &&
     (hasFew || [...register.stored.values()].filter(isExtra).length < DEVICES_PER_PLACE * mostStudents)
   );
 }

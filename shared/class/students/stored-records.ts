@@ -31,11 +31,11 @@ function serialise({ stored, numbered, waiting = [] }: Register): Rows {
   return rows;
 }
 
-const MOST_CHARACTERS = 8 * 1024 * 1024;
+const MAX_CHARACTERS = 8 * 1024 * 1024;
 
 /** Records aren't in the log, so they need a size limit of their own. It has room for a note in every cell of a term. */
 export function isRegisterFull(register: Register): boolean {
-  return [...rowsOfRegister(register).values()].reduce((sum, { length }) => sum + length, 0) > MOST_CHARACTERS;
+  return [...rowsOfRegister(register).values()].reduce((sum, { length }) => sum + length, 0) > MAX_CHARACTERS;
 }
 
 export function recordsInRows(rows: Rows): readonly StoredRecord[] {

@@ -7,9 +7,9 @@ import type { SpaceTime } from './space-time.ts';
 import { markSizeOf } from './view.ts';
 
 /** Marks keep their numbers while their rows are squeezed to no less than this fraction of their length. */
-const MOST_SQUEEZED = 0.8;
+const MAX_SQUEEZED = 0.8;
 /** A short game is stretched to at most this many times its length. */
-const MOST_STRETCHED = 3;
+const MAX_STRETCHED = 3;
 
 export interface Overview {
   readonly rows: SpaceTime;
@@ -26,7 +26,7 @@ export function overviewOf(
   const turned = width < VERTICAL_BELOW_PX && width < 1.5 * height;
   const rows = layOutInRows(drawing, setting, seen, { detail: 'less', turned });
   const { units, drawn } = overviewUnits(turned ? height : width, turned);
-  const viewport = { start: 0, length: Math.max(rows.time, (drawn * MS_PER_UNIT) / MOST_STRETCHED) };
+  const viewport = { start: 0, length: Math.max(rows.time, (drawn * MS_PER_UNIT) / MAX_STRETCHED) };
   const options = {
     moment: rows.at,
     viewport,
@@ -37,7 +37,7 @@ export function overviewOf(
   } as const;
   const { gap } = pictureLayoutOf(rows, options).spacing;
   const isReadable =
-    drawn * MS_PER_UNIT >= MOST_SQUEEZED * rows.time &&
+    drawn * MS_PER_UNIT >= MAX_SQUEEZED * rows.time &&
     rows.marks.every(({ shape }) => markSizeOf({ detail: 'less' }, shape)[turned ? 'width' : 'height'] <= gap);
   return { rows, options: { ...options, detail: isReadable ? 'less' : 'least' } };
 }

@@ -50,13 +50,13 @@ export function protocolOfRecord<P extends Outlined[number]>(protocols: readonly
  * The most objects in a record file. Even `{}` takes dozens of bytes once parsed, so the size limit alone does not bound
  * memory. A real record of the largest size has fewer than half as many.
  */
-const MOST_OBJECTS = 1_000_000;
+const MAX_OBJECTS = 1_000_000;
 
 /** Reads a user's file with extra checks. Unlike the server's own records, it may have any size and shape. */
 export function readRecordFile(protocols: readonly Protocol[], file: FileText): ReadResult {
   if (!file.ok) return file;
   const read: ReadResult = hasTooManyObjects(file.text)
-    ? { ok: false, flaw: { line: 0, code: 'too-many-objects', params: { limit: MOST_OBJECTS } } }
+    ? { ok: false, flaw: { line: 0, code: 'too-many-objects', params: { limit: MAX_OBJECTS } } }
     : readRecord(protocols, file.text);
   if (!read.ok)
     return read.flaw.line > 1 ? read : { ok: false, flaw: wrongKindFault(file.text, ['record']) ?? read.flaw };
@@ -75,8 +75,8 @@ function nestsDeeper(value: unknown, levels: number): boolean {
 function hasTooManyObjects(text: string): boolean {
   const opening = /[[{]/g;
   let count = 0;
-  while (count <= MOST_OBJECTS && opening.test(text)) count += 1;
-  return count > MOST_OBJECTS;
+  while (count <= MAX_OBJECTS && opening.test(text)) count += 1;
+  return count > MAX_OBJECTS;
 }
 
 export function judge(protocols: readonly Protocol[], read: ReadResult): JudgeResult {

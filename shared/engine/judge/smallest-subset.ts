@@ -81,7 +81,7 @@ function coreOutside(part: Part, count: number, test: Test): Part {
   return core.sort((a, b) => a - b);
 }
 
-const MOST_STEPS = 200_000;
+const MAX_STEPS = 200_000;
 
 /** The smallest subset with an item of every core, and the earliest of these. Null if the search takes too long. */
 function smallestMeeting(cores: readonly Part[]): Part | null {
@@ -91,7 +91,7 @@ function smallestMeeting(cores: readonly Part[]): Part | null {
     // `open`: the cores that this subset doesn't intersect yet.
     const extend = (part: Part, open: readonly Part[]): void => {
       steps += 1;
-      if (steps > MOST_STEPS) return;
+      if (steps > MAX_STEPS) return;
       const [missed] = open;
       if (!missed) {
         found.push([...part].sort((a, b) => a - b));
@@ -104,7 +104,7 @@ function smallestMeeting(cores: readonly Part[]): Part | null {
       }
     };
     extend([], cores);
-    if (steps > MOST_STEPS) return null;
+    if (steps > MAX_STEPS) return null;
     if (found.length > 0) return found.reduce((best, part) => (isEarlier(part, best) ? part : best));
   }
   return null;

@@ -125,9 +125,9 @@ export function defaultAccount({ outcome, violations }: Verdict, stars: Stars, i
   };
 }
 
-/** The usual number of turning points. A game gets up to `MOST_TURNING_POINTS` if more were decisive. */
+/** The usual number of turning points. A game gets up to `MAX_TURNING_POINTS` if more were decisive. */
 const USUAL_POINTS = 4;
-export const MOST_TURNING_POINTS = 6;
+export const MAX_TURNING_POINTS = 6;
 
 /**
  * Takes the `decisive` points, fills up with the first `others`, and sorts them in game order. An event is shown only
@@ -141,7 +141,7 @@ export function turningPoints<P extends { readonly seq: number; readonly result?
   const placeOf = ({ seq, result }: P): number => (result ? seq + 0.5 : seq);
   const once = (points: readonly P[]): readonly P[] =>
     points.filter((point, i) => points.findIndex((one) => placeOf(one) === placeOf(point)) === i);
-  const count = Math.min(MOST_TURNING_POINTS, Math.max(wanted, once(decisive).length));
+  const count = Math.min(MAX_TURNING_POINTS, Math.max(wanted, once(decisive).length));
   return once([...decisive, ...others])
     .slice(0, count)
     .sort((a, b) => placeOf(a) - placeOf(b));

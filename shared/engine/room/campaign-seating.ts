@@ -8,7 +8,7 @@ import { programSeats, seatOf, type RoomState, type SeatOrRed } from './state.ts
 import type { Outline } from '../game/outline.ts';
 
 const USUAL_ARMIES = 3;
-export const MOST_ARMIES = 5;
+export const MAX_CAMPAIGN_ARMIES = 5;
 
 /** A free seat of the role that has fewer people. The first person is an officer, and later ties go to the generals. */
 export function neededSeat(free: readonly Seat[], taken: readonly Seat[]): Seat | undefined {
@@ -29,7 +29,7 @@ export function addArmy(outline: Outline, { chairs, phase }: RoomState, member: 
   const armies = armiesSeating(outline, chairs.size + 1);
   const added = outline.seats(armies).filter((seat) => !chairs.has(seat));
   const seat = neededSeat(added, [...chairs.keys()]);
-  if (phase === 'playing' || armies > MOST_ARMIES || seat === undefined) return null;
+  if (phase === 'playing' || armies > MAX_CAMPAIGN_ARMIES || seat === undefined) return null;
   return [
     { type: 'resized', armies },
     { type: 'sat', member, seat },

@@ -146,12 +146,12 @@ function settle(outline: Outline, room: RoomState, settings: RoomSettings): Room
 }
 
 /** The limit on help reports for each player and game, because a room is held in memory. */
-const MOST_AIDS = 200;
+const MAX_AIDS = 200;
 
 /** A report that comes too late is dropped rather than refused, because the player did not ask to send it. */
 function noteAid(room: RoomState, aid: PlayerHelp, member: Member, seq: number): RoomDecision {
   const plays = room.phase === 'playing' && seatOf(room, member) !== null;
-  const isFull = room.aids.filter((one) => one.member === member).length >= MOST_AIDS;
+  const isFull = room.aids.filter((one) => one.member === member).length >= MAX_AIDS;
   return plays && !isFull ? done({ type: 'aided', member, aid, seq }) : done();
 }
 

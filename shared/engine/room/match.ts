@@ -7,7 +7,7 @@
 type Member = string;
 
 /** A larger group would wait too long. Those who miss their turn go first in the rematch. */
-export const MOST_TURNS = 6;
+export const MAX_TURNS = 6;
 
 /** How a commander's turn went. A game names its players by seat, and a room by member. */
 export interface TurnResult<Player = Member> {
@@ -63,7 +63,7 @@ const turnOf = ({ turns }: Match, member: Member | null): Turn | undefined =>
 
 /** Those of these players who are still owed a turn, in the same order. */
 export function stillToCommand(match: Match, players: readonly Member[]): readonly Member[] {
-  const left = match.isOver ? 0 : MOST_TURNS - match.turns.filter(({ counts }) => counts).length;
+  const left = match.isOver ? 0 : MAX_TURNS - match.turns.filter(({ counts }) => counts).length;
   return players.filter((player) => turnOf(match, player) === undefined).slice(0, left);
 }
 

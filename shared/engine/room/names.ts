@@ -2,7 +2,7 @@
 
 /** In characters. A roster lists a person's full name, with all its parts. */
 export const LONGEST_NAME = 60;
-export const MOST_NAMES = 400;
+export const MAX_NAMES = 400;
 
 /** The name as it is stored. Null if nothing readable is left, or if it is too long, not counting a suffix such as "(2)". */
 export function tidyName(raw: string): string | null {

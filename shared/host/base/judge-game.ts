@@ -4,7 +4,7 @@ import { isPlayed } from '../../class/protocol.ts';
 import { protocolIn } from '../../engine/game/protocol-id.ts';
 import { judge, readRecord, type JudgeResult } from '../../engine/judge/judge.ts';
 import type { FinishedGame } from '../../class/questions/instructive-moments.ts';
-import type { AgreementFailure } from '../../class/part.ts';
+import type { AgreementFailure } from '../../class/teaching-part.ts';
 import type { Protocols } from '../../full-protocol.ts';
 
 /** A short summary of a game, for requests that cover all the games of a class. */

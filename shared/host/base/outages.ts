@@ -9,7 +9,7 @@ const HEARTBEAT_MS = 2000;
 /** A shorter gap may be a busy moment. */
 const SHORTEST_OUTAGE_MS = 5000;
 /** The oldest are forgotten. Their deadlines would have passed again long ago. */
-const MOST_OUTAGES = 1000;
+const MAX_OUTAGES = 1000;
 
 const STREAM = serverStream('outages');
 const RESTORED = 'restored';
@@ -87,7 +87,7 @@ export class Outages {
     const outages = [...rows]
       .flatMap(([from, to]) => (from === RESTORED ? [] : { from: Number(from), to: Number(to) }))
       .sort((a, b) => a.from - b.from);
-    for (const { from } of outages.slice(0, -MOST_OUTAGES)) await store.forgetName(STREAM, String(from));
+    for (const { from } of outages.slice(0, -MAX_OUTAGES)) await store.forgetName(STREAM, String(from));
     const heard = this.#known.outages.at(-1)?.from ?? 0;
     this.#known = { outages, restoredAt: Number(rows.get(RESTORED) ?? 0) };
     for (const outage of outages) if (outage.from > heard) this.#onOutage(outage);

@@ -27,7 +27,7 @@ import type { PastVote } from '../../wire/meeting-view.ts';
 const PACE = { atOnce: 10, everySeconds: 2 };
 
 /** Reasons aren't in the log, so they need a limit of their own, in characters. It is enough for a year in the largest class. */
-const MOST_CHARACTERS = 16_000_000;
+const MAX_CHARACTERS = 16_000_000;
 /** What a row takes besides its text. */
 const ROW_CHARACTERS = 100;
 
@@ -117,7 +117,7 @@ export class ClassReasons {
     return this.#change(async () => {
       const before = this.#stored.get(key);
       if (text === (before?.text ?? '')) return null;
-      if (text !== '' && this.#size >= MOST_CHARACTERS) return refused('reasons-closed');
+      if (text !== '' && this.#size >= MAX_CHARACTERS) return refused('reasons-closed');
       const reason = { discussion, student, at: this.#deps.wallTime(), ...before, text, ...(option && { option }) };
       await this.#store(key, text === '' ? null : reason);
       return null;

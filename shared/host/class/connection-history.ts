@@ -3,7 +3,7 @@ import type { ActivityMiss } from '../../class/model/evidence.ts';
 import type { Student } from '../../class/model/people.ts';
 import type { Clock } from '../base/clock.ts';
 
-const MOST_VISITS = 100;
+const MAX_VISITS = 100;
 
 /** All times are readings of the host's monotonic clock. */
 interface Timeline {
@@ -35,7 +35,7 @@ export class ConnectionHistory {
   connected(student: Student): void {
     const timeline = this.#timelineOf(student);
     timeline.visits.push({ from: this.#clock.now(), to: Infinity });
-    if (timeline.visits.length > MOST_VISITS) timeline.knownFrom = timeline.visits.shift()?.to ?? Infinity;
+    if (timeline.visits.length > MAX_VISITS) timeline.knownFrom = timeline.visits.shift()?.to ?? Infinity;
   }
 
   disconnected(student: Student): void {

@@ -19,7 +19,7 @@ import {
 import { conceptsToCome, questionAgainst, refutedBefore } from '../../class/questions/follow-up.ts';
 import { sessionsIn } from '../../class/state/games.ts';
 import { memo } from '../../class/collections.ts';
-import type { AgreementFailure } from '../../class/part.ts';
+import type { AgreementFailure } from '../../class/teaching-part.ts';
 import { highlightedIn, type ShortlistEntry } from '../../class/questions/discussion-views.ts';
 import type { ClassState } from '../../class/model/class.ts';
 import { protocolIdOf } from '../../engine/game/protocol-id.ts';

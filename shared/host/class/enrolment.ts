@@ -32,7 +32,7 @@ import {
 } from '../../class/students/records.ts';
 import { UNLISTED, type RosterUpload, type StudentKey } from '../../class/students/roster.ts';
 import { isRegisterFull } from '../../class/students/stored-records.ts';
-import { MOST_NAMES, sameName, withoutNumber } from '../../engine/room/names.ts';
+import { MAX_NAMES, sameName, withoutNumber } from '../../engine/room/names.ts';
 import { refused, type Refused, type WireRefusal } from '../../wire/refusal.ts';
 import { excuseFor } from '../../class/marks/activities.ts';
 import { countedScopes } from '../../class/marks/sitting-marks.ts';
@@ -134,7 +134,7 @@ export class Enrolment {
   tryUpload({ entries, mode, corrections }: RosterUpload, register = this.#names.register) {
     const next = withRoster(withCorrections(register, corrections), this.#names.of, entries, mode);
     const effect = rosterEffect(this.#log.decided, register, next, this.#names.of);
-    if (effect.total > MOST_NAMES) return refused('roster-full', { most: MOST_NAMES });
+    if (effect.total > MAX_NAMES) return refused('roster-full', { most: MAX_NAMES });
     return { ok: true, next, effect, digest: digestOf(effect) } as const;
   }
 

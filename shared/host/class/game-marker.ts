@@ -31,7 +31,7 @@ import { playersWhoStalled } from '../../class/marks/undone-moves.ts';
 
 const READ_AT_ONCE = 4;
 /** Games are held in memory until they are marked, which happens early once they have this many events. */
-const MOST_EVENTS = 50_000;
+const MAX_EVENTS = 50_000;
 
 interface ReadGame {
   readonly session: string;
@@ -79,7 +79,7 @@ export class GameMarker {
         .splice(0, READ_AT_ONCE)
         .map(({ game, scope }) => this.#read(game, scope).catch(this.#logged(game.session)));
       read.push(...(await Promise.all(reading)).filter((one) => one !== null));
-      if (due.length === 0 || read.reduce((sum, { events }) => sum + events, 0) > MOST_EVENTS)
+      if (due.length === 0 || read.reduce((sum, { events }) => sum + events, 0) > MAX_EVENTS)
         await Promise.all(read.splice(0).map((one) => this.#mark(one).catch(this.#logged(one.session))));
     }
   }

@@ -1,5 +1,5 @@
 /** The limits that a class is approaching, for its dashboard. */
-import { MOST_ASSIGNMENTS, MOST_ATTEMPTS, MOST_LESSONS } from '../../class/model/homework.ts';
+import { MAX_ASSIGNMENTS, MAX_ATTEMPTS, MAX_LESSONS } from '../../class/model/homework.ts';
 import type { ClassState } from '../../class/model/class.ts';
 import { homeworkCount } from '../../class/state/assignments.ts';
 import type { LimitWarning } from '../../wire/class-view.ts';
@@ -22,10 +22,10 @@ export function limitWarnings(
     { limit: 'size', ...percent(size / limits.classLog) },
     { limit: 'disk', ...percent(diskShare?.() ?? 0) },
     { limit: 'students', used: state.students.size + state.absent.size, most: limits.students },
-    { limit: 'assignments', used: homeworkCount(state), most: MOST_ASSIGNMENTS },
-    { limit: 'lessons', used: state.lessons.size, most: MOST_LESSONS },
+    { limit: 'assignments', used: homeworkCount(state), most: MAX_ASSIGNMENTS },
+    { limit: 'lessons', used: state.lessons.size, most: MAX_LESSONS },
     ...kept.flatMap(({ assignment, open, attempts: used }) =>
-      open ? [{ limit: 'attempts', assignment, used, most: MOST_ATTEMPTS } as const] : [],
+      open ? [{ limit: 'attempts', assignment, used, most: MAX_ATTEMPTS } as const] : [],
     ),
   ];
   return all.filter(({ limit, used, most }) => used >= most * (limit === 'students' ? NEAR_FOR_STUDENTS : NEAR));

@@ -11,7 +11,7 @@ import {
 } from '../../class/students/accounts.ts';
 import type { CampusUser, RecordId } from '../../class/model/people.ts';
 import { recordOf, recordWithLink, withRecords, type Register } from '../../class/students/records.ts';
-import { MOST_NAMES, tidyName } from '../../engine/room/names.ts';
+import { MAX_NAMES, tidyName } from '../../engine/room/names.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { Requests } from '../../wire/schemas.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
@@ -47,7 +47,7 @@ export class StudentAccounts {
       if (linkOfPerson(register, person) !== null) return register;
       const match = soleMatchingRecord(register, account);
       if (match !== null) return withAccount(register, match.parts[0], account, newLink);
-      const isFull = (register.waiting?.length ?? 0) >= MOST_NAMES;
+      const isFull = (register.waiting?.length ?? 0) >= MAX_NAMES;
       return again || isFull || findWaitingAccount(register, person) !== null
         ? register
         : withWaiting(register, account);

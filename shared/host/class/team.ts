@@ -2,7 +2,7 @@
 import type { ClassState } from '../../class/model/class.ts';
 import {
   hasRole,
-  MOST_COLLEAGUES,
+  MAX_COLLEAGUES,
   OWNER,
   type Colleague,
   type Teacher,
@@ -155,7 +155,7 @@ export class Team {
       const { role, sections } = command;
       const link = tokenHash(command.token);
       const known = team.find((one) => one.link === link);
-      if (known === undefined && team.length >= MOST_COLLEAGUES) return refused('team-full', { most: MOST_COLLEAGUES });
+      if (known === undefined && team.length >= MAX_COLLEAGUES) return refused('team-full', { most: MAX_COLLEAGUES });
       return known ?? { id: `t${team.length + 1}`, role, sections, link, revoked: false };
     }
     const current = team.find(({ id }) => id === command.colleague);

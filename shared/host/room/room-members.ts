@@ -25,7 +25,7 @@ interface RoomParts {
 /** An admission request is for an existing member's id, or for this prefix and a newcomer's name. */
 const NEW = 'new ';
 /** Anybody can invent names, so only the latest newcomers are kept. A dropped one is added again on retry. */
-const MOST_NEWCOMERS = 50;
+const MAX_NEWCOMERS = 50;
 /** All newcomers share one log budget. */
 const NEWCOMERS = { who: 'newcomers' };
 
@@ -121,7 +121,7 @@ export class RoomMembers {
     if (member === undefined && isOpenToJoin(state)) return 'open';
     const status = this.#requests.ask(member ?? NEW + name, tokenHash, again);
     const newcomers = this.#requests.places.filter((whose) => whose.startsWith(NEW));
-    for (const whose of newcomers.slice(0, -MOST_NEWCOMERS)) this.#requests.drop(whose);
+    for (const whose of newcomers.slice(0, -MAX_NEWCOMERS)) this.#requests.drop(whose);
     return status;
   }
 

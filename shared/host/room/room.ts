@@ -14,7 +14,7 @@ import type { Append } from '../base/store.ts';
 import { StreamWriter, type OnCommit } from '../base/stream-writer.ts';
 import { actorFor, faultInMove, redactRefusal } from './authorize.ts';
 import { ClassControl } from './class-control.ts';
-import { MissionTimers } from './mission-timers.ts';
+import { RoomTimers } from './room-timers.ts';
 import { RoomMembers } from './room-members.ts';
 import type { RoomDeps } from './deps.ts';
 import type { RunningGame } from './game.ts';
@@ -47,7 +47,7 @@ export class Room implements RegistryItem {
   readonly presence: RoomPresence;
   readonly classControl: ClassControl;
   readonly members: RoomMembers;
-  readonly missions: MissionTimers;
+  readonly missions: RoomTimers;
   readonly turnedAway = new RefusedPrograms(() => this.presence.changed());
   readonly #deps: RegistryDeps;
   readonly #pending: UncommittedRoom;
@@ -92,7 +92,7 @@ export class Room implements RegistryItem {
     });
     this.members = new RoomMembers(deps, { code, pending, writer: this.#writer, presence: this.presence }, past.names);
     const tellClass = () => deps.tellClass(this);
-    this.missions = new MissionTimers(deps.clock, pending, this.presence, { isStalled, isOnHold, arrange, tellClass });
+    this.missions = new RoomTimers(deps.clock, pending, this.presence, { isStalled, isOnHold, arrange, tellClass });
     this.classControl = new ClassControl(deps, pending, {
       isStalled,
       arrange,

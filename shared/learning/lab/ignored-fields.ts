@@ -1,7 +1,7 @@
 /** Lists an answer's unknown fields when a program fails. They are allowed, so a misspelling is no error. */
 import { json, listed } from './phrases.ts';
 
-const MOST_NAMED = 5;
+const MAX_NAMED = 5;
 
 /** The fields of an answer, each with a pattern for the names that students write instead. */
 export type FieldPatterns = Readonly<Record<string, RegExp>>;
@@ -22,7 +22,7 @@ export function explainIgnored(fields: Iterable<string>, known: FieldPatterns): 
     const written = all.find((field) => pattern.test(field) && !field.includes('['));
     return written === undefined ? [] : `Did you mean "${meant}"${all.length > 1 ? ` for ${json(written)}` : ''}?`;
   });
-  const names = listed(all.slice(0, MOST_NAMED).map(json));
+  const names = listed(all.slice(0, MAX_NAMED).map(json));
   const advice =
     guesses.join(' ') || `Only ${listed(Object.keys(known).map(json))} count, at the top level of an answer.`;
   return [`Ignored the unknown ${all.length === 1 ? 'field' : 'fields'} ${names}. ${advice}`];

@@ -2,6 +2,6 @@
 import * as v from 'valibot';
 
 export const LONGEST_TITLE = 60;
-export const MOST_QUESTIONS = 6;
+export const MAX_QUESTIONS = 6;
 
 export const lessonId = v.pipe(v.string('lesson-id'), v.regex(/^[a-z\d]+(-[a-z\d]+)*$/, 'lesson-id'), v.maxLength(40));

@@ -21,7 +21,7 @@ interface Path<Move> {
 }
 
 /** The most positions that a search visits. It fits in a phone's memory. */
-export const MOST_POSITIONS = 300_000;
+export const MAX_POSITIONS = 300_000;
 const REPORT_EVERY = 1000;
 
 /** Yields its progress regularly, so that the caller can show it or give up. */
@@ -29,7 +29,7 @@ export function* searchForWin<T extends Types>(
   model: Model<T>,
   challenge: T['challenge'],
   from = startIn(model, challenge),
-  limit = MOST_POSITIONS,
+  limit = MAX_POSITIONS,
 ): Generator<SearchProgress, SearchResult<T['move']>> {
   type Reached = readonly [T['position'], Path<T['move']> | null];
   const { legalMoves, play, isWon, keyOf, isHopeless = () => false } = model;

@@ -1,6 +1,6 @@
 /** The facts about the march that Paxos needs to read one fort's game. */
 
-export const MOST_FORTS = 12;
+export const MAX_FORTS = 12;
 
 export const NIGHTS = ['first', 'road', 'storm', 'raids', 'turncoat'] as const;
 

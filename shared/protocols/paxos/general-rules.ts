@@ -42,7 +42,7 @@ type Half = 'vote' | 'entry' | 'promised';
 interface GeneralRule {
   readonly id: RuleId;
   readonly half?: Half;
-  readonly holds: (c: Case) => boolean;
+  readonly isBrokenBy: (c: Case) => boolean;
 }
 
 const promiseOf = ({ reply }: Case) => (reply?.kind === 'promise' ? reply : null);
@@ -50,49 +50,66 @@ const rejectOf = ({ reply }: Case) => (reply?.kind === 'reject' ? reply : null);
 const promisedAfter = (c: Case) => Math.max(c.acceptor.promised, promiseOf(c)?.n ?? 0, c.vote?.n ?? 0);
 
 const RULES: readonly GeneralRule[] = [
-  { id: 'G1', holds: (c) => (promiseOf(c)?.n ?? Infinity) < c.acceptor.promised },
-  { id: 'G2', holds: (c) => unwritten(c, promiseOf(c)) },
-  { id: 'G3', holds: (c) => c.vote !== null && c.fresh && c.vote.n < c.acceptor.promised },
-  { id: 'G4', holds: (c) => promiseOf(c)?.accepted === null && c.acceptor.accepted !== null },
-  { id: 'G5', holds: (c) => c.acceptor.accepted !== null && reportsOtherThan(c, c.acceptor.accepted) },
-  { id: 'G6', holds: (c) => c.acceptor.accepted === null && reportsOtherThan(c, null) },
+  // promise-lower
+  { id: 'G1', isBrokenBy: (c) => (promiseOf(c)?.n ?? Infinity) < c.acceptor.promised },
+  // promise-unwritten
+  { id: 'G2', isBrokenBy: (c) => unwritten(c, promiseOf(c)) },
+  // accept-lower
+  { id: 'G3', isBrokenBy: (c) => c.vote !== null && c.fresh && c.vote.n < c.acceptor.promised },
+  // report-hidden
+  { id: 'G4', isBrokenBy: (c) => promiseOf(c)?.accepted === null && c.acceptor.accepted !== null },
+  // report-wrong
+  { id: 'G5', isBrokenBy: (c) => c.acceptor.accepted !== null && reportsOtherThan(c, c.acceptor.accepted) },
+  // report-invented
+  { id: 'G6', isBrokenBy: (c) => c.acceptor.accepted === null && reportsOtherThan(c, null) },
+  // vote-changed
   {
     id: 'G7',
     half: 'vote',
-    holds: (c) => c.vote !== null && hasVotedOther(c.acceptor, c.vote.n, c.vote.value),
+    isBrokenBy: (c) => c.vote !== null && hasVotedOther(c.acceptor, c.vote.n, c.vote.value),
   },
-  { id: 'G7', half: 'entry', holds: writesForeignPair },
+  // vote-changed
+  { id: 'G7', half: 'entry', isBrokenBy: writesForeignPair },
+  // accepted-unwritten
   {
     id: 'G8',
-    holds: (c) => c.reply?.kind === 'accepted' && c.fresh && !samePair(c.after.accepted, c.vote),
+    isBrokenBy: (c) => c.reply?.kind === 'accepted' && c.fresh && !samePair(c.after.accepted, c.vote),
   },
-  { id: 'G9', holds: (c) => unwritten(c, c.vote) },
+  // promise-not-raised
+  { id: 'G9', isBrokenBy: (c) => unwritten(c, c.vote) },
+  // notebook-lost
   {
     id: 'G10',
     half: 'promised',
-    holds: ({ before, after, acceptor }) => after.promised < before.promised && after.promised < acceptor.promised,
+    isBrokenBy: ({ before, after, acceptor }) => after.promised < before.promised && after.promised < acceptor.promised,
   },
+  // notebook-lost
   {
     id: 'G10',
     half: 'entry',
-    holds: ({ before, after, acceptor }) =>
+    isBrokenBy: ({ before, after, acceptor }) =>
       before.accepted !== null && after.accepted === null && acceptor.accepted !== null,
   },
-  { id: 'G11', holds: (c) => promiseOf(c)?.n === c.acceptor.promised && promiseOf(c)?.to !== c.acceptor.boundTo },
+  // promise-twice
+  { id: 'G11', isBrokenBy: (c) => promiseOf(c)?.n === c.acceptor.promised && promiseOf(c)?.to !== c.acceptor.boundTo },
+  // refused-without-cause
   {
     id: 'L1',
-    holds: (c) =>
+    isBrokenBy: (c) =>
       rejectOf(c) !== null &&
       c.letter !== null &&
       isRequest(c.letter) &&
       !mayReject(c.acceptor, c.letter, c.acceptRule),
   },
-  { id: 'L2', holds: (c) => rejectOf(c) !== null && rejectOf(c)?.promised !== c.acceptor.promised },
+  // reject-wrong-number
+  { id: 'L2', isBrokenBy: (c) => rejectOf(c) !== null && rejectOf(c)?.promised !== c.acceptor.promised },
+  // promise-raised
   {
     id: 'D1',
-    holds: (c) => c.after.promised !== c.before.promised && c.after.promised > promisedAfter(c),
+    isBrokenBy: (c) => c.after.promised !== c.before.promised && c.after.promised > promisedAfter(c),
   },
-  { id: 'D2', holds: (c) => c.vote !== null && c.fresh && c.reply === null },
+  // vote-unanswered
+  { id: 'D2', isBrokenBy: (c) => c.vote !== null && c.fresh && c.reply === null },
 ];
 
 /** The general granted a number above its promised one, and the notebook does not show it. */
@@ -135,7 +152,7 @@ export function judgeGeneral(
 ): readonly Finding[] {
   const c = caseOf(acceptor, act, acceptRule);
   let found: GeneralRule[] | null = null;
-  for (const rule of RULES) if (rule.holds(c)) (found ??= []).push(rule);
+  for (const rule of RULES) if (rule.isBrokenBy(c)) (found ??= []).push(rule);
   if (found === null) return NOTHING;
 
   let told: readonly GeneralRule[] = found;
@@ -143,9 +160,9 @@ export function judgeGeneral(
     if (found.some(({ id }) => by.includes(id))) told = told.filter((rule) => !hides(rule));
   }
   const byNotebook = caseOf(stateFromNotebook(acceptor, act.before), act, acceptRule);
-  const stillHolds = (id: RuleId) => RULES.some((rule) => rule.id === id && rule.holds(byNotebook));
+  const isStillBroken = (id: RuleId) => RULES.some((rule) => rule.id === id && rule.isBrokenBy(byNotebook));
   const ids = [...new Set(told.map(({ id }) => id))];
-  return ids.map((rule) => ({ rule, severity: severityIn(c, rule), root: stillHolds(rule) }));
+  return ids.map((rule) => ({ rule, severity: severityIn(c, rule), root: isStillBroken(rule) }));
 }
 
 /** Promising a lower number (G1) is `odd` rather than unsafe, as long as the notebook keeps the higher promise. */

@@ -29,7 +29,7 @@ interface Case extends OutgoingProposal {
 interface OfficerRule {
   readonly id: RuleId;
   readonly on: 'prepare' | 'accept' | 'both';
-  readonly holds: (c: Case) => boolean;
+  readonly isBrokenBy: (c: Case) => boolean;
 }
 
 const hasQuorum = ({ reports, quorum }: Case) => reports.size >= quorum;
@@ -38,18 +38,26 @@ const isAllowed = ({ allowed, value }: Case) => value !== null && allowsValue(al
 const isReported = ({ reports, value }: Case) => [...reports.values()].some((report) => report?.value === value);
 
 const RULES: readonly OfficerRule[] = [
-  { id: 'O1', on: 'accept', holds: (c) => !isPrepared(c) || !hasQuorum(c) },
+  // accept-without-quorum
+  { id: 'O1', on: 'accept', isBrokenBy: (c) => !isPrepared(c) || !hasQuorum(c) },
+  // accept-stale-promises
   {
     id: 'O2',
     on: 'accept',
-    holds: (c) => isPrepared(c) && !hasQuorum(c) && bitCount(c.proposer.promisers) >= c.quorum,
+    isBrokenBy: (c) => isPrepared(c) && !hasQuorum(c) && bitCount(c.proposer.promisers) >= c.quorum,
   },
-  { id: 'O3', on: 'accept', holds: (c) => hasQuorum(c) && !isAllowed(c) && !isReported(c) },
-  { id: 'O4', on: 'accept', holds: (c) => hasQuorum(c) && !isAllowed(c) && isReported(c) },
-  { id: 'O5', on: 'accept', holds: ({ proposer, n, value }) => hasSentOther(proposer.accepts.get(n), value) },
-  { id: 'O6', on: 'both', holds: (c) => c.foreign && c.firstUse },
-  { id: 'D3', on: 'prepare', holds: (c) => c.firstUse && c.n < c.proposer.highest },
-  { id: 'D4', on: 'accept', holds: (c) => hasQuorum(c) && isAllowed(c) && isUnconventional(c) },
+  // value-own
+  { id: 'O3', on: 'accept', isBrokenBy: (c) => hasQuorum(c) && !isAllowed(c) && !isReported(c) },
+  // value-not-highest
+  { id: 'O4', on: 'accept', isBrokenBy: (c) => hasQuorum(c) && !isAllowed(c) && isReported(c) },
+  // two-values
+  { id: 'O5', on: 'accept', isBrokenBy: ({ proposer, n, value }) => hasSentOther(proposer.accepts.get(n), value) },
+  // number-reused
+  { id: 'O6', on: 'both', isBrokenBy: (c) => c.foreign && c.firstUse },
+  // number-lowered
+  { id: 'D3', on: 'prepare', isBrokenBy: (c) => c.firstUse && c.n < c.proposer.highest },
+  // value-unconventional
+  { id: 'D4', on: 'accept', isBrokenBy: (c) => hasQuorum(c) && isAllowed(c) && isUnconventional(c) },
 ];
 
 function hasSentOther(sent: ReadonlySet<string> | undefined, value: string | null): boolean {
@@ -84,7 +92,7 @@ export function judgeProposal(proposer: ProposerState, quorum: number, proposal:
 
   let found: RuleId[] | null = null;
   for (const rule of RULES) {
-    if ((rule.on === kind || rule.on === 'both') && rule.holds(c)) (found ??= []).push(rule.id);
+    if ((rule.on === kind || rule.on === 'both') && rule.isBrokenBy(c)) (found ??= []).push(rule.id);
   }
   if (found === null) return NOTHING;
   for (const { by, hides } of HIDES) {

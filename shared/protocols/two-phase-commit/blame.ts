@@ -14,7 +14,7 @@ import { withCorrected } from '../../engine/replay/corrected-record.ts';
 type Suspect = Mistake<RuleId>;
 
 /** The budget of events for all replays together. A class's games need far fewer. */
-const MOST_EVENTS = 200_000;
+const MAX_EVENTS = 200_000;
 
 /** The mistakes and the rains, in order. */
 export function suspectsIn({ mistakes, rain }: SortedViolations<RuleId>): readonly Suspect[] {
@@ -42,7 +42,7 @@ export function blameFor(
   suspects: readonly Suspect[],
 ): readonly Suspect[] {
   const holds = (part: readonly Suspect[]): boolean => !isBroken(replayWithRepairs(setting, events, part).referee);
-  return smallestSubset(suspects.toReversed(), holds, Math.ceil(MOST_EVENTS / events.length)).toReversed();
+  return smallestSubset(suspects.toReversed(), holds, Math.ceil(MAX_EVENTS / events.length)).toReversed();
 }
 
 /** Replays the game with these mistakes corrected. Another move stays if it is right, or wrong in the same way as before. */

@@ -84,9 +84,9 @@ function stateDue(view: PlayerView): NotebookState {
 /** How long to wait for a reply before trying again, in milliseconds of game time, where the network isn't known. */
 const PATIENCE = 30_000;
 /** The officer sends a general this many prepare letters before it gives up and aborts. */
-const MOST_PREPARES = 3;
+const MAX_PREPARES = 3;
 /** Nothing is acknowledged, so decisions and questions are repeated, but only this often between raids. */
-const MOST_REPEATS = 10;
+const MAX_REPEATS = 10;
 
 /** A bot's patience: a round trip, and the time that both sides take to think. */
 export function botPatience({ walk }: NetworkSettings, pace: readonly [number, number]): number {
@@ -123,15 +123,15 @@ function officerMove(view: PlayerView, isOverdue: IsOverdue): PlayerCommand | nu
   if (open.length === 0) return null;
   const attempts = Math.min(...open.map((general) => countSent(view, kind, general)));
   if (!isOverdue(attempts)) return null;
-  if (kind === 'prepare' && attempts >= MOST_PREPARES) return ABORT;
+  if (kind === 'prepare' && attempts >= MAX_PREPARES) return ABORT;
   const to = open.filter((general) => countSent(view, kind, general) === attempts);
-  return attempts < MOST_REPEATS ? { type: 'send', kind, to } : null;
+  return attempts < MAX_REPEATS ? { type: 'send', kind, to } : null;
 }
 
 /** The first question goes only to the officer, because asking a general who hasn't voted yet makes it abort. */
 function generalMove(view: PlayerView, isOverdue: IsOverdue): PlayerCommand | null {
   const attempts = countSent(view, 'ask', OFFICER);
-  if (!isInDoubt(view.duty) || attempts >= MOST_REPEATS || !isOverdue(attempts + 1)) return null;
+  if (!isInDoubt(view.duty) || attempts >= MAX_REPEATS || !isOverdue(attempts + 1)) return null;
   const others = outline.seats(view.header.armies).filter((seat) => seat !== view.seat);
   return { type: 'send', kind: 'ask', to: attempts === 0 ? [OFFICER] : others };
 }

@@ -127,7 +127,7 @@ function brokenRules(player: SeatState, duty: Duty, effect: Effect, armies: numb
   const t2 = (letters: LetterEvidence): boolean => !isOfficer && commits && !letters.decisions.has('commit');
   const t3 = (letters: LetterEvidence): boolean => duty.promised && aborts && !letters.decisions.has('abort');
 
-  const holds: Readonly<Record<RuleId, boolean>> = {
+  const isBroken: Readonly<Record<RuleId, boolean>> = {
     T1: t1(player.heard),
     T2: t2(player.heard),
     T3: t3(player.heard),
@@ -142,7 +142,7 @@ function brokenRules(player: SeatState, duty: Duty, effect: Effect, armies: numb
     T10: sends === 'unsure' && (after.decision !== null || (!isOfficer && !duty.promised)),
     T11: !undecided && (sends === 'prepare' || sends === 'ask'),
   };
-  return RULES.filter(({ id }) => holds[id]);
+  return RULES.filter(({ id }) => isBroken[id]);
 }
 
 /** The one rule charged: the first that is also broken going by the notebook (a root), or else the first. */

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { RoomView } from '#shared/wire/room-view.ts';
 import BackLinks from '#client/pages/home/BackLinks.svelte';
 import { Connection } from '#client/platform/net/connection.svelte.ts';
-import { forgetPlace, rememberPlace } from '#client/platform/net/credentials.ts';
+import { forgetRoomCredential, rememberRoomCredential } from '#client/platform/net/credentials.ts';
 import { rememberOwnClass } from '#client/platform/net/instructor-credentials.ts';
 import { classCredentials } from '#client/platform/net/student-credentials.ts';
 import { RoomModel } from '#client/game/model/room-model.svelte.ts';
@@ -28,7 +28,7 @@ function wait(milliseconds: number): void {
 async function visit(code: string, rest: Partial<RoomView> = {}, answer?: object): Promise<void> {
   wait(1000);
   const place = { code, token: TOKEN };
-  if (rest.class === undefined) rememberPlace(place);
+  if (rest.class === undefined) rememberRoomCredential(place);
   const line = new FakeLine();
   const model = new RoomModel(OFFERED_PROTOCOLS, new Connection(line), place);
   line.open();
@@ -63,7 +63,7 @@ test('the two latest rooms and the instructor’s own class are listed, the late
 
 test('a room is no longer listed once it is left, refuses this member, or has not been visited for two weeks', async () => {
   await visit('ROOM22');
-  forgetPlace('ROOM22');
+  forgetRoomCredential('ROOM22');
   expect(links()).toEqual([]);
   await visit('ROOM33');
   await visit('ROOM33', {}, { ok: false, code: 'bad-token', params: {} });

@@ -5,7 +5,7 @@ import { refused } from '#shared/wire/refusal.ts';
 import { studentView } from '../support/classes.ts';
 import { FakeLine, settled } from '../support/fake-socket.ts';
 import JoinForm from '#client/pages/home/JoinForm.svelte';
-import { forgetPlace, recallName, roomCredentials } from '#client/platform/net/credentials.ts';
+import { forgetRoomCredential, recallName, roomCredentials } from '#client/platform/net/credentials.ts';
 import { classCredentials } from '#client/platform/net/student-credentials.ts';
 import { fakeLines, fakeWays } from '../support/stand-ins.ts';
 
@@ -42,7 +42,7 @@ beforeEach(() => {
 afterEach(() => {
   cleanup();
   classCredentials.forget(CODE);
-  forgetPlace(CODE);
+  forgetRoomCredential(CODE);
   localStorage.clear();
   vi.clearAllMocks();
   vi.useRealTimers();

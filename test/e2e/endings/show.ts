@@ -8,7 +8,7 @@ import { createRawSnippet } from 'svelte';
 import { language } from '#client/platform/i18n/language.svelte.ts';
 import BattleDawn from '#client/protocols/paxos/judge/BattleDawn.svelte';
 import { revealTimelineOf } from '#client/protocols/paxos/judge/reveal.ts';
-import { storyOf } from '#client/protocols/paxos/judge/story.ts';
+import { summaryOf } from '#client/protocols/paxos/judge/summary.ts';
 import { SVG_SYMBOLS } from '#client/ui/parts/symbols.ts';
 import { namedCast } from '#client/ui/words/named-cast.ts';
 import { accountOf } from '#shared/protocols/paxos/account/account.ts';
@@ -37,7 +37,7 @@ function showDawn({ record, people, red = null, predictions = [], locale }) {
   const names = new Map(Object.entries(people));
   const account = accountOf(verdict, index);
   const reader = { cast: namedCast(castOf(record.header), names), seat: 'A2', red, isBattle: true };
-  const story = storyOf(account, reader);
+  const story = summaryOf(account, reader);
   const rest = { startedAt: 0, isRed: false, retry: '/retry', onrest() {} };
   const props = { index, verdict, account, reader, story, predictions, children, ...rest };
   render(InCast, { named: record.header, names, Component: BattleDawn, props });

@@ -9,7 +9,7 @@ export function nameOf(seat: Seat): string {
 }
 
 /** More than a seat's page has controls. */
-const MOST_TABS = 60;
+const MAX_TABS = 60;
 
 export class Person {
   readonly page: Page;
@@ -78,7 +78,7 @@ export class Person {
     if (this.hands !== 'keys') return control[this.hands]();
     await expect(control).toBeEnabled();
     const isReached = () => control.evaluate((element) => element === document.activeElement);
-    for (let tabs = 0; tabs < MOST_TABS && !(await isReached()); tabs += 1) await this.page.keyboard.press('Tab');
+    for (let tabs = 0; tabs < MAX_TABS && !(await isReached()); tabs += 1) await this.page.keyboard.press('Tab');
     await expect(control).toBeFocused();
     await this.page.keyboard.press('Enter');
   }

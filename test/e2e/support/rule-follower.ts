@@ -8,7 +8,7 @@ import { optionsOn, pressAway, questionOn, rightOption, verdictOn } from './less
 import type { Person } from './person.ts';
 
 /** More than any lesson needs. */
-const MOST_MOVES = 60;
+const MAX_MOVES = 60;
 
 /** What the page shows at one moment. */
 interface Sight {
@@ -44,7 +44,7 @@ export class RuleFollower {
 
   /** Plays until the verdict is shown. */
   async play(): Promise<void> {
-    for (let made = 0; made < MOST_MOVES; made += 1) {
+    for (let made = 0; made < MAX_MOVES; made += 1) {
       let move = null as Move | null;
       const isDue = async (): Promise<boolean> => (move = await this.#due()) !== null || this.#isOver();
       await expect.poll(isDue, { intervals: [100], message: 'a move is due' }).toBe(true);

@@ -4,7 +4,7 @@ import { Dice } from '#shared/engine/game/dice.ts';
 import { Director } from '#shared/protocols/raft/programs/director.ts';
 import { FAULTS } from '#shared/protocols/raft/programs/faults.ts';
 import { Referee } from '#shared/protocols/raft/programs/referee.ts';
-import { LONG_LOG_SCENES } from '#shared/protocols/raft/programs/scenes.ts';
+import { LONG_LOG_CASES } from '#shared/protocols/raft/programs/test-cases.ts';
 import { BUGS, checkVariant, FREEDOMS, HABITS, movesIn, raft, variant } from '../../support/programs/raft-variants.ts';
 import { isLong, seedsFrom } from '../../support/seeds.ts';
 
@@ -65,7 +65,7 @@ test.each(sample([5, 10, 16, 20, 32, 50, 100, 128].flatMap((size) => LEADERS.map
   async (names) => {
     const faultsOf = async (program) => {
       const faults = new Set();
-      for (const [, scene] of LONG_LOG_SCENES) {
+      for (const [, scene] of LONG_LOG_CASES) {
         const steps = (cluster) => scene(new Director(cluster, {}));
         const { fault, breakdown } = await raft.play({ servers: ['A', 'B', 'C'] }, variant(program), steps);
         faults.add(fault?.kind ?? breakdown?.reason);
@@ -94,7 +94,7 @@ test('shrinking a failed game of over 200 steps takes fewer than 400 replays', a
   const play = (...args) => ((plays += 1), raft.play(...args));
   const game = {
     setup: { servers: ['A', 'B', 'C'] },
-    steps: (cluster) => LONG_LOG_SCENES[2][1](new Director(cluster, {})),
+    steps: (cluster) => LONG_LOG_CASES[2][1](new Director(cluster, {})),
   };
   const role = { ...raft, play, scriptedGames: () => [game] };
   const { failed } = await checkVariant('commitsBeyondNew batchesOf100', { role, randomGames: 0 });

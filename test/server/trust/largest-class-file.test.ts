@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { LIMITS } from '#server/limits/limits.ts';
 import { writeClassFile } from '#shared/class/material/class-file.ts';
-import { MOST_ASSIGNMENTS, MOST_LESSONS } from '#shared/class/model/homework.ts';
-import { MOST_UPLOADS } from '#shared/class/model/marks.ts';
-import { MOST_MEETINGS } from '#shared/class/model/meetings.ts';
+import { MAX_ASSIGNMENTS, MAX_LESSONS } from '#shared/class/model/homework.ts';
+import { MAX_UPLOADS } from '#shared/class/model/marks.ts';
+import { MAX_MEETINGS } from '#shared/class/model/meetings.ts';
 import { AGENDA_LIMITS } from '#shared/class/model/agenda.ts';
 import { QUESTION_LIMITS } from '#shared/class/model/questions.ts';
 import { readPicture } from '#shared/class/pictures.ts';
@@ -24,7 +24,7 @@ test('a class at every limit loads and saves under the default limits', async ()
   const files = times(count(LIMITS.classPictureBytes / PICTURE_LIMITS.bytes), (i) =>
     readPicture(Buffer.concat([png(i)], PICTURE_LIMITS.bytes).toString('base64')),
   );
-  const meetings = times(count(MOST_MEETINGS), (i) => {
+  const meetings = times(count(MAX_MEETINGS), (i) => {
     const slides = times(23, () => filled(`![](picture:${files[i % files.length].id})`, 2000));
     const step = { kind: 'slides', minutes: 5, notes: '', slides };
     const notes = filled('', AGENDA_LIMITS.size - JSON.stringify([step]).length);
@@ -39,8 +39,8 @@ test('a class at every limit loads and saves under the default limits', async ()
   }));
   const material = {
     meetings,
-    lessons: times(MOST_LESSONS, (i) => ({ ...crossingLesson, id: `ours-${i}` })),
-    homework: times(count(MOST_ASSIGNMENTS), () => ({
+    lessons: times(MAX_LESSONS, (i) => ({ ...crossingLesson, id: `ours-${i}` })),
+    homework: times(count(MAX_ASSIGNMENTS), () => ({
       title: null,
       until: null,
       task: { kind: 'own', questions, sealed: true },
@@ -48,7 +48,7 @@ test('a class at every limit loads and saves under the default limits', async ()
     weights: {
       gradeBy: 'participation',
       leftOutMeetings: [meetings.length],
-      columns: times(MOST_UPLOADS, (i) => ({ title: filled(i, 60), weight: 2, missingIsZero: false })),
+      columns: times(MAX_UPLOADS, (i) => ({ title: filled(i, 60), weight: 2, missingIsZero: false })),
     },
   };
   const file = writeClassFile({ material, pictures: Object.fromEntries(files.map(({ id, data }) => [id, data])) });

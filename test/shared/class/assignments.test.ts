@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { attemptsAt, peopleIn, attemptToEvict } from '#shared/class/state/assignments.ts';
-import { MOST_ASSIGNMENTS, MOST_ATTEMPTS, type AttemptStart } from '#shared/class/model/homework.ts';
+import { MAX_ASSIGNMENTS, MAX_ATTEMPTS, type AttemptStart } from '#shared/class/model/homework.ts';
 import type { ClassCommand, ClassEvent, ClassState } from '#shared/class/model/class.ts';
 import { decideClass, decideClassInternal, evolveClass, NO_CLASS } from '#shared/class/class.ts';
 import type { ClassDecision } from '#shared/class/model/decision.ts';
@@ -66,10 +66,10 @@ describe('handing out a lesson', () => {
   });
 
   test('refuses an assignment over the limit, not counting deleted ones', () => {
-    const full = given(...Array.from({ length: MOST_ASSIGNMENTS }, (_, i) => assigned(i + 1)));
+    const full = given(...Array.from({ length: MAX_ASSIGNMENTS }, (_, i) => assigned(i + 1)));
     expect(ruled(full, ASSIGN)).toEqual({ ok: false, code: 'too-many-assignments' });
     const state = evolveClass(PROTOCOLS, full, { type: 'assignment-dropped', assignment: 3 });
-    expect(ruled(state, ASSIGN)).toMatchObject({ ok: true, events: [{ assignment: MOST_ASSIGNMENTS + 1 }] });
+    expect(ruled(state, ASSIGN)).toMatchObject({ ok: true, events: [{ assignment: MAX_ASSIGNMENTS + 1 }] });
   });
 
   test('an assignment can be closed and reopened with a new deadline, and a no-op logs no event', () => {
@@ -123,7 +123,7 @@ describe('an attempt', () => {
       Array.from({ length: count }, (_, i) => attempted(`R${i}`, person(i)));
     const busy = given(assigned(1), ...many(60, () => 'p1'));
     expect(decide(busy, attempt('X', 'p1'))).toMatchObject({ ok: true });
-    const full = given(assigned(1), ...many(MOST_ATTEMPTS, (i) => `p${i + 1}`));
+    const full = given(assigned(1), ...many(MAX_ATTEMPTS, (i) => `p${i + 1}`));
     expect(decide(full, attempt('X', 'p5000'))).toEqual({ ok: false, code: 'attempts-used' });
   });
 

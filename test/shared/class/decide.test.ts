@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ClassCommand, ClassEvent, ClassState } from '#shared/class/model/class.ts';
 import type { ClassRefusal, DecisionContext, ClassDecision } from '#shared/class/model/decision.ts';
-import { MOST_LESSONS } from '#shared/class/model/homework.ts';
+import { MAX_LESSONS } from '#shared/class/model/homework.ts';
 import type { SeatPlace } from '#shared/class/model/people.ts';
 import { newRoomsFor } from '../../support/class-decisions.ts';
 import type { PollGuess, GroundTruth } from '#shared/class/model/polls.ts';
@@ -307,7 +307,7 @@ describe('lessons of the class', () => {
   });
 
   test('a new lesson over the limit is refused, but an existing one can be replaced', () => {
-    const state = ruling(...Array.from({ length: MOST_LESSONS }, (_, i) => keep(`l${i}`)));
+    const state = ruling(...Array.from({ length: MAX_LESSONS }, (_, i) => keep(`l${i}`)));
     refused(decideClass(PROTOCOLS, state, keep('one-more'), around()), 'too-many-lessons');
     expect(decideClass(PROTOCOLS, state, keep('l3'), around()).ok).toBe(true);
   });

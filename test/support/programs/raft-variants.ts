@@ -2,7 +2,7 @@
 import { Breakdown } from '#shared/learning/lab/breakdown.ts';
 import { checkProgram } from '#shared/learning/lab/check.ts';
 import { raftLab } from '#shared/protocols/raft/programs/lab.ts';
-import { narrateMoves } from '#shared/protocols/raft/programs/story.ts';
+import { narrateMoves } from '#shared/protocols/raft/programs/failure-report.ts';
 import { serverWith } from './raft-slips.ts';
 
 export const [raft] = raftLab.roles;

@@ -43,12 +43,12 @@ const SCRIPTS: Readonly<Partial<Record<Item['id'], string>>> = {
 const PAXOS_DESIGN = 'unique 2 highest accepted at-least disk 2'.split(' ');
 const RAFT_DESIGN = 'once up-to-date 2 2 own-term refuse term conflict'.split(' ');
 /** More than any item needs. */
-const MOST_PRESSES = 40;
+const MAX_PRESSES = 40;
 
 /** Presses the last of these controls, again and again, until `goal` is on the page. */
 async function pressUntil(reader: Reader, controls: string, goal: string): Promise<void> {
   const { page } = reader;
-  for (let presses = 0; presses < MOST_PRESSES; presses += 1) {
+  for (let presses = 0; presses < MAX_PRESSES; presses += 1) {
     await reader.watch(page.locator(`${controls}, ${goal}`));
     if ((await page.locator(goal).count()) > 0) return;
     await reader.click(page.locator(controls).last());

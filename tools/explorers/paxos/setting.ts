@@ -12,9 +12,9 @@ export const VALUES = ['06:00', '07:00'] as const;
 export type Value = (typeof VALUES)[number];
 
 /** More numbers than this make more states than a machine holds. */
-export const MOST_NUMBERS = 4;
+export const MAX_NUMBERS = 4;
 
-const NUMBERS = Array.from({ length: MOST_NUMBERS + 2 }, (_, last) => Array.from({ length: last }, (_n, i) => i + 1));
+const NUMBERS = Array.from({ length: MAX_NUMBERS + 2 }, (_, last) => Array.from({ length: last }, (_n, i) => i + 1));
 
 export function numbersUpTo(numbers: number): readonly number[] {
   return NUMBERS[numbers] ?? [];

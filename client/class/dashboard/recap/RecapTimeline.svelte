@@ -9,7 +9,7 @@
   import { gameAt, type Place } from './place.ts';
   import type { RecapState } from './recap-state.svelte.ts';
   import StepDetails from './StepDetails.svelte';
-  import { columnsOf, lanesOf, MOST_LANES, playerLanesOf, playersOf, roomsOf } from './timeline.ts';
+  import { columnsOf, lanesOf, MAX_LANES, playerLanesOf, playersOf, roomsOf } from './timeline.ts';
   import TimelineKey from './TimelineKey.svelte';
   import { lengthWords, stepResultWords, stepWords } from './words.ts';
 
@@ -45,7 +45,7 @@
     if (rooms === 1) return playerLanesOf(games);
     const ofMoments = shown.isFiltered ? [] : recap.moments.map(({ origin }) => gameAt(recap, origin.session));
     const pinned = [shown.game, ...ofMoments].flatMap((game) => game?.room ?? []);
-    return lanesOf(rooms > MOST_LANES ? games.filter(isFound) : games, shown.marksOf, pinned);
+    return lanesOf(rooms > MAX_LANES ? games.filter(isFound) : games, shown.marksOf, pinned);
   });
 </script>
 
@@ -58,7 +58,7 @@
         {#if bars.length > 0}
           <li class="games" style:flex-grow={(2 * columns.length * (column.to - column.from)) / played}>
             <p><b>{stepWords(step)}</b> <span>{lengthWords(step)}</span></p>
-            <GameLanes {shown} {column} {lanes} hasStrip={rooms > MOST_LANES} {ongo} />
+            <GameLanes {shown} {column} {lanes} hasStrip={rooms > MAX_LANES} {ongo} />
           </li>
         {:else}
           <li class={['other breaks', { plain: result === undefined }]}>
@@ -75,7 +75,7 @@
     </ol>
     {#if rooms > 0}
       <footer class="spread wrap-0-3">
-        {#if rooms > MOST_LANES && shown.student === null}
+        {#if rooms > MAX_LANES && shown.student === null}
           {const label = $derived(hidden.names ? m.recap_find_room({ rooms }) : m.recap_find({ rooms }))}
           <input type="search" autocomplete="off" aria-label={label} placeholder={label} bind:value={search} />
         {/if}

@@ -31,7 +31,7 @@ export interface Lane {
 /** The class only passed through a step that was shorter than this. */
 const SHORTEST_STEP_MS = 5000;
 /** With more rooms, only the best few get a lane. */
-export const MOST_LANES = 8;
+export const MAX_LANES = 8;
 const BEST_LANES = 6;
 
 export function columnsOf({ steps, games }: Pick<RecapView, 'steps' | 'games'>): readonly Column[] {
@@ -70,7 +70,7 @@ export function lanesOf(
   pinned: readonly number[],
 ): readonly Lane[] {
   const rooms = roomsOf(games);
-  if (rooms.length <= MOST_LANES) return rooms.map((room) => ({ room }));
+  if (rooms.length <= MAX_LANES) return rooms.map((room) => ({ room }));
   const byRoom = grouped(games, ({ room }) => [room]);
   const worthOf = (room: number): number =>
     (byRoom.get(room) ?? []).flatMap(marksOf).reduce((sum, { kind }) => sum + (kind === 'decisive' ? 5 : 1), 0);

@@ -38,7 +38,7 @@
 {#if rehearsalOf(view) === undefined}
   <form class="line-2" novalidate onsubmit={(event) => void open(event)}>
     {#if refusal?.code === 'wrong-password'}
-      <TextField kind="password" label={m.desk_password()} bind:value={password} />
+      <TextField kind="password" label={m.dashboard_password()} bind:value={password} />
       <!-- Enter activates a form's first submit button. This hidden one keeps it from changing the choice of demo or rehearsal. -->
       <input type="submit" class="hidden" tabindex="-1" aria-hidden="true" />
     {/if}

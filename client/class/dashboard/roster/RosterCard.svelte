@@ -1,7 +1,7 @@
 <script lang="ts">
   import { MESSAGE_BYTES } from '#shared/wire/wire.ts';
   import type { DashboardView } from '#shared/wire/class-view.ts';
-  import { MOST_NAMES } from '#shared/engine/room/names.ts';
+  import { MAX_NAMES } from '#shared/engine/room/names.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { m } from '#messages';
   import { COLUMN_ROLES, type ColumnRole } from './roster-columns.ts';
@@ -29,7 +29,7 @@
   /** The least time between two previews, because every keystroke and every arrival may change them. */
   const PAUSE_MS = 400;
   /** Leaves room for the request's other fields. */
-  const MOST_BYTES = MESSAGE_BYTES - 200;
+  const MAX_BYTES = MESSAGE_BYTES - 200;
 
   let text = $state('');
   /** The column roles that the user chose. The other roles are guessed. */
@@ -74,7 +74,7 @@
   const upload = $derived({ ...list, ...(corrections.length > 0 && { corrections: [...corrections] }) });
   const found = $derived(roster.students.length + roster.leftOut.length);
   const uploadText = $derived(JSON.stringify(upload));
-  const isTooLarge = $derived(new Blob([uploadText]).size > MOST_BYTES);
+  const isTooLarge = $derived(new Blob([uploadText]).size > MAX_BYTES);
   const isComplete = $derived(upload.students.length > 0 && !isTooLarge);
 
   // Only the server knows who has been moved by hand, and whose earlier work an entry would get.
@@ -92,10 +92,10 @@
   const shown = $derived(preview?.ok ? preview : null);
 
   /** Limits the columns shown, because a gradebook has a column for each assignment. */
-  const MOST_COLUMNS = 8;
+  const MAX_COLUMNS = 8;
 
   const columns = $derived(
-    roster.roles.map((role, i) => ({ role, i })).filter(({ role, i }) => i < MOST_COLUMNS || role !== 'none'),
+    roster.roles.map((role, i) => ({ role, i })).filter(({ role, i }) => i < MAX_COLUMNS || role !== 'none'),
   );
 
   /** Saves the roster-only setting. With an empty roster it would lock everybody out, so it is then saved with the upload. */
@@ -160,15 +160,15 @@
   }
 </script>
 
-<Fold heading={m.desk_roster()} beside={size} kept>
+<Fold heading={m.dashboard_roster()} beside={size} kept>
   {#if view.roster.length > 0}
-    <p class="quiet small">{view.rosterOnly ? m.desk_roster_only_on() : m.desk_roster_only_off()}</p>
+    <p class="quiet small">{view.rosterOnly ? m.dashboard_roster_only_on() : m.dashboard_roster_only_off()}</p>
     <div>
       <SureButton
-        sure={m.desk_roster_clear_sure()}
+        sure={m.dashboard_roster_clear_sure()}
         onsure={() => void model.ask('roster', { students: [], only: false, mode: 'replace' })}
       >
-        {m.desk_roster_clear()}
+        {m.dashboard_roster_clear()}
       </SureButton>
     </div>
   {/if}
@@ -176,7 +176,7 @@
     <div class="stack-2 one-column">
       <SheetInput
         bind:this={input}
-        label={m.desk_roster_paste()}
+        label={m.dashboard_roster_paste()}
         rows={6}
         onchange={read}
         onhidden={(lines: readonly number[]) => (hidden = lines)}
@@ -193,7 +193,7 @@
                     <select
                       class="select"
                       value={role}
-                      aria-label={m.desk_roster_column_at({
+                      aria-label={m.dashboard_roster_column_at({
                         number: i + 1,
                         head: (roster.head ?? roster.rows[0])?.[i] ?? '',
                       })}
@@ -268,15 +268,15 @@
       {/if}
       {#if grouping.groups.length > 0}<RosterGroups {grouping} bind:choices />{/if}
       <div class={['stack-2 no-gap', { ruled: grouping.groups.length > 0 }]} role="status">
-        {#if sent}<p>{m.desk_roster_sent()}</p>{/if}
+        {#if sent}<p>{m.dashboard_roster_sent()}</p>{/if}
         {#if roster.tooMany}
-          <p class="fault-text">{m.desk_roster_too_many({ most: MOST_NAMES })}</p>
+          <p class="fault-text">{m.dashboard_roster_too_many({ most: MAX_NAMES })}</p>
         {:else if roster.roles.length > 0}
           {#if roster.students.length === 0 && found > 0}
             <p>{m.roster_all_left_out()}</p>
           {:else}
             <p>
-              {m.desk_roster_count({ count: roster.students.length, first: roster.students[0]?.name ?? '' })}
+              {m.dashboard_roster_count({ count: roster.students.length, first: roster.students[0]?.name ?? '' })}
             </p>
           {/if}
           {#if leavers.length > 0 && !removesLeavers}
@@ -301,10 +301,10 @@
           {/if}
         {/if}
       </div>
-      <TickBox label={m.desk_roster_only()} bind:checked={only} onchange={() => void saveOnly()} />
+      <TickBox label={m.dashboard_roster_only()} bind:checked={only} onchange={() => void saveOnly()} />
       <div>
         <button class={['button', { primary: shown !== null }]} aria-disabled={shown === null || isSending}>
-          {m.desk_roster_hand_in()}
+          {m.dashboard_roster_hand_in()}
         </button>
       </div>
     </div>

@@ -30,13 +30,13 @@
   };
   const SKIPS: Readonly<Record<Skipped['what'], (remark: Omit<Skipped, 'what'>) => string>> = {
     blank: ({ line, first }) =>
-      first === line ? m.desk_roster_blank({ line }) : m.roster_skip_blanks({ first, line }),
+      first === line ? m.dashboard_roster_blank({ line }) : m.roster_skip_blanks({ first, line }),
     'no-student': m.roster_skip_note,
     'test-student': m.roster_skip_test,
     nameless: m.roster_skip_nameless,
     unreadable: m.class_roster_unreadable,
-    'too-long': m.desk_roster_long,
-    duplicate: m.desk_roster_duplicate,
+    'too-long': m.dashboard_roster_long,
+    duplicate: m.dashboard_roster_duplicate,
     unclear: m.roster_skip_unclear,
   };
   const CHANGES: Readonly<Record<StudentChange['kind'], (params: { count: number }) => string>> = {
@@ -62,7 +62,7 @@
       warns: true,
     })),
   );
-  const skips = $derived<Group>({ heading: m.desk_roster_left_out(), lines: roster.remarks.map(skipWords) });
+  const skips = $derived<Group>({ heading: m.dashboard_roster_left_out(), lines: roster.remarks.map(skipWords) });
   const changes = $derived(change === null ? [] : changesIn(change));
 
   const ungrouped = $derived.by((): Group => {

@@ -134,7 +134,7 @@
     ondrop={(event) => insert(event, event.dataTransfer)}
   ></textarea>
   <div class="line-2">
-    <FileButton label={m.desk_roster_file()} onfile={(chosen: File) => open(chosen)} />
+    <FileButton label={m.dashboard_roster_file()} onfile={(chosen: File) => open(chosen)} />
     {#if file !== null}<span class="breaks muted small">{file.blob.name}</span>{/if}
   </div>
   {#if file !== null}

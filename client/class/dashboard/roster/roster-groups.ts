@@ -59,9 +59,9 @@ interface Reading {
   readonly last: number;
 }
 
-const MOST_PARTS = 40;
+const MAX_PARTS = 40;
 /** A name of more parts is offered only if it is the whole cell. */
-const MOST_PARTS_IN_NAME = 6;
+const MAX_PARTS_IN_NAME = 6;
 
 /** Where each part begins and ends. What is in brackets belongs to the name before it. */
 function partsIn(cell: string): readonly (readonly [start: number, end: number])[] {
@@ -76,7 +76,7 @@ export function areGroupsReadable(cell: string): boolean {
   const parts = partsIn(cell);
   return (
     !isCut(cell) &&
-    parts.length <= MOST_PARTS &&
+    parts.length <= MAX_PARTS &&
     parts.every((part) => [...cell.slice(...part)].length <= LONGEST_SECTION)
   );
 }
@@ -87,10 +87,10 @@ const isCut = (cell: string): boolean => cell.length >= LONGEST_CELL - 1;
 function readingsOf(cell: string): readonly Reading[] {
   const parts = partsIn(cell)
     .slice(0, isCut(cell) ? -1 : undefined)
-    .slice(0, MOST_PARTS);
+    .slice(0, MAX_PARTS);
   return parts.flatMap(([start], first) =>
     parts.flatMap(([, end], last) => {
-      const isOffered = last >= first && (last - first < MOST_PARTS_IN_NAME || end - start === cell.length);
+      const isOffered = last >= first && (last - first < MAX_PARTS_IN_NAME || end - start === cell.length);
       const name = isOffered ? tidyText(cell.slice(start, end), LONGEST_SECTION) : null;
       return name === null ? [] : [{ name, first, last }];
     }),

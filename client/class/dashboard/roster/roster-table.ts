@@ -1,6 +1,6 @@
 import Papa from 'papaparse';
 import { sizeFault } from '#shared/files/text-file.ts';
-import { MOST_NAMES } from '#shared/engine/room/names.ts';
+import { MAX_NAMES } from '#shared/engine/room/names.ts';
 import { countHeadings, isCjk, isMail, isSectionHeading, isWords, type Cells } from './roster-columns.ts';
 import { isId } from './roster-numbers.ts';
 import { isRoleHeading } from './roster-staff.ts';
@@ -43,10 +43,10 @@ export interface SheetRow {
 }
 
 /** Later columns are ignored: a gradebook names its students in the first ones, and a line of 500 names is too long anyway. */
-const MOST_COLUMNS = 500;
+const MAX_COLUMNS = 500;
 
 /** Leaves room for titles, repeated headings and duplicates. */
-export const MAX_SHEET_ROWS = 5 * MOST_NAMES;
+export const MAX_SHEET_ROWS = 5 * MAX_NAMES;
 /** Long enough for a list of a student's groups. The patterns that read a cell are slow on very long text. */
 export const LONGEST_CELL = 1000;
 
@@ -94,7 +94,7 @@ function withoutEmptyEnd(text: string): string {
 function rowsOf<Line>(lines: readonly Line[], cellsOf: (line: Line) => Cells): readonly SheetRow[] {
   const rows: SheetRow[] = [];
   for (let i = 0; i < lines.length && rows.length <= MAX_SHEET_ROWS; i += 1) {
-    const cells = cellsOf(lines[i] as Line).slice(0, MOST_COLUMNS);
+    const cells = cellsOf(lines[i] as Line).slice(0, MAX_COLUMNS);
     if (cells.some((cell) => cell.trim() !== '')) rows.push({ line: i + 1, cells: cells.map(tidyCell) });
   }
   return rows;
@@ -219,7 +219,7 @@ function withoutHeadingLabel(lines: readonly string[]): readonly string[] {
   if (!top.some((line) => LABEL.test(line))) return lines;
   const counts = top.map((line) => {
     const rest = line.replace(LABEL, '');
-    const cells = rest.split(new RegExp(`[${SEPARATORS.join('')}]`), MOST_COLUMNS);
+    const cells = rest.split(new RegExp(`[${SEPARATORS.join('')}]`), MAX_COLUMNS);
     return knownHeadings(cells.length > 1 ? cells : splitAtSpaces(rest));
   });
   const most = Math.max(...counts);
@@ -239,7 +239,7 @@ function recipientsIn(lines: readonly string[]): readonly SheetRow[] {
 /** Null if the text has a single column, or only spaces between its columns. */
 function separatorOf(lines: readonly string[]): string | null {
   const present = SEPARATORS.filter((one) => lines.some((line) => line.includes(one)));
-  const headings = present.map((one) => Math.max(...lines.map((line) => knownHeadings(line.split(one, MOST_COLUMNS)))));
+  const headings = present.map((one) => Math.max(...lines.map((line) => knownHeadings(line.split(one, MAX_COLUMNS)))));
   const most = Math.max(...headings);
   if (most > 1) return present[headings.indexOf(most)] ?? null;
   // A list of names, some of them written as "Lee, Bo".

@@ -2,7 +2,7 @@
 import { LONGEST_EMAIL, LONGEST_ID, type RosterEntry } from '#shared/class/students/roster.ts';
 import { grouped } from '#shared/class/collections.ts';
 import { LONGEST_SECTION } from '#shared/class/model/sections.ts';
-import { LONGEST_NAME, MOST_NAMES, nameKey, tidyName, tidyText } from '#shared/engine/room/names.ts';
+import { LONGEST_NAME, MAX_NAMES, nameKey, tidyName, tidyText } from '#shared/engine/room/names.ts';
 import { familyName } from '../../model/by-name.ts';
 import {
   filledCellsIn,
@@ -136,7 +136,7 @@ export function parseRoster(text: string, options: RosterOptions = {}): Roster {
     leftOut: rowsByStudent([...out], byName).students.map((rows) => mergeStudentRows(rows).entry),
     remarks: [...titles, ...skipped, ...remarks, ...gapsIn(body)].toSorted((a, b) => a.line - b.line),
     doubts: [...halves, ...doubts],
-    tooMany: kept.length > MOST_NAMES || whole.length > MAX_SHEET_ROWS,
+    tooMany: kept.length > MAX_NAMES || whole.length > MAX_SHEET_ROWS,
     roles,
     head: head && roles.map((_, i) => head[i] ?? ''),
     rows: kept.slice(0, ROWS_SHOWN).map(({ cells }) => cells),
@@ -437,7 +437,7 @@ function sorted(
     ...students.flatMap(duplicatesIn),
   ];
   const kept = students.map(keptOf).sort(byPosition);
-  return { kept, remarks, doubts: kept.length > MOST_NAMES ? [] : doubtsAbout(kept, head) };
+  return { kept, remarks, doubts: kept.length > MAX_NAMES ? [] : doubtsAbout(kept, head) };
 }
 
 const byPosition = (a: Listed, b: Listed): number => a.position - b.position;

@@ -40,7 +40,7 @@
     saveInstructorLink(place, home);
     noteLinkSaved(place);
     isSaved = true;
-    status = m.desk_link_downloaded;
+    status = m.dashboard_link_downloaded;
   }
 
   async function setPassphrase(event: SubmitEvent): Promise<void> {
@@ -49,7 +49,7 @@
     isShort = !isLongPassphrase(passphrase);
     if (isShort || (await model.ask('passphrase', { passphrase })) !== null) return;
     passphrase = '';
-    status = () => m.desk_passphrase_saved({ address: `${asTyped(home)}/desk`, code: place.code });
+    status = () => m.dashboard_passphrase_saved({ address: `${asTyped(home)}/desk`, code: place.code });
   }
 
   async function replace(): Promise<void> {
@@ -63,43 +63,45 @@
 
 <p>
   <span class={['chip', isSecure ? 'soft-good' : 'soft-away']}>
-    {isSecure ? m.desk_access_secure() : m.desk_access_insecure()}
+    {isSecure ? m.dashboard_access_secure() : m.dashboard_access_insecure()}
   </span>
 </p>
 <p class="readable">
   {view.recoverable
-    ? m.desk_link_recoverable()
+    ? m.dashboard_link_recoverable()
     : isSaved
-      ? m.desk_link_saved()
+      ? m.dashboard_link_saved()
       : isSecure
         ? m.account_recoverable()
-        : m.desk_link_lost()}
+        : m.dashboard_link_lost()}
 </p>
 <form class="field-row" novalidate onsubmit={(event) => void setPassphrase(event)}>
   <!-- A password manager stores the passphrase under the class code. -->
   <input hidden readonly autocomplete="username" value={place.code} />
   <TextField
     kind="password"
-    label={m.desk_passphrase_new({ least: MIN_PASSPHRASE_LENGTH })}
+    label={m.dashboard_passphrase_new({ least: MIN_PASSPHRASE_LENGTH })}
     bind:value={passphrase}
     error={isShort ? m.refusal_short_passphrase({ least: MIN_PASSPHRASE_LENGTH }) : null}
     autocomplete="new-password"
   />
-  <button class="button">{view.recoverable ? m.desk_passphrase_change() : m.desk_passphrase_set()}</button>
-  <button class="button" type="button" onclick={download}><Icon name="save" />{m.desk_link_download()}</button>
+  <button class="button">{view.recoverable ? m.dashboard_passphrase_change() : m.dashboard_passphrase_set()}</button>
+  <button class="button" type="button" onclick={download}><Icon name="save" />{m.dashboard_link_download()}</button>
 </form>
-{#if view.recoverable}<p class="readable small quiet">{m.desk_passphrase_change_words()}</p>{/if}
+{#if view.recoverable}<p class="readable small quiet">{m.dashboard_passphrase_change_words()}</p>{/if}
 <p class="breaks no-gap" role="status">{status?.() ?? ''}</p>
-<p class="readable small quiet">{m.desk_link_words()}</p>
+<p class="readable small quiet">{m.dashboard_link_words()}</p>
 <!-- The clipboard is soon overwritten, so a copied link doesn't count as saved. -->
-<CopyLink {link} label={m.desk_link()} copied={m.desk_link_copied()} isSecret>
+<CopyLink {link} label={m.dashboard_link()} copied={m.dashboard_link_copied()} isSecret>
   <button class="button" aria-expanded={pictured} onclick={() => (pictured = !pictured)}>
-    {pictured ? m.desk_link_hide() : m.desk_link_phone()}
+    {pictured ? m.dashboard_link_hide() : m.dashboard_link_phone()}
   </button>
-  <SureButton sure={m.desk_link_replace_sure()} onsure={() => void replace()}>{m.desk_link_replace()}</SureButton>
+  <SureButton sure={m.dashboard_link_replace_sure()} onsure={() => void replace()}>
+    {m.dashboard_link_replace()}
+  </SureButton>
 </CopyLink>
 <OpenAtPublicUrl {place} />
 {#if pictured}
-  <p>{m.desk_link_scan()}</p>
-  <div style:width="12rem"><QrCode text={link} label={m.desk_link()} /></div>
+  <p>{m.dashboard_link_scan()}</p>
+  <div style:width="12rem"><QrCode text={link} label={m.dashboard_link()} /></div>
 {/if}

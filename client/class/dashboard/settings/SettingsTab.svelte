@@ -65,11 +65,11 @@
   {#if view.you}{@render part(m.settings_role(), role)}{/if}
   {#if model.may('co-instructor')}
     {@render part(m.settings_name(), name)}
-    {@render part(m.desk_tab_marks(), grading)}
+    {@render part(m.dashboard_tab_marks(), grading)}
   {/if}
   {#if HAS_SIGN_IN && rehearsalOf(view) === undefined}{@render part(m.sign_in_title(), account)}{/if}
   {#if owns}
-    {@render part(m.desk_access(), link)}
+    {@render part(m.dashboard_access(), link)}
     {@render part(m.team_heading(), team)}
   {/if}
   {#if model.may('co-instructor')}{@render part(m.keep_long_heading(), retention)}{/if}

@@ -32,7 +32,7 @@
 </script>
 
 <Dialog title={m.sign_in_out()} {onclose} low>
-  <p>{m.desk_out_words()}</p>
+  <p>{m.dashboard_out_words()}</p>
   {#if classes === null}
     <p class="muted" role="status">{m.keep_coming()}</p>
   {:else if classes.length > 0}
@@ -44,8 +44,8 @@
   {/if}
   <div class="wrap-2">
     <button class={['button', { primary: isSafe }]} aria-disabled={classes === null} onclick={() => void leave()}>
-      {isSafe ? m.sign_in_out() : m.desk_out_anyway()}
+      {isSafe ? m.sign_in_out() : m.dashboard_out_anyway()}
     </button>
-    <button class="button plain" onclick={onclose}>{m.desk_out_stay()}</button>
+    <button class="button plain" onclick={onclose}>{m.dashboard_out_stay()}</button>
   </div>
 </Dialog>

@@ -14,12 +14,12 @@
   let { taught, onsecured }: { taught: TaughtClass; onsecured: (way: WayBack) => void } = $props();
 
   const WORDS: Readonly<Record<WayBack, () => string>> = {
-    account: m.desk_out_account,
-    'saved-link': m.desk_out_saved_link,
-    passphrase: m.desk_out_passphrase,
-    invitation: m.desk_out_invitation,
-    none: m.desk_out_none,
-    unknown: m.desk_out_unknown,
+    account: m.dashboard_out_account,
+    'saved-link': m.dashboard_out_saved_link,
+    passphrase: m.dashboard_out_passphrase,
+    invitation: m.dashboard_out_invitation,
+    none: m.dashboard_out_none,
+    unknown: m.dashboard_out_unknown,
   };
 
   const { place, way } = $derived(taught);
@@ -60,15 +60,17 @@
       {#if way === 'none'}
         <TextField
           kind="password"
-          label={m.desk_passphrase_new({ least: MIN_PASSPHRASE_LENGTH })}
+          label={m.dashboard_passphrase_new({ least: MIN_PASSPHRASE_LENGTH })}
           bind:value={passphrase}
           error={refusal && refusalWords(refusal)}
           autocomplete="new-password"
         />
       {/if}
       <div class="wrap-2">
-        {#if way === 'none'}<button class="button">{m.desk_passphrase_set()}</button>{/if}
-        <button class="button" type="button" onclick={download}><Icon name="save" />{m.desk_link_download()}</button>
+        {#if way === 'none'}<button class="button">{m.dashboard_passphrase_set()}</button>{/if}
+        <button class="button" type="button" onclick={download}>
+          <Icon name="save" />{m.dashboard_link_download()}
+        </button>
       </div>
     </form>
   {/if}

@@ -80,7 +80,7 @@
   {:else}
     <p>{m.links_words()}</p>
     <p class="muted breaks">{personalLink(home, view.code, '…')}</p>
-    {#if isLoopback(home)}<p class="fault-text">{m.desk_only_here()}</p>{/if}
+    {#if isLoopback(home)}<p class="fault-text">{m.dashboard_only_here()}</p>{/if}
     <AddressChoice lan={view.lan} class="valley-box" />
     <div class="wrap-2">
       <SectionFilter {view} bind:section />

@@ -42,7 +42,7 @@
         value={option === undefined ? '' : chosen}
         onchange={({ currentTarget }) => (chosen = currentTarget.value)}
       >
-        <option value="">{m.desk_choose()}</option>
+        <option value="">{m.dashboard_choose()}</option>
         {#each filled as group (group.label)}
           <optgroup label={group.label}>
             {#each group.options as one (JSON.stringify(one.value))}

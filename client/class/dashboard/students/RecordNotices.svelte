@@ -23,7 +23,7 @@
   let { model, view, onreview, onlyOffers = false }: Props = $props();
 
   /** Further merge suggestions appear as these are dealt with, so that the notices never fill the screen. */
-  const MOST_OFFERS = 2;
+  const MAX_OFFERS = 2;
 
   const uid = $props.id();
   const key = untrack(() => `unlisted-seen/${view.code}`);
@@ -45,7 +45,7 @@
         const into = matchFor(from);
         return into === null ? [] : [{ from, into }];
       })
-      .slice(0, MOST_OFFERS);
+      .slice(0, MAX_OFFERS);
   });
   const hasOthers = $derived(unlisted > seen && unlisted > offers.length);
 

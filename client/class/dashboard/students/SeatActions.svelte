@@ -44,28 +44,36 @@
 
 {#if hasSeats(cast.outline)}
   <p class="bold capital">{placeWords(cast, view, one.place)}</p>
-  <PickForm label={m.desk_move_to()} button={m.desk_move()} groups={movesFor(cast, view, one)} onpick={teach} />
   <PickForm
-    label={m.desk_swap_places_with()}
-    button={m.desk_swap()}
+    label={m.dashboard_move_to()}
+    button={m.dashboard_move()}
+    groups={movesFor(cast, view, one)}
+    onpick={teach}
+  />
+  <PickForm
+    label={m.dashboard_swap_places_with()}
+    button={m.dashboard_swap()}
     groups={swapsFor(cast, view, one)}
     onpick={teach}
   />
 {/if}
 {#if model.may('co-instructor')}
   <form class="field-row" onsubmit={rename}>
-    <TextField label={m.desk_rename()} bind:value={name} maxlength={100} />
-    <button class="button" aria-disabled={name.trim() === ''}>{m.desk_rename_button()}</button>
+    <TextField label={m.dashboard_rename()} bind:value={name} maxlength={100} />
+    <button class="button" aria-disabled={name.trim() === ''}>{m.dashboard_rename_button()}</button>
   </form>
 {/if}
 <div class="wrap-2">
-  <button class="button" onclick={remind}>{m.desk_nudge()}</button>
+  <button class="button" onclick={remind}>{m.dashboard_nudge()}</button>
   {#if one.place !== null}
     <button class="button" onclick={() => teach({ type: 'move', student, place: null })}>
-      {m.desk_back_to_waiting()}
+      {m.dashboard_back_to_waiting()}
     </button>
   {/if}
-  <SureButton sure={m.desk_remove_sure({ name: nameWords(one) })} onsure={() => teach({ type: 'dismiss', student })}>
-    {m.desk_remove()}
+  <SureButton
+    sure={m.dashboard_remove_sure({ name: nameWords(one) })}
+    onsure={() => teach({ type: 'dismiss', student })}
+  >
+    {m.dashboard_remove()}
   </SureButton>
 </div>

@@ -193,7 +193,7 @@
             aria-labelledby="{uid}-restart"
             onchange={({ currentTarget: { value } }) => (restarting = value === '' ? null : Number(value))}
           >
-            <option value="">{m.desk_choose()}</option>
+            <option value="">{m.dashboard_choose()}</option>
             {#each view.assignments as one (one.assignment)}
               <option value={one.assignment}>
                 {m.assign_about({ what: m.term_homework({ number: one.assignment }), title: homeworkTitle(one) })}

@@ -29,7 +29,9 @@
 <p class="muted small">{m.student_link_words()}</p>
 {#key link}
   <CopyLink {link} label={m.student_link()} copied={m.student_link_copied()} isSecret>
-    <SureButton sure={m.student_link_replace_sure()} onsure={() => void renew()}>{m.desk_link_replace()}</SureButton>
+    <SureButton sure={m.student_link_replace_sure()} onsure={() => void renew()}>
+      {m.dashboard_link_replace()}
+    </SureButton>
   </CopyLink>
 {/key}
 <Fault of={links.refusal} />

@@ -29,7 +29,7 @@
       present && studentActivityWords(protocol, present),
       trouble && trouble.kind !== 'away' && formatGameTime(trouble.ms),
       present?.struggle && missedWords(present.struggle),
-      stored?.unlisted !== undefined && m.desk_unlisted(),
+      stored?.unlisted !== undefined && m.dashboard_unlisted(),
       stored?.waitsFor !== undefined && m.claim_second(),
       stored?.asksDeletion && m.students_requests(),
     ].filter(Boolean),

@@ -74,7 +74,7 @@
 
   const ARMIES = [2, 3, 4, 5];
   const fewest = $derived(campaignOutline(protocols, protocol.outline).armies.least);
-  const LEFTOVERS = { bots: m.desk_left_bots, pairs: m.desk_left_pairs, watch: m.desk_left_watch };
+  const LEFTOVERS = { bots: m.dashboard_left_bots, pairs: m.dashboard_left_pairs, watch: m.dashboard_left_watch };
 
   /** Updated optimistically, so a change can build on one that the server has not confirmed yet. */
   let settings = $derived(view.settings);
@@ -87,23 +87,23 @@
   }
 </script>
 
-<h2 class="hidden">{m.desk_tab_students()}</h2>
+<h2 class="hidden">{m.dashboard_tab_students()}</h2>
 {#if !view.otherSection}
-  <div class="line-2" role="group" aria-label={m.desk_seating()}>
+  <div class="line-2" role="group" aria-label={m.dashboard_seating()}>
     {#if waiting > 0 && hasSeats(protocol.outline)}
       <button class="button" onclick={() => void model.teach({ type: 'seat', all: false })}>
-        {m.desk_seat_waiting({ count: waiting })}
+        {m.dashboard_seat_waiting({ count: waiting })}
       </button>
     {/if}
     {#if view.rooms.length > 0}
-      <SureButton sure={m.desk_seat_all_sure()} onsure={() => void model.teach({ type: 'seat', all: true })}>
-        {m.desk_seat_all()}
+      <SureButton sure={m.dashboard_seat_all_sure()} onsure={() => void model.teach({ type: 'seat', all: true })}>
+        {m.dashboard_seat_all()}
       </SureButton>
     {/if}
     {#if hasSeats(protocol.outline) && protocol.outline.seating === undefined}
       <select
         class="select"
-        aria-label={m.desk_armies_legend()}
+        aria-label={m.dashboard_armies_legend()}
         value={settings.room.armies}
         onchange={({ currentTarget: { value } }) =>
           void settle({ ...settings, room: { ...settings.room, armies: Number(value) } })
@@ -111,13 +111,13 @@
       >
         {#each ARMIES as armies (armies)}
           <option value={armies} disabled={view.marching && armies < fewest}>
-            {m.desk_armies({ armies, seats: protocol.outline.seats(armies).length })}
+            {m.dashboard_armies({ armies, seats: protocol.outline.seats(armies).length })}
           </option>
         {/each}
       </select>
       <select
         class="select"
-        aria-label={m.desk_left_legend()}
+        aria-label={m.dashboard_left_legend()}
         value={settings.leftovers}
         onchange={({ currentTarget: { value } }) => void settle({ ...settings, leftovers: value as LeftoverPolicy })}
       >
@@ -125,12 +125,12 @@
       </select>
     {/if}
     <button class="button" onclick={() => void model.teach({ type: 'lock', on: !view.locked })}>
-      {view.locked ? m.desk_unlock() : m.desk_lock()}
+      {view.locked ? m.dashboard_unlock() : m.dashboard_lock()}
     </button>
-    <p class="small muted" role="status">{view.locked ? m.desk_locked_hint() : ''}</p>
+    <p class="small muted" role="status">{view.locked ? m.dashboard_locked_hint() : ''}</p>
   </div>
 {/if}
-{#if isSizedToGroup(protocol.outline, settings.room)}<p class="small muted">{m.desk_companies()}</p>{/if}
+{#if isSizedToGroup(protocol.outline, settings.room)}<p class="small muted">{m.dashboard_companies()}</p>{/if}
 <div class="line-2">
   <input
     class="select"
@@ -172,8 +172,8 @@
         {#if room !== undefined && model.rooms.get(room.code)?.view?.phase !== 'playing'}
           <SureButton
             icon
-            label={m.desk_close_room({ room: heading })}
-            sure={m.desk_close_sure()}
+            label={m.dashboard_close_room({ room: heading })}
+            sure={m.dashboard_close_sure()}
             onsure={() => void model.teach({ type: 'close', room: room.code })}
           >
             <Icon name="close" />

@@ -8,7 +8,7 @@ import { byName } from '../../model/by-name.ts';
 
 export type MergeCommand = Extract<RecordCommand, { type: 'merge' }>;
 
-const MOST_SUGGESTIONS = 5;
+const MAX_SUGGESTIONS = 5;
 
 function textsOf(record: RecordView): readonly string[] {
   const names = [record, ...record.aliases].flatMap(({ name }) => (name === null ? [] : [withoutNumber(name)]));
@@ -49,7 +49,7 @@ export function likelyMatches(record: RecordView, others: readonly RecordView[])
   return scored
     .filter(({ score }) => score > 1)
     .sort((a, b) => b.score - a.score)
-    .slice(0, MOST_SUGGESTIONS)
+    .slice(0, MAX_SUGGESTIONS)
     .map(({ other }) => other);
 }
 

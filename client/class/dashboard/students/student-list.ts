@@ -95,7 +95,7 @@ export function groupsOf(outline: Outline, view: DashboardView, rows: readonly S
   // Nobody is absent while the class is still arriving.
   const hasBegun = view.agenda.elapsed !== null && view.agenda.at > 0;
   return [
-    { heading: hasSeats(outline) ? m.desk_waiting_room() : m.students_joined(), rows: at.get('waiting') ?? [] },
+    { heading: hasSeats(outline) ? m.dashboard_waiting_room() : m.students_joined(), rows: at.get('waiting') ?? [] },
     ...rooms,
     { heading: hasBegun ? m.students_absent() : m.students_expected(), rows: at.get('absent') ?? [] },
     ...(at.has('other') ? [{ heading: m.section_others(), rows: at.get('other') ?? [] }] : []),

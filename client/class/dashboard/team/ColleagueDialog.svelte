@@ -102,7 +102,7 @@
       {const { id, revoked } = $derived(before)}
       <div class="wrap-2 ruled">
         <SureButton sure={m.team_relink_sure()} onsure={() => void run({ type: 'relink', colleague: id, token })}>
-          {m.desk_link_replace()}
+          {m.dashboard_link_replace()}
         </SureButton>
         <SureButton
           sure={revoked ? m.team_forget_sure() : m.team_revoke_sure()}

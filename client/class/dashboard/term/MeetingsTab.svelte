@@ -92,7 +92,7 @@
     <SessionsBoard {model} {view} {onlead} />
   </Fold>
   {#if mayEdit}
-    <Fold level={2} heading={m.desk_lesson_own()} beside={String(view.lessons.length)}>
+    <Fold level={2} heading={m.dashboard_lesson_own()} beside={String(view.lessons.length)}>
       <ClassLessons {model} {view} />
     </Fold>
   {/if}

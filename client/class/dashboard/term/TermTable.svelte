@@ -34,7 +34,7 @@
   let { model, view, id, onopen, onteach, onresults, ondates }: Props = $props();
 
   /** With more sections than this, they all share one column. */
-  const MOST_COLUMNS = 4;
+  const MAX_COLUMNS = 4;
 
   const protocols = classProtocols();
   const inTurn = oneAtATime();
@@ -43,7 +43,7 @@
   const wholeBook = $derived(view.you?.sections ? null : book);
   const mayEdit = $derived(model.may('co-instructor'));
   const groups = $derived(meetingSections(view));
-  const columns = $derived(groups.length > MOST_COLUMNS ? [groups] : groups.map((one) => [one]));
+  const columns = $derived(groups.length > MAX_COLUMNS ? [groups] : groups.map((one) => [one]));
   const sittings = $derived(sittingsSoFar(view));
   const upcoming = $derived(view.meetings.filter(({ number }) => number === null));
   const strays = $derived(

@@ -153,7 +153,7 @@
             }
           }
         >
-          <option value={-1} disabled>{m.desk_choose()}</option>
+          <option value={-1} disabled>{m.dashboard_choose()}</option>
           {@render sheetColumns()}
         </select>
       </label>

@@ -99,7 +99,7 @@
                 onchange={({ currentTarget }) => onpick(line, currentTarget.value)}
                 {@attach (select: HTMLElement) => select.focus()}
               >
-                <option value="">{m.desk_choose()}</option>
+                <option value="">{m.dashboard_choose()}</option>
                 {#each students.toSorted(byName) as one (one.record)}
                   <option value={one.record}>
                     {nameOf(one)}

@@ -61,7 +61,7 @@
       {#each people as { name, here: is, stranger }, i (i)}
         <li class={{ is }}>
           <bdi>{name}</bdi>
-          {#if stranger}<small class="small">{m.desk_unlisted()}</small>{/if}
+          {#if stranger}<small class="small">{m.dashboard_unlisted()}</small>{/if}
           {#if !is}<span class="hidden">{m.now_not_yet()}</span>{/if}
         </li>
       {/each}

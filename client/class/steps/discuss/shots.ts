@@ -4,7 +4,7 @@ import { trailsOf } from '#shared/engine/replay/letter-trails.ts';
 import type { SessionIndex } from '#shared/engine/replay/session-index.ts';
 import { m } from '#messages';
 import type { NamedCast } from '#client/ui/words/named-cast.ts';
-import type { StoryBeat, Story } from '#client/replay/viewer/story.ts';
+import type { SummaryBeat, GameSummary } from '#client/replay/viewer/summary.ts';
 import { originWords } from '#client/ui/words/discussion.ts';
 import type { Words } from '#client/ui/words/protocol-words.ts';
 import { listed, sentences } from '#client/ui/words/text.ts';
@@ -20,20 +20,20 @@ export const isPutRight = ({ shots }: FilmView): boolean => shots[0] === 'put-ri
  * With `isFogged`, the pictures before the move follow the deciding seat's own letters instead of the story.
  */
 export function storyExcerpt(
-  story: Story,
+  story: GameSummary,
   index: SessionIndex,
   { seq, seat, shots }: FilmView,
   origin: Pick<Origin, 'what' | 'rule'> | null,
   cast: NamedCast,
   words: Words,
   isFogged = false,
-): Story {
+): GameSummary {
   const trails = trailsOf(index);
   const sentIn = (from: number, to: number) =>
     trails.filter(({ sent }) => sent > from && sent <= to).map(({ letter }) => letter);
   const earlier = new Set(sentIn(0, seq).map(({ id }) => id));
 
-  function plain(beat: StoryBeat): StoryBeat {
+  function plain(beat: SummaryBeat): SummaryBeat {
     const letters = beat.letters.filter(({ id }) => earlier.has(id));
     if (beat.tone === 'captured') return { ...beat, letters };
     const all = (end: 'from' | 'to') => [...new Set(letters.map((letter) => letter[end]))].sort();
@@ -46,7 +46,7 @@ export function storyExcerpt(
   }
 
   /** What picture `i` shows from this seat's view: the letter that is equally far through those it has sent and read. */
-  function ownBeat(i: number): StoryBeat {
+  function ownBeat(i: number): SummaryBeat {
     const own = trails
       .map(({ letter, sent, arrived = Infinity }) => ({ letter, at: letter.from === seat ? sent : arrived }))
       .filter(({ letter, at }) => [letter.from, letter.to].includes(seat) && at <= seq)
@@ -59,7 +59,7 @@ export function storyExcerpt(
     return plain({ seq: shown.at(-1)?.at ?? 0, words: '', seats: [], letters: shown.map(({ letter }) => letter) });
   }
 
-  function beatsOf(shot: FilmShot, i: number): readonly StoryBeat[] {
+  function beatsOf(shot: FilmShot, i: number): readonly SummaryBeat[] {
     if (shot === 'pause') {
       const arrivals = trails.filter(({ letter, arrived = Infinity }) => letter.to === seat && arrived <= seq);
       const latest = arrivals.toSorted((a, b) => (a.arrived ?? 0) - (b.arrived ?? 0)).map(({ letter }) => letter);

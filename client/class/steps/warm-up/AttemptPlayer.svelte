@@ -3,7 +3,7 @@
   import type { ShownAttempt } from '#shared/class/model/puzzle-attempts.ts';
   import type { PuzzleKit } from '#client/learning/puzzles/kit.ts';
   import { m } from '#messages';
-  import SceneBoard from '#client/learning/puzzles/SceneBoard.svelte';
+  import PositionBoard from '#client/learning/puzzles/PositionBoard.svelte';
   import Icon from '#client/ui/parts/Icon.svelte';
   import Fitted from '#client/ui/parts/Fitted.svelte';
   import { attemptFrameOf } from './attempt-frame.ts';
@@ -28,7 +28,7 @@
 
 <div class="side-by-side">
   <div class="stage" data-cuts>
-    <Fitted reflows={false}><SceneBoard {scene} /></Fitted>
+    <Fitted reflows={false}><PositionBoard {scene} /></Fitted>
   </div>
   <div class="stack-2">
     <div class="wrap-2">

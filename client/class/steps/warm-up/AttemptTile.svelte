@@ -3,7 +3,7 @@
   import type { PuzzleKit } from '#client/learning/puzzles/kit.ts';
   import { m } from '#messages';
   import Fitted from '#client/ui/parts/Fitted.svelte';
-  import SceneBoard from '#client/learning/puzzles/SceneBoard.svelte';
+  import PositionBoard from '#client/learning/puzzles/PositionBoard.svelte';
   import { attemptFrameOf } from './attempt-frame.ts';
 
   /** One student's board in miniature. It is drawn only near the viewport, because a class may have hundreds. */
@@ -44,7 +44,7 @@
   </div>
   <div class="miniature" aria-hidden="true" inert data-cuts>
     {#if isNear && moves !== undefined}
-      <Fitted reflows={false}><SceneBoard scene={attemptFrameOf(kit, puzzle, { moves }).scene} tripMs={0} /></Fitted>
+      <Fitted reflows={false}><PositionBoard scene={attemptFrameOf(kit, puzzle, { moves }).scene} tripMs={0} /></Fitted>
     {/if}
   </div>
   <p class="spread muted small">

@@ -2,7 +2,7 @@
   import type { ShownAttempt } from '#shared/class/model/puzzle-attempts.ts';
   import type { PuzzleKit } from '#client/learning/puzzles/kit.ts';
   import { m } from '#messages';
-  import SceneBoard from '#client/learning/puzzles/SceneBoard.svelte';
+  import PositionBoard from '#client/learning/puzzles/PositionBoard.svelte';
   import PlanCard from '#client/ui/parts/PlanCard.svelte';
   import Fitted from '#client/ui/parts/Fitted.svelte';
   import { attemptFrameOf, shownAttemptTitle } from './attempt-frame.ts';
@@ -22,7 +22,7 @@
   <Fitted reflows>
     <PlanCard plan={kit.planOf(puzzle, positions)} active={[puzzle.flaw?.line ?? '']} folded={false} />
   </Fitted>
-  <Fitted reflows={false}><SceneBoard {scene} /></Fitted>
+  <Fitted reflows={false}><PositionBoard {scene} /></Fitted>
   <div class="caption" role="status">
     <b class="count">{count}</b>
     <p>

@@ -26,7 +26,7 @@
 
   const WORDS = {
     room: { about: m.room_code, title: m.room_title, onlyHere: m.room_only_here },
-    class: { about: m.desk_join, title: m.class_title, onlyHere: m.desk_only_here },
+    class: { about: m.dashboard_join, title: m.class_title, onlyHere: m.dashboard_only_here },
   };
   const words = $derived(WORDS[of]);
   const copying = new CopyToClipboard();

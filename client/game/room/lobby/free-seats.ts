@@ -1,5 +1,5 @@
 import type { Outline } from '#shared/engine/game/outline.ts';
-import { MOST_ARMIES } from '#shared/engine/room/campaign-seating.ts';
+import { MAX_CAMPAIGN_ARMIES } from '#shared/engine/room/campaign-seating.ts';
 import { seatingFor } from '#shared/engine/room/seating.ts';
 import type { RoomView } from '#shared/wire/room-view.ts';
 
@@ -10,7 +10,7 @@ export function mayTakeSeat(outline: Outline, view: RoomView): boolean {
   // During a game the host sees too much to take a seat.
   if (view.phase === 'playing') return vacant && !view.you.host;
   if (view.story !== null) return vacant;
-  if (view.campaign !== null || view.battle) return vacant || view.armies < MOST_ARMIES;
+  if (view.campaign !== null || view.battle) return vacant || view.armies < MAX_CAMPAIGN_ARMIES;
   const taken = view.seats.length + (view.red === null ? 0 : 1);
   const grows = view.lesson === null && (seatingFor(outline, taken + 1)?.places.length ?? 0) > taken;
   return vacant || grows;

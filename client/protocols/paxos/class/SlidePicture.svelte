@@ -7,7 +7,7 @@
   import { broadcast, valleySceneOf } from '#client/learning/course/opening-messages.ts';
   import { m } from '#messages';
   import SlideBoard from '#client/learning/puzzles/SlideBoard.svelte';
-  import { sceneOf } from '../puzzles/scene.ts';
+  import { boardPositionOf } from '../puzzles/board-position.ts';
   import { turnWords } from '../puzzles/words.ts';
   import { lecture } from './lecture.ts';
 
@@ -40,7 +40,7 @@
   {const moves = $derived(story.moves.slice(0, beat))}
   {const game = $derived(positionsOf(SETUP, movesNamed(SETUP, [...story.before, ...moves])))}
   {#key slide}
-    <SlideBoard scene={sceneOf(SETUP, game)} />
+    <SlideBoard scene={boardPositionOf(SETUP, game)} />
     <div>
       <p class="card">{RULES[slide]?.()}</p>
       <ol aria-live="polite">

@@ -22,7 +22,7 @@
   import Screen from '#client/learning/puzzles/Screen.svelte';
   import { m } from '#messages';
   import { provideCast } from '#client/ui/parts/cast.ts';
-  import { customerName, customersIf, machineNames, saleMoveWords, saleScene, type Tap } from './one-seat.ts';
+  import { customerName, customersIf, machineNames, saleMoveWords, saleBoardPosition, type Tap } from './one-seat.ts';
 
   /**
    * The course's opening again, under the rules that won the workshop, or else the textbook's. The student tries to sell the
@@ -116,7 +116,7 @@
     reveals={isOver}
     isFitted={isOver}
     isSteady
-    board={{ scene: saleScene(sale, tap), onmove: isOver ? undefined : play }}
+    board={{ scene: saleBoardPosition(sale, tap), onmove: isOver ? undefined : play }}
   >
     <div class="line breaks" role="status">{words}</div>
     {#snippet actions()}

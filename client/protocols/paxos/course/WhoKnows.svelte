@@ -6,7 +6,7 @@
   import NextInCourse from '#client/learning/lessons/NextInCourse.svelte';
   import { progress } from '#client/learning/progress/progress.svelte.ts';
   import PuzzleBoard from '#client/learning/puzzles/PuzzleBoard.svelte';
-  import { firstWrongPick, MOMENTS, objectionTo, PROPOSAL, whoKnowsScene } from './who-knows.ts';
+  import { firstWrongPick, MOMENTS, objectionTo, PROPOSAL, whoKnowsBoardPosition } from './who-knows.ts';
 
   /** For each moment but the last: its question, and what follows the right answer. */
   const QUESTIONS = [
@@ -65,7 +65,7 @@
 
 <Explorable {heading} {words}>
   <PuzzleBoard
-    scene={whoKnowsScene(delivered, isAsking ? { picked, settled } : undefined)}
+    scene={whoKnowsBoardPosition(delivered, isAsking ? { picked, settled } : undefined)}
     onmove={isAsking ? pick : undefined}
   />
   {#snippet action()}

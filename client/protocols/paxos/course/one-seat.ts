@@ -18,7 +18,13 @@ import {
   SERVERS,
   type SaleMove,
 } from '#shared/protocols/paxos/puzzles/sale.ts';
-import type { BoardCamp, BoardMove, BoardScene, CampLabel, RoadSpot } from '#client/learning/puzzles/scene.ts';
+import type {
+  BoardCamp,
+  BoardMove,
+  BoardPosition,
+  CampLabel,
+  RoadSpot,
+} from '#client/learning/puzzles/board-position.ts';
 import { m } from '#messages';
 import type { Names } from '#client/ui/words/named-cast.ts';
 import { ballotLabel, kindWords } from '../words/letters.ts';
@@ -137,7 +143,7 @@ function roadSpot(sale: Sale, tap: Tap, server: number, replica: number): RoadSp
   };
 }
 
-export function saleScene(sale: Sale, tap: Tap): BoardScene {
+export function saleBoardPosition(sale: Sale, tap: Tap): BoardPosition {
   const { move, reply } = sale.position.last ?? {};
   const spot = move?.officer && move.general ? roadSpot(sale, tap, move.officer, move.general) : undefined;
   return {

@@ -1,7 +1,7 @@
 /** How the news that a time is chosen spreads: to the officer who proposed it, to one who asks, and to the generals. */
 import { acceptorOf, armiesOf, armyOf, isAcceptor, quorumOf, type Seat } from '#shared/engine/game/seats.ts';
 import { m } from '#messages';
-import type { BoardCamp, CampLabel, BoardScene, RoadSpot } from '#client/learning/puzzles/scene.ts';
+import type { BoardCamp, CampLabel, BoardPosition, RoadSpot } from '#client/learning/puzzles/board-position.ts';
 import { seatLabel } from '#client/ui/words/seats.ts';
 import { ballotLabel, kindWords } from '../words/letters.ts';
 
@@ -60,7 +60,7 @@ export interface WhoKnowsGuess {
 }
 
 /** Builds the board's scene. `guess` is passed during a question. */
-export function whoKnowsScene(delivered: DeliveredLetters, guess?: WhoKnowsGuess): BoardScene {
+export function whoKnowsBoardPosition(delivered: DeliveredLetters, guess?: WhoKnowsGuess): BoardPosition {
   const arrived = KINDS.flatMap((kind) => delivered[kind].map((general) => ({ kind, general })));
   const last = arrived.at(-1);
   const road = last && roadOf(last.kind, last.general);

@@ -24,7 +24,7 @@
   import { pseudocode } from '#client/platform/browser/pseudocode.svelte.ts';
   import { m } from '#messages';
   import { useAbsence } from '#client/ui/board/absence.ts';
-  import Slip from '#client/ui/board/Slip.svelte';
+  import OpenLetter from '#client/ui/board/OpenLetter.svelte';
   import { useCast } from '#client/ui/parts/cast.ts';
   import Fold from '#client/ui/parts/Fold.svelte';
   import Later from '#client/ui/parts/Later.svelte';
@@ -79,14 +79,14 @@
   const here = room === null ? NO_LESSON : lessonContextOf(room);
   const practice = new MasteryTracker(play);
   const drafts = new MoveDrafts(play, isLive);
-  const asides = new LocalDeskActions(() => agenda);
+  const asides = new LocalDeskActions(() => prompt);
   const inbox = new Inbox<Letter>({
     drafts,
     view: () => play.view,
     past: () => (retry?.next ? null : (retry ?? desk.past)),
     isDue: isRequest,
-    isTaken: (): boolean => agenda.isUrgent || retry !== undefined,
-    displaces: (): boolean => agenda.offersOrders || agenda.offersDawn || play.view.order !== lastOrder,
+    isTaken: (): boolean => prompt.isUrgent || retry !== undefined,
+    displaces: (): boolean => prompt.offersOrders || prompt.offersDawn || play.view.order !== lastOrder,
   });
   const submission = new MoveSubmitter({
     props: () => desk,
@@ -134,7 +134,7 @@
   const occasion = $derived(
     desk.past?.occasion ?? { isLesson: Boolean(desk.lesson), isInClass: (room?.view?.class ?? null) !== null },
   );
-  const agenda = $derived(
+  const prompt = $derived(
     deskPromptOf({
       view: play.view,
       here,
@@ -149,7 +149,7 @@
     }),
   );
   const letter = $derived(inbox.open as Request | null);
-  const step = $derived(letter === null ? agenda.idle : deskNextStep(agenda, letter));
+  const step = $derived(letter === null ? prompt.idle : deskNextStep(prompt, letter));
   /** A lesson that is played alone explains its own steps, and an exam explains none. */
   const explainsSteps = !isOneTap && past === null && header.level !== 'exam';
   const progress = $derived(
@@ -157,7 +157,7 @@
   );
 
   const ownTaps = $derived([play.view.sent.length, play.view.claims.length, submission.made, asides.taps].join(' '));
-  const situation = $derived([ownTaps, letter?.id, agenda.asked?.type, retry?.words].join(' '));
+  const situation = $derived([ownTaps, letter?.id, prompt.asked?.type, retry?.words].join(' '));
   const shown = $derived(shownIn === `${situation} ${step.move?.type}` ? step.move : null);
 
   /** Changes when a letter arrives, and when the desk asks for something else. */
@@ -165,13 +165,13 @@
   const praise = $derived(praised?.moment === moment() && !inBattle ? praised.words : '');
   const isQuiet = $derived(quietSeconds !== null && letter === null);
   const line = $derived(
-    asides.line(letter !== null) ?? statusLineOf(agenda, { letter, progress, praise, hasCoachChanged, isQuiet }),
+    asides.line(letter !== null) ?? statusLineOf(prompt, { letter, progress, praise, hasCoachChanged, isQuiet }),
   );
 
   /** A premature move gets the same hints as one that is due, or the hint button would reveal which it is. */
   const hints = $derived.by(() => {
     if (step.help !== null || isGeneral || !isPaxos || header.level === 'exam') return step.help;
-    const steps = officerStepsOf(agenda);
+    const steps = officerStepsOf(prompt);
     return steps.includes('propose') ? helpWords('accept') : steps.includes('announce') ? helpWords('claim') : null;
   });
 
@@ -181,7 +181,7 @@
     return hints && { steps: hints, show: header.level === 'guided' && move ? (isSent) => show(move, isSent) : null };
   });
 
-  const dawn = (then?: () => void): readonly Offer[] => dawnOffers(agenda, (done) => (desk.ondawn?.(done), then?.()));
+  const dawn = (then?: () => void): readonly Offer[] => dawnOffers(prompt, (done) => (desk.ondawn?.(done), then?.()));
   const offers = $derived.by((): readonly Offer[] => {
     const { scripted } = step;
     if (scripted !== undefined)
@@ -193,13 +193,13 @@
     if (isPaxos && !isGeneral) {
       if (past !== null) return [];
       // Offers dawn only when the officer is done. While waiting for replies, they would mistake a lone stamp for their next step.
-      const isDone = !agenda.mayWrite || play.view.order !== undefined || officerStepsOf(agenda).includes('order');
+      const isDone = !prompt.mayWrite || play.view.order !== undefined || officerStepsOf(prompt).includes('order');
       return [...asides.officersOffers(shown, submission), ...(isDone ? dawn() : [])];
     }
-    return agenda.offersOrders ? orderOffers(agenda, shown, submission) : dawn();
+    return prompt.offersOrders ? orderOffers(prompt, shown, submission) : dawn();
   });
 
-  const remedies = $derived(isLive && !isGeneral && hasRetryRow(play.view) ? retryOffers(agenda, submission) : []);
+  const remedies = $derived(isLive && !isGeneral && hasRetryRow(play.view) ? retryOffers(prompt, submission) : []);
 
   function onsent(command: PlayerCommand): void {
     practice.done(command);
@@ -291,7 +291,7 @@
   {#if desk.lesson || !isPaxos}
     <RuleCard {play} />
   {:else}
-    <Rules {agenda} warned={submission.objection?.rule} {explains} />
+    <Rules {prompt} warned={submission.objection?.rule} {explains} />
   {/if}
 {/snippet}
 {#snippet rules()}
@@ -311,10 +311,10 @@
 
 {#snippet more(close: () => void)}
   {const steps = $derived(
-    isPaxos && !isGeneral && agenda.mayWrite ? (['ask', 'resend', 'propose', 'announce'] as const) : [],
+    isPaxos && !isGeneral && prompt.mayWrite ? (['ask', 'resend', 'propose', 'announce'] as const) : [],
   )}
   {const rows = $derived([
-    ...steps.map((one) => stepOffers(agenda, one, null, submission, true)),
+    ...steps.map((one) => stepOffers(prompt, one, null, submission, true)),
     letter ? [{ key: 'silence', title: m.stamp_silence(), onpress: () => (ignore(letter), close()) }] : dawn(close),
   ])}
   {#each rows as row, i (i)}
@@ -322,14 +322,14 @@
     {#if row.length > 0}<Stamps label={m.desk_moves()} {offers} hasKeys={false} />{/if}
   {/each}
   <p class="muted">{standingOrderWords(play.view)}</p>
-  <Stamps label={m.order_heading()} offers={orderOffers(agenda, null, submission, true)} hasKeys={false} />
-  <Fold heading={m.free_title()}><WriteFreely {play} {submission} draft={freeFormDraft(agenda, letter)} /></Fold>
+  <Stamps label={m.order_heading()} offers={orderOffers(prompt, null, submission, true)} hasKeys={false} />
+  <Fold heading={m.free_title()}><WriteFreely {play} {submission} draft={freeFormDraft(prompt, letter)} /></Fold>
 {/snippet}
 
 {#snippet announcement()}
   {const told = $derived(announcementsTo(play.view).at(-1)?.letter)}
   {#if told !== undefined}
-    {#key told.id}<Slip from={told.from} kind={m.face_announce()} words={m.letter_announce_means(told)} />{/key}
+    {#key told.id}<OpenLetter from={told.from} kind={m.face_announce()} words={m.letter_announce_means(told)} />{/key}
   {:else if asides.answers.length > 0}
     <!-- The answers lie where the next letter will, so that its stamps never take their place. -->
     <div class="quiz"><Stamps label={line} offers={asides.answers} firstKey={7} /></div>
@@ -408,10 +408,10 @@
       <Stamps label={m.desk_remedies()} offers={remedies} firstKey={7} />
     {/if}
   {:else}
-    {const tells = $derived(agenda.mayWrite && step.move?.type !== 'order')}
+    {const tells = $derived(prompt.mayWrite && step.move?.type !== 'order')}
     {#if offers.length > 0 || !tells}{@render stamps()}{/if}
     {#if tells}
-      <Stamps label={m.desk_tell()} offers={tellOffers(agenda, shown, submission)} hasKeys={offers.length === 0} />
+      <Stamps label={m.desk_tell()} offers={tellOffers(prompt, shown, submission)} hasKeys={offers.length === 0} />
     {/if}
   {/if}
 </PlayerBoard>

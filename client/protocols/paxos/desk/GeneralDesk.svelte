@@ -5,7 +5,7 @@
   import type { Notebook as Page } from '#shared/protocols/paxos/notebook.ts';
   import { applyNotebookChange, type PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
   import Notebook, { type Line } from '#client/ui/board/Notebook.svelte';
-  import Slip from '#client/ui/board/Slip.svelte';
+  import OpenLetter from '#client/ui/board/OpenLetter.svelte';
   import Stamp from '#client/ui/board/Stamp.svelte';
   import { m } from '#messages';
   import type { MoveDrafts } from '#client/game/seat/drafts.svelte.ts';
@@ -139,7 +139,7 @@
     {@render instead()}
   {:else}
     {#key letter.id}
-      <Slip from={letter.from} {sender} kind={kindWords(letter.kind)} words={requestWords(letter)}>
+      <OpenLetter from={letter.from} {sender} kind={kindWords(letter.kind)} words={requestWords(letter)}>
         {#if !isOneTap}
           <!-- The row is highlighted only before the first promise. After that, a highlight would hint that writing is right. -->
           <Row label={m.desk_write_row()} step={notebook.promised === 0 ? rowStep(progress, 'write') : undefined} bare>
@@ -153,7 +153,7 @@
             {/if}
           </Row>
         {/if}
-      </Slip>
+      </OpenLetter>
     {/key}
   {/if}
   <Notebook

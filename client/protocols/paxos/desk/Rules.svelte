@@ -55,17 +55,17 @@
 
   /** The three rules of a role. With help on, it highlights the rule that a warning is about, or else an officer's current step. */
   let {
-    agenda,
+    prompt,
     warned,
     explains = false,
-  }: { agenda: DeskPrompt; warned: string | undefined; explains?: boolean } = $props();
+  }: { prompt: DeskPrompt; warned: string | undefined; explains?: boolean } = $props();
 
-  const { view, detail } = $derived(agenda);
+  const { view, detail } = $derived(prompt);
   const rules = $derived(isAcceptor(view.seat) ? GENERALS : OFFICERS);
   const lit = $derived.by(() => {
     if (detail !== 'verdicts') return -1;
     if (warned !== undefined) return rules.findIndex(({ id }) => id === COVERED_BY[warned as RuleId]);
-    const [step] = isAcceptor(view.seat) ? [] : officerStepsOf(agenda);
+    const [step] = isAcceptor(view.seat) ? [] : officerStepsOf(prompt);
     return step === undefined ? -1 : { ask: 0, resend: -1, propose: 1, announce: 2, order: -1 }[step];
   });
 </script>

@@ -23,7 +23,7 @@ const READING_MS = 8000;
 
 export class LocalDeskActions {
   taps = $state(0);
-  readonly #agenda: () => DeskPrompt;
+  readonly #prompt: () => DeskPrompt;
   readonly #supposed = new SvelteSet<string>();
   #hasSupposed = $state(hasSeenIdea('supposing'));
   #hasAnswered = $state(hasSeenIdea('question'));
@@ -32,19 +32,19 @@ export class LocalDeskActions {
 
   #comment = $state.raw<{ words: () => string; at: number } | null>(null);
 
-  readonly table = $derived.by(() => playerTable(this.#agenda().view, this.#agenda().detail, this.#supposed));
+  readonly table = $derived.by(() => playerTable(this.#prompt().view, this.#prompt().detail, this.#supposed));
 
-  readonly #moment = $derived.by(() => `${this.#agenda().view.count} ${this.#agenda().isTimedOut}`);
+  readonly #moment = $derived.by(() => `${this.#prompt().view.count} ${this.#prompt().isTimedOut}`);
   readonly #isUnfolded = $derived(this.#unfoldedAt === this.#moment);
-  readonly #isCoached = $derived.by(() => isBattle(this.#agenda().view.header) && this.#agenda().detail === 'verdicts');
+  readonly #isCoached = $derived.by(() => isBattle(this.#prompt().view.header) && this.#prompt().detail === 'verdicts');
   /** With too few promises no time is safe, so the desk doesn't ask which is. */
   readonly #mayChoose = $derived.by(
-    () => this.#isCoached && officerStepsOf(this.#agenda()).includes('propose') && hasMajority(this.#agenda().view),
+    () => this.#isCoached && officerStepsOf(this.#prompt()).includes('propose') && hasMajority(this.#prompt().view),
   );
 
   /** In a first battle, the officer is pointed to the “?” cells of the rows that their promises report. */
   readonly #leadsTo = $derived.by((): readonly Row[] => {
-    const { view } = this.#agenda();
+    const { view } = this.#prompt();
     if (this.#hasSupposed || !this.#mayChoose) return [];
     return this.table.filter(
       (row) =>
@@ -53,17 +53,17 @@ export class LocalDeskActions {
   });
 
   readonly #question = $derived.by(() =>
-    this.#hasAnswered || !this.#isCoached ? null : openQuestion(this.#agenda().view),
+    this.#hasAnswered || !this.#isCoached ? null : openQuestion(this.#prompt().view),
   );
 
-  constructor(agenda: () => DeskPrompt) {
-    this.#agenda = agenda;
+  constructor(prompt: () => DeskPrompt) {
+    this.#prompt = prompt;
   }
 
   /** Text that overrides the desk's usual line, if any. */
   line(hasLetter: boolean): string | undefined {
     if (hasLetter) return undefined;
-    if (this.#comment !== null && this.#agenda().view.knowledge.told.size === 0) return this.#comment.words();
+    if (this.#comment !== null && this.#prompt().view.knowledge.told.size === 0) return this.#comment.words();
     if (this.#question !== null) return m.desk_quiz(this.#question);
     const verdicts = this.table.map(({ verdict }) => verdict);
     if (this.#mayChoose && verdicts.includes('would-be')) return m.desk_suppose_safe();
@@ -76,7 +76,7 @@ export class LocalDeskActions {
 
   /** Whether a promise for the officer's latest number reports this row. */
   isReported({ n, value }: Row): boolean {
-    const { promises, highest } = this.#agenda().view.proposer;
+    const { promises, highest } = this.#prompt().view.proposer;
     return [...(promises.get(highest)?.values() ?? [])].some((report) => report?.n === n && report.value === value);
   }
 
@@ -87,7 +87,7 @@ export class LocalDeskActions {
   }
 
   supposing(row: Row, cell: Cell): CellAction | undefined {
-    const { view, cast, detail } = this.#agenda();
+    const { view, cast, detail } = this.#prompt();
     if (detail === 'letters' || !maySuppose(view, row, cell)) return undefined;
     const key = cellKey(row, cell.general);
     return {
@@ -105,17 +105,17 @@ export class LocalDeskActions {
 
   /** The stamps on an officer's desk. `shown` is the move that a hint points at. */
   officersOffers(shown: PlayerCommand | null, sender: MoveSender): readonly Offer[] {
-    const agenda = this.#agenda();
-    const steps = officerStepsOf(agenda);
-    const numbers = stepOffers(agenda, 'ask', shown, sender);
+    const prompt = this.#prompt();
+    const steps = officerStepsOf(prompt);
+    const numbers = stepOffers(prompt, 'ask', shown, sender);
     // If other moves are offered too, the choice of numbers is folded behind one stamp.
     const isFolded = numbers.length > 1 && steps.length > 1;
     if (isFolded && steps.includes('ask') && (this.#isUnfolded || shown?.type === 'prepare'))
       return [...numbers, { key: 'back', title: m.desk_fold_numbers(), onpress: () => this.#unfold(false) }];
     const again = { key: 'again', title: m.desk_ask_again(), onpress: () => this.#unfold(true) };
-    const wait = agenda.retry?.wait;
+    const wait = prompt.retry?.wait;
     return [
-      ...steps.flatMap((step) => (step === 'ask' && isFolded ? again : stepOffers(agenda, step, shown, sender))),
+      ...steps.flatMap((step) => (step === 'ask' && isFolded ? again : stepOffers(prompt, step, shown, sender))),
       // A retry always offers waiting, so that the stamp says nothing about the answer.
       ...(wait ? [{ key: 'wait', title: m.desk_not_yet(), onpress: wait }] : []),
     ];
@@ -123,7 +123,7 @@ export class LocalDeskActions {
 
   /** The accepted time about which a general may guess. Null until the quiz on whether it is chosen is over. */
   get guessable(): string | null {
-    const { notebook, order, down } = this.#agenda().view;
+    const { notebook, order, down } = this.#prompt().view;
     return this.#question === null && order === undefined && !down ? (notebook.accepted?.value ?? null) : null;
   }
 

@@ -31,18 +31,18 @@ interface Focus {
   readonly isQuiet?: boolean;
 }
 
-export function statusLineOf(agenda: DeskPrompt, focus: Focus): string {
-  const { view, isLed, choosesStep } = agenda;
+export function statusLineOf(prompt: DeskPrompt, focus: Focus): string {
+  const { view, isLed, choosesStep } = prompt;
   const { header, seat, ends, order } = view;
-  if (agenda.retry) return retryLine(agenda, focus.letter);
+  if (prompt.retry) return retryLine(prompt, focus.letter);
   if (ends !== null && order === undefined) return m.order_dawn();
-  if (isAcceptor(seat) && !isLed && focus.letter === null && order !== undefined) return orderWords(agenda);
+  if (isAcceptor(seat) && !isLed && focus.letter === null && order !== undefined) return orderWords(prompt);
   if (focus.hasCoachChanged && view.sent.length + view.knowledge.told.size === 0) return coachWords(header);
   if (focus.isQuiet) return header.redLimits ? m.desk_quiet_versus() : m.desk_quiet();
-  if (isBattle(header) && isAcceptor(seat)) return generalsLine(agenda, focus.letter);
+  if (isBattle(header) && isAcceptor(seat)) return generalsLine(prompt, focus.letter);
   const isAdvised = isLed || choosesStep || header.level === 'guided' || header.letters === 'announcements';
-  if (isAdvised || isAcceptor(seat)) return lessonsLine(agenda, focus);
-  return sentences([focus.praise, officersLine(agenda)]);
+  if (isAdvised || isAcceptor(seat)) return lessonsLine(prompt, focus);
+  return sentences([focus.praise, officersLine(prompt)]);
 }
 
 /** Whether the referee warns this player before a mistake in a battle, and why. */
@@ -51,17 +51,17 @@ export function coachWords({ uncoached, learnt, redLimits }: PlayerView['header'
   return redLimits ? m.desk_coached_match() : m.desk_coached();
 }
 
-function retryLine(agenda: DeskPrompt, letter: Request | null): string {
-  if (letter !== null) return deskNextStep(agenda, letter).words;
-  const [request] = currentRequests(agenda.view);
-  return sentences([request && yesWords(agenda, request), m.table_what_now()]);
+function retryLine(prompt: DeskPrompt, letter: Request | null): string {
+  if (letter !== null) return deskNextStep(prompt, letter).words;
+  const [request] = currentRequests(prompt.view);
+  return sentences([request && yesWords(prompt, request), m.table_what_now()]);
 }
 
 /** What has just happened, and then what the lesson, the story or the guide asks for. */
-function lessonsLine(agenda: DeskPrompt, { letter, progress, praise }: Focus): string {
-  const { view, cast } = agenda;
+function lessonsLine(prompt: DeskPrompt, { letter, progress, praise }: Focus): string {
+  const { view, cast } = prompt;
   const { header, sent } = view;
-  const { words, waits } = deskNextStep(agenda, letter);
+  const { words, waits } = deskNextStep(prompt, letter);
   if (letter !== null) {
     const how = view.narration === null ? progress?.words : undefined;
     return sentences([praise !== '' && m.right_last_reply({ why: praise }), how ?? words]);
@@ -83,14 +83,14 @@ export function standingOrderWords({ order }: PlayerView): string {
   return order === null ? m.order_standing_hold() : m.order_standing_attack({ value: order });
 }
 
-function generalsLine(agenda: DeskPrompt, letter: Request | null): string {
-  const { view, cast, defersOrder } = agenda;
+function generalsLine(prompt: DeskPrompt, letter: Request | null): string {
+  const { view, cast, defersOrder } = prompt;
   const { header, sent, received, notebook, knowledge } = view;
   if (letter === null && knowledge.told.size > 0) return defersOrder ? m.desk_officer_orders() : m.desk_told();
   if (sent.length === 0)
     return header.redLimits ? m.desk_job_versus() : m.desk_job_general({ quorum: quorumOf(header.armies) });
   if (letter === null)
-    return (header.level === 'exam' && !header.uncoached ? '' : replyWords(agenda)) || m.lesson_wait_letters();
+    return (header.level === 'exam' && !header.uncoached ? '' : replyWords(prompt)) || m.lesson_wait_letters();
   const who = cast.label(letter.from);
   const isUnasked =
     header.trick === 'capture' &&
@@ -132,12 +132,12 @@ function replyWords({ view, cast }: DeskPrompt): string {
   return accepted === null ? m.desk_kept_promise({ who, n }) : m.desk_kept_report({ who, value: accepted.value });
 }
 
-function officersLine(agenda: DeskPrompt): string {
-  const { view, cast, isTimedOut, isLesson, idle, detail } = agenda;
+function officersLine(prompt: DeskPrompt): string {
+  const { view, cast, isTimedOut, isLesson, idle, detail } = prompt;
   const { header, seat, knowledge, proposer } = view;
-  const steps = officerStepsOf(agenda);
+  const steps = officerStepsOf(prompt);
   if (steps.includes('order')) return knowledge.told.size === 0 ? m.desk_how_order() : m.desk_told();
-  if (hasOrdered(view) && steps.length === 0) return hasRetryRow(view) ? m.desk_news_unsure() : orderWords(agenda);
+  if (hasOrdered(view) && steps.length === 0) return hasRetryRow(view) ? m.desk_news_unsure() : orderWords(prompt);
   // The others may be waiting for this officer, so the line mustn't suggest waiting for a reply.
   if (view.mishap === 'raid' && steps.includes('ask')) return raidWords(view, steps.includes('announce'));
   const [request] = currentRequests(view);
@@ -148,13 +148,13 @@ function officersLine(agenda: DeskPrompt): string {
   const from = (kind: Reply['kind']) => named(sendersOf(view, kind), cast);
   if (steps.includes('announce') && knowledge.known.size > 0 && detail === 'verdicts')
     return request.kind === 'accept' && hasMajority(view) ? m.desk_accepted(from('accepted')) : m.desk_how_proof();
-  if (isRefused(view)) return steps.length === 0 && !hasRetryRow(view) ? m.desk_how_back_off() : refusalWords(agenda);
+  if (isRefused(view)) return steps.length === 0 && !hasRetryRow(view) ? m.desk_how_back_off() : refusalWords(prompt);
   const awaited = awaitedGenerals(view);
   const isStuck = isTimedOut && detail !== 'letters' && awaited.length > 0 && !hasMajority(view);
-  const news = yesWords(agenda, request);
+  const news = yesWords(prompt, request);
   if (news !== '' && isStuck) return m.desk_silent(named(awaited, cast));
   if (news !== '') return news;
-  if (repliesSince(view).some(({ kind, n }) => kind === 'reject' && n === request.n)) return refusalWords(agenda);
+  if (repliesSince(view).some(({ kind, n }) => kind === 'reject' && n === request.n)) return refusalWords(prompt);
   if (isTimedOut) return m.desk_silent(named(silentGenerals(view), cast));
   return proposer.prepared.size === 1 && request.kind === 'prepare' && !header.uncoached
     ? m.desk_round_promise()

@@ -41,22 +41,22 @@ export function dawnOffers({ view, offersDawn }: DeskPrompt, callDawn: (done: bo
 const otherOfficers = ({ view }: DeskPrompt) => proposersOf(view.header.armies).filter((other) => other !== view.seat);
 
 /** The stamps for a game in which announcements are the only letters. */
-export function tellOffers(agenda: DeskPrompt, shown: PlayerCommand | null, sender: MoveSender): readonly Offer[] {
-  const { view, asked } = agenda;
+export function tellOffers(prompt: DeskPrompt, shown: PlayerCommand | null, sender: MoveSender): readonly Offer[] {
+  const { view, asked } = prompt;
   const given = asked?.type === 'announce' ? asked : null;
   return timeOptionsIn(view, lettersOf(view), given?.value ?? null).map((value) => ({
     key: `tell ${value}`,
     title: m.letter_announce({ value }),
     hinted: shown?.type === 'announce' && shown.value === value,
-    onpress: () => sender.submit({ type: 'announce', to: given?.to ?? otherOfficers(agenda), value }),
+    onpress: () => sender.submit({ type: 'announce', to: given?.to ?? otherOfficers(prompt), value }),
   }));
 }
 
-export function freeFormDraft(agenda: DeskPrompt, letter: Request | null): PlayerCommand {
-  const { header, seat, proposer } = agenda.view;
+export function freeFormDraft(prompt: DeskPrompt, letter: Request | null): PlayerCommand {
+  const { header, seat, proposer } = prompt.view;
   if (letter !== null) return { type: 'answer', re: letter.id, entry: {}, reply: null };
   if (header.letters === 'announcements')
-    return { type: 'announce', to: otherOfficers(agenda), value: header.wish ?? '' };
+    return { type: 'announce', to: otherOfficers(prompt), value: header.wish ?? '' };
   return isAcceptor(seat)
     ? { type: 'write', entry: {} }
     : { type: 'prepare', to: acceptorsOf(header.armies), n: Math.max(1, proposer.highest) };

@@ -27,13 +27,13 @@ export const hasOrdered = (view: PlayerView): boolean =>
 const hasAnnounced = ({ sent }: PlayerView): boolean => sent.some(({ kind }) => kind === 'announce');
 
 /** The kinds of move that are offered on the desk. All others are under More. */
-export function officerStepsOf(agenda: DeskPrompt): readonly OfficerAction[] {
-  const { view, asked, idle, mayWrite, isLed, choosesStep, offersOrders, retry } = agenda;
+export function officerStepsOf(prompt: DeskPrompt): readonly OfficerAction[] {
+  const { view, asked, idle, mayWrite, isLed, choosesStep, offersOrders, retry } = prompt;
   if (retry) return retriedTurn(view, retry.moves);
   if (!mayWrite || view.ended) return [];
   if (offersOrders && (isLed || view.ends !== null)) return ['order'];
   if (isLed) return asked === null ? [] : choosesStep ? openTurn(view) : [stepOf(asked)];
-  const turn = freeTurn(agenda);
+  const turn = freeTurn(prompt);
   // The guide's line names a move, which must be on the desk.
   const advised = view.header.level === 'guided' && idle.move !== null ? stepOf(idle.move) : null;
   return advised === null || turn.includes(advised) ? turn : [advised];
@@ -49,8 +49,8 @@ function retriedTurn({ seat }: PlayerView, moves: readonly PlayerCommand[]): rea
   return all.filter((step) => moves.map(stepOf).includes(step));
 }
 
-function freeTurn(agenda: DeskPrompt): readonly OfficerAction[] {
-  const { view, detail } = agenda;
+function freeTurn(prompt: DeskPrompt): readonly OfficerAction[] {
+  const { view, detail } = prompt;
   const { knowledge, header } = view;
   const knows = knowledge.known.size > 0;
   // Without help, an announcement leads on to the order with or without proof, or the desk would reveal which it was.
@@ -59,9 +59,9 @@ function freeTurn(agenda: DeskPrompt): readonly OfficerAction[] {
   if (knows && (detail === 'verdicts' || hasAnnounced(view))) return ['announce'];
   // An order isn't enough: until the time is announced, the other armies are still waiting for it.
   if (hasAnnounced(view) && hasOrdered(view)) return [];
-  const turn = roundTurn(agenda);
+  const turn = roundTurn(prompt);
   // Proof can also come from reports, or from late acceptances of an older round. A guide points it out anyway.
-  const addsProof = header.level !== 'guided' && mayHaveProof(agenda) && !turn.includes('announce');
+  const addsProof = header.level !== 'guided' && mayHaveProof(prompt) && !turn.includes('announce');
   return addsProof ? ['announce', ...turn] : turn;
 }
 
@@ -107,17 +107,17 @@ const unlessAwaiting = ({ view, hasJustAsked }: DeskPrompt, offers: readonly Off
   hasJustAsked === true && hasRetryRow(view) ? offers.map((offer) => ({ ...offer, disabled: true })) : offers;
 
 /** The stamps for resending and asking again. An officer who has announced can only resend the announcement. */
-export function retryOffers(agenda: DeskPrompt, sender: MoveSender): readonly Offer[] {
-  const { view } = agenda;
+export function retryOffers(prompt: DeskPrompt, sender: MoveSender): readonly Offer[] {
+  const { view } = prompt;
   const news = view.sent.findLast((one) => one.kind === 'announce');
   if (news === undefined) {
     const [resend = { key: 'resend', title: m.desk_resend(), disabled: true, onpress: () => undefined }] = stepOffers(
-      agenda,
+      prompt,
       'resend',
       null,
       sender,
     );
-    const again = stepOffers(agenda, 'ask', null, sender).map((one) => ({
+    const again = stepOffers(prompt, 'ask', null, sender).map((one) => ({
       ...one,
       label: undefined,
       title: m.desk_ask_again(),
@@ -134,30 +134,30 @@ export const yesReplyKind = ({ kind }: Request): Reply['kind'] => (kind === 'pre
 
 /** The stamps of one step. `shown` is the move that a hint points at. `isAll`: they are for More, so none is left out. */
 export function stepOffers(
-  agenda: DeskPrompt,
+  prompt: DeskPrompt,
   step: OfficerAction,
   shown: PlayerCommand | null,
   sender: MoveSender,
   isAll = false,
 ): readonly Offer[] {
   // The `given` move's number and time are always among the stamps.
-  const hand = { agenda, shown, sender, given: agenda.isDictated ? agenda.asked : shown };
+  const hand = { prompt, shown, sender, given: prompt.isDictated ? prompt.asked : shown };
   switch (step) {
     case 'ask':
-      return unlessAwaiting(agenda, asking(hand));
+      return unlessAwaiting(prompt, asking(hand));
     case 'resend':
-      return unlessAwaiting(agenda, resending(hand));
+      return unlessAwaiting(prompt, resending(hand));
     case 'propose':
       return proposing(hand);
     case 'announce':
       return announcing(hand, isAll);
     case 'order':
-      return orderOffers(agenda, shown, sender, isAll);
+      return orderOffers(prompt, shown, sender, isAll);
   }
 }
 
 interface Hand {
-  readonly agenda: DeskPrompt;
+  readonly prompt: DeskPrompt;
   readonly shown: PlayerCommand | null;
   readonly given: PlayerCommand | null;
   readonly sender: MoveSender;
@@ -167,16 +167,16 @@ const generalsFor = ({ asked, view }: DeskPrompt, type: 'prepare' | 'accept'): r
   asked?.type === type ? asked.to : acceptorsOf(view.header.armies);
 
 /** The ballot numbers to offer. A battle has only one, since choosing isn't its point, and the story dictates its own. */
-function numbersOf({ agenda: { view, asked }, given }: Hand): readonly number[] {
+function numbersOf({ prompt: { view, asked }, given }: Hand): readonly number[] {
   if (isBattle(view.header)) return [nextNumber(view)];
   if (view.header.story !== undefined && asked?.type === 'prepare') return [asked.n];
   return [...new Set([...numbersFor(view), ...(given?.type === 'prepare' ? [given.n] : [])])].sort((a, b) => a - b);
 }
 
 function asking(hand: Hand): readonly Offer[] {
-  const { agenda, shown, sender } = hand;
-  const { prepared } = agenda.view.proposer;
-  const { seat, header } = agenda.view;
+  const { prompt, shown, sender } = hand;
+  const { prepared } = prompt.view.proposer;
+  const { seat, header } = prompt.view;
   const numbers = numbersOf(hand);
   const isAgain = prepared.size > 0 && isBattle(header);
   // The first retry skips other officers' numbers, so its stamp lists this officer's own.
@@ -190,12 +190,12 @@ function asking(hand: Hand): readonly Offer[] {
       detail: prepared.has(n) ? m.desk_used() : own,
       label,
       hinted: shown?.type === 'prepare' && shown.n === n,
-      onpress: () => sender.submit({ type: 'prepare', to: generalsFor(agenda, 'prepare'), n }),
+      onpress: () => sender.submit({ type: 'prepare', to: generalsFor(prompt, 'prepare'), n }),
     };
   });
 }
 
-function resending({ agenda: { view, cast, isLed }, sender }: Hand): readonly Offer[] {
+function resending({ prompt: { view, cast, isLed }, sender }: Hand): readonly Offer[] {
   const last = currentRequests(view).at(-1);
   const to = silentGenerals(view);
   if (last === undefined || to.length === 0 || isLed) return [];
@@ -206,8 +206,8 @@ function resending({ agenda: { view, cast, isLed }, sender }: Hand): readonly Of
   return [{ key: `resend ${last.kind} ${n}`, title: m.desk_resend(), detail, onpress: () => sender.submit(move) }];
 }
 
-function proposing({ agenda, given, shown, sender }: Hand): readonly Offer[] {
-  const { view, asked, retry } = agenda;
+function proposing({ prompt, given, shown, sender }: Hand): readonly Offer[] {
+  const { view, asked, retry } = prompt;
   const { proposer, header, sent } = view;
   const n = given?.type === 'accept' ? given.n : asked?.type === 'accept' ? asked.n : proposer.highest;
   if (n === 0) return [];
@@ -222,14 +222,14 @@ function proposing({ agenda, given, shown, sender }: Hand): readonly Offer[] {
       title: m.desk_propose_label({ time: value }),
       detail: rounds.length > 1 ? m.desk_with({ n: round }) : '',
       hinted: shown?.type === 'accept' && shown.value === value && shown.n === round,
-      onpress: () => sender.submit({ type: 'accept', to: generalsFor(agenda, 'accept'), n: round, value }),
+      onpress: () => sender.submit({ type: 'accept', to: generalsFor(prompt, 'accept'), n: round, value }),
     })),
   );
 }
 
 /** In a battle, one tap shows the proof, announces the time and orders the attack. */
-function announcing({ agenda, given, shown, sender }: Hand, isAll: boolean): readonly Offer[] {
-  const { view, asked, isQuiet } = agenda;
+function announcing({ prompt, given, shown, sender }: Hand, isAll: boolean): readonly Offer[] {
+  const { view, asked, isQuiet } = prompt;
   const { header, seat, sent, claims, knowledge } = view;
   const proposal = sent.findLast((one) => one.kind === 'accept') ?? null;
   const scripted = given?.type === 'announce' ? { n: 0, value: given.value } : given?.type === 'claim' ? given : null;

@@ -8,7 +8,7 @@
   import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
   import type { Verdict } from '#shared/protocols/paxos/judge/verdict.ts';
   import { sessionIndexOf, type SessionIndex } from '#shared/protocols/paxos/replay/session-index.ts';
-  import OwnSlip from '#client/game/dawn/OwnSlip.svelte';
+  import OwnMistake from '#client/game/dawn/OwnMistake.svelte';
   import ResultHeader from '#client/game/dawn/ResultHeader.svelte';
   import { FILM_TICK_MS } from '#client/game/dawn/timeline.ts';
   import type { BattleDawnProps } from '#client/game/room/protocol-parts.ts';
@@ -34,7 +34,7 @@
   } from './dawn-words.ts';
   import DawnBoard from './DawnBoard.svelte';
   import { revealTimelineOf } from './reveal.ts';
-  import { storyOf } from './story.ts';
+  import { summaryOf } from './summary.ts';
   import TrickBoard from './TrickBoard.svelte';
 
   /** A battle's or a scene's dawn: the reveal that every page plays together, and then one sentence and what comes next. */
@@ -113,7 +113,7 @@
     const played = { index: sessionIndexOf(whatIf.record), verdict: judgeRecord(whatIf.record) };
     return { ...played, account: accountOf(played.verdict, played.index) };
   });
-  const { headline, battle } = $derived(other === null ? story : storyOf(other.account, reader));
+  const { headline, battle } = $derived(other === null ? story : summaryOf(other.account, reader));
 
   const words = $derived.by(() => {
     if (scene?.type === 'moral') return moral;
@@ -186,7 +186,7 @@
   </div>
   <div class="desk">
     {#if part !== null && step === null && !isAsked}
-      <OwnSlip words={sentences([untoldMistakeWords(part, words, telling), story.ownSlip])} />
+      <OwnMistake words={sentences([untoldMistakeWords(part, words, telling), story.ownMistake])} />
     {/if}
     <p class={['line breaks', { caption: !isRevealed }]} aria-live={isRevealed ? 'polite' : 'off'}>
       {reader.cast.sentence(words)}

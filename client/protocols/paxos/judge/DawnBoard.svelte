@@ -19,7 +19,7 @@
   import RoundTable from '../boards/RoundTable.svelte';
   import { redMoveWords } from '../boards/table-words.ts';
   import { orderSourceWords, dawnNarrationFor, type RevealStage } from './dawn-words.ts';
-  import { battleFromOrders } from './story.ts';
+  import { battleFromOrders } from './summary.ts';
 
   /** A finished game on the board on which it was played: the whole table, and under it what became of the armies. */
   interface Props extends DawnBoardProps<SessionIndex, Verdict, Account> {

@@ -5,7 +5,7 @@ import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
 import type { SessionIndex } from '#shared/protocols/paxos/replay/session-index.ts';
 import type { Moment } from '#client/game/room/protocol-parts.ts';
 import { m } from '#messages';
-import type { Reader } from '#client/replay/viewer/story.ts';
+import type { Reader } from '#client/replay/viewer/summary.ts';
 import { sentences } from '#client/ui/words/text.ts';
 import { sortieWords } from './dawn-words.ts';
 import { narrationContextOf } from './point-words.ts';

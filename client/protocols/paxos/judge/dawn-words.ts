@@ -9,14 +9,14 @@ import type { CommanderMove } from '#shared/protocols/paxos/account/strike.ts';
 import type { PlayerDebrief, AlternativeGame } from '#shared/protocols/paxos/account/what-if.ts';
 import { hasLinkCell } from '#shared/protocols/paxos/table/table.ts';
 import { m } from '#messages';
-import type { Reader, Story } from '#client/replay/viewer/story.ts';
+import type { Reader, GameSummary } from '#client/replay/viewer/summary.ts';
 import { attackWaves, type DawnBattle } from '#client/ui/board/battle.ts';
 import { messageFor, ruleWords } from '#client/ui/words/by-id.ts';
 import { listed, sentences } from '#client/ui/words/text.ts';
 import { letterLabel, pairSign } from '../words/letters.ts';
 import { mistakeWords, turningPointWords, narrationContextOf, type Narration } from './point-words.ts';
 import type { RevealScene } from './reveal.ts';
-import { armiesWords } from './story.ts';
+import { armiesWords } from './summary.ts';
 
 /** How much the board shows. Each stage adds to the one before: the trick, the choice, the marks on moves, and the armies' orders. */
 export type RevealStage = 'strike' | 'choice' | 'moves' | 'orders';
@@ -178,11 +178,11 @@ export function sortieWords(sortie: CommanderMove, { who, captor: red }: Narrati
 }
 
 /** Beyond this many rounds, dawn blames a defeat on too many retries rather than on the red army. */
-const MOST_ROUNDS = 10;
+const MAX_ROUNDS = 10;
 
 /** Sums up all the moves of a friend who played the red army in one sentence. */
 function sortiesWords({ sorties, table }: DawnSummary, { account, who, captor: red }: Narration): string {
-  if (!account.won && table.length > MOST_ROUNDS) return m.sorties_impatient({ count: table.length });
+  if (!account.won && table.length > MAX_ROUNDS) return m.sorties_impatient({ count: table.length });
   const raided = new Set(sorties.flatMap((one) => (one.move === 'raid' ? who(one.seat, one.seq) : [])));
   const deeds = (['capture', 'hold', 'copy'] as const).flatMap((move) => {
     const count = sorties.filter((one) => one.move === move).length;
@@ -248,7 +248,12 @@ export function orderSourceWords({ army, source, hasErred }: ArmyOrderSource, { 
 }
 
 /** The one takeaway that stays on screen after dawn's reveal. */
-export function dawnTakeawayWords(dawn: DawnSummary, part: PlayerDebrief, story: Story, telling: Narration): string {
+export function dawnTakeawayWords(
+  dawn: DawnSummary,
+  part: PlayerDebrief,
+  story: GameSummary,
+  telling: Narration,
+): string {
   const { culprits, carry, unaware } = dawn;
   const { account, who } = telling;
   const [culprit] = [...culprits.filter((one) => one === part.mistake), ...culprits];
@@ -268,7 +273,7 @@ export function dawnTakeawayWords(dawn: DawnSummary, part: PlayerDebrief, story:
   if (account.isScene && unaware !== null)
     return m.dawn_unaware({ who: who(unaware.seat, unaware.seq), held: unaware.pair.value, value });
   // A player whom the referee has stopped isn't praised for what they then did instead.
-  if (story.ownSlip) return m.dawn_final({ value });
+  if (story.ownMistake) return m.dawn_final({ value });
   // Nearly every battle carries a time into a later round, so that is the takeaway only the first time.
   const { move } = part;
   if (move !== null && (move.hasSlipped || !move.isFirst || carry === null)) return moveWords(move)[0];

@@ -6,7 +6,7 @@ import type { Mistake } from '#shared/protocols/paxos/account/mistakes.ts';
 import type { StoryPoint } from '#shared/protocols/paxos/account/points.ts';
 import type { Letter } from '#shared/protocols/paxos/letters.ts';
 import { m } from '#messages';
-import type { StoryBeat, Reader } from '#client/replay/viewer/story.ts';
+import type { SummaryBeat, Reader } from '#client/replay/viewer/summary.ts';
 import { storyPhrases, type StoryPhrases } from '#client/replay/viewer/voice.ts';
 import type { NamedCast } from '#client/ui/words/named-cast.ts';
 import { listed, sentences } from '#client/ui/words/text.ts';
@@ -27,7 +27,7 @@ export function turningPointWords(point: StoryPoint, telling: Narration): string
   return point.type === 'stall' ? stallWords(point.stall, telling) : captionOf(point, telling).words;
 }
 
-export function captionOf(point: StoryPoint, telling: Narration): Pick<StoryBeat, 'words' | 'seats' | 'tone'> {
+export function captionOf(point: StoryPoint, telling: Narration): Pick<SummaryBeat, 'words' | 'seats' | 'tone'> {
   const { who, all } = telling;
   const { seq } = point;
   switch (point.type) {

@@ -36,7 +36,7 @@ const LAST_LOOK = 900;
 const READING = 4000;
 const LONGEST = 17_000;
 /** The most rows to narrate. More couldn't be read in the time. */
-const MOST_TOLD = 4;
+const MAX_TOLD = 4;
 
 export function revealTimelineOf(dawn: DawnSummary, battle: DawnBattle | null): RevealTimeline {
   const { table, strike, knowledge } = dawn;
@@ -47,7 +47,7 @@ export function revealTimelineOf(dawn: DawnSummary, battle: DawnBattle | null): 
   const told = table
     .filter((row) => countCells(row, 'accepted') > 0)
     .sort((a, b) => weight(b) - weight(a))
-    .slice(0, MOST_TOLD);
+    .slice(0, MAX_TOLD);
   const rows = table.map((row, i): [RevealScene, number] => [
     { type: 'row', turned: i + 1, told: table.findLastIndex((one, k) => k <= i && told.includes(one)) },
     told.includes(row) ? ROW : SILENT / Math.max(2, table.length - told.length),

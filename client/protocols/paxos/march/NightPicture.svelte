@@ -6,7 +6,7 @@
   import { fortName } from '../words/forts.ts';
   import Fort from './Fort.svelte';
   import { SOLDIER_PATH, type FortTile } from './tiles.ts';
-  import { MOST_FORTS } from '#shared/protocols/paxos/forts.ts';
+  import { MAX_FORTS } from '#shared/protocols/paxos/forts.ts';
 
   /** A night's one idea, drawn with the board's own pieces. It is an example, and shows nothing of the game to come. */
   let { night }: { night: string } = $props();
@@ -144,7 +144,7 @@
     <text class="ink" x={x + 3} y="45">{m.march_picture_once({ n: officer + 3 })}</text>
     {#each [x - 52, x, x + 52] as at, i (at)}
       {@render arrow(`M${at} 57V73`)}
-      <text class="ink" x={at} y="98">{fortName({ night: 'raids', forts: MOST_FORTS }, officer + 3 * i)}</text>
+      <text class="ink" x={at} y="98">{fortName({ night: 'raids', forts: MAX_FORTS }, officer + 3 * i)}</text>
       {@render fort(at, { army: officer, ...(at < 100 && { look: 'fallen' }) })}
     {/each}
     <text class="ink" {x} y="152">{label}</text>

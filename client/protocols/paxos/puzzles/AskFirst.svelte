@@ -5,9 +5,9 @@
   import { PUZZLES, roundMoves } from '#shared/protocols/paxos/puzzles/puzzles.ts';
   import { m } from '#messages';
   import type { RepairProps } from '#client/learning/puzzles/kit.ts';
-  import type { BoardScene } from '#client/learning/puzzles/scene.ts';
+  import type { BoardPosition } from '#client/learning/puzzles/board-position.ts';
   import Rewind from './Rewind.svelte';
-  import { reportLine, sceneOf } from './scene.ts';
+  import { reportLine, boardPositionOf } from './board-position.ts';
 
   /** The student plays the second officer, who can't see that a time is chosen, and so discovers phase 1. */
   let { attack, onanswer }: RepairProps = $props();
@@ -18,20 +18,20 @@
     // The same generals accept each time as in the attack that the student has just seen.
     const end = positionsOf(PUZZLE, attack as readonly Move[]).at(-1) ?? opening(PUZZLE);
     const roundOf = (officer: number): readonly Move[] => roundMoves(officer, ...officerIn(end, officer).acceptedBy);
-    const chosen = sceneOf(PUZZLE, positionsOf(PUZZLE, roundOf(1)));
-    const overruled = sceneOf(PUZZLE, positionsOf(PUZZLE, [...roundOf(1), ...roundOf(2)]));
+    const chosen = boardPositionOf(PUZZLE, positionsOf(PUZZLE, roundOf(1)));
+    const overruled = boardPositionOf(PUZZLE, positionsOf(PUZZLE, [...roundOf(1), ...roundOf(2)]));
     const general = Math.min(...officerIn(end, 1).acceptedBy);
     const asked = acceptorOf(general);
     const report = reportLine(PUZZLE.plan, { general, accepted: { n: 1, value: '06:00' } });
 
-    const withReport = (scene: BoardScene): BoardScene => ({
+    const withReport = (scene: BoardPosition): BoardPosition => ({
       ...scene,
       campOf(seat) {
         const camp = scene.campOf(seat);
         return seat === 'P2' ? { ...camp, lines: [...camp.lines, report] } : camp;
       },
     });
-    const seeing = (...seats: readonly Seat[]): BoardScene => ({
+    const seeing = (...seats: readonly Seat[]): BoardPosition => ({
       ...chosen,
       campOf(seat) {
         const camp = chosen.campOf(seat);

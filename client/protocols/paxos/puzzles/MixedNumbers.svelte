@@ -5,7 +5,7 @@
   import type { RepairProps } from '#client/learning/puzzles/kit.ts';
   import { m } from '#messages';
   import Rewind from './Rewind.svelte';
-  import { sceneOf } from './scene.ts';
+  import { boardPositionOf } from './board-position.ts';
 
   /** The student takes the place of the officer who added up two different numbers, and decides what "chosen" means. */
   let { attack, onanswer }: RepairProps = $props();
@@ -13,8 +13,8 @@
   const PUZZLE = PUZZLES['same-number'];
 
   const questions = $derived.by(() => {
-    const start = sceneOf(PUZZLE, positionsOf(PUZZLE, PUZZLE.prologue ?? []));
-    const end = sceneOf(PUZZLE, positionsOf(PUZZLE, attack as readonly Move[]));
+    const start = boardPositionOf(PUZZLE, positionsOf(PUZZLE, PUZZLE.prologue ?? []));
+    const end = boardPositionOf(PUZZLE, positionsOf(PUZZLE, attack as readonly Move[]));
     const answers = [
       { id: 'any', label: m.mixed_any(), objection: m.mixed_any_fails(), scene: end },
       { id: 'same', label: m.mixed_same() },

@@ -3,7 +3,7 @@
   import type { RepairProps } from '#client/learning/puzzles/kit.ts';
   import Note from '#client/learning/puzzles/Note.svelte';
   import Screen from '#client/learning/puzzles/Screen.svelte';
-  import type { BoardScene } from '#client/learning/puzzles/scene.ts';
+  import type { BoardPosition } from '#client/learning/puzzles/board-position.ts';
 
   interface Answer {
     readonly id: string;
@@ -11,12 +11,12 @@
     /** Why this answer is wrong. The right answer has none. */
     readonly objection?: string;
     /** What comes of a wrong answer, if the board can show it. */
-    readonly scene?: BoardScene;
+    readonly scene?: BoardPosition;
   }
 
   interface Question {
     readonly words: string;
-    readonly scene: BoardScene;
+    readonly scene: BoardPosition;
     /** The move whose letter the question is about. */
     readonly hinted?: string;
     readonly answers: readonly Answer[];

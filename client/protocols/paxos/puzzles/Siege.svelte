@@ -53,7 +53,7 @@
 </script>
 
 {#if stage === 'reveal'}
-  <Screen heading={m.siege_heading()} isFitted board={{ scene: kit.sceneOf(SIEGE_CHALLENGE, fair.positions) }}>
+  <Screen heading={m.siege_heading()} isFitted board={{ scene: kit.boardPositionOf(SIEGE_CHALLENGE, fair.positions) }}>
     <ol class="large stack-1">
       {#each [m.siege_ask, m.siege_propose, m.siege_choose] as rule (rule)}<li>{rule()}</li>{/each}
     </ol>

@@ -4,10 +4,10 @@
   import { officerIn, opening, type Move } from '#shared/protocols/paxos/puzzles/position.ts';
   import { PUZZLES } from '#shared/protocols/paxos/puzzles/puzzles.ts';
   import type { RepairProps } from '#client/learning/puzzles/kit.ts';
-  import type { BoardScene, CampLabel } from '#client/learning/puzzles/scene.ts';
+  import type { BoardPosition, CampLabel } from '#client/learning/puzzles/board-position.ts';
   import { m } from '#messages';
   import Rewind from './Rewind.svelte';
-  import { reportLine, sceneOf } from './scene.ts';
+  import { reportLine, boardPositionOf } from './board-position.ts';
   import { proposalLabel } from './words.ts';
 
   /** The student takes the place of the officer with two reports, and supposes what the silent general may have accepted. */
@@ -21,7 +21,7 @@
     const game = positionsOf(PUZZLE, attack as readonly Move[]);
     const { heard } = officerIn(game.at(-1) ?? opening(PUZZLE), OFFICER);
     const general = armiesOf(3).find((one) => heard.every((report) => report.general !== one)) ?? 0;
-    const end = sceneOf(PUZZLE, game);
+    const end = boardPositionOf(PUZZLE, game);
 
     function linesOf(army: number): readonly CampLabel[] {
       const accepted = heard.find((report) => report.general === army)?.accepted;
@@ -31,7 +31,7 @@
         { entry: `${proposalLabel(PUZZLE.plan, NEWER)}?`, look: 'unmatched' },
       ];
     }
-    const fog: BoardScene = {
+    const fog: BoardPosition = {
       ...end,
       campOf(seat) {
         const camp = { ...end.campOf(seat), start: undefined };

@@ -7,7 +7,7 @@
   import { m } from '#messages';
   import type { RepairProps } from '#client/learning/puzzles/kit.ts';
   import Rewind from './Rewind.svelte';
-  import { sceneOf } from './scene.ts';
+  import { boardPositionOf } from './board-position.ts';
   import { proposalLabel } from './words.ts';
 
   /**
@@ -24,7 +24,11 @@
     if (stale === null) return null;
     const { at, move, general, officer, n } = stale;
     const about = { ...stale, proposal: proposalLabel(PUZZLE.plan, stale.proposal) };
-    const show = (positions: typeof game) => ({ ...sceneOf(PUZZLE, positions), active: acceptorOf(general), used: [] });
+    const show = (positions: typeof game) => ({
+      ...boardPositionOf(PUZZLE, positions),
+      active: acceptorOf(general),
+      used: [],
+    });
     const before = game.slice(0, at);
     const refusal = play(PUZZLE, withGeneral(before.at(-1) ?? opening(PUZZLE), general, { promised: n }), move);
     const letter = { id: 'warning', title: m.stale_warning(), label: m.stale_warning(), look: 'lost' } as const;

@@ -13,7 +13,7 @@ import {
 } from '#shared/protocols/paxos/puzzles/position.ts';
 import { m } from '#messages';
 import type { MovePrediction } from '#client/learning/puzzles/kit.ts';
-import type { ChosenNews } from '#client/learning/puzzles/scene.ts';
+import type { ChosenNews } from '#client/learning/puzzles/board-position.ts';
 import { ballotLabel } from '../words/letters.ts';
 import { lateLetterWords, proposalLabel, turnWords } from './words.ts';
 
@@ -44,7 +44,7 @@ export function highlight(setup: Setup, positions: readonly Position[]): string 
   return position.chosen.some((one) => one.value !== value) ? m.puzzle_short_proposes({ officer, value }) : null;
 }
 
-const MOST_OPTIONS = 3;
+const MAX_OPTIONS = 3;
 
 /**
  * Asks about an accept letter that its general has a reason to refuse or that shows the repair at work, or about a reply
@@ -83,7 +83,7 @@ export function predictionOf(
   if (held.length === 0 || (proposed === undefined && !isRepeat)) return null;
   const waits = m.puzzle_predict_nothing();
   const answer = proposed?.value ?? waits;
-  const options = [...new Set([answer, officerIn(before, officer).wish, ...held, waits])].slice(0, MOST_OPTIONS);
+  const options = [...new Set([answer, officerIn(before, officer).wish, ...held, waits])].slice(0, MAX_OPTIONS);
   return {
     move: moveId(move),
     question: (isRepeat ? m.puzzle_predict_repeat : m.puzzle_predict_officer)({ officer, general }),

@@ -12,7 +12,7 @@ import AskFirst from './AskFirst.svelte';
 import { highlight, dawnNewsOf, predictionOf } from './film.ts';
 import MixedNumbers from './MixedNumbers.svelte';
 import Overlap from './Overlap.svelte';
-import { sceneOf } from './scene.ts';
+import { boardPositionOf } from './board-position.ts';
 import Siege from './Siege.svelte';
 import SilentGeneral from './SilentGeneral.svelte';
 import StaleAccept from './StaleAccept.svelte';
@@ -64,7 +64,7 @@ function failureWords(repair: string): string {
 const kit: PuzzleKit<Types> = {
   model: puzzles,
   searchScript,
-  sceneOf,
+  boardPositionOf,
   planOf: (challenge) => planSections(challenge.plan, isChosenOpen(challenge)),
   highlight,
   predictionOf,

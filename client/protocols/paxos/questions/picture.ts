@@ -34,7 +34,7 @@ function givensOf(prompt: Prompt): readonly string[] {
 
 /** Shows as much of a position as a question of this form needs. */
 export function pictureOfPosition({ armies, seat, letters, votes, notebook }: Position, form: Form): QuestionPicture {
-  const whole = storyOf(seat, letters, form);
+  const whole = summaryOf(seat, letters, form);
   const isLong = ON_KNOWLEDGE.has(form) && whole.length > MANY_CARDS;
   const telling = letters.filter(({ kind }) => kind !== 'prepare' && kind !== 'reject');
   const isAnswering = form === 'report' || (notebook !== null && !ON_KNOWLEDGE.has(form));
@@ -42,7 +42,7 @@ export function pictureOfPosition({ armies, seat, letters, votes, notebook }: Po
     seat,
     far: isAcceptor(seat) ? proposersOf(armies) : acceptorsOf(armies),
     setting: [m.question_you({ who: seatLabel(seat), armies })],
-    story: isLong ? storyOf(seat, telling, form) : whole,
+    story: isLong ? summaryOf(seat, telling, form) : whole,
     aside: (isAcceptor(seat) ? [] : (votes ?? [])).map((vote) => ({
       caption: m.question_own_vote(),
       title: kindWords('accepted'),
@@ -75,7 +75,7 @@ function letterIn(move: PlayerCommand, answered: Letter | undefined): Letter | n
 }
 
 /** The same letter sent to several seats is one entry. */
-function storyOf(seat: Seat, letters: readonly Letter[], form: Form): readonly PictureEvent[] {
+function summaryOf(seat: Seat, letters: readonly Letter[], form: Form): readonly PictureEvent[] {
   const story: PictureEvent[] = [];
   for (const letter of letters) {
     const { title, detail } = letterFaceOf(letter);

@@ -11,7 +11,7 @@ import { sideLineContrast } from './contrast.ts';
 import ReplayTable from './ReplayTable.svelte';
 import PlayLive from './PlayLive.svelte';
 import { paxosStandingOf } from '../boards/standing.ts';
-import { storyOf } from '../judge/story.ts';
+import { summaryOf } from '../judge/summary.ts';
 import { planGameStops } from './plan-stops.ts';
 import { phasesOf, stopsOf } from './stop-words.ts';
 import { readFortNote } from '#shared/protocols/paxos/play/fort-game.ts';
@@ -31,7 +31,7 @@ export default {
   phases: phasesOf,
   standings: (index: SessionIndex) => (seat: Seat, seq: number) => paxosStandingOf(index, seat, seq),
   account: accountOf,
-  story: storyOf,
+  story: summaryOf,
   standIns,
   fortName(header: object) {
     const fort = readFortNote(header);

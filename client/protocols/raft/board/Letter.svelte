@@ -18,7 +18,7 @@
   const unit = logUnit();
 
   /** A longer batch shows only its ends. */
-  const MOST_ENTRIES = 4;
+  const MAX_ENTRIES = 4;
 
   const { id, from, to, term, label, state, isCopy = false } = $derived(letter);
   const { title, entries = [], note } = $derived(faceOf());
@@ -79,7 +79,7 @@
     {/if}
     <span class="entries">
       {#each entries as entry, index (index)}
-        {#if entries.length <= MOST_ENTRIES || index === 0 || index === entries.length - 1}
+        {#if entries.length <= MAX_ENTRIES || index === 0 || index === entries.length - 1}
           <span class="entry" style:background={termColour(entry.term)}>
             <span>{entries.length > 1 ? entry.term : m.raft_board_term(entry)}</span>
             <b class={{ hidden: entries.length > 1 }}>{placeName(entry)}</b>

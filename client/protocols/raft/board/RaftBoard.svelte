@@ -3,7 +3,7 @@
   import { MediaQuery } from 'svelte/reactivity';
   import { DawnAnimation } from '#client/learning/puzzles/dawn.svelte.ts';
   import DawnNote from '#client/learning/puzzles/DawnNote.svelte';
-  import type { Controls } from '#client/learning/puzzles/scene.ts';
+  import type { Controls } from '#client/learning/puzzles/board-position.ts';
   import { m } from '#messages';
   import Icon from '#client/ui/parts/Icon.svelte';
   import Gate from './Gate.svelte';

@@ -1,5 +1,5 @@
 /** A position of Raft as plain data for `RaftBoard`, which knows no rules. Servers go by their index, and steps count from 1. */
-import type { BoardMove } from '#client/learning/puzzles/scene.ts';
+import type { BoardMove } from '#client/learning/puzzles/board-position.ts';
 
 export interface EntryView {
   readonly term: number;

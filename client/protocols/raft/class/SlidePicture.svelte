@@ -3,7 +3,7 @@
   import { game } from '#shared/protocols/raft/moves.ts';
   import { UNLIMITED_RAFT } from '#shared/protocols/raft/questions/question.ts';
   import SlideBoard from '#client/learning/puzzles/SlideBoard.svelte';
-  import { raftScene } from '../board/scene.ts';
+  import { raftBoardPosition } from '../board/board-position.ts';
   import { boardViewOf } from '../puzzles/view.ts';
   import { turnWords } from '../puzzles/words.ts';
   import { CUT, lecture } from './lecture.ts';
@@ -23,7 +23,7 @@
     );
     // The board leaves idle letters out, but the story may be about to deliver one.
     const told = letters.map((letter) => (letter.id === moves[beat] ? { ...letter, state: undefined } : letter));
-    return raftScene({ ...view, letters: told });
+    return raftBoardPosition({ ...view, letters: told });
   });
 </script>
 

@@ -4,7 +4,7 @@ import { ruleOfFault } from '#shared/protocols/raft/programs/faults.ts';
 import type { Entry, Rpc } from '#shared/protocols/raft/programs/lines.ts';
 import { entryId, logEndingAt } from '#shared/protocols/raft/programs/logs.ts';
 import { Referee } from '#shared/protocols/raft/programs/referee.ts';
-import { stateLossIndex } from '#shared/protocols/raft/programs/story.ts';
+import { stateLossIndex } from '#shared/protocols/raft/programs/failure-report.ts';
 import type { Trial } from '#shared/protocols/raft/programs/trial.ts';
 import { m } from '#messages';
 import type { BoardView, EntryView, LetterBody, LetterView, ServerView } from '../board/view.ts';

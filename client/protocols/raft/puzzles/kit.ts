@@ -13,7 +13,7 @@ import { puzzleWordsIn, type Hint, type PuzzleKit } from '#client/learning/puzzl
 import { messageFor } from '#client/ui/words/by-id.ts';
 import { listed } from '#client/ui/words/text.ts';
 import { placeName } from '../board/places.ts';
-import { raftScene } from '../board/scene.ts';
+import { raftBoardPosition } from '../board/board-position.ts';
 import Completeness from './Completeness.svelte';
 import { faultyLine, planOf } from './plan.ts';
 import { predictionOf } from './prediction.ts';
@@ -70,8 +70,8 @@ function limitsOf({ terms, orders, entries = 0 }: Challenge, positions: readonly
 const kit: PuzzleKit<Types> = {
   model: puzzles,
   searchScript,
-  sceneOf: (challenge, positions) =>
-    raftScene({ ...boardViewOf(challenge, positions), limits: limitsOf(challenge, positions) }),
+  boardPositionOf: (challenge, positions) =>
+    raftBoardPosition({ ...boardViewOf(challenge, positions), limits: limitsOf(challenge, positions) }),
   planOf,
   highlight,
   predictionOf,

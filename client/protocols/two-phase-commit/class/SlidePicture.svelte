@@ -4,7 +4,7 @@
   import { m } from '#messages';
   import SlideBoard from '#client/learning/puzzles/SlideBoard.svelte';
   import { cast } from '../cast.ts';
-  import { sceneOf } from '../puzzles/scene.ts';
+  import { boardPositionOf } from '../puzzles/board-position.ts';
   import { turnWords } from '../puzzles/words.ts';
   import { lecture } from './lecture.ts';
 
@@ -28,14 +28,14 @@
 </script>
 
 {#if slide === 'problem'}
-  <SlideBoard scene={{ ...sceneOf(UNREADY, []), stops: [], red: m.term_red() }} />
+  <SlideBoard scene={{ ...boardPositionOf(UNREADY, []), stops: [], red: m.term_red() }} />
 {:else if story !== undefined}
   {const game = $derived(
     GAME.positionsOf(SOUND, GAME.movesNamed(SOUND, [...story.before, ...story.moves.slice(0, beat)])),
   )}
   {#key slide}
     <div class="story">
-      <SlideBoard scene={{ ...sceneOf(SOUND, game), targets: undefined }} />
+      <SlideBoard scene={{ ...boardPositionOf(SOUND, game), targets: undefined }} />
       <p aria-live="polite">{turnWords(SOUND, game)}</p>
     </div>
   {/key}

@@ -13,7 +13,7 @@
   import type { PlayerView } from '#shared/protocols/two-phase-commit/view.ts';
   import type { PinnedCard } from '#client/ui/board/pieces.ts';
   import Notebook from '#client/ui/board/Notebook.svelte';
-  import Slip from '#client/ui/board/Slip.svelte';
+  import OpenLetter from '#client/ui/board/OpenLetter.svelte';
   import Stamp from '#client/ui/board/Stamp.svelte';
   import { m } from '#messages';
   import { noteChoice } from '#client/learning/lessons/choices.ts';
@@ -201,7 +201,9 @@
         {/each}
       </dl>
     {:else}
-      {#key letter.id}<Slip from={letter.from} kind={kindWords(letter.kind)} words={meansWords(letter.kind)} />{/key}
+      {#key letter.id}
+        <OpenLetter from={letter.from} kind={kindWords(letter.kind)} words={meansWords(letter.kind)} />
+      {/key}
     {/if}
     {const earlier = $derived(play.notebooks.findLast(({ state }) => state !== entry))}
     <Notebook

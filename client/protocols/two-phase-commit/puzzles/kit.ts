@@ -3,14 +3,14 @@ import { m } from '#messages';
 import { puzzleWordsIn, type PuzzleKit } from '#client/learning/puzzles/kit.ts';
 import { messageFor } from '#client/ui/words/by-id.ts';
 import { highlight, predictionOf } from './film.ts';
-import { timeoutRemark, sceneOf } from './scene.ts';
+import { timeoutRemark, boardPositionOf } from './board-position.ts';
 import { hints, lossWords, planOf, turnWords } from './words.ts';
 import searchScript from './search.worker.ts?worker&url';
 
 const kit: PuzzleKit<Types> = {
   model: puzzles,
   searchScript,
-  sceneOf,
+  boardPositionOf,
   planOf,
   highlight,
   predictionOf,

@@ -35,7 +35,7 @@ function settingOf({ prompt, position: { armies, seat, history, down } }: PosedQ
   ].filter((sentence) => sentence !== undefined);
 }
 
-function storyOf({ prompt, position: { history, notebook } }: PosedQuestion): readonly PictureEvent[] {
+function summaryOf({ prompt, position: { history, notebook } }: PosedQuestion): readonly PictureEvent[] {
   const raidAt = history.findLastIndex(({ type }) => type === 'raid');
   const events = history.map((entry, index): PictureEvent => {
     if (entry.type === 'raid') return { title: m.tpc_question_raid(), detail: m.tpc_question_raid_forgets() };
@@ -58,7 +58,7 @@ export function pictureOf(question: PosedQuestion): QuestionPicture {
     seat,
     far: outline.seats(armies).filter((other) => other !== seat),
     setting: settingOf(question),
-    story: storyOf(question),
+    story: summaryOf(question),
     open: isAnswering ? { from: last.from, kind: kindWords(last.kind), words: meansWords(last.kind) } : null,
     notebook: notebookLines(notebook),
   };

@@ -9,7 +9,7 @@ import { advance, newReferee, type Referee } from '#shared/protocols/two-phase-c
 import { puzzleFaultWords } from '#client/learning/puzzles/fault-words.ts';
 import type { ReplayPart, SeatCard } from '#client/replay/viewer/replay-part.ts';
 import kit from '../puzzles/kit.ts';
-import { storyOf } from '../verdict/story.ts';
+import { summaryOf } from '../verdict/summary.ts';
 import { standingOf } from '../standing.ts';
 import { replayPhases, replayStops } from './stops.ts';
 import { repairedGame } from '#shared/protocols/two-phase-commit/blame.ts';
@@ -31,6 +31,6 @@ export default {
   phases: replayPhases,
   standings,
   account: accountOf,
-  story: storyOf,
+  story: summaryOf,
   correct: (record, seqs, account: Account) => repairedGame(record, seqs, account),
 } satisfies Partial<ReplayPart>;

@@ -8,7 +8,7 @@ import { m } from '#messages';
 import type { TimelinePhase, TourStop } from '#client/replay/viewer/replay-part.ts';
 import { storyPhrases } from '#client/replay/viewer/voice.ts';
 import { ruleWords } from '#client/ui/words/by-id.ts';
-import { captionOf } from '../verdict/story.ts';
+import { captionOf } from '../verdict/summary.ts';
 import { kindWords, stateWords } from '../words.ts';
 
 /** The opening position, and then the account's turning points in dawn's words, each with why it matters. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { m } from '#messages';
   import { isSoloCode } from '#client/platform/net/solo-room-code.ts';
-  import { recallPlace, type Credential } from '#client/platform/net/credentials.ts';
+  import { recallRoomCredential, type Credential } from '#client/platform/net/credentials.ts';
   import { recallOwnClass } from '#client/platform/net/instructor-credentials.ts';
   import { classCredentials } from '#client/platform/net/student-credentials.ts';
   import { useShownGame } from '../on-screen.ts';
@@ -33,7 +33,7 @@
   function credentialFor(codes: readonly string[]): Credential | null {
     for (const code of [...codes].reverse()) {
       if (isSoloCode(code)) continue;
-      const place = recallOwnClass(code) ?? classCredentials.recall(code) ?? recallPlace(code);
+      const place = recallOwnClass(code) ?? classCredentials.recall(code) ?? recallRoomCredential(code);
       if (place !== null) return place;
     }
     return null;

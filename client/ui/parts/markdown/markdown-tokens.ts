@@ -8,7 +8,7 @@ export interface FormulaToken {
   raw: string;
 }
 
-const MOST_DEPTH = 6;
+const MAX_DEPTH = 6;
 export const WEB_ADDRESS = /^https?:\/\/[!-~]+/i;
 const STARRED = /^(\*{1,2})([^\s*](?:[^\n*]*[^\s*])?)\1(?!\*)/;
 const CJK = /[\u3000-\u9fff\uff00-\uffef]/;
@@ -25,7 +25,7 @@ class SubsetTokenizer extends Tokenizer {
 
   /** Markers that are nested too deeply stay text. The lexer would otherwise overflow the stack. */
   private nested<T>(read: () => T | undefined): T | undefined {
-    if (this.depth >= MOST_DEPTH) return undefined;
+    if (this.depth >= MAX_DEPTH) return undefined;
     this.depth += 1;
     const token = read();
     this.depth -= 1;

@@ -154,7 +154,7 @@ function isOutOfTime({ header, events }: Pick<SessionIndex, 'header' | 'events'>
 }
 
 /** The most mistakes that `alsoBlamed` tests, because each one takes a replay of the game. */
-const MOST_SUSPECTS = 5;
+const MAX_SUSPECTS = 5;
 
 /** The later mistakes whose correction alone would also repair the game. The verdict blames only the earliest such move. */
 function alsoBlamed(
@@ -165,7 +165,7 @@ function alsoBlamed(
   if (blamed === undefined || blamed.world === true || others.length > 0) return [];
   const suspects = mistakes
     .filter(({ seq, severity }) => severity === 'unsafe' && seq > blamed.seq)
-    .slice(0, MOST_SUSPECTS);
+    .slice(0, MAX_SUSPECTS);
   if (suspects.length === 0) return [];
   const protocol = (events as readonly RecordEvent[]).filter(isProtocolEvent);
   const played = findingsAsPlayed(header, protocol);

@@ -39,7 +39,7 @@ export interface LoneAttack {
   readonly record: SessionRecord;
 }
 
-const MOST_PLANS = 4;
+const MAX_PLANS = 4;
 
 /** `wrong` is one move, made after `past`. The lone army attacks at one of the `wanted` times, which are in order of preference. */
 export function loneAttackAfter(
@@ -64,7 +64,7 @@ export function loneAttackAfter(
     ...SETTINGS.wishes.default,
   ];
   const { plans } = nearMissPlans(game, { seq: from + wrong.length - 1, letter }, times, news?.value);
-  for (const steps of plans.slice(0, MOST_PLANS)) {
+  for (const steps of plans.slice(0, MAX_PLANS)) {
     const line = begin();
     for (const step of steps) playStep(line, step);
     const seats = news === undefined ? learnBoth(line) : mislead(line, news.from, news.value);

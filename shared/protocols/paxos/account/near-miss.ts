@@ -30,7 +30,7 @@ export interface NearMiss {
 }
 
 /** How many plans are submitted to the judge. */
-const MOST_VERDICTS = 3;
+const MAX_VERDICTS = 3;
 
 /** Null if the search finds none. `times` are the values that an officer can propose. */
 export function nearMissAfter(game: IndexedGame, mistake: Mistake, times: readonly string[]): NearMiss | null {
@@ -38,7 +38,7 @@ export function nearMissAfter(game: IndexedGame, mistake: Mistake, times: readon
   const { seq } = mistake;
   const past = eventsUpTo(game, seq);
   const { start, chosen, plans } = nearMissPlans(game, mistake, times);
-  for (const steps of plans.slice(0, MOST_VERDICTS)) {
+  for (const steps of plans.slice(0, MAX_VERDICTS)) {
     const added = actsOf(start, steps).map((act, i) => ({ ...act, seq: seq + i + 1, at: past.at(-1)?.at ?? 0 }));
     const record = { header, events: [...past, ...added] };
     const { blame, violations } = judgeRecord(record);

@@ -72,10 +72,10 @@ export interface KeyMove extends Omit<Choice, 'wrong'> {
 const LEAST_WAIT_MS = 3000;
 
 // Bounds on the work. Every earlier mistake multiplies what it costs the judge to place the blame.
-const MOST_EVENTS = 1500;
-const MOST_MISTAKES = 3;
-const MOST_OF_A_KIND = 3;
-const MOST_SEARCHES = 8;
+const MAX_EVENTS = 1500;
+const MAX_MISTAKES = 3;
+const MAX_OF_A_KIND = 3;
+const MAX_SEARCHES = 8;
 
 /**
  * Prefers the rule on which the player slipped, and then the one that has gone longest without being shown. `isOwn` says
@@ -95,7 +95,7 @@ export function keyMoveIn(
     .filter(({ kind, value }) => kind !== 'refused' || value !== verdict.chosen[0]?.value);
   const hasSlipped = (kind: Kind): boolean => RULES[kind].some((rule) => slips.includes(rule));
   const ranked = KINDS.toSorted((a, b) => shown.indexOf(a) - shown.indexOf(b)).flatMap((kind) =>
-    choices.filter((one) => one.kind === kind).slice(0, MOST_OF_A_KIND),
+    choices.filter((one) => one.kind === kind).slice(0, MAX_OF_A_KIND),
   );
   const slipped = ranked.filter(({ kind }) => hasSlipped(kind));
   const wanted = slipped.length > 0 ? slipped : ranked;
@@ -110,7 +110,7 @@ export function keyMoveIn(
     isFirst,
     ...(instead !== undefined && { instead }),
   });
-  for (const choice of wanted.slice(0, MOST_SEARCHES)) {
+  for (const choice of wanted.slice(0, MAX_SEARCHES)) {
     const sideLine = branch(record, verdict, seat, choice.from, choice.wrong);
     if (sideLine) return told(choice, sideLine);
   }
@@ -147,7 +147,7 @@ function branch(
   const unsafe = violations.filter(({ seq, severity }) => seq < from && severity === 'unsafe');
   // The judge ignores raids, so it couldn't confirm that a raided seat was able to play on.
   const isRaided = past.some(({ type }) => type === 'crashed');
-  if (isRaided || past.length > MOST_EVENTS || unsafe.length > MOST_MISTAKES) return null;
+  if (isRaided || past.length > MAX_EVENTS || unsafe.length > MAX_MISTAKES) return null;
   const rank = (time: string): number => Number(time === chosen[0]?.value);
   const times = timesSeen({ header, events }, seat).toSorted((a, b) => rank(a) - rank(b));
   return loneAttackAfter({ header, events: past }, wrong, times);

@@ -1,6 +1,6 @@
 /** The moments of a game of Paxos that explain it: its cause, and the turning points that dawn and the replay show. */
 import { armyOf, type Seat } from '#shared/engine/game/seats.ts';
-import { MOST_TURNING_POINTS, turningPoints, type MoveRef } from '#shared/engine/replay/account.ts';
+import { MAX_TURNING_POINTS, turningPoints, type MoveRef } from '#shared/engine/replay/account.ts';
 import { deliveryFailure, lastRedCapture, raidsIn, type Trail } from '#shared/engine/replay/letter-trails.ts';
 import type { Violation } from '../finding.ts';
 import type { ChosenPair } from '../judge/verdict.ts';
@@ -73,8 +73,8 @@ export function keyMomentsIn(
   const catches = lastRedCapture(game.trails).map(stalled);
   const outbid = outbidRoundsIn(game).filter(({ seq }) => seq < (choices[0]?.seq ?? Infinity));
   // A game with competing officers gets more turning points.
-  const wanted = new Set(ballots.map(({ officer }) => officer)).size > 1 ? MOST_TURNING_POINTS : undefined;
-  const setUp = [...rainIn(game), ...mistakes.slice(0, MOST_TURNING_POINTS).flatMap((one) => firstValue(game, one))];
+  const wanted = new Set(ballots.map(({ officer }) => officer)).size > 1 ? MAX_TURNING_POINTS : undefined;
+  const setUp = [...rainIn(game), ...mistakes.slice(0, MAX_TURNING_POINTS).flatMap((one) => firstValue(game, one))];
   if (verdict.outcome === 'broken') {
     const behind = choices.slice(1).flatMap((pair) => lastUnsafeBehind(game, pair) ?? []);
     const decisive = [...chosen, ...[...verdict.blame, ...behind].flatMap(pointOf), ...raids];
@@ -137,7 +137,7 @@ export function keyMomentsIn(
 }
 
 /** A limit that a scene reaches only if its players write many letters of their own. */
-const MOST_SCENE_POINTS = 40;
+const MAX_SCENE_POINTS = 40;
 
 /** A scene of the story is told in full, and ends with the proof that was found last. */
 export function sceneMomentsIn(game: IndexedGame, mistakes: readonly Mistake[]): Moments {
@@ -157,7 +157,7 @@ export function sceneMomentsIn(game: IndexedGame, mistakes: readonly Mistake[]):
   ];
   return {
     cause: [...settlement(game), ...[...choices, ...proofs].slice(-1)].sort((a, b) => a.seq - b.seq),
-    points: points.sort((a, b) => a.seq - b.seq).slice(0, MOST_SCENE_POINTS),
+    points: points.sort((a, b) => a.seq - b.seq).slice(0, MAX_SCENE_POINTS),
   };
 }
 

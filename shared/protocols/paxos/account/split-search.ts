@@ -62,8 +62,8 @@ export interface Search {
 }
 
 /** Search limits: the starting positions, and the phases tried from each. */
-const MOST_STARTS = 16;
-const MOST_PHASES = 600;
+const MAX_STARTS = 16;
+const MAX_PHASES = 600;
 
 export const eventsUpTo = ({ index }: IndexedGame, seq: number): SessionRecord['events'] =>
   (index.events as SessionRecord['events']).filter((event) => event.seq <= seq);
@@ -83,7 +83,7 @@ export function searchAfter(
     owed: (general) => generalIn(referee, general).acceptor.promised,
     wishes: (officer) => [...times.filter((time) => time === wantedTimeOf(header, officer)), ...times],
     allowsTies: true,
-    phasesLeft: MOST_PHASES,
+    phasesLeft: MAX_PHASES,
   };
   const start: Position = {
     notebooks: Object.fromEntries(generals.map((general) => [general, generalIn(referee, general).notebook])),
@@ -100,7 +100,7 @@ export function searchAfter(
 export function splitPlans(search: Search, start: Position): readonly (readonly Phase[])[] {
   const budget = search.phasesLeft;
   return [start, ...preludes({ ...search }, start)]
-    .slice(0, MOST_STARTS)
+    .slice(0, MAX_STARTS)
     .flatMap((position) => splits({ ...search, phasesLeft: budget }, position))
     .map(({ steps }) => steps)
     .sort((a, b) => a.length - b.length);

@@ -18,7 +18,7 @@ import { accountOf, isStopped } from '../account/account.ts';
 import { analyseGame } from '../account/ballots.ts';
 import { dawnSummaryOf } from '../account/dawn.ts';
 import type { Table } from '../table/table.ts';
-import type { DiscussionSource, MoveInGame, AgreementFailure } from '#shared/class/part.ts';
+import type { DiscussionSource, MoveInGame, AgreementFailure } from '#shared/class/teaching-part.ts';
 
 interface PlayedGame {
   readonly header: GameHeader;

@@ -24,10 +24,10 @@ function partArmies(field: Situation): RedArmyIntent | null {
   const rightful = pair.find(({ value }) => value === state.referee.chosen[0]?.value)?.value;
   return {
     cue: rest.cue,
-    holds(letter) {
+    holdsBack(letter) {
       const army = armyOf(letter.to);
       const wanted = pair.find((one) => one.army === army)?.value ?? field.stanceOf(army) ?? rightful;
-      if (wanted === undefined || isRequest(letter)) return rest.holds(letter);
+      if (wanted === undefined || isRequest(letter)) return rest.holdsBack(letter);
       const news = letter.kind === 'announce' ? [letter.value] : survey.provable(army, [letter]);
       return news.some((value) => value !== wanted);
     },
@@ -42,7 +42,7 @@ function chooseTwice(field: Situation): RedArmyIntent | null {
   if (pair === null) return null;
   const isNews = (letter: Letter): boolean => letter.kind === 'announce' || survey.completesProof(letter);
   const next = pair.find((round) => !survey.isChosen(round));
-  if (next !== undefined) return { holds: (letter) => isNews(letter) || disturbs(field, next, letter) };
+  if (next !== undefined) return { holdsBack: (letter) => isNews(letter) || disturbs(field, next, letter) };
 
   // Both are chosen, but only one officer can prove anything. Another has to run a round, and will learn the later time.
   const others = field.activeOfficers.filter((officer) => survey.provable(armyOf(officer)).length === 0);
@@ -52,7 +52,7 @@ function chooseTwice(field: Situation): RedArmyIntent | null {
   const leader = leaderAmong(field, others);
   return {
     cue: leader === undefined ? field.botFor(others) : undefined,
-    holds: (letter) => isNews(letter) || disturbs(field, leader, letter),
+    holdsBack: (letter) => isNews(letter) || disturbs(field, leader, letter),
   };
 }
 
@@ -102,7 +102,7 @@ export function letRoundFinish(field: Situation): RedArmyIntent {
     field.isPerson(general) && leader?.accept.get(general) === 'under-way' && survey.canVote(leader, general);
   return {
     cue: needsBot ? field.botFor(activeOfficers) : undefined,
-    holds(letter) {
+    holdsBack(letter) {
       if (isRequest(letter)) return disturbs(field, leader, letter);
       if (letter.kind === 'promise' && contradictsProposal(survey.roundOf(letter), letter)) return true;
       if (!survey.completesProof(letter)) return false;

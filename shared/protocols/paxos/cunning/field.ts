@@ -10,7 +10,7 @@ import type { Round, LetterSurvey } from './rounds.ts';
 
 /** What the red army wants at one moment: which letters to hold, and which bot should start a round. */
 export interface RedArmyIntent {
-  readonly holds: (letter: Letter) => boolean;
+  readonly holdsBack: (letter: Letter) => boolean;
   readonly cue?: Proposer | undefined;
 }
 

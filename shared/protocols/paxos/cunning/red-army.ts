@@ -86,8 +86,8 @@ const retiresAt = ({ state, slowness }: Situation): number =>
 
 function planFor(field: Situation): RedArmyIntent {
   if (field.hasCome(retiresAt(field) + LAST_STAND)) {
-    const { cue, holds } = letRoundFinish(field);
-    return { cue, holds: (letter) => isRequest(letter) && holds(letter) };
+    const { cue, holdsBack } = letRoundFinish(field);
+    return { cue, holdsBack: (letter) => isRequest(letter) && holdsBack(letter) };
   }
   const { header, referee } = field.state;
   const isFoiled =
@@ -173,7 +173,7 @@ function holder(field: Situation): (messenger: Messenger) => boolean {
     if (letter.kind === 'prepare' && survey.open.some(isInHand) && field.isHasty(letter.from)) return true;
     if (isSpare(field, letter)) return !field.isStarved(letter.to);
     // A general needn't answer a resent request while the first answer is on its way.
-    return survey.isRepeat(letter) || (plan.holds(letter) && !field.isUnplanned(letter));
+    return survey.isRepeat(letter) || (plan.holdsBack(letter) && !field.isUnplanned(letter));
   };
 }
 

@@ -40,7 +40,7 @@ const twistsOf = ({ state }: Situation): Twists => OPENINGS[state.header.ambush.
 export function trapPlan(field: Situation): RedArmyIntent | null {
   const { won } = field;
   const parts = won === undefined ? castOpening(field) : castFollower(field, won);
-  return parts && { cue: parts.cue, holds: (letter) => holds(field, parts, letter) };
+  return parts && { cue: parts.cue, holdsBack: (letter) => holdsBack(field, parts, letter) };
 }
 
 function decoysIn(field: Situation): readonly Round[] {
@@ -153,7 +153,7 @@ function isMisled({ survey }: Situation, { promises }: Round, winner: Round): bo
   });
 }
 
-function holds(field: Situation, parts: Parts, letter: Letter): boolean {
+function holdsBack(field: Situation, parts: Parts, letter: Letter): boolean {
   switch (letter.kind) {
     case 'prepare':
       return holdsPrepare(field, parts, letter);

@@ -10,7 +10,7 @@ import { findingsAsPlayed, repairGame } from './repair.ts';
 import { smallestSubset } from '#shared/engine/judge/smallest-subset.ts';
 
 /** The budget of events for all replays together, which takes a second or two. A class's games need far fewer. */
-const MOST_EVENTS = 1_000_000;
+const MAX_EVENTS = 1_000_000;
 
 export function blameFor(
   settings: RuleSettings,
@@ -25,7 +25,7 @@ export function blameFor(
   const roots = firstOfEachAct(unsafe.filter(({ root }) => root));
   // An `odd` notebook entry can make an unsafe act look like a consequence. If the roots aren't enough, try every unsafe act.
   const suspects = agrees(roots) ? roots : firstOfEachAct(unsafe);
-  return smallestSubset(suspects, agrees, Math.ceil(MOST_EVENTS / events.length));
+  return smallestSubset(suspects, agrees, Math.ceil(MAX_EVENTS / events.length));
 }
 
 /** Keeps one violation for each act, because repairing an act fixes all of its violations. */

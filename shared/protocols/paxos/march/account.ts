@@ -143,10 +143,10 @@ function violationSeqs({ forts, violations }: MarchVerdict, fort: number): FortA
 }
 
 /** Limited because each near miss takes a search. */
-const MOST_NEAR_MISSES = 3;
+const MAX_NEAR_MISSES = 3;
 
 function nearMissIn(game: IndexedGame, { mistakes }: Paxos.Account): NearMiss | null {
-  for (const mistake of mistakes.filter(({ severity }) => severity === 'unsafe').slice(0, MOST_NEAR_MISSES)) {
+  for (const mistake of mistakes.filter(({ severity }) => severity === 'unsafe').slice(0, MAX_NEAR_MISSES)) {
     const found = nearMissAfter(game, mistake, TIMES);
     if (found !== null) return found;
   }

@@ -12,14 +12,14 @@ import { PATIENCE_FACTOR } from './header.ts';
 import { dealNight } from './nights.ts';
 import { protocol, type Types } from './protocol.ts';
 import { isTooLate } from './view.ts';
-import { MOST_FORTS } from '../forts.ts';
+import { MAX_FORTS } from '../forts.ts';
 
 const [prepare, accept, answer, , claim] = MOVE_SCHEMAS;
 const { re, entry, reply } = answer.entries;
 const fort = number;
 const horse = v.exactOptional(v.literal(true));
 const pages = <Page>(page: v.GenericSchema<unknown, Page>) =>
-  v.pipe(v.array(page), v.minLength(1), v.maxLength(MOST_FORTS));
+  v.pipe(v.array(page), v.minLength(1), v.maxLength(MAX_FORTS));
 
 export const hosting: HostingDefinition<Types> = {
   move: v.variant('type', [

@@ -6,7 +6,7 @@ import { newSeed, MIN_PLAYERS_FOR_RED } from '#shared/engine/room/campaign.ts';
 import type { DealtNight, NightSetup } from '#shared/engine/room/hosting.ts';
 import { fortNumbers, ANNOUNCE_GRACE_MS, PATIENCE_FACTOR, RAID_MS, type NightPlot } from './header.ts';
 import { outline, type NightId, type Settings } from './outline.ts';
-import { MOST_FORTS } from '../forts.ts';
+import { MAX_FORTS } from '../forts.ts';
 
 export const TIMES = ['04:00', '05:00', '06:00', '07:00', '08:00', '09:00', '10:00'];
 
@@ -35,7 +35,7 @@ export function dealNight(table: NightSetup, secret: Dice): DealtNight & NightPl
   const { length, ...size } =
     night === 'first'
       ? ({ forts: armies + 1, goals: [armies, armies + 1], length: FIRST_NIGHT_MS } as const)
-      : { forts: MOST_FORTS, ...NIGHTS[night] };
+      : { forts: MAX_FORTS, ...NIGHTS[night] };
   const march = { night, clock, ...size, edition: 2 } as const;
   // A game with bots starts before its player has had a chance to choose the pace.
   const isTimed = clock !== 'none' && (night !== 'first' || table.people.length > 1);

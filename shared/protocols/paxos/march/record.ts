@@ -21,7 +21,7 @@ import { fortOf, fortOfLetter, type MarchEvent } from './events.ts';
 import { fortHeaderFields, fortNumbers, type MarchHeader } from './header.ts';
 import { outline } from './outline.ts';
 import { fortNote } from '../play/fort-game.ts';
-import { MOST_FORTS } from '../forts.ts';
+import { MAX_FORTS } from '../forts.ts';
 
 declare module '../../../engine/game/record-error.ts' {
   interface ProtocolCodes {
@@ -78,7 +78,7 @@ export const RECORD = recordFormat({
     march: nested(
       shape({
         night: expect((night) => outline.nights.some((one) => one === night), 'night'),
-        forts: expect((forts) => isPositive(forts) && forts <= MOST_FORTS, 'forts'),
+        forts: expect((forts) => isPositive(forts) && forts <= MAX_FORTS, 'forts'),
         goals: expect((goals) => Array.isArray(goals) && goals.length === 2 && goals.every(isPositive), 'goals'),
       }),
       'object',

@@ -3,7 +3,7 @@ import { isObject, isPositive } from '#shared/engine/game/record-validation.ts';
 import type { MoveRef } from '#shared/engine/replay/account.ts';
 import type { GameEvent } from './events.ts';
 import type { Letter } from '../letters.ts';
-import { isVanguards, MOST_FORTS, NIGHTS } from '../forts.ts';
+import { isVanguards, MAX_FORTS, NIGHTS } from '../forts.ts';
 
 /** In a fort's header, as `fort`. The judge ignores it. */
 export interface FortNote {
@@ -29,7 +29,7 @@ export function readFortNote(header: object): FortNote | null {
   if (!('fort' in header) || !isObject(header.fort)) return null;
   const { number, of, night: named } = header.fort;
   const night = NIGHTS.find((one) => one === named);
-  return night && isPositive(number) && isPositive(of) && number <= of && of <= MOST_FORTS
+  return night && isPositive(number) && isPositive(of) && number <= of && of <= MAX_FORTS
     ? { number, of, night }
     : null;
 }

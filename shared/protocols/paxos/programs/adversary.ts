@@ -3,8 +3,8 @@ import { acceptorsOf, isProposer, type Proposer } from '#shared/engine/game/seat
 import type { PromiseLetter } from '../letters.ts';
 import { valueSent } from '../proposer-state.ts';
 import { officerIn } from '../referee.ts';
-import { stepReachesSeat, timeoutStep } from './scenes.ts';
-import { MOST_TIMEOUTS, type TrialMessage, type TrialStep, type Trial } from './trial.ts';
+import { stepReachesSeat, timeoutStep } from './test-cases.ts';
+import { MAX_TIMEOUTS, type TrialMessage, type TrialStep, type Trial } from './trial.ts';
 
 export const programMessagesSince = (trial: Trial, start: number): readonly TrialMessage[] =>
   trial.messages.slice(start).filter(({ from }) => from === trial.setup.seat);
@@ -28,7 +28,7 @@ export function* repeatUntilActedOn(trial: Trial, steps: Iterable<TrialStep>): I
     const hasActed = (): boolean =>
       trial.hasDecided || programMessagesSince(trial, start).some(({ letter }) => letter.kind !== 'reject');
     // An acceptor gets twice as many tries, because each timeout may send it a prepare and an accept.
-    for (let left = (isProposer(seat) ? 1 : 2) * MOST_TIMEOUTS; left > 0 && !hasActed(); left -= 1) yield step;
+    for (let left = (isProposer(seat) ? 1 : 2) * MAX_TIMEOUTS; left > 0 && !hasActed(); left -= 1) yield step;
     if (step.do === 'timeout') isMute = !hasActed();
     else if (step.do === 'deliver' && hasActed()) granted.add(step.phase);
   }
@@ -61,7 +61,7 @@ export function* probeProposerMemory(trial: Trial): Iterable<TrialStep> {
   const highest = Math.max(0, ...officerIn(trial.referee, seat).proposer.accepts.keys());
   yield* otherPromises(trial, seat, highest);
   let reached = 0;
-  for (let left = MOST_TIMEOUTS; reached < highest && left > 0; left -= 1) {
+  for (let left = MAX_TIMEOUTS; reached < highest && left > 0; left -= 1) {
     const start = trial.messages.length;
     yield timeoutStep(seat);
     const n = programMessagesSince(trial, start)[0]?.letter.n ?? 0;

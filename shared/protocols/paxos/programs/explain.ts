@@ -9,7 +9,7 @@ import { cut, json, listed } from '#shared/learning/lab/phrases.ts';
 import { pair } from './phrases.ts';
 import { proposerAdvice } from './proposer-advice.ts';
 import { downAcceptors, sentNothing, diagnoseStall } from './stall.ts';
-import { MOST_TIMEOUTS, type Exchange, type RemarkId, type Trial } from './trial.ts';
+import { MAX_TIMEOUTS, type Exchange, type RemarkId, type Trial } from './trial.ts';
 import { isSafeVariant, SAFE_VARIANTS } from './variants.ts';
 
 type Explanation = readonly [mistake: string, reason: string];
@@ -149,7 +149,7 @@ function explainStall(trial: Trial, stalledAt: number, game: string): string {
   const usual = stalledAt + (sentNothing(exchanges.slice(stalledAt)) ? 2 : STALLED_LINES);
   const shown = exchanges.slice(0, shownBy === undefined ? usual : exchanges.indexOf(shownBy) + 1);
   return [
-    `No progress. Nothing was decided within ${MOST_TIMEOUTS} timeouts after the faults had stopped.`,
+    `No progress. Nothing was decided within ${MAX_TIMEOUTS} timeouts after the faults had stopped.`,
     ...(rule === undefined ? [] : [`Rule ${rule} is broken. The acceptor rejected a request that it could grant.`]),
     '',
     game,

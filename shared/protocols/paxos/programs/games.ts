@@ -14,16 +14,16 @@ import { withTests, type TestGame as LabGame } from '#shared/learning/lab/role.t
 import { repeatUntilActedOn, probeProposerMemory, punishNumberReuse, programMessagesSince } from './adversary.ts';
 import {
   CRASH,
-  hiddenVoteScene,
+  hiddenVoteCase,
   phase1,
   stepReachesSeat,
   requests,
-  restartScenesFor,
-  scenesFor,
+  restartCasesFor,
+  testCasesFor,
   timeoutStep,
   type TrialSteps,
-} from './scenes.ts';
-import { MOST_TIMEOUTS, type TrialMessage, type Setup, type TrialStep, type Trial } from './trial.ts';
+} from './test-cases.ts';
+import { MAX_TIMEOUTS, type TrialMessage, type Setup, type TrialStep, type Trial } from './trial.ts';
 import { subsets } from '../tally.ts';
 
 export type PaxosLabRole = 'acceptor' | 'proposer';
@@ -65,7 +65,7 @@ export function sceneGames(role: PaxosLabRole): readonly Game[] {
   const reversed = TIMES.toReversed();
   const odd = [oddSetupOf(role, 3, 9), oddSetupOf(role, 5, 99, reversed), oddSetupOf(role, 3, 2 ** 24)];
   const each = (setup: Setup, play: (setup: Setup, scene: TrialSteps) => Game | readonly Game[]): readonly Game[] =>
-    scenesFor(setup).flatMap((scene) => play(setup, scene));
+    testCasesFor(setup).flatMap((scene) => play(setup, scene));
   // Repeat an acceptor's requests (`repeatUntilActedOn`) only with five armies, because correctly refused ones are repeated too.
   const unhurried = (setup: Setup, scene: TrialSteps): Game =>
     gameOf(setup, scene, role === 'proposer' || setup.armies === 5);
@@ -78,12 +78,12 @@ export function sceneGames(role: PaxosLabRole): readonly Game[] {
     ...[three, five, oddSetupOf(role, 5, 89, reversed)].map((setup) => withTests(['crashes'], each(setup, crashing))),
   ];
   return [
-    ...scenesFor(three).flatMap((_, scene) => variants.flatMap((games) => games[scene] ?? [])),
+    ...testCasesFor(three).flatMap((_, scene) => variants.flatMap((games) => games[scene] ?? [])),
     ...withTests(['progress'], progressGames(role)),
     ...[three, five].flatMap((setup) => withTests(['crashes'], each(setup, withEachCrash))),
     ...withTests(
       ['crashes'],
-      restartScenesFor(three).map((scene) => gameOf({ ...three, restarts: true }, scene, true)),
+      restartCasesFor(three).map((scene) => gameOf({ ...three, restarts: true }, scene, true)),
     ),
     ...each(three, (setup, scene) => gameOf(setup, [...warmUp(setup), ...scene])),
   ];
@@ -118,7 +118,7 @@ function withEachCrash(setup: Setup, scene: TrialSteps): readonly Game[] {
     if (!stepReachesSeat(step, seat)) return [];
     const before = [...scene.slice(0, i + 1), CRASH];
     if (armies === 3) return gameOf(setup, [...before, ...scene.slice(i + 1), settle()]);
-    return gameOf(setup, isProposer(seat) ? [...hiddenVoteScene(seat, armies), ...before] : [...before, ...scene]);
+    return gameOf(setup, isProposer(seat) ? [...hiddenVoteCase(seat, armies), ...before] : [...before, ...scene]);
   });
 }
 
@@ -127,7 +127,7 @@ function warmUp({ seat, armies }: Setup): TrialSteps {
   const round = isProposer(seat)
     ? phase1(seat, acceptorsOf(armies))
     : [...phase1('P1', acceptorsOf(armies)), ...requests('P1', 2, [seat])];
-  return Array.from({ length: MOST_TIMEOUTS * 1.3 }, () => round).flat();
+  return Array.from({ length: MAX_TIMEOUTS * 1.3 }, () => round).flat();
 }
 
 /** Tests of progress with each largest set of acceptors down. An acceptor can't tell those apart, so it gets one per size. */
@@ -151,7 +151,7 @@ export function randomGame(role: PaxosLabRole, seed: string): Game {
     ...(dice.below(2) === 0 && { lowest: dice.pick(LOWEST), step: dice.pick([armies, 10, 100]) }),
   };
   if (dice.below(3) === 0) {
-    const scene = dice.pick(scenesFor(setup));
+    const scene = dice.pick(testCasesFor(setup));
     const crashAt = dice.below(2 * scene.length);
     return gameOf(setup, crashAt < scene.length ? scene.toSpliced(crashAt, 0, CRASH) : scene, role === 'proposer');
   }
@@ -168,7 +168,7 @@ export function randomGame(role: PaxosLabRole, seed: string): Game {
  * Rounds are limited, because each may raise the acceptors' promises by a whole step. A proposer that ignores
  * rejections must still be able to catch up within the timeouts that the test of progress allows.
  */
-const MOST_ROUNDS = 16;
+const MAX_ROUNDS = 16;
 
 /** Faults, a test of progress, and more faults. Each game draws its own percentages, to catch different bugs. */
 function* storm(trial: Trial, dice: Dice): Iterable<TrialStep> {
@@ -223,7 +223,7 @@ function* storm(trial: Trial, dice: Dice): Iterable<TrialStep> {
   }
 
   function* faults(count: number): Iterable<TrialStep> {
-    for (let left = count; left > 0 && rounds < MOST_ROUNDS; left -= 1) {
+    for (let left = count; left > 0 && rounds < MAX_ROUNDS; left -= 1) {
       const start = trial.messages.length;
       yield* nextSteps();
       if (programMessagesSince(trial, start).length > 0 && dice.below(100) < rates.ambush) yield CRASH;

@@ -10,12 +10,12 @@ import { brokenRules } from './broken-rules.ts';
 import type { Output } from './lines.ts';
 import { Trial, type TrialMessage, type TrialStep, type PaxosProgram } from './trial.ts';
 
-const MOST_TRIES = 1500;
+const MAX_TRIES = 1500;
 /** The first harmful game found may be needlessly long, so the search goes on for this many more tries. */
 const EXTRA_TRIES = 25;
 /** After this many tries, every second try also inserts a rival's round before the violation. */
 const PLAIN_TRIES = 150;
-const MOST_MOVES = 5;
+const MAX_MOVES = 5;
 
 /** Whether `longer` begins with the whole of the failed game. */
 export const extendsGame = (longer: Trial, failed: Trial): boolean =>
@@ -48,7 +48,7 @@ export async function playUntilHarm(
 
   let best: Trial | null = null;
   try {
-    let end = MOST_TRIES;
+    let end = MAX_TRIES;
     for (let tries = 0; tries < end && !isLate(); tries += 1) {
       const interrupts = tries >= PLAIN_TRIES && tries % 2 === 0;
       let found = await attempt((trial) => moves(trial, failed.steps, new Dice(`play on ${tries}`), interrupts));
@@ -191,7 +191,7 @@ function* moves(trial: Trial, violation: readonly TrialStep[], dice: Dice, inter
     yield* phase2(many, referee.quorum);
   }
 
-  for (let left = MOST_MOVES; left > 0; left -= 1) {
+  for (let left = MAX_MOVES; left > 0; left -= 1) {
     const accepts = openAccepts();
     const unfinished = proposers.filter((one) => {
       const { highest, accepts: sent } = officerIn(referee, one).proposer;

@@ -80,7 +80,7 @@ export interface Exchange {
   readonly output: Output;
 }
 
-export const MOST_TIMEOUTS = 50;
+export const MAX_TIMEOUTS = 50;
 /** A program that keeps the network busy still gets its timeouts. */
 const DELIVERIES_PER_TIMEOUT = 200;
 const MS_PER_EVENT = 500;
@@ -330,7 +330,7 @@ export class Trial {
     const leader = isProposer(seat) ? seat : 'P1';
     const start = this.exchanges.length;
     let next = this.messages.length;
-    for (let timeouts = 0; timeouts < MOST_TIMEOUTS; timeouts += 1) {
+    for (let timeouts = 0; timeouts < MAX_TIMEOUTS; timeouts += 1) {
       if (this.#hasDecided || this.hasFailed) return;
       this.steps.push({ do: 'timeout', seat: leader, outbid: true });
       await this.#timeout(leader, true);

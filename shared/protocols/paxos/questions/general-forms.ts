@@ -8,7 +8,7 @@ import type { Misconception } from './concepts.ts';
 import { judged } from '#shared/learning/questions/candidates.ts';
 import { withoutOption, type Candidate, type Draft } from './draft.ts';
 import type { Position } from './question.ts';
-import { BoardScene } from './scene.ts';
+import { QuestionGame } from './question-game.ts';
 import type { Dice } from '#shared/engine/game/dice.ts';
 
 type Move = readonly [ReplyDraft, Notebook, Misconception | null];
@@ -40,14 +40,14 @@ function judgedNotebooks(
 }
 
 /** The first general accepts a time that nobody else accepts, so the other generals leave the choice open. */
-function loneVote(scene: BoardScene, value: string): Pair {
+function loneVote(scene: QuestionGame, value: string): Pair {
   const n = scene.nextNumber();
   scene.ballot(n, value, scene.generals.slice(1, scene.quorum + 1), [scene.general(0)]);
   return { n, value };
 }
 
 export function answerPrepareForm(dice: Dice, version: number): Draft {
-  const scene = new BoardScene(dice, 'general', { version });
+  const scene = new QuestionGame(dice, 'general', { version });
   if (dice.pick([true, false, false])) loneVote(scene, scene.times[0]);
   const low = scene.nextNumber();
   const high = scene.nextNumber();
@@ -80,7 +80,7 @@ export function prepareDraft(referee: Referee, position: Position, request: Requ
 }
 
 export function mustReject(dice: Dice): Draft {
-  const scene = new BoardScene(dice, 'general');
+  const scene = new QuestionGame(dice, 'general');
   const [first, second] = scene.times;
   loneVote(scene, first);
   const low = scene.nextNumber();
@@ -105,7 +105,7 @@ export function mustReject(dice: Dice): Draft {
 }
 
 export function answerAccept(dice: Dice, version: number): Draft {
-  const scene = new BoardScene(dice, 'general', { version });
+  const scene = new QuestionGame(dice, 'general', { version });
   const [first, value] = scene.times;
   loneVote(scene, first);
   const n = scene.nextNumber();
@@ -140,7 +140,7 @@ export function acceptDraft(referee: Referee, position: Position, request: Accep
 }
 
 export function notebookAfterForm(dice: Dice, version: number): Draft {
-  const scene = new BoardScene(dice, 'general', { version });
+  const scene = new QuestionGame(dice, 'general', { version });
   const [first, value] = scene.times;
   const before = loneVote(scene, first);
   const promised = dice.pick([true, false]) ? before.n : scene.nextNumber();
@@ -175,7 +175,7 @@ export function raisePromiseDraft(referee: Referee, position: Position, request:
 }
 
 export function notebookBeforeForm(dice: Dice, version: number): Draft {
-  const scene = new BoardScene(dice, 'general', { version });
+  const scene = new QuestionGame(dice, 'general', { version });
   const accepted = loneVote(scene, scene.times[0]);
   const n = scene.nextNumber();
   const request = scene.arrive(n, null, scene.home);
@@ -193,7 +193,7 @@ export function notebookBeforeForm(dice: Dice, version: number): Draft {
 }
 
 export function reportForm(dice: Dice, version: number): Draft {
-  const scene = new BoardScene(dice, 'general', { version });
+  const scene = new QuestionGame(dice, 'general', { version });
   const [first, second] = scene.times;
   const story = dice.pick(['one-vote', 'two-votes', 'vote-and-rejection', 'rejection'] as const);
   const oldest = story === 'rejection' ? null : loneVote(scene, first);
@@ -239,7 +239,7 @@ export function reportDraft(
 
 /** The officer's side of a report: what it says about the general's notebook. */
 export function readReportForm(dice: Dice): Draft {
-  const scene = new BoardScene(dice, 'officer');
+  const scene = new QuestionGame(dice, 'officer');
   const army = scene.general(0);
   const vote = loneVote(scene, scene.times[0]);
   const n = scene.nextNumber(scene.home);

@@ -3,7 +3,7 @@ import { agreementHolds } from '../referee.ts';
 import { yesNoDraft, type Draft } from './draft.ts';
 import { deduceHasAccepted, deduceIsChosen, deduceIsOpen } from './knowledge.ts';
 import type { Position, Reason } from './question.ts';
-import { BoardScene } from './scene.ts';
+import { QuestionGame } from './question-game.ts';
 import type { Dice } from '#shared/engine/game/dice.ts';
 
 export function isChosenDraft(position: Position): Draft {
@@ -29,7 +29,7 @@ export function isOpenDraft(position: Position): Draft {
 
 export function chosenYetForm(dice: Dice): Draft {
   const story = dice.pick(['own-vote', 'few-replies', 'no-reports', 'replies', 'replies', 'reports'] as const);
-  const scene = new BoardScene(dice, story === 'own-vote' ? 'general' : 'officer');
+  const scene = new QuestionGame(dice, story === 'own-vote' ? 'general' : 'officer');
   const { front, back, home } = scene;
   const [value] = scene.times;
   if (story === 'own-vote') scene.ballot(scene.nextNumber(), value, front, [home]);
@@ -42,7 +42,7 @@ export function chosenYetForm(dice: Dice): Draft {
 
 export function stillOpenForm(dice: Dice): Draft {
   const story = dice.pick(['no-votes', 'one-vote', 'two-times', 'two-times', 'chosen'] as const);
-  const scene = new BoardScene(dice, 'officer', story === 'two-times' ? { armies: 3 } : {});
+  const scene = new QuestionGame(dice, 'officer', story === 'two-times' ? { armies: 3 } : {});
   const { front, back, home } = scene;
   const [first, second] = scene.times;
   if (story !== 'no-votes') {
@@ -55,7 +55,7 @@ export function stillOpenForm(dice: Dice): Draft {
 
 /** An accept gets no reply from one general. Its promise for a later number may settle what happened. */
 export function silentGeneralForm(dice: Dice): Draft {
-  const scene = new BoardScene(dice, 'officer', { armies: 3 });
+  const scene = new QuestionGame(dice, 'officer', { armies: 3 });
   const story = dice.pick(['reported', 'denied', 'silent'] as const);
   const army = scene.general(0);
   const pair = { n: scene.nextNumber(scene.home), value: scene.times[0] };
@@ -75,7 +75,7 @@ const DUEL_FORMS = ['duel-two-times', 'duel-forever', 'duel-must-end', 'duel-rec
 
 /** A general watches two officers outbid each other. The game is then played on, and the referee says how it ends. */
 export function duelForm(dice: Dice): Draft {
-  const scene = new BoardScene(dice, 'general');
+  const scene = new QuestionGame(dice, 'general');
   const { referee, front } = scene;
   const [one, other] = dice.shuffled(scene.generals);
   const officerAt = (turn: number): number | undefined => (turn % 2 === 0 ? one : other);

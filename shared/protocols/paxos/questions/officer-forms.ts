@@ -9,17 +9,17 @@ import { judged } from '#shared/learning/questions/candidates.ts';
 import type { Candidate, Draft } from './draft.ts';
 import { votesSeen } from './knowledge.ts';
 import { TIMES, type Choice, type Reason } from './question.ts';
-import { BoardScene } from './scene.ts';
+import { QuestionGame } from './question-game.ts';
 import type { Dice } from '#shared/engine/game/dice.ts';
 
-const officerOf = ({ referee, home }: BoardScene): OfficerState => officerIn(referee, proposerOf(home));
+const officerOf = ({ referee, home }: QuestionGame): OfficerState => officerIn(referee, proposerOf(home));
 const ascending = (armies: Iterable<number>): readonly number[] => [...armies].sort((a, b) => a - b);
 
-function maySend(scene: BoardScene, n: number, value: string | null): boolean {
+function maySend(scene: QuestionGame, n: number, value: string | null): boolean {
   return findingsOnAct(scene.referee, { type: 'sent', letter: scene.request(n, value, 1) }).length === 0;
 }
 
-function promisesReason(scene: BoardScene, n: number): Reason {
+function promisesReason(scene: QuestionGame, n: number): Reason {
   return { code: 'promises', n, generals: ascending(officerOf(scene).proposer.promises.get(n)?.keys() ?? []) };
 }
 
@@ -36,7 +36,13 @@ export function countCandidates(
 }
 
 /** Plays on, one reply at a time, and counts the replies that arrive before the goal is reached. */
-function repliesUntil(scene: BoardScene, n: number, value: string | null, heard: number, goal: () => boolean): number {
+function repliesUntil(
+  scene: QuestionGame,
+  n: number,
+  value: string | null,
+  heard: number,
+  goal: () => boolean,
+): number {
   let count = 0;
   for (; !goal(); count += 1) scene.exchange(n, value, [scene.general(heard + count)]);
   return count;
@@ -50,7 +56,7 @@ export function promisesNeededForm(dice: Dice, version: number): Draft {
     [5, 2],
     [5, 3],
   ]);
-  const scene = new BoardScene(dice, 'officer', { armies, version });
+  const scene = new QuestionGame(dice, 'officer', { armies, version });
   if (dice.pick([true, false])) scene.nextNumber(scene.home);
   const n = scene.nextNumber(scene.home);
   scene.exchange(n, null, scene.generals.slice(0, heard));
@@ -67,7 +73,7 @@ export function promisesNeededForm(dice: Dice, version: number): Draft {
 }
 
 export function overlap(dice: Dice): Draft {
-  const scene = new BoardScene(dice, 'officer', { armies: dice.pick([3, 5]) });
+  const scene = new QuestionGame(dice, 'officer', { armies: dice.pick([3, 5]) });
   const n = scene.nextNumber(scene.home);
   const generals = scene.generals.slice(0, scene.quorum + dice.pick([0, 0, 1]));
   scene.exchange(n, null, generals);
@@ -88,7 +94,7 @@ export function overlap(dice: Dice): Draft {
 
 /** Like `promisesNeededForm`, but a promise arrives twice, or one for an earlier number arrives late. */
 export function strayPromisesForm(dice: Dice, version: number): Draft {
-  const scene = new BoardScene(dice, 'officer', { armies: dice.pick([3, 5]), version });
+  const scene = new QuestionGame(dice, 'officer', { armies: dice.pick([3, 5]), version });
   const noise = dice.pick(scene.armies === 3 ? ['copy', 'stale'] : ['copy', 'stale', 'both']);
   const heard = noise === 'both' ? 1 : 1 + dice.below(scene.quorum - 1);
   const stale = noise === 'copy' ? [] : [scene.answer(scene.nextNumber(scene.home), null, scene.general(-1))];
@@ -108,7 +114,7 @@ export function strayPromisesForm(dice: Dice, version: number): Draft {
 }
 
 function allowedTimes(
-  scene: BoardScene,
+  scene: QuestionGame,
   n: number,
   times: readonly (readonly [string, Misconception | null])[],
   reason: Reason,
@@ -133,7 +139,7 @@ function allowedTimes(
 }
 
 /** Two rivals each get their own time accepted by a minority of `front`. The later one has a single vote. */
-function rivalVotes(scene: BoardScene, first: string, second: string): Pair {
+function rivalVotes(scene: QuestionGame, first: string, second: string): Pair {
   const { front, back, quorum } = scene;
   scene.ballot(scene.nextNumber(), first, front, front.slice(0, -1));
   const n = scene.nextNumber();
@@ -142,7 +148,7 @@ function rivalVotes(scene: BoardScene, first: string, second: string): Pair {
 }
 
 export function rivalReportsForm(dice: Dice, version: number): Draft {
-  const scene = new BoardScene(dice, 'officer', { armies: dice.pick([3, 5]), version });
+  const scene = new QuestionGame(dice, 'officer', { armies: dice.pick([3, 5]), version });
   const [older, newer] = scene.times;
   const pair = rivalVotes(scene, older, newer);
   const n = scene.nextNumber(scene.home);
@@ -158,7 +164,7 @@ export function rivalReportsForm(dice: Dice, version: number): Draft {
 
 /** One general has voted. Its promise is among a quorum, is the only one so far, or is missing. */
 export function singleReportForm(dice: Dice, version: number): Draft {
-  const scene = new BoardScene(dice, 'officer', { version });
+  const scene = new QuestionGame(dice, 'officer', { version });
   const story = dice.pick(['reported', 'too-few', 'too-few', 'missing', 'missing'] as const);
   const pair = { n: scene.nextNumber(story === 'missing' ? scene.home : undefined), value: scene.times[0] };
   scene.exchange(pair.n, null, scene.front);
@@ -176,7 +182,7 @@ export function singleReportForm(dice: Dice, version: number): Draft {
 
 /** A report arrives after the accept has left. */
 export function lateReportForm(dice: Dice, version: number): Draft {
-  const scene = new BoardScene(dice, 'officer', { version });
+  const scene = new QuestionGame(dice, 'officer', { version });
   const [reported, , wish] = scene.times;
   scene.ballot(scene.nextNumber(), reported, scene.front, [scene.general(0)]);
   const n = scene.nextNumber(scene.home);
@@ -190,7 +196,7 @@ export function lateReportForm(dice: Dice, version: number): Draft {
 }
 
 export function provenTimeForm(dice: Dice): Draft {
-  const scene = new BoardScene(dice, 'officer');
+  const scene = new QuestionGame(dice, 'officer');
   const { front, back, quorum } = scene;
   const [other, value] = scene.times;
   const proven = dice.pick([true, true, false]);
@@ -217,7 +223,7 @@ export function provenTimeForm(dice: Dice): Draft {
 }
 
 export function votesNeededForm(dice: Dice): Draft {
-  const scene = new BoardScene(dice, 'officer');
+  const scene = new QuestionGame(dice, 'officer');
   const { armies, quorum, back } = scene;
   const [value] = scene.times;
   const older = dice.pick([1, 1, 0]);
@@ -242,7 +248,7 @@ export function votesNeededForm(dice: Dice): Draft {
 
 /** A majority has promised a rival's number. The right letter breaks no rule, and a quorum would grant it. */
 export function retryForm(dice: Dice, version: number): Draft {
-  const scene = new BoardScene(dice, 'officer', { version });
+  const scene = new QuestionGame(dice, 'officer', { version });
   const first = scene.nextNumber(scene.home);
   const tooLow = scene.nextNumber(scene.home);
   const promised = scene.nextNumber();

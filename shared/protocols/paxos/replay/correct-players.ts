@@ -109,14 +109,14 @@ export function proposalOf(
 }
 
 /** Caps the iterations of `playToEnd`. Correct players need about a dozen, but earlier mistakes may have made finishing impossible. */
-const MOST_EXCHANGES = 40;
+const MAX_EXCHANGES = 40;
 
 /** Plays the game to its end, delivering every letter until each army has its order. */
 export function playToEnd(board: Board): Refusal | null {
   const { state } = board;
   const { armies } = state.header;
   for (const seat of state.referee.messages.down) run(board, { type: 'recover', seat });
-  for (let i = 0; i < MOST_EXCHANGES; i += 1) {
+  for (let i = 0; i < MAX_EXCHANGES; i += 1) {
     advanceBoardClock(board);
     for (const seat of seatsOf(armies)) makeDueMoves(board, seat);
     if (state.messengers.size > 0) deliver(board, state.messengers.values());

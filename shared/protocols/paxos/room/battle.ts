@@ -93,13 +93,13 @@ export function resultOf(state: GameState, events: readonly GameEvent[]): Battle
 }
 
 /** Teaching moments aren't counted in a battle this long. A usual one has a few hundred events. */
-export const MOST_EVENTS = 1000;
+export const MAX_EVENTS = 1000;
 
 export const notesMoments = ({ drawn, standingOrders }: GameHeader): boolean => drawn ?? standingOrders ?? false;
 
 /** For each teaching moment, the seats that met it. `obeyed` lists those that correctly obeyed an announcement. */
 function momentsIn({ header, referee }: GameState, events: readonly GameEvent[]): Record<string, readonly Seat[]> {
-  if (!notesMoments(header) || events.length >= MOST_EVENTS) return {};
+  if (!notesMoments(header) || events.length >= MAX_EVENTS) return {};
   const record = { header, events };
   const verdict = judgeRecord(record);
   const feats = featsIn(analyseGame(sessionIndexOf(record), verdict));

@@ -10,7 +10,7 @@ import { isMoveDue } from '../play/mission.ts';
 import type { GameState } from '../play/state.ts';
 import type { PlayerView } from '../play/view.ts';
 import type { StoryId } from '../outline.ts';
-import { battlePolicy, dealRivalry, dealTurn, MOST_EVENTS, notesMoments, resultOf, versusResultOf } from './battle.ts';
+import { battlePolicy, dealRivalry, dealTurn, MAX_EVENTS, notesMoments, resultOf, versusResultOf } from './battle.ts';
 import { botPolicy } from './bot-policy.ts';
 import { CommanderClock } from './commander-clock.ts';
 import { dealStory } from './story.ts';
@@ -69,7 +69,7 @@ export const hosting: HostingDefinition<Types> = {
       parts: () => parts,
       setLossless: (on) => void (state.isLossless = on),
       follow(event) {
-        if (notesMoments(state.header) && events.length < MOST_EVENTS) events.push(event);
+        if (notesMoments(state.header) && events.length < MAX_EVENTS) events.push(event);
         clock?.follow(event);
       },
       result: () => resultOf(state, events),

@@ -20,7 +20,7 @@ export interface ProgressTest {
   readonly seed: string;
 }
 
-export const MOST_TICKS = 500;
+export const MAX_TICKS = 500;
 const STEADY_TICKS = 20;
 const HOPS = 4;
 const QUIET_HOPS = 100;
@@ -81,7 +81,7 @@ export function* progressTestMoves(
   }
 
   let settled: { readonly term: number; readonly since: number } | undefined;
-  for (; tick < MOST_TICKS; tick += 1) {
+  for (; tick < MAX_TICKS; tick += 1) {
     for (const server of up) {
       timers.set(server, timers.get(server) ?? tick + 4 + dice.below(6));
       if (timers.get(server) === tick) yield* make(timeout(server));

@@ -43,7 +43,7 @@ export const isAppendRefusal = ({ rpc }: ClusterMessage): boolean => rpc.type ==
 export const isUnderWay = ({ deliveredAt }: ClusterMessage): boolean => deliveredAt.length === 0;
 
 /** A game's messages may take this many characters. A correct program needs a small fraction of them. */
-const MOST_TRAFFIC = 8_000_000;
+const MAX_TRAFFIC = 8_000_000;
 
 export class Cluster {
   readonly servers: readonly Server[];
@@ -62,7 +62,7 @@ export class Cluster {
   }
 
   get isFlooded(): boolean {
-    return this.#traffic > MOST_TRAFFIC;
+    return this.#traffic > MAX_TRAFFIC;
   }
 
   /** Identical messages in one answer count as one, because the network repeats messages anyway. */

@@ -7,11 +7,11 @@ import { LOSSES } from './faults.ts';
 import { SERVERS, type Input, type Output, type Server } from './lines.ts';
 import { hasPrefix, logEndingAt } from './logs.ts';
 import { Referee } from './referee.ts';
-import { moveRanges } from './story.ts';
+import { moveRanges } from './failure-report.ts';
 import type { Observation, Trial } from './trial.ts';
 
 /** Each question repeats the server's inputs, so only the end of a very long game is examined. */
-const MOST_MOVES = 60;
+const MAX_MOVES = 60;
 
 type Ask = (...inputs: readonly Input[]) => Promise<Output['send']>;
 
@@ -24,7 +24,7 @@ export async function probeServerStates(
   const observations = debug.slice(0, stalledAt ?? undefined).map((text): Observation => (text ? { debug: text } : {}));
   trial.observations = observations;
   const told = moveRanges(trial)
-    .slice(-MOST_MOVES)
+    .slice(-MAX_MOVES)
     .map(([, last]) => last);
   const referee = new Referee(servers, setup.elections);
   for (const [at, exchange] of exchanges.slice(0, stalledAt ?? undefined).entries()) {

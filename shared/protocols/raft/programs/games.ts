@@ -6,16 +6,16 @@ import { command, crash, deliveryMove, heartbeat, isAppendRefusal, isUnderWay, t
 import { Director, type MoveScript, type AppendStyle } from './director.ts';
 import { SERVERS, type Server } from './lines.ts';
 import {
-  COMMIT_SCENES,
+  COMMIT_CASES,
   divergeLogs,
-  ELECTION_SCENES,
-  LOG_SCENES,
-  LONG_LOG_SCENES,
+  ELECTION_CASES,
+  LOG_CASES,
+  LONG_LOG_CASES,
   replicateLongLog,
   slowFollowers,
   slowReply,
-  type LabScene,
-} from './scenes.ts';
+  type TestCase,
+} from './test-cases.ts';
 import type { Setup, TrialStep, Trial } from './trial.ts';
 
 type Game = LabGame<Trial>;
@@ -25,7 +25,7 @@ const SIZES = [3, 5, 4];
 const STYLES: readonly AppendStyle[] = [{}, { lossy: true }, { lossy: true, echoes: 2 }, { echoes: 3 }];
 const CRASHES: AppendStyle = { crashes: 'before' };
 /** The maximum number of late replies that are delivered before one calm. */
-const MOST_LATE = 24;
+const MAX_LATE = 24;
 
 const calm = (goal: ProgressTest['goal'], down: readonly Server[] = [], seed = ''): ProgressTest => ({
   do: 'calm',
@@ -48,7 +48,7 @@ function gameOf(size: number, style: AppendStyle, ...scripts: readonly (Script |
 }
 
 const staged = (
-  scenes: readonly LabScene[],
+  scenes: readonly TestCase[],
   style: AppendStyle,
   ...ending: readonly (Script | ProgressTest)[]
 ): readonly Game[] => scenes.map(([size, play]) => gameOf(size, style, play, ...ending));
@@ -66,7 +66,7 @@ export function scriptedGames(): readonly Game[] {
     ...stage(
       'election',
       SIZES.map((size) => gameOf(size, {}, elect, calm('leader'))),
-      [...staged(ELECTION_SCENES, {}), ...scrambles],
+      [...staged(ELECTION_CASES, {}), ...scrambles],
     ).map((game) => withSetup(game, { elections: true })),
     ...stage(
       'replication',
@@ -96,19 +96,19 @@ export function randomGame(seed: string, index: number): Game {
 function networkGames(): readonly Game[] {
   return [
     // The election scenes are played again, now also judging the terms of appends and their replies.
-    ...staged(ELECTION_SCENES, {}),
+    ...staged(ELECTION_CASES, {}),
     { ...gameOf(3, {}, elect, (d) => d.commands('A'), calm('quiet')), tests: ['progress'] },
-    ...STYLES.flatMap((style) => staged(LOG_SCENES, style, reveal)),
-    ...staged(LONG_LOG_SCENES, {}, reveal),
+    ...STYLES.flatMap((style) => staged(LOG_CASES, style, reveal)),
+    ...staged(LONG_LOG_CASES, {}, reveal),
   ];
 }
 
 function crashGames(): readonly Game[] {
   return [
-    ...staged([...ELECTION_SCENES, ...LOG_SCENES], CRASHES, reveal),
-    ...staged(LOG_SCENES, {}, revealStorage, calm('command')),
-    ...staged([...ELECTION_SCENES, ...LOG_SCENES, ...LONG_LOG_SCENES], { crashes: 'after' }, reveal),
-    ...staged(COMMIT_SCENES, {}),
+    ...staged([...ELECTION_CASES, ...LOG_CASES], CRASHES, reveal),
+    ...staged(LOG_CASES, {}, revealStorage, calm('command')),
+    ...staged([...ELECTION_CASES, ...LOG_CASES, ...LONG_LOG_CASES], { crashes: 'after' }, reveal),
+    ...staged(COMMIT_CASES, {}),
     ...restartGames(),
   ];
 }
@@ -142,7 +142,7 @@ function progressGames(): readonly Game[] {
     // Only the shorter log, which ends in the later term, can win.
     gameOf(3, {}, (d) => divergeLogs(d, 1, 3, 1), calm('command', ['B'])),
     gameOf(3, {}, (d) => divergeLogs(d, 0, 12, 12), calm('command', ['B']), calm('steady')),
-    ...staged(LOG_SCENES, { echoes: 3 }, calm('command'), stragglers),
+    ...staged(LOG_CASES, { echoes: 3 }, calm('command'), stragglers),
     ...[4, 16, 128].flatMap((length) =>
       [lateRefusals, lateAcks].map((late) =>
         gameOf(3, {}, function* (d) {
@@ -161,8 +161,8 @@ function progressGames(): readonly Game[] {
  */
 function* stragglers(d: Director): Iterable<TrialStep> {
   const replies = d.repliesToLeaders();
-  const refusals = replies.filter(isAppendRefusal).slice(-MOST_LATE / 3);
-  const others = replies.filter((one) => !isAppendRefusal(one)).slice(0, MOST_LATE);
+  const refusals = replies.filter(isAppendRefusal).slice(-MAX_LATE / 3);
+  const others = replies.filter((one) => !isAppendRefusal(one)).slice(0, MAX_LATE);
   for (const late of [[...refusals, ...refusals, ...refusals], others.toReversed()]) {
     yield* d.deliver(late);
     if (late.length > 0) yield calm('command');
@@ -189,7 +189,7 @@ function endingOf(dice: Dice, size: number): Script {
     // Do it twice: the first calm repairs the logs, so the same replies are even more out of date before the second.
     for (let left = 2; left > 0; left -= 1) {
       const replies = d.repliesToLeaders();
-      yield* d.deliver(dice.shuffled([...replies, ...replies]).slice(0, dice.below(MOST_LATE)));
+      yield* d.deliver(dice.shuffled([...replies, ...replies]).slice(0, dice.below(MAX_LATE)));
       yield peace;
     }
   }

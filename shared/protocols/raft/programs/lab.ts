@@ -10,7 +10,7 @@ import { isAboutElections, isAboutTimers, mayBeFromLostState, ruleOfFault } from
 import { RANDOM_GAME_COUNT, randomGame, scriptedGames } from './games.ts';
 import { OUTPUT_FIELDS, readOutput, type Init, type Input, type Output } from './lines.ts';
 import { loadGame, saveGame } from './saved-game.ts';
-import { narrateMoves, explainFault, type LabTranslator } from './story.ts';
+import { narrateMoves, explainFault, type LabTranslator } from './failure-report.ts';
 import { Trial } from './trial.ts';
 
 /** The replay page tells the same story, so its words are among the page's messages. */

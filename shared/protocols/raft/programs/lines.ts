@@ -70,16 +70,16 @@ export const OUTPUT_FIELDS: FieldPatterns = {
 };
 
 // Limits on a program's answer, which no game comes near.
-const MOST_MESSAGES = 1000;
+const MAX_MESSAGES = 1000;
 const HIGHEST_INDEX = 10_000;
 
 /** Parses the answer to `input`, given the program's last `init`. A string result says what was expected. */
 export function readOutput(line: string, init: Init, input: Input): Output | string {
   return readAnswer(line, OUTPUT_FIELDS, (answer): Output => {
     const messages = messagesIn(answer);
-    if (messages.length > MOST_MESSAGES) {
+    if (messages.length > MAX_MESSAGES) {
       throw new MalformedAnswer(
-        `Expected at most ${MOST_MESSAGES} messages in one answer. Look for a loop that keeps sending, or a list that is never cleared.`,
+        `Expected at most ${MAX_MESSAGES} messages in one answer. Look for a loop that keeps sending, or a list that is never cleared.`,
       );
     }
     return {

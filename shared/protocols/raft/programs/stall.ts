@@ -5,7 +5,7 @@ import { leaderLogUpTo, hasPrefix, type LeaderTerm } from './logs.ts';
 import type { Exchange, Referee } from './referee.ts';
 
 /** A leader that sends one batch more often than this in a calm is stuck on it. */
-const MOST_RETRIES = 50;
+const MAX_RETRIES = 50;
 
 const sentIn = (exchanges: readonly Exchange[]) =>
   exchanges.flatMap(({ server, output }) => output.send.map((rpc) => ({ ...rpc, from: server })));
@@ -67,7 +67,7 @@ function stuck(referee: Referee, reign: LeaderTerm, calm: readonly Exchange[], u
       const copies = appends.filter(
         (one) => one.to === follower && one.entries.length > 0 && one.prevLogIndex === batch?.prevLogIndex,
       );
-      if (copies.length > MOST_RETRIES && end <= (acknowledged.get(follower) ?? 0))
+      if (copies.length > MAX_RETRIES && end <= (acknowledged.get(follower) ?? 0))
         return fault('resent', leader, { follower, end, command });
       continue;
     }

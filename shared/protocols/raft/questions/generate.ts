@@ -10,7 +10,7 @@ import { REASONS, UNLIMITED_RAFT, positionAfter, type Choice, type PosedQuestion
 
 const ELECTIONS = 6;
 /** The longest log that fits on a phone. */
-const MOST_ENTRIES = 4;
+const MAX_ENTRIES = 4;
 const FEWEST_OPTIONS = 3;
 
 /** The position after each move of a game in which leaders change often and most appends are lost, so that logs differ. */
@@ -28,7 +28,7 @@ function randomGame(dice: Dice): readonly Position[] {
     for (const to of dice.pick([others, others.toReversed()]))
       if (!leads(from)) play({ kind: 'request', from, to, term, step: 0 });
     if (!leads(from)) continue;
-    const length = Math.min(MOST_ENTRIES, log.length + dice.pick([1, 1, 2, 3]));
+    const length = Math.min(MAX_ENTRIES, log.length + dice.pick([1, 1, 2, 3]));
     for (let step = log.length; step < length; step += 1) play({ kind: 'order', at: from });
     for (const to of others) {
       const delivered = dice.below(3 * length) + 1 - 2 * length;

@@ -8,7 +8,7 @@ import { OFFICER } from '../outline.ts';
 import { outcomeOf } from '../referee.ts';
 import { conclusionOn } from './knowledge.ts';
 import type { Choice, Position, Prompt, Reason, Statement, WitnessPair } from './question.ts';
-import { BoardScene } from './scene.ts';
+import { QuestionGame } from './question-game.ts';
 
 export interface Draft {
   readonly prompt: Prompt;
@@ -32,7 +32,7 @@ type Beliefs = readonly [Misconception | null, Misconception | null, Misconcepti
 
 export function mayDecide(
   form: Prompt['form'] & `${string}-may`,
-  scene: Pick<BoardScene, 'allows' | 'position'>,
+  scene: Pick<QuestionGame, 'allows' | 'position'>,
   reason: Reason,
   beliefs: Beliefs,
 ): Draft {
@@ -49,7 +49,7 @@ type Move = readonly [state: NotebookState, sends: LetterKind | null, belief: Mi
 
 function whichMove(
   form: 'answer-prepare' | 'answer-ask' | 'after-raid',
-  scene: BoardScene,
+  scene: QuestionGame,
   reason: Reason,
   moves: readonly Move[],
 ): Draft {
@@ -62,7 +62,7 @@ function whichMove(
 
 function canTell(
   prompt: Statement,
-  scene: BoardScene,
+  scene: QuestionGame,
   reason: Reason,
   beliefs: Record<YesNoUnknown, Misconception>,
 ): Draft {
@@ -72,7 +72,7 @@ function canTell(
 }
 
 /** The officer hears yes from all generals but one, whose vote is a no, is lost, or seems to be made up for by a copy. */
-function oneVoteShort(scene: BoardScene, dice: Dice, how: 'no' | 'silence' | 'copy'): Misconception {
+function oneVoteShort(scene: QuestionGame, dice: Dice, how: 'no' | 'silence' | 'copy'): Misconception {
   const [last, ...rest] = scene.others;
   const votes = scene.collect(rest);
   if (how === 'no') scene.deliver(scene.vote(last, 'no'));
@@ -81,7 +81,7 @@ function oneVoteShort(scene: BoardScene, dice: Dice, how: 'no' | 'silence' | 'co
 }
 
 /** The officer hears yes from every general, and perhaps gets a copy too. */
-function everyVote(scene: BoardScene, dice: Dice): void {
+function everyVote(scene: QuestionGame, dice: Dice): void {
   const votes = scene.collect(scene.generals);
   if (dice.below(2) === 0) scene.deliver(dice.pick(votes));
 }
@@ -89,7 +89,7 @@ function everyVote(scene: BoardScene, dice: Dice): void {
 export const ALL_VOTES_BELIEFS: Beliefs = [null, 'votes-force-commit', 'votes-never-suffice', 'officer-must-wait'];
 
 export const countVotesForm: DraftGenerator = (dice) => {
-  const scene = new BoardScene(dice, 'officer');
+  const scene = new QuestionGame(dice, 'officer');
   const how = dice.pick(['all', 'all', 'all', 'committed', 'committed', 'no', 'silence', 'copy'] as const);
   if (how === 'all' || how === 'committed') {
     everyVote(scene, dice);
@@ -104,7 +104,7 @@ export const countVotesForm: DraftGenerator = (dice) => {
 };
 
 export const allAgreedForm: DraftGenerator = (dice) => {
-  const scene = new BoardScene(dice, 'officer');
+  const scene = new QuestionGame(dice, 'officer');
   const prompt = { form: 'all-agreed' } as const;
   const unknown = 'letters-prove-nothing';
   const how = dice.pick(['all', 'all', 'no', 'no', 'silence', 'copy'] as const);
@@ -119,14 +119,14 @@ export const allAgreedForm: DraftGenerator = (dice) => {
 };
 
 /** Every general votes yes, and the officer decides. The seat's letter is not delivered yet. */
-function decided(scene: BoardScene, decision: Decision, told: readonly Seat[] = []): void {
+function decided(scene: QuestionGame, decision: Decision, told: readonly Seat[] = []): void {
   scene.collect(scene.generals);
   scene.decide(decision, told);
 }
 
 export const IN_DOUBT_BELIEFS: Beliefs = ['general-chooses', 'yes-means-commit', 'time-out-frees', null];
 
-function told(form: 'general-may' | 'survivors-may', scene: BoardScene, decision: Decision, by: Seat): Draft {
+function told(form: 'general-may' | 'survivors-may', scene: QuestionGame, decision: Decision, by: Seat): Draft {
   const stuck =
     by === OFFICER ? 'letters-prove-nothing' : form === 'general-may' ? 'only-officer-tells' : 'always-blocks';
   const beliefs = ['general-chooses', 'yes-means-commit', 'time-out-frees', stuck] as const;
@@ -134,7 +134,7 @@ function told(form: 'general-may' | 'survivors-may', scene: BoardScene, decision
 }
 
 export const timeOutForm: DraftGenerator = (dice) => {
-  const scene = new BoardScene(dice, 'general');
+  const scene = new QuestionGame(dice, 'general');
   const how = dice.pick(['unvoted', 'abort', 'commit', 'commit', 'silence', 'silence'] as const);
   if (how === 'unvoted') {
     if (dice.below(2) === 0) scene.arrive(scene.seat);
@@ -152,7 +152,7 @@ export const timeOutForm: DraftGenerator = (dice) => {
 };
 
 export const answerPrepareForm: DraftGenerator = (dice) => {
-  const scene = new BoardScene(dice, 'general');
+  const scene = new QuestionGame(dice, 'general');
   const how = dice.pick(['first', 'again', 'late', 'late'] as const);
   if (how === 'again') scene.vote(scene.seat);
   if (how === 'late') scene.write(scene.seat, 'abort');
@@ -168,7 +168,7 @@ export const answerPrepareForm: DraftGenerator = (dice) => {
 };
 
 export const officerCommittedForm: DraftGenerator = (dice) => {
-  const scene = new BoardScene(dice, 'general');
+  const scene = new QuestionGame(dice, 'general');
   const prompt = { form: 'officer-committed' } as const;
   const beliefs = { yes: 'yes-means-commit', no: 'no-news-means-abort', unknown: 'letters-prove-nothing' } as const;
   const how = dice.pick(['unvoted', 'abort', 'commit', 'commit', 'silence', 'unsure'] as const);
@@ -189,7 +189,7 @@ export const officerCommittedForm: DraftGenerator = (dice) => {
 };
 
 export const answerAskForm: DraftGenerator = (dice) => {
-  const scene = new BoardScene(dice, 'general');
+  const scene = new QuestionGame(dice, 'general');
   const [asker] = scene.others;
   const how = dice.pick(['unvoted', 'abort', 'commit', 'commit', 'in-doubt', 'in-doubt'] as const);
   if (how === 'unvoted') scene.vote(asker);
@@ -208,7 +208,7 @@ export const answerAskForm: DraftGenerator = (dice) => {
 };
 
 export const hearAnswersForm: DraftGenerator = (dice) => {
-  const scene = new BoardScene(dice, 'general');
+  const scene = new QuestionGame(dice, 'general');
   const how = dice.pick(['commit', 'abort', 'unsure'] as const);
   const [neighbour] = scene.others;
   if (how === 'unsure') scene.collect(scene.generals);
@@ -219,7 +219,7 @@ export const hearAnswersForm: DraftGenerator = (dice) => {
 };
 
 export const generalCommittedForm: DraftGenerator = (dice) => {
-  const scene = new BoardScene(dice, 'general');
+  const scene = new QuestionGame(dice, 'general');
   const [general, neighbour] = scene.others;
   const prompt = { form: 'general-committed', general } as const;
   const beliefs = { yes: 'decided-is-known', no: 'no-news-means-abort', unknown: 'letters-prove-nothing' } as const;
@@ -236,7 +236,7 @@ export const generalCommittedForm: DraftGenerator = (dice) => {
 };
 
 export const burntVotesForm: DraftGenerator = (dice) => {
-  const scene = new BoardScene(dice, 'officer', 3);
+  const scene = new QuestionGame(dice, 'officer', 3);
   const how = dice.pick(['burnt', 'again', 'committed'] as const);
   const [first, ...rest] = scene.generals as readonly [Seat, ...Seat[]];
   const early = how === 'committed' ? scene.generals : dice.pick([[first], rest]);
@@ -258,7 +258,7 @@ export const burntVotesForm: DraftGenerator = (dice) => {
 };
 
 export const raidedOfficerForm: DraftGenerator = (dice) => {
-  const scene = new BoardScene(dice, 'officer', 3);
+  const scene = new QuestionGame(dice, 'officer', 3);
   const decision = dice.pick(['commit', 'commit', 'abort', null] as const);
   scene.collect(scene.generals);
   if (decision !== null) scene.write(OFFICER, decision);
@@ -281,7 +281,7 @@ export const raidedOfficerForm: DraftGenerator = (dice) => {
 };
 
 export const raidedGeneralForm: DraftGenerator = (dice) => {
-  const scene = new BoardScene(dice, 'general');
+  const scene = new QuestionGame(dice, 'general');
   const how = dice.pick(['silence', 'burnt', 'commit', 'commit', 'abort', 'abort'] as const);
   const isSettled = how === 'commit' || how === 'abort';
   decided(scene, isSettled ? how : 'commit', isSettled ? [scene.seat] : []);
@@ -297,7 +297,7 @@ export const raidedGeneralForm: DraftGenerator = (dice) => {
 };
 
 /** The officer and some generals fall, and the seat asks those who are left. `news` is what one of them can tell it. */
-function survivors(scene: BoardScene, fallen: number, news: Decision | null): Seat {
+function survivors(scene: QuestionGame, fallen: number, news: Decision | null): Seat {
   const [neighbour, ...rest] = scene.others;
   const down = rest.slice(0, fallen);
   if (news === 'abort') scene.collect(scene.generals.filter((general) => general !== neighbour));
@@ -308,7 +308,7 @@ function survivors(scene: BoardScene, fallen: number, news: Decision | null): Se
 }
 
 export const isBlockedForm: DraftGenerator = (dice) => {
-  const scene = new BoardScene(dice, 'general');
+  const scene = new QuestionGame(dice, 'general');
   const news = dice.pick(['commit', 'abort', null] as const);
   const neighbour = survivors(scene, dice.pick([0, 1, 1]), news);
   if (news !== null) return told('survivors-may', scene, news, neighbour);
@@ -319,7 +319,7 @@ export const isBlockedForm: DraftGenerator = (dice) => {
 /** Paxos goes on exactly while a majority of the generals are up. */
 export const whichProtocolForm: DraftGenerator = (dice) => {
   const fallen = dice.pick([1, 2, 3, 3]);
-  const scene = new BoardScene(dice, 'general', fallen === 1 ? 3 : 5);
+  const scene = new QuestionGame(dice, 'general', fallen === 1 ? 3 : 5);
   survivors(scene, fallen, dice.pick(['commit', 'abort', null, null] as const));
   const canCommit = outcomeOf(scene.referee) !== 'blocked';
   const canChoose = scene.armies - fallen >= quorumOf(scene.armies);

@@ -4,7 +4,7 @@ import { tick } from 'svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { declineDeletion, leaveSideLines } from '../../support/signing-out.ts';
 import { m } from '#messages';
-import { recallPlace, rememberPlace } from '#client/platform/net/credentials.ts';
+import { recallRoomCredential, rememberRoomCredential } from '#client/platform/net/credentials.ts';
 import {
   classCredentials,
   keepPersonalLink,
@@ -65,7 +65,7 @@ function open(fragment = ''): void {
 
 test('a personal link is removed from the address bar, and signing in clears the previous student’s data', async () => {
   keepPersonalLink({ code, token: ANN });
-  rememberPlace({ code: 'ROOM22', token: ANN });
+  rememberRoomCredential({ code: 'ROOM22', token: ANN });
   rememberAttempt(code, 1, 'ROOM22');
   open(`#${BO}).`);
   expect(location.hash).toBe('');
@@ -76,7 +76,7 @@ test('a personal link is removed from the address bar, and signing in clears the
   expect(await showCard({ name: 'Bo Lee' })).toEqual({ code, assignment: 1, as: BO });
   expect(screen.getByText('Continue as Bo Lee')).toBeTruthy();
   expect(classCredentials.all(code).map(({ token }) => token)).toEqual([BO]);
-  expect([recallAttempt(code, 1), recallPlace('ROOM22')]).toEqual([null, null]);
+  expect([recallAttempt(code, 1), recallRoomCredential('ROOM22')]).toEqual([null, null]);
 
   leaveSideLines();
   await press('Sign out');
@@ -214,7 +214,7 @@ test('a student who types her name after somebody else has used her browser cont
 
 test('the last attempt in a browser is offered only to the student who began it', () => {
   classCredentials.remember({ code, token: ANN }, 'Ann');
-  rememberPlace({ code: 'ROOM22', token: ANN });
+  rememberRoomCredential({ code: 'ROOM22', token: ANN });
   rememberAttempt(code, 1, 'ROOM22');
   expect(recallAttempt(code, 1)).toBe('ROOM22');
   classCredentials.remember({ code, token: BO }, 'Bo');

@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 import { ReplayedGame } from '#client/replay/viewer/game.svelte.ts';
 import { replayPartOf } from '#client/replay/viewer/replay-part.ts';
-import { storyForRedArmy } from '#client/replay/viewer/story.ts';
+import { summaryForRedArmy } from '#client/replay/viewer/summary.ts';
 import { language } from '#client/platform/i18n/language.svelte.ts';
 import { namedCast } from '#client/ui/words/named-cast.ts';
 import { readRecord } from '#shared/engine/judge/judge.ts';
@@ -85,7 +85,7 @@ describe('a game that ends once the chosen time is proven', () => {
 
   test('still counts as a win for the red army in a campaign', () => {
     const story = tell(scene(PROVED, { header: { campaign: { catches: 3 } } }));
-    expect([story.headline, storyForRedArmy(story).headline.won]).toEqual([{ ...REACHED, tone: 'flawed' }, true]);
+    expect([story.headline, summaryForRedArmy(story).headline.won]).toEqual([{ ...REACHED, tone: 'flawed' }, true]);
   });
 });
 
@@ -109,7 +109,7 @@ describe('agreement broken by several false reports', () => {
     expect([story.charge, story.cause[0]]).toEqual([luck, luck]);
     expect(story.misses.together).toBe('Attacking together was luck, not agreement.');
     expect(story.misses.clean).toMatch(/^5 mistakes.* Al ordered the attack at 07:00 on a guess/);
-    const { headline, cause } = storyForRedArmy({ ...story, catches: ['“prepare #1”'] });
+    const { headline, cause } = summaryForRedArmy({ ...story, catches: ['“prepare #1”'] });
     expect(headline).toEqual({ words: 'You win: their agreement broke', won: true });
     expect(cause).toEqual([
       `${story.headline.words}.`,
@@ -332,7 +332,7 @@ describe('the red army in a game’s result', () => {
     const game = new AnyGame(headerOf('paxos', 'red'));
     expect(game.act({ type: 'prepare', n: 1, to: ['A1', 'A2'] }, player('P1'))).toBeNull();
     for (const { letter, copy } of game.state.messengers.values()) game.act({ type: 'capture', letter, copy }, RED);
-    const { headline, cause } = storyForRedArmy(tell(game, { red: 'you' }));
+    const { headline, cause } = summaryForRedArmy(tell(game, { red: 'you' }));
     expect(headline).toEqual({ words: 'You stopped them', won: true });
     expect(cause.join(' ')).toMatch(/^No consensus.* You captured a letter: “prepare #1”\./);
     expect(tell(game, { red: 'Rex' }).cause[0]).toMatch(/^Rex captured “prepare #1”/);
@@ -350,7 +350,7 @@ describe('the red army in a game’s result', () => {
     const story = tell(night('P1 prepare 1 -> A1 A2\ncapture prepare 1', false), { red });
     expect(story.cause).toEqual(['“prepare #1” went astray on its way from Ann to Al.']);
     expect(story.points).toContain('A letter from Ann to Al went astray.');
-    expect(storyForRedArmy(story).headline).toEqual({ words: 'You win: they fell short', won: true });
+    expect(summaryForRedArmy(story).headline).toEqual({ words: 'You win: they fell short', won: true });
   });
 
   test('is named in the armies’ victory, and its capture is a turning point', () => {
@@ -364,11 +364,11 @@ describe('the red army in a game’s result', () => {
     [['a', 'b', 'c'], 'You captured 3 letters: a, b and c.'],
     [['a', 'b', 'c', 'd'], 'You captured 4 letters, including a, b and c.'],
   ])('has its captures summarised with “including” only if some aren’t listed: %j', (catches, words) => {
-    expect(storyForRedArmy({ ...tell(scene(WON)), catches }).cause[1]).toBe(words);
+    expect(summaryForRedArmy({ ...tell(scene(WON)), catches }).cause[1]).toBe(words);
   });
 
   test('is never shown a victory when it has lost', () => {
-    expect(storyForRedArmy(tell(scene(WON))).headline).toEqual({ words: 'You couldn’t stop them', won: false });
+    expect(summaryForRedArmy(tell(scene(WON))).headline).toEqual({ words: 'You couldn’t stop them', won: false });
   });
 });
 

@@ -5,7 +5,7 @@ import { SimulatedHost } from '../../../../tools/bench/support/simulated-host.ts
 import { language } from '#client/platform/i18n/language.svelte.ts';
 import { narrationOf } from '#client/protocols/paxos/desk/narration.ts';
 import * as words from '#client/protocols/paxos/judge/dawn-words.ts';
-import { storyOf } from '#client/protocols/paxos/judge/story.ts';
+import { summaryOf } from '#client/protocols/paxos/judge/summary.ts';
 import { isOwnMove } from '#client/replay/viewer/voice.ts';
 import { namedCast } from '#client/ui/words/named-cast.ts';
 import { seatsOf } from '#shared/engine/game/seats.ts';
@@ -29,7 +29,7 @@ const CROSSING = example('story-crossing');
 function tell(
   { header, events },
   seat,
-  { slips = [], shown = [], names = NAMES, people = undefined, isStopped = false, ownSlip = '' } = {},
+  { slips = [], shown = [], names = NAMES, people = undefined, isStopped = false, ownMistake = '' } = {},
 ) {
   const { game, account } = judged({
     header: { wishes: { P1: '06:00', P2: '07:00' }, ...header, battle: true },
@@ -38,7 +38,7 @@ function tell(
   const reader = { cast: namedCast(castOf(header), names), seat, people };
   const dawn = dawnSummaryOf(game, account);
   const telling = words.dawnNarrationFor(account, reader);
-  const story = { ...storyOf(account, reader), ownSlip };
+  const story = { ...summaryOf(account, reader), ownMistake };
   const isOwn = (seq) => isOwnMove(account, { seat, seq });
   const part = playerDebriefOf(game, account, dawn.culprits, { seat, isOwn, experience: { slips, shown } });
   const said = (text) => reader.cast.sentence(text).replaceAll('\u00a0', ' ');
@@ -336,6 +336,6 @@ describe('the scripted scene in which two officers’ proposals cross', () => {
 });
 
 test('a player whom the referee stopped isn’t praised for the move that they made instead', () => {
-  const stopped = { slips: ['G3'], ownSlip: 'The referee stopped you from accepting #1.' };
+  const stopped = { slips: ['G3'], ownMistake: 'The referee stopped you from accepting #1.' };
   expect(tell(CROSSED, 'A2', stopped).rest).not.toMatch(/^You kept your promise/);
 });

@@ -6,7 +6,7 @@ import GameEnding from '#client/game/dawn/GameEnding.svelte';
 import VerdictPanel from '#client/replay/viewer/VerdictPanel.svelte';
 import { ReplayedGame } from '#client/replay/viewer/game.svelte.ts';
 import { replayPartOf } from '#client/replay/viewer/replay-part.ts';
-import { storyForRedArmy, countMistakes } from '#client/replay/viewer/story.ts';
+import { summaryForRedArmy, countMistakes } from '#client/replay/viewer/summary.ts';
 import OwnVerdict from '#client/game/room/OwnVerdict.svelte';
 import { namedCast } from '#client/ui/words/named-cast.ts';
 import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
@@ -130,7 +130,7 @@ describe.each([
       expect(story.battle?.won === true && !earned[0], seed).toBe(false);
       expect(attackers, seed).toEqual(oracle.attackers(verdict));
 
-      const red = storyForRedArmy(story);
+      const red = summaryForRedArmy(story);
       expect([red.headline.won, red.cause[0]], seed).toEqual([!won, `${headline}.`]);
 
       const nameless = namedCast(castOf(record.header));

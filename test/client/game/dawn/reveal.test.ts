@@ -13,7 +13,7 @@ import {
 } from '#client/protocols/paxos/judge/dawn-words.ts';
 import { mistakeWords } from '#client/protocols/paxos/judge/point-words.ts';
 import { revealTimelineOf } from '#client/protocols/paxos/judge/reveal.ts';
-import { storyOf } from '#client/protocols/paxos/judge/story.ts';
+import { summaryOf } from '#client/protocols/paxos/judge/summary.ts';
 import { takesCamp } from '#client/ui/board/battle.ts';
 import { namedCast } from '#client/ui/words/named-cast.ts';
 import { quorumOf, seatsOf } from '#shared/engine/game/seats.ts';
@@ -33,7 +33,7 @@ function revealed(record, seat = null) {
   const { game, account } = judged(record);
   const reader = { cast: namedCast(castOf(record.header), new Map()), seat, red: 'Rosa' };
   const dawn = dawnSummaryOf(game, account);
-  const story = storyOf(account, reader);
+  const story = summaryOf(account, reader);
   const telling = dawnNarrationFor(account, reader);
   const { scenes } = revealTimelineOf(dawn, story.battle);
   const lines = scenes.map((one) =>

@@ -15,7 +15,7 @@ import {
   reportedIn,
 } from '#client/protocols/paxos/course/log.ts';
 import ReplicatedLog from '#client/protocols/paxos/course/ReplicatedLog.svelte';
-import { MOMENTS, whoKnowsScene } from '#client/protocols/paxos/course/who-knows.ts';
+import { MOMENTS, whoKnowsBoardPosition } from '#client/protocols/paxos/course/who-knows.ts';
 import WhoKnows from '#client/protocols/paxos/course/WhoKnows.svelte';
 import WhyHighest from '#client/protocols/paxos/course/WhyHighest.svelte';
 
@@ -138,7 +138,7 @@ describe('the course page on who knows that a time is chosen', () => {
 
   test('an officer knows only after hearing of two acceptances, and a general only once told', () => {
     const knowers = MOMENTS.map((moment) => {
-      const { far, near, campOf } = whoKnowsScene(moment);
+      const { far, near, campOf } = whoKnowsBoardPosition(moment);
       return [...near, ...far].filter((seat) => campOf(seat).lines.at(-1)?.look === 'known').join();
     });
     expect(knowers).toEqual(['', 'P1', 'P1,P2', 'P1,P2,A1,A2,A3']);

@@ -75,7 +75,7 @@ describe.each(Object.entries(COMMIT_PUZZLES))('%s', (_, puzzle) => {
 });
 
 describe('the rules of two-phase commit', () => {
-  const { model: game, planOf, sceneOf } = commitKit;
+  const { model: game, planOf, boardPositionOf } = commitKit;
   const first = COMMIT_PUZZLES['majority-commit'];
 
   test.each([
@@ -99,7 +99,7 @@ describe('the rules of two-phase commit', () => {
     (repair) => {
       const challenge = repair === null ? first : game.repaired(first, repair);
       const offeredIn = (position): readonly string[] => {
-        const { far, near, campOf, stops } = sceneOf(challenge, [position]);
+        const { far, near, campOf, stops } = boardPositionOf(challenge, [position]);
         const powers = [...near, ...far].flatMap((seat) => campOf(seat).powers ?? []);
         return [...powers, ...stops.flatMap(({ letter, power }) => [letter, power])].flatMap((one) => one?.id ?? []);
       };

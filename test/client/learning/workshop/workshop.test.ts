@@ -3,7 +3,7 @@ import { cleanup, fireEvent, render, screen, within } from '../../support/render
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { language } from '#client/platform/i18n/language.svelte.ts';
 import { highlight } from '#client/protocols/paxos/puzzles/film.ts';
-import { sceneOf } from '#client/protocols/paxos/puzzles/scene.ts';
+import { boardPositionOf } from '#client/protocols/paxos/puzzles/board-position.ts';
 import { turnWords } from '#client/protocols/paxos/puzzles/words.ts';
 import { planLines } from '#client/protocols/paxos/words/plan.ts';
 import { kit, WORKSHOP_TASKS } from '#client/protocols/paxos/workshop/kit.ts';
@@ -132,7 +132,7 @@ test('under any design, every move has a caption and every legal move is on the 
       expect(`${turnWords(attack, game)} ${highlight(attack, game) ?? ''}`, `seed ${seed}`).not.toMatch(
         /undefined|null|NaN|(eneral|fficer) 0/,
       );
-      const { far, near, campOf, stops } = sceneOf(attack, game);
+      const { far, near, campOf, stops } = boardPositionOf(attack, game);
       const offered = [
         ...[...far, ...near].map(campOf).flatMap(({ start, powers = [] }) => [start, ...powers]),
         ...stops.flatMap(({ letter, straggler, power }) => [letter, straggler, letter ? undefined : power]),

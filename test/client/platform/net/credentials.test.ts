@@ -3,9 +3,9 @@ import { findJoinCode } from '#shared/wire/altered-links.ts';
 import {
   type Credential,
   credentialsIn,
-  forgetPlace,
-  recallPlace,
-  rememberPlace,
+  forgetRoomCredential,
+  recallRoomCredential,
+  rememberRoomCredential,
   formatCode,
 } from '#client/platform/net/credentials.ts';
 
@@ -32,14 +32,14 @@ test('a code is shown as two groups of three characters', () => {
 });
 
 test('a room’s credentials survive a reload, until they are forgotten', async () => {
-  rememberPlace(PLACE);
-  expect([recallPlace('K7Q4MX'), recallPlace('ABCDEF')]).toEqual([PLACE, null]);
+  rememberRoomCredential(PLACE);
+  expect([recallRoomCredential('K7Q4MX'), recallRoomCredential('ABCDEF')]).toEqual([PLACE, null]);
   // As after a reload: only what is stored is left.
   vi.resetModules();
   const reloaded = await import('#client/platform/net/credentials.ts');
-  expect(reloaded.recallPlace('K7Q4MX')).toEqual(PLACE);
-  reloaded.forgetPlace('K7Q4MX');
-  expect(reloaded.recallPlace('K7Q4MX')).toBeNull();
+  expect(reloaded.recallRoomCredential('K7Q4MX')).toEqual(PLACE);
+  reloaded.forgetRoomCredential('K7Q4MX');
+  expect(reloaded.recallRoomCredential('K7Q4MX')).toBeNull();
 });
 
 test('when storage is blocked, credentials are kept in memory', () => {
@@ -47,10 +47,10 @@ test('when storage is blocked, credentials are kept in memory', () => {
     throw new DOMException('forbidden');
   };
   vi.stubGlobal('localStorage', { getItem: forbidden, setItem: forbidden, removeItem: forbidden });
-  rememberPlace(PLACE);
-  expect(recallPlace('K7Q4MX')).toEqual(PLACE);
-  forgetPlace('K7Q4MX');
-  expect(recallPlace('K7Q4MX')).toBeNull();
+  rememberRoomCredential(PLACE);
+  expect(recallRoomCredential('K7Q4MX')).toEqual(PLACE);
+  forgetRoomCredential('K7Q4MX');
+  expect(recallRoomCredential('K7Q4MX')).toBeNull();
   vi.unstubAllGlobals();
 });
 

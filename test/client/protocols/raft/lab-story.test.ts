@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { fireEvent } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
-import LabStory from '#client/protocols/raft/lab/LabStory.svelte';
+import FailureReport from '#client/protocols/raft/lab/FailureReport.svelte';
 import { shrinkFailure } from '#shared/learning/lab/check.ts';
 import { recordedGame } from '#shared/protocols/raft/programs/saved-game.ts';
 import { raft, variant } from '../../../support/programs/raft-variants.ts';
@@ -19,7 +19,7 @@ test.each([
     .scriptedGames()
     .find((game) => game.area === 'replication' && game.setup.servers.length === size);
   const played = await raft.play(setup, variant(program), steps);
-  render(LabStory, { trial: await recordedGame(raft.save(played)) });
+  render(FailureReport, { trial: await recordedGame(raft.save(played)) });
   expect(document.querySelector('h1').textContent).toMatch(heading);
   expect(document.querySelectorAll('[data-server]')).toHaveLength(size);
 
@@ -36,7 +36,7 @@ test.each([
 test('a move shows what the program read, answered and had stored at that point', async () => {
   const { setup, steps } = raft.scriptedGames().find((game) => game.area === 'replication');
   const played = await raft.play(setup, variant('textbook'), steps);
-  render(LabStory, { trial: await recordedGame(raft.save(played)) });
+  render(FailureReport, { trial: await recordedGame(raft.save(played)) });
   await fireEvent.keyDown(window, { key: 'ArrowRight' });
   expect([...document.querySelectorAll('dd[translate=no]')].map((line) => JSON.parse(line.textContent))).toMatchObject([
     { type: 'requestVote', from: 'A' },
@@ -56,7 +56,7 @@ async function firstFailure(program) {
 
 async function showEndOf(program) {
   const failed = await firstFailure(program);
-  render(LabStory, { trial: await recordedGame(raft.save(failed)) });
+  render(FailureReport, { trial: await recordedGame(raft.save(failed)) });
   await fireEvent.click(document.querySelector('.moves li:last-child button'));
   return {
     failed,
@@ -80,7 +80,7 @@ test('a lost entry is traced to the late append that deleted it', async () => {
 async function showExamined(program) {
   const failed = await firstFailure(program);
   await raft.examine(failed, variant(program), []);
-  render(LabStory, { trial: await recordedGame(raft.save(failed)) });
+  render(FailureReport, { trial: await recordedGame(raft.save(failed)) });
   return () => document.querySelector(`[data-server="${failed.servers.indexOf(failed.fault.server)}"] .camp`);
 }
 
@@ -107,7 +107,9 @@ test('no earlier move is blamed for a vote that compares logs wrongly', async ()
 });
 
 test('a game that release 0.6.0 saved opens, with its illegal vote marked', async () => {
-  render(LabStory, { trial: await recordedGame(readFileSync('test/support/programs/raft-R1-0.6.0.jsonl', 'utf8')) });
+  render(FailureReport, {
+    trial: await recordedGame(readFileSync('test/support/programs/raft-R1-0.6.0.jsonl', 'utf8')),
+  });
   await fireEvent.click(screen.getByText('Breaks R1'));
   expect(document.querySelector('.letter.illegal').textContent).toContain('Breaks R1');
 });

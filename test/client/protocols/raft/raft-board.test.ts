@@ -4,7 +4,7 @@ import * as fc from 'fast-check';
 import { afterEach, expect, test } from 'vitest';
 import { PuzzleAttack } from '#client/learning/puzzles/attempt.svelte.ts';
 import { PuzzleRun } from '#client/learning/puzzles/puzzle-run.svelte.ts';
-import SceneBoard from '#client/learning/puzzles/SceneBoard.svelte';
+import PositionBoard from '#client/learning/puzzles/PositionBoard.svelte';
 import kit from '#client/protocols/raft/puzzles/kit.ts';
 import { readMessages } from '../../../../tools/message-catalogue.ts';
 import { runSearch, searchForWin } from '#shared/learning/puzzles/search.ts';
@@ -24,9 +24,9 @@ const linesOf = (challenge) => kit.planOf(challenge).flatMap(({ lines }) => line
 async function playOnBoard(challenge, ids) {
   cleanup();
   const attempt = new PuzzleAttack(kit, challenge);
-  const scene = () => kit.sceneOf(challenge, attempt.positions);
+  const scene = () => kit.boardPositionOf(challenge, attempt.positions);
   const onmove = (id) => attempt.play(model.legalMove(challenge, attempt.position, id));
-  const { rerender } = render(SceneBoard, { scene: scene(), onmove });
+  const { rerender } = render(PositionBoard, { scene: scene(), onmove });
   for (const id of ids) {
     for (let pages = 0; pages < 20 && !control(id); pages += 1)
       await fireEvent.click(screen.getByLabelText(`Letters to ${id[2]}`).querySelector('.pile'));
@@ -80,7 +80,7 @@ test.each(outline.puzzles.slice(0, 8))(
     const attempt = new PuzzleAttack(kit, model.puzzle(id));
     for (const move of runSearch(searchForWin(model, attempt.challenge)).moves) {
       cleanup();
-      render(SceneBoard, { scene: kit.sceneOf(attempt.challenge, attempt.positions), onmove: () => {} });
+      render(PositionBoard, { scene: kit.boardPositionOf(attempt.challenge, attempt.positions), onmove: () => {} });
       expect(control(model.moveId(move)), model.moveId(move)).not.toBeNull();
       attempt.play(move);
     }

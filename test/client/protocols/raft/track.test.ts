@@ -6,7 +6,7 @@ import { PuzzleAttack } from '#client/learning/puzzles/attempt.svelte.ts';
 import { PuzzleRun } from '#client/learning/puzzles/puzzle-run.svelte.ts';
 import RepairChoice from '#client/learning/puzzles/RepairChoice.svelte';
 import RepairPrediction from '#client/learning/puzzles/RepairPrediction.svelte';
-import SceneBoard from '#client/learning/puzzles/SceneBoard.svelte';
+import PositionBoard from '#client/learning/puzzles/PositionBoard.svelte';
 import { gapOfLine } from '#client/learning/workshop/kit.ts';
 import { language } from '#client/platform/i18n/language.svelte.ts';
 import kit from '#client/protocols/raft/puzzles/kit.ts';
@@ -143,7 +143,7 @@ describe('a prediction question about a letter that is sent to two generals', ()
     const run = new PuzzleRun(kit, id);
     const { challenge, positions } = run.trial(repair);
     const shown = positions.slice(0, run.prediction(repair).at + 1);
-    render(SceneBoard, { scene: kit.sceneOf(challenge, shown) });
+    render(PositionBoard, { scene: kit.boardPositionOf(challenge, shown) });
     const replies = lane(sender).textContent.matchAll(/(\w), term \d\s+refused/g);
     expect(Array.from(replies, ([, name]) => name)).toEqual(refusers);
     for (const name of refusers) expect(kit.turnWords(challenge, shown)).toMatch(new RegExp(`${name} [^.]*refuses`));
@@ -201,7 +201,7 @@ test('a follower’s commit of a rival leader’s entry of the same term is expl
 describe('a delivered letter', () => {
   function letter(id, moves, move, hinted?) {
     const { challenge, positions } = after(id, moves);
-    render(SceneBoard, { scene: kit.sceneOf(challenge, positions), onmove: () => {}, hinted });
+    render(PositionBoard, { scene: kit.boardPositionOf(challenge, positions), onmove: () => {}, hinted });
     return document.querySelector(`[data-move=${move}]`);
   }
 

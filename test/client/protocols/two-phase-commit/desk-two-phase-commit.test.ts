@@ -3,7 +3,7 @@ import { cleanup, screen } from '@testing-library/svelte';
 import { afterEach, describe, expect, test } from 'vitest';
 import { m } from '#messages';
 import { namedCast } from '#client/ui/words/named-cast.ts';
-import { storyOf } from '#client/protocols/two-phase-commit/verdict/story.ts';
+import { summaryOf } from '#client/protocols/two-phase-commit/verdict/summary.ts';
 import { accountOf } from '#shared/protocols/two-phase-commit/account.ts';
 import { judgeRecord } from '#shared/protocols/two-phase-commit/judge.ts';
 import {
@@ -143,7 +143,7 @@ describe('a general', () => {
       .sit();
     await tap(entry('aborted'));
     const verdict = judgeRecord(game.record);
-    const { headline, cause } = storyOf(accountOf(verdict, null), { cast: namedCast(castOf(verdict)) });
+    const { headline, cause } = summaryOf(accountOf(verdict, null), { cast: namedCast(castOf(verdict)) });
     expect(headline.won).toBe(false);
     expect(cause).toEqual([
       expect.stringMatching(/^general 2 and general 3 attacked, but general 1 went home/i),

@@ -10,7 +10,7 @@ import { hasMistakes } from '#client/replay/library/games.ts';
 import { library } from '#client/replay/library/library.ts';
 import { ownLogEntry, recordEntry } from '#client/replay/library/session-summary.ts';
 import SessionCard from '#client/replay/viewer/SessionCard.svelte';
-import { countMistakes } from '#client/replay/viewer/story.ts';
+import { countMistakes } from '#client/replay/viewer/summary.ts';
 import Obstacle from '#client/game/seat/Obstacle.svelte';
 import { namedCast } from '#client/ui/words/named-cast.ts';
 import { newWatchedGame, watchEvent } from '#shared/engine/diagram/watched-game.ts';

@@ -1,7 +1,7 @@
 /** What signing out leaves in a browser, and what the other tabs make of it. */
 import { afterEach, expect, test, vi } from 'vitest';
 import { rememberBalancerKey } from '#client/platform/net/balancer-key.ts';
-import { recallPlace, rememberPlace, roomCredentials } from '#client/platform/net/credentials.ts';
+import { recallRoomCredential, rememberRoomCredential, roomCredentials } from '#client/platform/net/credentials.ts';
 import { followOtherTabs } from '#client/platform/net/other-tabs.ts';
 import { classCredentials, rememberAttempt, signOut } from '#client/platform/net/student-credentials.ts';
 import { deleteLeftoverData, findLeftoverData } from '#client/replay/library/left-behind.ts';
@@ -34,13 +34,13 @@ test.each(Object.keys(KEYS))('deleting one kind of browser data (%s) leaves all 
 });
 
 test('signing out forgets the rooms of a student’s earlier homework attempts too, but no other room', () => {
-  for (const code of ['FIRST2', 'SECOND', 'FRIEND']) rememberPlace({ code, token: code });
+  for (const code of ['FIRST2', 'SECOND', 'FRIEND']) rememberRoomCredential({ code, token: code });
   for (const room of ['FIRST2', 'SECOND']) {
     rememberBalancerKey(room, 'CLASS2');
     rememberAttempt('CLASS2', 1, room);
   }
   signOut({ code: 'CLASS2', token: 'ann' });
-  expect(['FIRST2', 'SECOND', 'FRIEND'].filter(recallPlace)).toEqual(['FRIEND']);
+  expect(['FIRST2', 'SECOND', 'FRIEND'].filter(recallRoomCredential)).toEqual(['FRIEND']);
 });
 
 test('a tab reloads signed out when its student signs out in another tab, but not when someone else does', () => {

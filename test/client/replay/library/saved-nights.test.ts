@@ -15,7 +15,7 @@ import { library } from '#client/replay/library/library.ts';
 import { storeRecord, OWN_LOG_LIMIT } from '#client/replay/library/store-session.ts';
 import type { SessionSummary } from '#client/replay/library/stored-session.ts';
 import { Connection } from '#client/platform/net/connection.svelte.ts';
-import { rememberPlace } from '#client/platform/net/credentials.ts';
+import { rememberRoomCredential } from '#client/platform/net/credentials.ts';
 import { rememberOwnClass } from '#client/platform/net/instructor-credentials.ts';
 import * as team from '#client/class/dashboard/games/team-replay.ts';
 import LibraryPage from '#client/pages/LibraryPage.svelte';
@@ -66,7 +66,7 @@ beforeEach(async () => {
   fetched = [];
   isDown = false;
   vi.spyOn(http, 'post').mockResolvedValue({ ok: false, code: 'bad-token', params: {} });
-  rememberPlace(PLACE);
+  rememberRoomCredential(PLACE);
 });
 afterEach(() => {
   cleanup();

@@ -6,7 +6,7 @@ import { language } from '#client/platform/i18n/language.svelte.ts';
 import { library } from '#client/replay/library/library.ts';
 import { nameFor, sessionOf } from '#client/replay/library/session-summary.ts';
 import type { SessionSummary } from '#client/replay/library/stored-session.ts';
-import { forgetPlace, rememberPlace } from '#client/platform/net/credentials.ts';
+import { forgetRoomCredential, rememberRoomCredential } from '#client/platform/net/credentials.ts';
 import type { Seat } from '#shared/engine/game/seats.ts';
 import { exampleText } from '../../../support/example-text.ts';
 import { exampleSession, openDesk, ownSession, sessionOf as sessionIn } from '../../support/replays.ts';
@@ -53,7 +53,7 @@ beforeEach(() => {
   vi.stubGlobal('fetch', fetched);
   localStorage.clear();
   for (const code of ['K7Q4MX', 'C22222']) {
-    forgetPlace(code);
+    forgetRoomCredential(code);
     classCredentials.forget(code);
   }
 });
@@ -98,19 +98,19 @@ const serve = (offer = {}) =>
 
 describe('who may ask for a link', () => {
   test('Share is hidden without the whole record or credentials for the game’s room or class', () => {
-    rememberPlace({ code: 'OTHER2', token: TOKEN });
+    rememberRoomCredential({ code: 'OTHER2', token: TOKEN });
     render(ShareButton, { card: cardOf(['K7Q4MX'], 'A1') });
     render(ShareButton, { card: cardOf([], 'A1') });
     expect(screen.queryByRole('button')).toBeNull();
   });
 
   test.each([
-    ['a player, of the room', ['K7Q4MX'], () => rememberPlace({ code: 'K7Q4MX', token: TOKEN }), 'K7Q4MX'],
+    ['a player, of the room', ['K7Q4MX'], () => rememberRoomCredential({ code: 'K7Q4MX', token: TOKEN }), 'K7Q4MX'],
     [
       'a student, of the class, whatever the room',
       ['K7Q4MX', 'C22222'],
       () => {
-        rememberPlace({ code: 'K7Q4MX', token: 'r'.repeat(32) });
+        rememberRoomCredential({ code: 'K7Q4MX', token: 'r'.repeat(32) });
         classCredentials.remember({ code: 'C22222', token: TOKEN });
       },
       'C22222',
@@ -143,7 +143,7 @@ describe('the Share dialog', () => {
 
   /** Opens a replay of a room's game at an address, with Share among its actions. */
   async function replay(session, address: string): Promise<void> {
-    rememberPlace({ code: 'K7Q4MX', token: TOKEN });
+    rememberRoomCredential({ code: 'K7Q4MX', token: TOKEN });
     history.replaceState(null, '', `/replay/Ab-_9${address}`);
     const card = cardOf(['K7Q4MX'], session.log?.seat);
     openDesk(session, { addressed: true, actions: (anchor) => ShareButton(anchor, { card }) });

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { language } from '#client/platform/i18n/language.svelte.ts';
 import * as alone from '#client/platform/net/solo-worker-socket.ts';
 import { openFork } from '#client/platform/net/fork-game.ts';
-import { recallPlace } from '#client/platform/net/credentials.ts';
+import { recallRoomCredential } from '#client/platform/net/credentials.ts';
 import { readRecord } from '#shared/protocols/paxos/play/record.ts';
 import { exampleText } from '../../../support/example-text.ts';
 import OpenSession from '#client/pages/OpenSession.svelte';
@@ -57,7 +57,7 @@ describe('continuing a replay as a live game', () => {
     open(whole, 9);
     const { seat, record } = await forked('officer 2');
     expect([seat, record.events]).toEqual(['P2', whole.record.events.slice(0, 11)]);
-    expect(recallPlace('0K7Q4MX')).toEqual({ code: '0K7Q4MX', token: 't'.repeat(32) });
+    expect(recallRoomCredential('0K7Q4MX')).toEqual({ code: '0K7Q4MX', token: 't'.repeat(32) });
   });
 
   test('continues from the corrected version of the game if that is on screen', async () => {

@@ -2,7 +2,7 @@
 import { cleanup, fireEvent, OFFERED_PROTOCOLS, render, screen } from '../../support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
 import { library } from '#client/replay/library/library.ts';
-import { storyOfGame } from '#client/replay/viewer/story-of-game.ts';
+import { summaryOfGame } from '#client/replay/viewer/summary-of-game.ts';
 import ReplayPage from '#client/pages/ReplayPage.svelte';
 import kit from '#client/protocols/paxos/puzzles/kit.ts';
 import { PuzzleAttack } from '#client/learning/puzzles/attempt.svelte.ts';
@@ -56,7 +56,7 @@ test.each([
     expect(document.body.textContent).not.toMatch(BLAME);
     await fireEvent.keyDown(window, { key: 'ArrowRight' });
   }
-  const story = (await storyOfGame(OFFERED_PROTOCOLS, await library.find(card.id))).story?.();
+  const story = (await summaryOfGame(OFFERED_PROTOCOLS, await library.find(card.id))).story?.();
   expect(story?.charges).toEqual([]);
   expect(story?.headline.words).toBe(document.querySelector('.result h2')?.textContent);
 });

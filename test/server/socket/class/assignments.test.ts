@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { newToken } from '#server/system/random-ids.ts';
-import { MOST_ATTEMPTS } from '#shared/class/model/homework.ts';
+import { MAX_ATTEMPTS } from '#shared/class/model/homework.ts';
 import { classStream, roomStream } from '#shared/host/base/stream-names.ts';
 import { memoryStore } from '#shared/host/base/memory-store.ts';
 import type { Store } from '#shared/host/base/store.ts';
@@ -225,7 +225,7 @@ describe('a student with the assignment’s link', () => {
 
   test('attempts under invented names do not close an assignment: an abandoned one is deleted with its name', async () => {
     const room = roomStream((await playing('Nobody')).code);
-    await abandon(MOST_ATTEMPTS - 1, (i) => `p${i + 2}`);
+    await abandon(MAX_ATTEMPTS - 1, (i) => `p${i + 2}`);
     expect(await begin(stranger())).toMatchObject({ ok: true, number: 1 });
     await eventually(async () => (await store.read(room)).length === 0, 'the end of its room');
     expect([...(await store.names(classStream(code))).values()]).toEqual(['Li']);

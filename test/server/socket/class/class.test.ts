@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { parseRoster } from '#client/class/dashboard/roster/roster.ts';
 import { LONGEST_EMAIL, LONGEST_ID } from '#shared/class/students/roster.ts';
-import { LONGEST_NAME, MOST_NAMES } from '#shared/engine/room/names.ts';
+import { LONGEST_NAME, MAX_NAMES } from '#shared/engine/room/names.ts';
 import { newToken } from '#server/system/random-ids.ts';
 import { memoryStore } from '#shared/host/base/memory-store.ts';
 import type { Store } from '#shared/host/base/store.ts';
@@ -186,7 +186,7 @@ test.each([
   ['beyond the plane of most letters', '𠮷'],
   ['that JSON escapes', 'Q"'],
 ])('accepts a roster of the maximum size, with names of the maximum length: %s', async (_what, letter) => {
-  const names = Array.from({ length: MOST_NAMES }, (_, i) => {
+  const names = Array.from({ length: MAX_NAMES }, (_, i) => {
     const number = String(i);
     return number + [...letter.repeat(LONGEST_NAME)].slice(number.length, LONGEST_NAME).join('');
   });
@@ -200,7 +200,7 @@ test.each([
   }));
   expect(withIds.map(({ name }) => name)).toEqual(names);
   expect(await instructor.request('roster', { students: withIds, only: false })).toEqual({ ok: true });
-  await instructor.until(() => instructor.desk.roster.length === MOST_NAMES, 'the roster');
+  await instructor.until(() => instructor.desk.roster.length === MAX_NAMES, 'the roster');
   expect(instructor.desk.roster).toEqual(withIds);
 });
 

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { newToken } from '#server/system/random-ids.ts';
-import { MOST_ASSIGNMENTS } from '#shared/class/model/homework.ts';
+import { MAX_ASSIGNMENTS } from '#shared/class/model/homework.ts';
 import { crossingLesson } from '#shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { accepted, TermClass } from '../../../support/term-class.ts';
 
@@ -43,7 +43,7 @@ test('an edited draft keeps its place in the list, and commands based on its old
 
 test('drafts count against the limit, and a full class can still assign them', async () => {
   const { term, refusal } = await drafted();
-  for (let i = 1; i < MOST_ASSIGNMENTS; i += 1) await term.assign();
+  for (let i = 1; i < MAX_ASSIGNMENTS; i += 1) await term.assign();
   expect(await refusal({ type: 'save-draft', homework })).toBe('too-many-assignments');
   expect(await refusal({ type: 'assign', ...homework })).toBe('too-many-assignments');
   expect(await refusal({ type: 'assign', ...homework, draft: 1 })).toBeUndefined();

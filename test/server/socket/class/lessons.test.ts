@@ -1,6 +1,6 @@
 /** The lessons of a class: its own, and what its rooms play. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { MOST_LESSONS } from '#shared/class/model/homework.ts';
+import { MAX_LESSONS } from '#shared/class/model/homework.ts';
 import { crossingLesson } from '#shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import type { Lesson } from '#shared/learning/lessons/lesson.ts';
@@ -55,7 +55,7 @@ test('a class’s own lesson can be saved, fetched, replaced and deleted, and su
 });
 
 test('refuses a lesson over the limit, and an invalid lesson', async () => {
-  for (let i = 0; i < MOST_LESSONS; i += 1) {
+  for (let i = 0; i < MAX_LESSONS; i += 1) {
     await instructor.rule({ type: 'keep-lesson', lesson: { ...own, id: `lesson-${i}` } });
   }
   const teach = async (lesson: Lesson) =>

@@ -8,7 +8,7 @@ import { databaseFileIn } from '#server/store/open-data-folder.ts';
 import { repairFile } from '#server/store/sqlite-repair.ts';
 import { sqliteStore } from '#server/store/sqlite-store.ts';
 import { hashToken } from '#server/system/random-ids.ts';
-import { MOST_ASSIGNMENTS } from '#shared/class/model/homework.ts';
+import { MAX_ASSIGNMENTS } from '#shared/class/model/homework.ts';
 import { memoryStore } from '#shared/host/base/memory-store.ts';
 import type { Store } from '#shared/host/base/store.ts';
 import { classStream, shelfStream } from '#shared/host/base/stream-names.ts';
@@ -140,7 +140,7 @@ test('the dashboard warns before the limits on students, assignments and the dis
   await instructor.openClass();
   const students = await studentsAt(server, instructor.code, 3);
   const assign = { type: 'assign', task: PAXOS_QUESTIONS, title: null, until: null } as const;
-  await Promise.all(Array.from({ length: 0.8 * MOST_ASSIGNMENTS }, () => instructor.teach(assign)));
+  await Promise.all(Array.from({ length: 0.8 * MAX_ASSIGNMENTS }, () => instructor.teach(assign)));
   await instructor.until(() => instructor.desk.warnings.length === 3, 'the warnings');
   expect(instructor.desk.warnings).toEqual([
     { limit: 'disk', used: 85, most: 100 },

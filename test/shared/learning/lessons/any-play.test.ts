@@ -38,7 +38,7 @@ const SPEEDS = [[0], [0, 50, 300, 900], [60_000], [0, 400, 4000, 60_000]] as con
 const FOR_EVER = 3 * 60 * 60 * 1000;
 
 /** Students give up after this many moves, which leaves the game unfinished. */
-const MOST_MOVES = 200;
+const MAX_MOVES = 200;
 
 /** How each protocol's lessons are run, and how its students play. */
 const PLAYERS = {
@@ -89,7 +89,7 @@ function playAs(lesson: Lesson, seats: readonly Seat[], seed: number, style: Sty
       students.some((student) => {
         const { seat } = student;
         const view = viewOf(play, seat);
-        if (moves > MOST_MOVES || view.down) return false;
+        if (moves > MAX_MOVES || view.down) return false;
         const question = cuedQuestion(protocolOf(lesson), view);
         const prompt = player.promptOf(view, parts.get(seat), now);
         const asked = JSON.stringify([prompt, view.received.size]);

@@ -7,7 +7,7 @@ import { DEFINITIONS } from '#shared/learning/lessons/lesson.ts';
 import { FIXED_QUESTION_KINDS } from '#shared/protocols/paxos/lessons/scripts/format.ts';
 import type { SceneLesson } from '#shared/protocols/paxos/lessons/lesson.ts';
 import { isAsExpected } from '#shared/learning/lessons/expectation.ts';
-import { rehearse } from '#shared/protocols/paxos/lessons/files/rehearsal.ts';
+import { dryRun } from '#shared/protocols/paxos/lessons/files/dry-run.ts';
 import { lessonResultOf } from '#shared/learning/lessons/result.ts';
 import { markScene } from '#shared/learning/lessons/scene-questions.ts';
 import { TOPICS } from '#shared/protocols/paxos/questions/concepts.ts';
@@ -30,7 +30,7 @@ function exampleLesson(): SceneLesson {
 
 test('the lesson guide’s example has no warnings, and a student reaches every goal from each seat', () => {
   const lesson = exampleLesson();
-  expect(rehearse(lesson)).toEqual([]);
+  expect(dryRun(lesson)).toEqual([]);
   for (const person of lesson.seats.filter((seat) => seat !== 'red')) {
     for (let seed = 1; seed <= 5; seed += 1) {
       const { play, verdict } = playLesson(lesson, seed, { person });

@@ -4,7 +4,7 @@
  */
 import { Dice } from '#shared/engine/game/dice.ts';
 import { acceptorsOf, armiesOf } from '#shared/engine/game/seats.ts';
-import { BoardScene } from '#shared/protocols/paxos/questions/scene.ts';
+import { QuestionGame } from '#shared/protocols/paxos/questions/question-game.ts';
 import type { Option, Position, Question, Statement } from '#shared/protocols/two-phase-commit/questions/question.ts';
 
 /** Each camp's notebook, and every kind of letter that it may have sent on the way there. */
@@ -78,7 +78,7 @@ const WRITTEN_FIRST = {
 
 /** Whether a new officer gets a time chosen by the generals who are up, before Paxos's own referee. */
 function paxosGoesOn({ armies, down }: Position): boolean {
-  const scene = new BoardScene(new Dice('paxos'), 'officer', { armies });
+  const scene = new QuestionGame(new Dice('paxos'), 'officer', { armies });
   const up = armiesOf(armies).filter((army) => !down.includes(`A${army}`));
   try {
     scene.ballot(scene.nextNumber(), '06:00', up, up);

@@ -5,15 +5,15 @@
 import type { Request } from '#shared/protocols/paxos/letters.ts';
 import { armyOf } from '#shared/engine/game/seats.ts';
 import type { GeneralPast } from './general.ts';
-import { ARMIES, MOST_NUMBERS, numbersUpTo, QUORUMS, VALUES } from '../setting.ts';
+import { ARMIES, MAX_NUMBERS, numbersUpTo, QUORUMS, VALUES } from '../setting.ts';
 
 export type RequestMask = number;
 
-const FIRST_ACCEPT = ARMIES * MOST_NUMBERS;
+const FIRST_ACCEPT = ARMIES * MAX_NUMBERS;
 
 /** Of the 1a of an officer, by its army. */
 function prepareBit(army: number, n: number): RequestMask {
-  return 1 << ((army - 1) * MOST_NUMBERS + n - 1);
+  return 1 << ((army - 1) * MAX_NUMBERS + n - 1);
 }
 
 /** Of the 2a with VALUES[value]. */
@@ -54,5 +54,5 @@ export function grantedByQuorum(grants: readonly RequestMask[]): RequestMask {
 
 /** All 2a messages with VALUES[value]. */
 export const ACCEPTS_OF = VALUES.map((_, value) =>
-  numbersUpTo(MOST_NUMBERS).reduce((mask, n) => mask | acceptBit(n, value), 0),
+  numbersUpTo(MAX_NUMBERS).reduce((mask, n) => mask | acceptBit(n, value), 0),
 );

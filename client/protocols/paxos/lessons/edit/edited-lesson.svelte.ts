@@ -7,7 +7,7 @@ import { CALM_VALLEY } from '#shared/engine/game/network.ts';
 import { armies, span } from '#shared/engine/game/schemas.ts';
 import { MAX_ARMIES, proposersOf } from '#shared/engine/game/seats.ts';
 import type { LessonFault } from '#shared/learning/lessons/fault.ts';
-import { rehearse } from '#shared/protocols/paxos/lessons/files/rehearsal.ts';
+import { dryRun } from '#shared/protocols/paxos/lessons/files/dry-run.ts';
 import { time, valley } from '#shared/protocols/paxos/play/command-schemas.ts';
 import { ROOM_DEFAULTS, type RoomSettings } from '#shared/protocols/paxos/play/room-settings.ts';
 import type { SceneLesson } from '#shared/protocols/paxos/lessons/lesson.ts';
@@ -25,7 +25,7 @@ export class EditedLesson implements EditableSettings {
   readonly #faults = $derived.by(() => {
     const checked = this.#checked;
     if (!checked.ok) return checked.faults;
-    return 'scene' in checked.lesson ? rehearse(checked.lesson as SceneLesson) : [];
+    return 'scene' in checked.lesson ? dryRun(checked.lesson as SceneLesson) : [];
   });
   readonly #settings = $derived.by(() => this.#readSettings());
 

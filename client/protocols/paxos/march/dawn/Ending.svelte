@@ -3,7 +3,7 @@
   import { atFort } from '#shared/protocols/paxos/march/header.ts';
   import CreditList from '#client/game/dawn/CreditList.svelte';
   import EndingColumns from '#client/game/dawn/EndingColumns.svelte';
-  import OwnSlip from '#client/game/dawn/OwnSlip.svelte';
+  import OwnMistake from '#client/game/dawn/OwnMistake.svelte';
   import ResultHeader from '#client/game/dawn/ResultHeader.svelte';
   import TeamStars from '#client/game/dawn/TeamStars.svelte';
   import { m } from '#messages';
@@ -14,12 +14,12 @@
   import FortSheet from './FortSheet.svelte';
   import LongLetters from './LongLetters.svelte';
   import NearMiss from './NearMiss.svelte';
-  import type { NightStory } from './story.ts';
+  import type { NightSummary } from './summary.ts';
   import { sentenceGap, sentences } from '#client/ui/words/text.ts';
 
   /** The result of a night: how far the army got, why it stopped, and who did what. */
   interface Props {
-    story: NightStory;
+    story: NightSummary;
     onopen?: ((fort: number) => void) | undefined;
     /** True if embedded in a page that has its own heading. */
     within?: boolean;
@@ -60,7 +60,7 @@
     {:else}
       <ResultHeader headline={story.headline} />
     {/if}
-    <OwnSlip words={story.ownSlip} />
+    <OwnMistake words={story.ownMistake} />
     {#if story.bots}
       <p class="row-2 bold"><Icon name="bot" />{story.bots}</p>
     {/if}

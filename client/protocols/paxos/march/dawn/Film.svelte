@@ -9,13 +9,13 @@
   import { PolledValue } from '#client/ui/parts/ticking.svelte.ts';
   import Road from '../Road.svelte';
   import { withStars, type FortTile } from '../tiles.ts';
-  import type { NightStory } from './story.ts';
+  import type { NightSummary } from './summary.ts';
   import { nightFrameAt } from './timeline.ts';
   import { sentences } from '#client/ui/words/text.ts';
 
   /** The army takes fort after fort, and stops at the gap. Then the turncoat is unmasked. */
   interface Props {
-    story: NightStory;
+    story: NightSummary;
     /** How many milliseconds ago the film began for everyone else. */
     since: number;
     onend: () => void;

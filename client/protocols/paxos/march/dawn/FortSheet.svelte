@@ -7,11 +7,12 @@
   import Icon from '#client/ui/parts/Icon.svelte';
   import ChargeList from '#client/replay/viewer/ChargeList.svelte';
   import NearMiss from './NearMiss.svelte';
-  import type { FortStory } from './story.ts';
+  import type { FortSummary } from './summary.ts';
   import { sentences } from '#client/ui/words/text.ts';
 
   /** One fort's account. `onopen` is left out if the reader has no replay of it. */
-  let { fort, onopen, onclose }: { fort: FortStory; onopen: (() => void) | undefined; onclose: () => void } = $props();
+  let { fort, onopen, onclose }: { fort: FortSummary; onopen: (() => void) | undefined; onclose: () => void } =
+    $props();
 
   const cast = useCast();
   const { headline, cause, beats, charges, credits } = $derived(fort.story);

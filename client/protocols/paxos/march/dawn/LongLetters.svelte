@@ -9,7 +9,7 @@
   let { story, explains }: { story: LongLetterStory | null; explains: boolean } = $props();
 
   /** A longer row of envelopes is cut short. Its number still counts them all. */
-  const MOST_DRAWN = 96;
+  const MAX_DRAWN = 96;
 </script>
 
 {#snippet pile(label: string, count: number, isLong: boolean)}
@@ -17,7 +17,7 @@
   <dd class="row-2">
     <b class="heading-5">{count}</b>
     <span class={['pile', { long: isLong }]} aria-hidden="true">
-      {#each { length: Math.min(count, MOST_DRAWN) }, i (i)}
+      {#each { length: Math.min(count, MAX_DRAWN) }, i (i)}
         <svg viewBox="0 0 14 10">
           <path d="M.5 .5h13v9H.5z" />
           <path d="M.5 .5l6.5 5l6.5 -5" />

@@ -3,7 +3,7 @@ import { acceptorsOf, type Acceptor, type Seat } from '#shared/engine/game/seats
 import type { Phase } from '#shared/protocols/paxos/account/split-search.ts';
 import type { FortAccount } from '#shared/protocols/paxos/march/account.ts';
 import { m } from '#messages';
-import type { Reader } from '#client/replay/viewer/story.ts';
+import type { Reader } from '#client/replay/viewer/summary.ts';
 import { moverNameAt } from '#client/replay/viewer/voice.ts';
 import { listed, sentences } from '#client/ui/words/text.ts';
 import { mistakeWords, narrationContextOf } from '../../judge/point-words.ts';

@@ -4,7 +4,7 @@ import type { FortMove } from '#shared/protocols/paxos/play/fort-game.ts';
 import { atFort } from '#shared/protocols/paxos/march/header.ts';
 import type { MoveRef } from '#shared/engine/replay/account.ts';
 import { m } from '#messages';
-import type { Reader } from '#client/replay/viewer/story.ts';
+import type { Reader } from '#client/replay/viewer/summary.ts';
 import { storyPhrases } from '#client/replay/viewer/voice.ts';
 import { listed } from '#client/ui/words/text.ts';
 import { letterLabel } from '../../words/letters.ts';

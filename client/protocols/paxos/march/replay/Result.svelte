@@ -5,7 +5,7 @@
   import type { SessionIndex } from '#shared/engine/replay/session-index.ts';
   import { useCast } from '#client/ui/parts/cast.ts';
   import Ending from '../dawn/Ending.svelte';
-  import { nightStoryOf } from '../dawn/story.ts';
+  import { nightSummaryOf } from '../dawn/summary.ts';
 
   /** Shows a stored night's result in the same way as at its dawn. */
   interface Props {
@@ -18,4 +18,4 @@
   const account = $derived(nightAccountOf(judgeNight(night.record), night.index));
 </script>
 
-<Ending story={nightStoryOf(account, { cast })} {onopen} within />
+<Ending story={nightSummaryOf(account, { cast })} {onopen} within />

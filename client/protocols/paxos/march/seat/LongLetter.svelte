@@ -5,7 +5,7 @@
   import { atFort } from '#shared/protocols/paxos/march/header.ts';
   import type { PendingRequest } from '#shared/protocols/paxos/march/view.ts';
   import Notebook from '#client/ui/board/Notebook.svelte';
-  import Slip from '#client/ui/board/Slip.svelte';
+  import OpenLetter from '#client/ui/board/OpenLetter.svelte';
   import Stamp from '#client/ui/board/Stamp.svelte';
   import { m } from '#messages';
   import type { MoveDrafts } from '#client/game/seat/drafts.svelte.ts';
@@ -77,7 +77,7 @@
 
 <div class="long">
   <Panels tall>
-    <Slip from={letter.from} kind={kindWords('prepare')} words={m.march_forts({ count: pages.length })}>
+    <OpenLetter from={letter.from} kind={kindWords('prepare')} words={m.march_forts({ count: pages.length })}>
       <Row label={m.desk_write_row()} bare>
         <Stamp
           title={(isWritten ? m.desk_written : m.desk_write)({ entry: ballotLabel(n) })}
@@ -87,7 +87,7 @@
           onpress={() => toggle(`${letter.id} promised`)}
         />
       </Row>
-    </Slip>
+    </OpenLetter>
     <Notebook
       lines={[]}
       heading={

@@ -1,11 +1,11 @@
-/** Finds what can't be played in a version-2 lesson, without playing it. rehearsal.ts finds the rest by playing. */
+/** Finds what can't be played in a version-2 lesson, without playing it. dry-run.ts finds the rest by playing. */
 import { isTurn } from '#shared/engine/game/scene/scene.ts';
 import type { Scene, SceneStep, Turn } from '../../play/scene/scene.ts';
 import { acceptorsOf, isAcceptor, quorumOf, type Seat } from '#shared/engine/game/seats.ts';
 import type { LessonFault, LessonFaultCode } from '#shared/learning/lessons/fault.ts';
 import type { Goal, SceneLesson } from '../lesson.ts';
 import { seatFaults, routeFaults } from './letter-faults.ts';
-import { MOST_QUESTIONS } from '#shared/learning/lessons/schema.ts';
+import { MAX_QUESTIONS } from '#shared/learning/lessons/schema.ts';
 
 /** Tests the shape of the value at a path. See sense.ts. */
 type Shape = (path: string) => boolean;
@@ -44,7 +44,7 @@ export function sceneFaults(scene: Scene, game: Game, sound: Shape, there: Shape
     ...listFaults(officers ?? [], 'scene.officers', game.armies),
     ...(together ? [fault('scene.together', 'paxos-only', { what: 'together' })] : []),
     ...sounds.flatMap(([path, step]) => stepFaults(step, path, officers, game)),
-    ...questions.slice(MOST_QUESTIONS).map(([path]) => fault(path, 'too-many-questions', { most: MOST_QUESTIONS })),
+    ...questions.slice(MAX_QUESTIONS).map(([path]) => fault(path, 'too-many-questions', { most: MAX_QUESTIONS })),
     ...plotFaults(invalid === -1 ? steps : steps.slice(0, invalid), game),
   ];
 }

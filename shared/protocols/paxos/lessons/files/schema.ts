@@ -17,7 +17,7 @@ import { RULES, type RuleId } from '../../rules.ts';
 
 export const LONGEST_PARAGRAPH = 600;
 const LONGEST_NARRATION = 200;
-const MOST_STEPS = 24;
+const MAX_STEPS = 24;
 
 const RULE_IDS: readonly RuleId[] = RULES.map(({ id }) => id);
 export const ruleSchema = v.picklist(RULE_IDS);
@@ -66,8 +66,8 @@ const step: v.GenericSchema<unknown, SceneStep> = v.variant('do', [
 export const SCENE_SCHEMA: v.GenericSchema<unknown, Scene> = v.strictObject({
   officers: listOf(officer, 1, MAX_ARMIES),
   together: v.exactOptional(v.boolean('yes-no')),
-  prologue: v.exactOptional(listOf(step, 0, MOST_STEPS)),
-  steps: listOf(step, 1, MOST_STEPS),
+  prologue: v.exactOptional(listOf(step, 0, MAX_STEPS)),
+  steps: listOf(step, 1, MAX_STEPS),
 });
 
 const goal: v.GenericSchema<unknown, Goal> = v.variant('kind', [

@@ -11,7 +11,7 @@ import {
 } from './script.ts';
 import { acceptor, durationSchema, number, seat, some } from '#shared/engine/game/schemas.ts';
 import { LESSON_FORMAT } from '#shared/learning/lessons/lesson.ts';
-import { MOST_QUESTIONS } from '#shared/learning/lessons/schema.ts';
+import { MAX_QUESTIONS } from '#shared/learning/lessons/schema.ts';
 import { LESSON_FIELDS, listOf, ruleSchema, PLAYER_FIELDS } from '../files/schema.ts';
 import { entry, reply, time, happening, match } from '../../play/command-schemas.ts';
 
@@ -41,7 +41,7 @@ export const LESSON_SCRIPT_SCHEMA = v.record(v.pipe(v.string(), seat), script) a
   LessonScript
 >;
 
-const questions = listOf(v.strictObject({ at: moment, ask: v.picklist(FIXED_QUESTION_KINDS) }), 0, MOST_QUESTIONS);
+const questions = listOf(v.strictObject({ at: moment, ask: v.picklist(FIXED_QUESTION_KINDS) }), 0, MAX_QUESTIONS);
 
 export const ROOM_LESSON_V1_SCHEMA = v.strictObject({ ...PLAYER_FIELDS, questions });
 

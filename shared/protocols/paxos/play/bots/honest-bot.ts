@@ -13,7 +13,7 @@ export function honestBot(view: PlayerView, temper: OfficerBotOptions, now: numb
 }
 
 /** The limit on confirmations. More of them add no certainty. */
-const MOST_ECHOES = 50;
+const MAX_ECHOES = 50;
 
 /**
  * Plays one of two armies that want to be sure of each other. It confirms every announcement with another one. It
@@ -27,5 +27,5 @@ export function twoGeneralsBot(view: PlayerView, wish: string): PlayerCommand | 
   const value = firstKnownAt(view.knowledge.told)?.value ?? wish;
   const begins = seat === 'P1';
   if (order === undefined && heard.length > (begins ? 0 : 1)) return { type: 'order', value };
-  return said < Math.min(MOST_ECHOES, heard.length + (begins ? 1 : 0)) ? { type: 'announce', to: others, value } : null;
+  return said < Math.min(MAX_ECHOES, heard.length + (begins ? 1 : 0)) ? { type: 'announce', to: others, value } : null;
 }

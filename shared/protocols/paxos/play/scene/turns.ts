@@ -17,13 +17,13 @@ import { moveForCue } from './moves.ts';
 import type { SceneStep, Turn } from './scene.ts';
 
 /** A bot gives up its turn after writing to every general this often, so that a scene always ends. */
-const MOST_TRIES = 10;
+const MAX_TRIES = 10;
 
 /** Bots stop once they have sent each other this many messengers, so that a prologue can't block the server for long. */
-export const MOST_MESSENGERS = 400;
+export const MAX_MESSENGERS = 400;
 
 /** Free play ends after this many messengers. Otherwise bots on a fast network that loses every letter would outrun the clock. */
-const MOST_FREE_MESSENGERS = 2000;
+const MAX_FREE_MESSENGERS = 2000;
 
 export const owesAnswer = (view: PlayerView): boolean => unansweredRequests(view).length > 0;
 
@@ -45,7 +45,7 @@ export function takeTurn(state: GameState, scene: SceneState, turn: Turn): Direc
 
 /** The bots among the officers propose as soon as they can, and take turns to start again when nothing is on its way. */
 function playFreely(state: GameState, scene: SceneState): DirectorAction {
-  if (state.referee.chosen.length > 0 || scene.offstage.free >= MOST_FREE_MESSENGERS) return 'done';
+  if (state.referee.chosen.length > 0 || scene.offstage.free >= MAX_FREE_MESSENGERS) return 'done';
   const uncued = [...scene.people].find((seat) => viewAt(scene, seat).cue?.step !== scene.index);
   if (uncued !== undefined) return cue(scene, uncued, { task: 'play' });
   const bots = scene.scene.officers
@@ -82,7 +82,7 @@ function moveInTurn(state: GameState, scene: SceneState, turn: Turn): DirectorAc
     );
   }
   const command = moveForCue(view, task, wishOf(state, view));
-  const givesUp = scene.sent >= MOST_TRIES * state.header.armies || scene.offstage.directed >= MOST_MESSENGERS;
+  const givesUp = scene.sent >= MAX_TRIES * state.header.armies || scene.offstage.directed >= MAX_MESSENGERS;
   if (command === null || givesUp) return 'done';
   return playAs(view, inCharacter(state, view, command));
 }

@@ -47,7 +47,7 @@ export interface Consequence {
 }
 
 /** A taller table leaves out the rounds in which nothing was proposed. */
-const MOST_ROWS = 4;
+const MAX_ROWS = 4;
 
 /** Null if the search finds no game. It yields between its steps, so that a page can stay responsive. */
 export function* consequenceOf(
@@ -100,7 +100,7 @@ function tableOf(record: SessionRecord, verdict: Verdict, move: Move | null): Ta
     mark: markOf(row, move),
   }));
   const isSpare = ({ value, mark }: Row): boolean => value === null && mark === undefined;
-  return inOrderOfEvents(rows.length > MOST_ROWS ? rows.filter((row) => !isSpare(row)) : rows);
+  return inOrderOfEvents(rows.length > MAX_ROWS ? rows.filter((row) => !isSpare(row)) : rows);
 }
 
 /** A later move in a lower round goes below the answer that led to it. The first time in that order is the one that is chosen. */

@@ -25,7 +25,7 @@ export interface Harm {
 }
 
 /** The most rounds that a game may have besides those that the position implies. */
-const MOST_NEW_ROUNDS = 2;
+const MAX_NEW_ROUNDS = 2;
 
 /** Null if the search finds none. It yields between its steps, so that a page can stay responsive. */
 export function* harmOf(position: Position, move: Move): Generator<undefined, Harm | null> {
@@ -80,7 +80,7 @@ function* splitsOf(
   // The search tries the first generals first, and a game is easier to read if the student's does no more than it must.
   const generals = search.generals.toSorted((a, b) => Number(a === seat) - Number(b === seat));
   const unused = unusedRounds(position, letters.map(highestNumberIn), game.ballots);
-  for (let count = 0; count <= MOST_NEW_ROUNDS; count += 1) {
+  for (let count = 0; count <= MAX_NEW_ROUNDS; count += 1) {
     for (const added of subsets(unused, count)) {
       const rounds = [...now.rounds.filter(({ officer }) => officer !== seat), ...added];
       const start: Start = { ...now, proposals, rounds };

@@ -25,7 +25,7 @@ afterEach(() => {
 });
 
 /** More moves than any lesson asks of one seat. */
-const MOST_MOVES = 30;
+const MAX_MOVES = 30;
 
 const pair = ({ n, value }) => `#${n} ${value}`;
 
@@ -91,7 +91,7 @@ async function answered(game: SoloLesson): Promise<boolean> {
 /** Plays until the game is over, and returns the rules that the player has broken. */
 async function finish(lesson: Lesson, game: SoloLesson, make: (move) => Promise<void>): Promise<readonly string[]> {
   const { seat } = game.view();
-  for (let i = 0; i < MOST_MOVES && game.model().view.phase === 'playing'; i += 1) {
+  for (let i = 0; i < MAX_MOVES && game.model().view.phase === 'playing'; i += 1) {
     if (!(await answered(game))) {
       if (prompt() === m.desk_letter_waits()) await tap(/, from /);
       const move = moveDue(lesson, game);

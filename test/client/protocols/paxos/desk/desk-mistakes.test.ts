@@ -53,7 +53,7 @@ const halfChosen = (game: SeatedGame) => promised(game).by('P1', accept(1, '06:0
 const GENERAL = { seat: 'A2' };
 const OFFICER = { seat: 'P1' };
 /** A mistake is a promise, an acceptance or a proposal that shouldn't be made so. A right one takes this many taps. */
-const MOST_TAPS = 3;
+const MAX_TAPS = 3;
 
 const PAXOS: readonly Mistake[] = [
   {
@@ -267,7 +267,7 @@ describe.each(
     const game = await tapped('exam', wrong);
     expect([warning(), game.aids]).toEqual(['', []]);
     expect(game.broken()).toContain(rule);
-    expect(wrong.length).toBeLessThanOrEqual(MOST_TAPS);
+    expect(wrong.length).toBeLessThanOrEqual(MAX_TAPS);
   });
 
   test.each(['coached', 'guided'])('is explained in words at the %s level', async (level) => {
@@ -284,7 +284,7 @@ describe.each(
 
   test('has a correct alternative that gets no warning', async () => {
     const game = await tapped('guided', right);
-    expect(right.length).toBeLessThanOrEqual(MOST_TAPS);
+    expect(right.length).toBeLessThanOrEqual(MAX_TAPS);
     expect([warning(), game.objections.at(-1), game.broken()]).toEqual(['', null, []]);
   });
 });

@@ -26,8 +26,8 @@ const STATE = {
 
 /** The table, and the moves of each stamp that the referee has nothing against. */
 function deskAt(view, isTimedOut) {
-  const agenda = deskPromptOf({ ...STATE, view, isTimedOut });
-  const asides = new LocalDeskActions(() => agenda);
+  const prompt = deskPromptOf({ ...STATE, view, isTimedOut });
+  const asides = new LocalDeskActions(() => prompt);
   const taps = [];
   const sender = { paused: false, submit: (...moves) => taps.push(moves) };
   for (const { onpress } of asides.officersOffers(null, sender)) onpress();

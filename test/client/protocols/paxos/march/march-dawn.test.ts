@@ -1,7 +1,7 @@
 /** What dawn says about a night of the march. */
 import { afterEach, describe, expect, test } from 'vitest';
-import { nightStoryOf } from '#client/protocols/paxos/march/dawn/story.ts';
-import { countMistakes } from '#client/replay/viewer/story.ts';
+import { nightSummaryOf } from '#client/protocols/paxos/march/dawn/summary.ts';
+import { countMistakes } from '#client/replay/viewer/summary.ts';
 import { namedCast } from '#client/ui/words/named-cast.ts';
 import { accountOfNight, ScriptedNight } from '../../../../shared/protocols/paxos/march/scripted-night.ts';
 import { firstEditionNight } from '../../../../support/first-edition.ts';
@@ -18,7 +18,7 @@ const RIGHT = ['A2', 'A3'];
 
 const nightAt = (fort, ...options) => Object.assign(new ScriptedNight(...options), { fort });
 const storedNight = (name) => ({ dawn: () => accountOfNight(firstEditionNight(name)) });
-const storyAt = (night) => nightStoryOf(night.dawn(), { cast });
+const storyAt = (night) => nightSummaryOf(night.dawn(), { cast });
 const pageOf = (night) =>
   render(march.road.Ending, { story: storyAt(night) }, march).container.textContent.replaceAll(/\s+/g, ' ');
 
@@ -126,7 +126,9 @@ test('players are credited for forts beyond the first untaken one, and bots get 
   night.take('P2', 11);
   const account = night.dawn();
   const seatings = account.seatings.map((one) => (one.seat === 'P2' ? one : { ...one, player: null }));
-  expect(nightStoryOf({ ...account, seatings }, { cast }).credits).toMatchObject([{ who: 'Bob', words: 'took Birch' }]);
+  expect(nightSummaryOf({ ...account, seatings }, { cast }).credits).toMatchObject([
+    { who: 'Bob', words: 'took Birch' },
+  ]);
 });
 
 test.each([

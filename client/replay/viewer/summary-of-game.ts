@@ -4,22 +4,22 @@ import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 import type { Playable, ThumbnailProps } from '../../protocol.ts';
 import { sessionFrom } from './open-session.ts';
 import { replayPartForGame } from './plan-game.ts';
-import type { Story } from './story.ts';
+import type { GameSummary } from './summary.ts';
 import { namedCast } from '../../ui/words/named-cast.ts';
 import type { StoredSession } from '../library/stored-session.ts';
 
-export interface PastGameStory extends Partial<ThumbnailProps> {
+export interface PastGameSummary extends Partial<ThumbnailProps> {
   /** Reads the current language. Missing if the game has no verdict. */
-  readonly story?: () => Story;
+  readonly story?: () => GameSummary;
 }
 
 /** Judging a record of more characters would hold up the list, so its card shows only the stored outcome. */
 const LONGEST = 1 << 18;
 
-export async function storyOfGame(
+export async function summaryOfGame(
   protocols: readonly Playable[],
   { card, body }: StoredSession,
-): Promise<PastGameStory> {
+): Promise<PastGameSummary> {
   const { cast, full } = protocolIn(protocols, card);
   const protocol = await full.load();
   const opened = body.kind === 'record' && body.text.length <= LONGEST ? sessionFrom([protocol], body.text) : null;
@@ -36,6 +36,6 @@ export async function storyOfGame(
   const isBattle = header?.battle === true && header.story === undefined;
   const reader = { cast: namedCast(cast), seat: place === 'red' ? null : place, plain, isBattle };
   // Before the protocol is taught, the referee's findings would mean nothing.
-  const story = (): Story => ({ ...part.story(account, reader), ...(plain && { charges: [] }) });
+  const story = (): GameSummary => ({ ...part.story(account, reader), ...(plain && { charges: [] }) });
   return { story, ...(index === null ? own : { game: { index, verdict, account } }) };
 }

@@ -19,7 +19,7 @@ import { advance, newReferee, seatIn, type Referee } from '../referee.ts';
 import { findingOn, type Effect } from '../rules.ts';
 import type { HistoryEntry, Position } from './question.ts';
 
-export class BoardScene {
+export class QuestionGame {
   readonly referee: Referee;
   readonly armies: number;
   readonly seat: Seat;

@@ -10,7 +10,7 @@ import type { Headline } from '../../ui/words/protocol-words.ts';
 import { listed } from '../../ui/words/text.ts';
 
 /** A turning point. The board shows the game as it stood after the event `seq`. */
-export interface StoryBeat {
+export interface SummaryBeat {
   readonly seq: number;
   readonly words: string;
   readonly seats: readonly Seat[];
@@ -62,7 +62,7 @@ export interface Star {
   readonly miss: string;
 }
 
-export interface Story {
+export interface GameSummary {
   /** Whether the armies agreed, and whether all went well. */
   readonly headline: Headline;
   /** The armies succeeded, and so the red army lost. They can reach consensus and still lose. */
@@ -71,8 +71,8 @@ export interface Story {
   readonly outcome: string;
   readonly cause: readonly string[];
   /** The reader's own moves that the referee stopped. No record has them, so only the page that they played on adds this. */
-  readonly ownSlip?: string;
-  readonly beats: readonly StoryBeat[];
+  readonly ownMistake?: string;
+  readonly beats: readonly SummaryBeat[];
   /** What the armies do at dawn, as a caption and on the board. Both are null if the game stopped before that. */
   readonly charge: string | null;
   readonly battle: DawnBattle | null;
@@ -117,7 +117,7 @@ export const countMistakes = (charges: readonly RuleCharge[]): number =>
   charges.reduce((count, { kind, seqs }) => count + (kind === 'mistake' ? seqs.length : 0), 0);
 
 /** The red army's commander wins whenever the armies don't. */
-export function storyForRedArmy(story: Story): Story {
+export function summaryForRedArmy(story: GameSummary): GameSummary {
   const { headline, cause, upset, catches } = story;
   // A game that was stopped has no winner.
   if (headline.won === null) return story;
@@ -137,7 +137,7 @@ export function storyForRedArmy(story: Story): Story {
   };
 }
 
-function catchWords(catches: Story['catches']): string {
+function catchWords(catches: GameSummary['catches']): string {
   const kinds = [...new Set(catches)];
   const say = catches.length > Math.min(3, kinds.length) ? m.dawn_red_caught_many : m.dawn_red_caught;
   return say({ count: catches.length, letters: listed(kinds.slice(0, 3)) });

@@ -35,11 +35,11 @@ export const stepReachesSeat = (step: TrialStep, seat: Seat): boolean =>
   (step.do === 'deliver' && step.to === seat) || (step.do === 'timeout' && step.seat === seat);
 
 /** The simplest scenes come first, so that a bug is met in a game where it breaks only its own rule. */
-export const scenesFor = ({ seat, armies }: Setup): readonly TrialSteps[] =>
+export const testCasesFor = ({ seat, armies }: Setup): readonly TrialSteps[] =>
   isProposer(seat) ? proposerScenes(seat, armies) : acceptorScenes(seat, armies);
 
 /** The few scenes that are played with real restarts. Between them, they need all that a program has to remember. */
-export const restartScenesFor = ({ seat, armies }: Setup): readonly TrialSteps[] =>
+export const restartCasesFor = ({ seat, armies }: Setup): readonly TrialSteps[] =>
   isProposer(seat) ? proposerRestarts(seat, armies) : acceptorRestarts(seat, armies);
 
 function acceptorMoves(me: Acceptor, armies: number) {
@@ -111,7 +111,7 @@ function proposerMoves(me: Proposer, armies: number) {
 }
 
 /** Only the last acceptor has voted, so the first majority allows one value, and a majority with that acceptor another. */
-export function hiddenVoteScene(me: Proposer, armies: number): TrialSteps {
+export function hiddenVoteCase(me: Proposer, armies: number): TrialSteps {
   const { last, rival } = proposerMoves(me, armies);
   return rival(me === 'P1' ? 'P2' : 'P1', last.slice(-1));
 }
@@ -142,7 +142,7 @@ function proposerScenes(me: Proposer, armies: number): readonly TrialSteps[] {
   const round = (acceptors: readonly Acceptor[]): TrialSteps => [...phase1(me, acceptors), ...phase2(me, acceptors)];
   const copies = all.map((): Acceptor => 'A1');
   const rotations = [0, 1, 2].map((i) => [...majority.slice(i), ...majority.slice(0, i)]);
-  const hidden = hiddenVoteScene(me, armies);
+  const hidden = hiddenVoteCase(me, armies);
   return [
     round(all),
     // One reply arrives again and again.
@@ -185,8 +185,8 @@ function proposerRestarts(me: Proposer, armies: number): readonly TrialSteps[] {
     [...round, CRASH, timeoutStep(me), ...round],
   ];
   return [
-    ...probed.map((way) => [...hiddenVoteScene(me, armies), ...way, CRASH]),
+    ...probed.map((way) => [...hiddenVoteCase(me, armies), ...way, CRASH]),
     // Promises, and then votes, reach a restarted process that didn't ask for them.
-    [...hiddenVoteScene(me, armies), timeoutStep(me), ...interrupted(1), ...round, ...interrupted(2)],
+    [...hiddenVoteCase(me, armies), timeoutStep(me), ...interrupted(1), ...round, ...interrupted(2)],
   ];
 }

@@ -6,7 +6,7 @@ import type { Insight } from '#shared/protocols/paxos/account/insight.ts';
 import { seatingAt } from '#shared/engine/replay/account.ts';
 import type { DawnBattle } from '#client/ui/board/battle.ts';
 import { m } from '#messages';
-import { headlineTone, type VerdictFact, type Reader, type Story } from '#client/replay/viewer/story.ts';
+import { headlineTone, type VerdictFact, type Reader, type GameSummary } from '#client/replay/viewer/summary.ts';
 import { messageFor } from '#client/ui/words/by-id.ts';
 import type { NamedCast } from '#client/ui/words/named-cast.ts';
 import { listed, sentences } from '#client/ui/words/text.ts';
@@ -14,7 +14,7 @@ import { generalsWords, pairSign } from '../words/letters.ts';
 import { captionOf, mistakeWords, turningPointWords, narrationContextOf, type Narration } from './point-words.ts';
 import { fortPositionWords } from '../words/forts.ts';
 
-export function storyOf(account: Account, reader: Reader): Story {
+export function summaryOf(account: Account, reader: Reader): GameSummary {
   const { cast, seat = null, plain = false } = reader;
   const telling = narrationContextOf(account, reader);
   const { ending, attacked, stars } = account;
@@ -77,12 +77,12 @@ function outcomeWords(account: Account): string {
 }
 
 /** Neither side wins a battle that is stopped. */
-function stoppedHeadline({ outcome }: Account): Story['headline'] {
+function stoppedHeadline({ outcome }: Account): GameSummary['headline'] {
   return { words: outcome === 'broken' ? m.dawn_stopped_broken() : m.dawn_stopped(), won: null };
 }
 
 /** The headline depends on what the armies did too, because consensus alone isn't a victory. */
-function headlineOf(account: Account, { captor }: Narration): Story['headline'] {
+function headlineOf(account: Account, { captor }: Narration): GameSummary['headline'] {
   const { ending, armies, attacked, isParted, mistakes, fort } = account;
   const times = timesOf(account);
   const [value] = times;
@@ -288,7 +288,7 @@ function factsOf(account: Account, { moment = (seq) => m.at_event({ seq }) }: Re
   ];
 }
 
-function plainHeadline({ attacked, armies }: Account): Story['headline'] {
+function plainHeadline({ attacked, armies }: Account): GameSummary['headline'] {
   if (attacked !== null) return { words: m.dawn_head_together(), won: true };
   return {
     words: armies.some(({ value }) => value !== null) ? m.dawn_head_alone() : m.outcome_stalemate(),

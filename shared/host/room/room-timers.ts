@@ -36,7 +36,7 @@ interface MissionCallbacks {
   readonly arrange: (member: Member, id: string, command: RoomCommand, answer: OnCommit) => void;
 }
 
-export class MissionTimers {
+export class RoomTimers {
   readonly #clock: Clock;
   readonly #pending: UncommittedRoom;
   readonly #presence: Presence;

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Params } from '#shared/messages/format.ts';
   import { ruleOfFault } from '#shared/protocols/raft/programs/faults.ts';
-  import { narrateMoves, explainFault, type LabTranslator } from '#shared/protocols/raft/programs/story.ts';
+  import { narrateMoves, explainFault, type LabTranslator } from '#shared/protocols/raft/programs/failure-report.ts';
   import type { Trial } from '#shared/protocols/raft/programs/trial.ts';
   import { m } from '#messages';
   import { messageFor } from '#client/ui/words/by-id.ts';

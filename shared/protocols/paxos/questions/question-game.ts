@@ -16,7 +16,7 @@ import {
 } from '#shared/engine/game/seats.ts';
 import { TIMES, type Position } from './question.ts';
 
-export class BoardScene {
+export class QuestionGame {
   readonly referee: Referee;
   readonly armies: number;
   readonly quorum: number;

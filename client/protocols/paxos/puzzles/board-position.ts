@@ -19,9 +19,9 @@ import type {
   BoardCamp,
   CampLabel,
   AcceptanceMark,
-  BoardScene,
+  BoardPosition,
   RoadSpot,
-} from '#client/learning/puzzles/scene.ts';
+} from '#client/learning/puzzles/board-position.ts';
 import { seatLabel } from '#client/ui/words/seats.ts';
 import { ballotLabel, kindWords } from '../words/letters.ts';
 import { proposalLabel, replyLabel } from './words.ts';
@@ -31,7 +31,7 @@ interface Game extends Setup {
   readonly position: Position;
 }
 
-export function sceneOf(setup: Setup, positions: readonly Position[]): BoardScene {
+export function boardPositionOf(setup: Setup, positions: readonly Position[]): BoardPosition {
   const game = { ...setup, positions, position: positions.at(-1) ?? opening(setup) };
   const { generals, officers, powers: { raid = 0, cut = 0, timeout = 0, restart = 0 } = {} } = setup.cast;
   const { move, request, reply } = game.position.last ?? {};

@@ -5,10 +5,10 @@ import { DEEDS } from '#shared/protocols/paxos/march/deeds.ts';
 import { atFort } from '#shared/protocols/paxos/march/header.ts';
 import { seatingAt, type MoveRef } from '#shared/engine/replay/account.ts';
 import { m } from '#messages';
-import type { RuleCharge, PlayerCredit, Reader, Story } from '#client/replay/viewer/story.ts';
+import type { RuleCharge, PlayerCredit, Reader, GameSummary } from '#client/replay/viewer/summary.ts';
 import { moverNameAt } from '#client/replay/viewer/voice.ts';
 import { messageFor } from '#client/ui/words/by-id.ts';
-import { storyOf as paxosStoryOf } from '../../judge/story.ts';
+import { summaryOf as paxosSummaryOf } from '../../judge/summary.ts';
 import { tileOf, type FortTile } from '../tiles.ts';
 import { longLetterStory, type LongLetterStory } from './long-letter-story.ts';
 import { nearMissStory, type NearMissStory } from './near-miss-story.ts';
@@ -16,9 +16,9 @@ import { nightVoice, type NightVoice } from './night-voice.ts';
 import { treasonStory, type TreasonStory } from './treason-story.ts';
 import { listed, sentences } from '#client/ui/words/text.ts';
 
-export interface FortStory {
+export interface FortSummary {
   readonly tile: FortTile;
-  readonly story: Story;
+  readonly story: GameSummary;
   /** Who took it. Null if it stands. */
   readonly fall: string | null;
   /** Why it doesn't count, if the armies attacked or could have. */
@@ -27,8 +27,8 @@ export interface FortStory {
   readonly hasVanguard: boolean;
 }
 
-export interface NightStory extends Story, Pick<NightAccount, 'taken' | 'goals' | 'armies'> {
-  readonly forts: readonly FortStory[];
+export interface NightSummary extends GameSummary, Pick<NightAccount, 'taken' | 'goals' | 'armies'> {
+  readonly forts: readonly FortSummary[];
   /** Where the army stopped, or that nothing stopped it. */
   readonly halt: string;
   /** The story of the fort at which the army stopped, and of a split fort further on. */
@@ -45,11 +45,11 @@ export interface NightStory extends Story, Pick<NightAccount, 'taken' | 'goals' 
   readonly treason: TreasonStory | null;
 }
 
-export function nightStoryOf(account: NightAccount, reader: Reader): NightStory {
+export function nightSummaryOf(account: NightAccount, reader: Reader): NightSummary {
   const { taken, goals, armies, gap, citadel, stars, mistakes, cutShort } = account;
   const { cast } = reader;
   const voice = nightVoice(account, reader);
-  const forts = account.forts.map((fort) => fortStoryOf(fort, account, reader, voice));
+  const forts = account.forts.map((fort) => fortSummaryOf(fort, account, reader, voice));
   const charges = chargesOf(account, forts, voice);
   const nearMisses = forts.flatMap(({ nearMiss }) => nearMiss ?? []);
 
@@ -137,13 +137,13 @@ export function nightStoryOf(account: NightAccount, reader: Reader): NightStory 
   };
 }
 
-function fortStoryOf(own: FortAccount, { wasted }: NightAccount, reader: Reader, voice: NightVoice): FortStory {
+function fortSummaryOf(own: FortAccount, { wasted }: NightAccount, reader: Reader, voice: NightVoice): FortSummary {
   const { number, status, taker, account } = own;
   const fort = voice.fort(number);
   const tile = tileOf(fort, status, taker ? armyOf(taker.seat) : 0);
   const note = m.march_dawn_tile_wasted();
   const isLucky = status !== 'taken' && account.attacked !== null;
-  const story = paxosStoryOf(account, reader);
+  const story = paxosSummaryOf(account, reader);
   // A fort where two times were chosen is lost in any case, so the story names only the moves that caused that.
   const blamed = story.charges.flatMap(({ isBlamed, words }) => (isBlamed ? words : []));
   return {
@@ -157,7 +157,7 @@ function fortStoryOf(own: FortAccount, { wasted }: NightAccount, reader: Reader,
 }
 
 /** Every fort's charges, the reader's first. A mistake that ran through a long letter is told once, with all its forts. */
-function chargesOf(account: NightAccount, stories: readonly FortStory[], voice: NightVoice): readonly RuleCharge[] {
+function chargesOf(account: NightAccount, stories: readonly FortSummary[], voice: NightVoice): readonly RuleCharge[] {
   const fortOf = new Map(account.forts.flatMap(({ number, seqs }) => [...seqs.values()].map((seq) => [seq, number])));
   return account.forts
     .flatMap((fort) =>

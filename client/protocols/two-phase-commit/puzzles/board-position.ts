@@ -9,7 +9,13 @@ import {
   type Position,
 } from '#shared/protocols/two-phase-commit/puzzles/position.ts';
 import { m } from '#messages';
-import type { BoardMove, BoardCamp, CampLabel, BoardScene, RoadSpot } from '#client/learning/puzzles/scene.ts';
+import type {
+  BoardMove,
+  BoardCamp,
+  CampLabel,
+  BoardPosition,
+  RoadSpot,
+} from '#client/learning/puzzles/board-position.ts';
 import { capitalised } from '#client/ui/words/text.ts';
 import { kindWords, stateWords } from '../words.ts';
 import { isAboutDoubt, moveWords } from './words.ts';
@@ -18,7 +24,7 @@ import { isAboutDoubt, moveWords } from './words.ts';
 const voteFrom = (camp: number): RoadSpot => ({ from: seatOfCamp(camp), to: seatOfCamp(0), row: 0 });
 const letterTo = (camp: number): RoadSpot => ({ from: seatOfCamp(0), to: seatOfCamp(camp), row: 1 });
 
-export function sceneOf(challenge: Challenge, positions: readonly Position[]): BoardScene {
+export function boardPositionOf(challenge: Challenge, positions: readonly Position[]): BoardPosition {
   const position = positions.at(-1) ?? GAME.opening(challenge);
 
   /** Empty if the move isn't legal. */

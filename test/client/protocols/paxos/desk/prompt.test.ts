@@ -45,19 +45,19 @@ const STATE = {
 
 /** `line` is the desk's own, and `aside` takes its place. `taps` has the moves of each stamp that sends any. */
 function deskAt(view, { hasCoachChanged = false, ...state } = {}) {
-  const agenda = deskPromptOf({ ...STATE, view, ...state });
-  const letter = agenda.isUrgent ? null : (unansweredRequests(view)[0] ?? null);
-  const asides = new LocalDeskActions(() => agenda);
-  const line = statusLineOf(agenda, { letter, progress: null, praise: '', hasCoachChanged });
+  const prompt = deskPromptOf({ ...STATE, view, ...state });
+  const letter = prompt.isUrgent ? null : (unansweredRequests(view)[0] ?? null);
+  const asides = new LocalDeskActions(() => prompt);
+  const line = statusLineOf(prompt, { letter, progress: null, praise: '', hasCoachChanged });
   const aside = asides.line(false);
   const taps = [];
   const sender = { paused: false, submit: (...moves) => taps.push(moves) };
-  const orders = agenda.offersOrders ? orderOffers(agenda, null, sender) : asides.answers;
+  const orders = prompt.offersOrders ? orderOffers(prompt, null, sender) : asides.answers;
   const replies = letter === null ? orders : replyOffers(view, letter, null, sender);
   const offers = isAcceptor(view.seat) ? replies : asides.officersOffers(null, sender);
   for (const { onpress } of offers) onpress();
   localStorage.clear();
-  const hints = deskNextStep(agenda, letter).help ?? [];
+  const hints = deskNextStep(prompt, letter).help ?? [];
   return { line, aside, hints, answer: asides.line(false), stamps: offers.map(({ title }) => title), taps };
 }
 

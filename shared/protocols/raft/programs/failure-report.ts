@@ -1,6 +1,6 @@
 /** Describes a failed game move by move, for the terminal and for the replay page. */
 import { cut } from '#shared/learning/lab/phrases.ts';
-import { MOST_TICKS } from './calm.ts';
+import { MAX_TICKS } from './calm.ts';
 import { isUnderWay } from './cluster.ts';
 import { FAULTS, mayBeFromLostState, LOSS_BY_FAULT, ruleOfFault, type Fault } from './faults.ts';
 import type { Entry, Input, Output, Server } from './lines.ts';
@@ -25,7 +25,7 @@ export interface FaultExplanation {
   readonly notes: readonly (readonly [heading: string, text: string])[];
 }
 
-const MOST_ACTIONS = 6;
+const MAX_ACTIONS = 6;
 /** A longer run of commands, copies or entries is abbreviated to its first and last. */
 const LONGEST_LIST = 3;
 /** A calm without progress repeats itself, so this many of its moves are enough. */
@@ -86,7 +86,7 @@ export function narrateMoves(trial: Trial, say: LabTranslator): readonly Narrate
     const stores = hasCrash && 'store' in end.output ? [say('stores')] : [];
     return {
       event: count === 1 ? once : run(),
-      actions: [...stores, ...actionWords(end.output, say)].slice(0, MOST_ACTIONS),
+      actions: [...stores, ...actionWords(end.output, say)].slice(0, MAX_ACTIONS),
       played: last + 1,
       ...(last === slip &&
         fault && { slip: say(`slip_${LOSS_BY_FAULT[fault.kind]}`, { ...trial.observations[last]?.state, server }) }),
@@ -110,10 +110,10 @@ export function narrateMoves(trial: Trial, say: LabTranslator): readonly Narrate
     .slice(-LAST_OF_CALM)
     .map(
       ([at, { server, input, output }]) =>
-        `· ${[eventWords(trial, server, input, at, say), ...actionWords(output, say)].slice(0, MOST_ACTIONS).join(' ')}`,
+        `· ${[eventWords(trial, server, input, at, say), ...actionWords(output, say)].slice(0, MAX_ACTIONS).join(' ')}`,
     );
   const actions = [
-    say(`goal_${last.goal}`, { ticks: MOST_TICKS }),
+    say(`goal_${last.goal}`, { ticks: MAX_TICKS }),
     ...(ending.length > 0 ? [isOneReign ? say('ending_reign', fault.facts) : say('ending'), ...ending] : []),
   ];
   const lastTold = isOneReign ? busy.at(-1)?.[0] : undefined;

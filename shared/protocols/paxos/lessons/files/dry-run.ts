@@ -6,7 +6,7 @@ import type { SessionRecord } from '../../play/record.ts';
 import type { GameState } from '../../play/state.ts';
 import { playByBots } from '#shared/learning/lessons/by-bots.ts';
 import { isTurnAchieved } from '../../play/scene/conditions.ts';
-import { MOST_MESSENGERS } from '../../play/scene/turns.ts';
+import { MAX_MESSENGERS } from '../../play/scene/turns.ts';
 import { isTurn } from '#shared/engine/game/scene/scene.ts';
 import { judgeRecord } from '../../judge/judge.ts';
 import type { Verdict } from '../../judge/verdict.ts';
@@ -23,7 +23,7 @@ import type { WithLessons } from '#shared/learning/lessons/part.ts';
 const paxos = { ...protocol, lessons } as unknown as Protocol & WithLessons;
 
 /** The lesson must be valid. A `play` step depends on chance, so the rehearsal stops there. */
-export function rehearse(lesson: SceneLesson): readonly LessonFault[] {
+export function dryRun(lesson: SceneLesson): readonly LessonFault[] {
   const { record, failed } = playThrough(lesson);
   // Later steps and the result may only have gone wrong because of this one.
   if (failed !== null) return [failed];
@@ -43,9 +43,9 @@ function playThrough(lesson: SceneLesson): { readonly record: SessionRecord; rea
       const [path = '', step] = steps[scene.index] ?? [];
       if (step !== undefined && isTurn(step) && !isTurnAchieved(state, scene, step)) {
         failures.push(
-          scene.offstage.directed < MOST_MESSENGERS
+          scene.offstage.directed < MAX_MESSENGERS
             ? { path, code: 'step-fails', params: { seat: step.by, what: step.do } }
-            : { path, code: 'scene-too-long', params: { most: MOST_MESSENGERS } },
+            : { path, code: 'scene-too-long', params: { most: MAX_MESSENGERS } },
         );
       }
     }

@@ -6,7 +6,7 @@ import type { Decision, Letter } from '#shared/protocols/two-phase-commit/letter
 import { OFFICER } from '#shared/protocols/two-phase-commit/outline.ts';
 import type { DawnBattle } from '#client/ui/board/battle.ts';
 import { m } from '#messages';
-import { headlineTone, type StoryBeat, type Reader, type Story } from '#client/replay/viewer/story.ts';
+import { headlineTone, type SummaryBeat, type Reader, type GameSummary } from '#client/replay/viewer/summary.ts';
 import { storyPhrases, type StoryPhrases } from '#client/replay/viewer/voice.ts';
 import { messageFor } from '#client/ui/words/by-id.ts';
 import { kindWords } from '../words.ts';
@@ -20,7 +20,7 @@ const generalsWho = (account: Account, decision: Decision | undefined): readonly
     .map((seat) => ({ seat, seq: account.decided[seat]?.seq ?? Infinity }));
 
 /** The armies succeed whenever they all decide alike, even to go home. */
-export function storyOf(account: Account, reader: Reader): Story {
+export function summaryOf(account: Account, reader: Reader): GameSummary {
   const { outcome, won, decided } = account;
   const voice = storyPhrases<Letter>(account, reader, ({ kind }) => kindWords(kind));
   const isPartial = won && !account.stars.together;
@@ -115,7 +115,7 @@ function causeWords(account: Account, voice: StoryPhrases<Letter>): readonly str
 export function captionOf(
   point: AccountPoint,
   voice: StoryPhrases<Letter>,
-): Pick<StoryBeat, 'words' | 'seats' | 'tone'> {
+): Pick<SummaryBeat, 'words' | 'seats' | 'tone'> {
   const who = (seat: Seat): string => voice.who(seat, point.seq);
   switch (point.type) {
     case 'asked':

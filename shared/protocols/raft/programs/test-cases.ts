@@ -3,7 +3,7 @@ import { command, crash, heartbeat, isUnderWay, timeout, type ClusterMove } from
 import type { Director, MoveScript } from './director.ts';
 import { commonPrefixLength } from './logs.ts';
 
-export type LabScene = readonly [servers: number, play: (d: Director) => MoveScript];
+export type TestCase = readonly [servers: number, play: (d: Director) => MoveScript];
 
 function* rivals(d: Director): MoveScript {
   yield* d.stand('A', 'B');
@@ -73,7 +73,7 @@ const deposed = (by: 'refusal' | 'appendEntries' | 'requestVote') =>
   };
 
 /** The scenes about elections, which have no client commands. */
-export const ELECTION_SCENES: readonly LabScene[] = [
+export const ELECTION_CASES: readonly TestCase[] = [
   [3, rivals],
   [4, repeatedVote],
   [5, repeatedVote],
@@ -317,8 +317,8 @@ const crashOnCommit = (nth: number, isRushed: boolean) =>
     yield* [crash('A'), timeout('A'), heartbeat('A')];
   };
 
-export const COMMIT_SCENES: readonly LabScene[] = [3, 5, 4].flatMap((size) =>
-  [1, 2, 3].flatMap((nth) => [true, false].map((isRushed): LabScene => [size, crashOnCommit(nth, isRushed)])),
+export const COMMIT_CASES: readonly TestCase[] = [3, 5, 4].flatMap((size) =>
+  [1, 2, 3].flatMap((nth) => [true, false].map((isRushed): TestCase => [size, crashOnCommit(nth, isRushed)])),
 );
 
 /**
@@ -345,14 +345,14 @@ const TAILS = [
   [3, 2, 2],
 ] as const;
 
-export const LOG_SCENES: readonly LabScene[] = [
+export const LOG_CASES: readonly TestCase[] = [
   [3, lateCopy(0)],
   [3, lateCopy(1)],
   [3, shorterCandidate],
   [3, longerCandidate],
   [3, requestAfterRefusal],
   ...TAILS.flatMap(([shared, stale, fresh]) =>
-    (['B', 'C'] as const).map((leader): LabScene => [3, repair(leader, shared, stale, fresh)]),
+    (['B', 'C'] as const).map((leader): TestCase => [3, repair(leader, shared, stale, fresh)]),
   ),
   [3, figure8],
   [5, slowFollowers],
@@ -371,7 +371,7 @@ export const LOG_SCENES: readonly LabScene[] = [
  * Each length tests the batch limits up to that length with which `drain` can finish. No calm may follow, because a
  * correct leader may be too slow.
  */
-export const LONG_LOG_SCENES: readonly LabScene[] = [16, 128].flatMap((length): LabScene[] => [
+export const LONG_LOG_CASES: readonly TestCase[] = [16, 128].flatMap((length): TestCase[] => [
   [3, (d) => batchBeforeTail(d, length)],
   [3, (d) => batchOfOldEntries(d, length)],
 ]);

@@ -63,7 +63,7 @@ export interface RoadSpot extends Road {
   readonly trace?: { readonly icon: IconName; readonly isChosen: boolean };
 }
 
-export interface BoardScene {
+export interface BoardPosition {
   /** The number of moves so far. Letters travel only when it has just gone up by one. */
   readonly turn: number;
   /** The camps along each edge of the valley. */
@@ -114,7 +114,7 @@ export interface Controls {
 }
 
 /** A position that doesn't fit two rows of camps, with the protocol's own board for it. */
-export interface OwnScene {
+export interface OwnBoardPosition {
   readonly Board: Component<Controls & { view: unknown }>;
   readonly view: unknown;
 }

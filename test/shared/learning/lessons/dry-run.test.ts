@@ -7,7 +7,7 @@ import { LESSONS } from '../../../support/built-in-lessons.ts';
 import { accept, announce, claim, prepare } from '#shared/protocols/paxos/lessons/ladder/notation.ts';
 import { oneOfficer } from '#shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import type { SceneLesson } from '#shared/protocols/paxos/lessons/lesson.ts';
-import { rehearse } from '#shared/protocols/paxos/lessons/files/rehearsal.ts';
+import { dryRun } from '#shared/protocols/paxos/lessons/files/dry-run.ts';
 import { lessonRoomSettings } from '#shared/learning/lessons/settings-of.ts';
 import { ROOM_DEFAULTS } from '#shared/protocols/paxos/play/room-settings.ts';
 import { gameHeader } from '#shared/engine/room/settings.ts';
@@ -23,14 +23,14 @@ function lessonOf(steps: readonly SceneStep[], change: Partial<SceneLesson> = {}
   return checked.lesson;
 }
 
-const placed = (lesson: SceneLesson) => rehearse(lesson).map(({ path, code }) => `${path}: ${code}`);
+const placed = (lesson: SceneLesson) => dryRun(lesson).map(({ path, code }) => `${path}: ${code}`);
 const NINE = { armies: 9, wishes: ROOM_DEFAULTS.wishes };
 const hopeless: SceneStep = { ...claim('P1'), letters: [{ match: { kind: 'accepted' }, do: 'capture' }] };
 
 test.each(LESSONS.filter((lesson) => 'scene' in lesson))(
   'a trial run of the lesson $id with bots gives no warnings',
   (lesson) => {
-    expect(rehearse(lesson)).toEqual([]);
+    expect(dryRun(lesson)).toEqual([]);
   },
 );
 
@@ -47,7 +47,7 @@ test('if the game contradicts the lesson’s expected result, the warning says w
     goals: [{ kind: 'clean' }],
     expect: { outcome: ['consensus'], chosen: ['08:00'] },
   });
-  expect(rehearse(lesson)).toEqual([
+  expect(dryRun(lesson)).toEqual([
     { path: 'expect.chosen', code: 'unexpected', params: { got: '["06:00"]' } },
     { path: 'expect.breaks', code: 'unexpected', params: { got: '["G10"]' } },
   ]);
@@ -76,7 +76,7 @@ test('a free-play step that loses every letter gives no warning, and ends long b
     valley: { ...oneOfficer.valley, walk: [1, 1], ownCampAtOnce: false },
     night: 3_600_000,
   });
-  expect(rehearse(lesson)).toEqual([]);
+  expect(dryRun(lesson)).toEqual([]);
   expect(playLesson(lesson, 1).play.state.at).toBeLessThan(1000);
 });
 
