@@ -6,6 +6,7 @@ import { m } from '#messages';
 import { messageFor } from '#client/ui/words/by-id.ts';
 import { seatLabel } from '#client/ui/words/seats.ts';
 import { capitalised, listed, sentences } from '#client/ui/words/text.ts';
+import { ballotLabel } from '../words/letters.ts';
 
 const generalLabel = (army: number): string => seatLabel(acceptorOf(army));
 
@@ -38,9 +39,10 @@ export function explanationWords({ position, explanation }: Question): string {
 export function outcomeWords(outcome: Outcome): string {
   if (outcome.kind === 'alone') return m.question_harm_alone({ ...outcome.fooled, other: outcome.chosen.value });
   if (outcome.kind === 'two-times') {
-    const { cause, first, second } = outcome;
+    const { cause, first, second, report } = outcome;
     const facts = { first: first.value, firstN: first.n, second: second.value, secondN: second.n };
-    return messageFor(`question_harm_${cause}`, facts);
+    const said = report === null ? m.question_no_acceptance() : `${ballotLabel(report.n)} ${report.value}`;
+    return messageFor(`question_harm_${cause}`, { ...facts, said });
   }
   const { claim, chosen } = outcome;
   if (claim.about === 'accepted') {

@@ -11,6 +11,7 @@ import { counterexampleTo } from './counterexample.ts';
 import { withNotebookLetters } from './fitting-game.ts';
 import { harmOf, type Harm } from './harm.ts';
 import type { Claim, Move, WrongAnswer } from './wrong-answer.ts';
+import { type ProtocolEvent } from '../../events.ts';
 
 /**
  * How an unsafe move got a second time chosen.
@@ -19,16 +20,24 @@ import type { Claim, Move, WrongAnswer } from './wrong-answer.ts';
  *  two-proposals   the officer sent both times under one number, and a later officer picked the other
  *  broken-promise  the general accepted below a promise
  *  written-vote    the same, but only in the notebook
+ *  lowered-promise the general lowered a promise, and broke it later
  *  lost-promise    the notebook lost a promise, which the general broke later
  *  false-report    the general's report misled an officer
  *  false-notebook  the notebook was wrong, and so was a later report
  */
 export type Cause =
   | ('proposal' | 'two-proposals')
-  | ('broken-promise' | 'written-vote' | 'lost-promise' | 'false-report' | 'false-notebook');
+  | ('broken-promise' | 'written-vote' | 'lowered-promise' | 'lost-promise' | 'false-report' | 'false-notebook');
 
 export type Outcome =
-  | { readonly kind: 'two-times'; readonly cause: Cause; readonly first: Pair; readonly second: Pair }
+  | {
+      readonly kind: 'two-times';
+      readonly cause: Cause;
+      readonly first: Pair;
+      readonly second: Pair;
+      /** What the false report said, if the cause is one. */
+      readonly report: Pair | null;
+    }
   /** The officer of `fooled.n` attacked at a time that wasn't chosen. */
   | {
       readonly kind: 'alone';
@@ -68,7 +77,7 @@ export function* consequenceOf(
   return { record, table: tableOf(record, verdict, answer.move), outcome, seq };
 }
 
-function outcomeOf({ verdict, seq }: Harm, move: Move): Outcome | null {
+function outcomeOf({ record, verdict, seq }: Harm, move: Move): Outcome | null {
   const [first, ...later] = verdict.chosen.toSorted((a, b) => a.n - b.n);
   if (first === undefined) return null;
   const second = later.find(({ value }) => value !== first.value);
@@ -78,9 +87,11 @@ function outcomeOf({ verdict, seq }: Harm, move: Move): Outcome | null {
     if (move.type === 'propose') return breaks(false, 'O5') ? 'two-proposals' : 'proposal';
     if (breaks(false, 'G3')) return move.reply.kind === 'reject' ? 'written-vote' : 'broken-promise';
     if (breaks(false, ...MISREPORTS)) return 'false-report';
-    return breaks(true, 'G3') ? 'lost-promise' : 'false-notebook';
+    if (!breaks(true, 'G3')) return 'false-notebook';
+    return breaks(false, 'G1', 'G10') ? 'lowered-promise' : 'lost-promise';
   }
-  if (second !== undefined) return { kind: 'two-times', cause: cause(), first, second };
+  if (second !== undefined)
+    return { kind: 'two-times', cause: cause(), first, second, report: falseReportIn(record, verdict) };
   const reply = move.type === 'answer' ? move.reply : null;
   if (reply?.kind !== 'promise' || reply.accepted === null) return null;
   return {
@@ -89,6 +100,12 @@ function outcomeOf({ verdict, seq }: Harm, move: Move): Outcome | null {
     chosen: first,
     orders: verdict.battle.armies,
   };
+}
+
+function falseReportIn({ events }: SessionRecord, { violations }: Verdict): Pair | null {
+  const misreport = violations.find(({ rule }) => MISREPORTS.includes(rule));
+  const event = events.find(({ seq }) => seq === misreport?.seq) as ProtocolEvent | undefined;
+  return event?.type === 'answered' && event.reply?.kind === 'promise' ? event.reply.accepted : null;
 }
 
 /** Shows only what each general did. Which letters are still under way, and who found out, is beside the point. */
