@@ -17,14 +17,20 @@ import { playersIn, type RoomState } from './state.ts';
 /** The limits of a commander who plays alone against bots. Deadlines are in milliseconds of game time. */
 const SOLO_LIMITS: RedLimits = { moves: 6, ends: 105_000 };
 
-/** The limits of a turn against one officer, and against two, which takes five people. `bench -- versus` measures how fair they are. */
-const TURN_LIMITS = { one: { moves: 7, ends: 157_000 }, two: { moves: 10, ends: 155_000 } };
+/** The limits of a turn against one, two, or more people. `bench -- versus` measures how fair they are. */
+const TURN_LIMITS: readonly RedLimits[] = [
+  { moves: 7, ends: 157_000 },
+  { moves: 7, ends: 165_000 },
+  { moves: 7, ends: 157_000 },
+  { moves: 7, ends: 157_000 },
+  { moves: 10, ends: 155_000 },
+];
 /** How long bots think in a turn. Without a person among the generals, they take as long as people would. */
 const TURN_PACE = { withGeneral: [800, 1600], alone: [3000, 7000] } as const;
 
 /** A match keeps its first deadline while people come and go, so that the commanders' times can be compared. */
 function turnLimits(room: RoomState, people: readonly Seat[]): RedLimits {
-  const { moves, ends } = people.length < 5 ? TURN_LIMITS.one : TURN_LIMITS.two;
+  const { moves = 0, ends = 0 } = TURN_LIMITS.slice(0, Math.max(1, people.length)).at(-1) ?? {};
   return { moves, ends: runningMatch(room.match).turns[0]?.ends ?? ends };
 }
 
