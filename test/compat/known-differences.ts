@@ -74,6 +74,12 @@ const ONLY_PLAYED: KnownDifference = {
   reason: 'A class that only plays keeps the result of its battles in the wrap-up.',
 };
 
+const DELAY_OUTLASTS_TAKEOVER: KnownDifference = {
+  checks: ['stored'],
+  at: /^Anke wait: views\.\w+\.\w+\.versus\.match\.(ladder\.0\.seconds|last\.(seconds|wasted))$/,
+  reason: "This turn ends after the restart, so today's rule times it: a bot's takeover doesn't end a person's delay.",
+};
+
 /** A class's view, in an answer or in a frame of one of these clients. */
 const viewOf = (who: string, fields: string): RegExp =>
   new RegExp(String.raw`^((${who}) [^:]+: answer\.class|[^:]+: views\.(${who})\.\w+)\.(${fields})$`);
@@ -122,6 +128,7 @@ const SAFE_DEFAULTS: readonly Omit<KnownDifference, 'checks'>[] = [
 /** By the release's number. */
 const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
   '0.10.0': [
+    DELAY_OUTLASTS_TAKEOVER,
     ONE_RULE,
     ONLY_PLAYED,
     ACCEPT_UNDER_ACCEPTING,

@@ -56,9 +56,7 @@ test('the argument’s star takes six right answers, and each wrong link is show
     await press(page, right);
   }
   await page.reload();
-  await expect(page.getByText('Build it again without a mistake')).toBeVisible();
-  await page.locator('.next a').first().click();
-  await page.goBack();
+  await page.getByRole('button', { name: 'Try again for the star' }).click();
   for (const move of ['07:00', '07:00', 'overlap', 'reports', 'promise', 'highest']) await press(page, move);
   await expect(page.getByText('Built without a mistake')).toBeVisible();
   await lookAround(page, 'argument-end');

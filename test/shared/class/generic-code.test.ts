@@ -3,14 +3,16 @@ import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { STEP_KINDS } from '#shared/class/steps/table.ts';
 
-/** `model/agenda.ts` lists the kinds, and builds the prepared agendas from them. */
-const GENERIC = globSync('shared/class/**/*.ts', { exclude: ['shared/class/steps', 'shared/class/model/agenda.ts'] });
+/** `model/agenda.ts` lists the kinds, and builds the prepared agendas from them. `model/step-traits.ts` has their traits. */
+const GENERIC = globSync('shared/class/**/*.ts', {
+  exclude: ['shared/class/steps', 'shared/class/model/{agenda,step-traits}.ts'],
+});
 
 const matching = (files, pattern) => files.filter((file) => pattern.test(readFileSync(file, 'utf8')));
 
 test('code that runs any meeting imports no particular kind of step', () => {
   expect(GENERIC).toContain('shared/class/parts/agenda.ts');
-  expect(matching(GENERIC, /\/steps\/(?!table|traits|step-rules)/)).toEqual([]);
+  expect(matching(GENERIC, /\/steps\/(?!table|step-rules)/)).toEqual([]);
 });
 
 test('neither that code nor the host branches on a step’s kind', () => {

@@ -42,13 +42,18 @@
     else if (!missed.includes(index)) missed = [...missed, index];
     if (index === QUESTIONS) progress.finish('argument', { best: QUESTIONS - missed.length, goals: QUESTIONS });
   }
+
+  function restart(): void {
+    index = 0;
+    missed = [];
+  }
 </script>
 
 <Step {index} count={QUESTIONS + 1} {heading}>
   {#snippet picture()}
     {#if refutation !== undefined}
       <RoundTable table={refutation.game} generals={GENERALS.map(acceptorOf)} headed />
-    {:else if prediction !== undefined || index === PREDICTIONS.length}
+    {:else if index < QUESTIONS}
       {const { rows, next } = $derived(prediction ?? PREDICTIONS[0])}
       <BallotGrid
         {rows}
@@ -59,8 +64,9 @@
         rival={prediction ? wrong : null}
         onask={undefined}
       />
-    {:else}
-      <ol class="card pad-4 stack-1">
+    {/if}
+    {#if chain.length > 0 && refutation === undefined}
+      <ol class={link === undefined ? 'card pad-4 stack-1' : 'so-far small'}>
         {#each chain as { id, words } (id)}<li>{words()}</li>{/each}
       </ol>
     {/if}
@@ -100,7 +106,12 @@
     </div>
   {:else}
     <p class="row-2 bold" style:--star="1.75rem">
-      <Star earned={missed.length === 0} />{missed.length === 0 ? m.argument_star() : m.argument_no_star()}
+      <Star earned={missed.length === 0} />
+      {#if missed.length === 0}
+        {m.argument_star()}
+      {:else}
+        <button class="button" onclick={restart}>{m.argument_no_star()}</button>
+      {/if}
     </p>
     <NextInCourse after="argument" />
   {/if}
@@ -110,6 +121,9 @@
   ol {
     padding-inline-start: 2.2em;
     list-style: decimal;
+  }
+  .so-far {
+    margin-top: var(--s-2);
   }
   .equal-columns {
     gap: var(--s-2);

@@ -117,7 +117,7 @@ export class LocalDeskActions {
     return [
       ...steps.flatMap((step) => (step === 'ask' && isFolded ? again : stepOffers(prompt, step, shown, sender))),
       // A retry always offers waiting, so that the stamp says nothing about the answer.
-      ...(wait ? [{ key: 'wait', title: m.desk_not_yet(), onpress: wait }] : []),
+      ...(wait ? [{ key: 'wait', title: m.desk_wait_button(), onpress: wait }] : []),
     ];
   }
 

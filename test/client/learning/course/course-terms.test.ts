@@ -123,7 +123,7 @@ describe.each([
       /is chosen once|(majority|two of the three)[^.]* accept[^.]*(it’s|is) chosen/i.test(text),
     );
     expect(definitions.map(({ id }) => id)).toEqual(expect.arrayContaining(['replicas', 'accept-everything']));
-    const qualified = /number|#|add a condition later|For now|In this plan/;
+    const qualified = /number|#|condition comes later|For now|In this plan/;
     expect(definitions.filter(({ text }) => !qualified.test(text))).toEqual([]);
   });
 });

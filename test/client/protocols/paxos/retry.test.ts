@@ -78,13 +78,13 @@ test('a wrong move is blocked with its reason, and a right one is shown and stor
   expect(progress()).toContain('2 of 2 · 1 solved');
 });
 
-test('progress stored by an earlier release still counts, and an unproven attack order is solved by “Not yet”', async () => {
+test('progress stored by an earlier release still counts, and an unproven attack order is solved by “Wait”', async () => {
   localStorage.setItem('retry/g1.A1', '[3]');
   await retry(GENERAL);
   expect(progress()).toContain('2 of 2 · 1 solved');
   await tap('Attack at 07:00');
   expect(screen.getByRole('alert').textContent).toContain(m.remark_X1({ time: '07:00' }));
-  await tap('Not yet');
+  await tap('Wait');
   expect(localStorage.getItem('retry/g1.A1')).toBe('[3,4]');
   expect(screen.getByRole('button', { name: 'Previous mistake' })).toBeTruthy();
 });

@@ -242,20 +242,20 @@ describe('an officer’s prompts and move buttons', () => {
     expect(desk(order(begin(battle('P1')), 'A1'))).toMatchObject({ line, stamps: [] });
   });
 
-  test('retrying a mistake offers the mistaken kind of move, the right kind and “Not yet”', () => {
+  test('retrying a mistake offers the mistaken kind of move, the right kind and “Wait”', () => {
     const stamps = (game, ...types) =>
       desk(game, { retry: { moves: types.map((type) => ({ type, value: '06:00' })), wait() {} } }).stamps;
     expect(stamps(afterChoice(battle('P2', UNCOACHED)), 'prepare', 'accept')).toEqual([
       'Propose 06:00',
       'Propose 07:00',
       'Ask again with #5',
-      'Not yet',
+      'Wait',
     ]);
     expect(stamps(tell(battle('P2', UNCOACHED), 'P2'), 'order')).toEqual([
       'Attack at 06:00',
       'Attack at 07:00',
       'Stay in camp',
-      'Not yet',
+      'Wait',
     ]);
   });
 });
