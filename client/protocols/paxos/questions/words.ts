@@ -42,7 +42,8 @@ export function outcomeWords(outcome: Outcome): string {
     const { cause, first, second, report } = outcome;
     const facts = { first: first.value, firstN: first.n, second: second.value, secondN: second.n };
     const said = report === null ? m.question_no_acceptance() : `${ballotLabel(report.n)} ${report.value}`;
-    return messageFor(`question_harm_${cause}`, { ...facts, said });
+    const effect = (report?.n ?? 0) > first.n ? 'outranks' : 'hides';
+    return messageFor(`question_harm_${cause}`, { ...facts, said, effect });
   }
   const { claim, chosen } = outcome;
   if (claim.about === 'accepted') {

@@ -39,7 +39,7 @@ test('an unsafe answer is marked in a game that chooses two times, which can be 
 test('a report that misleads an officer is quoted', async () => {
   const isBeforePromise = ({ prompt }) => prompt.form === 'notebook-before-promise';
   const text = await outcomeOf(offering('unreliable', 'promise-erases-vote', 2, isBeforePromise));
-  expect(text).toMatch(/Later you reported nothing from your notebook, so the officer of #\d+ passed it over/);
+  expect(text).toMatch(/Later you reported nothing from your notebook, which hid that choice/);
 });
 
 test('a safe but needless answer is told its cost, and gets no game', async () => {

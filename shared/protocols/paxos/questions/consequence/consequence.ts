@@ -17,6 +17,7 @@ import { type ProtocolEvent } from '../../events.ts';
  * How an unsafe move got a second time chosen.
  *
  *  proposal        the officer proposed it
+ *  no-majority     the officer proposed it without a majority's promises
  *  two-proposals   the officer sent both times under one number, and a later officer picked the other
  *  broken-promise  the general accepted below a promise
  *  written-vote    the same, but only in the notebook
@@ -26,7 +27,7 @@ import { type ProtocolEvent } from '../../events.ts';
  *  false-notebook  the notebook was wrong, and so was a later report
  */
 export type Cause =
-  | ('proposal' | 'two-proposals')
+  | ('proposal' | 'no-majority' | 'two-proposals')
   | ('broken-promise' | 'written-vote' | 'lowered-promise' | 'lost-promise' | 'false-report' | 'false-notebook');
 
 export type Outcome =
@@ -84,7 +85,8 @@ function outcomeOf({ record, verdict, seq }: Harm, move: Move): Outcome | null {
   const breaks = (isSequel: boolean, ...rules: readonly RuleId[]): boolean =>
     verdict.violations.some((one) => one.seq > seq === isSequel && rules.includes(one.rule));
   function cause(): Cause {
-    if (move.type === 'propose') return breaks(false, 'O5') ? 'two-proposals' : 'proposal';
+    if (breaks(false, 'O5')) return 'two-proposals';
+    if (move.type === 'propose') return breaks(false, 'O1', 'O2') ? 'no-majority' : 'proposal';
     if (breaks(false, 'G3')) return move.reply.kind === 'reject' ? 'written-vote' : 'broken-promise';
     if (breaks(false, ...MISREPORTS)) return 'false-report';
     if (!breaks(true, 'G3')) return 'false-notebook';

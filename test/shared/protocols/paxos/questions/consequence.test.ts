@@ -105,7 +105,7 @@ describe('an unsafe answer', () => {
   });
 
   test('is told that a time was already chosen only if it was', () => {
-    const told = harms.filter(({ found }) => ['proposal', 'false-report'].includes(found.outcome.cause));
+    const told = harms.filter(({ found }) => ['proposal', 'no-majority', 'false-report'].includes(found.outcome.cause));
     const early = told.filter(({ found: { record, seq, outcome } }) => {
       const { chosen } = judgeRecord({ ...record, events: record.events.slice(0, seq - 1) });
       return !chosen.some(({ n }) => n === outcome.first.n);
