@@ -134,7 +134,7 @@ test('every end-of-game animation fits the screen, and nothing covers its scener
       }
       if (ending !== 'broken') continue;
       await page.locator('.asides button').first().click();
-      await expect.soft(page.locator('.pointed th.broke'), `why-${name}`).toBeInViewport({ ratio: 0.95 });
+      await expect.soft(page.locator('th.broke').first(), `why-${name}`).toBeInViewport({ ratio: 0.95 });
     }
   }
 });

@@ -95,7 +95,7 @@
 {/snippet}
 
 <section
-  class={['no-outline', { screen: goal !== undefined }]}
+  class={['no-outline', { screen: goal !== undefined, crowded: sides.far.length > 4 }]}
   aria-label={m.watch_valley()}
   tabindex="-1"
   bind:this={section}
@@ -203,8 +203,9 @@
     color: var(--captured);
     line-height: 1.1;
   }
+  /* With more camps, the valley needs that height for its messengers. */
   @media not all and (max-height: 500px) {
-    .screen .raid {
+    .screen:not(.crowded) .raid {
       min-height: var(--touch);
     }
   }

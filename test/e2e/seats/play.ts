@@ -156,6 +156,7 @@ const placeOf = (control) => JSON.stringify(control.getBoundingClientRect());
 async function look(change) {
   await change();
   await settled();
+  if (document.querySelector('.messenger')) await laidOut();
   const cut = offered().filter(isCut);
   if (cut.length > 0) throw new Error(`Out of sight: ${cut.map(nameOf).join(' | ')}`);
   return document.querySelectorAll('.stamp').length;
