@@ -77,6 +77,8 @@
       <Note tone="bad">
         {refutation?.words() ?? (wrong === WISH ? m.argument_own_why() : m.argument_old_why())}
       </Note>
+    {:else if index > 0 && index < QUESTIONS}
+      {#key index}<p class="right bold">{m.question_right()}</p>{/key}
     {/if}
   </div>
   {#if prediction !== undefined}
@@ -121,6 +123,9 @@
   ol {
     padding-inline-start: 2.2em;
     list-style: decimal;
+  }
+  .right {
+    color: var(--army-3);
   }
   .so-far {
     margin-top: var(--s-2);
