@@ -86,7 +86,7 @@ describe('the no-promise puzzle, in which the student invents the promise', () =
     },
   );
 
-  test('a wrong answer shows what goes wrong, doesn’t finish the puzzle, and is recorded as one miss', async () => {
+  test('a wrong answer shows what goes wrong, doesn’t finish the puzzle, and isn’t recorded as a miss', async () => {
     open('no-promise', `choose ${shortestSolution(PROTOCOLS, 'no-promise').join('.')} lock.promise_any`);
     for (const name of ['Accept it', /warn/]) {
       await press(name);
@@ -96,7 +96,7 @@ describe('the no-promise puzzle, in which the student invents the promise', () =
     for (const name of ['Refuse it', 'All of them', 'All except #2']) await press(name);
     expect(text()).toContain('deadlock');
     expect(progress.isDone('no-promise')).toBe(false);
-    expect(Object.values(progress.kept.concepts)).toEqual([{ asked: 1, recent: [false] }]);
+    expect(progress.kept.concepts).toBeUndefined();
   });
 });
 
@@ -150,41 +150,27 @@ describe.each(FLAWED)('the puzzle %s', (id) => {
   const puzzle = kit.model.puzzle(id);
   const { line = '', repairs = [], right = '' } = puzzle.flaw ?? {};
 
-  test('a wrong repair or prediction is recorded as a miss on its concept, unless the puzzle is already finished', async () => {
-    for (const stage of ['unfinished', 'finished']) {
-      const run = open(id, 'attack');
-      const repair = repairs.find((one) => one !== right) ?? right;
-      const { options, answer } = run.prediction(repair);
-      const guess = repair === right ? options.find((option) => option !== answer) : answer;
-      run.stage = { step: 'predict', repair };
-      await tick();
-      await press(guess);
-      expect(Object.values(progress.kept.concepts), stage).toEqual([{ asked: 1, recent: [false] }]);
-      expect(protocolOfPuzzle(PROTOCOLS, id).outline.syllabus.concepts).toContain(
-        Object.keys(progress.kept.concepts)[0],
-      );
-      run.markDone();
-      cleanup();
-    }
-  });
-
-  test('the right repair and prediction are recorded as a right answer once, and only at the first try', async () => {
-    const wrong = repairs.filter((one) => one !== right).slice(0, 1);
-    for (const [tried, answers] of [
-      [wrong, wrong.length === 0 ? [[true]] : []],
-      [[], [[true]]],
-    ]) {
-      progress.clear();
-      const run = open(id, `attack  ${tried.join('.')}`);
-      for (let time = 0; time < 2; time += 1) {
-        run.stage = { step: 'predict', repair: right };
-        await tick();
-        await press(run.prediction(right).answer);
+  // The other puzzles have no list of repairs.
+  if (kit.discoveryOf?.(right) === undefined)
+    test('practice counts the right repair once if it is the first try, and never counts a wrong one', async () => {
+      const wrong = repairs.filter((one) => one !== right).slice(0, 1);
+      for (const [picks, answers] of [
+        [[...wrong, right], wrong.length === 0 ? [[true]] : []],
+        [[right, right], [[true]]],
+      ]) {
+        progress.clear();
+        const run = open(id, `choose ${shortestSolution(PROTOCOLS, id).join('.')} `);
+        for (const repair of picks) {
+          run.stage = 'choose';
+          await tick();
+          await tap(document.querySelector(`[data-choice=${repair}]`));
+          run.predict(repair, 0);
+          await tick();
+        }
+        expect(Object.values(progress.kept.concepts ?? {}).map(({ recent }) => recent)).toEqual(answers);
+        cleanup();
       }
-      expect(Object.values(progress.kept.concepts ?? {}).map(({ recent }) => recent)).toEqual(answers);
-      cleanup();
-    }
-  });
+    });
 
   test('the flawed rule stays highlighted throughout the attack', async () => {
     const { attempt } = open(id, 'attack');
@@ -243,11 +229,10 @@ test('after the right repair, the attack replays up to the move that now fails, 
   vi.useFakeTimers();
   open('accept-everything', `choose ${ATTACK} `);
   await press(/hold one already/);
-  await press('Refuse');
   expect(progress.isDone('accept-everything')).toBe(true);
   expect(text()).toContain('Replaying the attack');
-  await vi.advanceTimersByTimeAsync(2500);
-  expect(text()).toContain('You predicted it!');
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(text()).toContain('General 1 refuses 07:00');
   expect(document.querySelector('.added')?.textContent).toContain('hold one already');
   await press('Play on');
   await vi.advanceTimersByTimeAsync(60_000);
@@ -280,7 +265,6 @@ describe('predicting a repair’s effect before the attack is replayed', () => {
     ['one-reply', 'ask_majority', '06:00', 'You predicted it! Any majority includes'],
     ['one-reply', 'ask_majority', '07:00', 'Not as predicted. Officer 2 adopts 06:00.'],
     ['first-report', 'commonest_report', '08:00', 'You predicted it! This repair fails.'],
-    ['first-order-wins', 'same_time', 'It’s stopped', 'Not as predicted. The attack still works.'],
     [
       'majority-commit',
       'quiet_majority',
@@ -317,8 +301,9 @@ describe('predicting a repair’s effect before the attack is replayed', () => {
   });
 
   test('the board outlines the letter that the question is about', async () => {
-    open('accept-everything', `choose ${ATTACK} `);
-    await choose('first_only');
+    const run = open('accept-everything', `choose ${ATTACK} `);
+    run.stage = { step: 'predict', repair: 'first_only' };
+    await tick();
     expect([...document.querySelectorAll('.hinted')].map((one) => one.textContent)).toEqual([
       expect.stringContaining('07:00'),
     ]);
@@ -344,13 +329,19 @@ describe('predicting a repair’s effect before the attack is replayed', () => {
   });
 
   test('until the student predicts, nothing is saved as tried or done, and a reload returns to the list of repairs', async () => {
-    const run = open('accept-everything', `choose ${ATTACK} `);
-    await choose('first_only');
+    const run = open('one-reply', won('one-reply'));
+    await choose('ask_majority');
     run.save();
-    expect(progress.isDone('accept-everything')).toBe(false);
+    expect(progress.isDone('one-reply')).toBe(false);
     expect(new PuzzleRun(run.kit, run.id)).toMatchObject({ stage: 'choose', tried: [] });
   });
 });
+
+/** Some puzzles open with a film of the rounds before the student's first move. */
+async function skipPrologue(): Promise<void> {
+  await press('Skip to the result');
+  await tap(document.querySelector('.actions .primary'));
+}
 
 const WINNABLE = allPuzzles(PROTOCOLS).filter((id) => !kitOf(id).model.puzzle(id).isImpossible);
 
@@ -358,6 +349,7 @@ test.each(WINNABLE)(
   'the puzzle %s has a unique goal heading, which stays on screen after a move and a hint',
   async (id) => {
     const run = open(id, 'attack  ');
+    if (id === 'same-number') await skipPrologue();
     const task = run.kit.taskWords(id);
     await tap(document.querySelector('[data-move]'));
     await press('Hint');
@@ -370,7 +362,6 @@ test('a wrong repair that stops the first attack is broken by a new one, which t
   open('accept-everything', `choose ${ATTACK} `);
   const tryEarlier = async () => {
     await press(/an earlier time/);
-    await press('Refuse');
     await press('Skip to the result');
   };
   await tryEarlier();
@@ -434,22 +425,11 @@ test('a puzzle that was saved without the preset opening moves continues as save
   expect(attempt.saved).toBe('s10.d11.d12.d11');
 });
 
-test.each([[[1, 2]], [[1, 3]], [[1, 2, 3]]])(
-  'after the first-report puzzle, later ballots that ask generals %j must carry 07:00, never 06:00',
-  async (generals) => {
-    progress.finish('first-report');
-    open('first-report', 'end  highest_report');
-    for (const n of [3, 4]) {
-      await press('Continue');
-      expect(screen.queryByRole('link', { name: /^Next: / })).toBeNull();
-      for (const general of generals) await press(`Ask general ${general}`);
-      expect(screen.getAllByRole('button', { pressed: true })).toHaveLength(2);
-      expect(text()).toContain(`#${n} must carry 07:00.`);
-    }
-    expect(screen.getByRole('link', { name: 'See the full proof' }).getAttribute('href')).toBe('/course/why-highest');
-    expect(screen.queryByRole('link', { name: /^Next: / })).not.toBeNull();
-  },
-);
+test('the first-report puzzle leads on to the argument', () => {
+  progress.finish('first-report');
+  open('first-report', 'end  highest_report');
+  expect(screen.getByRole('link', { name: /^Next: / }).getAttribute('href')).toBe('/course/argument');
+});
 
 test('after the one-reply puzzle, the Next link appears only once the student picks three of five generals', async () => {
   progress.finish('one-reply');
@@ -464,6 +444,7 @@ test('after the one-reply puzzle, the Next link appears only once the student pi
 
 test('the same-number puzzle offers the officer’s retry as its only first move, and its first hint states a goal', async () => {
   open('same-number', '');
+  await skipPrologue();
   expect([...document.querySelectorAll('[data-move]')].map((one) => one.getAttribute('data-move'))).toEqual(['s20']);
   await press('Hint');
   expect(text()).toContain('Keep it from hearing of #3.');
@@ -484,7 +465,8 @@ describe('the same-number puzzle’s repair', () => {
   test('is chosen after officer 3 has attacked alone, and then the armies attack together', async () => {
     vi.useFakeTimers();
     open('same-number', '');
-    expect(officer()).toMatch(/counts\s*#1 06:00.*counts\s*#3 06:00.*“06:00 is chosen”/s);
+    await skipPrologue();
+    expect(officer()).toMatch(/heard of\s*#1 06:00.*heard of\s*#3 06:00.*“06:00 is chosen”/s);
     await move(STORED.replaceAll('.', ' '));
     expect(text()).toContain('army 2 attacks at 07:00 and army 3 attacks at 06:00');
     await press('Repair the plan');
