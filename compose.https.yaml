@@ -15,7 +15,7 @@ services:
     environment:
       DOMAIN: ${DOMAIN}
     ports: ['80:80', '443:443']
-    volumes: ['./Caddyfile:/etc/caddy/Caddyfile:ro', 'certificates:/data']
+    volumes: ['./deploy/Caddyfile:/etc/caddy/Caddyfile:ro', 'certificates:/data']
     depends_on: [three-armies]
     restart: unless-stopped
 volumes:

@@ -1,6 +1,6 @@
 /** The manual's one recipe for Docker Compose, and what Compose makes of it in a fresh shell. None of this needs Docker's engine. */
 import { spawnSync } from 'node:child_process';
-import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
@@ -37,6 +37,12 @@ test('every service that a documented command names is in a Compose file', () =>
   expect(named.filter(([, service]) => !services.includes(service))).toEqual([]);
 });
 
+test('every file that a Compose file mounts exists', () => {
+  const mounted = COMPOSE_FILES.flatMap((file) => read(file).match(/(?<=')\.\/[^:']+(?=:)/g) ?? []);
+  expect(mounted.length).toBeGreaterThan(0);
+  expect(mounted.filter((file) => !existsSync(path.join(ROOT, file)))).toEqual([]);
+});
+
 test('neither Git nor the image takes the secrets in .env', () => {
   expect(read('.gitignore').split('\n')).toContain('.env');
   expect(read('.dockerignore').split('\n')).toContain('.env');
@@ -45,6 +51,7 @@ test('neither Git nor the image takes the secrets in .env', () => {
 /** Runs `docker-compose config` in a clone that has this `.env`, or none. */
 function compose(dotEnv, options = [], env = {}) {
   const clone = temporaryFolder();
+  cpSync(path.join(ROOT, 'deploy'), path.join(clone, 'deploy'), { recursive: true });
   // Debian 12 has Compose 1, which doesn't know the inline configuration that compose.many.yaml gives nginx.
   for (const file of COMPOSE_FILES)
     writeFileSync(path.join(clone, file), read(file).replace(/content: \|[^]*/, 'file: nginx.conf\n'));

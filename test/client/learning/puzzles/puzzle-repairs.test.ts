@@ -154,9 +154,9 @@ describe.each(FLAWED)('the puzzle %s', (id) => {
   if (kit.discoveryOf?.(right) === undefined)
     test('practice counts the right repair once if it is the first try, and never counts a wrong one', async () => {
       const wrong = repairs.filter((one) => one !== right).slice(0, 1);
-      for (const [picks, answers] of [
-        [[...wrong, right], wrong.length === 0 ? [[true]] : []],
-        [[right, right], [[true]]],
+      for (const { picks, answers } of [
+        { picks: [...wrong, right], answers: wrong.length === 0 ? [[true]] : [] },
+        { picks: [right, right], answers: [[true]] },
       ]) {
         progress.clear();
         const run = open(id, `choose ${shortestSolution(PROTOCOLS, id).join('.')} `);
