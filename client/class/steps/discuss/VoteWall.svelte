@@ -36,7 +36,7 @@
   const reasonBytes = $derived(new Blob(reasons.map(({ text }) => text)).size);
   /** While the class votes, the reasons are what it discusses. Afterwards they share the space with the explanation. */
   const reasonSize = $derived.by(() => {
-    const size = reasonBytes > 3 * LONG ? 0.75 : reasonBytes > LONG ? 1.1 : 1.45;
+    const size = reasonBytes > 3 * LONG ? 0.75 : reasonBytes > LONG ? 0.95 : 1.45;
     return discussion?.outcome ? 0.75 * size : size;
   });
 </script>
