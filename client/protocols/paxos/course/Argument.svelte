@@ -36,7 +36,9 @@
     return refutation === undefined;
   }
 
-  function answer(id: string, right: boolean): void {
+  function answer({ detail: taps }: MouseEvent, id: string, right: boolean): void {
+    // The second half of a double tap would answer the next question.
+    if (taps > 1) return;
     wrong = right ? null : id;
     if (right) index += 1;
     else if (!missed.includes(index)) missed = [...missed, index];
@@ -88,7 +90,7 @@
         <button
           class={['button', { tried: time === wrong }]}
           data-move={time}
-          onclick={() => answer(time, time === prediction.next.value)}
+          onclick={(event) => answer(event, time, time === prediction.next.value)}
         >
           {time}
         </button>
@@ -100,7 +102,7 @@
         <button
           class={['button', { tried: claim.id === wrong }]}
           data-move={claim.id}
-          onclick={() => answer(claim.id, isRight(claim))}
+          onclick={(event) => answer(event, claim.id, isRight(claim))}
         >
           {claim.words()}
         </button>

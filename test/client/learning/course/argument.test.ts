@@ -1,5 +1,5 @@
 /** The page on which a student builds the argument for safety. */
-import { cleanup, render, screen } from '../../support/render.ts';
+import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, expect, test } from 'vitest';
 import { progress } from '#client/learning/progress/progress.svelte.ts';
 import { LINKS } from '#client/protocols/paxos/course/argument.ts';
@@ -40,6 +40,15 @@ test.each([
     for (const id of ids.slice(0, ids.indexOf(right) + 1)) await choose(id);
   }
   expect([progress.isDone('argument'), hasStar()]).toEqual([true, false]);
+});
+
+test('the second half of a double tap does not answer the next question', async () => {
+  render(Argument);
+  for (const id of RIGHT) {
+    await choose(id);
+    for (const option of options()) await fireEvent.click(option, { detail: 2 });
+  }
+  expect(progress.finished('argument')).toEqual({ best: 6, goals: 6 });
 });
 
 test('a reload does not erase a mistake', async () => {
