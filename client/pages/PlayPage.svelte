@@ -1,5 +1,6 @@
 <script lang="ts">
   import { providePresence } from '../ui/board/absence.ts';
+  import { endsByItself } from '#shared/engine/game/mode.ts';
   import { keepAwake } from '../platform/browser/wake-lock.ts';
   import Later from '../ui/parts/Later.svelte';
   import WithProtocol from '../ui/parts/WithProtocol.svelte';
@@ -21,8 +22,8 @@
   const live = $derived(!isOnlyPlayer(view) && view.game?.running === true);
   $effect(() => (live ? keepAwake() : undefined));
 
-  /** Whether a solo player may end the game. Missions and battles end by themselves. */
-  const ends = $derived(isOnlyPlayer(view) && view.you.role === 'player' && view.mission === null && !view.battle);
+  /** Whether a solo player may end the game. */
+  const ends = $derived(isOnlyPlayer(view) && view.you.role === 'player' && !endsByItself(view));
   provideCast(
     () => view.game?.header ?? view,
     () => seatNamesOf(view),

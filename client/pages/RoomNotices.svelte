@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { isBattle } from '#shared/engine/game/mode.ts';
   import { m } from '#messages';
   import { withBase } from '../platform/browser/base.ts';
   import { isSoloCode } from '../platform/net/solo-room-code.ts';
@@ -55,7 +56,7 @@
     </Notice>
   {/if}
   {#if view?.turnedAway}<TurnedAwayNotice {model} {playing} />{/if}
-  {#if playing && view?.battle && view.you.host && view.game?.running && untilDawn === null}
+  {#if playing && view !== null && isBattle(view) && view.you.host && view.game?.running && untilDawn === null}
     <StallNotice {model} now={game.now} />
   {/if}
   <!-- A player's own screen already shows this countdown. -->

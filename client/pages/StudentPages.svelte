@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
   import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+  import { isBattle, isNight } from '#shared/engine/game/mode.ts';
   import type { ScreenReport, StuckReport, StudentView } from '#shared/wire/class-view.ts';
   import { showNewScreen } from '../platform/browser/keep-focus.ts';
   import { tabStorage } from '../platform/browser/storage.ts';
@@ -118,12 +119,12 @@
   const newSeat = $derived.by(() => {
     const play = room?.play ?? null;
     if (play === null || acts || seatNotice === `known ${seatIn}` || room?.view?.phase !== 'playing') return null;
-    // In a mission, the room's own page announces the seats.
-    if (play.header.mission !== undefined) return null;
+    // In a night, the room's own page announces the seats.
+    if (isNight(play.header)) return null;
     const { seat, sent, received } = play.view;
     const taken = sent.length > 0 || [...received.values()].some(({ answered }) => answered);
     // In a battle, the desk already begins by explaining the player's role.
-    if (play.header.battle && !taken) return null;
+    if (isBattle(play.header) && !taken) return null;
     const isNewHere = seatNotice === `taken ${seatIn}` || placeIn(view) !== firstPlace;
     const isNew = taken ? view.place?.role === 'player' && isNewHere : isNewHere || hasMoved;
     return isNew ? { seat, taken } : null;

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
   import type { Verdict } from '#shared/engine/game/verdict.ts';
+  import { isBattle } from '#shared/engine/game/mode.ts';
   import { TRICKS } from '#shared/engine/room/battle-set.ts';
   import { pageProtocol } from '../protocol.ts';
   import { focusContent } from '../platform/browser/keep-focus.ts';
@@ -60,14 +61,14 @@
   /** The room runs in this browser, so no one else can take a seat. */
   const solo = $derived(isSoloCode(view.code));
 
-  const isBattle = $derived(view.game?.header.battle === true);
+  const wasBattle = $derived(view.game !== null && isBattle(view.game.header));
   /** The header of the battle that friends have just played. Null once they choose a campaign. */
   const battle = $derived(
-    view.game?.header.battle && view.class === null && view.campaign === null ? view.game.header : null,
+    view.game !== null && wasBattle && view.class === null && view.campaign === null ? view.game.header : null,
   );
 
   /** Whether to leave the details to the replay, which everyone may open after a battle among friends or in a series. */
-  const isBrief = $derived(isBattle && (view.class === null || view.series !== null));
+  const isBrief = $derived(wasBattle && (view.class === null || view.series !== null));
 
   const changeWords = $derived(view.class === null && view.you.host ? m.verdict_change() : m.lobby_seats());
   let isChanging = $state(false);
@@ -171,7 +172,7 @@
     <WatcherList {model} {view} />
     {#if view.you.host}
       <SettingsForm {model} />
-    {:else if view.class === null && (view.mission ?? battle) !== null}
+    {:else if view.class === null && (view.campaign ?? battle) !== null}
       <p>
         <LeaveButton {model} code={view.code} />
       </p>
@@ -182,7 +183,7 @@
 <!-- The buttons that lead on. A battle's dawn fills the screen, so they are shown inside it. -->
 {#snippet onward()}
   {@render next()}
-  {#if isBattle && isOver}
+  {#if wasBattle && isOver}
     <div class="others">
       <ReplayButton {model} {view} plain />
       <button class="button plain" aria-haspopup="dialog" onclick={() => (isChanging = true)}>{changeWords}</button>
@@ -202,7 +203,7 @@
         </Fold>
       {/if}
     {/if}
-    {#if !isBattle && (lesson === null || !solo)}
+    {#if !wasBattle && (lesson === null || !solo)}
       <div class="screen-only"><Fold heading={changeWords} children={change} /></div>
     {/if}
   </div>

@@ -1,15 +1,16 @@
 /** A room as one of its members sees it. Any field that is not listed here stays on the server. */
-import type { BattleScore, Sets, Trick, Winner } from '../engine/room/battle-set.ts';
+import type { BattleScore, Sets, Trick } from '../engine/room/battle-set.ts';
+import type { CampaignTotal } from '../engine/room/parts/campaign.ts';
 import type { ForkOrigin, PlayerHeader } from '../engine/game/header.ts';
 import type { LessonForPlayers } from '../learning/lessons/for-players.ts';
 import type { Seat } from '../engine/game/seats.ts';
-import type { MarchProgress, Stars, RuleId } from '../engine/game/verdict.ts';
+import { type MarchProgress, type RuleId, type Stars, type Winner } from '../engine/game/verdict.ts';
 import type { BestRun } from '../engine/room/best-run.ts';
 import type { Member, Prediction, Reaction } from '../engine/room/events.ts';
 import type { LessonPartView } from '../engine/room/hosting.ts';
 import type { Guesses, Rung, Turn } from '../engine/room/match.ts';
 import type { RoomSettings } from '../engine/room/settings.ts';
-import { type CampaignTotal, type RoomGamePhase, type SeatOrRed } from '../engine/room/state.ts';
+import type { RoomGamePhase, SeatOrRed } from '../engine/room/state.ts';
 
 export interface SeatView {
   readonly seat: Seat;

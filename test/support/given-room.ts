@@ -1,8 +1,9 @@
 /** Rooms to begin a test with: what happened in them, folded. */
 import { seatsOf, type Seat } from '#shared/engine/game/seats.ts';
 import type { RoomEvent } from '#shared/engine/room/events.ts';
+import { evolveRoom, NO_ROOM } from '#shared/engine/room/evolve.ts';
 import { ROOM_DEFAULTS } from '#shared/protocols/paxos/play/room-settings.ts';
-import { evolveRoom, NO_ROOM, type RoomState } from '#shared/engine/room/state.ts';
+import type { RoomState } from '#shared/engine/room/state.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 
 export function given(...events: readonly RoomEvent[]): RoomState {

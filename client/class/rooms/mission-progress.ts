@@ -1,8 +1,8 @@
 /** How far each room has come in the current step's missions, and whether it is time to move on. */
 import type { Outline } from '#shared/engine/game/outline.ts';
+import type { CampaignTotal } from '#shared/engine/room/parts/campaign.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
 import type { NightView, RoomView } from '#shared/wire/room-view.ts';
-import type { CampaignTotal } from '#shared/engine/room/state.ts';
 import { awaitsFirstNight } from '../../game/model/room-view.ts';
 
 /** After this many missions, a room has seen the main idea, and everyone has changed seats. */

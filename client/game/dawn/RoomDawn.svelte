@@ -7,6 +7,7 @@
   import { tick, untrack, type Snippet } from 'svelte';
   import { prefersReducedMotion } from 'svelte/motion';
   import type { Verdict } from '#shared/engine/game/verdict.ts';
+  import { isBattle } from '#shared/engine/game/mode.ts';
   import type { GameView, RoomView } from '#shared/wire/room-view.ts';
   import type { DawnBattle } from '../../ui/board/battle.ts';
   import { focusContent } from '../../platform/browser/keep-focus.ts';
@@ -57,45 +58,34 @@
   const asPlayed = $derived({ ...view, red: atDawn.red, you: atDawn.you });
   const place = $derived(readerPlaceIn(asPlayed, model.play?.seat ?? null));
   const part = replayPartOf(protocol);
-  const account = $derived(game?.account ?? part.account(verdict, null));
   const seat = $derived(place === 'red' ? null : place);
   const winner = $derived(view.versus?.winner ?? view.set?.battles.find((one) => one.session === session)?.winner);
+  const account = $derived({ ...(game?.account ?? part.account(verdict, null)), winner });
   const reader = $derived({
     cast,
     people: namesByPseudonym(view),
     seat,
     red: place === 'red' ? m.valley_you() : redCommanderName(asPlayed),
     plain: cast.isPlain?.(header) === true,
-    isScene: header.story !== undefined,
-    isBattle: header.battle === true && header.story === undefined,
+    header,
   });
   const told = $derived(part.story(account, reader));
   /** A game of announcements comes before the rules are taught, so nothing in it counts as a slip. */
   const ownMistake = $derived(
     seat === null || reader.plain ? '' : stoppedMovesWords(stoppedMovesIn(header.id, seat), atDawn.you.stopped),
   );
-  const usual = $derived(
-    place === 'red' && lesson === null
-      ? summaryForRedArmy(told)
-      : { ...told, headline: scored(told.headline), ownMistake },
-  );
+  const usual = $derived(place === 'red' && lesson === null ? summaryForRedArmy(told) : { ...told, ownMistake });
   const turn = $derived(view.versus?.match?.last);
   const story = $derived({ ...usual, headline: (turn && turnHeadline(view, turn)) ?? usual.headline });
 
-  /** In a game with a score, the headline always shows a loss if the red army has scored. */
-  function scored(headline: Headline): Headline {
-    if (winner !== 'red') return headline;
-    return { words: headline.won ? m.set_unfought() : headline.words, won: false, tone: 'broken' };
-  }
-
   /** What the protocol's own pictures need. A game of announcements has no rounds to draw. */
   const finished = $derived(dawn && index && !reader.plain ? { index, verdict, account, reader } : null);
-  const isBattle = untrack(() => header.battle === true && !reader.plain && dawn !== undefined);
+  const hasReveal = untrack(() => isBattle(header) && !reader.plain && dawn !== undefined);
 
   /** Milliseconds since the film began. A campaign reports this. Other films play only on pages that saw the game end. */
   const since = untrack(() => view.campaign?.sinceDawn ?? (model.seated.length > 0 ? 0 : Infinity));
   let filming = $state(
-    untrack(() => since < MAX_FILM_MS && !watched.has(session)) && !isBattle && !prefersReducedMotion.current,
+    untrack(() => since < MAX_FILM_MS && !watched.has(session)) && !hasReveal && !prefersReducedMotion.current,
   );
   const dawnAt = untrack(() => (watched.has(session) || prefersReducedMotion.current ? null : model.dawnAt));
   /** The result appears this long before the next game, even if the player has paused the reveal. */
@@ -105,7 +95,7 @@
   let judgement = $state<string | null>(null);
   $effect(() => {
     // Announce the headline at once, so that a screen reader doesn't have to wait for a battle's reveal.
-    const words = road || (isBattle && game) ? story.headline.words : judgement;
+    const words = road || (hasReveal && game) ? story.headline.words : judgement;
     if (!filming && words !== null) onresult(words);
   });
 
@@ -147,7 +137,7 @@
     {headline}
     cause={causeIn(headline)}
     board={finished ? board : undefined}
-    isScored={lesson === null && !header.battle}
+    isScored={lesson === null && !isBattle(header)}
     onjudge={(words) => (judgement = words)}
     {lead}
     children={more}
@@ -157,7 +147,7 @@
 {#snippet lead()}
   <div class="stack-3 screen-only">
     {@render next()}
-    {#if !header.battle}<ReplayButton {model} {view} />{/if}
+    {#if !isBattle(header)}<ReplayButton {model} {view} />{/if}
   </div>
 {/snippet}
 
@@ -176,9 +166,9 @@
       {const isLast = $derived(view.campaign !== null && view.campaign.night === view.campaign.length)}
       {#if error !== null}<p class="fault-text" role="alert">{error}</p>{/if}
       <road.Ending {story} {onopen} {isLast}><div class="stack-3 screen-only">{@render next()}</div></road.Ending>
-    {:else if isBattle && game === undefined}
+    {:else if hasReveal && game === undefined}
       <p class="waiting-note heading-5" role="status">{m.dawn_opening()}</p>
-    {:else if isBattle && dawn && finished}
+    {:else if hasReveal && dawn && finished}
       {const retry = $derived(model.ownSession && `/replay/${encodeURIComponent(model.ownSession)}/retry`)}
       {const onrest = $derived(() => void ((judgement = story.headline.words), showResult()))}
       <div class="whole">
@@ -198,7 +188,7 @@
     {:else}
       <Debrief {model} {view} {lesson} {session} {verdict} {game} {story} {layout} {next} />
     {/if}
-    {#if !isBattle || judgement !== null}{@render children(told)}{/if}
+    {#if !hasReveal || judgement !== null}{@render children(told)}{/if}
   </div>
 </div>
 

@@ -3,6 +3,7 @@
   import type { Goal } from '#shared/learning/lessons/lesson.ts';
   import type { RoomView } from '#shared/wire/room-view.ts';
   import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+  import { isBattle } from '#shared/engine/game/mode.ts';
   import { offeredProtocols } from '../../protocol.ts';
   import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
@@ -36,7 +37,7 @@
     if (best !== undefined) return m.red_goal_beat({ name: nameIn(view, best.member), time: timeWords(best.seconds) });
     if (match !== undefined) return m.red_goal_match();
     if (limits !== undefined) return m.red_goal_versus();
-    return view.battle && protocolIn(protocols, view).outline.hasCunning ? m.red_goal_battle() : cast.redGoal();
+    return isBattle(view) && protocolIn(protocols, view).outline.hasCunning ? m.red_goal_battle() : cast.redGoal();
   });
 
   const delay = $derived(goal?.kind === 'delay' ? goal.for : null);

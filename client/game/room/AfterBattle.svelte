@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { PlayerHeader } from '#shared/engine/game/header.ts';
+  import { modeOf } from '#shared/engine/game/mode.ts';
   import { protocolIn } from '#shared/engine/game/protocol-id.ts';
   import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
@@ -51,7 +52,7 @@
     if (view.set?.next) return m.set_next({ battle: battleTitle(view.set.next) });
     if (endsSet) return m.set_another();
     if (commander !== undefined || match?.last !== undefined) return m.versus_leave();
-    return isRed ? m.set_rejoin() : played.story === undefined ? m.after_battle() : m.after_story_battle();
+    return isRed ? m.set_rejoin() : modeOf(played) === 'story' ? m.after_story_battle() : m.after_battle();
   });
 
   function playTogether(): void {

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { m } from '#messages';
+  import { isBattle } from '#shared/engine/game/mode.ts';
   import { useCast } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import SureButton from '../../ui/parts/SureButton.svelte';
@@ -20,7 +21,7 @@
   /** The seats that the host can give to a bot, or give back. In a battle, that includes every guest's. */
   const seats = $derived(
     view.seats.filter(
-      ({ member, bot, here }) => member !== null && (bot || !here || (view.battle && member !== view.host)),
+      ({ member, bot, here }) => member !== null && (bot || !here || (isBattle(view) && member !== view.host)),
     ),
   );
 </script>

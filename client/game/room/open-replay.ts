@@ -1,5 +1,6 @@
 /** Opens the replay of a room's finished game. The record is first stored in this browser. */
 import type { NightView, RoomView } from '#shared/wire/room-view.ts';
+import { isBattle } from '#shared/engine/game/mode.ts';
 import { goToReplay } from '../../platform/browser/navigation.ts';
 import { m } from '#messages';
 import { hasOtherPlayers } from '../model/room-view.ts';
@@ -14,7 +15,7 @@ type Go = (id: string) => Promise<unknown>;
  */
 export function replayOpener(model: RoomModel, elsewhere: Go): Go {
   const asked = model.view;
-  const isShared = asked?.battle && (!asked.you.host || hasOtherPlayers(asked));
+  const isShared = asked !== null && isBattle(asked) && (!asked.you.host || hasOtherPlayers(asked));
   if (!(asked?.campaign ?? asked?.series) && !isShared) return elsewhere;
   return (id) => {
     if (isSameGamePhase(asked, model.view)) model.replay = { id, seq: 0 };

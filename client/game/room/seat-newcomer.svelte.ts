@@ -1,4 +1,5 @@
 import { stopWantingSeat, wantSeat, wantsSeat } from '../../platform/net/wanted-seat.ts';
+import { seatsItself } from '#shared/engine/game/mode.ts';
 import type { RoomModel } from '../model/room-model.svelte.ts';
 
 /**
@@ -17,7 +18,7 @@ export function seatNewcomer(room: () => RoomModel): void {
     // Another game may have other seats, and this member's may be gone.
     if (!isPlaced && placedIn !== null && placedIn !== game) wantSeat(view.code);
     placedIn = isPlaced ? game : null;
-    const needsSeat = !isPlaced && (view.campaign !== null || view.battle) && view.class === null;
+    const needsSeat = !isPlaced && seatsItself(view) && view.class === null;
     if (!wantsSeat(view.code) || (needsSeat && view.phase === 'playing')) return;
     stopWantingSeat(view.code);
     if (needsSeat) void model.arrange({ type: 'sit', seat: 'needed' });

@@ -11,6 +11,7 @@
 <script lang="ts" generics="L extends Letter, View extends PlayerView<L>, Command extends Move">
   import { untrack, type Snippet } from 'svelte';
   import type { Move } from '#shared/engine/game/commands.ts';
+  import { modeOf } from '#shared/engine/game/mode.ts';
   import type { Letter } from '#shared/engine/game/message-log.ts';
   import type { Seat } from '#shared/engine/game/seats.ts';
   import type { PlayerView } from '#shared/engine/game/view.ts';
@@ -105,8 +106,8 @@
 
   const clock = new PolledValue(() => desk.now());
   /** Only a campaign's night has a briefing, which disappears after a while. A night's bar has the countdown to dawn. */
-  const isNight = untrack(() => past === null && !retry && play.header.campaign !== undefined);
-  const isBriefing = $derived(isNight && clock.now < BRIEFING_MS && play.view.sent.length === 0);
+  const isCampaign = untrack(() => past === null && !retry && modeOf(play.header) === 'campaign');
+  const isBriefing = $derived(isCampaign && clock.now < BRIEFING_MS && play.view.sent.length === 0);
 
   const arrivals = $derived([...play.view.received.values()].reduce((sum, one) => sum + one.arrivals, 0));
   /** A letter older than this, in milliseconds of game time, comes from catching up with the log and plays no sound. */
@@ -303,7 +304,7 @@
     {/if}
   {/snippet}
   {#snippet beside()}
-    {#if isLive && !retry && !isNight && play.view.ends !== null}
+    {#if isLive && !retry && !isCampaign && play.view.ends !== null}
       <span role="timer">
         {m.room_seconds({ seconds: Math.max(0, Math.ceil((play.view.ends - clock.now) / 1000)) })}
       </span>

@@ -1,5 +1,6 @@
 /** Saves the games of one room in the library: the member's own logs, and the whole record of each game that they may see. */
 import type { Outline } from '#shared/engine/game/outline.ts';
+import { isVersus } from '#shared/engine/game/mode.ts';
 import { protocolIn, type Named } from '#shared/engine/game/protocol-id.ts';
 import type { Protocol } from '#shared/engine/game/protocol.ts';
 import { oneAtATime } from '#shared/host/base/one-at-a-time.ts';
@@ -55,7 +56,7 @@ const namedIn = (view: RoomView, seated: RoomView['seats'], index: Pick<SessionI
   [...playersOf(view, seated, index)].map(([seat, name]) => ({ place: seat, name }));
 
 const commanderIn = ({ game, red }: RoomView): readonly Player[] =>
-  game?.header.redLimits === undefined ? [] : [{ place: 'red', name: red?.name ?? null }];
+  game === null || !isVersus(game.header) ? [] : [{ place: 'red', name: red?.name ?? null }];
 
 function versusIn({ versus }: RoomView): Pick<RoomDetails, 'versus'> {
   if (versus?.winner === undefined) return {};

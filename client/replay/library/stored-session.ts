@@ -1,9 +1,9 @@
 /** A session as this browser keeps it: a whole record, or what one player saw of a game. */
-import type { MarchProgress, Quadrant, Stars } from '#shared/engine/game/verdict.ts';
+import { type MarchProgress, type Quadrant, type Stars, type Winner } from '#shared/engine/game/verdict.ts';
 import type { Text } from '#shared/learning/lessons/lesson.ts';
 import type { Seat } from '#shared/engine/game/seats.ts';
 import type { PlayerLog } from '#shared/engine/replay/perspective.ts';
-import type { GameLabel, Winner } from '#shared/engine/room/battle-set.ts';
+import type { GameLabel } from '#shared/engine/room/battle-set.ts';
 import type { VerdictFrame } from '#shared/wire/wire.ts';
 
 export type GameSource = 'room' | 'class' | 'file' | 'example' | 'link' | 'fork' | 'puzzle';

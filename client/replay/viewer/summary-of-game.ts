@@ -33,8 +33,7 @@ export async function summaryOfGame(
   const plain = header !== undefined && cast.isPlain?.(header) === true;
   const account = part.account(verdict, index);
   const { place = card.seat } = card;
-  const isBattle = header?.battle === true && header.story === undefined;
-  const reader = { cast: namedCast(cast), seat: place === 'red' ? null : place, plain, isBattle };
+  const reader = { cast: namedCast(cast), seat: place === 'red' ? null : place, plain, header };
   // Before the protocol is taught, the referee's findings would mean nothing.
   const story = (): GameSummary => ({ ...part.story(account, reader), ...(plain && { charges: [] }) });
   return { story, ...(index === null ? own : { game: { index, verdict, account } }) };

@@ -1,5 +1,6 @@
 /** The account of a game in the reader's words. Every page that tells how a game went shows a part of it. */
 import type { Letter } from '#shared/engine/game/message-log.ts';
+import type { ModeFlags } from '#shared/engine/game/mode.ts';
 import type { Seat } from '#shared/engine/game/seats.ts';
 import type { RuleId, Severity, Stars, Violation } from '#shared/engine/game/verdict.ts';
 import type { Account } from '#shared/engine/replay/account.ts';
@@ -99,16 +100,18 @@ export interface Reader {
   readonly people?: ReadonlyMap<string, string>;
   /** The game had only announcements, so the reader may not know the protocol's terms yet. */
   readonly plain?: boolean;
-  /** The game was a scene of the story, which the verdict alone doesn't show. */
-  readonly isScene?: boolean;
-  /** The game was a battle, which the verdict alone doesn't show either. */
-  readonly isBattle?: boolean;
+  /** The reader's own header of the game. It gives the mode, which the verdict alone doesn't show. */
+  readonly header?: ModeFlags | undefined;
   /** Names a moment, for a reader who sees numbered moves instead of events. */
   readonly moment?: (seq: number) => string;
 }
 
-export function headlineTone({ outcome, stars }: Account, won: boolean, isParted = false): Pick<Headline, 'tone'> {
-  if (outcome === 'broken' || isParted) return { tone: 'broken' };
+export function headlineTone(
+  { outcome, stars, winner }: Account,
+  won: boolean,
+  isParted = false,
+): Pick<Headline, 'tone'> {
+  if (outcome === 'broken' || isParted || winner === 'red') return { tone: 'broken' };
   if (won) return stars.clean && stars.together ? {} : { tone: 'flawed' };
   return stars.clean ? {} : { tone: 'mistaken' };
 }

@@ -1,5 +1,6 @@
 /** What each person did in a game, and which rules they broke. These summaries are small enough to keep. */
 import type { GameHeader } from '../../engine/game/header.ts';
+import { isNight } from '../../engine/game/mode.ts';
 import type { Outline } from '../../engine/game/outline.ts';
 import type { SessionRecord } from '../../engine/game/record.ts';
 import type { Seat } from '../../engine/game/seats.ts';
@@ -60,7 +61,7 @@ export function activityIn(
 
 /** The players who joined a running night so near its end that it must not count against them. */
 export function lastMinutePlayers({ header, events }: SessionRecord): readonly Member[] {
-  if (!('mission' in header)) return [];
+  if (!isNight(header)) return [];
   const seatings = events.filter(isSeating);
   const deadline = (events.at(-1)?.at ?? 0) - SHORTEST_ACTIVITY_MS;
   const inTime = seatings.filter((one) => one.at <= deadline || one === seatings.find(({ seat }) => seat === one.seat));

@@ -1,5 +1,6 @@
 /** The acts of a game as rows for a spreadsheet, one for each act of each player. Players are named by pseudonym. */
 import { isRain, type GameEvent } from '../../engine/game/events.ts';
+import { modeOf } from '../../engine/game/mode.ts';
 import type { RecordEvent, SessionRecord } from '../../engine/game/record.ts';
 import type { Seat } from '../../engine/game/seats.ts';
 import type { RuleId, Violation } from '../../engine/game/verdict.ts';
@@ -38,7 +39,7 @@ export function actRows(
   }
   const seated = new Map<string, { readonly player: string | null; readonly bot: boolean }>();
   // Bots play the prologue of a scene and a march's vanguard, before anybody is seated.
-  const unseated = { player: null, bot: header['scene'] !== undefined || header['campaign'] !== undefined };
+  const unseated = { player: null, bot: header['scene'] !== undefined || modeOf(header) === 'campaign' };
   const rows: ActRow[] = [];
   for (const event of events) {
     if (isSeating(event)) seated.set(event.seat, { player: event.player, bot: event.bot || event.program === true });

@@ -17,6 +17,7 @@ import {
   type Move,
   type RaidCommand,
 } from './commands.ts';
+import { followsScript, isVersus, modeOf } from './mode.ts';
 import { arrivals, departures, divert, releases, releaseForStep } from './delivery.ts';
 import type { GameEvent, UnstampedEvent } from './events.ts';
 import type { Protocol } from './protocol.ts';
@@ -59,8 +60,8 @@ function move(protocol: Protocol, state: GameState, command: Move, actor: Actor,
 }
 
 function eventsFor(protocol: Protocol, state: GameState, command: EngineCommand, actor: Actor, at: number): Outcome {
-  if (actor.role === 'red' && state.header.campaign !== undefined) return catchMessenger(state, command, at);
-  if (actor.role === 'red' && state.header.redLimits !== undefined) return spendMove(protocol, state, command, at);
+  if (actor.role === 'red' && modeOf(state.header) === 'campaign') return catchMessenger(state, command, at);
+  if (actor.role === 'red' && isVersus(state.header)) return spendMove(protocol, state, command, at);
   switch (command.type) {
     case 'arrive': {
       const happening = protocol.nextHappening(state);
@@ -114,12 +115,12 @@ function spendMove(protocol: Protocol, state: GameState, command: EngineCommand,
 
 /** In a lesson, only the scene raids, because its plot depends on who is down. */
 function raid({ outline }: Protocol, { header, referee }: GameState, { type, seat }: RaidCommand, at: number): Outcome {
-  const { armies, lesson, scene, campaign, redLimits } = header;
-  if (lesson !== undefined || scene !== undefined) return refuse('not-your-act', { act: type });
+  const { armies } = header;
+  if (followsScript(header)) return refuse('not-your-act', { act: type });
   if (!outline.seats(armies).includes(seat)) return refuse('unknown-seat', { seat, armies });
   const isDown = referee.messages.down.has(seat);
   if (type === 'recover') return isDown ? [{ type: 'recovered', seat }] : refuse('seat-up', { seat });
-  const due = at + (campaign ? NIGHT_RAID_MS : redLimits ? RED_MOVE_MS.raid : RAID_MS);
+  const due = at + (modeOf(header) === 'campaign' ? NIGHT_RAID_MS : isVersus(header) ? RED_MOVE_MS.raid : RAID_MS);
   return isDown ? refuse('seat-down', { seat }) : [{ type: 'crashed', seat, due }];
 }
 

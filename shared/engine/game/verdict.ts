@@ -93,3 +93,6 @@ export interface Warning {
   readonly isMistake: boolean;
   readonly blocks: boolean;
 }
+
+/** The side that scores for a battle: the armies are blue. Null for one that was stopped before every army had its order. */
+export type Winner = 'blue' | 'red' | null;

@@ -2,7 +2,7 @@
 import type { GameHeader } from '../game/header.ts';
 import type { Letter } from '../game/message-log.ts';
 import type { Seat } from '../game/seats.ts';
-import { isMistake, type Stars, type Verdict, type Violation } from '../game/verdict.ts';
+import { isMistake, type Stars, type Verdict, type Violation, type Winner } from '../game/verdict.ts';
 import type { Trail } from './letter-trails.ts';
 import { isInstance, type SessionIndex } from './session-index.ts';
 
@@ -41,6 +41,8 @@ export interface Account<Rule extends string = string> extends SortedViolations<
   readonly outcome: Verdict['outcome'];
   /** The armies succeeded, and so the red army lost. */
   readonly won: boolean;
+  /** The side that scored. Only the room in which the game has just been played says so. */
+  readonly winner?: Winner | undefined;
   readonly stars: Stars;
   /** If safety broke, the smallest set of mistakes or erased notebooks whose correction repairs the game. */
   readonly blame: readonly Violation<Rule>[];

@@ -1,5 +1,6 @@
 /** Traces what became of each letter of a finished game, and why a letter that was needed had no effect. */
 import { letterSentBy } from '../game/events.ts';
+import { modeOf } from '../game/mode.ts';
 import type { Letter } from '../game/message-log.ts';
 import type { Seat } from '../game/seats.ts';
 import { messengerKey } from '../game/state.ts';
@@ -46,7 +47,7 @@ export function trailsOf<L extends Letter>({ protocol, header, events, down }: G
     else {
       // Only campaigns and their instances mark their catches. Elsewhere, a catch is a capture before the messenger was due.
       const isCatch =
-        header.campaign !== undefined || isInstance({ protocol, header })
+        modeOf(header) === 'campaign' || isInstance({ protocol, header })
           ? event.byRed === true
           : event.at < (dues.get(messengerKey(event)) ?? 0);
       if (isCatch) trail.caught = true;

@@ -1,5 +1,6 @@
 /** Who plays where in a battle among friends, and how much they have played before. */
 import type { Outline } from '../game/outline.ts';
+import { modeOf } from '../game/mode.ts';
 import { acceptorOf, armyOf, isProposer, proposerOf, type Seat } from '../game/seats.ts';
 import { NO_SET_STANDINGS } from './battle-set.ts';
 import { neededSeat } from './campaign-seating.ts';
@@ -10,7 +11,7 @@ import { nextInRing, rotationRing } from './rotation.ts';
 import { programSeats, type RoomState } from './state.ts';
 
 function withParts({ story }: Outline, { settings }: RoomState, seats: readonly Seat[]): readonly Seat[] {
-  return settings.story === undefined ? seats : seats.filter((seat) => story?.seats.includes(seat));
+  return modeOf(settings) === 'story' ? seats.filter((seat) => story?.seats.includes(seat)) : seats;
 }
 
 /** The open seats that take part in the next game. Armies without a person come first, so that each friend has an order to give. */
@@ -44,7 +45,7 @@ export function seatForBattle(outline: Outline, room: RoomState, swap: boolean):
     ...[...places].map(([seat, member]): RoomEvent => ({ type: 'sat', member, seat })),
     ...ring.filter(isFree).map((seat): RoomEvent => ({ type: 'manned', seat, bot: true })),
     // A story scene allows only its scripted captures, so the red army's commander stands down.
-    ...(room.settings.story === undefined || room.red === null ? [] : [{ type: 'stood', member: room.red } as const]),
+    ...(modeOf(room.settings) !== 'story' || room.red === null ? [] : [{ type: 'stood', member: room.red } as const]),
   ];
 }
 

@@ -1,12 +1,10 @@
 /** With the setting `sets`, a room plays battles in sets of four, with one score. The red army uses a different trick in each. */
 
 import type { Dice } from '../game/dice.ts';
+import type { Winner } from '../game/verdict.ts';
 
 export const TRICKS = ['delay', 'copy', 'capture', 'raid'] as const;
 export type Trick = (typeof TRICKS)[number];
-
-/** Null for a battle that was stopped before every army had its order. */
-export type Winner = 'blue' | 'red' | null;
 
 /** A finished battle of a set. A game names its players by seat, and a room by member. */
 export interface BattleResult<Player = string> {

@@ -1,4 +1,5 @@
 import { isAcceptor, type Seat } from '../game/seats.ts';
+import { isBattle, isContested, modeOf } from '../game/mode.ts';
 import { seatForBattle, seatsForNewcomer } from './battle-seating.ts';
 import { settingsInEffect } from './programs.ts';
 import { addArmy, neededSeat, seatForNight } from './campaign-seating.ts';
@@ -42,7 +43,7 @@ export function decideRoom(
     case 'sit':
       return sit(outline, room, by, command);
     case 'command':
-      return outline.noRedSeat || room.settings.story !== undefined ? refuse('unknown-seat') : takeRed(room, by);
+      return outline.noRedSeat || modeOf(room.settings) === 'story' ? refuse('unknown-seat') : takeRed(room, by);
     case 'stand':
       return done(...(seatOrRedOf(room, by) === null ? [] : [{ type: 'stood', member: by } as const]));
     case 'leave':
@@ -113,11 +114,11 @@ function decideForHost(outline: Outline, room: RoomState, command: HostsCommand,
     case 'start': {
       if (room.phase === 'playing') return refuse('game-on');
       if (room.frozen !== null) return refuse('frozen');
-      if (room.settings.campaign && room.class === null)
+      if (modeOf(room.settings) === 'campaign' && room.class === null)
         return done(...seatForNight(outline, room), { type: 'begun', session, ...(room.again && { again: true }) });
       if (command.red !== undefined) return startWithRed(outline, room, command.red, session);
       if (room.red !== null && isTurn(room, room.red)) return startWithRed(outline, room, room.red, session);
-      if (room.settings.battle && room.class === null)
+      if (isBattle(room.settings) && room.class === null)
         return done(...seatForBattle(outline, room, command.swap === true), { type: 'begun', session });
       const empty = [...room.chairs.values()].some(({ member, bot }) => member === null && !bot);
       const reseated = empty ? shrinkSeating(outline, room) : rotateSeats(outline, room);
@@ -127,9 +128,8 @@ function decideForHost(outline: Outline, room: RoomState, command: HostsCommand,
 }
 
 function startWithRed(outline: Outline, room: RoomState, red: Member | null, session: string): RoomDecision {
-  const { battle, story } = room.settings;
   if (room.class !== null) return refuse('class-seats');
-  if (!battle || story !== undefined || outline.noRedSeat) return refuse('unknown-seat');
+  if (!isContested(room.settings) || outline.noRedSeat) return refuse('unknown-seat');
   const isProgram = [...room.chairs.values()].some(({ member, program }) => program && member === red);
   if (red !== null && (!room.members.has(red) || isProgram)) return refuse('unknown-member');
   const seating = red !== null && isTurn(room, red) ? seatForTurn(outline, room, red) : changeSides(outline, room, red);
@@ -161,7 +161,7 @@ function afterDawn(
   member: Member,
 ): RoomDecision {
   if (room.phase === 'playing') return refuse('game-on');
-  const isReadyForBattle = command.type === 'ready' && room.settings.battle && awaitsHost(room);
+  const isReadyForBattle = command.type === 'ready' && isBattle(room.settings) && awaitsHost(room);
   if (!room.intermission && !isReadyForBattle) return refuse('no-record');
   if (command.type === 'react') {
     return room.reactions.get(member) === command.with ? done() : done({ type: 'reacted', member, with: command.with });
@@ -179,10 +179,10 @@ function afterDawn(
 }
 
 function predict(room: RoomState, { value, stands }: Prediction, member: Member): RoomDecision {
-  const { battle, story, predictions } = settingsInEffect(room);
+  const settings = settingsInEffect(room);
   const seat = seatOf(room, member);
   const isAsked =
-    battle && predictions && story === undefined && room.phase === 'playing' && seat !== null && isAcceptor(seat);
+    isContested(settings) && settings.predictions && room.phase === 'playing' && seat !== null && isAcceptor(seat);
   const hasAnswered = room.predictions?.some((one) => one.member === member || one.seat === seat);
   return isAsked && !hasAnswered ? done({ type: 'predicted', member, value, stands }) : refuse('no-question');
 }
@@ -207,8 +207,7 @@ function sit(
 ): RoomDecision {
   const seat = wanted === 'any' || wanted === 'needed' ? freeSeat(outline, room, by, wanted) : wanted;
   if (seat === null) {
-    const { campaign, battle, story } = room.settings;
-    const grown = program || story !== undefined ? null : ((campaign ?? battle) ? addArmy : grow)(outline, room, by);
+    const grown = program ? null : makeSeatFor(outline, room, by);
     return grown === null ? refuse('no-free-seat') : done(...grown);
   }
   const chair = room.chairs.get(seat);
@@ -219,6 +218,23 @@ function sit(
   if (chair.member !== null) return refuse('seat-taken');
   if (!mayTakeSeatOrRed(room, by, seat)) return refuse('seen-too-much');
   return done(sat);
+}
+
+/** Enlarges a full room, and seats this member. Null if it can't grow. */
+function makeSeatFor(outline: Outline, room: RoomState, member: Member): readonly RoomEvent[] | null {
+  switch (modeOf(room.settings)) {
+    case 'lesson':
+    case 'story':
+      return null;
+    case 'free':
+    case 'night':
+      return grow(outline, room, member);
+    case 'campaign':
+    case 'battle':
+    case 'versus':
+    case 'match':
+      return addArmy(outline, room, member);
+  }
 }
 
 /** Refused during a game, because every member has already seen part of it. */
@@ -242,10 +258,10 @@ function freeSeat(outline: Outline, room: RoomState, by: Member, wanted: 'any' |
   if (current !== null) return current;
   const open = [...room.chairs.keys()].filter((seat) => room.chairs.get(seat)?.member === null);
   const empty = open.filter((seat) => room.chairs.get(seat)?.bot === false);
-  const preferred = room.settings.battle ? seatsForNewcomer(outline, room, open) : empty;
+  const preferred = isBattle(room.settings) ? seatsForNewcomer(outline, room, open) : empty;
   const free = preferred.length > 0 ? preferred : open;
   const taken = [...room.chairs.keys()].filter((seat) => !open.includes(seat));
-  return (wanted === 'needed' || room.settings.campaign ? neededSeat(free, taken) : free[0]) ?? null;
+  return (wanted === 'needed' || modeOf(room.settings) === 'campaign' ? neededSeat(free, taken) : free[0]) ?? null;
 }
 
 function setBot(room: RoomState, by: Member, seat: Seat, bot: boolean): RoomDecision {

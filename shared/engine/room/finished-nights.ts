@@ -1,8 +1,9 @@
 import type { Outline } from '../game/outline.ts';
+import type { FinishedNight } from './parts/campaign.ts';
 import { isProposer } from '../game/seats.ts';
 import { nightOf } from './campaign.ts';
 import type { Member } from './events.ts';
-import type { FinishedNight, RoomState, SeatOrRed } from './state.ts';
+import type { RoomState, SeatOrRed } from './state.ts';
 
 /** The finished nights of the current or just ended campaign, including any that were replaced. */
 export function nightsSoFar(outline: Outline, { settings, nights, intermission }: RoomState): readonly FinishedNight[] {

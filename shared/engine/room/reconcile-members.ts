@@ -1,8 +1,9 @@
 /** Changes a room's members and seats to match what its class wants. Pure and idempotent. */
 import type { Seat } from '../game/seats.ts';
 import { mayTakeSeatOrRed } from './decide.ts';
+import { evolveRoom } from './evolve.ts';
 import type { Member, RoomEvent } from './events.ts';
-import { evolveRoom, isCoveredByBot, seatOrRedOf, seatOf, type RoomState, type SeatOrRed } from './state.ts';
+import { isCoveredByBot, seatOrRedOf, seatOf, type RoomState, type SeatOrRed } from './state.ts';
 import type { Outlined } from '../game/outline.ts';
 
 /** Somebody who belongs in the room, by the hash of their token. */

@@ -3,6 +3,7 @@ import type { Member, RoomEvent } from './events.ts';
 import { nextInRing, rotationRing } from './rotation.ts';
 import { seenSeatOrRed, programSeats, type RoomState, type SeatOrRed } from './state.ts';
 import type { Outline } from '../game/outline.ts';
+import { followsScript } from '../game/mode.ts';
 
 export interface Seating {
   readonly armies: number;
@@ -20,7 +21,7 @@ export function seatingFor(outline: Outline, people: number): Seating | null {
 
 /** Null during a game, in a class, which seats its own rooms, and in a lesson, which has fixed seats. */
 function seatingIn(outline: Outline, room: RoomState, people: number): Seating | null {
-  const isFree = room.class === null && room.settings.lesson === undefined && room.settings.scene === undefined;
+  const isFree = room.class === null && !followsScript(room.settings);
   return isFree && room.phase !== 'playing' ? seatingFor(outline, people) : null;
 }
 

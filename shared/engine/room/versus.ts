@@ -4,6 +4,7 @@
  * match, unless the commander plays alone.
  */
 import type { GameHeader, RedLimits } from '../game/header.ts';
+import { isContested } from '../game/mode.ts';
 import type { Outline } from '../game/outline.ts';
 import { acceptorsOf, armyOf, isAcceptor, isProposer, proposersOf, type Seat } from '../game/seats.ts';
 import { otherRole } from './battle-seating.ts';
@@ -52,8 +53,8 @@ export function versusRules(
 
 /** Whether the room's games against a friend are the turns of a match. */
 export function playsMatches(room: RoomState): boolean {
-  const { battle, story, versus } = settingsInEffect(room);
-  return room.class === null && battle === true && story === undefined && versus === true;
+  const settings = settingsInEffect(room);
+  return room.class === null && isContested(settings) && settings.versus === true;
 }
 
 /** Whether a game under this commander would be a turn of a match. */

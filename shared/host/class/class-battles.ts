@@ -60,13 +60,13 @@ export class ClassBattles {
 
   /** The class seats a room for its next battle first, and the room starts it once that is durable. */
   async follow(room: Room, durable: ClassState): Promise<void> {
-    const { code, classControl, missions } = room;
+    const { code, classControl, countdown } = room;
     const { decided } = this.#log;
     if (!startsBattles(durable, code) || !startsBattles(decided, code) || room.playing) return;
     const after = classControl.session;
     const set = currentBattle(durable, code);
     // A new step doesn't wait for the countdown after an earlier step's game.
-    if (set !== undefined && set.earlier + Number(set.after !== after) > 0 && !missions.isReady) return;
+    if (set !== undefined && set.earlier + Number(set.after !== after) > 0 && !countdown.isReady) return;
     if (set?.after === after) {
       const settings = settingsOfBattle(this.#outline, durable, set.earlier);
       return classControl.beginBattle(settings, set, playsSets(durable), learntIn(decided, code));

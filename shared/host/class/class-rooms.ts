@@ -7,6 +7,7 @@ import { decideNextMission, isOnMissions, startsNights } from '../../class/steps
 import { areGamesPaused } from '../../class/model/agenda.ts';
 import type { ClassState } from '../../class/model/class.ts';
 import type { Outline } from '../../engine/game/outline.ts';
+import { isNight } from '../../engine/game/mode.ts';
 import type { Room } from '../room/room.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
@@ -175,7 +176,7 @@ export class ClassRooms {
     const { classControl } = room;
     const isOver = classControl.isInSeries
       ? !this.#battles.isOn
-      : classControl.hasMission && !isOnMissions(decided) && decided.settings.room.mission === undefined;
+      : classControl.hasMission && !isOnMissions(decided) && !isNight(decided.settings.room);
     if (isOver) {
       classControl.end();
       classControl.returnSeats();
@@ -202,14 +203,14 @@ export class ClassRooms {
     const { code, classControl } = room;
     const { decided } = this.#log;
     const { outline } = meetingProtocol(this.#deps.protocols, decided);
-    if (!startsNights(state, room.code) || !startsNights(decided, room.code) || !room.missions.isReady) return;
+    if (!startsNights(state, room.code) || !startsNights(decided, room.code) || !room.countdown.isReady) return;
     const after = classControl.session;
     const set = state.missions.get(code);
     if (set?.after === after) {
       // A step that an earlier release began may have no road.
       const played = set.road === undefined ? outline : outlineInPlay(this.#deps.protocols, state);
       if (state.plan.preview && played.campaignOf !== undefined && classControl.announceNight(played, set))
-        room.missions.preview();
+        room.countdown.preview();
       else await classControl.beginMission(played, set);
       return;
     }

@@ -16,6 +16,7 @@ import { evidenceInGame, evidenceInMeeting, type GameParticipation } from '../..
 import { isPlayed, playedIn } from '../../class/protocol.ts';
 import { isGradedByTicket, timeSince } from '../../class/state/sittings.ts';
 import type { SessionRecord } from '../../engine/game/record.ts';
+import { isNight, modeOf } from '../../engine/game/mode.ts';
 import { readRecord } from '../../engine/judge/judge.ts';
 import type { ClassGameEntry } from '../../class/state/games.ts';
 import { hasActed } from '../../learning/lessons/decisions.ts';
@@ -102,7 +103,7 @@ export class GameMarker {
     if (verdict === null || summary === null) return null;
     const lesson = id === null ? null : (this.#log.decided.lessons.get(id) ?? findBuiltInLesson(protocols, id));
     const decisions = lesson === null ? null : (lesson.decisions ?? []);
-    const isTracked = this.#log.decided.tracksRules && game.battle !== undefined && !('story' in record.header);
+    const isTracked = this.#log.decided.tracksRules && game.battle !== undefined && modeOf(record.header) !== 'story';
     const byMember = evidenceInMeeting(protocols, record, verdict, room.aids, decisions, isTracked);
     return { session, events, find: () => this.#inMeeting(game, scope, record, room, summary.activity, byMember) };
   }
@@ -143,14 +144,14 @@ export class GameMarker {
     }
     // A battle that began as its step ended belongs to no activity.
     if (room.series !== undefined) return observed;
-    const isNight = 'campaign' in record.header;
+    const isCampaign = modeOf(record.header) === 'campaign';
     // A campaign's commander who never acted isn't counted, because saving the catches can be the right choice.
     const hadTask = (sight: SeatOrRed): boolean =>
-      sight === 'red' ? !isNight || activity.red.acted : activity.seats.some(({ seat }) => seat === sight);
+      sight === 'red' ? !isCampaign || activity.red.acted : activity.seats.some(({ seat }) => seat === sight);
     const sights = new Map([...sightsIn(room)].filter(([, sight]) => hadTask(sight)));
-    // In a stored class that played the march, a room may have played missions instead of nights.
-    const replacesNight = 'mission' in record.header && this.#log.decided.plan.roads !== undefined;
-    const isCutShort = (isNight || replacesNight) && activity.lasted < SHORTEST_ACTIVITY_MS;
+    // In a stored class that played the march, a room may have played single nights instead.
+    const replacesNight = isNight(record.header) && this.#log.decided.plan.roads !== undefined;
+    const isCutShort = (isCampaign || replacesNight) && activity.lasted < SHORTEST_ACTIVITY_MS;
     const counted = activityByStudent(activity, students, sights).filter(({ acted }) => acted || !isCutShort);
     // A player who was stopped at every attempt has no move in the record, and neither has one who only had hunches.
     const hunches = isGradedByTicket(this.#log.decided, scope.meeting) ? room.hunches : [];

@@ -1,5 +1,6 @@
 /** The bots of a room, one for each bot seat. A bot acts only once it has read its seat's log. */
 import type { Move } from '../../engine/game/commands.ts';
+import { modeOf } from '../../engine/game/mode.ts';
 import type { PlayerEvent } from '../../engine/game/redact.ts';
 import type { PlayerView } from '../../engine/game/view.ts';
 import { isAcceptor, type Seat } from '../../engine/game/seats.ts';
@@ -47,7 +48,7 @@ export class Bots {
     this.#people = people;
     const solo = people.length > 1 || settings.lesson !== undefined ? undefined : people.find(isAcceptor);
     if (solo !== this.#solo?.seat) this.#solo = solo === undefined ? null : game.newView(solo);
-    for (const seat of series !== undefined || game.header.match ? people : [])
+    for (const seat of series !== undefined || modeOf(game.header) === 'match' ? people : [])
       if (!this.#watched.has(seat)) this.#watch(game, seat);
     // A campaign's night has its own timing, so read it from the header. The oldest headers have no pace.
     const { valley, pace = settings.pace } = game.header as Pick<Timing, 'valley'> & Partial<Timing>;

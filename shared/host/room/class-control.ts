@@ -1,5 +1,6 @@
 /** The operations that a class performs on one of its rooms. They are idempotent. */
 import type { GameState } from '../../engine/game/state.ts';
+import { isNight } from '../../engine/game/mode.ts';
 import type { RuleId } from '../../engine/game/verdict.ts';
 import { reconcileMembers, type DesiredMember } from '../../engine/room/reconcile-members.ts';
 import { campaignSettings } from '../../engine/room/campaign.ts';
@@ -130,7 +131,7 @@ export class ClassControl {
 
   /** Whether the room is set up for missions. */
   get hasMission(): boolean {
-    return this.#pending.state.settings.mission !== undefined;
+    return isNight(this.#pending.state.settings);
   }
 
   /** The running or last game, even if its start is not durable yet. */

@@ -1,5 +1,6 @@
 import type { RoomEvent } from '../../engine/room/events.ts';
-import { evolveRoom, NO_ROOM, type RoomState } from '../../engine/room/state.ts';
+import { evolveRoom, NO_ROOM } from '../../engine/room/evolve.ts';
+import type { RoomState } from '../../engine/room/state.ts';
 import type { Clock } from '../base/clock.ts';
 import { inSteps } from '../base/time-slicing.ts';
 import type { Store } from '../base/store.ts';

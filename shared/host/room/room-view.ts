@@ -1,5 +1,7 @@
 /** Builds one member's view of the room. It is an allowlist: a new room field stays hidden until listed here. */
 import { protocolIdOf, protocolIn } from '../../engine/game/protocol-id.ts';
+import { isBattle, isVersus, modeOf } from '../../engine/game/mode.ts';
+import type { FinishedNight } from '../../engine/room/parts/campaign.ts';
 import type { LessonForPlayers } from '../../learning/lessons/for-players.ts';
 import { isAcceptor, type Seat } from '../../engine/game/seats.ts';
 import { needsLossless, settingsInEffect } from '../../engine/room/programs.ts';
@@ -9,7 +11,7 @@ import { nightOf } from '../../engine/room/campaign.ts';
 import { isNewRole, mayOpenGame, mayRepeat, nightsSoFar } from '../../engine/room/finished-nights.ts';
 import type { Member } from '../../engine/room/events.ts';
 import type { LessonPartView } from '../../engine/room/hosting.ts';
-import { awaitsHost, seatOf, type FinishedNight, type RoomState } from '../../engine/room/state.ts';
+import { awaitsHost, seatOf, type RoomState } from '../../engine/room/state.ts';
 import { bestGuessers, ladderOf, NEW_MATCH, runningMatch } from '../../engine/room/match.ts';
 import { nextCommander, playsMatches, turnsToCome } from '../../engine/room/versus.ts';
 import type {
@@ -38,11 +40,8 @@ interface ViewedRoom extends DurableRoom {
     readonly tabsOf: (member: Member) => number;
     readonly hasGone: (host: Member | null) => boolean;
   };
-  readonly missions: {
-    readonly nextIn: number | null;
-    readonly sinceDawn: number | null;
-    readonly coveredUntil: ReadonlyMap<Member, number>;
-  };
+  readonly countdown: { readonly nextIn: number | null; readonly sinceDawn: number | null };
+  readonly coveredUntil: ReadonlyMap<Member, number>;
 }
 
 /** A colleague who hosts a room in place of the owner of its class. */
@@ -65,10 +64,10 @@ export interface RoomViewer {
 }
 
 export function roomViewFor(deps: ViewDeps, room: ViewedRoom, { member, atServer, deputy }: RoomViewer): RoomView {
-  const { state, game, presence, missions } = room;
+  const { state, game, presence, countdown } = room;
   const names = deputy ? new Map([...room.names].filter(([other]) => deputy.seesName(other))) : room.names;
   const { code, phase, settings, host, chairs, partners, red, members } = state;
-  const { mission, battle = false, story = null } = settings;
+  const { mission = 1, story = null } = settings;
   const seated = new Set<Member>(partners.keys());
   if (red !== null) seated.add(red);
   const watcher = (other: Member): WatcherView => ({
@@ -93,7 +92,7 @@ export function roomViewFor(deps: ViewDeps, room: ViewedRoom, { member, atServer
   if (state.class !== null && host !== null) seated.add(host);
   const watchers = [...members.keys()].filter((other) => !seated.has(other)).map(watcher);
   const own = seatOf(state, member);
-  const coveredUntil = missions.coveredUntil.get(member);
+  const coveredUntil = room.coveredUntil.get(member);
   const seat: Seat | null = own ?? partners.get(member) ?? null;
   const played = game?.view(seat) ?? null;
   const isHost = member === host;
@@ -130,25 +129,25 @@ export function roomViewFor(deps: ViewDeps, room: ViewedRoom, { member, atServer
     game: played,
     lesson: lessonOf(room),
     mission:
-      mission === undefined || !state.settings.campaign
-        ? null
-        : { number: mission, finished: state.intermission, nextIn: missions.nextIn },
+      modeOf(settings) === 'campaign'
+        ? { number: mission, finished: state.intermission, nextIn: countdown.nextIn }
+        : null,
     campaign: campaignOf(deps, { ...room, names }, member),
-    battle,
+    battle: isBattle(settings),
     series:
       state.series === undefined
         ? null
         : {
             number: state.series,
-            nextIn: missions.nextIn,
+            nextIn: countdown.nextIn,
             ready: state.ready,
             ...(state.sets && { score: state.sets.total }),
           },
     set: played && 'trick' in played.header ? setOf(state, played.header.trick as Trick) : null,
-    sinceDawn: phase === 'over' && played?.header.battle ? missions.sinceDawn : null,
+    sinceDawn: phase === 'over' && played !== null && isBattle(played.header) ? countdown.sinceDawn : null,
     versus: settings.versus && state.class === null ? versusOf(room) : null,
     predictions: settingsInEffect(state).predictions ? predictionsFor(state, member) : null,
-    nextGame: awaitsHost(state) ? { nextIn: missions.nextIn, ready: state.ready } : null,
+    nextGame: awaitsHost(state) ? { nextIn: countdown.nextIn, ready: state.ready } : null,
     story,
     fork: game?.header.parent ?? null,
     frozen: state.frozen !== null,
@@ -181,9 +180,9 @@ function versusOf({ state, game, presence }: ViewedRoom): VersusView {
   const isHere = (member: Member): boolean => presence.tabsOf(member) > 0;
   const hasMatch =
     state.phase === 'playing'
-      ? game?.header.match
+      ? game !== null && modeOf(game.header) === 'match'
       : state.match !== undefined || (game !== null && playsMatches(state));
-  const isOver = state.phase === 'over' && game?.header.redLimits !== undefined;
+  const isOver = state.phase === 'over' && game !== null && isVersus(game.header);
   const mayStart = state.phase !== 'playing' && settingsInEffect(state).versus;
   return {
     score: (state.sets ?? NO_SET_STANDINGS).total,
@@ -233,9 +232,9 @@ function lessonOf({ state: { settings, phase }, game }: ViewedRoom): LessonView 
   return { id: lesson.id, own, played: game?.header.lesson ?? null, saboteurs: phase === 'over' ? told : [] };
 }
 
-function campaignOf(deps: ViewDeps, { state, names, missions }: ViewedRoom, viewer: Member): CampaignView | null {
+function campaignOf(deps: ViewDeps, { state, names, countdown }: ViewedRoom, viewer: Member): CampaignView | null {
   const { settings, phase, ready, reactions } = state;
-  if (!settings.campaign) return null;
+  if (modeOf(settings) !== 'campaign') return null;
   const { outline } = protocolIn(deps.protocols, settings);
   const { round, number, length } = nightOf(outline, settings.mission ?? 1);
   const { road } = settings as { readonly road?: string };
@@ -267,7 +266,7 @@ function campaignOf(deps: ViewDeps, { state, names, missions }: ViewedRoom, view
     ...(lineup && { lineup: Object.fromEntries(lineup) }),
     ...(isNewRole(outline, state, viewer, seatOf(state, viewer)) && { newToRole: true }),
     ...(isNewRole(outline, state, viewer, next) && { newToNextRole: true }),
-    sinceDawn: isPlaying ? null : missions.sinceDawn,
+    sinceDawn: isPlaying ? null : countdown.sinceDawn,
     ...(best && { best }),
     ...(road !== undefined && state.class === null && { road }),
   };

@@ -1,5 +1,6 @@
 /** A room. It decides each command, but answers and shows the result only once that is durable. */
 import { isEngineCommand } from '../../engine/game/commands.ts';
+import { modeOf } from '../../engine/game/mode.ts';
 import type { Member } from '../../engine/room/events.ts';
 import type { RoomSettings } from '../../engine/room/settings.ts';
 import { memberWith, seatOf, type RoomState } from '../../engine/room/state.ts';
@@ -14,7 +15,9 @@ import type { Append } from '../base/store.ts';
 import { StreamWriter, type OnCommit } from '../base/stream-writer.ts';
 import { actorFor, faultInMove, redactRefusal } from './authorize.ts';
 import { ClassControl } from './class-control.ts';
-import { RoomTimers } from './room-timers.ts';
+import { BotCover } from './bot-cover.ts';
+import { Countdown } from './countdown.ts';
+import { GameChecks } from './game-checks.ts';
 import { RoomMembers } from './room-members.ts';
 import type { RoomDeps } from './deps.ts';
 import type { RunningGame } from './game.ts';
@@ -47,11 +50,13 @@ export class Room implements RegistryItem {
   readonly presence: RoomPresence;
   readonly classControl: ClassControl;
   readonly members: RoomMembers;
-  readonly missions: RoomTimers;
+  readonly countdown: Countdown;
   readonly turnedAway = new RefusedPrograms(() => this.presence.changed());
   readonly #deps: RegistryDeps;
   readonly #pending: UncommittedRoom;
   readonly #writer: StreamWriter;
+  readonly #cover: BotCover;
+  readonly #checks: GameChecks;
   #cancelArrival: (() => void) | null = null;
   /** The game whose verdict was sent to everyone. */
   #announced: string | null = null;
@@ -87,12 +92,14 @@ export class Room implements RegistryItem {
       durable: () => pending.durable,
       viewFor: (viewer) => this.viewFor(viewer),
       entered: () => this.wake(),
-      arrived: (member) => this.missions.noteActivity(member, 'entry'),
-      left: () => this.missions.update(),
+      arrived: (member) => this.#cover.noteActivity(member, 'entry'),
+      left: () => this.#updateTimers(),
     });
     this.members = new RoomMembers(deps, { code, pending, writer: this.#writer, presence: this.presence }, past.names);
     const tellClass = () => deps.tellClass(this);
-    this.missions = new RoomTimers(deps.clock, pending, this.presence, { isStalled, isOnHold, arrange, tellClass });
+    this.countdown = new Countdown(deps.clock, pending, this.presence, { isOnHold, arrange, tellClass });
+    this.#cover = new BotCover(pending, this.presence, isStalled);
+    this.#checks = new GameChecks(deps.clock, pending, this.#cover, isOnHold);
     this.classControl = new ClassControl(deps, pending, {
       isStalled,
       arrange,
@@ -153,8 +160,8 @@ export class Room implements RegistryItem {
       const isHostGone = this.presence.hasGone(before.host);
       const decision = decideRoom(protocol.outline, before, command, member, session, game?.seq, isHostGone);
       if (!decision.ok) return refused(decision.code);
-      if (command.type === 'start' && this.missions.giveNotice(command)) return false;
-      if (command.type === 'settle') this.missions.withdrawNotice();
+      if (command.type === 'start' && this.countdown.giveNotice(command)) return false;
+      if (command.type === 'settle') this.countdown.withdrawNotice();
       this.#pending.add(decision.events, own);
       if (command.type === 'start') this.#pending.begin(session);
       else this.#pending.seatInGame(before);
@@ -172,7 +179,7 @@ export class Room implements RegistryItem {
     const decide = (): boolean | Refused => {
       const fault = isEngineCommand(command) ? null : faultInMove(this.#hosting, command, 'act');
       if (fault !== null) return fault;
-      this.missions.noteActivity(member, 'move');
+      this.#cover.noteActivity(member, 'move');
       const { state, game } = this.#pending;
       const actor = actorFor(state, member, command);
       if ('code' in actor) return actor;
@@ -212,7 +219,8 @@ export class Room implements RegistryItem {
     this.#writer.close();
     this.#cancelArrival?.();
     this.#pending.bots.stopAll();
-    this.missions.stop();
+    this.#checks.stop();
+    this.countdown.stop();
     this.presence.close();
     this.members.close();
     if (reason !== null) this.presence.dismiss(reason, () => true);
@@ -226,7 +234,7 @@ export class Room implements RegistryItem {
   }
 
   afterStandstill(standstill: HostDowntime): void {
-    this.missions.restartWaits();
+    this.#cover.restartWaits();
     this.members.afterStandstill(standstill);
   }
 
@@ -244,7 +252,12 @@ export class Room implements RegistryItem {
       this.#scheduleArrival();
       bots.wake();
     }
-    this.missions.update();
+    this.#updateTimers();
+  }
+
+  #updateTimers(): void {
+    this.#checks.update();
+    this.countdown.update();
   }
 
   /** Characters added since the last commit. */
@@ -276,7 +289,7 @@ export class Room implements RegistryItem {
       this.#closeIfOver();
       this.#scheduleArrival();
       this.#pending.bots.wake();
-      this.missions.update();
+      this.#updateTimers();
       // Also dismisses connections that entered with the old token during the commit.
       for (const [member, token] of before.state.members) {
         if ((state.members.get(member) ?? token) !== token) this.presence.dismissMember(member, state.class === null);
@@ -286,11 +299,12 @@ export class Room implements RegistryItem {
   }
 
   viewFor(viewer: RoomViewer): RoomView {
-    const { state, game, presence, missions, turnedAway } = this;
+    const { state, game, presence, countdown, turnedAway } = this;
+    const { coveredUntil } = this.#cover;
     const { names } = this.members;
     const { stalled } = this.#writer;
     const claims = this.members.requestsFor(viewer.member);
-    const viewed = { state, game, names, presence, missions, claims, stalled, turnedAway };
+    const viewed = { state, game, names, presence, countdown, coveredUntil, claims, stalled, turnedAway };
     return roomViewFor(this.#deps, viewed, viewer);
   }
 
@@ -319,7 +333,7 @@ export class Room implements RegistryItem {
     if (this.state.phase !== 'over' || this.#announced === game.session) return;
     this.#announced = game.session;
     this.presence.tellVerdict(game);
-    if (game.header.campaign !== undefined) void this.#score(game);
+    if (modeOf(game.header) === 'campaign') void this.#score(game);
     if (this.state.class !== null) this.#deps.tellClass(this);
   }
 

@@ -1,7 +1,8 @@
 import { roomStream, sessionStream } from '../base/stream-names.ts';
 import type { RoomEvent } from '../../engine/room/events.ts';
+import { evolveRoom, NO_ROOM } from '../../engine/room/evolve.ts';
 import { defaultSettings, type RoomSettings } from '../../engine/room/settings.ts';
-import { evolveRoom, NO_ROOM, type RoomState } from '../../engine/room/state.ts';
+import type { RoomState } from '../../engine/room/state.ts';
 import { chunksSize, DamagedStream } from '../base/store.ts';
 import { inSteps } from '../base/time-slicing.ts';
 import { Registry } from '../base/registry.ts';

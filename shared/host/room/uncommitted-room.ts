@@ -2,27 +2,21 @@
  * A room's decided state, which runs ahead of the durable state: its members and their game. The room log and the game
  * log have one owner, so all commands are decided in one order.
  */
-import { NEWEST_GENERATOR } from '../../learning/questions/question.ts';
 import { roomStream } from '../base/stream-names.ts';
 import type { Move } from '../../engine/game/commands.ts';
-import { Dice } from '../../engine/game/dice.ts';
-import type { GameHeader } from '../../engine/game/header.ts';
 import type { Seat } from '../../engine/game/seats.ts';
-import { playHistoryOf } from '../../engine/room/battle-seating.ts';
-import { needsLossless, settingsInEffect } from '../../engine/room/programs.ts';
-import { slowedForRed } from '../../engine/room/battle.ts';
-import { nightOf } from '../../engine/room/campaign.ts';
+import { evolveRoom, NO_ROOM } from '../../engine/room/evolve.ts';
+import { needsLossless } from '../../engine/room/programs.ts';
 import type { InternalRoomCommand } from '../../engine/room/commands.ts';
 import { decideRoomInternal } from '../../engine/room/decide.ts';
 import type { Member, RoomEvent } from '../../engine/room/events.ts';
 import type { TurnResult } from '../../engine/room/match.ts';
-import { gameHeader } from '../../engine/room/settings.ts';
-import { evolveRoom, NO_ROOM, sightsIn, type RoomState } from '../../engine/room/state.ts';
-import { versusRules } from '../../engine/room/versus.ts';
+import { sightsIn, type RoomState } from '../../engine/room/state.ts';
 import type { HostDeps } from '../base/deps.ts';
 import type { Append } from '../base/store.ts';
 import { EventStream, type StreamLength } from '../base/event-stream.ts';
 import { Bots } from './bots.ts';
+import { nextHeader } from './next-header.ts';
 import { RunningGame } from './game.ts';
 import type { FullProtocol } from '../../full-protocol.ts';
 import { protocolIn } from '../../engine/game/protocol-id.ts';
@@ -120,10 +114,10 @@ export class UncommittedRoom {
 
   begin(session: string): void {
     const { clock, limits, ids } = this.#deps;
-    const { settings, speed, class: ofClass, chairs, red } = this.state;
+    const { speed, class: ofClass, chairs, red } = this.state;
     const { protocol } = this;
     const seed = ids.seed();
-    const header = (settings.campaign ? nightHeader : singleHeader)(this, session, seed);
+    const header = nextHeader(this, session, seed);
     const options = { protocol, header, clock, sha256: ids.sha256, keep: limits.tailEvents, speed };
     this.#game = RunningGame.begin({ ...options, red: ofClass !== null || red !== null }, chairs);
     this.bots.stopAll();
@@ -223,52 +217,4 @@ export class UncommittedRoom {
       if (news.length > 0 && stream.viewer.role === 'player') this.bots.tell(game, stream.viewer.seat, news);
     }
   }
-}
-
-const peopleIn = (chairs: RoomState['chairs']): readonly Seat[] =>
-  [...chairs].flatMap(([seat, { member, bot }]) => (member === null || bot ? [] : [seat]));
-
-function singleHeader(room: UncommittedRoom, session: string, seed: string): GameHeader {
-  const { protocol, state, game } = room;
-  const { outline, hosting } = protocol;
-  const { chairs, red } = state;
-  const chosen = settingsInEffect(state);
-  const isVersus = chosen.battle && chosen.versus && red !== null && state.class === null;
-  const isSlowed = chosen.battle && red !== null;
-  const slowed = isSlowed ? { ...chosen, valley: slowedForRed(chosen.valley) } : chosen;
-  const settings = isVersus ? { ...chosen, ...versusRules(state, peopleIn(chairs)) } : slowed;
-  const table = {
-    settings,
-    people: peopleIn(chairs),
-    red: red !== null,
-    previous: game?.header ?? null,
-    isLossless: needsLossless(state),
-  };
-  const plot = settings.battle && hosting.dealBattle?.({ ...table, ...playHistoryOf(state) }, new Dice(`${seed} plot`));
-  const header = gameHeader(outline, { ...settings, ...plot }, session, seed);
-  // A story's scenes ask no questions.
-  return header.scene === undefined || header.battle ? header : { ...header, generator: NEWEST_GENERATOR };
-}
-
-/** How long the armies get for their last orders in a campaign, in milliseconds of game time. */
-const LAST_ORDERS_MS = 20_000;
-
-/** The plot follows from the game's secret seed, so not even the host can know it. */
-function nightHeader(room: UncommittedRoom, session: string, seed: string): GameHeader {
-  const { outline, hosting } = room.protocol;
-  const { settings, chairs, red } = room.state;
-  const { id } = nightOf(outline, settings.mission ?? 1);
-  const people = peopleIn(chairs);
-  const previous = room.game?.header ?? null;
-  const table = { id, armies: settings.armies, people, red: red !== null, settings, previous };
-  const { catches, ...dealt } = hosting.dealNight(table, new Dice(`${seed} plot`));
-  // Only the room's very first night is guided. Those who play again know the rules.
-  const level = (settings.mission ?? 1) === 1 ? 'guided' : 'exam';
-  return {
-    ...gameHeader(outline, { ...settings, dawn: LAST_ORDERS_MS, ...dealt, level }, session, seed),
-    campaign: {
-      ...(dealt.night !== undefined && { ends: dealt.night }),
-      ...(catches !== undefined && { catches }),
-    },
-  };
 }

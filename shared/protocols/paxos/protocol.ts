@@ -1,6 +1,7 @@
 import { addToLog } from '../../engine/game/message-log.ts';
 import { defineProtocol, type ProtocolDefinition } from '../../engine/game/protocol.ts';
-import { judgeRecord, starsOf } from './judge/judge.ts';
+import { judgeRecord } from './judge/judge.ts';
+import { starsOf } from './judge/battle.ts';
 import { timeline } from './judge/timeline.ts';
 import type { Verdict } from './judge/verdict.ts';
 import { newEventJudge, type JudgedEvent } from './judged-event.ts';

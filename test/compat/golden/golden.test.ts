@@ -16,7 +16,7 @@ import { judgeRecord } from '#shared/protocols/paxos/judge/judge.ts';
 import { lessonRoomSettings } from '#shared/learning/lessons/settings-of.ts';
 import { judgeText } from '#shared/engine/judge/judge.ts';
 import type { RoomEvent } from '#shared/engine/room/events.ts';
-import { evolveRoom, NO_ROOM } from '#shared/engine/room/state.ts';
+import { evolveRoom, NO_ROOM } from '#shared/engine/room/evolve.ts';
 import { paxos } from '#shared/protocols/paxos/index.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { withEvent } from '../../support/class-state.ts';

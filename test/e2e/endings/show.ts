@@ -36,7 +36,7 @@ function showDawn({ record, people, red = null, predictions = [], locale }) {
   const verdict = judgeRecord(record);
   const names = new Map(Object.entries(people));
   const account = accountOf(verdict, index);
-  const reader = { cast: namedCast(castOf(record.header), names), seat: 'A2', red, isBattle: true };
+  const reader = { cast: namedCast(castOf(record.header), names), seat: 'A2', red, header: record.header };
   const story = summaryOf(account, reader);
   const rest = { startedAt: 0, isRed: false, retry: '/retry', onrest() {} };
   const props = { index, verdict, account, reader, story, predictions, children, ...rest };

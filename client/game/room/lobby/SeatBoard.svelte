@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Seat } from '#shared/engine/game/seats.ts';
+  import { modeOf } from '#shared/engine/game/mode.ts';
   import Landscape from '#client/ui/board/Landscape.svelte';
   import { sidesOf } from '#client/ui/board/layout.ts';
   import { m } from '#messages';
@@ -23,7 +24,7 @@
   const playing = $derived(view.phase === 'playing');
   const showsRed = $derived(
     !cast.outline.noRedSeat &&
-      (view.red !== null || (view.class === null && view.lesson === null && view.story === null && !playing)),
+      (view.red !== null || (view.class === null && !['lesson', 'story'].includes(modeOf(view)) && !playing)),
   );
   /** The red camp and its seat are centred together, in pixels from the left. */
   const redCamp = $derived(showsRed ? Math.max(40, layout.width / 2 - 150) : layout.width / 2);

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { SeatView } from '#shared/wire/room-view.ts';
+  import { modeOf } from '#shared/engine/game/mode.ts';
   import { m } from '#messages';
   import Badge from '#client/ui/parts/Badge.svelte';
   import { useCast } from '#client/ui/parts/cast.ts';
@@ -19,7 +20,7 @@
   const yours = $derived(one.member === view.you.member);
   /** In a class, students cannot choose their seats. */
   const free = $derived(view.class === null);
-  const hasPart = $derived(view.story === null || cast.outline.story?.seats.includes(seat) === true);
+  const hasPart = $derived(modeOf(view) !== 'story' || cast.outline.story?.seats.includes(seat) === true);
   /** During a game the host sees too much to take a seat, and a seated player cannot change seats. */
   const maySit = $derived(
     free && hasPart && one.member === null && (!playing || (!view.you.host && view.you.seat === null)),

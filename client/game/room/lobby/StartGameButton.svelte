@@ -1,6 +1,7 @@
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
   import { protocolIn } from '#shared/engine/game/protocol-id.ts';
+  import { modeOf, seatsItself } from '#shared/engine/game/mode.ts';
   import { m } from '#messages';
   import Icon from '#client/ui/parts/Icon.svelte';
   import type { RoomProps } from '../../model/room-model.svelte.ts';
@@ -18,19 +19,27 @@
   const protocols = offeredProtocols();
   const wide = new MediaQuery('min-width: 62rem', true);
 
-  const label = $derived.by(() => {
-    if (view.campaign !== null)
-      return protocolIn(protocols, view).outline.campaignOf === undefined
-        ? m.host_start_campaign()
-        : m.host_start_march();
-    if (view.story !== null) return m.host_start_scene();
-    if (view.battle) return m.host_start_battle();
-    return view.phase === 'over' ? m.host_start_again() : m.host_start();
+  const label = $derived.by((): string => {
+    switch (modeOf(view)) {
+      case 'free':
+      case 'lesson':
+      case 'night':
+        return view.phase === 'over' ? m.host_start_again() : m.host_start();
+      case 'campaign':
+        return protocolIn(protocols, view).outline.campaignOf === undefined
+          ? m.host_start_campaign()
+          : m.host_start_march();
+      case 'story':
+        return m.host_start_scene();
+      case 'battle':
+      case 'versus':
+      case 'match':
+        return m.host_start_battle();
+    }
   });
 
   function fillSeats(): void {
-    const fillsItself = view.battle || view.campaign !== null;
-    if (!fillsItself && view.seats.some(({ member, bot }) => member === null && !bot))
+    if (!seatsItself(view) && view.seats.some(({ member, bot }) => member === null && !bot))
       void model.arrange({ type: 'fill' });
   }
 </script>

@@ -1,4 +1,5 @@
 import type { Outline } from '#shared/engine/game/outline.ts';
+import { modeOf } from '#shared/engine/game/mode.ts';
 import { MAX_CAMPAIGN_ARMIES } from '#shared/engine/room/campaign-seating.ts';
 import { seatingFor } from '#shared/engine/room/seating.ts';
 import type { RoomView } from '#shared/wire/room-view.ts';
@@ -9,9 +10,23 @@ export function mayTakeSeat(outline: Outline, view: RoomView): boolean {
   const vacant = view.seats.some(({ member }) => member === null);
   // During a game the host sees too much to take a seat.
   if (view.phase === 'playing') return vacant && !view.you.host;
-  if (view.story !== null) return vacant;
-  if (view.campaign !== null || view.battle) return vacant || view.armies < MAX_CAMPAIGN_ARMIES;
-  const taken = view.seats.length + (view.red === null ? 0 : 1);
-  const grows = view.lesson === null && (seatingFor(outline, taken + 1)?.places.length ?? 0) > taken;
-  return vacant || grows;
+  return vacant || canGrow(outline, view);
+}
+
+function canGrow(outline: Outline, view: RoomView): boolean {
+  switch (modeOf(view)) {
+    case 'lesson':
+    case 'story':
+      return false;
+    case 'free':
+    case 'night': {
+      const taken = view.seats.length + (view.red === null ? 0 : 1);
+      return (seatingFor(outline, taken + 1)?.places.length ?? 0) > taken;
+    }
+    case 'campaign':
+    case 'battle':
+    case 'versus':
+    case 'match':
+      return view.armies < MAX_CAMPAIGN_ARMIES;
+  }
 }

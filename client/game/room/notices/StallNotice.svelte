@@ -1,5 +1,6 @@
 <script lang="ts">
   import { seatNotices } from '#client/platform/browser/notice-place.svelte.ts';
+  import { isVersus } from '#shared/engine/game/mode.ts';
   import { m } from '#messages';
   import type { RoomModel } from '../../model/room-model.svelte.ts';
   import Notice from './Notice.svelte';
@@ -19,7 +20,8 @@
   let snoozedUntil = $state(0);
   const isSilent = $derived(model.play !== null && now - model.play.view.at >= SILENCE_MS);
   /** A friend who commands the red army is trying to stall the battle, and its clock will end it. */
-  const hasDeadline = $derived(model.view?.game?.header.redLimits !== undefined);
+  const header = $derived(model.view?.game?.header);
+  const hasDeadline = $derived(header !== undefined && isVersus(header));
 </script>
 
 {#if !hasDeadline && !seatNotices.hasMove && now >= snoozedUntil && (isSilent || now >= LONG_MS)}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { campaignOutline, subjectOf } from '#shared/engine/game/outline.ts';
+  import { modeOf, type Mode } from '#shared/engine/game/mode.ts';
   import { protocolIn } from '#shared/engine/game/protocol-id.ts';
   import { m } from '#messages';
   import Choice from '#client/ui/parts/Choice.svelte';
@@ -19,12 +20,18 @@
   const campaign = $derived(protocolIn(protocols, { protocol: campaignOutline(protocols, outline).id }));
   const campaignName = $derived(campaign.cast.campaignName());
 
-  /** Null in a room that a program has set up in some other way. */
-  const chosen = $derived.by((): GameKind | null => {
-    if (view.campaign !== null) return 'campaign';
-    if (view.story !== null) return 'story';
-    return view.battle ? 'battle' : null;
-  });
+  /** The card that each mode selects. Only a program or a lesson sets up those that have none. */
+  const CARDS: Readonly<Record<Mode, GameKind | null>> = {
+    free: null,
+    lesson: null,
+    night: null,
+    campaign: 'campaign',
+    story: 'story',
+    battle: 'battle',
+    versus: 'battle',
+    match: 'battle',
+  };
+  const chosen = $derived(CARDS[modeOf(view)]);
 </script>
 
 {#snippet card(kind: GameKind, name: string, length: string, onchange: () => void)}

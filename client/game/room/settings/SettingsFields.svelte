@@ -1,5 +1,6 @@
 <script lang="ts">
   import { COMMON_SETTINGS } from '#shared/engine/room/settings.ts';
+  import { isBattle } from '#shared/engine/game/mode.ts';
   import { m } from '#messages';
   import Choice from '#client/ui/parts/Choice.svelte';
   import Fold from '#client/ui/parts/Fold.svelte';
@@ -69,9 +70,9 @@
       {@render chance(
         m.lobby_captured(),
         'capture',
-        draft.settings.battle &&
-          protocol.hosting.dealBattle &&
-          (adapts ? m.lobby_captured_cunning : m.lobby_captured_plot)(),
+        isBattle(draft.settings) && protocol.hosting.dealBattle
+          ? (adapts ? m.lobby_captured_cunning : m.lobby_captured_plot)()
+          : undefined,
       )}
       {@render chance(m.lobby_delayed(), 'delay')}
       {@render chance(m.lobby_copied(), 'copy')}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { selectableProtocols } from '#shared/engine/game/outline.ts';
+  import { modeOf } from '#shared/engine/game/mode.ts';
   import { protocolIn } from '#shared/engine/game/protocol-id.ts';
   import { m } from '#messages';
   import Choice from '#client/ui/parts/Choice.svelte';
@@ -24,7 +25,7 @@
   const subject = $derived(protocolIn(protocols, draft.settings));
   const played = $derived(protocolIn(protocols, draft.campaign ?? draft.settings));
   /** A campaign and the story set their own level of help. */
-  const isPlotted = $derived(draft.campaign !== null || draft.settings.story !== undefined);
+  const isPlotted = $derived(draft.campaign !== null || modeOf(draft.settings) === 'story');
   const level = $derived(
     isPlotted ? [] : [m.lobby_level_set({ level: messageFor(`lobby_level_${draft.settings.level}`) })],
   );
@@ -55,7 +56,7 @@
           shows={(row) => row.inCampaign === true}
           onchange={(part: object) => draft.changeCampaign(part)}
         />
-      {:else if draft.settings.story !== undefined}
+      {:else if modeOf(draft.settings) === 'story'}
         <p class="muted">{m.lobby_story_fixed()}</p>
       {:else}
         <SettingsFields {draft} />

@@ -2,6 +2,7 @@
  * Settings that are being edited. Each change is sent at once. Later changes build on it before the response arrives.
  */
 import { campaignOutline, subjectOf, type Outline, type Outlined } from '#shared/engine/game/outline.ts';
+import { isBattle, isContested, isNight, modeOf } from '#shared/engine/game/mode.ts';
 import { protocolIn, type Named } from '#shared/engine/game/protocol-id.ts';
 import { pickSettings } from '#shared/engine/game/setting-table.ts';
 import { battleSettings, friendsSettings, storySettings } from '#shared/engine/room/battle.ts';
@@ -53,13 +54,13 @@ export class SettingsEditor implements EditableSettings {
   /** The settings of a single game. In a campaign, these are the defaults of the protocol whose campaign it is. */
   get settings(): RoomSettings {
     const settings = this.#current;
-    if (settings.mission === undefined) return settings;
+    if (!isNight(settings)) return settings;
     return { ...defaultSettings(this.#subject), armies: settings.armies };
   }
 
   /** Null unless the room plays a campaign. */
   get campaign(): RoomSettings | null {
-    return this.#current.campaign ? this.#current : null;
+    return modeOf(this.#current) === 'campaign' ? this.#current : null;
   }
 
   /** Sets up a single game. An undefined value removes its setting. */
@@ -78,10 +79,10 @@ export class SettingsEditor implements EditableSettings {
   chooseBattle(outline = this.#subject, added: Partial<RoomSettings> = {}): void {
     const now = this.#current;
     // A fork's battle, or one that a program set up, has no cunning red army.
-    if (now.battle && now.story === undefined && outline === this.#subject)
+    if (isContested(now) && outline === this.#subject)
       return this.#settle({ ...battleSettings(outline), ...now, ...added });
     const common = pickSettings(COMMON_SETTINGS, now, (row) => !row.plot);
-    const kept = now.battle && { ...common, valley: { ...now.valley, script: [] } };
+    const kept = isBattle(now) && { ...common, valley: { ...now.valley, script: [] } };
     this.#settle({ ...friendsSettings(outline), ...kept, armies: this.#armiesIn(outline) });
   }
 

@@ -6,6 +6,7 @@ import { hintsOn } from '#shared/protocols/paxos/play/help.ts';
 import { samePair, type Letter } from '#shared/protocols/paxos/letters.ts';
 import { knowledgeOf, type Referee } from '#shared/protocols/paxos/referee.ts';
 import { seatsOf, type Seat } from '#shared/engine/game/seats.ts';
+import { isBattle } from '#shared/engine/game/mode.ts';
 import { letterOf } from '#shared/engine/game/message-log.ts';
 import { bitCount } from '#shared/protocols/paxos/tally.ts';
 import type { RoomView } from '#shared/wire/room-view.ts';
@@ -109,7 +110,7 @@ function read(referee: Referee, trace: Trace, moment: GameSnapshot): PaxosGameSt
   const { view, on, held } = moment;
   const seats = seatsOf(view.armies);
   // In a battle, the red army causes duels between officers, so they are nobody's fault.
-  const isOpen = on && !view.battle && view.game?.running !== false && referee.chosenValues.size === 0;
+  const isOpen = on && !isBattle(view) && view.game?.running !== false && referee.chosenValues.size === 0;
   return {
     outcome: outcomeOf(referee, trace, moment),
     held,
@@ -135,7 +136,7 @@ function outcomeOf(
     return others.length > 0 ? { kind: 'broken', values: [value, ...others] } : { kind: 'chosen', value };
   }
   const numbers = trace.bids.length;
-  if (on && !view.battle && isDuel(trace, settings.armies)) return { kind: 'stuck', since, numbers };
+  if (on && !isBattle(view) && isDuel(trace, settings.armies)) return { kind: 'stuck', since, numbers };
   if (on && !moving && now - since >= ROOM_IDLE_MS) return { kind: 'stuck', since, numbers: null };
   return { kind: 'undecided' };
 }

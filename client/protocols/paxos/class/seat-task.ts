@@ -7,6 +7,7 @@ import { isRefused, WAIT_FOR_ORDER_MS, roundRefusedAt } from '#shared/protocols/
 import { moveForCue } from '#shared/protocols/paxos/play/scene/moves.ts';
 import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
 import { isAcceptor, quorumOf, type Seat } from '#shared/engine/game/seats.ts';
+import { isBattle } from '#shared/engine/game/mode.ts';
 import type { SeatViews } from './seat-views.ts';
 import type { SeatTask } from '#client/class/model/protocol-parts.ts';
 
@@ -34,7 +35,7 @@ export function seatTaskOf(
   const cue = seats.scripts.due(seat);
   if (isAcceptor(seat) && (cue === null || cue.isAnswer)) return letterFor(seats, view) ?? orderFor(seats, view);
   // An officer who has given the order is done, unless the lesson wants more. A battle goes on until every army has an order.
-  const hasOrder = cue === null && view.order !== undefined && !view.header.battle;
+  const hasOrder = cue === null && view.order !== undefined && !isBattle(view.header);
   if (hasOrder && seats.ordered.has(seat)) return null;
   // If only the general has given the order, the officer still has to start a round.
   if (hasOrder && view.sent.length === 0) return { seat, todo: 'first', since: lastAct, begins: true };
@@ -60,7 +61,7 @@ function mayYetHear({ views }: SeatViews, view: PlayerView, walkers: readonly Le
 
 /** In a battle, a general who has been told the time gives the order if their officer doesn't. */
 function orderFor({ learnt }: SeatViews, view: PlayerView): SeatTask | null {
-  if (!view.header.battle || orderForToldTime(view) === null) return null;
+  if (!isBattle(view.header) || orderForToldTime(view) === null) return null;
   return { seat: view.seat, todo: 'order', since: (learnt.get(view.seat) ?? 0) + WAIT_FOR_ORDER_MS, begins: false };
 }
 
@@ -97,7 +98,10 @@ function readySince({ learnt }: SeatViews, view: PlayerView, act: PlayerCommand)
   const replies = [...received.values()].filter(({ letter }) => 're' in letter && letter.n === proposer.highest);
   if (act.type === 'prepare') {
     if (proposer.highest === 0 || view.mishap === 'raid') return 0;
-    return Math.max(retryAt(view, true), roundRefusedAt(view) ?? (header.battle ? 0 : (replies.at(-1)?.firstAt ?? 0)));
+    return Math.max(
+      retryAt(view, true),
+      roundRefusedAt(view) ?? (isBattle(header) ? 0 : (replies.at(-1)?.firstAt ?? 0)),
+    );
   }
   if (act.type !== 'accept') return learnt.get(seat) ?? 0;
   const promises = replies.filter(({ letter }) => letter.kind === 'promise');

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { acceptorsOf, armyOf, isAcceptor, proposerOf, proposersOf } from '#shared/engine/game/seats.ts';
+  import { isContested } from '#shared/engine/game/mode.ts';
   import type { Seat } from '#shared/engine/game/seats.ts';
   import type { Prediction } from '#shared/engine/room/events.ts';
   import { lessons } from '#shared/protocols/paxos/lessons/lessons.ts';
@@ -42,7 +43,7 @@
   import RuleCard from '../lessons/RuleCard.svelte';
   import { letterWords } from '../words/letters.ts';
   import words from '../words/words.ts';
-  import { deskPromptOf, isBattle, isMarkedOn, deskNextStep } from './prompt.ts';
+  import { deskPromptOf, isMarkedOn, deskNextStep } from './prompt.ts';
   import { LocalDeskActions } from './asides.svelte.ts';
   import { quietSecondsOf, raidSecondsOf, replyProgressOf, replyOffers, draftedReplyFor } from './general.ts';
   import GeneralDesk from './GeneralDesk.svelte';
@@ -68,7 +69,7 @@
   const { header, seat } = play;
   const isGeneral = isAcceptor(seat);
   const isPaxos = header.letters !== 'announcements';
-  const inBattle = isBattle(header);
+  const inBattle = isContested(header);
   /** The story's scenes have a battle's stamps too. */
   const isOneTap = header.battle === true;
   const generals = acceptorsOf(header.armies);

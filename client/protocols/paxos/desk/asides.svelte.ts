@@ -1,13 +1,14 @@
 /** Desk actions that send nothing: exploring "what if" in the table, unfolding the numbers, and answering the general's quiz. */
 import { SvelteSet } from 'svelte/reactivity';
 import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
+import { isContested } from '#shared/engine/game/mode.ts';
 import { maySuppose, playerTable } from '#shared/protocols/paxos/table/seen.ts';
 import { cellKey, type Cell, type Row } from '#shared/protocols/paxos/table/table.ts';
 import type { Offer } from '#client/game/seat/offer.ts';
 import { m } from '#messages';
 import type { CellAction } from '../boards/RoundCell.svelte';
 import { hasSeenIdea, markIdeaSeen } from '../experience.ts';
-import { isBattle, type DeskPrompt } from './prompt.ts';
+import type { DeskPrompt } from './prompt.ts';
 import { openQuestion } from './general.ts';
 import { hasMajority, stepOffers, officerStepsOf } from './officer.ts';
 import type { MoveSender } from './offers.ts';
@@ -36,7 +37,9 @@ export class LocalDeskActions {
 
   readonly #moment = $derived.by(() => `${this.#prompt().view.count} ${this.#prompt().isTimedOut}`);
   readonly #isUnfolded = $derived(this.#unfoldedAt === this.#moment);
-  readonly #isCoached = $derived.by(() => isBattle(this.#prompt().view.header) && this.#prompt().detail === 'verdicts');
+  readonly #isCoached = $derived.by(
+    () => isContested(this.#prompt().view.header) && this.#prompt().detail === 'verdicts',
+  );
   /** With too few promises no time is safe, so the desk doesn't ask which is. */
   readonly #mayChoose = $derived.by(
     () => this.#isCoached && officerStepsOf(this.#prompt()).includes('propose') && hasMajority(this.#prompt().view),

@@ -10,6 +10,7 @@ import { m } from '#messages';
 import { pairSign } from '../words/letters.ts';
 import type { MoveSender } from './offers.ts';
 import { RED_MOVE_MS } from '#shared/engine/game/commands.ts';
+import { isVersus } from '#shared/engine/game/mode.ts';
 
 export const REPORT_KEYS = { nothing: 'N', accepted: 'R', remembered: undefined };
 
@@ -144,5 +145,5 @@ export function quietSecondsOf(
 
 /** The seconds that are left of a friend's raid, whose length everyone knows. Nothing reaches a seat that is down. */
 export function raidSecondsOf({ header, down, at }: PlayerView, now: number): number | null {
-  return down && header.redLimits ? Math.max(0, Math.ceil((at + RED_MOVE_MS.raid - now) / 1000)) : null;
+  return down && isVersus(header) ? Math.max(0, Math.ceil((at + RED_MOVE_MS.raid - now) / 1000)) : null;
 }

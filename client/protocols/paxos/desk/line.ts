@@ -3,6 +3,7 @@
  * player. Each call reads the current language, so callers redraw.
  */
 import { armyOf, isAcceptor, quorumOf, type Acceptor } from '#shared/engine/game/seats.ts';
+import { isContested, isVersus } from '#shared/engine/game/mode.ts';
 import { samePair, type Letter, type Reply, type Request } from '#shared/protocols/paxos/letters.ts';
 import { isRefused } from '#shared/protocols/paxos/play/patience.ts';
 import { nextNumber } from '#shared/protocols/paxos/play/bots/officer-bot.ts';
@@ -14,7 +15,7 @@ import { sentences } from '#client/ui/words/text.ts';
 import { askAgainWords, doneWords } from '../lessons/next-step.ts';
 import { generalsWords } from '../words/letters.ts';
 import { ownNumbersWords } from '../words/own-numbers.ts';
-import { isBattle, deskNextStep, type DeskPrompt } from './prompt.ts';
+import { deskNextStep, type DeskPrompt } from './prompt.ts';
 import type { Progress } from './general.ts';
 import { awaitedGenerals, currentRequests, repliesSince, sendersOf, silentGenerals } from './letters.ts';
 import { narrationOf } from './narration.ts';
@@ -38,8 +39,8 @@ export function statusLineOf(prompt: DeskPrompt, focus: Focus): string {
   if (ends !== null && order === undefined) return m.order_dawn();
   if (isAcceptor(seat) && !isLed && focus.letter === null && order !== undefined) return orderWords(prompt);
   if (focus.hasCoachChanged && view.sent.length + view.knowledge.told.size === 0) return coachWords(header);
-  if (focus.isQuiet) return header.redLimits ? m.desk_quiet_versus() : m.desk_quiet();
-  if (isBattle(header) && isAcceptor(seat)) return generalsLine(prompt, focus.letter);
+  if (focus.isQuiet) return isVersus(header) ? m.desk_quiet_versus() : m.desk_quiet();
+  if (isContested(header) && isAcceptor(seat)) return generalsLine(prompt, focus.letter);
   const isAdvised = isLed || choosesStep || header.level === 'guided' || header.letters === 'announcements';
   if (isAdvised || isAcceptor(seat)) return lessonsLine(prompt, focus);
   return sentences([focus.praise, officersLine(prompt)]);
@@ -88,7 +89,7 @@ function generalsLine(prompt: DeskPrompt, letter: Request | null): string {
   const { header, sent, received, notebook, knowledge } = view;
   if (letter === null && knowledge.told.size > 0) return defersOrder ? m.desk_officer_orders() : m.desk_told();
   if (sent.length === 0)
-    return header.redLimits ? m.desk_job_versus() : m.desk_job_general({ quorum: quorumOf(header.armies) });
+    return isVersus(header) ? m.desk_job_versus() : m.desk_job_general({ quorum: quorumOf(header.armies) });
   if (letter === null)
     return (header.level === 'exam' && !header.uncoached ? '' : replyWords(prompt)) || m.lesson_wait_letters();
   const who = cast.label(letter.from);
@@ -142,8 +143,9 @@ function officersLine(prompt: DeskPrompt): string {
   if (view.mishap === 'raid' && steps.includes('ask')) return raidWords(view, steps.includes('announce'));
   const [request] = currentRequests(view);
   if (request === undefined && isLesson) return idle.words;
-  if (request === undefined && !isBattle(header)) return sentences([m.desk_ask_first(), ownNumbersWords(seat, header)]);
-  if (request === undefined && header.redLimits) return m.desk_job_versus();
+  if (request === undefined && !isContested(header))
+    return sentences([m.desk_ask_first(), ownNumbersWords(seat, header)]);
+  if (request === undefined && isVersus(header)) return m.desk_job_versus();
   if (request === undefined) return m.desk_job_officer({ quorum: quorumOf(header.armies), n: nextNumber(view) });
   const from = (kind: Reply['kind']) => named(sendersOf(view, kind), cast);
   if (steps.includes('announce') && knowledge.known.size > 0 && detail === 'verdicts')

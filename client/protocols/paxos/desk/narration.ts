@@ -1,5 +1,6 @@
 /** Narrates a scene of the story as it is played. It reads only the player's own view, so it reveals nothing hidden by the fog. */
 import { acceptorsOf, armyOf, isAcceptor } from '#shared/engine/game/seats.ts';
+import { modeOf } from '#shared/engine/game/mode.ts';
 import { firstKnownAt } from '#shared/protocols/paxos/knowledge.ts';
 import { unansweredRequests } from '#shared/protocols/paxos/play/bots/general-bot.ts';
 import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
@@ -9,7 +10,7 @@ import { listed } from '#client/ui/words/text.ts';
 
 /** Null outside the story, and while there is nothing to tell. */
 export function narrationOf(view: PlayerView, { label }: Pick<Cast, 'label'>): string | null {
-  if (view.header.story === undefined) return null;
+  if (modeOf(view.header) !== 'story') return null;
   return isAcceptor(view.seat) ? forGeneral(view, label) : forOfficer(view, label);
 }
 

@@ -1,11 +1,12 @@
 /** The stamps that both roles have: orders, dawn, and the announcements of a game that has no other letters. */
 import { acceptorsOf, isAcceptor, proposersOf } from '#shared/engine/game/seats.ts';
+import { isContested } from '#shared/engine/game/mode.ts';
 import type { Request } from '#shared/protocols/paxos/letters.ts';
 import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
 import type { Offer } from '#client/game/seat/offer.ts';
 import { m } from '#messages';
 import type { PaxosSubmitter } from '../player-game.ts';
-import { isBattle, type DeskPrompt } from './prompt.ts';
+import type { DeskPrompt } from './prompt.ts';
 import { lettersOf, timeOptionsIn } from './letters.ts';
 
 export type MoveSender = Pick<PaxosSubmitter, 'submit' | 'paused'>;
@@ -24,7 +25,7 @@ export function orderOffers(
   const announced = times.filter(
     (time) => time === advised || letters.some((one) => one.kind === 'announce' && one.value === time),
   );
-  const isBrief = isBattle(view.header) && !isAll && !retry && announced.length > 0;
+  const isBrief = isContested(view.header) && !isAll && !retry && announced.length > 0;
   return (isBrief ? announced : [...times, null]).map((value) => ({
     key: `order ${value}`,
     title: value === null ? m.desk_hold() : m.desk_attack({ value }),

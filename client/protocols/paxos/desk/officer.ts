@@ -1,5 +1,6 @@
 /** Which moves an officer's desk offers, and their stamps. An offer never says whether the move is right. */
 import { acceptorsOf, armyOf, isAcceptor, quorumOf, seatsOf, type Acceptor } from '#shared/engine/game/seats.ts';
+import { isContested, isVersus, modeOf } from '#shared/engine/game/mode.ts';
 import { firstKnownAt } from '#shared/protocols/paxos/knowledge.ts';
 import { samePair, voteIn, type Reply, type Request } from '#shared/protocols/paxos/letters.ts';
 import { firstOwnNumbers } from '#shared/protocols/paxos/own-numbers.ts';
@@ -10,7 +11,7 @@ import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
 import type { Offer } from '#client/game/seat/offer.ts';
 import { m } from '#messages';
 import { ballotLabel, generalsWords } from '../words/letters.ts';
-import { isBattle, type DeskPrompt } from './prompt.ts';
+import type { DeskPrompt } from './prompt.ts';
 import { currentRequests, lettersOf, numbersFor, chosenEvidenceIn, repliesSince, sendersOf } from './letters.ts';
 import { silentGenerals, timeOptionsIn, type ChosenEvidence } from './letters.ts';
 import { orderOffers, type MoveSender } from './offers.ts';
@@ -98,7 +99,7 @@ function roundTurn({ view, isTimedOut, choosesStep }: DeskPrompt): readonly Offi
  */
 export function hasRetryRow(view: PlayerView): boolean {
   const { header, knowledge, down, ended, mishap } = view;
-  if (header.redLimits === undefined || down || ended) return false;
+  if (!isVersus(header) || down || ended) return false;
   return hasAnnounced(view) || (knowledge.told.size === 0 && currentRequests(view).length > 0 && mishap !== 'raid');
 }
 
@@ -168,8 +169,8 @@ const generalsFor = ({ asked, view }: DeskPrompt, type: 'prepare' | 'accept'): r
 
 /** The ballot numbers to offer. A battle has only one, since choosing isn't its point, and the story dictates its own. */
 function numbersOf({ prompt: { view, asked }, given }: Hand): readonly number[] {
-  if (isBattle(view.header)) return [nextNumber(view)];
-  if (view.header.story !== undefined && asked?.type === 'prepare') return [asked.n];
+  if (isContested(view.header)) return [nextNumber(view)];
+  if (modeOf(view.header) === 'story' && asked?.type === 'prepare') return [asked.n];
   return [...new Set([...numbersFor(view), ...(given?.type === 'prepare' ? [given.n] : [])])].sort((a, b) => a - b);
 }
 
@@ -178,7 +179,7 @@ function asking(hand: Hand): readonly Offer[] {
   const { prepared } = prompt.view.proposer;
   const { seat, header } = prompt.view;
   const numbers = numbersOf(hand);
-  const isAgain = prepared.size > 0 && isBattle(header);
+  const isAgain = prepared.size > 0 && isContested(header);
   // The first retry skips other officers' numbers, so its stamp lists this officer's own.
   const own =
     isAgain && prepared.size === 1 ? m.desk_own_numbers({ own: firstOwnNumbers(seat, header).join(', ') }) : '';
@@ -212,7 +213,7 @@ function proposing({ prompt, given, shown, sender }: Hand): readonly Offer[] {
   const n = given?.type === 'accept' ? given.n : asked?.type === 'accept' ? asked.n : proposer.highest;
   if (n === 0) return [];
   // Late promises may have completed an earlier round. In a battle that is common, and would crowd out the current one.
-  const earlier = isBattle(header) && !retry ? n : (highestPromisedRound(view) ?? n);
+  const earlier = isContested(header) && !retry ? n : (highestPromisedRound(view) ?? n);
   const rounds = earlier === n || proposer.accepts.has(earlier) ? [n] : [n, earlier];
   const proposal = sent.findLast((one) => one.kind === 'accept');
   const more = [given?.type === 'accept' ? given.value : null, proposal?.n === n ? proposal.value : null];
@@ -234,7 +235,7 @@ function announcing({ prompt, given, shown, sender }: Hand, isAll: boolean): rea
   const proposal = sent.findLast((one) => one.kind === 'accept') ?? null;
   const scripted = given?.type === 'announce' ? { n: 0, value: given.value } : given?.type === 'claim' ? given : null;
   const proofs = chosenEvidenceIn(lettersOf(view), scripted ?? claims.at(-1) ?? proposal);
-  const attacks = isBattle(header) && !hasOrdered(view) && !isAll;
+  const attacks = isContested(header) && !hasOrdered(view) && !isAll;
   const time = firstKnownAt(knowledge.known)?.value ?? proposal?.value;
   const to = asked?.type === 'announce' ? asked.to : seatsOf(header.armies).filter((other) => other !== seat);
 

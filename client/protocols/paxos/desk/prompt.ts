@@ -3,6 +3,7 @@
  * Each call reads the current language, so callers redraw.
  */
 import { isAcceptor } from '#shared/engine/game/seats.ts';
+import { isContested, isNight } from '#shared/engine/game/mode.ts';
 import type { Request } from '#shared/protocols/paxos/letters.ts';
 import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
 import type { PlayerHeader } from '#shared/protocols/paxos/play/header.ts';
@@ -57,14 +58,11 @@ export interface DeskPrompt extends DeskState {
   readonly offersDawn: boolean;
 }
 
-/** The story's scenes have `battle` too, but are led like lessons. */
-export const isBattle = ({ battle, story }: PlayerHeader): boolean => battle === true && story === undefined;
-
 /** Whether the player's decisions are graded. A class doesn't grade battles. */
 export const isMarkedOn = ({ isLesson, isInClass }: Occasion, header: PlayerHeader): boolean =>
-  isLesson || (isInClass && !isBattle(header));
+  isLesson || (isInClass && !isContested(header));
 
-const choosesStepIn = ({ header, cue }: PlayerView): boolean => header.mission !== undefined || cue?.open === true;
+const choosesStepIn = ({ header, cue }: PlayerView): boolean => isNight(header) || cue?.open === true;
 
 /** How much the player's table works out for them. */
 export function tableDetailOf(view: PlayerView, isMarked: boolean): Detail {

@@ -1,5 +1,6 @@
 /** Puts the account of a game of Paxos into words. Each call reads the current language, so callers redraw. */
 import { acceptorOf, proposerOf, type Acceptor } from '#shared/engine/game/seats.ts';
+import { isContested, modeOf } from '#shared/engine/game/mode.ts';
 import type { Violation } from '#shared/engine/game/verdict.ts';
 import type { Account, ArmyAttack } from '#shared/protocols/paxos/account/account.ts';
 import type { Insight } from '#shared/protocols/paxos/account/insight.ts';
@@ -15,13 +16,11 @@ import { captionOf, mistakeWords, turningPointWords, narrationContextOf, type Na
 import { fortPositionWords } from '../words/forts.ts';
 
 export function summaryOf(account: Account, reader: Reader): GameSummary {
-  const { cast, seat = null, plain = false } = reader;
+  const { cast, header, seat = null, plain = false } = reader;
   const telling = narrationContextOf(account, reader);
   const { ending, attacked, stars } = account;
-  const isScene = account.isScene || reader.isScene === true;
-  // A battle ends by itself only once every army has its order.
-  const isStopped =
-    account.isStopped ?? (reader.isBattle === true && account.armies.every(({ value }) => value === null));
+  const isScene = account.isScene || (header !== undefined && modeOf(header) === 'story');
+  const isStopped = account.isStopped ?? seemsStopped(account, reader);
   const isFought = !isStopped && (isScene ? account.armies.some(({ value }) => value !== null) : ending !== 'chosen');
   const learned = [...account.known, ...account.told].find((one) => one.seat === seat);
   const wasCovered = learned !== undefined && seatingAt(account, learned)?.player === null;
@@ -76,6 +75,11 @@ function outcomeWords(account: Account): string {
     : m.dawn_consensus_broken({ values: listed(times), count: times.length });
 }
 
+/** Without the record, a battle in which no army attacked is taken to be stopped, unless the red army has scored. */
+function seemsStopped({ armies, winner }: Account, { header }: Reader): boolean {
+  return header !== undefined && isContested(header) && winner !== 'red' && armies.every(({ value }) => value === null);
+}
+
 /** Neither side wins a battle that is stopped. */
 function stoppedHeadline({ outcome }: Account): GameSummary['headline'] {
   return { words: outcome === 'broken' ? m.dawn_stopped_broken() : m.dawn_stopped(), won: null };
@@ -100,6 +104,7 @@ function headlineOf(account: Account, { captor }: Narration): GameSummary['headl
   const [hour = value] = hours;
   if (hour !== value) return failure(m.dawn_head_astray({ value, hour }));
   if (hours.length > 0 && attacked === null) return failure(m.dawn_head_too_few({ value }));
+  if (account.winner === 'red') return failure(m.set_unfought());
   if (ending === 'most') return flawed(m.dawn_head_most({ value }));
   if (mistakes.length > 0) return flawed(m.dawn_head_lucky({ value, count: mistakes.length }));
   return account.won || ending === 'proved' ? { words, won: true } : flawed(words);

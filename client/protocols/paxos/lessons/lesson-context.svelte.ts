@@ -1,5 +1,6 @@
 /** What a lesson, a mission or a class asks of the seat at a desk. */
 import { isProposer } from '#shared/engine/game/seats.ts';
+import { isBattle, isNight, modeOf } from '#shared/engine/game/mode.ts';
 import { lessons } from '#shared/protocols/paxos/lessons/lessons.ts';
 import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
 import { promptedMove } from '#shared/protocols/paxos/play/scene/moves.ts';
@@ -53,22 +54,21 @@ export class LessonContext {
 }
 
 export function lessonContextOf(room: RoomModel): LessonContext {
-  const isMission = $derived(room.view?.game?.header.mission !== undefined);
   const decisions = $derived.by(() => {
     const { view } = room;
     if (view === null) return [];
-    if (isMission) return missionDecisions(view.armies);
+    if (view.game !== null && isNight(view.game.header)) return missionDecisions(view.armies);
     if (view.lesson !== null) return room.lesson?.decisions ?? [];
-    return view.class === null && view.story === null ? [] : classDecisions(view.armies);
+    return view.class === null && modeOf(view) !== 'story' ? [] : classDecisions(view.armies);
   });
   $effect(() => {
     const { play } = room;
     if (play !== null) play.tried = (command) => noteChoice(lessons, decisions, play.header.id, play.view, command);
   });
   return new LessonContext(
-    () => (room.view === null || (room.view.lesson ?? room.view.story) === null ? null : room.view.you.part),
+    () => (room.view !== null && ['lesson', 'story'].includes(modeOf(room.view)) ? room.view.you.part : null),
     () => decisions,
-    () => room.view !== null && hasOtherPlayers(room.view, room.view.battle ? isProposer : undefined),
+    () => room.view !== null && hasOtherPlayers(room.view, isBattle(room.view) ? isProposer : undefined),
   );
 }
 

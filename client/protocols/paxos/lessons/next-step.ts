@@ -1,5 +1,6 @@
 /** What a player's desk asks of them now. Each call reads the current language, so the calling page updates. */
 import { isAcceptor } from '#shared/engine/game/seats.ts';
+import { isBattle, isNight, modeOf } from '#shared/engine/game/mode.ts';
 import type { LessonForPlayers } from '#shared/learning/lessons/for-players.ts';
 import type { Goal } from '#shared/learning/lessons/lesson.ts';
 import { firstKnownAt } from '#shared/protocols/paxos/knowledge.ts';
@@ -53,7 +54,7 @@ export function nextStepFor(
   if (here.isDirected(view)) return inScene(here, view, asked);
   if (view.header.letters === 'announcements') return announcing(view);
   // Between letters, a battle's general is only told to wait or to give the order, which gives nothing away.
-  const isUnaided = view.header.level === 'exam' && !(view.header.battle && isAcceptor(view.seat));
+  const isUnaided = view.header.level === 'exam' && !(isBattle(view.header) && isAcceptor(view.seat));
   return isUnaided ? unaided(here, view) : freely(here, view, now);
 }
 
@@ -150,7 +151,7 @@ function sceneWaitWords(view: PlayerView): string {
   if (!header.officers?.some((officer) => officer === seat)) return m.lesson_watches();
   if (sent.length === 0) return m.lesson_turn_later();
   const hasReply = [...received.values()].some(({ firstAt }) => firstAt > lastSentAt);
-  if (header.story !== undefined && hasReply) return m.lesson_others_turn();
+  if (modeOf(header) === 'story' && hasReply) return m.lesson_others_turn();
   if (header.letters === 'announcements') return m.lesson_no_word();
   return hasReply ? m.lesson_wait_letters() : m.lesson_under_way();
 }
@@ -173,7 +174,7 @@ function freely(here: LessonContext, view: PlayerView, now: number): NextStep {
     const move = { type: 'order', value: heard.value } as const;
     return helped(
       view,
-      ask(isGuided ? adviceWords(move, view) : header.battle ? m.desk_how_order() : m.order_step_in(), move),
+      ask(isGuided ? adviceWords(move, view) : isBattle(header) ? m.desk_how_order() : m.order_step_in(), move),
       [],
     );
   }
@@ -181,7 +182,7 @@ function freely(here: LessonContext, view: PlayerView, now: number): NextStep {
   if (move === null) {
     if (order !== undefined) return waitFor(doneWords(view), true);
     // At the guided level and in missions, the advice says when to retry.
-    const isAdvised = isGuided || header.mission !== undefined;
+    const isAdvised = isGuided || isNight(header);
     return waitFor(isAdvised || sent.length === 0 ? waitingWords(view) : m.lesson_wait_or_retry());
   }
   const act = actIn(move, view);
@@ -191,7 +192,7 @@ function freely(here: LessonContext, view: PlayerView, now: number): NextStep {
     return helped(view, ask(m.table_first_prepare({ n }), move), prepareHelp(view, false));
   }
   // In a mission, the officer also decides which kind of move is due.
-  const isOwn = decides ? header.mission !== undefined : !isGuided || (act !== null && progress.can(act.act));
+  const isOwn = decides ? isNight(header) : !isGuided || (act !== null && progress.can(act.act));
   if (act === null || !isOwn) return stepForMove(here, view, move, adviceWords(move, view));
   return { ...helped(view, ask(m.table_what_now(), move), helpWords(act.act)), isFree: order !== undefined };
 }
@@ -225,7 +226,7 @@ export function waitingWords(view: PlayerView): string {
 }
 
 export const doneWords = ({ header }: PlayerView): string =>
-  header.battle ? m.desk_done_battle() : m.officer_advice_done();
+  isBattle(header) ? m.desk_done_battle() : m.officer_advice_done();
 
 function helped({ header }: PlayerView, step: NextStep, help: readonly string[]): NextStep {
   return header.level === 'exam' ? step : { ...step, help };

@@ -1,6 +1,7 @@
 import { armyOf } from '#shared/engine/game/seats.ts';
+import type { FortStatus } from '#shared/protocols/paxos/judge/battle.ts';
 import { fortOwner, type MarchSetup } from '#shared/protocols/paxos/march/header.ts';
-import { runOf, type FortStatus, type MarchReferee } from '#shared/protocols/paxos/march/referee.ts';
+import { runOf, type MarchReferee } from '#shared/protocols/paxos/march/referee.ts';
 import { firstOpenFort, type MarchView, type FortView } from '#shared/protocols/paxos/march/view.ts';
 import { m } from '#messages';
 import type { IconName } from '#client/ui/parts/drawings.ts';

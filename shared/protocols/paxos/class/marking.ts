@@ -4,6 +4,7 @@ import type { GameEvent } from '../play/events.ts';
 import type { GameHeader } from '../play/header.ts';
 import { hintsOn } from '../play/help.ts';
 import type { SessionRecord } from '#shared/engine/game/record.ts';
+import { isNight } from '#shared/engine/game/mode.ts';
 import type { PlayerView } from '../play/view.ts';
 import { actIn, classDecisions, missionDecisions, isCorrectMove } from '../lessons/decisions.ts';
 import { decisionAt, startOfPlay } from '#shared/learning/lessons/decisions.ts';
@@ -113,7 +114,7 @@ function bearsOn(letter: Letter, move: PlayerCommand): boolean {
 function isPrompted(header: GameHeader, view: PlayerView, command: PlayerCommand, decisions: Decisions): boolean {
   // The prologue's two armies only exchange announcements, which no concept covers.
   if (header.letters === 'announcements') return true;
-  const own = decisions ?? (header.mission === undefined ? classDecisions : missionDecisions)(header.armies);
+  const own = decisions ?? (isNight(header) ? missionDecisions : classDecisions)(header.armies);
   if (command.type === 'answer' || decisionAt(own, view.seat, actIn(command, view)) !== -1) return false;
   const isScripted = (header.stage?.[view.seat]?.cues?.length ?? 0) > 0;
   return command.type === 'claim' || isScripted || (view.header.level === 'guided' && !view.cue?.open);

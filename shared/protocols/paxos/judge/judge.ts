@@ -6,7 +6,7 @@ import { isProtocolEvent, type SessionRecord } from '../play/record.ts';
 import { firstKnownAt, type Knowledge } from '../knowledge.ts';
 import { agreementHolds, knowledgeOf, type Referee } from '../referee.ts';
 import { seatsOf, type Seat } from '#shared/engine/game/seats.ts';
-import { isClean, classifyGame, type Stars } from '#shared/engine/game/verdict.ts';
+import { classifyGame } from '#shared/engine/game/verdict.ts';
 import { battleOutcomeOf } from './battle.ts';
 import { blameFor } from './blame.ts';
 import { review } from './review.ts';
@@ -27,13 +27,6 @@ export function judgeRecord({ header, events }: SessionRecord): Verdict {
     blame: outcome === 'broken' ? blameFor(header, protocol, violations) : [],
     battle: battleOutcomeOf(referee),
   };
-}
-
-/** A victory at a time that was never chosen is luck, and earns no star. */
-export function starsOf({ outcome, battle, chosen, violations }: Verdict): Stars {
-  const agreed = outcome === 'consensus' && chosen.some(({ value }) => value === battle.value);
-  const together = agreed && battle.earned && battle.armies.every(({ value }) => value === battle.value);
-  return { agreed, together, clean: isClean(violations) };
 }
 
 function outcomeOf(referee: Referee): Outcome {

@@ -1,5 +1,6 @@
 /** The account of a night. It combines the ordinary accounts of its forts, and adds only what spans several forts. */
 import { seatsOf } from '#shared/engine/game/seats.ts';
+import type { FortStatus } from '../judge/battle.ts';
 import { partiesIn, seatingAt, type Account, type Mistake, type MoveRef } from '#shared/engine/replay/account.ts';
 import type { SessionIndex } from '#shared/engine/replay/session-index.ts';
 import * as Paxos from '../account/account.ts';
@@ -13,7 +14,7 @@ import { starsOf, type MarchVerdict } from './judge.ts';
 import { summariseLongLetters, type LongLetterSummary } from './long-letters.ts';
 import { TIMES } from './nights.ts';
 import { eventsAtFort, fortRecords, type NightRecord } from './record.ts';
-import { armyHaltAt, type FortStatus, type ArmyHalt } from './referee.ts';
+import { armyHaltAt, type ArmyHalt } from './referee.ts';
 import { treasonReportOf, type TreasonReport } from './treason.ts';
 
 export interface FortAccount {

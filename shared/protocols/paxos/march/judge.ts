@@ -3,12 +3,13 @@ import { proposersOf, type Seat } from '#shared/engine/game/seats.ts';
 import { isClean, classifyGame, type MarchProgress, type Stars, type Verdict } from '#shared/engine/game/verdict.ts';
 import type { Violation } from '../finding.ts';
 import { judgeRecord } from '../judge/judge.ts';
+import { fortStatusOf, type FortStatus } from '../judge/battle.ts';
 import type * as Paxos from '../judge/verdict.ts';
 import type { MarchEvent } from './events.ts';
 import type { MarchRules } from './header.ts';
 import { outline } from './outline.ts';
 import { eventsAtFort, fortRecords, type NightRecord } from './record.ts';
-import { runOf, fortStatusOf, type FortStatus } from './referee.ts';
+import { runOf } from './referee.ts';
 
 export interface FortVerdict {
   readonly status: FortStatus;

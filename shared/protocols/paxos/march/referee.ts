@@ -4,9 +4,8 @@ import { addToLog, newMessageLog, type MessageLog } from '#shared/engine/game/me
 import { CALM_VALLEY } from '#shared/engine/game/network.ts';
 import type { Seat } from '#shared/engine/game/seats.ts';
 import { isMistake, type JudgedEvent } from '#shared/engine/game/verdict.ts';
-import { battleOutcomeOf } from '../judge/battle.ts';
-import type { BattleOutcome } from '../judge/verdict.ts';
-import type { Letter, Pair } from '../letters.ts';
+import { battleOutcomeOf, fortStatusOf, type FortStatus } from '../judge/battle.ts';
+import type { Letter } from '../letters.ts';
 import type * as Paxos from '../play/events.ts';
 import { evolve, newGame } from '../play/game.ts';
 import { isProtocolEvent } from '../play/record.ts';
@@ -48,29 +47,6 @@ export const newMarchWatcher =
     advance(referee, event);
     return { event: event as GameEvent, broken: found.filter(isMistake).map(({ rule }) => rule) };
   };
-
-/**
- *  taken   a majority of the armies attacked at the one chosen time
- *  split   different times were chosen
- *  routed  an army attacked, but too few did or the time wasn't chosen
- *  chosen  a time was chosen, and nobody gave the order
- *  open    no time was chosen
- */
-export type FortStatus = 'taken' | 'split' | 'routed' | 'chosen' | 'open';
-
-export function fortStatusOf({
-  chosen,
-  battle,
-}: {
-  readonly chosen: readonly Pair[];
-  readonly battle: BattleOutcome;
-}): FortStatus {
-  const time = chosen[0]?.value;
-  if (chosen.some(({ value }) => value !== time)) return 'split';
-  if (battle.value === time) return 'taken';
-  if (battle.outcome !== 'stalemate') return 'routed';
-  return time === undefined ? 'open' : 'chosen';
-}
 
 /**
  * How each fort stands during the night. While an order for the chosen time is on its way to the other armies, the fort is

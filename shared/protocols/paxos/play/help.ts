@@ -3,6 +3,7 @@
  * view, so a hint reveals nothing (SPEC.md, "Fog of war").
  */
 import { textbookAnswer, type ReplyDraft } from '../answer.ts';
+import { isBattle, isNight } from '#shared/engine/game/mode.ts';
 import { hasVotedOther } from '../acceptor-state.ts';
 import { knowsOrWasTold, mayAnnounce } from '../knowledge.ts';
 import { isRequest } from '../letters.ts';
@@ -79,8 +80,8 @@ export function adviceForOfficer(view: PlayerView, now: number, company = false)
 export const retryAt = (view: PlayerView, company: boolean): number => view.lastSentAt + advisedPatience(view, company);
 
 function advisedPatience(view: PlayerView, company: boolean): number {
-  const { level, mission, battle } = view.header;
-  if (battle) return patienceInBattle(view, company);
-  if (mission !== undefined || (company && level === 'guided')) return patienceOf(view);
+  const { header } = view;
+  if (isBattle(header)) return patienceInBattle(view, company);
+  if (isNight(header) || (company && header.level === 'guided')) return patienceOf(view);
   return isRefused(view) ? 0 : PATIENCE;
 }

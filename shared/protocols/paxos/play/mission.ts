@@ -1,5 +1,6 @@
 /** Detects when a mission or a battle is over, and which seats are holding it up. */
 import type * as Engine from '#shared/engine/game/events.ts';
+import { endsByItself, isContested, isNight, modeOf } from '#shared/engine/game/mode.ts';
 import type { TimedEvents } from '#shared/engine/game/protocol.ts';
 import { isRequest } from '../letters.ts';
 import { knowledgeOf } from '../referee.ts';
@@ -10,9 +11,9 @@ import type { GameState } from './state.ts';
 
 /** Call it after the referee has seen the event. */
 export function noteProgress(state: GameState, event: GameEvent): void {
-  const { mission, battle, scene, armies } = state.header;
-  if (event.type === 'answered' && (battle || mission !== undefined)) state.answered.add(event.re);
-  if (event.type === 'ordered' && battle && scene === undefined && state.referee.orders.size === armies)
+  const { header } = state;
+  if (event.type === 'answered' && endsByItself(header)) state.answered.add(event.re);
+  if (event.type === 'ordered' && isContested(header) && state.referee.orders.size === header.armies)
     state.decidedAt ??= event.at;
 }
 
@@ -44,7 +45,7 @@ export function standingOrder({ header, referee, at }: GameState): TimedEvents<U
 export function completesAnnouncement(state: GameState, arrivals: readonly Engine.UnstampedEvent[]): boolean {
   const { header, referee, messengers } = state;
   // In a campaign, calling last orders early would tell everyone that a time is chosen.
-  if (header.mission === undefined || header.campaign !== undefined || referee.chosen.length === 0) return false;
+  if (modeOf(header) !== 'night' || referee.chosen.length === 0) return false;
   const arrived = new Set(arrivals.flatMap((event) => (event.type === 'delivered' ? [event.letter] : [])));
   const announcements = [...messengers.values()].filter(
     ({ letter, copy }) => copy === 1 && letterOf(referee.messages, letter)?.kind === 'announce',
@@ -54,9 +55,9 @@ export function completesAnnouncement(state: GameState, arrivals: readonly Engin
 
 /** Whether these acts leave every army with the order to attack at the same time. In a campaign, any order will do. */
 export function completesOrders({ header, referee }: GameState, [act]: readonly UnstampedEvent[]): boolean {
-  if (header.mission === undefined || act?.type !== 'ordered') return false;
+  if (!isNight(header) || act?.type !== 'ordered') return false;
   const others = armiesOf(header.armies).filter((army) => army !== act.army);
-  if (header.campaign !== undefined) return others.every((army) => referee.orders.has(army));
+  if (modeOf(header) === 'campaign') return others.every((army) => referee.orders.has(army));
   return act.value !== null && others.every((army) => referee.orders.get(army)?.value === act.value);
 }
 
@@ -72,7 +73,7 @@ export function isMoveDue(state: GameState, seat: Seat): boolean {
   const officer = referee.officers[armyOf(seat) - 1];
   if (officer === undefined || down.has(seat)) return false;
   const { told, known } = officer.knowledge;
-  const owesOrder = state.header.campaign !== undefined && !referee.orders.has(armyOf(seat));
+  const owesOrder = modeOf(state.header) === 'campaign' && !referee.orders.has(armyOf(seat));
   if (told.size > 0) return owesOrder;
   if (known.size > 0) {
     return owesOrder || !all.some(({ from, kind }) => from === seat && kind === 'announce');

@@ -4,6 +4,7 @@
  * duels.
  */
 import { armyOf, quorumOf } from '#shared/engine/game/seats.ts';
+import { isNight, isVersus } from '#shared/engine/game/mode.ts';
 import type { PlayerView } from './view.ts';
 
 /** All waits here are game time in ms. The minimum is long because a fast responder may still write slowly. */
@@ -27,7 +28,7 @@ export const WAIT_FOR_ORDER_MS = 15_000;
 
 export function patienceOf(view: PlayerView): number {
   const { seat, slowestReply, header } = view;
-  if (header.mission !== undefined) return patienceInMission(view);
+  if (isNight(header)) return patienceInMission(view);
   const least = isUnanswered(view) ? SILENCE : LEAST_WAIT;
   const wait = Math.min(LONGEST_WAIT, Math.max(least, slowestReply * REPLIES_TO_FINISH));
   return wait * (1 + STAGGER * (armyOf(seat) - 1));
@@ -40,7 +41,7 @@ function patienceInMission(view: PlayerView): number {
 /** An officer who is outbid by a bot can retry at once. People back off for longer after each round, which ends a duel. */
 export function patienceInBattle(view: PlayerView, hasRivalPerson: boolean): number {
   const start = lastProgressAt(view) - view.lastSentAt;
-  if (view.header.redLimits) return start + patienceWithFriend(view, hasRivalPerson);
+  if (isVersus(view.header)) return start + patienceWithFriend(view, hasRivalPerson);
   if (view.header.cunning) return start + patienceWithCunning(view);
   if (!isRefused(view)) return start + Math.max(SILENCE, waitForSlowGenerals(view));
   const turns = armyOf(view.seat) + view.proposer.prepared.size - 1;
@@ -66,7 +67,7 @@ export const FRIEND = { silence: 20_000, rival: 35_000, stagger: 5000 };
 
 /** Against a friend: whether replies to the officer's last letters may still be under way, and could complete the round. */
 export function awaitsReplies(view: PlayerView, now: number): boolean {
-  return view.header.redLimits !== undefined && now < view.lastSentAt + FRIEND.silence && !isRefused(view);
+  return isVersus(view.header) && now < view.lastSentAt + FRIEND.silence && !isRefused(view);
 }
 
 function patienceWithFriend(view: PlayerView, hasRivalPerson: boolean): number {

@@ -1,5 +1,6 @@
 /** What a player of Paxos sees besides its letters and notebook: claims, its army's orders, and votes in a shared tent. */
 import type * as Engine from '#shared/engine/game/events.ts';
+import { isBattle, type ModeFlags } from '#shared/engine/game/mode.ts';
 import { letterOf } from '#shared/engine/game/message-log.ts';
 import {
   redact as redactAny,
@@ -19,7 +20,7 @@ import type { GameEvent } from './events.ts';
 import type { Cue } from './scene/scene.ts';
 
 export interface RedactionContext {
-  readonly settings: Pick<RuleSettings, 'tent'>;
+  readonly settings: Pick<RuleSettings, 'tent'> & ModeFlags;
   readonly find: (id: string) => Letter | null;
   readonly notebook: (general: Acceptor) => Notebook;
 }
@@ -70,7 +71,7 @@ export function redactPaxosEvent(event: GameEvent, seat: Seat, around: Redaction
     case 'ordered': {
       const { army, by, value, standing } = event;
       // On the march, an army obeys an announcement automatically, and its players don't see that order.
-      const isSeen = army === armyOf(seat) && (!standing || 'battle' in around.settings);
+      const isSeen = army === armyOf(seat) && (!standing || isBattle(around.settings));
       return isSeen ? { at, type: 'ordered', by, value, ...(standing && { standing }) } : null;
     }
     default:

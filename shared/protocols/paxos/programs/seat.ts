@@ -5,6 +5,7 @@
 import { orderForToldTime } from '../play/bots/general-bot.ts';
 import { claimOf, highestPromisedRound } from '../play/bots/officer-bot.ts';
 import type { ChooseCommand } from '#shared/engine/game/commands.ts';
+import { isBattle, isNight } from '#shared/engine/game/mode.ts';
 import type { PlayerCommand } from '../play/commands.ts';
 import type { PlayerHeader } from '../play/header.ts';
 import { isRefused, patienceInBattle, patienceOf } from '../play/patience.ts';
@@ -234,8 +235,8 @@ export class ProgramSeat {
     if (this.#timedOutAt === null) return true;
     const backoff = BACKOFF * armyOf(seat);
     const quick = backoff + (isRefused(view) ? 0 : QUICK_PATIENCE);
-    const patient = header.battle ? patienceInBattle(view, true) : patienceOf(view);
-    const patience = company || header.mission !== undefined ? patient : quick;
+    const patient = isBattle(header) ? patienceInBattle(view, true) : patienceOf(view);
+    const patience = company || isNight(header) ? patient : quick;
     return now - lastSentAt >= patience && now - this.#timedOutAt >= backoff;
   }
 }

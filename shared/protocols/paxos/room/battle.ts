@@ -1,5 +1,6 @@
-/** The plot of a battle without the cunning red army, when a battle's bots move, and who won. All times are milliseconds of game time. */
+/** The plot of a battle without the cunning red army, and when a battle's bots move. All times are milliseconds of game time. */
 import { nextArrival } from '#shared/engine/game/delivery.ts';
+import { modeOf } from '#shared/engine/game/mode.ts';
 import type { Dice } from '#shared/engine/game/dice.ts';
 import type { LetterMatch, ScriptLine } from '#shared/engine/game/network.ts';
 import {
@@ -11,24 +12,18 @@ import {
   quorumOf,
   type Seat,
 } from '#shared/engine/game/seats.ts';
-import type { BattleResult, VersusResult } from '#shared/engine/room/battle-set.ts';
 import type { BattleSetup, BotPolicy, BotTable } from '#shared/engine/room/hosting.ts';
-import { analyseGame } from '../account/ballots.ts';
-import { featsIn, TEACHING_FEATS } from '../account/feats.ts';
 import { isCunning, arePeopleCutOff } from '../cunning/memory.ts';
 import { botToCue } from '../cunning/red-army.ts';
-import { judgeRecord } from '../judge/judge.ts';
 import { isRequest } from '../letters.ts';
 import { honestBot } from '../play/bots/honest-bot.ts';
 import type { PlayerCommand } from '../play/commands.ts';
-import type { GameEvent } from '../play/events.ts';
 import type { GameHeader } from '../play/header.ts';
 import { isMoveDue } from '../play/mission.ts';
 import { isRefused } from '../play/patience.ts';
 import type { GameState } from '../play/state.ts';
 import type { PlayerView } from '../play/view.ts';
-import { knowledgeOf, officerIn } from '../referee.ts';
-import { sessionIndexOf } from '../replay/session-index.ts';
+import { officerIn } from '../referee.ts';
 import { IGNORED_MS } from './bot-policy.ts';
 
 /**
@@ -64,55 +59,6 @@ export function dealRivalry(
 export function dealTurn({ settings: { armies }, people }: BattleSetup): Pick<GameHeader, 'rival'> {
   const [officer, second] = people.filter(isProposer);
   return officer === undefined || second !== undefined ? {} : { rival: proposerOf((armyOf(officer) % armies) + 1) };
-}
-
-/** The armies win if a majority attacks at the one chosen time, and none at another. */
-export function haveArmiesWon({ referee }: GameState): boolean {
-  const attacks = [...referee.orders.values()].filter(({ value }) => value !== null);
-  const isOneTime = [...referee.chosen, ...attacks].every(({ value }) => value === referee.chosen[0]?.value);
-  return isOneTime && attacks.length >= referee.quorum;
-}
-
-/** A game that is stopped before its deadline counts for neither side. */
-export function versusResultOf(state: GameState): VersusResult | null {
-  const { header, decidedAt, at } = state;
-  if (header.redLimits === undefined) return null;
-  const isStopped = decidedAt === undefined && at < header.redLimits.ends;
-  return { winner: isStopped ? null : haveArmiesWon(state) ? 'blue' : 'red' };
-}
-
-/** The result of a battle in a set. A stopped battle has no winner, and uses up nobody's turn. */
-export function resultOf(state: GameState, events: readonly GameEvent[]): BattleResult<Seat> | null {
-  const { header, decidedAt } = state;
-  if (header.ambush?.trick === undefined) return null;
-  const { trick, hero, few, set } = header.ambush;
-  const battle = { trick, ...(set && { set }) };
-  if (decidedAt === undefined) return { ...battle, winner: null, parts: {} };
-  const winner = haveArmiesWon(state) ? 'blue' : 'red';
-  return { ...battle, winner, parts: { hero: hero ? [hero] : [], few, ...momentsIn(state, events) } };
-}
-
-/** Teaching moments aren't counted in a battle this long. A usual one has a few hundred events. */
-export const MAX_EVENTS = 1000;
-
-export const notesMoments = ({ drawn, standingOrders }: GameHeader): boolean => drawn ?? standingOrders ?? false;
-
-/** For each teaching moment, the seats that met it. `obeyed` lists those that correctly obeyed an announcement. */
-function momentsIn({ header, referee }: GameState, events: readonly GameEvent[]): Record<string, readonly Seat[]> {
-  if (!notesMoments(header) || events.length >= MAX_EVENTS) return {};
-  const record = { header, events };
-  const verdict = judgeRecord(record);
-  const feats = featsIn(analyseGame(sessionIndexOf(record), verdict));
-  const obeyed = events.flatMap((event) => {
-    if (event.type !== 'ordered' || event.value === null || verdict.violations.some(({ seq }) => seq === event.seq))
-      return [];
-    return knowledgeOf(referee, event.by).told.has(event.value) ? [event.by] : [];
-  });
-  const seatsWith = (moment: string) => [...new Set(feats.flatMap(({ type, seat }) => (type === moment ? seat : [])))];
-  const moments = [...TEACHING_FEATS.officer, ...TEACHING_FEATS.general].map(
-    (moment) => [moment, seatsWith(moment)] as const,
-  );
-  return { ...Object.fromEntries(moments), obeyed: [...new Set(obeyed)] };
 }
 
 /** A bot leaves the army's order to a person in its camp, until the game has stood still for this long. */
@@ -159,7 +105,7 @@ function awaitsPerson(
   re: string,
   now: number,
 ): boolean {
-  if (!header.match) return false;
+  if (modeOf(header) !== 'match') return false;
   const people: readonly Seat[] = table.people().filter(isAcceptor);
   const { letter: request, firstAt = 0 } = view.received.get(re) ?? {};
   if (request === undefined || !isRequest(request)) return false;
@@ -188,7 +134,7 @@ function mayBeginRound(state: GameState, view: PlayerView, table: BotTable<Playe
   const cue = isCunning(state) ? botToCue(state, now) : null;
   if (cue === seat || (cue !== null && now - state.at < UNCUED_MS)) return cue === seat;
   const isRival = seat === header.rival;
-  if (isRival && header.match) {
+  if (isRival && modeOf(header) === 'match') {
     // A general who is still answering isn't buried in another round.
     if (table.people().some((one) => isAcceptor(one) && isMoveDue(state, one))) return false;
     if (proposer.highest > 0) return now >= view.lastSentAt + RIVAL_AGAIN_MS;

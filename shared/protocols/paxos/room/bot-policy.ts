@@ -1,5 +1,6 @@
 /** When a Paxos bot in a room starts, and how long it waits. All times are game time. */
 import { armyOf, isAcceptor } from '#shared/engine/game/seats.ts';
+import { isNight } from '#shared/engine/game/mode.ts';
 import type { BotPolicy, BotTable } from '#shared/engine/room/hosting.ts';
 import { isRequest } from '../letters.ts';
 import type { OfficerBotOptions } from '../play/bots/officer-bot.ts';
@@ -32,7 +33,7 @@ export function botTiming(view: PlayerView, table: BotTable<PlayerView>, habits:
   const { patience = 4000 + roundTrip * (1 + 0.4 * army), used = 0, startsAtOnce = false } = habits;
   const temper: OfficerBotOptions = { wish: header.wish ?? '06:00', patience, used };
   // The officers of earlier armies go first.
-  const begins = startsAtOnce || header.mission !== undefined ? 0 : roundTrip * (army - 1) * 2;
+  const begins = startsAtOnce || isNight(header) ? 0 : roundTrip * (army - 1) * 2;
 
   function isEarly(now: number): boolean {
     return !isAcceptor(seat) && view.proposer.highest === 0 && view.knowledge.told.size === 0 && now < begins;

@@ -4,6 +4,7 @@
  * are milliseconds of game time.
  */
 import { redMoveIn } from '#shared/engine/game/commands.ts';
+import { haveArmiesWon } from '../judge/battle.ts';
 import { personSeated } from '#shared/engine/game/events.ts';
 import { letterOf } from '#shared/engine/game/message-log.ts';
 import { armyOf, isProposer, type Proposer, type Seat } from '#shared/engine/game/seats.ts';
@@ -15,7 +16,6 @@ import { isProtocolEvent } from '../play/record.ts';
 import type { GameState } from '../play/state.ts';
 import { advance, findingsOnAct, knowledgeOf, newReferee, officerIn, type Referee } from '../referee.ts';
 import { ruleCauseOf } from '../rules.ts';
-import { haveArmiesWon } from './battle.ts';
 
 /** A person may take this long over each move. */
 export const FAIR_MS = 8000;
@@ -74,7 +74,7 @@ export class CommanderClock {
     if (this.#won !== null || this.#ruleBreaker !== null) return;
     this.#judge(event);
     this.#track(event);
-    if (haveArmiesWon(this.#state)) this.#won = { at: event.at, spent: this.#state.catches };
+    if (haveArmiesWon(this.#state.referee)) this.#won = { at: event.at, spent: this.#state.catches };
     this.#noteDuties(event.at, this.#won !== null || event.type === 'ended');
   }
 

@@ -1,6 +1,7 @@
 /** Paxos in a room: the moves that clients may send, and the bots. */
 import * as v from 'valibot';
 import { acceptor, letterId, number, seat, some } from '#shared/engine/game/schemas.ts';
+import { isBattle, isVersus, modeOf } from '#shared/engine/game/mode.ts';
 import type { HostingDefinition, LessonPartViews } from '#shared/engine/room/hosting.ts';
 import { generatePlot } from '../cunning/deal.ts';
 import { entry, reply, time } from '../play/command-schemas.ts';
@@ -10,7 +11,8 @@ import { isMoveDue } from '../play/mission.ts';
 import type { GameState } from '../play/state.ts';
 import type { PlayerView } from '../play/view.ts';
 import type { StoryId } from '../outline.ts';
-import { battlePolicy, dealRivalry, dealTurn, MAX_EVENTS, notesMoments, resultOf, versusResultOf } from './battle.ts';
+import { battlePolicy, dealRivalry, dealTurn } from './battle.ts';
+import { MAX_EVENTS, notesMoments, resultOf, versusResultOf } from './battle-result.ts';
 import { botPolicy } from './bot-policy.ts';
 import { CommanderClock } from './commander-clock.ts';
 import { dealStory } from './story.ts';
@@ -46,10 +48,11 @@ export const hosting: HostingDefinition<Types> = {
     const { settings, uncoached, learnt, obeying } = table;
     if (settings.story !== undefined) return dealStory(settings.story as StoryId, settings.valley);
     // A rule that is broken spoils a turn, so everyone keeps the coach's warnings.
-    if ('match' in settings)
+    if (modeOf(settings) === 'match')
       return { valley: settings.valley, ...dealTurn(table), ...(obeying.length > 0 && { obeying }) };
-    const plot =
-      'redLimits' in settings ? { valley: settings.valley } : (generatePlot(table, dice) ?? dealRivalry(table, dice));
+    const plot = isVersus(settings)
+      ? { valley: settings.valley }
+      : (generatePlot(table, dice) ?? dealRivalry(table, dice));
     return {
       ...plot,
       ...(uncoached.length > 0 && { uncoached, ...(learnt && { learnt }) }),
@@ -62,9 +65,9 @@ export const hosting: HostingDefinition<Types> = {
       Object.entries<SeatInstructions>(stage).map(([one, { breaks = null }]) => [one as Seat, { breaks }]),
     );
     const events: GameEvent[] = [];
-    const clock = state.header.match && new CommanderClock(state);
+    const clock = modeOf(state.header) === 'match' ? new CommanderClock(state) : undefined;
     return {
-      newBot: (view, table) => (state.header.battle ? battlePolicy(state, view, table) : botPolicy(view, table)),
+      newBot: (view, table) => (isBattle(state.header) ? battlePolicy(state, view, table) : botPolicy(view, table)),
       isMoveDue: (one) => isMoveDue(state, one),
       parts: () => parts,
       setLossless: (on) => void (state.isLossless = on),

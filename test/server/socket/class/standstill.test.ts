@@ -85,8 +85,8 @@ test('the countdown to the next battle resumes where it stopped after the server
   await live.arrive(2);
   await live.next();
   const [room] = live.rooms;
-  await live.pass(400, () => room.missions.nextIn > 0);
-  const left = room.missions.nextIn;
+  await live.pass(400, () => room.countdown.nextIn > 0);
+  const left = room.countdown.nextIn;
   await live.server.sleep(TWO_MINUTES, true);
-  expect([room.playing, room.missions.nextIn]).toEqual([false, left]);
+  expect([room.playing, room.countdown.nextIn]).toEqual([false, left]);
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { outline } from '#shared/protocols/paxos/march/outline.ts';
 import { campaignSettings } from '#shared/engine/room/campaign.ts';
-import { evolveRoom, NO_ROOM } from '#shared/engine/room/state.ts';
+import { evolveRoom, NO_ROOM } from '#shared/engine/room/evolve.ts';
 
 const stars = { agreed: true, together: false, clean: true };
 const march = (id, taken, length, missions = [1, 2, 3, 4, 5]) =>

@@ -3,8 +3,9 @@ import { expect, test } from 'vitest';
 import { outline as march } from '#shared/protocols/paxos/march/outline.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { campaignSettings } from '#shared/engine/room/campaign.ts';
+import { evolveRoom, NO_ROOM } from '#shared/engine/room/evolve.ts';
 import { decideRoom } from '#shared/engine/room/decide.ts';
-import { evolveRoom, NO_ROOM, seatOf } from '#shared/engine/room/state.ts';
+import { seatOf } from '#shared/engine/room/state.ts';
 import { outline as twoPhaseCommit } from '#shared/protocols/two-phase-commit/outline.ts';
 
 /** Plays a night with the `first` settings, and another after each change. */

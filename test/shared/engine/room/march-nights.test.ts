@@ -2,9 +2,10 @@
 import { beforeEach, expect, test } from 'vitest';
 import { outline } from '#shared/protocols/paxos/march/outline.ts';
 import { campaignSettings } from '#shared/engine/room/campaign.ts';
+import { evolveRoom, NO_ROOM } from '#shared/engine/room/evolve.ts';
 import { decideRoom } from '#shared/engine/room/decide.ts';
 import { isNewRole, nightsSoFar } from '#shared/engine/room/finished-nights.ts';
-import { evolveRoom, NO_ROOM, seatOf } from '#shared/engine/room/state.ts';
+import { seatOf } from '#shared/engine/room/state.ts';
 
 let room, games;
 

@@ -5,9 +5,10 @@ import { newRoomsFor } from '../../../support/class-decisions.ts';
 import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { campaignSettings } from '#shared/engine/room/campaign.ts';
+import { evolveRoom, NO_ROOM } from '#shared/engine/room/evolve.ts';
 import { decideRoom } from '#shared/engine/room/decide.ts';
 import { defaultSettings } from '#shared/engine/room/settings.ts';
-import { evolveRoom, NO_ROOM, seatOrRedOf } from '#shared/engine/room/state.ts';
+import { seatOrRedOf } from '#shared/engine/room/state.ts';
 import { withEvent } from '../../../support/class-state.ts';
 
 const IDLE = { fresh: [], playing: new Set(), now: 1 };

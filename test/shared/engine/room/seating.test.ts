@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { decideRoom } from '#shared/engine/room/decide.ts';
+import { evolveRoom, NO_ROOM } from '#shared/engine/room/evolve.ts';
 import { seatingFor } from '#shared/engine/room/seating.ts';
 import { defaultSettings } from '#shared/engine/room/settings.ts';
-import { evolveRoom, NO_ROOM } from '#shared/engine/room/state.ts';
 import { twoPhaseCommit } from '#shared/protocols/two-phase-commit/index.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { protocolIn } from '#shared/engine/game/protocol-id.ts';

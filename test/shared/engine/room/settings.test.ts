@@ -121,8 +121,8 @@ describe('what players are told of a room', () => {
   });
 
   test('is read by the page', () => {
-    // The red army's commander is told for programs.
-    const shown = fields.filter((name) => name !== 'red');
+    // The red army's commander is told for programs, and the page reads `battle` through `modeOf`.
+    const shown = fields.filter((name) => name !== 'red' && name !== 'battle');
     expect(shown.filter((name) => !new RegExp(`\\b(view|room)\\??\\.${name}\\b`).test(page))).toEqual([]);
   });
 });

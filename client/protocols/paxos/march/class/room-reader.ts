@@ -1,5 +1,6 @@
 /** Reads a running night for its card on the dashboard: how each fort stands, and what each player has left undone. */
 import { actingSeatOf } from '#shared/class/marks/acts-spreadsheet.ts';
+import type { FortStatus } from '#shared/protocols/paxos/judge/battle.ts';
 import type { WatchedGame } from '#shared/engine/diagram/watched-game.ts';
 import { letterOf } from '#shared/engine/game/message-log.ts';
 import { redact } from '#shared/engine/game/redact.ts';
@@ -14,13 +15,7 @@ import {
   type PlayerHeader,
   type MarchSetup,
 } from '#shared/protocols/paxos/march/header.ts';
-import {
-  redactMarchEvent,
-  runOf,
-  fortStatuses,
-  type FortStatus,
-  type MarchReferee,
-} from '#shared/protocols/paxos/march/referee.ts';
+import { redactMarchEvent, runOf, fortStatuses, type MarchReferee } from '#shared/protocols/paxos/march/referee.ts';
 import { isTooLate, newView, viewEvent, type MarchView } from '#shared/protocols/paxos/march/view.ts';
 import type { GameEvent } from '#shared/protocols/paxos/play/events.ts';
 import { hintsOn } from '#shared/protocols/paxos/play/help.ts';
