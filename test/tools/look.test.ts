@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 const BREAKPOINTS = ['max-width: 36rem', 'min-width: 62rem', 'max-height: 500px', 'min-width: 1800px'];
 /** The scale itself, and the diagram, whose text is sized in the units of its SVG. */
 const OWN_SIZES = ['client/ui/styles/tokens.css', 'client/ui/diagram/diagram.css'];
-const OWN_BREAKPOINTS = { 'client/replay/viewer/ReplayScreen.svelte': ['max-height: 52rem'] };
+const OWN_BREAKPOINTS = { 'client/replay/viewer/layout.svelte.ts': ['max-height: 52rem'] };
 /** Safari on a phone zooms in on a field whose text is smaller. */
 const FIELD_SIZE = 'max(16px, var(--text-2))';
 
