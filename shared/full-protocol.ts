@@ -103,7 +103,7 @@ function defaultSettingsSchema(
     shape,
     checkFields((settings) => wrongLessonField(settings)),
     checkFields((settings) => wrongBattleField(outline, settings)),
-    // Missions are played only within a campaign, which generates its own plot.
+    // Nights are played only within a campaign, which generates its own plot.
     v.forward(
       v.check(({ campaign, mission }) => campaign !== undefined || mission === undefined),
       ['mission'],

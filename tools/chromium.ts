@@ -42,10 +42,10 @@ function playwrightBrowsers(env: NodeJS.ProcessEnv, home: string): readonly stri
 export function chromiumPath(env: NodeJS.ProcessEnv = process.env): string | null {
   if (env['CHROMIUM_PATH']) return env['CHROMIUM_PATH'];
   const home = env['HOME'] ?? homedir();
-  const places = [
+  const paths = [
     ...within((env['PATH'] ?? '').split(path.delimiter), COMMANDS),
     ...within(['/Applications', path.join(home, 'Applications')], MAC),
     ...within([env['PROGRAMFILES'], env['PROGRAMFILES(X86)'], env['LOCALAPPDATA']], WINDOWS),
   ];
-  return places.find(existsSync) ?? playwrightBrowsers(env, home)[0] ?? null;
+  return paths.find(existsSync) ?? playwrightBrowsers(env, home)[0] ?? null;
 }

@@ -7,7 +7,7 @@ import { programEnv } from './programs.ts';
 
 /** `http` is the content of the `http` block. Returns a function that stops nginx. */
 export function nginxIn(folder: string, http: string): () => Promise<void> {
-  const places = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map(
+  const paths = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map(
     (name) => `${name}_temp_path ${folder}/${name};`,
   );
   const file = path.join(folder, 'nginx.conf');
@@ -16,7 +16,7 @@ export function nginxIn(folder: string, http: string): () => Promise<void> {
     file,
     `daemon off; master_process off; pid ${folder}/pid; error_log stderr crit;
      events {}
-     http { access_log off; ${places.join(' ')} ${http} }`,
+     http { access_log off; ${paths.join(' ')} ${http} }`,
   );
   const child = spawn('nginx', ['-p', folder, '-c', file], {
     env: programEnv(),

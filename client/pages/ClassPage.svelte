@@ -24,8 +24,8 @@
 {:else}
   {#key code}
     <StudentIdentity {code}>
-      {#snippet children({ place, refresh, release, signOut }: IdentityControls)}
-        {#if place === null}
+      {#snippet children({ credential, refresh, release, signOut }: IdentityControls)}
+        {#if credential === null}
           <EnterByCode {code} of="class" onform={prefetch} onentered={refresh}>
             {#snippet homework(homework: readonly OpenHomework[], name: string)}
               <Later part={() => import('../class/student/HomeworkList.svelte')}>
@@ -37,7 +37,7 @@
         {:else}
           <Joined title={m.class_title({ code: formatCode(code) })} screen={lazyClassPage} {prefetch}>
             {#snippet children(InClass)}
-              <InClass {place} onsignout={signOut} onswitch={release} />
+              <InClass {credential} onsignout={signOut} onswitch={release} />
             {/snippet}
           </Joined>
         {/if}

@@ -11,21 +11,21 @@
 
   const code = $derived(findJoinCode(route.params.code ?? ''));
 
-  let place = $state.raw<Credential | null>(null);
+  let credential = $state.raw<Credential | null>(null);
 
   function lead(next: Credential | null): void {
-    if (next !== null && next.token !== place?.token) place = next;
+    if (next !== null && next.token !== credential?.token) credential = next;
   }
 
   /** Reads the credential again. Another link was opened here, or another tab has replaced the link or signed out. */
   function lookAgain(): void {
     const next = code === null ? null : recallOwnClass(code);
-    if (next === null) place = null;
+    if (next === null) credential = null;
     else lead(next);
   }
 
   $effect.pre(() => {
-    place = code === null ? null : recallOwnClass(code);
+    credential = code === null ? null : recallOwnClass(code);
   });
 
   /** If the recovered class has a different code, the URL must change too. */
@@ -36,7 +36,7 @@
 
   /** The token is invalid. Either the server replaced it and the response was lost, or another tab replaced it. */
   function lost(): void {
-    if (place !== null) preferTiedToken(place);
+    if (credential !== null) preferTiedToken(credential);
     if (code !== null) lead(useReplacementToken(code) ?? recallOwnClass(code));
   }
 </script>
@@ -44,15 +44,15 @@
 <svelte:window onstorage={lookAgain} onpageshow={lookAgain} />
 
 {#if code === null}
-  <NotFoundPage title={m.desk_none_title()} heading={m.desk_none()} words={m.desk_none_words()} />
+  <NotFoundPage title={m.dashboard_none_title()} heading={m.dashboard_none()} words={m.dashboard_none_words()} />
 {:else}
   {#key code}
     <InstructorLink {code} onadopted={lookAgain}>
-      {#if place === null}
+      {#if credential === null}
         <NoLink {code} onrecovered={(next: Credential) => void recovered(next)} />
       {:else}
-        {#key place}
-          <InDashboard {place} onplace={(next: Credential) => void recovered(next)} onlost={lost} />
+        {#key credential}
+          <InDashboard {credential} oncredential={(next: Credential) => void recovered(next)} onlost={lost} />
         {/key}
       {/if}
     </InstructorLink>

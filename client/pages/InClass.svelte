@@ -24,16 +24,19 @@
   import SoundSwitch from '../game/seat/SoundSwitch.svelte';
   import { modelOfPage } from './detour.svelte.ts';
 
-  let { place, onsignout, onswitch }: { place: Credential; onsignout: () => void; onswitch: () => void } = $props();
+  let { credential, onsignout, onswitch }: { credential: Credential; onsignout: () => void; onswitch: () => void } =
+    $props();
 
   const protocols = playableProtocols();
   // The model is created only once, because a different credential creates a new component.
-  const model = untrack(() => modelOfPage(place, () => new ClassModel(protocols, connectTo(place.code), place)));
+  const model = untrack(() =>
+    modelOfPage(credential, () => new ClassModel(protocols, connectTo(credential.code), credential)),
+  );
 
   let showsMarks = $state(false);
 
-  const isLink = untrack(() => isPersonalLink(place));
-  const code = $derived(formatCode(place.code));
+  const isLink = untrack(() => isPersonalLink(credential));
+  const code = $derived(formatCode(credential.code));
   const trouble = $derived(model.trouble);
   const view = $derived(model.view);
   const playing = $derived([...model.rooms.values()].some((room) => room.view?.phase === 'playing'));
@@ -60,7 +63,7 @@
   seat={seated === null ? undefined : seat}
 >
   {#snippet bar()}
-    <ClassBar {model} code={place.code} {isLink} onmarks={() => (showsMarks = true)} {onswitch} {onsignout} />
+    <ClassBar {model} code={credential.code} {isLink} onmarks={() => (showsMarks = true)} {onswitch} {onsignout} />
     {#if seated !== null}<SoundSwitch view={seated.view} />{:else}{@render hand()}{/if}
   {/snippet}
   {#if trouble !== null}
@@ -90,7 +93,7 @@
     <RehearsalBadge rehearsal={view.rehearsal} />
     {#if view.absent || (view.recess && model.debrief.cursor === null)}
       <NoticeBoard {model}>
-        {#if view.provisional}<ApartNotice code={place.code} />{/if}
+        {#if view.provisional}<ApartNotice code={credential.code} />{/if}
       </NoticeBoard>
       <OutOfClass {view} onattend={attend} onmarks={() => (showsMarks = true)} />
     {:else}

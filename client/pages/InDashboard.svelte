@@ -55,20 +55,20 @@
   import { splitInstanceId } from '#shared/engine/judge/instances.ts';
 
   interface Props {
-    place: Credential;
-    onplace: (place: Credential) => void;
+    credential: Credential;
+    oncredential: (credential: Credential) => void;
     onlost: () => void;
   }
-  let { place, onplace, onlost }: Props = $props();
+  let { credential, oncredential, onlost }: Props = $props();
 
   const uid = $props.id();
 
   // A different credential creates a new component.
-  provideUpload(() => place);
+  provideUpload(() => credential);
   const model = untrack(
-    () => new ClassModel(playableProtocols(), new Connection(openDashboardSocket(place.code)), place),
+    () => new ClassModel(playableProtocols(), new Connection(openDashboardSocket(credential.code)), credential),
   );
-  const address = new DashboardAddress(untrack(() => place.code));
+  const address = new DashboardAddress(untrack(() => credential.code));
   provideClassReplays(model);
   onDestroy(() => model.closeWhenAnswered());
 
@@ -76,7 +76,7 @@
 
   const view = $derived(model.view?.role === 'instructor' ? withRosterNames(model.view) : null);
   provideCast(() => view?.settings.room ?? {});
-  const title = $derived(view?.name ?? m.dashboard_title({ code: formatCode(place.code) }));
+  const title = $derived(view?.name ?? m.dashboard_title({ code: formatCode(credential.code) }));
   const trouble = $derived(model.trouble);
   const lost = $derived(trouble === 'removed' || trouble?.code === 'bad-token');
 
@@ -142,14 +142,14 @@
     view?.rehearsal === undefined ? (view?.keeping.scheduled ?? view?.keeping.whole) : undefined,
   );
   $effect(() => {
-    if (keptDays !== undefined) noteClass(place.code, name, keptDays === FOR_GOOD ? null : keptDays);
+    if (keptDays !== undefined) noteClass(credential.code, name, keptDays === FOR_GOOD ? null : keptDays);
   });
 
   const gone = $derived(trouble !== null && trouble !== 'removed' && trouble.code === 'unknown-class');
 
   $effect(() => {
     if (lost) onlost();
-    if (gone) forgetOwnClass(place.code);
+    if (gone) forgetOwnClass(credential.code);
   });
 </script>
 
@@ -157,16 +157,23 @@
 
 {#snippet access()}
   {#if view && rehearsalOf(view) === undefined}
-    <WayBackIn {model} {view} {place} />
-    <OpenAtPublicUrl {place} />
+    <WayBackIn {model} {view} {credential} />
+    <OpenAtPublicUrl {credential} />
   {/if}
 {/snippet}
 
 {#if trouble === 'removed' || trouble?.code === 'bad-token'}
-  <NoLink code={place.code} replaced onrecovered={onplace} />
+  <NoLink code={credential.code} replaced onrecovered={oncredential} />
 {:else}
-  <DashboardFrame {title} code={place.code} {model} view={trouble === null ? view : null} {address} panel="{uid}-panel">
-    <NoticeBoard {model} offline={m.desk_reconnecting}>
+  <DashboardFrame
+    {title}
+    code={credential.code}
+    {model}
+    view={trouble === null ? view : null}
+    {address}
+    panel="{uid}-panel"
+  >
+    <NoticeBoard {model} offline={m.dashboard_reconnecting}>
       {#if unreadable.length > 0}
         <Notice icon="warn" kind="bad">
           {unreadable.length === 1
@@ -179,9 +186,9 @@
       {/if}
     </NoticeBoard>
     {#if trouble !== null}
-      <RoomNote heading={m.desk_not_here({ code: formatCode(place.code) })} words={refusalWords(trouble)} />
+      <RoomNote heading={m.dashboard_not_here({ code: formatCode(credential.code) })} words={refusalWords(trouble)} />
     {:else if view === null || protocol === null}
-      <p class="muted waiting-note" role="status">{m.desk_entering()}</p>
+      <p class="muted waiting-note" role="status">{m.dashboard_entering()}</p>
     {:else}
       {const isPresenting = $derived(presented !== null && debrief !== undefined)}
       <h1 class="hidden">{title}</h1>
@@ -250,11 +257,11 @@
             {#snippet marks(record: string)}<StudentMarks {model} {view} {record} />{/snippet}
           </StudentsTab>
         {:else if tab === 'marks'}
-          {#if rehearsalOf(view) === undefined}<WayBackIn {model} {view} {place} onlyIfUrgent />{/if}
+          {#if rehearsalOf(view) === undefined}<WayBackIn {model} {view} {credential} onlyIfUrgent />{/if}
           <Gradebook {model} {view} bind:openedId={address.column} />
           {#if model.may('co-instructor')}<StoredSheets {model} {view} />{/if}
         {:else}
-          <SettingsTab {model} {view} {place} {onplace} />
+          <SettingsTab {model} {view} {credential} {oncredential} />
         {/if}
       </div>
       {#if !view.otherSection && !isPresenting}

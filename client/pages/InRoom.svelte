@@ -24,13 +24,17 @@
   import RoomPages from './RoomPages.svelte';
   import { modelOfPage } from './detour.svelte.ts';
 
-  let { place, onlost, onswitch }: { place: Credential; onlost: () => void; onswitch: () => void } = $props();
+  let { credential, onlost, onswitch }: { credential: Credential; onlost: () => void; onswitch: () => void } = $props();
 
   const protocols = playableProtocols();
   // The model is created only once, because a different credential creates a new component.
-  const model = untrack(() => modelOfPage(place, () => new RoomModel(protocols, connectTo(place.code), place)));
+  const model = untrack(() =>
+    modelOfPage(credential, () => new RoomModel(protocols, connectTo(credential.code), credential)),
+  );
 
-  const title = $derived(isSoloCode(place.code) ? m.library_solo() : m.room_title({ code: formatCode(place.code) }));
+  const title = $derived(
+    isSoloCode(credential.code) ? m.library_solo() : m.room_title({ code: formatCode(credential.code) }),
+  );
   const trouble = $derived(model.trouble);
   const view = $derived(model.view);
   const item = $derived(view === null ? null : courseItemIn(view));
@@ -41,7 +45,7 @@
     if (model.elsewhere) return [m.class_elsewhere(), m.room_elsewhere_words()];
     if (why === 'removed') return [m.room_removed(), m.room_removed_words()];
     return [
-      isSoloCode(place.code) ? m.alone_elsewhere() : m.room_not_here({ code: formatCode(place.code) }),
+      isSoloCode(credential.code) ? m.alone_elsewhere() : m.room_not_here({ code: formatCode(credential.code) }),
       refusalWords(why),
     ];
   }
@@ -54,10 +58,10 @@
 </script>
 
 {#snippet resumed()}
-  {#if view !== null && !isSoloCode(place.code)}
+  {#if view !== null && !isSoloCode(credential.code)}
     <ResumedNotice
       credentials={roomCredentials}
-      code={place.code}
+      code={credential.code}
       name={view.you.name}
       {acts}
       onswitch={switchMember}
@@ -75,10 +79,10 @@
   {#snippet bar()}
     {#if item !== null}
       <CourseBar item={hasSeatBar(model) ? null : item} />
-    {:else if isSoloCode(place.code)}
+    {:else if isSoloCode(credential.code)}
       <span class="small quiet">{m.alone_here()}</span>
     {:else}
-      <CodeAndStatus code={place.code} {model} />
+      <CodeAndStatus code={credential.code} {model} />
     {/if}
     <!-- During play the header bar is a menu, which has room for these controls. -->
     {#if view !== null && hasSeatBar(model)}
@@ -87,7 +91,7 @@
         {#if view.you.host}
           <HostControls {model} {view} />
         {:else if view.attempt === null}
-          <LeaveButton {model} code={place.code} />
+          <LeaveButton {model} code={credential.code} />
         {/if}
       {/if}
     {/if}
@@ -104,11 +108,11 @@
           debrief={model.debrief}
           session={presented}
           name={title}
-          onleave={() => void setRoomQuery(place.code, {}, true)}
+          onleave={() => void setRoomQuery(credential.code, {}, true)}
         />
       {/snippet}
     </Later>
-  {:else if view?.you.host ?? isSoloCode(place.code)}
+  {:else if view?.you.host ?? isSoloCode(credential.code)}
     <RoomPages {model} notices={resumed} />
   {:else}
     <DebriefPages

@@ -31,12 +31,12 @@
   import { withFortName } from '../replay/viewer/forts.ts';
 
   /** The projector view for the class. It shows no controls, but responds to a presentation clicker. */
-  let { place }: { place: Credential } = $props();
+  let { credential }: { credential: Credential } = $props();
 
   const protocols = classProtocols();
   // The model is created only once, because a different credential creates a new component.
   const model = untrack(
-    () => new ClassModel(playableProtocols(), new Connection(openDashboardSocket(place.code)), place),
+    () => new ClassModel(playableProtocols(), new Connection(openDashboardSocket(credential.code)), credential),
   );
   onDestroy(() => model.closeWhenAnswered());
 
@@ -95,18 +95,18 @@
 </script>
 
 <svelte:head>
-  <title>{m.page_title({ page: m.desk_wall_title({ code: formatCode(place.code) }) })}</title>
+  <title>{m.page_title({ page: m.dashboard_wall_title({ code: formatCode(credential.code) }) })}</title>
 </svelte:head>
 <svelte:window onkeydowncapture={(event: KeyboardEvent) => model.resume === null && pace.click(event, CLICKER)} />
 
 <main class="no-outline" id="content" tabindex="-1" data-settled={pace.isSettled}>
   {#if model.trouble !== null}
     <RoomNote
-      heading={m.desk_not_here({ code: formatCode(place.code) })}
-      words={model.trouble === 'removed' ? m.desk_wall_no_link() : refusalWords(model.trouble)}
+      heading={m.dashboard_not_here({ code: formatCode(credential.code) })}
+      words={model.trouble === 'removed' ? m.dashboard_wall_no_link() : refusalWords(model.trouble)}
     />
   {:else if view === null}
-    <p class="muted waiting-note" role="status">{m.desk_entering()}</p>
+    <p class="muted waiting-note" role="status">{m.dashboard_entering()}</p>
   {:else}
     {#if cursor !== null}
       {#key cursor.session}

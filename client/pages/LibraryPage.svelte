@@ -26,8 +26,8 @@
   import Fold from '../ui/parts/Fold.svelte';
   import TextField from '../ui/parts/TextField.svelte';
   import { playableProtocols } from '../protocol.ts';
-  import { recentPlacePath } from '../platform/net/recent-places.ts';
-  import { backLinkWords } from '../ui/words/places.ts';
+  import { visitPath } from '../platform/net/recent-visits.ts';
+  import { backLinkWords } from '../ui/words/back-link.ts';
   import ImportGames from './ImportGames.svelte';
   import { hidden } from '../class/model/hidden.svelte.ts';
   import FileButton from '../class/material/FileButton.svelte';
@@ -135,7 +135,7 @@
       <h1 class="heading-6" tabindex="-1" bind:this={heading}>{m.library_title()}</h1>
       <p class="wrap-2">
         {#if back !== null}
-          <a class="button primary" href={withBase(recentPlacePath(back))}>
+          <a class="button primary" href={withBase(visitPath(back))}>
             {backLinkWords(back)}
           </a>
         {/if}

@@ -5,11 +5,11 @@
   import { m } from '#messages';
   import Page from '../ui/parts/Page.svelte';
   import { goBack, pushReplayAddress, replayOrigin } from '../platform/browser/navigation.ts';
-  import { placeAt } from '../platform/net/recent-places.ts';
+  import { visitAt } from '../platform/net/recent-visits.ts';
   import type { Names } from '../ui/words/named-cast.ts';
-  import { backLinkWords } from '../ui/words/places.ts';
+  import { backLinkWords } from '../ui/words/back-link.ts';
   import Soon from '../ui/parts/Soon.svelte';
-  import { replayPlaceIn, searchWith, withoutPlace } from '../replay/viewer/address.ts';
+  import { replayTargetIn, searchWith, withoutTarget } from '../replay/viewer/address.ts';
   import ByFort from '../replay/viewer/ByFort.svelte';
   import { fortNames, fortEventOf, withFortName } from '../replay/viewer/forts.ts';
   import { type Session, settingOf } from '../replay/viewer/open-session.ts';
@@ -35,8 +35,8 @@
 
   const origin = replayOrigin();
   const backWords = $derived.by(() => {
-    const place = origin && placeAt(origin.address);
-    if (place !== null) return backLinkWords(place);
+    const position = origin && visitAt(origin.address);
+    if (position !== null) return backLinkWords(position);
     return origin?.address === '/replay' ? m.back_to_library() : m.back_to_page();
   });
   /** After a puzzle, or if the reader came from the game's ending, `SessionReplay` shows the button that leads back. */
@@ -58,16 +58,20 @@
   function obey(): void {
     if (session.protocol.road === undefined) return;
     const asked = new URLSearchParams(location.search).get('fort');
-    const { seq, as } = replayPlaceIn(location.search, session);
-    const place = asked === null ? fortEventOf(session, seq) : null;
-    if (place !== null)
-      history.replaceState(history.state, '', addressWith(searchWith(`?fort=${place.fort}`, { seq: place.seq, as })));
-    fort = asked === null ? (place?.fort ?? null) : Number(asked) || 0;
+    const { seq, as } = replayTargetIn(location.search, session);
+    const position = asked === null ? fortEventOf(session, seq) : null;
+    if (position !== null)
+      history.replaceState(
+        history.state,
+        '',
+        addressWith(searchWith(`?fort=${position.fort}`, { seq: position.seq, as })),
+      );
+    fort = asked === null ? (position?.fort ?? null) : Number(asked) || 0;
   }
 
   function select(to: number | null): void {
     // Side lines belong to one fort.
-    const url = withoutPlace(location.href);
+    const url = withoutTarget(location.href);
     url.search = to === null ? '' : `?fort=${to}`;
     pushReplayAddress(url);
     fort = to;

@@ -16,8 +16,8 @@
 </script>
 
 <DashboardNote
-  title={m.desk_mine()}
-  heading={m.desk_mine()}
+  title={m.dashboard_mine()}
+  heading={m.dashboard_mine()}
   code=""
   onrecovered={({ code }: Credential) => void goToDashboard(code)}
 >
@@ -33,7 +33,7 @@
             {#if note?.until}
               {const day = $derived(fullDayWords(note.until))}
               <span class="small quiet until">
-                {note.until > Date.now() ? m.desk_mine_until({ day }) : m.desk_mine_overdue({ day })}
+                {note.until > Date.now() ? m.dashboard_mine_until({ day }) : m.dashboard_mine_overdue({ day })}
               </span>
             {/if}
           </a>
@@ -42,7 +42,7 @@
     </ul>
   {/if}
   <div class="stack-2"><OpenClass /><LoadClassButton /></div>
-  <p>{m.desk_mine_other()}</p>
+  <p>{m.dashboard_mine_other()}</p>
 </DashboardNote>
 
 <style>

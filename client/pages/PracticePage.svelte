@@ -6,7 +6,7 @@
   import { withBase } from '../platform/browser/base.ts';
   import { queryParam } from '../platform/browser/navigation.ts';
   import { m } from '#messages';
-  import { keepPageState } from '../learning/course/keep-place.svelte.ts';
+  import { keepPageState } from '../learning/course/page-state.svelte.ts';
   import { progress } from '../learning/progress/progress.svelte.ts';
   import Icon from '../ui/parts/Icon.svelte';
   import Page from '../ui/parts/Page.svelte';

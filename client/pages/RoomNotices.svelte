@@ -74,7 +74,7 @@
       {:else}
         {m.class_beside_nobody()}
       {/if}
-      {#if view.mission !== null}{m.mission_partner()}{/if}
+      {#if view.mission !== null}{m.night_partner()}{/if}
     </Notice>
   {/if}
   {#if playing && keptSeat !== null}
@@ -92,7 +92,7 @@
   {/if}
   {#each view?.claims ?? [] as { claim, member, name } (claim)}
     <AdmissionNotice onanswer={(admit) => model.answerKnock({ claim, admit })}>
-      {(member === null ? m.room_knocks : m.desk_claim)({ name: name ?? m.room_nameless() })}
+      {(member === null ? m.room_knocks : m.room_claim)({ name: name ?? m.room_nameless() })}
     </AdmissionNotice>
   {/each}
   {@render children?.()}

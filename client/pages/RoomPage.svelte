@@ -23,7 +23,7 @@
   const prefetch = (): void => prefetchAfterJoining('room', protocols);
 
   const code = $derived(findJoinCode(route.params.code ?? ''));
-  let place = $derived<Credential | null>(code === null ? null : recallRoomCredential(code));
+  let credential = $derived<Credential | null>(code === null ? null : recallRoomCredential(code));
 
   // With `?player=new`, this tab joins as somebody else. The query is then removed, so that a reload keeps the new player.
   $effect.pre(() => {
@@ -35,13 +35,13 @@
   });
 
   function lose(): void {
-    if (place !== null) forgetRoomCredential(place.code);
-    place = null;
+    if (credential !== null) forgetRoomCredential(credential.code);
+    credential = null;
   }
 
   function switchMember(): void {
-    if (place !== null) roomCredentials.release(place.code);
-    place = null;
+    if (credential !== null) roomCredentials.release(credential.code);
+    credential = null;
   }
 </script>
 
@@ -49,9 +49,9 @@
   <NotFoundPage title={m.room_none_title()} heading={m.room_none()} words={m.room_none_words()} />
 {:else if !HAS_SERVER && !isSoloCode(code)}
   <NeedsServerPage />
-{:else if place === null}
+{:else if credential === null}
   {#key code}
-    <EnterByCode {code} of="room" onform={prefetch} onentered={() => (place = recallRoomCredential(code))} />
+    <EnterByCode {code} of="room" onform={prefetch} onentered={() => (credential = recallRoomCredential(code))} />
   {/key}
 {:else}
   <Joined
@@ -60,8 +60,8 @@
     {prefetch}
   >
     {#snippet children(InRoom)}
-      {#if place !== null}
-        {#key place}<InRoom {place} onlost={lose} onswitch={switchMember} />{/key}
+      {#if credential !== null}
+        {#key credential}<InRoom {credential} onlost={lose} onswitch={switchMember} />{/key}
       {/if}
     {/snippet}
   </Joined>

@@ -8,7 +8,7 @@
   import Icon from '../ui/parts/Icon.svelte';
   import { m } from '#messages';
   import { progress } from '../learning/progress/progress.svelte.ts';
-  import { replayPlaceIn } from '../replay/viewer/address.ts';
+  import { replayTargetIn } from '../replay/viewer/address.ts';
   import type { BlockedMove } from '#shared/class/marks/blocked-moves.ts';
   import { puzzleIdOfGame } from '../replay/viewer/plan-game.ts';
   import ReplayScreen from '../replay/viewer/ReplayScreen.svelte';
@@ -54,7 +54,7 @@
   untrack(() => {
     // A program's game opens at the program's mistake.
     const mistake = game.verdict?.violations.find((one) => one.by === program && isMistake(one));
-    game.head.go(mistake?.seq ?? game.opening(replayPlaceIn(location.search, session).as));
+    game.head.go(mistake?.seq ?? game.opening(replayTargetIn(location.search, session).as));
   });
 </script>
 

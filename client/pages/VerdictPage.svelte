@@ -27,7 +27,7 @@
   import GameChoice from '../game/room/settings/GameChoice.svelte';
   import StartGameButton from '../game/room/lobby/StartGameButton.svelte';
   import LeaveButton from '../game/seat/LeaveButton.svelte';
-  import NextMission from '../game/room/campaign/NextMission.svelte';
+  import NextNight from '../game/room/campaign/NextNight.svelte';
   import MatchScreen from '../game/match/MatchScreen.svelte';
   import NextBattle from '../game/room/NextBattle.svelte';
   import OtherGames from '../game/room/OtherGames.svelte';
@@ -140,7 +140,7 @@
   {#if view.attempt !== null && view.class !== null && !view.you.host}
     <AttemptOver {model} code={view.class} assignment={view.attempt} />
   {:else if view.mission?.finished === true && view.campaign !== null}
-    <NextMission {model} {view} campaign={view.campaign} />
+    <NextNight {model} {view} campaign={view.campaign} />
   {:else if (endedSet ?? match) !== null && !showsTotal}
     <button class="button primary main-button" onclick={showTotal}>
       {match === null ? m.set_final() : match.isOver ? m.match_see_result() : m.match_see_ladder()}
@@ -191,15 +191,15 @@
   {/if}
 {/snippet}
 
-{#snippet details(story: GameSummary | null)}
+{#snippet details(summary: GameSummary | null)}
   <div class="stack-2">
     <div class="screen-only"><RecordButtons {model} {view} /></div>
-    {#if !isBrief && story !== null && (view.game === null || words.cast.isPlain?.(view.game.header) !== true)}
-      {#if seat !== null}<OwnVerdict {story} {seat} />{/if}
+    {#if !isBrief && summary !== null && (view.game === null || words.cast.isPlain?.(view.game.header) !== true)}
+      {#if seat !== null}<OwnVerdict {summary} {seat} />{/if}
       <!-- Without the full record, the player's replay has no verdict, so it is shown here. -->
       {#if !view.record}
         <Fold heading={m.verdict_all()} kept>
-          <div class="stack-3"><FactList facts={story.facts} /><ChargeList charges={story.charges} /></div>
+          <div class="stack-3"><FactList facts={summary.facts} /><ChargeList charges={summary.charges} /></div>
         </Fold>
       {/if}
     {/if}
@@ -225,8 +225,8 @@
     {const played = $derived(view.game)}
     {#key judged}
       <RoomDawn {model} {view} {played} {verdict} {game} {onresult} next={onward}>
-        {#snippet children(story: GameSummary)}
-          {#if isOver}{@render details(story)}{/if}
+        {#snippet children(summary: GameSummary)}
+          {#if isOver}{@render details(summary)}{/if}
         {/snippet}
       </RoomDawn>
     {/key}

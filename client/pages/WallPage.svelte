@@ -11,7 +11,7 @@
 
   const code = $derived(findJoinCode(route.params.code ?? ''));
 
-  let place = $state.raw<Credential | null>(null);
+  let credential = $state.raw<Credential | null>(null);
 
   /** The projector also polls, because a dashboard that was closed can't announce it. */
   const LOOK_MS = 1000;
@@ -24,11 +24,11 @@
   /** The dashboard, in another tab, may replace the link, or start or leave a rehearsal. */
   function look(): void {
     const next = find();
-    if (next?.token !== place?.token || next?.code !== place?.code) place = next;
+    if (next?.token !== credential?.token || next?.code !== credential?.code) credential = next;
   }
 
   $effect.pre(() => {
-    place = find();
+    credential = find();
     const timer = setInterval(look, LOOK_MS);
     return () => clearInterval(timer);
   });
@@ -38,9 +38,9 @@
 
 {#snippet needsLink()}
   <NotFoundPage
-    title={m.desk_wall_title({ code: formatCode(code ?? '') })}
+    title={m.dashboard_wall_title({ code: formatCode(code ?? '') })}
     heading={m.dashboard_need_link()}
-    words={m.desk_wall_no_link()}
+    words={m.dashboard_wall_no_link()}
   />
 {/snippet}
 
@@ -49,10 +49,10 @@
 {:else}
   {#key code}
     <InstructorLink {code} onadopted={look}>
-      {#if place === null}
+      {#if credential === null}
         {@render needsLink()}
       {:else}
-        {#key place}<InWall {place} />{/key}
+        {#key credential}<InWall {credential} />{/key}
       {/if}
     </InstructorLink>
   {/key}

@@ -18,7 +18,7 @@ type Model = RoomModel | ClassModel;
 /** A replay or a fork that was asked for just before a game began can take this long to open. */
 const OPENING_MS = 5000;
 
-let current: { readonly place: Credential; readonly model: Model; readonly stop: () => void } | null = null;
+let current: { readonly credential: Credential; readonly model: Model; readonly stop: () => void } | null = null;
 
 function isDetour(path: string): boolean {
   const [, page = '', code = ''] = path.split('/');
@@ -54,9 +54,9 @@ function endDetour(): Model | undefined {
 }
 
 /** Takes ownership of the model. */
-export function beginDetour(place: Credential, model: Model): void {
+export function beginDetour(credential: Credential, model: Model): void {
   endDetour()?.close();
-  const { code } = place;
+  const { code } = credential;
   const kind = 'rooms' in model ? 'class' : 'room';
   let firstStep: string | null = null;
   const stop = $effect.root(() => {
@@ -74,23 +74,23 @@ export function beginDetour(place: Credential, model: Model): void {
     const notice = mount(StartNotice, { target: document.body, props: { at: () => nextAt(model) } });
     return () => void unmount(notice);
   });
-  current = { place, model, stop };
+  current = { credential, model, stop };
 }
 
 /** The model for a room's or a class's page: the one on a detour from there, or a new one. Call it during component initialisation. */
-export function modelOfPage<Own extends Model>(place: Credential, create: () => Own): Own {
-  const isBack = current?.place.code === place.code && current.place.token === place.token;
-  if (!isBack && !isSoloCode(place.code)) endDetour()?.close();
+export function modelOfPage<Own extends Model>(credential: Credential, create: () => Own): Own {
+  const isBack = current?.credential.code === credential.code && current.credential.token === credential.token;
+  if (!isBack && !isSoloCode(credential.code)) endDetour()?.close();
   const model = isBack ? (endDetour() as Own) : create();
   const isWaiting = $derived(model.view !== null && !isPlaying(model));
   let waitedUntil = -Infinity;
   $effect(() => (isWaiting ? () => void (waitedUntil = performance.now()) : undefined));
 
   function leave(): void {
-    const leadsAway = isSoloCode(place.code) || !isDetour(location.pathname.slice(BASE_PATH.length));
+    const leadsAway = isSoloCode(credential.code) || !isDetour(location.pathname.slice(BASE_PATH.length));
     // Leaving a running game is deliberate, so disconnect and let a bot take the seat.
     if (leadsAway || performance.now() - waitedUntil > OPENING_MS) model.close();
-    else beginDetour(place, model);
+    else beginDetour(credential, model);
   }
   // No effect can be created while a component is being destroyed.
   onDestroy(() => queueMicrotask(leave));

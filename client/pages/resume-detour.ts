@@ -11,7 +11,8 @@ import { beginDetour } from './detour.svelte.ts';
 export function resumeDetour(protocols: readonly Offered[]): void {
   const from = notedDetour();
   if (from === null) return;
-  const place = from.kind === 'class' ? classCredentials.recall(from.code) : recallRoomCredential(from.code);
+  const credential = from.kind === 'class' ? classCredentials.recall(from.code) : recallRoomCredential(from.code);
   const Model = from.kind === 'class' ? ClassModel : RoomModel;
-  if (place !== null) beginDetour(place, new Model(protocols.filter(isPlayableProtocol), connectTo(place.code), place));
+  if (credential !== null)
+    beginDetour(credential, new Model(protocols.filter(isPlayableProtocol), connectTo(credential.code), credential));
 }

@@ -155,9 +155,9 @@ Exit code: 0 if it passed, 1 if it broke a rule or made no progress, 2 if it cra
     const absent = missingProgramFile(command, cwd);
     const search = absent === undefined ? null : await import('../programs/grading/misplaced-program.ts');
     // Search for a misplaced program only on Gradescope, where the command is the instructor's and a student can't correct it.
-    const place = more.gradescope === undefined ? null : await search?.relocateProgram(role, command, cwd);
-    const launch = place?.launch ?? { command, cwd };
-    if (place?.launch) say(place.note);
+    const location = more.gradescope === undefined ? null : await search?.relocateProgram(role, command, cwd);
+    const launch = location?.launch ?? { command, cwd };
+    if (location?.launch) say(location.note);
     const run = new ProgramRun({
       role,
       ...launch,
@@ -176,7 +176,7 @@ Exit code: 0 if it passed, 1 if it broke a rule or made no progress, 2 if it cra
     } catch (error) {
       if (!(error instanceof ProgramError)) throw error;
       summary.error ??= error.message;
-      const advice = place?.note ?? (run.games === 0 ? search?.nearbyFilesAdvice(command, cwd) : undefined);
+      const advice = location?.note ?? (run.games === 0 ? search?.nearbyFilesAdvice(command, cwd) : undefined);
       feedback = [advice, error.message, run.log].filter(Boolean).join('\n').trimEnd();
       if (!(error instanceof BrokenGame)) throw new ProgramError(feedback);
       process.exitCode = 2;

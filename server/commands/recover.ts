@@ -37,11 +37,11 @@ Options:
     const config = readConfig();
     const site = siteAt(url, config);
     const ifInUse = 'Stop it, run this command again, and then start it.';
-    const { store, place } = await openExisting(data, config, invocation, ifInUse);
+    const { store, location } = await openExisting(data, config, invocation, ifInUse);
     const deps = { store, protocols: ALL_PROTOCOLS, clock: systemClock };
     try {
-      if (code === null) return console.log(table(await listClasses(deps), place));
-      const { details } = await findClass(deps, code, place, invocation);
+      if (code === null) return console.log(table(await listClasses(deps), location));
+      const { details } = await findClass(deps, code, location, invocation);
       const token = newToken();
       if (!(await recoverClass(deps, code, hashToken(token))))
         throw new CommandError(`Class ${code} has been deleted.`);
@@ -92,7 +92,7 @@ function siteAt(url: string | undefined, { port, base, publicUrl }: Config): str
 async function findClass(
   deps: ReadingDeps,
   code: string,
-  place: string,
+  location: string,
   { name }: Invocation,
 ): Promise<StoredClassSummary> {
   const summary = await summariseClass(deps, code).catch((error: unknown) => {
@@ -104,15 +104,15 @@ async function findClass(
   if (room?.state.class)
     throw new CommandError(`${code} is a room of class ${room.state.class}. Give that code instead.`);
   const fault =
-    room === null ? `There is no class ${code} in ${place}.` : `${code} is the code of a room, not of a class.`;
+    room === null ? `There is no class ${code} in ${location}.` : `${code} is the code of a room, not of a class.`;
   throw new CommandError(`${fault} To see the classes, run: ${name} --list`);
 }
 
 /** Replaces control characters, so that an instructor's text can't control the operator's terminal. */
 const printable = (text: string): string => text.replaceAll(/[\p{Cc}\p{Bidi_Control}]/gu, ' ');
 
-function table(classes: readonly StoredClassSummary[], place: string): string {
-  if (classes.length === 0) return `There are no classes in ${place}.`;
+function table(classes: readonly StoredClassSummary[], location: string): string {
+  if (classes.length === 0) return `There are no classes in ${location}.`;
   const rows = classes.map(({ code, lastUsed, details }) => [
     code,
     lastUsed === null ? '?' : utcMinute(lastUsed),

@@ -25,11 +25,11 @@ export async function openExisting(
   { database, limits }: Config,
   invocation: Invocation,
   ifInUse: string,
-): Promise<{ readonly store: Store; readonly place: string }> {
+): Promise<{ readonly store: Store; readonly location: string }> {
   const log = newLog('warn', process.stderr);
-  const opened = (store: Store | string, place: string) => {
+  const opened = (store: Store | string, location: string) => {
     if (typeof store === 'string') throw new CommandError(store);
-    return { store, place };
+    return { store, location };
   };
   if (database !== null && data === undefined)
     return opened(await openPostgres(database, log, { ...limits, mustExist: true }), describeDatabase(database));

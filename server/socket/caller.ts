@@ -80,7 +80,7 @@ export interface EnteredClass {
 export class Caller implements SubscribingClient {
   readonly deps: CallerDeps;
   readonly throttle: GuessAndOpenLimits;
-  readonly places: EnteredRooms;
+  readonly entered: EnteredRooms;
   /** Null unless the client has asked for patches. */
   lastViews: LastViews | null = null;
   readonly #socket: Socket;
@@ -93,7 +93,7 @@ export class Caller implements SubscribingClient {
   constructor(socket: Socket, deps: CallerDeps) {
     this.deps = deps;
     this.throttle = new GuessAndOpenLimits(deps.clientOf(socket.handshake), socket, deps);
-    this.places = new EnteredRooms(this, deps.limits.roomsPerSocket);
+    this.entered = new EnteredRooms(this, deps.limits.roomsPerSocket);
     this.#socket = socket;
     this.#bucket = { tokens: deps.limits.requestsAtOnce, at: deps.clock.now(), refusedInARow: 0 };
     this.#writes = deps.rateLimits.writes.newBucket();
@@ -107,7 +107,7 @@ export class Caller implements SubscribingClient {
       deps.metrics.sockets.dec();
       this.#queue.close();
       this.throttle.uses(null);
-      this.places.leaveAll();
+      this.entered.leaveAll();
       this.#leaveClass();
     });
   }
@@ -127,7 +127,7 @@ export class Caller implements SubscribingClient {
   }
 
   get isIdle(): boolean {
-    return this.places.none && this.#class === null;
+    return this.entered.none && this.#class === null;
   }
 
   /** Null if the socket has entered no class, which is common. */
@@ -137,18 +137,18 @@ export class Caller implements SubscribingClient {
 
   /** Tests whether this socket teaches a student. Read it before any `await`, because the socket can change classes. */
   get sees(): (student: string) => boolean {
-    const place = this.#class;
+    const entry = this.#class;
     return (student) => {
-      const teacher = place?.classroom.team.find(place.subscriber.teacher) ?? null;
-      return teacher !== null && place?.classroom.team.sees(teacher, student) === true;
+      const teacher = entry?.classroom.team.find(entry.subscriber.teacher) ?? null;
+      return teacher !== null && entry?.classroom.team.sees(teacher, student) === true;
     };
   }
 
   /** Signs a change that this socket's teacher makes now. Read this before any `await` too. */
   get author(): Authorship {
-    const place = this.#class;
-    if (place?.subscriber.teacher === undefined) throw new Error('only a teacher can be the author of a change');
-    return { by: place.subscriber.teacher, at: place.classroom.now() };
+    const entry = this.#class;
+    if (entry?.subscriber.teacher === undefined) throw new Error('only a teacher can be the author of a change');
+    return { by: entry.subscriber.teacher, at: entry.classroom.now() };
   }
 
   /** The hash of the token with which this socket has entered its class. Read this before any `await` too. */
@@ -213,7 +213,7 @@ export class Caller implements SubscribingClient {
       return;
     }
     const isForRoom = name === 'act' || name === 'arrange';
-    const room = isForRoom ? this.places.in((payload as Requests['act' | 'arrange']).room)?.room : undefined;
+    const room = isForRoom ? this.entered.in((payload as Requests['act' | 'arrange']).room)?.room : undefined;
     if (
       this.deps.disk.isFull &&
       room?.state.class === null &&

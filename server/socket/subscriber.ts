@@ -38,7 +38,7 @@ function forceReconnect({ conn }: Socket): void {
 
 interface Owner {
   /** `lose` is called when a room has removed its subscriber. */
-  readonly places: { lose(subscriber: RoomSubscriber): void };
+  readonly entered: { lose(subscriber: RoomSubscriber): void };
   readonly lastViews: LastViews | null;
 }
 
@@ -87,7 +87,7 @@ export class RoomSocket implements RoomSubscriber {
   }
 
   out(reason: EjectReason): void {
-    this.#owner.places.lose(this);
+    this.#owner.entered.lose(this);
     this.#socket.emit('out', reason, this.#code);
     if (reason !== 'moved') return;
     // A deputy's own change of the passphrase can renew their pass, and its answer must go out first.

@@ -52,9 +52,9 @@ export function eraserOf(db: Database.Database): Eraser {
     const found = new Map<number, number[]>();
     let since = performance.now();
     for (const id of rowsToDrop()) {
-      const place = Math.floor(id / ROWS);
-      const near = found.get(place);
-      if (near === undefined) found.set(place, [id]);
+      const block = Math.floor(id / ROWS);
+      const near = found.get(block);
+      if (near === undefined) found.set(block, [id]);
       else near.push(id);
       if (performance.now() - since < STEP_MS) continue;
       yield;
@@ -62,8 +62,8 @@ export function eraserOf(db: Database.Database): Eraser {
     }
     // Deletes the oldest rows first, so that the remaining rows stay reachable from the end.
     let ids: number[] = [];
-    for (const place of [...found.keys()].sort((a, b) => a - b)) {
-      ids.push(...(found.get(place) ?? []));
+    for (const block of [...found.keys()].sort((a, b) => a - b)) {
+      ids.push(...(found.get(block) ?? []));
       if (ids.length < ROWS) continue;
       dropRows.immediate(ids);
       ids = [];

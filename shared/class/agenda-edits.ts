@@ -89,6 +89,6 @@ export function withCurrentStep(edited: Steps, { steps, at }: AgendaView): Steps
   const current = steps[at];
   const keys = edited.map(stepKeyOf);
   if (at === 0 || current === undefined || keys.includes(stepKeyOf(current))) return edited;
-  const place = Math.max(...steps.slice(0, at).map((step) => keys.indexOf(stepKeyOf(step)))) + 1;
-  return [...edited.slice(0, place), current, ...edited.slice(place)];
+  const nth = Math.max(...steps.slice(0, at).map((step) => keys.indexOf(stepKeyOf(step)))) + 1;
+  return [...edited.slice(0, nth), current, ...edited.slice(nth)];
 }

@@ -66,12 +66,12 @@ export interface LessonView {
   readonly saboteurs: readonly { readonly seat: Seat; readonly rule: RuleId }[];
 }
 
-export interface MissionView {
+export interface NextNightView {
   /** Counted from 1. */
   readonly number: number;
-  /** This mission is over, and the next game is the next mission. */
+  /** This night is over, and the next game is the next night. */
   readonly finished: boolean;
-  /** Milliseconds until the next mission when this view was sent. Null without a countdown. */
+  /** Milliseconds until the next night when this view was sent. Null without a countdown. */
   readonly nextIn: number | null;
 }
 
@@ -223,9 +223,9 @@ export interface RoomView {
   /** The game that is on, or was on last. */
   readonly game: GameView | null;
   readonly lesson: LessonView | null;
-  /** Null unless the room plays missions. */
-  readonly mission: MissionView | null;
-  /** Null unless the missions are a campaign. */
+  /** Null unless the room plays a campaign. */
+  readonly mission: NextNightView | null;
+  /** Null unless the nights are a campaign. */
   readonly campaign: CampaignView | null;
   /** The room is set to play a battle. */
   readonly battle: boolean;
@@ -239,7 +239,7 @@ export interface RoomView {
   readonly versus: VersusView | null;
   /** The viewer's own, and after dawn everyone's. Null unless the setting `predictions` is in effect. */
   readonly predictions: readonly (Prediction & { readonly member: Member; readonly seat: Seat | null })[] | null;
-  /** Set after a game outside a class, unless the next mission follows by itself. */
+  /** Set after a game outside a class, unless the next night follows by itself. */
   readonly nextGame: NextGameView | null;
   /** The scene of the story that the battle follows. Null if it follows none. */
   readonly story: string | null;

@@ -58,11 +58,11 @@ async function teach(students: number): Promise<Taught> {
   await term.open();
   await term.meet();
   await term.desk.ask('teach', { id: 'end-the-meeting', command: { type: 'next-meeting', from: 1 } });
-  await term.server.host.classes.running(term.place.code)?.recaps.settled();
+  await term.server.host.classes.running(term.credential.code)?.recaps.settled();
   const played = term.desk.view.played.length;
   await term.server.host.stop();
   await store.close();
-  return { folder, ...term.place, played };
+  return { folder, ...term.credential, played };
 }
 
 /** Sends small requests until the result is called, which gives the longest that one of them took. */

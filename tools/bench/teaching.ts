@@ -154,7 +154,7 @@ function figuresOf(students: readonly StudentResult[]) {
   const listed = (habits: readonly Behaviour[]): number =>
     rounded(
       mean(
-        students.filter(({ habit }) => habits.includes(habit)).map(({ helpPlace }) => Number(helpPlace.battles !== -1)),
+        students.filter(({ habit }) => habits.includes(habit)).map(({ helpRank }) => Number(helpRank.battles !== -1)),
       ),
       2,
     );

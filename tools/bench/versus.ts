@@ -80,8 +80,8 @@ async function matchesOf(size: number, tactic: Tactic): Promise<boolean[]> {
   while (results.length < GAMES / 2) {
     await playTurn();
     const { ladder = [], isOver = false } = table.friends[0]?.view?.versus?.match ?? {};
-    const placeOf = (member: string): number => ladder.find((rung) => rung.member === member)?.place ?? NaN;
-    if (isOver) results.push(placeOf('m1') < placeOf('m2'));
+    const rankOf = (member: string): number => ladder.find((rung) => rung.member === member)?.place ?? NaN;
+    if (isOver) results.push(rankOf('m1') < rankOf('m2'));
   }
   await table.world.host.stop();
   return results;

@@ -22,7 +22,7 @@
     title: string;
     heading: string;
     code: string;
-    onrecovered: (place: Credential) => void;
+    onrecovered: (credential: Credential) => void;
     children: Snippet;
   }
   let { title, heading, code, onrecovered, children }: Props = $props();
@@ -45,8 +45,8 @@
       recovering = true;
       const reply = await (secret === null ? recoverDashboard(wanted, passphrase) : adoptLink(wanted, secret));
       recovering = false;
-      const place = reply.ok ? recallOwnClass(wanted) : null;
-      if (place !== null) return onrecovered(place);
+      const credential = reply.ok ? recallOwnClass(wanted) : null;
+      if (credential !== null) return onrecovered(credential);
       if (!reply.ok) {
         const words = reply.code === 'bad-token' ? m.dashboard_link_refused : () => refusalWords(reply);
         error = { at: reply.code === 'unknown-class' ? 'code' : 'passphrase', words };

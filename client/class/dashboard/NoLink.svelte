@@ -7,7 +7,7 @@
     code: string;
     /** True if there was a link that is no longer valid. */
     replaced?: boolean;
-    onrecovered: (place: Credential) => void;
+    onrecovered: (credential: Credential) => void;
   }
   let { code, replaced = false, onrecovered }: Props = $props();
 </script>

@@ -5,13 +5,13 @@
   import { linkOf } from '../../platform/net/instructor-credentials.ts';
 
   /** A browser stores its classes per origin, so it needs the instructor link to open the dashboard at the public URL. */
-  let { place }: { place: Credential } = $props();
+  let { credential }: { credential: Credential } = $props();
 </script>
 
 {#if siteConfig.publicUrl !== null && !isAtPublicUrl()}
   <!-- A link would show its secret in the status bar, and the class may see this screen. -->
   <p class="small muted">
-    <button class="bare-button text-button tap-line" onclick={() => open(linkOf(place), '_blank', 'noopener')}>
+    <button class="bare-button text-button tap-line" onclick={() => open(linkOf(credential), '_blank', 'noopener')}>
       {m.dashboard_open_public()}
     </button>
   </p>

@@ -10,11 +10,13 @@
   let {
     model,
     view,
-    place,
+    credential,
     onlyIfUrgent = false,
-  }: DashboardProps & { place: Credential; onlyIfUrgent?: boolean } = $props();
+  }: DashboardProps & { credential: Credential; onlyIfUrgent?: boolean } = $props();
 
-  const isUnsecured = $derived(model.may('owner') && !view.recoverable && !isLinkSaved(place) && !isTiedHere(place));
+  const isUnsecured = $derived(
+    model.may('owner') && !view.recoverable && !isLinkSaved(credential) && !isTiedHere(credential),
+  );
   const hasMarks = $derived(
     (view.students.length + view.absent.length > 0 && (view.meeting > 1 || view.agenda.at > 0 || !!view.recess)) ||
       view.marking.uploads !== undefined ||

@@ -28,7 +28,7 @@
     {#each homework as one (one.assignment)}
       {const link = $derived(`${joinLink(inviteAddress(view.lan), view.code)}/assignment/${one.assignment}`)}
       <li>
-        <QrCode text={link} label={m.desk_qr({ address: link })} />
+        <QrCode text={link} label={m.invite_qr({ address: link })} />
         <!-- The title may be truncated, because the page that the QR code opens shows all of it. -->
         <p class="few-lines bold breaks" style:--lines="4" data-cuts><bdi>{homeworkTitle(one)}</bdi></p>
         {#if one.until !== null}<p class="until">{m.assign_until_time({ time: deadlineWords(one.until) })}</p>{/if}

@@ -25,20 +25,20 @@ export async function openClassWith(
     line.request('openClass', { token, ...accountProofFields(), ...(password !== '' && { password }) }),
   );
   if (!opened.ok) return opened;
-  const place = { code: opened.code, token };
+  const credential = { code: opened.code, token };
   const refusal = await askOnce(
     (line) =>
       fillClass(
-        { place, request: line.request.bind(line), upload: pictureUploaderFor(place), passphrase },
+        { credential, request: line.request.bind(line), upload: pictureUploaderFor(credential), passphrase },
         material,
         pictures,
         onprogress,
       ),
-    openSocket(place.code),
+    openSocket(credential.code),
   );
   if (refusal !== null) return refusal;
   askToPersist();
-  rememberOwnClass(place);
+  rememberOwnClass(credential);
   noteClassStarted(opened);
   return opened;
 }

@@ -26,7 +26,7 @@ export async function fetchMaterial(
 }
 
 interface NewClass {
-  readonly place: Credential;
+  readonly credential: Credential;
   readonly request: Connection['request'];
   readonly upload: (data: string) => ReturnType<Ask>;
   readonly passphrase?: string;
@@ -34,12 +34,12 @@ interface NewClass {
 
 /** Uploads the material, and deletes the class if any part fails. `onprogress` receives the fraction uploaded, from 0 to 1. */
 export async function fillClass(
-  { place, request, upload, passphrase = '' }: NewClass,
+  { credential, request, upload, passphrase = '' }: NewClass,
   material: Material,
   pictures: Pictures,
   onprogress: (share: number) => void,
 ): Promise<Failure | null> {
-  const enter: Ask = () => withRetry(() => request('enterClass', place));
+  const enter: Ask = () => withRetry(() => request('enterClass', credential));
 
   /** Sends a request, retrying after a reconnect. That is safe because each part keeps its id and takes effect only once. */
   async function send(ask: Ask, reconnects = 2): ReturnType<Ask> {
@@ -65,7 +65,7 @@ export async function fillClass(
   for (const [i, ask] of asks.entries()) {
     const reply = await send(ask);
     if (!reply.ok) {
-      await send(() => request('deleteClass', { code: place.code }));
+      await send(() => request('deleteClass', { code: credential.code }));
       return reply;
     }
     onprogress((i + 1) / asks.length);

@@ -75,7 +75,7 @@ export class ClassModel {
   readonly debrief: DebriefFollower;
   readonly #protocols: RoomProtocols;
   readonly #connection: Connection;
-  readonly #place: Credential;
+  readonly #credential: Credential;
   readonly #outbox: Outbox<ClassOrder>;
   readonly #rejoin: Rejoin<'enterClass'>;
   /** When the user last arrived, and at which meeting. `asked` until the server has answered. */
@@ -91,10 +91,10 @@ export class ClassModel {
     | undefined;
 
   /** The model takes ownership of the connection. */
-  constructor(protocols: RoomProtocols, connection: Connection, place: Credential) {
+  constructor(protocols: RoomProtocols, connection: Connection, credential: Credential) {
     this.#protocols = protocols;
     this.#connection = connection;
-    this.#place = place;
+    this.#credential = credential;
     this.debrief = new DebriefFollower(this.request);
     this.#rejoin = new Rejoin(connection, 'enterClass', {
       payload: () => this.#entry(),
@@ -107,7 +107,7 @@ export class ClassModel {
       },
       refused: (refusal) => this.#end(refusal),
     });
-    this.#outbox = new Outbox<ClassOrder>(outboxStorage(place), {
+    this.#outbox = new Outbox<ClassOrder>(outboxStorage(credential), {
       send: (queued) => this.#send(queued),
       enterAgain: () => this.#enterAgain(),
     });
@@ -269,11 +269,11 @@ export class ClassModel {
     this.#isArriving = arrival === 'asked';
     if (arrival !== 'asked') {
       const attended = Date.now() - arrival.at < ARRIVAL_MS ? arrival.meeting : 0;
-      return { ...this.#place, ...(this.view?.role !== 'instructor' && { attended }) };
+      return { ...this.#credential, ...(this.view?.role !== 'instructor' && { attended }) };
     }
     // Send `sitIn` only if the page's view has already told the student that this is another section's meeting.
     const sitIn = this.view?.role === 'student' && this.view.guestOf !== undefined;
-    return { ...this.#place, ...(sitIn && { sitIn }) };
+    return { ...this.#credential, ...(sitIn && { sitIn }) };
   }
 
   #enterAgain(): void {
@@ -302,7 +302,7 @@ export class ClassModel {
   #enterRoom(code: string): RoomModel {
     const room = this.rooms.get(code);
     if (room?.trouble === null) return room;
-    return new RoomModel(this.#protocols, this.#connection, { code, token: this.#place.token }, true);
+    return new RoomModel(this.#protocols, this.#connection, { code, token: this.#credential.token }, true);
   }
 
   #setRooms(rooms: Rooms): void {

@@ -38,7 +38,7 @@ export interface SlideText {
   /** Shown beside the slide's picture. */
   readonly points?: readonly Text[];
   /** The puzzle moves that the picture plays, one for each click, after those made `before` the slide opens. */
-  readonly story?: { readonly before: readonly string[]; readonly moves: readonly string[] };
+  readonly animation?: { readonly before: readonly string[]; readonly moves: readonly string[] };
   /** The night of the campaign whose picture it shows. */
   readonly night?: string;
   /** Shown as cards, instead of a picture. */
@@ -65,7 +65,7 @@ export interface Lecture {
   readonly themeOf?: (steps: readonly MeetingStep[], earlier: number) => MeetingTheme | undefined;
   /** On the projector while the rooms play. The first line is the heading. */
   readonly task?: (armies: number) => readonly string[];
-  /** Advice while a room has yet to finish two missions, and once all have. */
+  /** Advice while a room has yet to finish two nights, and once all have. */
   readonly missions?: Readonly<Record<'wait' | 'may', Text>>;
   /** Maps the story's words to the textbook's. It states no rule, because students see it while they answer questions. */
   readonly terms: { readonly heading: Text; readonly rows: readonly (readonly [story: Text, textbook: Text])[] };

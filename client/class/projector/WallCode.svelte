@@ -22,7 +22,7 @@
     <p class="label">{m.wall_join({ address: asTyped(home) })}</p>
     <h1 translate="no" aria-label={m.dashboard_title({ code: [...view.code].join(' ') })}>{formatCode(view.code)}</h1>
     <div class="qr">
-      <QrCode text={joinLink(home, view.code)} label={m.desk_qr({ address: joinLink(home, view.code) })} />
+      <QrCode text={joinLink(home, view.code)} label={m.invite_qr({ address: joinLink(home, view.code) })} />
     </div>
   </section>
   <section class="who" aria-labelledby="wall-who">

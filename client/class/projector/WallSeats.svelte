@@ -7,7 +7,7 @@
   import { m } from '#messages';
   import { offeredProtocols } from '../../protocol.ts';
   import { STARS_A_NIGHT } from '../../game/room/campaign/score.ts';
-  import { roomRanksOf, type RoomProgress } from '../rooms/mission-progress.ts';
+  import { roomRanksOf, type RoomProgress } from '../rooms/campaign-progress.ts';
   import RoomStars from '../rooms/RoomStars.svelte';
   import { nameWords, waitingStudents } from '../rooms/seat-options.ts';
   import { tileGridFor } from './name-size.ts';
@@ -16,7 +16,7 @@
   /** A tile for each room, as large as fits: who sits there, and its rank and stars by its finished nights. */
   interface Props {
     view: DashboardView;
-    /** Given during missions. With many rooms, the stars then take the names' place. */
+    /** Given during a campaign. With many rooms, the stars then take the names' place. */
     progress?: readonly RoomProgress[];
   }
   let { view, progress = [] }: Props = $props();

@@ -30,7 +30,7 @@ function dawnOf({ model: { view }, summary, review }: Parameters<typeof battleOn
   if (view === null || review === null || summary?.session !== view.game?.session) return null;
   const scored = view.set?.battles.at(-1);
   const people = view.seats.filter(({ member, bot }) => member !== null && !bot);
-  const { battle } = review.story();
+  const { battle } = review.summary();
   if (battle === null || (scored ? scored.alone || scored.winner === null : people.length < 2)) return null;
   const hours = new Set(battle.orders.flatMap(({ hour }) => hour ?? []));
   const [value = ''] = hours;

@@ -62,7 +62,7 @@
   function gameWords(session: string): string {
     const { roomNumber, battle, night } =
       view.played.findLast((one) => one.session === splitInstanceId(session).game) ?? {};
-    const room = roomNumber ? m.desk_room({ number: roomNumber }) : m.discuss_closed_room();
+    const room = roomNumber ? m.class_room_number({ number: roomNumber }) : m.discuss_closed_room();
     if (battle !== undefined) return m.discuss_battle({ room, battle });
     return night === undefined ? room : m.discuss_night({ room, night });
   }

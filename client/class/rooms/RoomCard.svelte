@@ -16,7 +16,7 @@
   import CardSeat from './CardSeat.svelte';
   import CardValley from './CardValley.svelte';
   import GoalMark from './GoalMark.svelte';
-  import type { RoomProgress } from './mission-progress.ts';
+  import type { RoomProgress } from './campaign-progress.ts';
   import OutcomeChip from './OutcomeChip.svelte';
   import { helpNeedOf, type PersonInRoom } from './people.ts';
   import type { CardSize, RoomCardModel } from './room-card-model.svelte.ts';
@@ -29,7 +29,7 @@
     /** True if the cards fit in one row, which leaves room for their tables of rounds. */
     isTall: boolean;
     people: readonly PersonInRoom[];
-    /** Undefined outside missions. */
+    /** Undefined outside a campaign. */
     progress: RoomProgress | undefined;
     /** Given if the room starts its next game by itself. */
     next: Snippet<[RoomCardModel]> | undefined;

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { m } from '#messages';
   import { STARS_A_NIGHT, totalStars } from '../../game/room/campaign/score.ts';
-  import type { RoomProgress } from './mission-progress.ts';
+  import type { RoomProgress } from './campaign-progress.ts';
 
   let { nights }: Pick<RoomProgress, 'nights'> = $props();
 

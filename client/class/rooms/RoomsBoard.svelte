@@ -7,7 +7,7 @@
   import type { DashboardProps } from '../model/class-model.svelte.ts';
   import { dashboardProtocols } from '../model/class-protocols.ts';
   import { hidden } from '../model/hidden.svelte.ts';
-  import type { RoomProgress } from './mission-progress.ts';
+  import type { RoomProgress } from './campaign-progress.ts';
   import NextGame from './NextGame.svelte';
   import NamesSwitch from './NamesSwitch.svelte';
   import { studentStatuses, withoutOutcomes } from './people.ts';
@@ -22,7 +22,7 @@
 
   interface Props extends DashboardProps {
     heading?: string | undefined;
-    /** Given during missions, whose nights end by themselves. */
+    /** Given during a campaign, whose nights end by themselves. */
     progress?: readonly RoomProgress[];
     /** True if each room starts its next game automatically, and seats latecomers then. */
     goesOn?: boolean;

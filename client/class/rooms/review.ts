@@ -20,7 +20,7 @@ export interface InstructorReview {
   readonly isGoalMet: boolean | null;
   /** The moment right before the turning point, so that the class can be asked what comes next. */
   readonly from: DebriefPosition;
-  readonly story: (names?: Pick<Reader, 'people' | 'red'>) => GameSummary;
+  readonly summary: (names?: Pick<Reader, 'people' | 'red'>) => GameSummary;
 }
 
 /** `goals` are those of the game's lesson. */
@@ -34,20 +34,20 @@ export function instructorReviewOf(
   const account = part.account(verdict, part.index(record));
   const isPlain = protocol.cast.isPlain?.(record.header as Setting as PlayerHeader) === true;
   const progress = protocol.progress(verdict);
-  const story: InstructorReview['story'] = ({ people = new Map<string, string>(), red = null } = {}) => {
+  const summary: InstructorReview['summary'] = ({ people = new Map<string, string>(), red = null } = {}) => {
     const names = account.seatings.flatMap(({ seat, player }) => {
       const name = people.get(player ?? '');
       return name === undefined ? [] : [[seat, name] as const];
     });
-    const told = part.story(account, { cast: namedCast(protocol.cast, new Map(names)), people, red, plain: isPlain });
+    const told = part.summary(account, { cast: namedCast(protocol.cast, new Map(names)), people, red, plain: isPlain });
     // For a march, the headline is the number of forts taken, because an instructor compares rooms.
     return progress === null ? told : { ...told, headline: { ...told.headline, words: m.board_forts(progress) } };
   };
   // A march's debrief begins at the start, with the road of forts.
-  const turn = progress !== null ? 0 : turnOf(account, story());
+  const turn = progress !== null ? 0 : turnOf(account, summary());
   const { seq, at } = record.events.findLast((event) => event.seq < turn) ?? DEBRIEF_START;
   const isGoalMet = isRoomGoalMet(protocol, goals, verdict, gameTimesOf(record.events));
-  return { account, isPlain, isGoalMet, from: { seq, at }, story };
+  return { account, isPlain, isGoalMet, from: { seq, at }, summary };
 }
 
 /** The turning point: the move to blame, or else the gravest mistake, the decision or the raid, or the last event. */

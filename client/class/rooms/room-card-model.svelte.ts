@@ -102,7 +102,7 @@ export class RoomCardModel {
     if (breachWords !== undefined) return breachWords;
     const { view } = this;
     if (review && view)
-      return review.story({ people: namesByPseudonym(view), red: redCommanderName(view) }).headline.words;
+      return review.summary({ people: namesByPseudonym(view), red: redCommanderName(view) }).headline.words;
     if (summary === null) return m.board_entering();
     if (summary.phase === 'lobby') return m.board_lobby();
     return summary.outcome === null ? m.board_playing() : this.protocol.dashboard.rooms.outcomeWords(summary);

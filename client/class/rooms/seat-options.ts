@@ -21,7 +21,7 @@ export function nameWords({ name }: Pick<StudentOfClass, 'name'>): string {
 
 /** Rooms are numbered in the order they were opened. */
 export function roomWords({ rooms }: DashboardView, room: string): string {
-  return m.desk_room({ number: rooms.indexOf(room) + 1 });
+  return m.class_room_number({ number: rooms.indexOf(room) + 1 });
 }
 
 export function placeWords(cast: Cast, view: DashboardView, place: SeatPlace | null): string {

@@ -5,21 +5,21 @@
 
   interface Props {
     protocol: BasePageProtocol;
-    place: NonNullable<StepView['briefing']>;
+    position: NonNullable<StepView['briefing']>;
     phone?: boolean;
   }
-  let { protocol, place, phone = false }: Props = $props();
+  let { protocol, position, phone = false }: Props = $props();
 
-  const slide = $derived(SLIDES[place.slide] ?? SLIDES[0]);
-  const slides = $derived(slidesIn(protocol.lecture, place));
-  const text = $derived(slides[place.slide] ?? slides.at(-1));
+  const slide = $derived(SLIDES[position.slide] ?? SLIDES[0]);
+  const slides = $derived(slidesIn(protocol.lecture, position));
+  const text = $derived(slides[position.slide] ?? slides.at(-1));
 </script>
 
 {#if text !== undefined}
   <div class={['slide', { phone }]}>
     <svelte:element this={phone ? 'h2' : 'h1'} class="title">{text.title()}</svelte:element>
     {#if text.terms === undefined}
-      {#if protocol.slide !== undefined}<protocol.slide {slide} beat={place.beat} night={text.night} />{/if}
+      {#if protocol.slide !== undefined}<protocol.slide {slide} beat={position.beat} night={text.night} />{/if}
       {#if text.points !== undefined}
         <ul>
           {#each text.points as point (point)}<li>{point()}</li>{/each}

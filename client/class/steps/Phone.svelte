@@ -96,7 +96,7 @@
 {:else if screen === 'wrap-up'}
   {const hasMarks = $derived(view.marks.activities.offered > 0)}
   {const isGame = $derived(view.place !== null && !model.rooms.get(view.place.room)?.view?.mission)}
-  <!-- A ticket's results matter more than the game before it, and the last mission was probably cut short. -->
+  <!-- A ticket's results matter more than the game before it, and the last night was probably cut short. -->
   {const showsRoom = $derived(!hasMarks || (isGame && !view.marks.graded?.answered))}
   {#if !showsRoom}
     {@render notices()}

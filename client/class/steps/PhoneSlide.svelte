@@ -38,7 +38,7 @@
         {#snippet children(protocol)}
           <Later part={() => import('./BriefSlide.svelte')}>
             {#snippet children(BriefSlide)}
-              {#key shown}<BriefSlide phone {protocol} place={briefing} />{/key}
+              {#key shown}<BriefSlide phone {protocol} position={briefing} />{/key}
             {/snippet}
           </Later>
         {/snippet}

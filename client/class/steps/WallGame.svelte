@@ -3,7 +3,7 @@
   import { m } from '#messages';
   import { roomLessonTitle } from '../lessons/lesson-choices.ts';
   import { watchRooms } from '../rooms/room-card-model.svelte.ts';
-  import { missionProgress, roomRanksOf } from '../rooms/mission-progress.ts';
+  import { campaignProgress, roomRanksOf } from '../rooms/campaign-progress.ts';
   import WallSeats from '../projector/WallSeats.svelte';
   import NightCard from '../../ui/parts/NightCard.svelte';
   import { awaitsFirstNight } from '../../game/model/room-view.ts';
@@ -15,7 +15,7 @@
   let { model, view, protocol, left }: Omit<ProjectorProps<'play'>, 'step'> = $props();
 
   const protocols = dashboardProtocols();
-  const progress = $derived(missionProgress(view, (code) => model.rooms.get(code)?.view ?? null));
+  const progress = $derived(campaignProgress(view, (code) => model.rooms.get(code)?.view ?? null));
   /** Show the march's task if any room is playing the march. */
   const marcher = $derived(progress.find((room) => room.protocol !== protocol.outline.id));
   const played = $derived(marcher === undefined ? protocol : protocolIn(protocols, marcher));

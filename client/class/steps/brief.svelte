@@ -1,6 +1,6 @@
 <script lang="ts" module>
   import { m } from '#messages';
-  import { SLIDES, type SlidePlace } from '#shared/class/model/agenda.ts';
+  import { SLIDES, type SlidePosition } from '#shared/class/model/agenda.ts';
   import SlideCanvas from '../../ui/parts/SlideCanvas.svelte';
   import WithAnyProtocol from '../../ui/parts/WithAnyProtocol.svelte';
   import { slidesIn } from '../model/protocol-parts.ts';
@@ -32,20 +32,20 @@
   };
 
   /** Where one click leads. Undefined beyond either end of the briefing. */
-  function placeBeside({ view: { agenda }, protocol, step }: Omit<StepContext<'brief'>, 'model'>, by: 1 | -1) {
-    const places = slidesIn(protocol.lecture, step).flatMap(({ story, title }, slide, { length: count }) => {
-      const beats = story?.moves.length ?? 0;
+  function positionBeside({ view: { agenda }, protocol, step }: Omit<StepContext<'brief'>, 'model'>, by: 1 | -1) {
+    const positions = slidesIn(protocol.lecture, step).flatMap(({ animation, title }, slide, { length: count }) => {
+      const beats = animation?.moves.length ?? 0;
       return Array.from({ length: beats + 1 }, (_, beat) => ({ slide, beat, beats, title, count }));
     });
-    const isReached = ({ slide, beat }: SlidePlace): boolean =>
+    const isReached = ({ slide, beat }: SlidePosition): boolean =>
       slide < agenda.slide || (slide === agenda.slide && beat <= agenda.beat);
-    return places[places.findLastIndex(isReached) + by];
+    return positions[positions.findLastIndex(isReached) + by];
   }
 
   function slidePress(at: StepContext<'brief'>, by: 1 | -1): StepAction | null {
-    const place = placeBeside(at, by);
-    if (place === undefined) return null;
-    const { slide, beat, beats, title, count } = place;
+    const position = positionBeside(at, by);
+    if (position === undefined) return null;
+    const { slide, beat, beats, title, count } = position;
     const isMove = slide === at.view.agenda.slide && beat > 0;
     return {
       name: isMove ? m.plan_next_move({ number: beat, count: beats }) : m.plan_next_slide({ number: slide + 1, count }),
@@ -61,14 +61,14 @@
   let { model, view, protocol, step, onroom, notes }: StepPanelProps<'brief'> = $props();
 
   const titles = $derived(slidesIn(protocol.lecture, step).map(({ title }) => title()));
-  const next = $derived(placeBeside({ view, protocol, step }, 1));
+  const next = $derived(positionBeside({ view, protocol, step }, 1));
 </script>
 
-{#snippet preview(caption: string, place: SlidePlace)}
+{#snippet preview(caption: string, position: SlidePosition)}
   <figure class="stack-1">
     <figcaption class="small muted">{caption}</figcaption>
     <div inert>
-      <SlideCanvas preview><BriefSlide {protocol} place={{ ...step, ...place }} /></SlideCanvas>
+      <SlideCanvas preview><BriefSlide {protocol} position={{ ...step, ...position }} /></SlideCanvas>
     </div>
   </figure>
 {/snippet}
@@ -91,14 +91,14 @@
 
 {#snippet contents({ view, protocol, step }: Omit<StepContext<'brief'>, 'model'>)}
   <WithAnyProtocol of={view.settings.room}>
-    {#each slidesIn(protocol.lecture, step) as { story }, slide (slide)}
+    {#each slidesIn(protocol.lecture, step) as { animation }, slide (slide)}
       <div class="ruled">
-        <BriefSlide phone {protocol} place={{ ...step, slide, beat: story?.moves.length ?? 0 }} />
+        <BriefSlide phone {protocol} position={{ ...step, slide, beat: animation?.moves.length ?? 0 }} />
       </div>
     {/each}
   </WithAnyProtocol>
 {/snippet}
 
 {#snippet projector({ view, protocol, step }: ProjectorProps<'brief'>)}
-  <SlideCanvas><BriefSlide {protocol} place={{ ...step, ...view.agenda }} /></SlideCanvas>
+  <SlideCanvas><BriefSlide {protocol} position={{ ...step, ...view.agenda }} /></SlideCanvas>
 {/snippet}

@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import { missionAdvice, missionProgress } from '../rooms/mission-progress.ts';
+  import { campaignAdvice, campaignProgress } from '../rooms/campaign-progress.ts';
   import RoomsBoard from '../rooms/RoomsBoard.svelte';
   import { m } from '#messages';
   import { PolledValue } from '../../ui/parts/ticking.svelte.ts';
@@ -31,8 +31,8 @@
   const clock = new PolledValue(() => performance.now());
   const began = $derived(model.seenAt - (view.agenda.elapsed ?? 0));
   const left = $derived(step.minutes === null ? null : began + step.minutes * 60_000 - clock.now);
-  const progress = $derived(missionProgress(view, (code) => model.rooms.get(code)?.view ?? null));
-  const advice = $derived(missionAdvice(protocol.outline, progress, left, step.firstNight));
+  const progress = $derived(campaignProgress(view, (code) => model.rooms.get(code)?.view ?? null));
+  const advice = $derived(campaignAdvice(protocol.outline, progress, left, step.firstNight));
 </script>
 
 <RoomsBoard {model} {view} {onroom} {progress}>

@@ -48,10 +48,10 @@
   const uid = $props.id();
   const STALE: ReadonlySet<string> = new Set(['bad-token', 'link-required']);
 
-  const place = untrack(() => identity.place);
+  const credential = untrack(() => identity.credential);
   /** The student's token, if the server has recognised it. Otherwise the form asks for a name. */
-  const as = untrack(() => (card.name === undefined ? null : (place?.token ?? null)));
-  const hasLink = place !== null && isPersonalLink(place);
+  const as = untrack(() => (card.name === undefined ? null : (credential?.token ?? null)));
+  const hasLink = credential !== null && isPersonalLink(credential);
 
   const title = $derived(homeworkTitle(card));
 
@@ -72,7 +72,7 @@
   const questions = new JoinQuestions(() => name);
   let error = $state.raw<(() => string) | null>(null);
   let beginning = $state(false);
-  const isUsedHere = $derived(credentialsNamed(code, name).some((one) => one.token !== place?.token));
+  const isUsedHere = $derived(credentialsNamed(code, name).some((one) => one.token !== credential?.token));
 
   /** `own`: the name under which they say that they have worked before. */
   async function begin(answer?: JoinAnswer, own?: string): Promise<void> {
@@ -100,7 +100,7 @@
   /** Somebody who has used this browser before continues on their own device's credential. */
   function beginAs(own: string): void {
     const earlier = credentialsNamed(code, name).find(
-      (one) => one.token !== place?.token && sameName(one.name ?? '', own),
+      (one) => one.token !== credential?.token && sameName(one.name ?? '', own),
     );
     if (earlier === undefined) void begin({}, own);
     else {

@@ -53,7 +53,7 @@
         {m.class_waiting_as()} <b><PersonName name={view.name} /></b>
       </p>
       {#if view.roomNumber !== null}
-        <p><b>{m.desk_room({ number: view.roomNumber })}</b></p>
+        <p><b>{m.class_room_number({ number: view.roomNumber })}</b></p>
       {/if}
       {#if view.partners.length > 0}
         <p class="breaks">

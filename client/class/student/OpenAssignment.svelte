@@ -20,7 +20,7 @@
 
   async function look(): Promise<void> {
     looked = null;
-    looked = await backoff.ask(() => lookAtAssignment(code, number, identity.place?.token ?? null));
+    looked = await backoff.ask(() => lookAtAssignment(code, number, identity.credential?.token ?? null));
   }
   void look();
 </script>

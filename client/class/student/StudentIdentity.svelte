@@ -3,7 +3,7 @@
 
   export interface IdentityControls {
     /** Null if this tab isn't signed in. */
-    readonly place: Credential | null;
+    readonly credential: Credential | null;
     /** Reads the credential again, after it was stored. */
     readonly refresh: () => void;
     /** Lets somebody else use this tab. The credential stays in the browser. */
@@ -49,19 +49,19 @@
     readonly refusal?: Failure;
   }
 
-  let place = $state.raw(untrack(() => classCredentials.recall(code)));
+  let credential = $state.raw(untrack(() => classCredentials.recall(code)));
   /** The link that was opened. With neither `name` nor `refusal`, the server is being asked about it. */
   let link = $state.raw<CheckedLink | null>(null);
   let deviceTask = $state.raw<DeviceTask | null>(null);
   provideDeviceDialog((task) => (deviceTask = task));
 
   function refresh(): void {
-    place = classCredentials.recall(code);
+    credential = classCredentials.recall(code);
   }
 
   const identity: IdentityControls = {
-    get place() {
-      return place;
+    get credential() {
+      return credential;
     },
     refresh,
     release: () => {
@@ -71,7 +71,7 @@
     },
     signOut: () => {
       requireFreshSignIn();
-      if (place !== null) signOut(place);
+      if (credential !== null) signOut(credential);
       tellOtherTabs('signed-out');
       refresh();
     },
@@ -123,7 +123,8 @@
   // Signing out, or opening another student's link, also applies to the browser's other tabs.
   onMount(() =>
     onStorageChange(`class/${code}`, () => {
-      if (place !== null && !classCredentials.all(code).some(({ token }) => token === place?.token)) identity.signOut();
+      if (credential !== null && !classCredentials.all(code).some(({ token }) => token === credential?.token))
+        identity.signOut();
     }),
   );
 </script>
@@ -131,12 +132,12 @@
 <svelte:window onhashchange={look} />
 
 {#if link === null}
-  {#key place}{@render children(identity)}{/key}
+  {#key credential}{@render children(identity)}{/key}
   {#if deviceTask !== null}
     {const task = $derived(deviceTask)}
     <Later part={() => import('./devices/DeviceDialog.svelte')}>
       {#snippet children(DeviceDialog)}
-        <DeviceDialog {code} {place} {task} onchange={changeDevice} onclose={() => (deviceTask = null)} />
+        <DeviceDialog {code} {credential} {task} onchange={changeDevice} onclose={() => (deviceTask = null)} />
       {/snippet}
     </Later>
   {/if}

@@ -25,7 +25,7 @@
     setting: Pick<Setting, 'protocol' | 'armies'>;
     /** Null if the record is unavailable. While it is undefined, the film waits at its opening. */
     index: SessionIndex | null | undefined;
-    story: GameSummary;
+    summary: GameSummary;
     /** How many milliseconds ago the film began for everyone else. */
     since?: number;
     /** Takes the place of the usual board. */
@@ -36,7 +36,7 @@
     secret?: Seat | null;
     onend?: () => void;
   }
-  let { setting, index, story, since = 0, board, held, secret = null, onend }: Props = $props();
+  let { setting, index, summary, since = 0, board, held, secret = null, onend }: Props = $props();
 
   const cast = useCast();
   let began = performance.now() - untrack(() => since);
@@ -55,31 +55,31 @@
 
   const frame = $derived.by(() => {
     if (index === undefined) return filmFrameAt(0, 0, true);
-    const { beats, charge } = story;
+    const { beats, charge } = summary;
     return held === undefined
       ? filmFrameAt(elapsed, beats.length, charge !== null, waited)
       : pausedFrame(held, beats.length, elapsed);
   });
   // These change only from one scene to the next, and not with every tick.
-  const scene = $derived(frame.scene);
-  const step = $derived(frame.scene === 'beat' ? frame.beat : scene === 'fog' ? -1 : story.beats.length);
-  const beat = $derived(story.beats[step]);
+  const shot = $derived(frame.shot);
+  const step = $derived(frame.shot === 'beat' ? frame.beat : shot === 'fog' ? -1 : summary.beats.length);
+  const beat = $derived(summary.beats[step]);
   $effect(() => {
-    if (scene === 'over') untrack(() => onend?.());
+    if (shot === 'over') untrack(() => onend?.());
   });
 
   const part = replayPartOf(pageProtocol());
   const standings = $derived(index && part.standings(index));
   const seq = $derived(beat?.seq ?? (step < 0 ? 0 : (index?.seqs.at(-1) ?? 0)));
-  const battle = $derived(step === story.beats.length ? story.battle : null);
+  const battle = $derived(step === summary.beats.length ? summary.battle : null);
   const letters = $derived(
     (beat?.letters ?? []).map(
       (letter) => ({ letter, fate: beat?.tone === 'captured' ? 'captured' : 'walking' }) as const,
     ),
   );
-  const isLoss = $derived(scene === 'clash' && battle?.orders.some(({ fate }) => fate === 'repelled') === true);
+  const isLoss = $derived(shot === 'clash' && battle?.orders.some(({ fate }) => fate === 'repelled') === true);
   const tone = $derived(isLoss ? 'warning' : beat?.tone);
-  const words = $derived(step < 0 ? m.dawn_opening() : cast.sentence(beat?.words ?? story.charge ?? ''));
+  const words = $derived(step < 0 ? m.dawn_opening() : cast.sentence(beat?.words ?? summary.charge ?? ''));
 
   function standingOf(seat: Seat): SeatCard | null {
     const standing = standings?.(seat, seq) ?? null;
@@ -93,9 +93,9 @@
   }
 </script>
 
-<FilmFrame steps={story.beats.length + Number(secret === null)} {step} {tone} {onend}>
+<FilmFrame steps={summary.beats.length + Number(secret === null)} {step} {tone} {onend}>
   {#if board && battle}
-    <div class="field"><Battlefield {battle} charging={scene === 'charge'} /></div>
+    <div class="field"><Battlefield {battle} charging={shot === 'charge'} /></div>
   {:else if board}
     {@render board(seq, null)}
   {:else}
@@ -106,7 +106,7 @@
       lit={beat?.seats ?? []}
       {letters}
       {battle}
-      charging={scene === 'charge'}
+      charging={shot === 'charge'}
       filmed
     />
   {/if}

@@ -30,7 +30,7 @@
     setting: Pick<PlayerHeader, 'protocol' | 'armies'>;
     /** Null if the reader may not have the record, or while it loads. */
     index: SessionIndex | null;
-    story: GameSummary;
+    summary: GameSummary;
     headline: Headline;
     cause: readonly string[];
     board: EndingBoardSnippet | undefined;
@@ -41,7 +41,7 @@
     lead: Snippet;
     children?: Snippet | undefined;
   }
-  let { setting, index, story, headline, cause, board, isScored, onjudge, lead, children }: Props = $props();
+  let { setting, index, summary, headline, cause, board, isScored, onjudge, lead, children }: Props = $props();
 
   const cast = useCast();
   const part = replayPartOf(pageProtocol());
@@ -54,14 +54,14 @@
 <EndingColumns>
   <div class="stack-3">
     <ResultHeader {headline} />
-    <OwnMistake words={story.ownMistake} />
+    <OwnMistake words={summary.ownMistake} />
     {#if cause.length > 0}
       <p class="cause breaks">{sentences(cause.map(cast.sentence))}</p>
     {/if}
     <!-- A campaign is played for its stars, so there they come first. -->
     {#if isScored}
-      <TeamStars stars={story.stars} />
-      <CreditList credits={story.credits} />
+      <TeamStars stars={summary.stars} />
+      <CreditList credits={summary.credits} />
     {/if}
     {@render lead()}
   </div>
@@ -69,15 +69,15 @@
     {@render children?.()}
     <div class="screen screen-only">
       {#if board}
-        {@render board(last, story.battle)}
+        {@render board(last, summary.battle)}
       {:else}
-        <GameBoard {setting} standing={(seat) => standings?.(seat, last) ?? null} battle={story.battle} />
+        <GameBoard {setting} standing={(seat) => standings?.(seat, last) ?? null} battle={summary.battle} />
       {/if}
     </div>
     <!-- With reduced motion the film is skipped, so the turning points are listed here instead. -->
-    {#if prefersReducedMotion.current}<TurningPoints beats={story.beats} />{/if}
-    {#if story.insight !== null}
-      <p class="row-2"><Icon name="eye" />{story.insight}</p>
+    {#if prefersReducedMotion.current}<TurningPoints beats={summary.beats} />{/if}
+    {#if summary.insight !== null}
+      <p class="row-2"><Icon name="eye" />{summary.insight}</p>
     {/if}
   </div>
 </EndingColumns>

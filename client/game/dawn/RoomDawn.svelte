@@ -43,7 +43,7 @@
     /** Gets the headline once it is shown. */
     onresult: (words: string) => void;
     next: Snippet;
-    children: Snippet<[story: GameSummary]>;
+    children: Snippet<[summary: GameSummary]>;
   }
   let { model, view, played, verdict, game, onresult, next, children }: Props = $props();
 
@@ -69,14 +69,14 @@
     plain: cast.isPlain?.(header) === true,
     header,
   });
-  const told = $derived(part.story(account, reader));
+  const told = $derived(part.summary(account, reader));
   /** A game of announcements comes before the rules are taught, so nothing in it counts as a slip. */
   const ownMistake = $derived(
     seat === null || reader.plain ? '' : stoppedMovesWords(stoppedMovesIn(header.id, seat), atDawn.you.stopped),
   );
   const usual = $derived(place === 'red' && lesson === null ? summaryForRedArmy(told) : { ...told, ownMistake });
   const turn = $derived(view.versus?.match?.last);
-  const story = $derived({ ...usual, headline: (turn && turnHeadline(view, turn)) ?? usual.headline });
+  const summary = $derived({ ...usual, headline: (turn && turnHeadline(view, turn)) ?? usual.headline });
 
   /** What the protocol's own pictures need. A game of announcements has no rounds to draw. */
   const finished = $derived(dawn && index && !reader.plain ? { index, verdict, account, reader } : null);
@@ -95,7 +95,7 @@
   let judgement = $state<string | null>(null);
   $effect(() => {
     // Announce the headline at once, so that a screen reader doesn't have to wait for a battle's reveal.
-    const words = road || (hasReveal && game) ? story.headline.words : judgement;
+    const words = road || (hasReveal && game) ? summary.headline.words : judgement;
     if (!filming && words !== null) onresult(words);
   });
 
@@ -115,13 +115,13 @@
   }
 
   function causeIn({ won }: Headline): readonly string[] {
-    if (lesson === null || cast.isPlain?.(header) === true) return story.cause;
+    if (lesson === null || cast.isPlain?.(header) === true) return summary.cause;
     // A lesson that is meant to end undecided names nobody as the cause.
-    if (won === true) return lesson.headline !== undefined && account.outcome === 'undecided' ? [] : story.cause;
+    if (won === true) return lesson.headline !== undefined && account.outcome === 'undecided' ? [] : summary.cause;
     // The player's own mistakes explain a failed lesson, even if they did the armies no harm.
-    const own = story.charges.filter(({ kind, isOwn }) => kind === 'mistake' && isOwn).slice(0, 2);
-    if (own.length === 0 || account.blame.length > 0) return story.cause;
-    return [...own.map(({ words }) => words), m.dawn_sentence({ words: story.headline.words })];
+    const own = summary.charges.filter(({ kind, isOwn }) => kind === 'mistake' && isOwn).slice(0, 2);
+    if (own.length === 0 || account.blame.length > 0) return summary.cause;
+    return [...own.map(({ words }) => words), m.dawn_sentence({ words: summary.headline.words })];
   }
 </script>
 
@@ -133,7 +133,7 @@
   <GameEnding
     setting={header}
     index={index ?? null}
-    {story}
+    {summary}
     {headline}
     cause={causeIn(headline)}
     board={finished ? board : undefined}
@@ -154,9 +154,9 @@
 {#if filming}
   {const onend = $derived(() => void showResult())}
   {#if road}
-    <road.Film story={told} {since} {onend} />
+    <road.Film summary={told} {since} {onend} />
   {:else}
-    <DawnFilm setting={header} {index} story={told} board={finished ? board : undefined} {since} {onend} />
+    <DawnFilm setting={header} {index} summary={told} board={finished ? board : undefined} {since} {onend} />
   {/if}
 {/if}
 <!-- The result is mounted but hidden during dawn's animation, so a lesson counts even if the player leaves early. -->
@@ -165,16 +165,16 @@
     {#if road}
       {const isLast = $derived(view.campaign !== null && view.campaign.night === view.campaign.length)}
       {#if error !== null}<p class="fault-text" role="alert">{error}</p>{/if}
-      <road.Ending {story} {onopen} {isLast}><div class="stack-3 screen-only">{@render next()}</div></road.Ending>
+      <road.Ending {summary} {onopen} {isLast}><div class="stack-3 screen-only">{@render next()}</div></road.Ending>
     {:else if hasReveal && game === undefined}
       <p class="waiting-note heading-5" role="status">{m.dawn_opening()}</p>
     {:else if hasReveal && dawn && finished}
       {const retry = $derived(model.ownSession && `/replay/${encodeURIComponent(model.ownSession)}/retry`)}
-      {const onrest = $derived(() => void ((judgement = story.headline.words), showResult()))}
+      {const onrest = $derived(() => void ((judgement = summary.headline.words), showResult()))}
       <div class="whole">
         <dawn.Battle
           {...finished}
-          {story}
+          {summary}
           startedAt={judgement === null && !isHurried ? dawnAt : null}
           predictions={view.predictions ?? []}
           isRed={place === 'red'}
@@ -184,9 +184,9 @@
         />
       </div>
     {:else if lesson === null || Debrief === undefined}
-      {@render layout(story.headline, lead)}
+      {@render layout(summary.headline, lead)}
     {:else}
-      <Debrief {model} {view} {lesson} {session} {verdict} {game} {story} {layout} {next} />
+      <Debrief {model} {view} {lesson} {session} {verdict} {game} {summary} {layout} {next} />
     {/if}
     {#if !hasReveal || judgement !== null}{@render children(told)}{/if}
   </div>

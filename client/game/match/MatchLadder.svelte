@@ -19,12 +19,12 @@
 {/snippet}
 
 <ol aria-label={m.match_ladder()}>
-  {#each match.ladder as { member, place, seconds, movesLeft, below } (member)}
-    <li class={{ own: member === view.you.member, first: place === 1 }} style:--held={seconds / deadline}>
-      {#if match.isOver && place === 1}
-        <span><Icon name="host" /><span class="hidden">{place}</span></span>
+  {#each match.ladder as { member, place: rank, seconds, movesLeft, below } (member)}
+    <li class={{ own: member === view.you.member, first: rank === 1 }} style:--held={seconds / deadline}>
+      {#if match.isOver && rank === 1}
+        <span><Icon name="host" /><span class="hidden">{rank}</span></span>
       {:else}
-        <span class="place">{place}</span>
+        <span class="place">{rank}</span>
       {/if}
       {@render name(member)}
       <span class="note small one-line" data-cuts>

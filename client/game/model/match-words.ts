@@ -25,12 +25,13 @@ export function turnHeadline(view: RoomView, turn: Turn): Headline | null {
   const time = timeWords(seconds);
   if (commander !== view.you.member)
     return { words: m.match_held_you({ name: nameIn(view, commander), time }), won: null };
-  const leads = view.versus?.match?.ladder.some(({ member, place }) => member === commander && place === 1) === true;
+  const leads =
+    view.versus?.match?.ladder.some(({ member, place: rank }) => member === commander && rank === 1) === true;
   return { words: m.match_held_them({ time }), won: leads ? true : null };
 }
 
 export function ladderHeadline(view: RoomView, { ladder, isOver }: MatchView): Headline {
-  const leaders = ladder.filter(({ place }) => place === 1);
+  const leaders = ladder.filter(({ place: rank }) => rank === 1);
   const [first] = leaders;
   if (first === undefined) return { words: m.match_no_time(), won: null };
   if (!isOver) return { words: m.match_to_beat({ time: timeWords(first.seconds) }), won: null };

@@ -14,7 +14,7 @@ import type { Answer, PendingEnding, LogFrame, VerdictFrame } from '#shared/wire
 import { library } from '../../replay/library/library.ts';
 import { RoomGameSaver, type RoomProtocols } from '../../replay/library/room-games.ts';
 import { isSoloCode } from '../../platform/net/solo-room-code.ts';
-import { forgetVisit, noteVisit } from '../../platform/net/recent-places.ts';
+import { forgetVisit, noteVisit } from '../../platform/net/recent-visits.ts';
 import type { Connection, ConnectionStatus } from '../../platform/net/connection.svelte.ts';
 import { Rejoin } from '../../platform/net/rejoin.ts';
 import { Outbox } from '../../platform/net/outbox.svelte.ts';
@@ -81,7 +81,7 @@ export class RoomModel {
   readonly games: RoomGameSaver;
   readonly protocols: RoomProtocols;
   readonly #connection: Connection;
-  readonly #place: Credential;
+  readonly #credential: Credential;
   readonly #beside: boolean;
   readonly #outbox: Outbox<RoomOrder>;
   readonly #rejoin: Rejoin<'enter'>;
@@ -99,32 +99,32 @@ export class RoomModel {
   #listed: boolean | null = null;
 
   /** `beside`: another object owns the connection, and uses it for other rooms too. */
-  constructor(protocols: RoomProtocols, connection: Connection, place: Credential, beside = false) {
+  constructor(protocols: RoomProtocols, connection: Connection, credential: Credential, beside = false) {
     this.protocols = protocols;
     this.games = new RoomGameSaver(protocols, library, (session) => this.record(session));
     this.#connection = connection;
-    this.#place = place;
+    this.#credential = credential;
     this.#beside = beside;
     this.#rejoin = new Rejoin(connection, 'enter', {
       payload: () => this.#entry(),
       entered: (answer) => this.#entered(answer),
       refused: (refusal) => this.#end(refusal),
     });
-    this.debrief = new DebriefFollower(this.#rejoin.request, place.code, beside);
-    this.#outbox = new Outbox<RoomOrder>(outboxStorage(place), {
+    this.debrief = new DebriefFollower(this.#rejoin.request, credential.code, beside);
+    this.#outbox = new Outbox<RoomOrder>(outboxStorage(credential), {
       send: (queued) => this.#send(queued),
       enterAgain: () => this.#enterAgain(),
     });
     this.#stopListening = connection.listen({
       room: (room) => {
-        if (room.code === place.code && this.#show(room)) this.#enterAgain();
+        if (room.code === credential.code && this.#show(room)) this.#enterAgain();
       },
       log: (frame) => this.#follow(frame),
       verdict: (frame) => this.#judge(frame),
       led: (frame) => this.debrief.take(frame),
       followers: (frame) => this.debrief.count(frame),
       out: (reason, room) => {
-        if (room !== place.code) return;
+        if (room !== credential.code) return;
         if (reason === 'moved') this.#enterAgain();
         else {
           this.elsewhere = reason === 'elsewhere';
@@ -193,12 +193,12 @@ export class RoomModel {
   readonly rule = (command: WireCommand): Promise<Refused | null> => this.#noting(this.act(command));
 
   answerKnock(answer: { readonly claim: number; readonly admit: boolean }): Promise<Reply<'answerClaim'>> {
-    return this.#rejoin.request('answerClaim', { ...answer, room: this.#place.code });
+    return this.#rejoin.request('answerClaim', { ...answer, room: this.#credential.code });
   }
 
   /** The marks for this room's attempt at an assignment of this class. */
   attemptEvidence(code: string): Promise<Reply<'attemptEvidence'>> {
-    return this.#rejoin.request('attemptEvidence', { code, token: this.#place.token });
+    return this.#rejoin.request('attemptEvidence', { code, token: this.#credential.token });
   }
 
   /** The record of the last game, or of an earlier night. */
@@ -241,7 +241,7 @@ export class RoomModel {
 
   /** Names the room in a request, if the connection is in several rooms. */
   get #named(): { readonly room?: string } {
-    return this.#beside ? { room: this.#place.code } : {};
+    return this.#beside ? { room: this.#credential.code } : {};
   }
 
   get #session(): string {
@@ -284,7 +284,7 @@ export class RoomModel {
     this.#asked = this.#log;
     const { session, have } = this.#log ?? { session: null, have: 0 };
     const beside = this.#beside ? { beside: true } : {};
-    return { ...this.#place, session, have, ...beside };
+    return { ...this.#credential, session, have, ...beside };
   }
 
   #entered({ room, log, verdict, led }: Extract<Answer<'enter'>, { ok: true }>): void {
@@ -305,7 +305,7 @@ export class RoomModel {
 
   #end(trouble: RoomAccessError): void {
     this.trouble = trouble;
-    if (trouble === 'removed' || trouble.code === 'bad-token') forgetVisit(this.#place.code);
+    if (trouble === 'removed' || trouble.code === 'bad-token') forgetVisit(this.#credential.code);
     this.close();
   }
 

@@ -42,11 +42,11 @@ export function placeInLanes(
   for (const { key, from, to, progress } of flights) {
     // Traffic keeps to the left, so that messengers don't meet head on.
     const side = layout.far.includes(to) ? -1 : 1;
-    const place = pointOnRoad(layout, from, to, progress);
+    const point = pointOnRoad(layout, from, to, progress);
     // It keeps to the lane of the far camp that it serves, so that letters from one sender don't bunch up.
     const served = [to, from].find((seat) => layout.far.includes(seat));
-    const x = served === undefined ? place.x : (layout.width * (layout.far.indexOf(served) + 0.5)) / layout.far.length;
-    const goal = { x: x + (side * size.width) / 4, y: place.y };
+    const x = served === undefined ? point.x : (layout.width * (layout.far.indexOf(served) + 0.5)) / layout.far.length;
+    const goal = { x: x + (side * size.width) / 4, y: point.y };
     // Sideways distance counts double, so that a messenger queues in its lane rather than leaving it.
     const distance = ({ x, y }: Point): number => Math.round(Math.hypot(2 * (x - goal.x), y - goal.y));
     const own = points.get(key);

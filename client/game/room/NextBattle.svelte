@@ -22,7 +22,7 @@
   <div class="line-2 spread muted small">
     {#if view.set}<SetScore set={view.set} />{/if}
     <span role="status">{players.length > 1 ? m.series_count({ ready, players: players.length }) : ''}</span>
-    {#if seconds > 0}<b role="timer">{m.mission_next_in({ seconds })}</b>{:else}<span>{m.series_soon()}</span>{/if}
+    {#if seconds > 0}<b role="timer">{m.night_next_in({ seconds })}</b>{:else}<span>{m.series_soon()}</span>{/if}
   </div>
   {#if view.set?.battles.at(-1)?.alone}<p class="muted small">{m.series_alone()}</p>{/if}
 </div>

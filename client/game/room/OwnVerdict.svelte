@@ -7,13 +7,13 @@
   import { countMistakes, type GameSummary } from '../../replay/viewer/summary.ts';
 
   interface Props {
-    story: GameSummary;
+    summary: GameSummary;
     seat: Seat;
   }
-  let { story, seat }: Props = $props();
+  let { summary, seat }: Props = $props();
 
   const cast = useCast();
-  const own = $derived(story.charges.filter(({ isOwn }) => isOwn));
+  const own = $derived(summary.charges.filter(({ isOwn }) => isOwn));
   const beside = $derived(m.verdict_mistakes({ count: countMistakes(own) }));
 </script>
 

@@ -33,11 +33,11 @@
   const clock = new PolledValue(() => performance.now());
   const seconds = $derived(model.nextAt === null ? null : Math.max(0, Math.round((model.nextAt - clock.now) / 1000)));
 
-  let place = $state.raw<{ readonly fort: number | null; readonly seq: number }>({ fort: null, seq: 0 });
+  let position = $state.raw<{ readonly fort: number | null; readonly seq: number }>({ fort: null, seq: 0 });
 
   const isCampaign = untrack(() => model.view?.campaign !== null);
   /** A campaign needs a bar for its countdown, unless a fort's bar can hold it. A phone has no room for both. */
-  const hasBar = $derived(isCampaign && place.fort === null);
+  const hasBar = $derived(isCampaign && position.fort === null);
 
   async function open() {
     const kept = await openStored(library, id);
@@ -46,15 +46,15 @@
     const { session } = opened;
     card = kept.card;
     const fort = model.replay?.fort ?? null;
-    place = (fort === null ? fortEventOf(session, seq) : null) ?? { fort, seq };
-    if (place.fort !== fort && replayInAddress() === id) addReplayToAddress(id, place.fort);
+    position = (fort === null ? fortEventOf(session, seq) : null) ?? { fort, seq };
+    if (position.fort !== fort && replayInAddress() === id) addReplayToAddress(id, position.fort);
     return { kept, session, name: sessionTitle(protocols, kept.card), names: playerNamesOf(kept.card) };
   }
 
   const replayOf = (session: Session) =>
     untrack(() => {
       const game = new ReplayedGame(session);
-      game.head.go(place.seq || game.opening('all'));
+      game.head.go(position.seq || game.opening('all'));
       return game;
     });
   const opening = open();
@@ -76,7 +76,7 @@
 
   function select(fort: number | null): void {
     addReplayToAddress(id, fort);
-    place = { fort, seq: 0 };
+    position = { fort, seq: 0 };
   }
 
   function close(): void {
@@ -101,14 +101,14 @@
   <p class="muted waiting-note" role="status">{m.replay_opening()}</p>
 {:then { kept, session, name, names }}
   <WithProtocol of={settingOf(session)} full>
-    <ByFort {session} {names} status={countdown} fort={place.fort} onselect={select}>
+    <ByFort {session} {names} status={countdown} fort={position.fort} onselect={select}>
       {#snippet children(shown)}
         {const game = $derived(replayOf(shown))}
         <ReplayScreen {game} name={withFortName(name, shown)} {names} stored={id} addressed>
           {#snippet exits()}{#if !hasBar}{@render back()}{/if}{/snippet}
-          {#snippet share()}<ShareButton card={kept.card} fort={place.fort} />{/snippet}
+          {#snippet share()}<ShareButton card={kept.card} fort={position.fort} />{/snippet}
           {#snippet actions()}
-            <DownloadButton stored={kept} {session} fort={place.fort} />
+            <DownloadButton stored={kept} {session} fort={position.fort} />
           {/snippet}
         </ReplayScreen>
       {/snippet}

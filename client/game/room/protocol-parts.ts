@@ -47,9 +47,9 @@ export interface LessonEndingProps<V = Verdict> {
   verdict: V;
   /** Null if the reader may not have the record. Undefined while it loads. */
   game: ReplayedGame<FullSession> | null | undefined;
-  story: GameSummary;
+  summary: GameSummary;
   /** Lays out the game around the lesson's headline, its result and its closing story. */
-  layout: Snippet<[headline: Headline, result: Snippet, story: Snippet]>;
+  layout: Snippet<[headline: Headline, result: Snippet, summary: Snippet]>;
   /** What a guest or a class does next. */
   next: Snippet;
 }
@@ -92,7 +92,7 @@ export interface DawnBoardProps<I = SessionIndex, V = Verdict, A = Account> exte
 }
 
 export interface BattleDawnProps<I = SessionIndex, V = Verdict, A = Account> extends Finished<I, V, A> {
-  story: GameSummary;
+  summary: GameSummary;
   /** When the reveal began for everyone, on the clock of `performance.now()`. With null, dawn goes straight to its result. */
   startedAt: number | null;
   predictions: NonNullable<RoomView['predictions']>;

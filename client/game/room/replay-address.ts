@@ -1,14 +1,14 @@
 /** Stores which replay covers a room's page in its address, so that it survives a reload: `?replay=ID&fort=2`. */
 import { library } from '../../replay/library/library.ts';
 import { nameFor, sessionOf } from '../../replay/library/session-summary.ts';
-import { withoutPlace } from '../../replay/viewer/address.ts';
+import { withoutTarget } from '../../replay/viewer/address.ts';
 import { isSameGamePhase, type RoomModel } from '../model/room-model.svelte.ts';
 import { openNight, openReplay } from './open-replay.ts';
 
 export const replayInAddress = (): string | null => new URLSearchParams(location.search).get('replay');
 
 function roomAddress(): URL {
-  const url = withoutPlace(location.href);
+  const url = withoutTarget(location.href);
   for (const name of ['replay', 'fort']) url.searchParams.delete(name);
   return url;
 }

@@ -2,7 +2,7 @@
   import Card from '../../ui/board/Card.svelte';
   import type { PinnedCard } from '../../ui/board/pieces.ts';
   import { m } from '#messages';
-  import { StableSlots } from './places.svelte.ts';
+  import { StableSlots } from './stable-slots.svelte.ts';
 
   /**
    * The waiting letters from one sender, the most urgent first. Those that don't fit or have no action appear only as a
@@ -15,16 +15,16 @@
 
   /** Old letters that nobody waits for take one place at most. */
   const oldest = $derived(letters.find(({ look }) => look === 'old'));
-  const places = new StableSlots(
+  const slots = new StableSlots(
     () => letters.filter((one) => one.look === 'blank' || (one.onpress && (one.look !== 'old' || one === oldest))),
     shown,
   );
-  const piled = $derived(letters.filter((one) => one.look !== 'blank' && !places.items.includes(one)).length);
-  const used = $derived(places.items.findLastIndex(Boolean) + 1);
+  const piled = $derived(letters.filter((one) => one.look !== 'blank' && !slots.items.includes(one)).length);
+  const used = $derived(slots.items.findLastIndex(Boolean) + 1);
 </script>
 
 <div class={['gate', { piled: piled > 0 }]}>
-  {#each places.items.slice(0, used) as letter, i (letter?.key ?? i)}
+  {#each slots.items.slice(0, used) as letter, i (letter?.key ?? i)}
     <div class="place">
       {#if letter !== null}<Card {...letter} />{/if}
     </div>

@@ -23,9 +23,9 @@
   const rows = $derived.by(() => {
     const { sent, received } = play.view;
     const all = [
-      ...sent.map((letter, place) => ({ letter, place, arrivals: 0 })).slice(forgotten),
-      ...[...received.values()].map(({ letter, after, arrivals }) => ({ letter, place: after - 0.5, arrivals })),
-    ].sort((a, b) => a.place - b.place);
+      ...sent.map((letter, order) => ({ letter, order, arrivals: 0 })).slice(forgotten),
+      ...[...received.values()].map(({ letter, after, arrivals }) => ({ letter, order: after - 0.5, arrivals })),
+    ].sort((a, b) => a.order - b.order);
     // The same letter to several seats takes one row.
     const merged: { letter: L; arrivals: number; text: string; to: string[] }[] = [];
     for (const { letter, arrivals } of all) {

@@ -224,7 +224,7 @@
   const shownHint = $derived(hintWords === null ? desk.reported?.hint : { words: hintWords, isSent: isSentShown });
 
   const drawers = $derived<readonly Drawer[]>([
-    ...(lesson === null ? [] : [{ name: m.table_goal(), icon: 'ask', content: story } as const]),
+    ...(lesson === null ? [] : [{ name: m.table_goal(), icon: 'ask', content: lessonGoal } as const]),
     { name: m.lesson_rules(), icon: 'rules', content: rules, news },
     { name: m.table_letters(), icon: 'letters', content: history },
     { name: m.table_more(), icon: 'write', content: moves },
@@ -238,7 +238,7 @@
   </div>
 {/snippet}
 {#snippet moves()}{@render more(() => void screen?.backToDesk())}{/snippet}
-{#snippet story()}
+{#snippet lessonGoal()}
   {#if lesson !== null}
     {const chapter = $derived(lessonChapterTitle(lesson.id))}
     {#if chapter !== ''}<p class="eyebrow">{chapter}</p>{/if}

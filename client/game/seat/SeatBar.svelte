@@ -8,7 +8,7 @@
 </script>
 
 <script lang="ts">
-  import CoursePlace from '../../ui/parts/CoursePlace.svelte';
+  import CoursePosition from '../../ui/parts/CoursePosition.svelte';
   import { m } from '#messages';
   import Badge from '../../ui/parts/Badge.svelte';
   import { provideCast, useCast } from '../../ui/parts/cast.ts';
@@ -78,7 +78,7 @@
   />
 {:else}
   <div class="aside">
-    {#if item !== null}<CoursePlace {item} />{/if}
+    {#if item !== null}<CoursePosition {item} />{/if}
     {#if secret !== ''}<p class="muted">{secret}</p>{/if}
     {#if view?.set}<SetScore set={view.set} isPlaying />{/if}
   </div>

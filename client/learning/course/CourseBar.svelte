@@ -2,7 +2,7 @@
   import { courseAddress, type Item } from '#shared/learning/course/course.ts';
   import { withBase } from '../../platform/browser/base.ts';
   import { m } from '#messages';
-  import CoursePlace from '../../ui/parts/CoursePlace.svelte';
+  import CoursePosition from '../../ui/parts/CoursePosition.svelte';
 
   /** The header's link to the course, with this page's position in it. `item` is null outside the course. */
   let { item }: { item: Item | null } = $props();
@@ -10,7 +10,7 @@
 
 <div>
   <a class="bold" href={withBase(courseAddress(item))}>{m.course_title()}</a>
-  {#if item !== null}<CoursePlace {item} />{/if}
+  {#if item !== null}<CoursePosition {item} />{/if}
 </div>
 
 <style>

@@ -49,7 +49,7 @@
     /** `acted`: the player made at least one move. */
     headlineOf: (goals: readonly GoalResult[], acted: boolean) => Headline;
     /** Lays out the protocol's account of the game around the result and the story. */
-    ending: Snippet<[headline: Headline, result: Snippet, story: Snippet]>;
+    ending: Snippet<[headline: Headline, result: Snippet, summary: Snippet]>;
     next: Snippet;
     /** For goals that depend on the game time. */
     clock?: GameTimes | null;
@@ -183,7 +183,7 @@
   {/if}
 {/snippet}
 
-{#snippet more()}{#if !isClosing}{@render story()}{/if}{/snippet}
+{#snippet more()}{#if !isClosing}{@render summary()}{/if}{/snippet}
 
 {#snippet result()}
   <div class="stack-1">
@@ -260,7 +260,7 @@
   </button>
 {/snippet}
 
-{#snippet story()}
+{#snippet summary()}
   <div class="stack-2">
     <h3 class="heading-4">{isTold ? m.lesson_closing() : m.lesson_closing_meant()}</h3>
     {#each lesson.after as paragraph, i (i)}

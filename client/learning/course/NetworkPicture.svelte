@@ -24,7 +24,7 @@
 
   /** Both clients' messages wait side by side, below their replica. */
   const queueAt = (from: number, to: number): Point => ({ x: replicaAt(to).x + (from === 1 ? -28 : 28), y: 150 });
-  const placeOf = ({ from, to, fate }: Message): Point =>
+  const pointOf = ({ from, to, fate }: Message): Point =>
     fate === 'unsent' ? clientAt(from) : fate === 'delivered' ? replicaAt(to) : queueAt(from, to);
 </script>
 
@@ -54,7 +54,7 @@
     {/each}
   </svg>
   {#each messages.toSorted((a, b) => a.to - b.to || a.from - b.from) as message (`${message.from} ${message.to}`)}
-    {const { x, y } = $derived(placeOf(message))}
+    {const { x, y } = $derived(pointOf(message))}
     {const active = $derived(ondeliver !== undefined && message.fate === 'travelling')}
     <button
       class="message bare-button {message.fate}"

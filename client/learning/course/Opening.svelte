@@ -6,10 +6,10 @@
   import Icon from '../../ui/parts/Icon.svelte';
   import PuzzleBoard from '../puzzles/PuzzleBoard.svelte';
   import Explorable from './Explorable.svelte';
-  import { keepPageState } from './keep-place.svelte.ts';
+  import { keepPageState } from './page-state.svelte.ts';
   import NetworkPicture from './NetworkPicture.svelte';
   import NextInCourse from '../lessons/NextInCourse.svelte';
-  import { broadcast, valleySceneOf, REPLICAS, replicaValue, type Message } from './opening-messages.ts';
+  import { broadcast, valleyPictureOf, REPLICAS, replicaValue, type Message } from './opening-messages.ts';
 
   /**
    * A track's first page. The student makes three replicas disagree. On Paxos's track, the picture then turns into
@@ -38,8 +38,8 @@
     untrack(() => id),
     {
       read: () => ({ step, arrived, accepted }),
-      restore(place) {
-        ({ step, arrived, accepted } = place);
+      restore(saved) {
+        ({ step, arrived, accepted } = saved);
         // Up to 0.6.0, the saved state had a lost message instead of a list of arrivals.
         if (['lose', 'disagree'].includes(step) && arrived.length === 0) step = 'race';
       },
@@ -95,7 +95,10 @@
 
 <Explorable heading={CAPTIONS[step].heading({ value: FIRST })} {words}>
   {#if valley}
-    <PuzzleBoard scene={valleySceneOf(messages, m.replicas_red())} onmove={step === 'chosen' ? undefined : deliver} />
+    <PuzzleBoard
+      picture={valleyPictureOf(messages, m.replicas_red())}
+      onmove={step === 'chosen' ? undefined : deliver}
+    />
   {:else}
     <NetworkPicture {messages} ondeliver={step === 'race' ? book : undefined} />
   {/if}

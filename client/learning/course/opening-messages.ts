@@ -25,7 +25,7 @@ export function replicaValue(replica: number, messages: readonly Message[]): str
 }
 
 /** The same messages as letters in the valley. A letter's move is named after its general. `red` names the red camp. */
-export function valleySceneOf(messages: readonly Message[], red: string): BoardPosition {
+export function valleyPictureOf(messages: readonly Message[], red: string): BoardPosition {
   const delivered = messages.filter(({ fate }) => fate === 'delivered');
   const waiting = messages.filter(({ fate }) => fate !== 'delivered');
   const roadOf = ({ from, to }: Message): RoadSpot => ({ from: proposerOf(from), to: acceptorOf(to), row: 0 });

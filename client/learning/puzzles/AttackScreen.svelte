@@ -148,7 +148,7 @@
     heading={isWon ? won.heading : m.puzzle_task({ task: task ?? kit.goalWords(challenge, position) })}
     headingAs={isWon ? 'title' : help === '' ? 'lead' : 'hidden'}
     board={{
-      scene: kit.boardPositionOf(challenge, positions),
+      picture: kit.boardPositionOf(challenge, positions),
       onmove: isWon ? undefined : play,
       hinted: hint?.move && kit.model.moveId(hint.move),
       ending,

@@ -17,7 +17,7 @@
     <p class="line-0">
       {#if spoken !== undefined}<span class="hidden">{spoken}</span>{/if}
       {#if label !== undefined}<span class="label muted">{label}</span>{/if}
-      {#each badges as seat, place (place)}<Badge {seat} /><span class="hidden">{cast.label(seat)}</span>{/each}
+      {#each badges as seat, nth (nth)}<Badge {seat} /><span class="hidden">{cast.label(seat)}</span>{/each}
       {#if entry !== undefined}<span class={[look, { hand: !PRINTED.has(look) }]}>{entry}</span>{/if}
       {#if look?.includes('chosen')}<span class="hidden">{m.puzzle_vote_chosen()}</span>{/if}
     </p>

@@ -140,7 +140,7 @@
   headingAs={title === undefined ? 'hidden' : 'title'}
   isFitted={!isSteady && stop !== undefined && frame >= stop}
   board={{
-    scene: kit.boardPositionOf(setup, shown),
+    picture: kit.boardPositionOf(setup, shown),
     ending,
     tripMs: isPlaying && duration === MOVE_FRAME_MS ? MOVE_FRAME_MS : undefined,
   }}

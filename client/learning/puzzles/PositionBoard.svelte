@@ -3,7 +3,7 @@
   import type { OwnBoardPosition, Controls, BoardPosition } from './board-position.ts';
 
   /** Draws any protocol's scene, on the shared `PuzzleBoard` or on the scene's own board component. */
-  let { scene, ...play }: Controls & { scene: BoardPosition | OwnBoardPosition } = $props();
+  let { picture, ...play }: Controls & { picture: BoardPosition | OwnBoardPosition } = $props();
 </script>
 
-{#if 'Board' in scene}<scene.Board view={scene.view} {...play} />{:else}<PuzzleBoard {scene} {...play} />{/if}
+{#if 'Board' in picture}<picture.Board view={picture.view} {...play} />{:else}<PuzzleBoard {picture} {...play} />{/if}

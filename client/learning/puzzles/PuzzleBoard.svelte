@@ -20,31 +20,31 @@
 
   /** The board with nothing hidden, where letters wait until they are let through. `--board-size` sets its text size. */
   let {
-    scene,
+    picture,
     onmove,
     hinted,
     compact = false,
     ending,
     stars,
     tripMs = 950,
-  }: Controls & { scene: BoardPosition } = $props();
+  }: Controls & { picture: BoardPosition } = $props();
 
   /** The fraction of a trip's animation that the letter takes. The reply takes the rest. */
   const OUTWARD = 0.2;
 
   const cast = useCast();
-  const dawn = new DawnAnimation(() => ending && withArmiesAtOfficers(ending, scene));
+  const dawn = new DawnAnimation(() => ending && withArmiesAtOfficers(ending, picture));
 
   let board = $state<HTMLElement>();
   let height = $state(0);
   const low = new MediaQuery('max-height: 500px');
-  const spacing = $derived({ ...scene, isLow: low.current });
+  const spacing = $derived({ ...picture, isLow: low.current });
   const least = $derived(minValleyHeight(spacing));
   const rows = $derived(layOutLetterRows(spacing, Math.max(height, least)));
   /** The red camp's position. It is between two camps' roads, so that no waiting letter covers it. */
-  const redAt = $derived(Math.ceil(scene.far.length / 2) / scene.far.length);
+  const redAt = $derived(Math.ceil(picture.far.length / 2) / picture.far.length);
 
-  const turn = $derived(scene.turn);
+  const turn = $derived(picture.turn);
   let shown = Number.NaN;
   const isMoving = $derived.by(() => {
     const before = shown;
@@ -59,20 +59,20 @@
     if (isMoving) void trip.set(1, { duration: untrack(() => tripMs) });
   });
 
-  function placeOf({ from, row }: RoadSpot): number {
+  function progressOf({ from, row }: RoadSpot): number {
     const progress = rows.progress[row] ?? 0;
-    return scene.near.includes(from) ? progress : 1 - progress;
+    return picture.near.includes(from) ? progress : 1 - progress;
   }
 
   type Piece = Omit<RoadSpot, 'row'> & { readonly key: string; readonly progress: number; readonly text?: string };
   const waiting = $derived(
-    scene.stops.map((stop): Piece => ({ ...stop, key: `${stop.from} ${stop.to}`, progress: placeOf(stop) })),
+    picture.stops.map((stop): Piece => ({ ...stop, key: `${stop.from} ${stop.to}`, progress: progressOf(stop) })),
   );
   const travelling = $derived.by((): readonly Piece[] => {
-    const { delivered, reply } = scene;
+    const { delivered, reply } = picture;
     const t = trip.current;
     if (t < OUTWARD && delivered) {
-      const progress = placeOf(delivered) + ((1 - placeOf(delivered)) * t) / OUTWARD;
+      const progress = progressOf(delivered) + ((1 - progressOf(delivered)) * t) / OUTWARD;
       return [{ key: 'out', from: delivered.from, to: delivered.to, progress, text: '' }];
     }
     return t >= OUTWARD && t < 1 && reply ? [{ ...reply, key: 'back', progress: (t - OUTWARD) / (1 - OUTWARD) }] : [];
@@ -109,9 +109,9 @@
 
 <div class="puzzle" style:--valley-height="{least}px" style:--gate-inset="{rows.inset}px" bind:this={board}>
   <Board
-    far={scene.far}
-    near={scene.near}
-    down={scene.down ?? []}
+    far={picture.far}
+    near={picture.near}
+    down={picture.down ?? []}
     letters={dawn.ending ? [] : [...waiting, ...travelling]}
     redAt={dawn.ending ? 0.5 : redAt}
     sky={dawn.sky}
@@ -120,7 +120,7 @@
     bind:height
   >
     {#snippet camp(seat)}
-      {const camp = $derived(scene.campOf(seat))}
+      {const camp = $derived(picture.campOf(seat))}
       {const start = $derived(onmove && camp.start)}
       <div class="camp" style:--room={camp.room}>
         {#if start}
@@ -132,7 +132,7 @@
             onpress={() => press(start.id, seat)}
           />
         {:else}
-          <CampLines {camp} active={seat === scene.active} />
+          <CampLines {camp} active={seat === picture.active} />
         {/if}
         {#if camp.isPicked !== undefined}
           <button
@@ -147,27 +147,27 @@
     {/snippet}
     {#snippet gate(seat)}
       {const order = $derived(dawn.ending?.orders.find((one) => one.seat === seat))}
-      {#if order && (!scene.officersOrder || scene.near.includes(seat))}
+      {#if order && (!picture.officersOrder || picture.near.includes(seat))}
         <OrderLabel {order} isTold={dawn.ending?.news?.told.includes(seat)} />
       {:else}
-        {@render powers(scene.campOf(seat).powers ?? [], seat)}
+        {@render powers(picture.campOf(seat).powers ?? [], seat)}
       {/if}
     {/snippet}
     {#snippet ground(layout)}
       {#each dawn.waves as wave (wave.hour)}
         <Charge battle={wave} field={chargeGroundOf(layout)} charging={wave.charging} />
       {/each}
-      {#each dawn.ending ? [] : scene.used as { from, to } (`${from} ${to}`)}
+      {#each dawn.ending ? [] : picture.used as { from, to } (`${from} ${to}`)}
         <path d={roadPath(layout, from, to)} />
       {/each}
-      {#if scene.red}<text x={layout.width * redAt} y="50%" dy={layout.height / 8 + 12}>{scene.red}</text>{/if}
+      {#if picture.red}<text x={layout.width * redAt} y="50%" dy={layout.height / 8 + 12}>{picture.red}</text>{/if}
     {/snippet}
     {#snippet letter({ from, to, letter, straggler, power, trace, text }: Piece)}
       {#if straggler}
         <button
           class={[
             'straggler',
-            { hinted: straggler.id === hinted, narrow: scene.far.length > 3, last: to === scene.far.at(-1) },
+            { hinted: straggler.id === hinted, narrow: picture.far.length > 3, last: to === picture.far.at(-1) },
           ]}
           data-move={straggler.id}
           aria-label={labelOf(straggler)}
@@ -186,7 +186,7 @@
             label={isMove ? labelOf(letter) : undefined}
             hinted={letter.id === hinted}
             sent={isMoving}
-            late={(scene.reply ?? scene.delivered) !== undefined}
+            late={(picture.reply ?? picture.delivered) !== undefined}
             onpress={isMove ? () => press(letter.id, from) : undefined}
           />
         {/key}
@@ -198,7 +198,7 @@
         <b class="travelling" aria-hidden="true"><Icon name="slip" />{text}</b>
       {/if}
     {/snippet}
-    <DawnNote {dawn} {stars} isHigh={scene.officersOrder} />
+    <DawnNote {dawn} {stars} isHigh={picture.officersOrder} />
   </Board>
 </div>
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { courseAddress, findItem } from '#shared/learning/course/course.ts';
-  import CoursePlace from '../../ui/parts/CoursePlace.svelte';
+  import CoursePosition from '../../ui/parts/CoursePosition.svelte';
   import { withBase } from '../../platform/browser/base.ts';
   import { m } from '#messages';
   import Icon from '../../ui/parts/Icon.svelte';
@@ -20,7 +20,7 @@
     </a>
     <div class="about">
       <h1 class="heading-3-tight full-row">{title}</h1>
-      {#if item !== null}<CoursePlace {item} />{/if}
+      {#if item !== null}<CoursePosition {item} />{/if}
       <span class="small muted">{score}</span>
     </div>
   {/snippet}

@@ -11,7 +11,7 @@
   const { at, move, question, options, isTapped = false } = $derived(run.prediction(repair));
   const shown = $derived(positions.slice(0, Math.max(1, at)));
   /** The board outlines the camp and the road of the move that is asked about, not those of the move before. */
-  const scene = $derived.by(() => {
+  const picture = $derived.by(() => {
     const now = kit.boardPositionOf(challenge, shown);
     const next = kit.boardPositionOf(challenge, positions.slice(0, at + 1));
     return 'Board' in now || 'Board' in next ? now : { ...now, active: next.active, used: next.used };
@@ -29,7 +29,7 @@
   heading={question}
   headingAs="lead"
   isFitted
-  board={{ scene, hinted: move, picking: isTapped ? picking : undefined }}
+  board={{ picture, hinted: move, picking: isTapped ? picking : undefined }}
   code={{ plan: kit.planOf(challenge, shown), added, active: run.rule === undefined ? [] : [run.rule] }}
 >
   {#snippet actions()}

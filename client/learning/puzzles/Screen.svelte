@@ -59,8 +59,8 @@
   /** True once the camps' names have been hidden to make room for a verdict on a short phone. */
   let isSqueezed = $state(false);
   const maySqueeze = $derived.by(() => {
-    if (board === undefined || board.onmove !== undefined || 'Board' in board.scene) return false;
-    return !laptop.current && !isSideways && innerWidth >= THREE_CAMPS && board.scene.far.length <= 3;
+    if (board === undefined || board.onmove !== undefined || 'Board' in board.picture) return false;
+    return !laptop.current && !isSideways && innerWidth >= THREE_CAMPS && board.picture.far.length <= 3;
   });
   const isTight = $derived(maySqueeze && isSqueezed);
 

@@ -3,7 +3,7 @@
   import type { OwnBoardPosition, BoardPosition } from './board-position.ts';
 
   /** A phone's board, enlarged to fill its place on a slide. */
-  let { scene }: { scene: BoardPosition | OwnBoardPosition } = $props();
+  let { picture }: { picture: BoardPosition | OwnBoardPosition } = $props();
 
   const size = $state({ width: 0, height: 0, board: 0 });
   const scale = $derived(size.width / size.board || 1);
@@ -12,7 +12,7 @@
 <!-- The slide tells each move in words, so the board’s own changes aren’t announced. -->
 <div class="stage" aria-live="off" bind:clientWidth={size.width} bind:clientHeight={size.height}>
   <div style:height="{size.height / scale}px" style:scale bind:clientWidth={size.board}>
-    <PositionBoard {scene} />
+    <PositionBoard {picture} />
   </div>
 </div>
 

@@ -24,7 +24,7 @@ export function puzzleEndingOf<T extends Types>(
   const replay = replayPartOf(protocol);
   const account = replay.account(protocol.judge(record), replay.index(record));
   // The story's `cause` is left out: the referee expects the whole protocol, so it would call a sound early plan lucky.
-  const { outcome, charge, battle } = replay.story(account, {
+  const { outcome, charge, battle } = replay.summary(account, {
     cast: namedCast(protocol.words.cast),
   });
   return {

@@ -14,17 +14,17 @@ const POWERS = 35;
 const FAR_HILL = 17;
 const NEAR_HILL = 33;
 
-export function minValleyHeight(scene: Rows): number {
-  const { rows, targets } = scene;
+export function minValleyHeight(picture: Rows): number {
+  const { rows, targets } = picture;
   return (
-    (targets === undefined ? FAR_HILL : POWERS) + rows * rowHeight(scene) + (targets === 'all' ? POWERS : NEAR_HILL)
+    (targets === undefined ? FAR_HILL : POWERS) + rows * rowHeight(picture) + (targets === 'all' ? POWERS : NEAR_HILL)
   );
 }
 
 /** `inset`: how far the power buttons extend into the valley. `progress`: each row's place on a road from the near edge. */
-export function layOutLetterRows(scene: Rows, height: number): { inset: number; progress: number[] } {
-  const { rows, targets, near } = scene;
-  const pitch = rowHeight(scene);
+export function layOutLetterRows(picture: Rows, height: number): { inset: number; progress: number[] } {
+  const { rows, targets, near } = picture;
+  const pitch = rowHeight(picture);
   const ridge = hillDepthOf({ height });
   const road = height - 2 * ridge;
   const spareAbove = (y: number, taken: number): number => Math.max(0, y - taken - (rows - 0.5) * pitch);

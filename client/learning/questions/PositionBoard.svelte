@@ -13,8 +13,8 @@
 
   const cast = useCast();
 
-  const { seat, far, setting, story, aside = [], open, notebook } = $derived(picture);
-  const past = $derived(open === null ? story : story.slice(0, -1));
+  const { seat, far, setting, events, aside = [], open, notebook } = $derived(picture);
+  const past = $derived(open === null ? events : events.slice(0, -1));
 
   function wayOf({ from, to }: PictureEvent): string {
     if (from !== undefined) return m.question_from({ who: cast.label(from) });

@@ -47,7 +47,7 @@ export interface QuestionPicture {
   /** What the student needs to know besides the letters. */
   readonly setting: readonly string[];
   /** What has happened at the seat, oldest first. */
-  readonly story: readonly PictureEvent[];
+  readonly events: readonly PictureEvent[];
   /** Extra cards that aren't part of `story`. */
   readonly aside?: readonly (LetterFace & { readonly caption: string })[];
   /** The letter that is waiting for an answer. It is the last one in `story`. */

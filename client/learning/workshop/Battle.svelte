@@ -121,7 +121,12 @@
     {#snippet onward()}{#if isLive}{@render won()}{:else}{@render lost(fault, null)}{/if}{/snippet}
   </FilmScreen>
 {:else}
-  <Screen {heading} isFitted reveals={isSafe} board={{ scene: board.boardPositionOf(attack, probe), tripMs: PROBE_MS }}>
+  <Screen
+    {heading}
+    isFitted
+    reveals={isSafe}
+    board={{ picture: board.boardPositionOf(attack, probe), tripMs: PROBE_MS }}
+  >
     <SearchStatus {search} unbroken={words.unbroken} undecided={words.undecided} />
     {#if test === 'safety' && (isSafe || isUndecided)}
       <p class="small muted">{words.searched(attack)}</p>

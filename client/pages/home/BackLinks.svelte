@@ -5,30 +5,30 @@
   import { isSoloCode } from '../../platform/net/solo-room-code.ts';
   import { ownClasses } from '../../platform/net/instructor-credentials.ts';
   import { lookUpCode } from '../../platform/net/join-requests.ts';
-  import { recentPlacePath, forgetVisit, recentPlaces, type RecentPlace } from '../../platform/net/recent-places.ts';
+  import { visitPath, forgetVisit, recentVisits, type RecentVisit } from '../../platform/net/recent-visits.ts';
   import Icon from '../../ui/parts/Icon.svelte';
-  import { backLinkWords } from '../../ui/words/places.ts';
+  import { backLinkWords } from '../../ui/words/back-link.ts';
 
   /** Links back to this browser's latest rooms, its unfinished solo campaign and the classes that it leads. */
   const MAX_ROOMS = 2;
   const ICONS = { room: 'back', class: 'back', desk: 'host' } as const;
 
   const led = HAS_SERVER ? ownClasses() : [];
-  let recent = $state.raw(recentPlaces());
+  let recent = $state.raw(recentVisits());
 
   const solo = $derived(recent.find(({ code }) => isSoloCode(code)));
   const rooms = $derived(
     recent
-      .filter((place) => (isSoloCode(place.code) ? place === solo : HAS_SERVER && place.kind !== 'desk'))
+      .filter((visit) => (isSoloCode(visit.code) ? visit === solo : HAS_SERVER && visit.kind !== 'desk'))
       .slice(0, MAX_ROOMS),
   );
   /** A single link covers all classes that this browser leads, however old they are. */
   const desks = $derived(
-    led.slice(0, 1).map((code): RecentPlace => {
+    led.slice(0, 1).map((code): RecentVisit => {
       return { kind: 'desk', code, at: recent.find(({ kind }) => kind === 'desk')?.at ?? 0 };
     }),
   );
-  const places = $derived([...rooms, ...desks].sort((a, b) => b.at - a.at));
+  const visits = $derived([...rooms, ...desks].sort((a, b) => b.at - a.at));
 
   onMount(() => {
     for (const { code } of rooms) if (!isSoloCode(code)) void dropIfGone(code);
@@ -38,16 +38,16 @@
     const reply = await lookUpCode(code, true);
     if (reply.ok || reply.code !== 'unknown-room') return;
     forgetVisit(code);
-    recent = recent.filter((place) => place.code !== code);
+    recent = recent.filter((visit) => visit.code !== code);
   }
 </script>
 
-{#if places.length > 0}
-  <div class={['back-links', { several: places.length > 1 }]}>
-    {#each places as place (recentPlacePath(place))}
-      {const all = $derived(place.kind === 'desk' && led.length > 1)}
-      <a class="row-2" href={withBase(all ? '/desk' : recentPlacePath(place))}>
-        <Icon name={ICONS[place.kind]} />{all ? m.desk_back_mine() : backLinkWords(place)}
+{#if visits.length > 0}
+  <div class={['back-links', { several: visits.length > 1 }]}>
+    {#each visits as visit (visitPath(visit))}
+      {const all = $derived(visit.kind === 'desk' && led.length > 1)}
+      <a class="row-2" href={withBase(all ? '/desk' : visitPath(visit))}>
+        <Icon name={ICONS[visit.kind]} />{all ? m.dashboard_back_mine() : backLinkWords(visit)}
       </a>
     {/each}
   </div>

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { m } from '#messages';
 
-  const SCENES = [
-    { scene: 'together', words: m.home_story_together },
-    { scene: 'messengers', words: m.home_story_messengers },
-    { scene: 'majority', words: m.home_story_majority },
+  const PICTURES = [
+    { picture: 'together', words: m.home_story_together },
+    { picture: 'messengers', words: m.home_story_messengers },
+    { picture: 'majority', words: m.home_story_majority },
   ];
   /** The feet of the two hills. */
   const LEFT = 'M34 -6Q40 16 32 34T38 70';
@@ -28,11 +28,11 @@
 {/snippet}
 
 <ol class="stack-2">
-  {#each SCENES as { scene, words } (scene)}
+  {#each PICTURES as { picture, words } (picture)}
     <li>
       <svg viewBox="0 0 128 64" aria-hidden="true">
         <rect class="valley" width="128" height="64" />
-        {#if scene === 'majority'}
+        {#if picture === 'majority'}
           <path class="hill" d={HILLS} />
           <path class="slope" d={HILLS} />
         {:else}
@@ -41,11 +41,11 @@
           <path class="slope" d={LEFT} />
           <path class="slope" d={RIGHT} />
         {/if}
-        {#if scene === 'together'}
+        {#if picture === 'together'}
           {#each TENTS as { x, y } (`${x} ${y}`)}<path class="red" d="M{x - 5} {y + 3}l5 -7l5 7z" />{/each}
           <path class="attack" d="M38 34h9m-4 -4l4 4l-4 4" />
           <path class="attack" d="M90 34h-9m4 -4l-4 4l4 4" />
-        {:else if scene === 'messengers'}
+        {:else if picture === 'messengers'}
           <path class="way" d="M38 20H52" />
           <g transform="translate(54 12)">
             <path class="letter" d="M0 0h22v15h-22zl11 8.5l11 -8.5" />
@@ -54,7 +54,7 @@
           <path class="way" d="M90 48H72" />
           <path class="caught" d="M56 43l10 10M66 43l-10 10" />
         {/if}
-        {#if scene === 'majority'}
+        {#if picture === 'majority'}
           {@render flag(1, 8, 56)}
           {@render flag(2, 48, 56)}
           <g class="absent">{@render flag(3, 90, 56)}</g>

@@ -24,16 +24,16 @@ export interface CredentialStore {
   /** All of this browser's credentials for the code. The last one to join comes last. */
   readonly all: (code: string) => readonly NamedCredential[];
   /** Stores the credential as this tab's, and as the one for new tabs. Other people in this browser keep theirs. */
-  readonly remember: (place: Credential, name?: string, namesake?: boolean) => void;
+  readonly remember: (credential: Credential, name?: string, namesake?: boolean) => void;
   /** Like `remember`, for a stored credential that may be somebody else's. */
-  readonly resume: (place: NamedCredential) => void;
+  readonly resume: (credential: NamedCredential) => void;
   /** Whether this tab took its credential from the browser, and the user has not yet confirmed it. */
   readonly isResumed: (code: string) => boolean;
   readonly confirm: (code: string) => void;
   /** Leaves this tab without a credential, so that somebody else can join. The credential stays in the browser. */
   readonly release: (code: string) => void;
   readonly forget: (code: string) => void;
-  readonly drop: (place: Credential) => void;
+  readonly drop: (credential: Credential) => void;
   /** Drops this tab's credentials that the browser no longer has. True if there were any. */
   readonly dropDeleted: () => boolean;
 }
@@ -47,7 +47,7 @@ export function credentialsIn(kind: 'room' | 'class'): CredentialStore {
   const held = new Map<string, string>();
   const resumed = new Set<string>();
   const keyOf = (code: string): string => `${kind}/${code}`;
-  const stored = (code: string): readonly NamedCredential[] => readPlaces(code, recall(keyOf(code)) ?? '');
+  const stored = (code: string): readonly NamedCredential[] => readCredentials(code, recall(keyOf(code)) ?? '');
   const hold = (code: string, token: string): void => {
     held.set(code, token);
     resumed.delete(code);
@@ -56,17 +56,17 @@ export function credentialsIn(kind: 'room' | 'class'): CredentialStore {
   const ownToken = (code: string): string | null => {
     if (!held.has(code)) {
       const chosen = tabStorage.recall(keyOf(code));
-      const places = stored(code);
-      const token = chosen ?? places.at(-1)?.token;
+      const candidates = stored(code);
+      const token = chosen ?? candidates.at(-1)?.token;
       if (token !== undefined) held.set(code, token);
-      if (chosen === null || places.length > 1 || !isReload()) resumed.add(code);
+      if (chosen === null || candidates.length > 1 || !isReload()) resumed.add(code);
     }
     const token = held.get(code) ?? RELEASED;
     return token === RELEASED ? null : token;
   };
   const keep = (own: NamedCredential): void => {
     const { code, token } = own;
-    remember(keyOf(code), writePlaces([...stored(code).filter((other) => other.token !== token), own]));
+    remember(keyOf(code), writeCredentials([...stored(code).filter((other) => other.token !== token), own]));
     hold(code, token);
   };
   const drop = ({ code, token }: Credential): void => {
@@ -76,7 +76,7 @@ export function credentialsIn(kind: 'room' | 'class'): CredentialStore {
       tabStorage.forget(keyOf(code));
     }
     if (others.length === 0) forget(keyOf(code));
-    else remember(keyOf(code), writePlaces(others));
+    else remember(keyOf(code), writeCredentials(others));
   };
   return {
     recall: (code) => {
@@ -87,9 +87,9 @@ export function credentialsIn(kind: 'room' | 'class'): CredentialStore {
     remember: ({ code, token }, name, namesake = false) => {
       keep({ code, token, name: name ?? null, namesake });
     },
-    resume: (place) => {
-      keep(place);
-      resumed.add(place.code);
+    resume: (credential) => {
+      keep(credential);
+      resumed.add(credential.code);
     },
     isResumed: (code) => resumed.has(code),
     confirm: (code) => {
@@ -107,7 +107,7 @@ export function credentialsIn(kind: 'room' | 'class'): CredentialStore {
       const codes = [...held.keys(), ...keysUnder(keyOf('')).map((key) => key.slice(keyOf('').length))];
       const deleted = codes.filter((code) => {
         const token = held.get(code) ?? tabStorage.recall(keyOf(code)) ?? RELEASED;
-        return token !== RELEASED && !stored(code).some((place) => place.token === token);
+        return token !== RELEASED && !stored(code).some((credential) => credential.token === token);
       });
       for (const code of deleted) {
         held.delete(code);
@@ -125,7 +125,7 @@ function isReload(): boolean {
 }
 
 /** Entries are separated by spaces. Each is a token, optionally followed by `/` and a name, and by `/namesake`. */
-function readPlaces(code: string, text: string): readonly NamedCredential[] {
+function readCredentials(code: string, text: string): readonly NamedCredential[] {
   return text
     .split(' ')
     .filter((entry) => entry !== '')
@@ -140,10 +140,10 @@ function readPlaces(code: string, text: string): readonly NamedCredential[] {
     });
 }
 
-function writePlaces(places: readonly NamedCredential[]): string {
+function writeCredentials(candidates: readonly NamedCredential[]): string {
   const written = ({ token, name, namesake }: NamedCredential): string =>
     name === null ? token : `${token}/${encodeURIComponent(name)}${namesake ? '/namesake' : ''}`;
-  return places.map(written).join(' ');
+  return candidates.map(written).join(' ');
 }
 
 export const roomCredentials = credentialsIn('room');

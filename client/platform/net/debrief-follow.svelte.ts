@@ -25,7 +25,7 @@ interface Halts {
   readonly session: string;
   /** The packed side line. */
   readonly line?: string | undefined;
-  readonly places: readonly DebriefPosition[];
+  readonly positions: readonly DebriefPosition[];
 }
 
 export class DebriefFollower {
@@ -149,10 +149,10 @@ export class DebriefFollower {
     // The page is about to draw another line, and then knows its turning points.
     if (halts.line !== line?.packed) return from;
     const here = (line ?? played).seq;
-    const { places } = halts;
-    const place = by === 1 ? places.find(({ seq }) => seq > here) : places.findLast(({ seq }) => seq < here);
-    if (line === undefined) return place === undefined ? null : { ...played, ...place };
-    return place === undefined ? played : { ...played, line: { ...line, ...place } };
+    const { positions } = halts;
+    const position = by === 1 ? positions.find(({ seq }) => seq > here) : positions.findLast(({ seq }) => seq < here);
+    if (line === undefined) return position === undefined ? null : { ...played, ...position };
+    return position === undefined ? played : { ...played, line: { ...line, ...position } };
   }
 
   /** Whether this page sent the cursor. If so, drops the page's earlier moves from the list. */

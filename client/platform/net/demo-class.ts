@@ -1,7 +1,7 @@
 /** A demo is a rehearsal that goes to its games by itself. Only the browser that opened it knows that it is one. */
 import { recall, remember } from '../browser/storage.ts';
 import { forgetOwnClass, openClass } from './instructor-credentials.ts';
-import { forgetVisit } from './recent-places.ts';
+import { forgetVisit } from './recent-visits.ts';
 import type { Reply } from './response.ts';
 
 export const markAsDemo = (code: string): void => void remember(`demo/${code}`, 'on');

@@ -11,7 +11,7 @@ import { forgetOpenedDashboardLinks, tryTokens } from './link-secrets.ts';
 import type { Failure } from './retry-when-busy.ts';
 import type { Reply } from './response.ts';
 import { askOnce } from './join-requests.ts';
-import { forgetVisit, noteVisit } from './recent-places.ts';
+import { forgetVisit, noteVisit } from './recent-visits.ts';
 import { openSocket } from './open-socket.ts';
 import { saveFile } from '../browser/save-file.ts';
 import { askToPersist, forget, keysUnder, recall, remember } from '../browser/storage.ts';
@@ -54,12 +54,12 @@ export function storedOwnClasses(): readonly Credential[] {
 
 /** Deletes every dashboard's token from this browser, with all else that contains one or names its class. */
 export function dropAllOwnClasses(): void {
-  const places = [...storedOwnClasses(), ...(recallAccount()?.classes ?? [])];
-  const tokens = [...places.map(({ token }) => token), ...tried.values()];
+  const candidates = [...storedOwnClasses(), ...(recallAccount()?.classes ?? [])];
+  const tokens = [...candidates.map(({ token }) => token), ...tried.values()];
   const outboxes = keysUnder('outbox/').filter((key) => tokens.some((token) => key.endsWith(`/${token}`)));
   const keys = ['desk/', 'desk-next/', 'desk-saved/', 'desk-note/', 'desks'].flatMap(keysUnder);
   for (const key of [...keys, ...outboxes]) forget(key);
-  for (const { code } of places) forgetVisit(code);
+  for (const { code } of candidates) forgetVisit(code);
   forgetOpenedDashboardLinks();
   tried.clear();
   asked.clear();
@@ -97,8 +97,8 @@ export function linkOf({ code, token }: Credential, address = siteAddress()): st
   return `${address}/desk/${code}#${token}`;
 }
 
-export function saveInstructorLink(place: Credential, address?: string): void {
-  saveFile(`instructor-link-${place.code}.txt`, `${linkOf(place, address)}\n`, 'text/plain');
+export function saveInstructorLink(credential: Credential, address?: string): void {
+  saveFile(`instructor-link-${credential.code}.txt`, `${linkOf(credential, address)}\n`, 'text/plain');
 }
 
 /** Notes which token's link was saved, because a saved link is useless once the token has been replaced. */

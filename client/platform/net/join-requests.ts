@@ -55,25 +55,25 @@ const unanswered = new Map<string, string>();
 
 interface Entrance {
   readonly credentials: CredentialStore;
-  readonly join: (place: Credential, said: SelfIdentification) => Promise<Reply<'join'>>;
-  readonly nameOf: (connection: Connection, place: Credential) => Promise<string | null | Failure>;
+  readonly join: (credential: Credential, said: SelfIdentification) => Promise<Reply<'join'>>;
+  readonly nameOf: (connection: Connection, credential: Credential) => Promise<string | null | Failure>;
 }
 
 export const JOIN_METHODS: Readonly<Record<'room' | 'class', Entrance>> = {
   room: {
     credentials: roomCredentials,
-    join: (place, { name, namesake }) =>
-      sharedRequester(place.code)('join', { ...place, name, ...(namesake === true && { namesake }) }),
-    nameOf: async (connection, place) => {
-      const reply = await connection.request('enter', { ...place, session: null, have: 0 });
+    join: (credential, { name, namesake }) =>
+      sharedRequester(credential.code)('join', { ...credential, name, ...(namesake === true && { namesake }) }),
+    nameOf: async (connection, credential) => {
+      const reply = await connection.request('enter', { ...credential, session: null, have: 0 });
       return reply.ok ? reply.room.you.name : reply;
     },
   },
   class: {
     credentials: classCredentials,
-    join: (place, said) => sharedRequester(place.code)('attend', { ...place, ...said }),
-    nameOf: async (connection, place) => {
-      const reply = await connection.request('enterClass', { ...place, attended: 0 });
+    join: (credential, said) => sharedRequester(credential.code)('attend', { ...credential, ...said }),
+    nameOf: async (connection, credential) => {
+      const reply = await connection.request('enterClass', { ...credential, attended: 0 });
       if (!reply.ok) return reply;
       return reply.class.role === 'student' ? reply.class.name : null;
     },
@@ -95,8 +95,8 @@ export async function enterByName(
   const isDoubtful =
     namesake ||
     credentials.recall(code) === null ||
-    credentials.all(code).some((place) => place.namesake && isNamesake(place.name ?? '', name));
-  const own = isDoubtful ? null : await ownPlace(of, code, name);
+    credentials.all(code).some((credential) => credential.namesake && isNamesake(credential.name ?? '', name));
+  const own = isDoubtful ? null : await ownCredential(of, code, name);
   if (own !== null && 'ok' in own) return own;
   if (own !== null) {
     credentials.resume(own);
@@ -115,23 +115,28 @@ export async function enterByName(
 }
 
 const namesUsedHere = (code: string, name: string): readonly string[] =>
-  credentialsNamed(code, name).flatMap((place) => place.name ?? []);
+  credentialsNamed(code, name).flatMap((credential) => credential.name ?? []);
 
 /** This browser's credential for the member who has this name, or who joined under it. Invalid ones are deleted. */
-async function ownPlace(of: 'room' | 'class', code: string, name: string): Promise<NamedCredential | Offline | null> {
+async function ownCredential(
+  of: 'room' | 'class',
+  code: string,
+  name: string,
+): Promise<NamedCredential | Offline | null> {
   const { credentials, nameOf } = JOIN_METHODS[of];
-  const places = credentials.all(code);
+  const candidates = credentials.all(code);
   const find = async (connection: Connection): Promise<NamedCredential | Offline | null> => {
-    for (const place of places) {
-      const found = await nameOf(connection, { code, token: place.token });
+    for (const credential of candidates) {
+      const found = await nameOf(connection, { code, token: credential.token });
       const isLost = found !== null && typeof found === 'object';
       if (isLost && found.code === 'offline') return found;
-      if (isLost && found.code === 'bad-token') credentials.drop(place);
-      if (!isLost && [found, place.name].some((other) => other !== null && sameName(other, name))) return place;
+      if (isLost && found.code === 'bad-token') credentials.drop(credential);
+      if (!isLost && [found, credential.name].some((other) => other !== null && sameName(other, name)))
+        return credential;
     }
     return null;
   };
-  return places.length === 0 ? null : askOnce(find, openSocket(code, true));
+  return candidates.length === 0 ? null : askOnce(find, openSocket(code, true));
 }
 
 export async function withJoinToken<Answered extends { readonly ok: boolean }>(
@@ -175,7 +180,7 @@ export async function claimMembership(
   again: boolean,
 ): Promise<Reply<'claim'>> {
   const { credentials } = JOIN_METHODS[of];
-  const own = again ? null : await ownPlace(of, code, name);
+  const own = again ? null : await ownCredential(of, code, name);
   if (own !== null && 'ok' in own) return own;
   if (own !== null) {
     credentials.remember(own, name, own.namesake);

@@ -16,8 +16,8 @@ export function pictureUploaderFor({ code, token }: Credential): Upload {
   return (data) => post(`/pictures?home=${code}`, { code, token, data });
 }
 
-export function provideUpload(place: () => Credential): void {
-  setContext<Upload>(UPLOAD, (data) => pictureUploaderFor(place())(data));
+export function provideUpload(credential: () => Credential): void {
+  setContext<Upload>(UPLOAD, (data) => pictureUploaderFor(credential())(data));
 }
 
 /** Call it during component initialisation. */

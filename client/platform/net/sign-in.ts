@@ -15,7 +15,7 @@ import { askOnce } from './join-requests.ts';
 import { sharedRequester } from './kept-connections.ts';
 import { holdOpenedLink } from './link-secrets.ts';
 import { openSocket } from './open-socket.ts';
-import { forgetVisit } from './recent-places.ts';
+import { forgetVisit } from './recent-visits.ts';
 import { withRetry, type Failure } from './retry-when-busy.ts';
 import { previewLink, signIn } from './student-requests.ts';
 
@@ -130,7 +130,7 @@ async function findClasses({ proof, label }: NonNullable<PendingSignIn['signedIn
 function forgetAccount(): void {
   const { classes = [], started = [] } = recallAccount() ?? {};
   rememberAccount(null);
-  for (const place of started) dropOwnClass(place);
+  for (const credential of started) dropOwnClass(credential);
   for (const { code } of classes.filter((one) => recallOwnClass(one.code) === null)) {
     forgetClassNote(code);
     forgetVisit(code);

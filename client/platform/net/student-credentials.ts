@@ -19,29 +19,31 @@ export function isPersonalLink({ code, token }: Credential): boolean {
 
 /** The credentials of those who have used this name in this browser. */
 export function credentialsNamed(code: string, name: string): readonly NamedCredential[] {
-  return classCredentials.all(code).filter((place) => place.name !== null && isNamesake(place.name, name.trim()));
+  return classCredentials
+    .all(code)
+    .filter((credential) => credential.name !== null && isNamesake(credential.name, name.trim()));
 }
 
 /**
  * Stores a personal link as this browser's credential, and deletes any earlier link. Students who joined by name keep
  * their credentials, which may be their only way to their work.
  */
-export function keepPersonalLink(place: Credential): void {
-  const { code, token } = place;
+export function keepPersonalLink(credential: Credential): void {
+  const { code, token } = credential;
   const earlier = recall(`link/${code}`);
   remember(`link/${code}`, token);
   if (earlier !== token) forgetHomework(code);
   if (earlier !== null && earlier !== token) classCredentials.drop({ code, token: earlier });
-  classCredentials.resume({ ...place, name: null, namesake: false });
+  classCredentials.resume({ ...credential, name: null, namesake: false });
 }
 
 /** Deletes what this browser holds of the student. The server isn't told. */
-export function signOut(place: Credential): void {
-  const { code } = place;
-  if (isPersonalLink(place)) forget(`link/${code}`);
+export function signOut(credential: Credential): void {
+  const { code } = credential;
+  if (isPersonalLink(credential)) forget(`link/${code}`);
   forgetHomework(code);
   forget('name');
-  classCredentials.drop(place);
+  classCredentials.drop(credential);
   // Otherwise this tab would continue as somebody else who has used the browser.
   if (classCredentials.all(code).length > 0) classCredentials.release(code);
 }

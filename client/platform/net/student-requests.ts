@@ -11,8 +11,8 @@ import { classCredentials, credentialsNamed, keepPersonalLink, rememberAttempt }
 
 /** The token that this tab has had so far, whose work may wait under the name of a link's owner. */
 function earlierToken(code: string): { readonly token?: string } {
-  const place = classCredentials.recall(code);
-  return place === null ? {} : { token: place.token };
+  const credential = classCredentials.recall(code);
+  return credential === null ? {} : { token: credential.token };
 }
 
 /** Finds out whose personal link this is, its whole token, and what was done under their typed name. It changes nothing. */
@@ -28,7 +28,7 @@ export async function signIn(code: string, link: string, claimed?: string): Prom
   const reply = await sharedRequester(code)('signIn', { code, link, mine: claimed !== undefined, ...earlier });
   if (!reply.ok) return reply;
   const replaced = claimed === undefined ? [] : credentialsNamed(code, withoutNumber(claimed));
-  for (const place of replaced) if (place.token === earlier.token) classCredentials.drop(place);
+  for (const credential of replaced) if (credential.token === earlier.token) classCredentials.drop(credential);
   keepPersonalLink({ code, token: reply.token });
   return reply;
 }

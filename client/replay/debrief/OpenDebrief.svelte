@@ -29,7 +29,7 @@
     if (!reply.ok) return { state: 'refused', refusal: reply } as const;
     const opened = await openRecord(protocols, reply.text);
     if (!opened.ok) return { state: 'flawed', flaw: opened.flaw } as const;
-    if (opened.session.protocol.road !== undefined) debrief.halts = { session: reply.session, places: [] };
+    if (opened.session.protocol.road !== undefined) debrief.halts = { session: reply.session, positions: [] };
     return { state: 'open', session: opened.session } as const;
   }
 </script>

@@ -16,7 +16,7 @@ import { sessionSeats, type FullSession } from '../viewer/open-session.ts';
 import { isSameLine } from '../viewer/own-lines.ts';
 import type { Viewpoint } from '../viewer/track.ts';
 
-const placeIn = ({ head }: ReplayedGame): DebriefPosition => ({ seq: head.seq, at: Math.round(head.moment) });
+const positionIn = ({ head }: ReplayedGame): DebriefPosition => ({ seq: head.seq, at: Math.round(head.moment) });
 
 /** Must be constructed during component initialisation. */
 export class PresentedReplay {
@@ -56,12 +56,12 @@ export class PresentedReplay {
     const packed = this.#packed;
     const cursor = {
       session: this.#session.record.header.id,
-      ...placeIn(played),
+      ...positionIn(played),
       eyes: this.as,
       picture: this.picture,
     };
     if (packed === undefined) return cursor;
-    return { ...cursor, line: { packed, ...placeIn(game), ...(hidesFuture && { hidesFuture }) } };
+    return { ...cursor, line: { packed, ...positionIn(game), ...(hidesFuture && { hidesFuture }) } };
   }
 
   /** A side line that can't be read leaves the game as played on screen. */
@@ -87,8 +87,8 @@ export class PresentedReplay {
       if (game.session.kind !== 'record' || (game.verdict === null && !game.failed)) return;
       const { index } = game.session;
       const seqs = game.stops('all').flatMap(({ seq }, i, all) => (seq === all[i - 1]?.seq ? [] : [seq]));
-      const places = seqs.map((seq) => ({ seq, at: index.events[countUpTo(index.seqs, seq) - 1]?.at ?? 0 }));
-      debrief.halts = { session: this.#session.record.header.id, line: this.#packed, places };
+      const positions = seqs.map((seq) => ({ seq, at: index.events[countUpTo(index.seqs, seq) - 1]?.at ?? 0 }));
+      debrief.halts = { session: this.#session.record.header.id, line: this.#packed, positions };
     });
   }
 

@@ -32,7 +32,7 @@ export async function fetchExample(name: string): Promise<string | null> {
 export async function fetchFromRoom(protocols: RoomProtocols, { session, ...from }: AwaitedGame): Promise<Fetched> {
   const [code = from.name, ofClass] = from.codes;
   const student = ofClass === undefined ? null : classCredentials.recall(ofClass);
-  const places = [...(student === null ? [] : [student]), ...roomCredentials.all(code)];
+  const candidates = [...(student === null ? [] : [student]), ...roomCredentials.all(code)];
 
   async function ask(connection: Connection, token: string) {
     const entered = await connection.request('enter', { code, token, session: null, have: 0 });
@@ -43,7 +43,7 @@ export async function fetchFromRoom(protocols: RoomProtocols, { session, ...from
   }
 
   let lack: MissingReason = 'gone';
-  for (const { token } of places) {
+  for (const { token } of candidates) {
     const saved = await askOnce((connection) => ask(connection, token), openSocket(code, true));
     if (saved.ok) return saved;
     if (RETRYABLE_REFUSALS.has(saved.code)) return { lack: 'unreachable' };

@@ -1,7 +1,7 @@
 import type { Credential } from '../../platform/net/credentials.ts';
 import { notedDetour } from '../../platform/net/detour-note.ts';
 import { recallOwnClass } from '../../platform/net/instructor-credentials.ts';
-import { recentPlaces, type RecentPlace } from '../../platform/net/recent-places.ts';
+import { recentVisits, type RecentVisit } from '../../platform/net/recent-visits.ts';
 import type { SessionSummary } from './stored-session.ts';
 
 /** The teaching team's credential for a game's class. Null in a tab that has come from a student's page. */
@@ -11,7 +11,7 @@ export function dashboardCredential({ origin, about }: SessionSummary): Credenti
 }
 
 /** The room or class of these games that this browser visited last, if the visit was recent and it is still a member. */
-export function returnTargetOf(games: readonly SessionSummary[]): RecentPlace | null {
+export function returnTargetOf(games: readonly SessionSummary[]): RecentVisit | null {
   const codes = new Set(games.flatMap(({ about }) => about?.codes ?? []));
-  return recentPlaces().find(({ kind, code }) => kind !== 'desk' && codes.has(code)) ?? null;
+  return recentVisits().find(({ kind, code }) => kind !== 'desk' && codes.has(code)) ?? null;
 }

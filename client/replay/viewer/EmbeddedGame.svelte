@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
-  import { replayPlaceIn, searchWith } from './address.ts';
+  import { replayTargetIn, searchWith } from './address.ts';
   import type { PictureMode } from '#shared/wire/debrief.ts';
   import { GameAnalysis } from './analysis.svelte.ts';
   import LinePicker from './LinePicker.svelte';
@@ -26,7 +26,7 @@
 
   function start() {
     const analysis = new GameAnalysis(first.side?.played ?? first);
-    const { seq, as } = replayPlaceIn(search, first.session);
+    const { seq, as } = replayTargetIn(search, first.session);
     analysis.restore(lines, first);
     analysis.head.go(new URLSearchParams(search).has('at') ? seq : first.opening(as));
     analysis.hidesFuture = new URLSearchParams(search).has('hide');

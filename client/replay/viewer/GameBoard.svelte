@@ -93,9 +93,9 @@
   const commanderOf = (general: Seat): Seat =>
     sides.near.find((one) => cast.army(one) === cast.army(general)) ?? general;
   /** In a film, an order is shown under both general and officer, or at a glance one of them would seem to stay behind. */
-  const placesOf = ({ seat, by }: ArmyAtDawn): readonly Seat[] =>
+  const seatsIn = ({ seat, by }: ArmyAtDawn): readonly Seat[] =>
     filmed ? [seat, commanderOf(seat)] : [(table ? undefined : by) ?? commanderOf(seat)];
-  const orderOf = (seat: Seat) => battle?.orders.find((one) => placesOf(one).includes(seat))?.words;
+  const orderOf = (seat: Seat) => battle?.orders.find((one) => seatsIn(one).includes(seat))?.words;
   const sky = $derived(battle === null || charging ? undefined : battle.won ? 'sunrise' : 'overcast');
   const isTaken = $derived(battle !== null && !charging && takesCamp(battle));
   /** With a table, the armies set out from the near camps, because it would hide those that leave the far edge. */

@@ -27,12 +27,12 @@
   }
   let { position, analysis, still = false, only }: Props = $props();
 
-  const { game, head, track, lines, seq, last, story } = $derived(position);
+  const { game, head, track, lines, seq, last, summary } = $derived(position);
   const occasion = useOccasion(() => game.setting);
   const index = $derived(game.session.kind === 'record' ? game.session.index : null);
   const standings = $derived(index && game.part.standings(index));
   const letters = $derived(index && lettersOnRoads(index));
-  const battle = $derived(seq === last && !game.isOpen ? (story?.battle ?? null) : null);
+  const battle = $derived(seq === last && !game.isOpen ? (summary?.battle ?? null) : null);
   const down = $derived(index === null ? [] : valueAt(index.down, seq));
   /** Advances to the end of the move, because a player sends its letters together and never sees only some of them sent. */
   const shown = $derived(Math.max(seq, position.line?.last ?? 0));

@@ -22,7 +22,7 @@
   const correction = $derived(isMistake ? game.correctionOf(focus.seq) : null);
   const corrected = $derived(correction && game.along(correction));
 
-  const isBroken = (one: ReplayedGame): boolean => one.story(cast)?.upset === 'broken';
+  const isBroken = (one: ReplayedGame): boolean => one.summary(cast)?.upset === 'broken';
 
   /** A broken game may have been stopped early, so its correction's own ending would say little. */
   const resultOf = (one: ReplayedGame): string =>

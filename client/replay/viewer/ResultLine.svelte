@@ -17,9 +17,9 @@
   let { position, withheld, tellsAnswer = false, isEmptyBoard = false }: Props = $props();
 
   const cast = useCast();
-  const { game, story, track } = $derived(position);
+  const { game, summary, track } = $derived(position);
   const side = $derived(isEmptyBoard ? null : game.side);
-  const isBroken = $derived(story?.upset === 'broken' && (side === null || !game.isOpen));
+  const isBroken = $derived(summary?.upset === 'broken' && (side === null || !game.isOpen));
 
   /** The move that broke the game as played, to which its result leads. */
   const blamed = $derived(game.account?.blame[0]?.seq);
@@ -46,7 +46,7 @@
     {#if side !== null}<p>{sideLineQuestion(side, cast)}</p>{/if}
   {:else if side !== null}
     <h2>{sideLineQuestion(side, cast)}</h2>
-    {#if (tellsAnswer || !withheld) && story !== null}
+    {#if (tellsAnswer || !withheld) && summary !== null}
       <p>
         <b class={{ 'fault-text': isBroken }}>
           {m.dawn_sentence({ words: game.result(cast) })}
@@ -55,7 +55,7 @@
     {/if}
   {:else if withheld}
     <p>{m.replay_result_later()}</p>
-  {:else if story === null}
+  {:else if summary === null}
     <p>{game.failed ? m.replay_judge_failed() : m.judging_short()}</p>
   {:else}
     <h2 class={{ 'fault-text': isBroken }}>

@@ -34,15 +34,15 @@
   const game = $derived({ ...card, ...fetched });
   const { cast, full } = $derived(protocolIn(protocols, game));
   const title = $derived(gameTitle(protocols, game));
-  const story = $derived(told.story?.());
+  const summary = $derived(told.summary?.());
   // The stored `quadrant` is judged by the full rules, so it isn't used for a puzzle, whose plan doesn't follow them.
   const result = $derived(
-    story?.headline.words ?? (card.origin !== 'puzzle' && card.quadrant && cast.quadrant(card.quadrant)),
+    summary?.headline.words ?? (card.origin !== 'puzzle' && card.quadrant && cast.quadrant(card.quadrant)),
   );
   const details = $derived.by(() => {
     const { place = game.seat, seat, ended, night } = game;
-    const count = countMistakes(story?.charges ?? []);
-    const own = countMistakes(story?.charges.filter(({ isOwn }) => isOwn) ?? []);
+    const count = countMistakes(summary?.charges ?? []);
+    const own = countMistakes(summary?.charges.filter(({ isOwn }) => isOwn) ?? []);
     const as = seat === null ? m.library_as : m.library_as_only;
     const students = card.listed?.students?.map(({ name }) => name) ?? [];
     return [
@@ -94,7 +94,7 @@
   </div>
   <div class="words stretched breaks">
     <h3 class="heading-4"><bdi>{title}</bdi></h3>
-    {#if result}<p class={{ 'fault-text': story?.headline.tone === 'broken' }}>{result}</p>{/if}
+    {#if result}<p class={{ 'fault-text': summary?.headline.tone === 'broken' }}>{result}</p>{/if}
     <p class="small quiet">
       {#if game.night?.stars && !game.night.replaced}<NightStars stars={game.night.stars} />{/if}
       {details.join(' · ')}

@@ -13,22 +13,22 @@
 
   const cast = useCast();
   const { verdict, followsPlan } = $derived(game);
-  const story = $derived(game.story(cast));
+  const summary = $derived(game.summary(cast));
 </script>
 
-{#if story !== null && verdict !== null}
+{#if summary !== null && verdict !== null}
   <p class="breaks">
-    {#if game.isOpen && story.upset !== 'broken'}
+    {#if game.isOpen && summary.upset !== 'broken'}
       {m.line_verdict_open()}
     {:else}
-      {sentences([followsPlan && m.replay_plan_followed(), ...story.cause.map(cast.sentence)])}
+      {sentences([followsPlan && m.replay_plan_followed(), ...summary.cause.map(cast.sentence)])}
     {/if}
   </p>
-  {#if followsPlan || !game.isPlain(cast)}<FactList facts={story.facts} />{/if}
+  {#if followsPlan || !game.isPlain(cast)}<FactList facts={summary.facts} />{/if}
   {#if !followsPlan && !game.isPlain(cast)}
     <section class="stack-3 ruled">
-      <h3 class="heading-3-tight">{m.verdict_mistakes({ count: countMistakes(story.charges) })}</h3>
-      <ChargeList charges={story.charges} />
+      <h3 class="heading-3-tight">{m.verdict_mistakes({ count: countMistakes(summary.charges) })}</h3>
+      <ChargeList charges={summary.charges} />
     </section>
     <p>
       <button class="button" onclick={() => saveText(`${verdict.record}.verdict.json`, JSON.stringify(verdict))}>

@@ -5,7 +5,7 @@ import { COPY } from '../../platform/browser/game-copy.ts';
 import { sessionSeats, type Session } from './open-session.ts';
 import type { Viewpoint } from './track.ts';
 
-export interface ReplayPlace {
+export interface ReplayTarget {
   readonly seq: number;
   readonly as: Viewpoint;
   /** Which of the side lines, from 1. */
@@ -14,7 +14,7 @@ export interface ReplayPlace {
 }
 
 /** An invalid URL gives the nearest valid position. */
-export function replayPlaceIn(search: string, session: Session): ReplayPlace {
+export function replayTargetIn(search: string, session: Session): ReplayTarget {
   const query = new URLSearchParams(search);
   const at = Number(plainText(query.get('at') ?? ''));
   const seq = Number.isFinite(at) ? Math.min(lastOf(session), Math.max(0, Math.trunc(at))) : 0;
@@ -24,7 +24,7 @@ export function replayPlaceIn(search: string, session: Session): ReplayPlace {
 }
 
 /** Keeps the other query parameters. */
-export function searchWith(search: string, { seq, as, line = 0, hidesFuture = false }: ReplayPlace): string {
+export function searchWith(search: string, { seq, as, line = 0, hidesFuture = false }: ReplayTarget): string {
   const query = new URLSearchParams(search);
   query.set('at', String(seq));
   if (as === 'all') query.delete('as');
@@ -55,7 +55,7 @@ export function gameAddressOf({ pathname, search, hash }: Location): string {
 }
 
 /** The address of the same page once the replay is closed, or shows another game. */
-export function withoutPlace(address: string | URL): URL {
+export function withoutTarget(address: string | URL): URL {
   const url = new URL(address);
   for (const name of ['at', 'as', 'line', 'hide']) url.searchParams.delete(name);
   url.hash = hashWithLines(url.hash, '');

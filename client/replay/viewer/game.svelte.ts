@@ -93,12 +93,12 @@ export class ReplayedGame<S extends Session = Session> {
     if (this.isOpen) return stops.filter(({ tellsEnd }) => tellsEnd !== true);
     const ending: TourStop = {
       seq: track.seqs.at(-1) ?? 0,
-      words: (cast) => endingWords(this.story(cast)),
+      words: (cast) => endingWords(this.summary(cast)),
       reason: (cast) => {
         const verdict = this.verdict;
         const played = this.side?.played.verdict;
         const contrast = verdict && played && this.part.contrast?.(session.index, verdict, played, cast);
-        return sentences((contrast ?? this.story(cast)?.cause.slice(0, 2) ?? []).map(cast.sentence));
+        return sentences((contrast ?? this.summary(cast)?.cause.slice(0, 2) ?? []).map(cast.sentence));
       },
     };
     return [...stops, ending];
@@ -122,18 +122,18 @@ export class ReplayedGame<S extends Session = Session> {
    * break agreement. Only the empty board, which has no game to compare with, says how it stands so far.
    */
   result(cast: NamedCast): string {
-    const story = this.story(cast);
-    if (story === null) return '';
-    if (!this.isOpen) return story.headline.words;
+    const summary = this.summary(cast);
+    if (summary === null) return '';
+    if (!this.isOpen) return summary.headline.words;
     if (this.side?.played.isOpen === false) return m.line_unfinished();
     if (this.verdict?.outcome === 'undecided') return m.line_undecided();
-    return story.upset === 'broken' ? story.headline.words : m.line_so_far({ result: story.outcome });
+    return summary.upset === 'broken' ? summary.headline.words : m.line_so_far({ result: summary.outcome });
   }
 
   /** Null until the game is judged. */
-  story(cast: NamedCast): GameSummary | null {
+  summary(cast: NamedCast): GameSummary | null {
     const moment = (seq: number): string => this.momentWords(seq);
-    return this.account && this.part.story(this.account, { cast, plain: this.isPlain(cast), moment });
+    return this.account && this.part.summary(this.account, { cast, plain: this.isPlain(cast), moment });
   }
 
   /** A side line's first move that differs from the game as played. */
@@ -261,8 +261,8 @@ function namedCastAt(
   return Object.create(cast, { label: { value: label } }) as NamedCast;
 }
 
-const endingWords = (story: GameSummary | null): string =>
-  story ? m.dawn_sentence({ words: story.headline.words }) : '';
+const endingWords = (summary: GameSummary | null): string =>
+  summary ? m.dawn_sentence({ words: summary.headline.words }) : '';
 
 function trackOf(session: Session, as: Viewpoint): ReplayTrack {
   if (session.kind === 'own')

@@ -34,10 +34,10 @@ export function replayPartForGame(protocol: ReplayProtocol, header: Named): Repl
       blame: [],
       alsoBlamed: [],
     }),
-    story(account, reader) {
-      const story = part.story(account, reader);
+    summary(account, reader) {
+      const summary = part.summary(account, reader);
       const cause = puzzle === undefined ? [] : (part.puzzleFault?.(puzzle) ?? []);
-      return { ...story, headline: { ...story.headline, words: story.outcome }, cause };
+      return { ...summary, headline: { ...summary.headline, words: summary.outcome }, cause };
     },
     stops: (index, account) =>
       (part.planStops?.(index, account) ?? part.stops(index, account)).map(({ seq, icon, words }) => ({

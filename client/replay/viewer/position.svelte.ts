@@ -25,7 +25,7 @@ export class ReplayPosition {
   readonly head = $derived(this.game.head);
   readonly as = $derived(this.#source.as);
 
-  readonly story = $derived(this.game.story(this.#source.cast));
+  readonly summary = $derived(this.game.summary(this.#source.cast));
   readonly track = $derived(this.game.track(this.as));
   readonly stops = $derived(this.game.stops(this.as));
   readonly lines = $derived(this.game.lines(this.as));

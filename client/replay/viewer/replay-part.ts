@@ -8,7 +8,7 @@ import { defaultAccount, type Account, type MoveRef } from '#shared/engine/repla
 import type { Perspective, PlayerLog } from '#shared/engine/replay/perspective.ts';
 import { indexRecord, type SessionIndex } from '#shared/engine/replay/session-index.ts';
 import type { Reader, GameSummary } from './summary.ts';
-import { plainStory } from './voice.ts';
+import { plainSummary } from './voice.ts';
 import type { NamedCast } from '../../ui/words/named-cast.ts';
 import type { LetterFace } from '../../ui/words/protocol-words.ts';
 import { diagramPartOf, type DiagramProtocol } from '../../ui/diagram/diagram-part.ts';
@@ -98,7 +98,7 @@ export interface ReplayPart {
 
   /** The account from which every page describes a game. `index` is null for a viewer who may not have the record. */
   account(verdict: Verdict, index: SessionIndex | null): Account;
-  story(account: Account, reader: Reader): GameSummary;
+  summary(account: Account, reader: Reader): GameSummary;
   /** The captions that lead through the replay, in order. The story's own ending follows them. */
   stops(index: SessionIndex, account: Account): readonly TourStop[];
   /** Replaces `stops` in a game that follows a plan, if their words assume the protocol's full rules. */
@@ -148,7 +148,7 @@ export function replayPartOf(protocol: ReplayProtocol): ReplayPart {
   return {
     index: (record) => indexRecord(protocol, record, diagramPartOf(protocol).notation),
     account: (verdict, index) => defaultAccount(verdict, protocol.stars(verdict), index),
-    story: (account, reader) => plainStory(account, reader, protocol.words),
+    summary: (account, reader) => plainSummary(account, reader, protocol.words),
     stops: (_, { mistakes }) => mistakes.map(mistakeStop),
     phases: () => [],
     standings: () => () => null,

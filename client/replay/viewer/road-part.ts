@@ -19,9 +19,9 @@ export interface RoadPart {
   /** The first fort where agreement broke, or else the one that the army is waiting for, or the last one once all have fallen. */
   fortToWatch(referee: Referee): number;
   /** Dawn's film and result. They are given the story that the protocol's `replay` tells. */
-  readonly Film: Component<{ story: GameSummary; since: number; onend: () => void }>;
+  readonly Film: Component<{ summary: GameSummary; since: number; onend: () => void }>;
   readonly Ending: Component<{
-    story: GameSummary;
+    summary: GameSummary;
     onopen?: ((fort: number) => void) | undefined;
     isLast?: boolean;
     children?: Snippet;

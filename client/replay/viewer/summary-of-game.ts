@@ -10,7 +10,7 @@ import type { StoredSession } from '../library/stored-session.ts';
 
 export interface PastGameSummary extends Partial<ThumbnailProps> {
   /** Reads the current language. Missing if the game has no verdict. */
-  readonly story?: () => GameSummary;
+  readonly summary?: () => GameSummary;
 }
 
 /** Judging a record of more characters would hold up the list, so its card shows only the stored outcome. */
@@ -35,6 +35,6 @@ export async function summaryOfGame(
   const { place = card.seat } = card;
   const reader = { cast: namedCast(cast), seat: place === 'red' ? null : place, plain, header };
   // Before the protocol is taught, the referee's findings would mean nothing.
-  const story = (): GameSummary => ({ ...part.story(account, reader), ...(plain && { charges: [] }) });
-  return { story, ...(index === null ? own : { game: { index, verdict, account } }) };
+  const summary = (): GameSummary => ({ ...part.summary(account, reader), ...(plain && { charges: [] }) });
+  return { summary, ...(index === null ? own : { game: { index, verdict, account } }) };
 }

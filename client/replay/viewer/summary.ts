@@ -120,21 +120,21 @@ export const countMistakes = (charges: readonly RuleCharge[]): number =>
   charges.reduce((count, { kind, seqs }) => count + (kind === 'mistake' ? seqs.length : 0), 0);
 
 /** The red army's commander wins whenever the armies don't. */
-export function summaryForRedArmy(story: GameSummary): GameSummary {
-  const { headline, cause, upset, catches } = story;
+export function summaryForRedArmy(summary: GameSummary): GameSummary {
+  const { headline, cause, upset, catches } = summary;
   // A game that was stopped has no winner.
-  if (headline.won === null) return story;
+  if (headline.won === null) return summary;
   const theirs = m.dawn_sentence({ words: headline.words });
   const own = catches.length === 0 ? [] : [catchWords(catches)];
-  if (story.won) {
-    return { ...story, headline: { words: m.dawn_red_lost(), won: false }, cause: [theirs, ...own, ...cause] };
+  if (summary.won) {
+    return { ...summary, headline: { words: m.dawn_red_lost(), won: false }, cause: [theirs, ...own, ...cause] };
   }
   if (upset === 'broken') {
     const why = [theirs, ...cause, m.dawn_red_not_catches()];
-    return { ...story, headline: { words: m.dawn_red_won_broken(), won: true }, cause: why };
+    return { ...summary, headline: { words: m.dawn_red_won_broken(), won: true }, cause: why };
   }
   return {
-    ...story,
+    ...summary,
     headline: { words: upset === null && own.length > 0 ? m.dawn_red_won() : m.dawn_red_won_unaided(), won: true },
     cause: [theirs, ...own, ...cause],
   };

@@ -6,7 +6,7 @@ import { untrack } from 'svelte';
 import { isSideLine } from '#shared/engine/replay/side-line.ts';
 import { m } from '#messages';
 import { provideShownMoment } from '../library/on-screen.ts';
-import { gameAddressOf, hashWithLines, packedLinesIn, replayPlaceIn, searchWith } from './address.ts';
+import { gameAddressOf, hashWithLines, packedLinesIn, replayTargetIn, searchWith } from './address.ts';
 import type { GameAnalysis } from './analysis.svelte.ts';
 import type { ReplayedGame } from './game.svelte.ts';
 import { hasOwnLines, loadSavedSideLines, lazyPacking, sideLinesOf } from './own-lines.ts';
@@ -51,7 +51,7 @@ export function syncAddress(
     ofLink = linked ?? [];
     analysis.restore([...ofLink, ...loadSavedSideLines(played, ofLink)], shown);
     standIns = linked === null ? analysis.lines : null;
-    const { seq, as } = replayPlaceIn(search, analysis.game.session);
+    const { seq, as } = replayTargetIn(search, analysis.game.session);
     view(as);
     analysis.hidesFuture = query.has('hide');
     if (analysis.hidesFuture) analysis.isAsking = false;
@@ -90,8 +90,8 @@ export function syncAddress(
       const packed = some.length === 0 ? '' : lazyPacking.value?.packLines(sideLinesOf(some));
       if (typeof packed !== 'string') continue;
       const { pathname, search, hash } = location;
-      const place = { seq: head.seq, as: viewpoint(), line: some.indexOf(game) + 1, hidesFuture };
-      const wanted = searchWith(search, place) + hashWithLines(hash, packed, copy);
+      const position = { seq: head.seq, as: viewpoint(), line: some.indexOf(game) + 1, hidesFuture };
+      const wanted = searchWith(search, position) + hashWithLines(hash, packed, copy);
       if (wanted !== search + hash) history.replaceState(history.state, '', pathname + wanted);
       return;
     }

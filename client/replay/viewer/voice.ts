@@ -45,7 +45,7 @@ export function moverNameAt(
 }
 
 /** Sentences are in the past tense, so that "you" fits wherever a name does. */
-export function storyPhrases<L extends Letter>(account: Account, reader: Reader, label: (letter: L) => string) {
+export function summaryPhrases<L extends Letter>(account: Account, reader: Reader, label: (letter: L) => string) {
   const { cast, seat, red = null } = reader;
   function who(by: Violation['by'], seq: number): string {
     const { name, isOwn } = moverNameAt(account, reader, by, seq);
@@ -155,11 +155,11 @@ export function storyPhrases<L extends Letter>(account: Account, reader: Reader,
     const players = new Map(made.map((one) => [`${one.deed.seat} ${one.name}`, one]));
     return [...players.values()]
       .sort((a, b) => rank(a) - rank(b))
-      .map(({ deed: { seat: place }, name, isOwn }) => ({
-        seat: place,
+      .map(({ deed: { seat: doer }, name, isOwn }) => ({
+        seat: doer,
         who: name,
         isOwn,
-        words: listed(made.flatMap((one) => (one.deed.seat === place && one.name === name ? [say(one.deed)] : []))),
+        words: listed(made.flatMap((one) => (one.deed.seat === doer && one.name === name ? [say(one.deed)] : []))),
       }));
   }
 
@@ -178,11 +178,11 @@ export function storyPhrases<L extends Letter>(account: Account, reader: Reader,
   return { who, all, charged, broke, rained, captor, raided, hitch, hitchBeat, common, credits, blame };
 }
 
-export type StoryPhrases<L extends Letter> = ReturnType<typeof storyPhrases<L>>;
+export type SummaryPhrases<L extends Letter> = ReturnType<typeof summaryPhrases<L>>;
 
 /** The story of a protocol that tells none of its own: the outcome, and who broke which rule. */
-export function plainStory(account: Account, reader: Reader, words: Words): GameSummary {
-  const voice = storyPhrases(account, reader, words.kind);
+export function plainSummary(account: Account, reader: Reader, words: Words): GameSummary {
+  const voice = summaryPhrases(account, reader, words.kind);
   const { won, outcome } = account;
   const result = won ? m.outcome_decided() : outcome === 'broken' ? m.quadrant_fatal() : m.outcome_undecided();
   const miss = m.dawn_sentence({ words: result });

@@ -52,7 +52,7 @@
       const camp = { x: (x / edge) * (right - 78), y: (y / edge) * (bottom - 72) };
       const way = Math.hypot(camp.x, camp.y);
       const out = { x: camp.x / way, y: camp.y / way };
-      const place = (ahead: number, aside: number): Point => ({
+      const point = (ahead: number, aside: number): Point => ({
         x: camp.x + out.x * ahead - out.y * aside,
         y: camp.y + out.y * ahead + out.x * aside,
       });
@@ -61,9 +61,9 @@
       const corners = Array.from({ length: 12 }, (__, k) => {
         const turn = (k * Math.PI) / 6;
         const wobble = 1 + 0.1 * Math.sin(2.2 * k + 2 * i);
-        return place(90 + (deep + 90) * wobble * Math.cos(turn), broad * wobble * Math.sin(turn));
+        return point(90 + (deep + 90) * wobble * Math.cos(turn), broad * wobble * Math.sin(turn));
       });
-      return { camp, corners, gate: place(-0.5 * deep, 0) };
+      return { camp, corners, gate: point(-0.5 * deep, 0) };
     }),
   );
 

@@ -19,7 +19,7 @@ function chance(seed: number): () => number {
 }
 
 /** One coordinate of a Catmull-Rom curve between `q` and `r`, at `t` from 0 to 1. */
-const place = (t: number, p: number, q: number, r: number, s: number): number =>
+const point = (t: number, p: number, q: number, r: number, s: number): number =>
   q + (t * (r - p + t * (2 * p - 5 * q + 4 * r - s + t * (3 * q - p - 3 * r + s)))) / 2;
 /** The derivative of `place`. */
 const slope = (t: number, p: number, q: number, r: number, s: number): number =>
@@ -39,8 +39,8 @@ export function outline(corners: readonly Point[], gap: number): readonly Step[]
       const along = { x: slope(t, a.x, b.x, c.x, d.x), y: slope(t, a.y, b.y, c.y, d.y) };
       const length = Math.hypot(along.x, along.y) || 1;
       return {
-        x: place(t, a.x, b.x, c.x, d.x),
-        y: place(t, a.y, b.y, c.y, d.y),
+        x: point(t, a.x, b.x, c.x, d.x),
+        y: point(t, a.y, b.y, c.y, d.y),
         up: { x: -along.y / length, y: along.x / length },
       };
     });

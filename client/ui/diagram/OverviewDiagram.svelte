@@ -46,7 +46,7 @@
     pictureOf(rows, { ...options, ...(isSparse && { detail: 'least' }), filter: passed, focus }, pictureWords(part)),
   );
   const items = $derived(diagramItemsOf(part, picture));
-  const place = $derived(positionOnAxis(picture.frame, playheadTime(rows, seq, moment)));
+  const offset = $derived(positionOnAxis(picture.frame, playheadTime(rows, seq, moment)));
 </script>
 
 <figure class="diagram" bind:clientWidth={width} bind:clientHeight={height}>
@@ -59,7 +59,7 @@
       {@attach picksItems(() => items, onpick)}
     >
       <desc {id}>{summaryWords(part, rows)}</desc>
-      <PictureShapes {part} {picture} cursor={!veiled && rows.posted.size > 0 ? { seq, place } : null} />
+      <PictureShapes {part} {picture} cursor={!veiled && rows.posted.size > 0 ? { seq, offset } : null} />
       <Spots {items} from={seq} {onpick} turnpage={() => false} />
     </svg>
   {/if}

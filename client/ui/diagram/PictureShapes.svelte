@@ -14,7 +14,7 @@
 
   interface Cursor {
     readonly seq: number;
-    readonly place: number;
+    readonly offset: number;
   }
   interface Props {
     part: DiagramWithWords;
@@ -39,7 +39,7 @@
   const veil = $derived.by(() => {
     if (cursor === null) return null;
     const { x, y, width, height } = clip;
-    const gone = Math.max(0, cursor.place - (turned ? y : x));
+    const gone = Math.max(0, cursor.offset - (turned ? y : x));
     return turned
       ? { x, y: y + gone, width, height: Math.max(0, height - gone) }
       : { x: x + gone, y, width: Math.max(0, width - gone), height };
@@ -58,23 +58,23 @@
   const later = (seq: number): boolean => cursor !== null && seq > cursor.seq;
 
   /** Where a letter crosses the cursor's line. */
-  function reached({ sent, ended, start, end, pale }: PictureLetter, { seq, place }: Cursor): Point | null {
+  function reached({ sent, ended, start, end, pale }: PictureLetter, { seq, offset }: Cursor): Point | null {
     if (pale || sent > seq || (ended !== null && ended <= seq)) return null;
     const [from, to] = turned ? [start.y, end.y] : [start.x, end.x];
-    if (ended === null && place >= to) return null;
-    const part = Math.min(1, Math.max(0, (place - from) / (to - from || 1)));
+    if (ended === null && offset >= to) return null;
+    const part = Math.min(1, Math.max(0, (offset - from) / (to - from || 1)));
     return { x: start.x + (end.x - start.x) * part, y: start.y + (end.y - start.y) * part };
   }
 
-  function across(place: number, [from, to]: readonly [number, number]): string {
-    return turned ? `M${from} ${place}H${to}` : `M${place} ${from}V${to}`;
+  function across(offset: number, [from, to]: readonly [number, number]): string {
+    return turned ? `M${from} ${offset}H${to}` : `M${offset} ${from}V${to}`;
   }
 </script>
 
 {#snippet veiled()}
   {#if cursor !== null}
     <rect class="veil" {...veil} />
-    <path class="cursor" d={across(cursor.place, [0, turned ? picture.width : picture.height])} />
+    <path class="cursor" d={across(cursor.offset, [0, turned ? picture.width : picture.height])} />
   {/if}
 {/snippet}
 
@@ -94,12 +94,12 @@
         {m.march_vanguard()}
       </text>
     {/if}
-    <Lanes {picture} until={cursor?.place} />
-    {#each picture.folds as { place, skipped, room } (place)}
+    <Lanes {picture} until={cursor?.offset} />
+    {#each picture.folds as { offset, skipped, room } (offset)}
       {const words = $derived(m.diagram_skipped({ time: formatGameTime(skipped) }))}
-      <path class="fold" d={across(place, picture.across)} />
+      <path class="fold" d={across(offset, picture.across)} />
       {#if !turned && room > widthOf(words)}
-        <text class="skipped" x={place + 4} y={picture.height - 8}>{words}</text>
+        <text class="skipped" x={offset + 4} y={picture.height - 8}>{words}</text>
       {/if}
     {/each}
     {#each picture.threads as { seq, points, rule, pale } (seq)}

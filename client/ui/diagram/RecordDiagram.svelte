@@ -53,7 +53,7 @@
     return pictureOf(drawing, look, pictureWords(part));
   });
   const cursor = $derived(
-    seq === null ? null : { seq, place: positionOnAxis(picture.frame, timeOfSeq(index.drawing, seq)) },
+    seq === null ? null : { seq, offset: positionOnAxis(picture.frame, timeOfSeq(index.drawing, seq)) },
   );
 </script>
 

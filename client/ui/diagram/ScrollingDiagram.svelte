@@ -143,8 +143,8 @@
   /** The visible events, in the drawn time of `index.drawing`. */
   export function inView(): Viewport {
     const { moments, time: end } = index.drawing;
-    const timeAt = (place: number): number =>
-      moments[binarySearch(rows.moments, ({ time }) => sheet.frame.start + time / MS_PER_UNIT >= place)]?.time ?? end;
+    const timeAt = (offset: number): number =>
+      moments[binarySearch(rows.moments, ({ time }) => sheet.frame.start + time / MS_PER_UNIT >= offset)]?.time ?? end;
     const start = timeAt(top + sheet.edge);
     return clampViewport({ start, length: timeAt(top + visible) - start }, wholeViewport(end));
   }
@@ -183,7 +183,7 @@
           <PictureShapes
             {part}
             {picture}
-            cursor={!isLive && !veiled && rows.posted.size > 0 ? { seq, place: playhead - from } : null}
+            cursor={!isLive && !veiled && rows.posted.size > 0 ? { seq, offset: playhead - from } : null}
             heads={false}
             {sight}
           />

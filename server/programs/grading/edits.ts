@@ -134,12 +134,12 @@ export function withEdits(fresh: GradesTable, earlier: GradesTable, history: rea
     if (edited.length === 0) continue;
 
     const successors = successorsOf(origin, origins, fresh.rows);
-    const places = [...fresh.rows.entries()].filter(
+    const matches = [...fresh.rows.entries()].filter(
       ([i, candidate]) => !taken.has(i) && successors.includes(candidate),
     );
     const own = edited.filter((column) => ownColumns.includes(column));
-    if (places.length === 0) unmatched.push({ ...row, edited: own.join(' ') });
-    for (const [i, computed] of places) {
+    if (matches.length === 0) unmatched.push({ ...row, edited: own.join(' ') });
+    for (const [i, computed] of matches) {
       if (own.includes('total') && rolesIn(origin) !== '' && rolesIn(origin) !== rolesIn(computed)) {
         throw new Error(`it has totals that were typed for the ${rolesIn(origin)}, and this run has another maximum`);
       }

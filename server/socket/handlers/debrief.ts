@@ -47,10 +47,10 @@ function inAudience<Payload extends { readonly room?: string }, Given>(
   serve: (audience: DebriefAccess, payload: Payload) => Given,
 ) {
   return (caller: Caller, payload: Payload): Given | Refused => {
-    const { deps, places, class: inClass } = caller;
+    const { deps, entered, class: inClass } = caller;
     if (payload.room === undefined && inClass !== null) return serve(accessInClass(inClass, deps), payload);
-    const place = places.in(payload.room);
-    return place === null ? refused('not-entered') : serve(accessInRoom(place, deps), payload);
+    const entry = entered.in(payload.room);
+    return entry === null ? refused('not-entered') : serve(accessInRoom(entry, deps), payload);
   };
 }
 

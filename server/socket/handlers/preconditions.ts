@@ -13,9 +13,9 @@ type Serve<Subject, Payload, Given> = (subject: Subject, payload: Payload, calle
 /** Wraps a handler that requires the socket to have entered a class as its instructor. */
 export function asInstructor<Payload, Given>(serve: Serve<Classroom, Payload, Given>) {
   return (caller: Caller, payload: Payload): Given | Refused => {
-    const place = caller.class;
-    if (place === null) return refused('not-entered');
-    return place.subscriber.who === INSTRUCTOR ? serve(place.classroom, payload, caller) : refused('not-instructor');
+    const entry = caller.class;
+    if (entry === null) return refused('not-entered');
+    return entry.subscriber.who === INSTRUCTOR ? serve(entry.classroom, payload, caller) : refused('not-instructor');
   };
 }
 
@@ -41,9 +41,9 @@ export interface EnteredStudent {
 
 /** Wraps a handler that requires the caller to have entered a class as a student, on a device that is still signed in. */
 export function asStudent<Payload, Given>(serve: (sender: EnteredStudent, payload: Payload) => Given) {
-  return ({ class: place }: Caller, payload: Payload): Given | Refused => {
-    if (place === null) return refused('not-entered');
-    const { classroom, subscriber } = place;
+  return ({ class: entry }: Caller, payload: Payload): Given | Refused => {
+    if (entry === null) return refused('not-entered');
+    const { classroom, subscriber } = entry;
     if (subscriber.who === INSTRUCTOR) return refused('not-student');
     const device = classroom.deviceOf(subscriber);
     return device === null ? refused('bad-token') : serve({ classroom, student: subscriber.who, device }, payload);

@@ -64,7 +64,7 @@ export interface ColumnTraits {
   /** It doesn't count towards the average, and no work is expected that would change this. */
   readonly isLeftOut: boolean;
   /** The column's date, and its rank among undated columns. Null if it has no position in the term's order. */
-  readonly place: { readonly date: number | null; readonly rank: number } | null;
+  readonly order: { readonly date: number | null; readonly rank: number } | null;
   readonly part?: MeetingColumn['part'];
 }
 
@@ -76,15 +76,15 @@ export function columnTraits(column: GradebookColumn): ColumnTraits {
   switch (column.kind) {
     case 'meeting': {
       const { meeting, began, part, ungraded = false } = column;
-      return { ...usual, scope: { meeting }, place: { date: began, rank: meeting }, isUngraded: ungraded, part };
+      return { ...usual, scope: { meeting }, order: { date: began, rank: meeting }, isUngraded: ungraded, part };
     }
     case 'homework': {
       const { assignment, until, open } = column;
       const isLeftOut = leftOut || (unmarked && !open);
-      return { ...usual, scope: { assignment }, place: { date: until, rank: assignment + 0.5 }, isLeftOut };
+      return { ...usual, scope: { assignment }, order: { date: until, rank: assignment + 0.5 }, isLeftOut };
     }
     case 'upload':
-      return { ...usual, scope: null, place: null, weight: column.weight, hasOneMark: true };
+      return { ...usual, scope: null, order: null, weight: column.weight, hasOneMark: true };
   }
 }
 
@@ -184,7 +184,7 @@ export function isFallingBehind(book: Gradebook, row: GradebookRow): boolean {
   const { columns, gradeBy } = book;
   const grades = columns
     .flatMap((column, i) => {
-      const date = columnTraits(column).place?.date ?? null;
+      const date = columnTraits(column).order?.date ?? null;
       const { grade } = cellOf(book, row, i, gradeBy);
       return grade === null || date === null || !isCounted(column) ? [] : { date, grade };
     })

@@ -196,11 +196,11 @@ export interface StepView extends RichTextFlag {
   readonly games: GamesStatus;
   /** The Markdown of the instructor's slide that is being shown. */
   readonly slide?: string;
-  readonly briefing?: SlidePlace & Pick<BriefStep, 'campaign'>;
+  readonly briefing?: SlidePosition & Pick<BriefStep, 'campaign'>;
 }
 
 /** A slide, and the number of its moves that have been played. */
-export interface SlidePlace {
+export interface SlidePosition {
   readonly slide: number;
   readonly beat: number;
 }

@@ -364,7 +364,7 @@ export function suggestedAgenda(outline: Outline, last: readonly StoredStep[]): 
 }
 
 /**
- * The time of the steps that aren't repeated goes to the first battles or missions. Without those, an opening discussion
+ * The time of the steps that aren't repeated goes to the first battles or campaign. Without those, an opening discussion
  * returns its time to the longest step. A debrief came on top of the meeting's length, so it frees none.
  */
 function repeatedAgenda(last: readonly StoredStep[]): readonly StoredStep[] {

@@ -10,7 +10,7 @@ import type { ClassProtocols } from '../protocol.ts';
 const MAX_DRAWS = 200;
 
 /** The class gets only this question on the concept, and reads it on a projector, so it should be central and small. */
-const PLACE = { isIntroductory: true, opensConcept: true };
+const SLOT = { isIntroductory: true, opensConcept: true };
 
 /**
  * Prefers a question that a misconception about the concept gets wrong, so that there is something to argue about, and then
@@ -28,7 +28,7 @@ export function questionOnConcept(protocols: ClassProtocols, state: ClassState, 
   let repeated: Question | undefined;
   for (let draw = 0; draw < MAX_DRAWS; draw += 1) {
     const question = newQuestion(protocols, concept, `${seed} ${draw}`);
-    if (!divides(question) || suits?.(question, PLACE) === false) continue;
+    if (!divides(question) || suits?.(question, SLOT) === false) continue;
     if (isNew(question)) return question;
     repeated ??= question;
   }

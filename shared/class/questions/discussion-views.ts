@@ -151,7 +151,7 @@ function notesOn({ number, question, origin, first, second }: Discussion): Discu
 /** One of the moments from which the instructor chooses a question. Only the instructor may see them. */
 export interface ShortlistEntry extends RankedSubject {
   readonly id: string;
-  /** Null for a generated position, or if the game has been deleted. `night` is null outside missions. */
+  /** Null for a generated position, or if the game has been deleted. `night` is null outside a campaign. */
   readonly game: { readonly room: string; readonly night: number | null; readonly verdict: Verdict } | null;
   /** Set once the question has been opened at this step. `voters`: how many students have voted on it. */
   readonly asked: { readonly number: number; readonly stage: DiscussionStage; readonly voters: number } | null;

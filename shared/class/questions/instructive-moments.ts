@@ -293,9 +293,9 @@ interface Point {
 /** Splits the turning points at the move. Only letters are shown before the reveal, so earlier points without any are left out. */
 export function filmAround({ seq, what }: Pick<Origin, 'seq' | 'what'>, points: readonly Point[]): GameFilm {
   const where = (fits: (point: Point) => boolean) => points.flatMap((point, i) => (fits(point) ? [i] : []));
-  const isInStory = what !== 'stopped' && points.some((point) => point.seq === seq + 1);
+  const isTurningPoint = what !== 'stopped' && points.some((point) => point.seq === seq + 1);
   return {
     before: ['opening', ...where((point) => point.seq <= seq && point.letters.length > 0), 'pause'],
-    after: [...(isInStory ? [] : (['move'] as const)), ...where((point) => point.seq > seq), 'charge'],
+    after: [...(isTurningPoint ? [] : (['move'] as const)), ...where((point) => point.seq > seq), 'charge'],
   };
 }

@@ -418,14 +418,14 @@ function draw(protocols: QuestionSources, state: ClassState, quiz: Quiz, posed: 
   const protocol = protocolOfTopic(protocols, concept);
   const { generator = 1, mastery } = quiz;
   const suits = generator === 1 ? undefined : protocol.questions?.suits;
-  const place = {
+  const slot = {
     isIntroductory: suits !== undefined && quiz.isIntroductory(),
     opensConcept: mastery ? mastery.runs[concept] === 0 : posed.every((one) => one.concept !== concept),
   };
   const series = generator >= BOTH_SIDES_FROM ? seriesOn(protocols, quiz, posed, concept) : null;
   for (let tries = 0; ; tries += 1) {
     const next = { concept, seed: versionedSeed(protocol, tries === 0 ? seed : `${seed}-${tries}`, generator) };
-    if (suits?.(questionOf(protocols, next), place) === false) continue;
+    if (suits?.(questionOf(protocols, next), slot) === false) continue;
     const { situation, question } = likenessOf(protocols, next);
     const isRepeat = seen.has(question) || (tries < TRIES.situation && seen.has(situation));
     const isOneSided = series !== null && !keepsBothSides(protocols, series, questionOf(protocols, next).key);

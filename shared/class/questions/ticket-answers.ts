@@ -15,9 +15,9 @@ export const TICKET_CELLS = { right: 'r', wrong: 'w', working: '?', blank: '-' }
  * Each student gets different generated questions, so a column stands for everybody's `nth` question on a concept, counted
  * from 1. `own` is the index of one of the instructor's questions.
  */
-type Place = { readonly concept: Concept; readonly nth: number } | { readonly own: number };
+type Slot = { readonly concept: Concept; readonly nth: number } | { readonly own: number };
 
-export type TicketColumn = Place & {
+export type TicketColumn = Slot & {
   /** The answers by option for an instructor's question, and otherwise the wrong answers by misconception. */
   readonly tally: Readonly<Partial<Record<string, number>>>;
 };
@@ -41,32 +41,32 @@ export function ticketGrid(
   holders: ReadonlyMap<Student, Student>,
 ): TicketGrid {
   const { blueprint, own } = ticketOf(outline, state, '');
-  const ownPlaces = own.map((_, index) => ({ own: index }));
-  const planned = blueprint && placesOf(blueprint(protocols).map((concept) => ({ concept })));
+  const ownSlots = own.map((_, index) => ({ own: index }));
+  const planned = blueprint && slotsOf(blueprint(protocols).map((concept) => ({ concept })));
   const tickets = [...holders].map(([student, holder]) => {
     const quiz = ticketOf(outline, state, holder);
     const posed = posedIn(state, quiz);
     const answers = posed.map((one) => quizAnswerTo(state, quiz, one));
-    return { student, places: placesOf(posed), answers, passed: answeredOrSkippedCount(state, quiz) };
+    return { student, slots: slotsOf(posed), answers, passed: answeredOrSkippedCount(state, quiz) };
   });
   // A ticket from an earlier release has no blueprint, and picks its concepts for each student.
-  const generated = [...(planned ?? []), ...tickets.flatMap(({ places }) => places.filter((one) => 'concept' in one))];
-  const columns = new Map<string, Place & { tally: Record<string, number> }>(
-    [...generated, ...ownPlaces].map((place) => [keyOf(place), { ...place, tally: {} }]),
+  const generated = [...(planned ?? []), ...tickets.flatMap(({ slots }) => slots.filter((one) => 'concept' in one))];
+  const columns = new Map<string, Slot & { tally: Record<string, number> }>(
+    [...generated, ...ownSlots].map((slot) => [keyOf(slot), { ...slot, tally: {} }]),
   );
-  const order = [...(planned ?? []), ...ownPlaces];
-  const rows = tickets.map(({ student, places, answers, passed }) => {
+  const order = [...(planned ?? []), ...ownSlots];
+  const rows = tickets.map(({ student, slots, answers, passed }) => {
     const cells = new Map<string, string>();
     for (const [i, answer] of answers.entries()) {
       if (answer === undefined) continue;
-      const key = keyOf(places[i]);
+      const key = keyOf(slots[i]);
       cells.set(key, answer.right ? TICKET_CELLS.right : TICKET_CELLS.wrong);
       const tally = columns.get(key)?.tally;
-      const choice = 'own' in (places[i] ?? {}) ? optionOf(answer) : answer.misconception;
+      const choice = 'own' in (slots[i] ?? {}) ? optionOf(answer) : answer.misconception;
       if (tally && choice) tally[choice] = (tally[choice] ?? 0) + 1;
     }
     // A phone asks for the first question by itself, so only an answer or a skip shows that a student has begun.
-    const next = places[passed] ?? (planned ? order[passed] : undefined);
+    const next = slots[passed] ?? (planned ? order[passed] : undefined);
     if (passed > 0) cells.set(keyOf(next), TICKET_CELLS.working);
     return [student, [...columns.keys()].map((key) => cells.get(key) ?? TICKET_CELLS.blank).join('')] as const;
   });
@@ -79,16 +79,16 @@ export function ticketQuestionAt(
   outline: Outline,
   state: ClassState,
   holder: Student,
-  column: Place | undefined,
+  column: Slot | undefined,
 ): AskedQuestion | null {
   const quiz = ticketOf(outline, state, holder);
   const posed = posedIn(state, quiz);
-  const asked = posed[placesOf(posed).findIndex((place) => keyOf(place) === keyOf(column))];
+  const asked = posed[slotsOf(posed).findIndex((slot) => keyOf(slot) === keyOf(column))];
   const question = asked && questionIn(protocols, quiz, asked);
   return asked && question ? { question, answer: optionOf(quizAnswerTo(state, quiz, asked)) } : null;
 }
 
-function placesOf(posed: readonly (QuizEntry | { readonly concept: Concept })[]): readonly Place[] {
+function slotsOf(posed: readonly (QuizEntry | { readonly concept: Concept })[]): readonly Slot[] {
   const counts = new Map<Concept, number>();
   return posed.map((one) => {
     if ('own' in one) return { own: one.own };
@@ -98,7 +98,7 @@ function placesOf(posed: readonly (QuizEntry | { readonly concept: Concept })[])
   });
 }
 
-function keyOf(place: Place | undefined): string {
-  if (place === undefined) return '';
-  return 'own' in place ? `own ${place.own}` : `${place.concept} ${place.nth}`;
+function keyOf(slot: Slot | undefined): string {
+  if (slot === undefined) return '';
+  return 'own' in slot ? `own ${slot.own}` : `${slot.concept} ${slot.nth}`;
 }

@@ -17,7 +17,7 @@ export interface ClassGameEntry {
   readonly round: number;
   readonly room: string;
   readonly session: string;
-  /** The number that its room had in the meeting, and the night or mission that it was. */
+  /** The number that its room had in the meeting, and the night that it was. */
   readonly roomNumber?: number;
   readonly night?: number;
   /** Which of its room's battles it was, from 1. */
@@ -63,7 +63,7 @@ export function hasSittingBegun(state: ClassState): boolean {
   return state.plan.since !== null || sessionsIn(state, { meeting: state.meeting }).length > 0;
 }
 
-/** What the rooms play at the moment: the meeting's protocol or, during missions, its campaign. */
+/** What the rooms play at the moment: the meeting's protocol or, during a campaign, its campaign. */
 export function outlineInPlay(protocols: Outlined, state: ClassState): Outline {
   const { outline } = protocolIn(protocols, state.settings.room);
   return gameKindIn(state.plan) === 'nights' && state.plan.roads !== undefined

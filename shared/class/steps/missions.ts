@@ -1,4 +1,4 @@
-/** The missions: each room plays a campaign at its own pace. This decides which night a room is seated for, and how seats change. */
+/** The `missions` step: each room plays a campaign at its own pace. This decides which night a room is seated for, and how seats change. */
 import * as v from 'valibot';
 import { campaignOutline, type Outlined, type Outline } from '../../engine/game/outline.ts';
 import type { Seat } from '../../engine/game/seats.ts';
@@ -34,21 +34,21 @@ import { isHeldBack } from '../model/agenda.ts';
 
 interface Missions {
   state: {
-    /** Each room's current mission, by the room's code. */
-    readonly missions: ReadonlyMap<string, NextMissionEvent>;
+    /** Each room's current night, by the room's code. */
+    readonly missions: ReadonlyMap<string, NextNightEvent>;
   };
-  /** A room is ready for its next mission. `present`: the students who have the class open. */
+  /** A room is ready for its next night. `present`: the students who have the class open. */
   internalCommands: {
     readonly type: 'next-mission';
     readonly room: string;
     readonly after: string | null;
     readonly present: readonly Student[];
   };
-  events: NextMissionEvent;
+  events: NextNightEvent;
 }
 
-/** The room is seated for this mission. It starts the mission as long as its last game is still `after`. */
-export interface NextMissionEvent {
+/** The room is seated for this night. It starts the night as long as its last game is still `after`. */
+export interface NextNightEvent {
   readonly type: 'mission-set';
   readonly room: string;
   readonly number: number;
@@ -73,7 +73,7 @@ declare module '../model/class.ts' {
 export const missionsPart: ClassPart<Missions> = {
   state: { missions: new Map() },
   internalCommands: {
-    'next-mission': (state, command, { protocols }) => done(...decideNextMission(protocols, state, command)),
+    'next-mission': (state, command, { protocols }) => done(...decideNextNight(protocols, state, command)),
   },
   events: { 'mission-set': ({ missions }, event) => ({ missions: withEntry(missions, event.room, event) }) },
   trim: ({ missions, rooms }) => ({ missions: new Map([...missions].filter(([room]) => rooms.includes(room))) }),
@@ -127,15 +127,15 @@ function label({ missions }: ClassState, room: string): { night: number } | unde
 /** Once every room has this many more students than seats, latecomers wait for a new room. */
 const MAX_EXTRA = 2;
 
-export function isOnMissions({ plan }: ClassState): boolean {
+export function isOnCampaign({ plan }: ClassState): boolean {
   return gameKindIn(plan) === 'nights';
 }
 
 export function startsNights(state: ClassState, room: string): boolean {
-  return isOnMissions(state) && !areGamesPaused(state.plan) && !isHeldBack(state.plan, room);
+  return isOnCampaign(state) && !areGamesPaused(state.plan) && !isHeldBack(state.plan, room);
 }
 
-/** Whether the students who wait for a seat at the start of missions get rooms of their own. */
+/** Whether the students who wait for a seat at the start of a campaign get rooms of their own. */
 function needsRooms(outline: Outline, state: ClassState): boolean {
   return state.rooms.length === 0 || waitingIn(state).length - freeSeatCount(outline, state) >= FEWEST_IN_NEW_ROOM;
 }
@@ -154,7 +154,7 @@ export function latecomerPlace(outline: Outline, state: ClassState): SeatPlace |
   return own ?? shared ?? null;
 }
 
-export function decideNextMission(
+export function decideNextNight(
   protocols: Outlined,
   state: ClassState,
   { room, after, present }: CommandOf<'next-mission'>,
@@ -166,7 +166,7 @@ export function decideNextMission(
   const { clock, firstNight } = steps[at] as MissionsStep;
   const first = outline.campaignOf === undefined ? undefined : firstNight;
   const opening = first === undefined ? undefined : `${stepId(state.plan)} ${first}`;
-  // A room whose stored missions were of another kind, such as nights without a road, starts from the first.
+  // A room whose stored nights were of another kind, such as nights without a road, starts from the first.
   const goesOn = last?.campaign === true && (last.road === undefined) === (roads === undefined);
   const following = goesOn ? last.number + 1 : 1;
   const number = last?.opening === opening ? following : (first ?? following);

@@ -11,7 +11,7 @@ export const slidesStepRules: StepRules<SlidesStep> = {
       rich: v.exactOptional(v.boolean()),
     }),
   slides: (step) => step.slides.length,
-  shown: (step, place) => ({ slide: step.slides[place.slide] ?? '', ...(step.rich && { rich: true }) }),
+  shown: (step, position) => ({ slide: step.slides[position.slide] ?? '', ...(step.rich && { rich: true }) }),
   activity: null,
   repeat: () => null,
 };

@@ -5,7 +5,7 @@ import type { Named } from '../../engine/game/protocol-id.ts';
 import { number, seat, wholeNumber } from '../../engine/game/schemas.ts';
 import { allConcepts } from '../../learning/questions/concepts.ts';
 import type { ClassEvent, ClassState, StudentCommand, ClassCommand } from '../model/class.ts';
-import { AGENDA_LIMITS, type SlidePlace, type StepView, type StoredStep } from '../model/agenda.ts';
+import { AGENDA_LIMITS, type SlidePosition, type StepView, type StoredStep } from '../model/agenda.ts';
 import { QUESTION_LIMITS, type OwnQuestion } from '../model/questions.ts';
 import type { SettingsSources } from '../../engine/room/settings-schema.ts';
 import type { OpenActivity } from '../state/counting.ts';
@@ -45,7 +45,7 @@ export interface StepRules<Step> {
   readonly activity: ActivityRules | null;
   slides?(step: Step): number;
   /** What students are sent of the current slide. */
-  shown?(step: Step, place: SlidePlace): Pick<StepView, 'slide' | 'rich' | 'briefing'>;
+  shown?(step: Step, position: SlidePosition): Pick<StepView, 'slide' | 'rich' | 'briefing'>;
   /** The lesson or settings that the rooms play at this step, so that an agenda's file can include the class's own lessons. */
   plays?(step: Step): { readonly lesson?: string | null; readonly settings?: Named };
   /** Present if the step's traits say that the rooms play games. */

@@ -30,8 +30,8 @@ export function positionOnAxis({ from, start, scale }: TimeAxis, time: number): 
 }
 
 export function pointAt(frame: TimeAxis, time: number, lane: number): Point {
-  const place = positionOnAxis(frame, time);
-  return frame.turned ? { x: lane, y: place } : { x: place, y: lane };
+  const offset = positionOnAxis(frame, time);
+  return frame.turned ? { x: lane, y: offset } : { x: offset, y: lane };
 }
 
 /** How much of its way a letter's line covers, from 0 to 1. A captured letter ends before the lane of its addressee. */

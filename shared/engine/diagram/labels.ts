@@ -41,7 +41,7 @@ export interface LabelToPlace {
   readonly alone?: boolean;
   /** The lines are a wrapped sentence, which may also be set as this one line. */
   readonly unwrapped?: string;
-  readonly places: readonly LabelPosition[];
+  readonly positions: readonly LabelPosition[];
 }
 
 export interface Label extends LabelPosition {
@@ -113,20 +113,20 @@ export function placeLabels(
     !leaders.some((leader) => lineCrossesBox(leader, box));
 
   function beside(
-    { key, lines: words, width = 0, inLane, byCross, alone, places }: LabelToPlace,
+    { key, lines: words, width = 0, inLane, byCross, alone, positions }: LabelToPlace,
     onLetters = false,
   ): Label | undefined {
-    for (const place of places) {
-      const box = boxOf(words, width, place, size);
+    for (const position of positions) {
+      const box = boxOf(words, width, position, size);
       if (!isClear(box, inLane, byCross) || (!onLetters && lineGrid.meets(box))) continue;
-      if (!alone || lineGrid.count(padded(box)) <= 1) return { key, lines: words, box, ...place };
+      if (!alone || lineGrid.count(padded(box)) <= 1) return { key, lines: words, box, ...position };
     }
     return undefined;
   }
 
   function upon({ key, lines: words, onLine = [] }: LabelToPlace): Label | undefined {
     const free = onLine
-      .map((place) => ({ key, lines: words, box: boxOf(words, 0, place, size), ...place }))
+      .map((position) => ({ key, lines: words, box: boxOf(words, 0, position, size), ...position }))
       .filter(({ box }) => isClear(box));
     return free.sort((a, b) => lineGrid.count(a.box) - lineGrid.count(b.box))[0];
   }

@@ -129,8 +129,8 @@ function chosenLabel(view: View, { key, mark, point }: PlacedMark, words: Pictur
   const line = words.mark(mark);
   // This label has a larger font than the others.
   const width = widthOf(line) * 1.17;
-  const places = rulePlaces(view, point);
-  const label = { key, lines: [line], width, places, kind: 'chosen', army: null, seq: mark.seq } as const;
+  const positions = rulePositions(view, point);
+  const label = { key, lines: [line], width, positions, kind: 'chosen', army: null, seq: mark.seq } as const;
   const isFirst = view.state.chosen.find(({ value }) => value === mark.value) === mark;
   if (view.layout === 'overview') return [{ ...label, rank: 'decision', needed: true }];
   const top = { x: point.x, y: (view.lanes[0]?.at ?? 0) - 48 };
@@ -145,8 +145,8 @@ function mishapLabel(
 ): readonly LabelRequest[] {
   if (mark.shape !== 'badge') return [];
   // With a vertical time axis, the bars that show a seat as down lie below the raid's mark.
-  const places = [
-    ...(frame.turned ? sidePlaces({ x, y: y + 5 }, 18) : []),
+  const positions = [
+    ...(frame.turned ? sidePositions({ x, y: y + 5 }, 18) : []),
     ...[32, -22].map((dy): LabelPosition => ({ at: { x: x - 12, y: y + dy }, anchor: 'start' })),
     ...[32, -22].map((dy): LabelPosition => ({ at: { x: x + 12, y: y + dy }, anchor: 'end' })),
   ];
@@ -154,7 +154,7 @@ function mishapLabel(
     {
       key,
       lines: [words.mishap(mark.what)],
-      places,
+      positions,
       opaque: true,
       rank: 'decision',
       kind: 'mishap',
@@ -172,7 +172,7 @@ function doubtLabel(view: View, { seat, kind, seq, start, end }: Period, words: 
   const { turned } = view.frame;
   const width = widthOf(words.doubt) * (turned ? TURNED_SCALE : 1);
   const room = turned ? to.y - from.y - 20 : to.x - from.x - width;
-  const places = Array.from({ length: Math.min(12, Math.max(0, Math.floor(room / 20))) }, (_, i): LabelPosition => {
+  const positions = Array.from({ length: Math.min(12, Math.max(0, Math.floor(room / 20))) }, (_, i): LabelPosition => {
     const by = 8 + 20 * i;
     return {
       at: turned ? { x: from.x - width / 2, y: from.y + by + 12 } : { x: from.x + by, y: from.y + 5 },
@@ -183,7 +183,7 @@ function doubtLabel(view: View, { seat, kind, seq, start, end }: Period, words: 
     {
       key: `doubt ${seq}`,
       lines: [words.doubt],
-      places,
+      positions,
       needed: true,
       inLane: true,
       rank: 'decision',
@@ -199,9 +199,9 @@ function markLabel(
   { key, mark, point }: PlacedMark,
   words: PictureWords,
 ): readonly LabelRequest[] {
-  const places = [
-    ...(frame.turned ? [4, 14, -6] : []).flatMap((dy) => sidePlaces({ ...point, y: point.y + dy }, 20)),
-    ...aroundPlaces(point),
+  const positions = [
+    ...(frame.turned ? [4, 14, -6] : []).flatMap((dy) => sidePositions({ ...point, y: point.y + dy }, 20)),
+    ...positionsAround(point),
   ];
   const shared = { key, army: null, seq: mark.seq };
   if (mark.shape === 'eye') {
@@ -210,11 +210,11 @@ function markLabel(
       mark.seat === first &&
       detail !== 'least' &&
       ({ rank: 'proof', targets: [-12, 12].map((dy) => ({ ...point, y: point.y + dy })) } as const);
-    return [{ ...shared, places, lines: [words.mark(mark)], kind: 'knows', ...told }];
+    return [{ ...shared, positions, lines: [words.mark(mark)], kind: 'knows', ...told }];
   }
   if (mark.shape !== 'pennant') return [];
-  const byFlag = [-10, 0].flatMap((dy) => sidePlaces({ x: point.x + 8, y: point.y + dy }, 13));
-  return [{ ...shared, places: byFlag, lines: [words.mark(mark)], kind: 'order' }];
+  const byFlag = [-10, 0].flatMap((dy) => sidePositions({ x: point.x + 8, y: point.y + dy }, 13));
+  return [{ ...shared, positions: byFlag, lines: [words.mark(mark)], kind: 'order' }];
 }
 
 /** Each seat's first breach of a rule has the rule's name. A safe departure from the textbook has only its title. */
@@ -235,7 +235,7 @@ function ruleLabels(
         key,
         lines,
         unwrapped: words.rule(rule),
-        places: frame.turned ? [-20, -8].flatMap((dy) => sidePlaces({ ...centre, y: centre.y + dy }, 20)) : [],
+        positions: frame.turned ? [-20, -8].flatMap((dy) => sidePositions({ ...centre, y: centre.y + dy }, 20)) : [],
         targets,
         rank: 'breach',
         kind: 'breach',
@@ -282,7 +282,9 @@ function letterLabels(
       said.add(content);
       // In rows, the lines are long and far apart, so a label on its line is clearer than one with a leader.
       const lastResort =
-        view.layout === 'rows' ? { onLine: placesOn(line, lines.length) } : { targets: pointsOn(view, line, isReply) };
+        view.layout === 'rows'
+          ? { onLine: positionsOn(line, lines.length) }
+          : { targets: pointsOn(view, line, isReply) };
       const label = { key, lines, kind: 'letter', army: flight.army, seq, rank } as const;
       const shared = rank === 'routine' ? label : { ...label, ...lastResort };
       if (isReply) {
@@ -294,14 +296,14 @@ function letterLabels(
             ...shared,
             short,
             alone: view.frame.turned,
-            places: view.frame.turned ? cornerPlaces(line, lines.length) : besidePlaces(view, line),
+            positions: view.frame.turned ? cornerPositions(line, lines.length) : positionsBeside(view, line),
           },
         ];
       }
       const before = fans.get(content);
       fans.set(content, start);
       if (rank === 'routine' && before !== undefined && Math.abs(start - before) <= FAN_MS) return taken;
-      return [...taken, { ...shared, places: fanPlaces(view, letter.from, line) }];
+      return [...taken, { ...shared, positions: fanPositions(view, letter.from, line) }];
     });
 }
 
@@ -333,8 +335,8 @@ function focusLabels(
     const look =
       one === move && isOffence ? ({ kind: 'breach', army: null } as const) : ({ kind: 'letter', army } as const);
     const lines = words.inFull(letter);
-    const places = isProposer(letter.from) ? fanPlaces(view, letter.from, one.line) : [];
-    return { key: `letter ${nth}`, lines, places, targets: [one.line.start], rank: 'offence', seq: sent, ...look };
+    const positions = isProposer(letter.from) ? fanPositions(view, letter.from, one.line) : [];
+    return { key: `letter ${nth}`, lines, positions, targets: [one.line.start], rank: 'offence', seq: sent, ...look };
   });
 }
 
@@ -349,15 +351,15 @@ function requestLabels(view: View, flights: readonly DrawnFlight[], words: Pictu
       const content = `${letter.from} ${lines.join(' ')}`;
       if (said.has(content)) return [];
       said.add(content);
-      const places = fanPlaces(view, letter.from, line);
+      const positions = fanPositions(view, letter.from, line);
       const rank = style === 'thick' ? 'proposal' : 'routine';
-      return [{ key: `letter ${nth}`, lines, places, needed: true, kind: 'letter', army, seq, rank }];
+      return [{ key: `letter ${nth}`, lines, positions, needed: true, kind: 'letter', army, seq, rank }];
     });
   return labels.length <= OVERVIEW_LABELS ? labels : labels.filter(({ rank }) => rank === 'proposal');
 }
 
 /** Positions at which a label is centred on a line. Those near the middle come first. */
-function placesOn({ start, end }: Line, lines: number): readonly LabelPosition[] {
+function positionsOn({ start, end }: Line, lines: number): readonly LabelPosition[] {
   const drop = 4 - ((lines - 1) * LINE_HEIGHT * TURNED_SCALE) / 2;
   return [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9].map((part) => ({
     at: { x: start.x + (end.x - start.x) * part, y: start.y + (end.y - start.y) * part + drop },
@@ -384,11 +386,14 @@ function endBox({ flight, line: { end } }: DrawnFlight): readonly Box[] {
 }
 
 /** Positions for a shared label at the letters' start: outside the outer lane, or above if time runs down. */
-function fanPlaces({ frame, lanes, layout }: View, seat: Seat, line: Line): readonly LabelPosition[] {
+function fanPositions({ frame, lanes, layout }: View, seat: Seat, line: Line): readonly LabelPosition[] {
   const { x, y } = line.start;
   if (frame.turned) {
-    const sides = sidePlaces({ x, y: y - 6 }, 8);
-    return [...(line.end.x < x ? sides.toReversed() : sides), ...(layout === 'overview' ? [] : cornerPlaces(line, 1))];
+    const sides = sidePositions({ x, y: y - 6 }, 8);
+    return [
+      ...(line.end.x < x ? sides.toReversed() : sides),
+      ...(layout === 'overview' ? [] : cornerPositions(line, 1)),
+    ];
   }
   const above = lanes[0]?.seat === seat;
   const rows = above ? [-14, -32] : [22, 40];
@@ -399,7 +404,7 @@ function fanPlaces({ frame, lanes, layout }: View, seat: Seat, line: Line): read
 }
 
 /** Positions 9 units beside the line. Those near the middle come first, and right comes before left. */
-function besidePlaces(view: View, line: Line): readonly LabelPosition[] {
+function positionsBeside(view: View, line: Line): readonly LabelPosition[] {
   const { start, end } = line;
   return partsOf(view, line).flatMap((part): LabelPosition[] => {
     const middle = { x: start.x + (end.x - start.x) * part, y: start.y + (end.y - start.y) * part + 4 };
@@ -412,7 +417,7 @@ function besidePlaces(view: View, line: Line): readonly LabelPosition[] {
   });
 }
 
-function sidePlaces({ x, y }: Point, gap: number): readonly LabelPosition[] {
+function sidePositions({ x, y }: Point, gap: number): readonly LabelPosition[] {
   return [
     { at: { x: x + gap, y }, anchor: 'start' },
     { at: { x: x - gap, y }, anchor: 'end' },
@@ -420,7 +425,7 @@ function sidePlaces({ x, y }: Point, gap: number): readonly LabelPosition[] {
 }
 
 /** Positions at which a corner of the label almost touches a descending line: first above it, then below it. */
-function cornerPlaces({ start, end }: Line, lines: number): readonly LabelPosition[] {
+function cornerPositions({ start, end }: Line, lines: number): readonly LabelPosition[] {
   const way = end.x < start.x ? -1 : 1;
   const [ahead, behind] = way > 0 ? (['start', 'end'] as const) : (['end', 'start'] as const);
   const rise = 5 + (lines - 1) * LINE_HEIGHT * TURNED_SCALE;
@@ -444,7 +449,7 @@ function partsOf({ lanes }: View, { start, end }: Line): readonly number[] {
 }
 
 /** Positions at the end of the line that crosses all lanes. */
-function rulePlaces({ frame, lanes, within }: View, { x, y }: Point): readonly LabelPosition[] {
+function rulePositions({ frame, lanes, within }: View, { x, y }: Point): readonly LabelPosition[] {
   if (frame.turned) {
     const side = { x: within.x + within.width - 4, y: y + 16 };
     return [
@@ -474,7 +479,7 @@ function laneBoxes({ frame, lanes, within }: View, marks: readonly PlacedMark[])
   });
 }
 
-function aroundPlaces({ x, y }: Point): readonly LabelPosition[] {
+function positionsAround({ x, y }: Point): readonly LabelPosition[] {
   return [
     { at: { x: x + 8, y: y + 28 }, anchor: 'start' },
     { at: { x: x + 8, y: y - 21 }, anchor: 'start' },
@@ -484,6 +489,6 @@ function aroundPlaces({ x, y }: Point): readonly LabelPosition[] {
 }
 
 function capturedLabel(key: string, { x, y }: Point, words: string, seq: number): LabelRequest {
-  const places = sidePlaces({ x, y: y + 5 }, 14);
-  return { key, lines: [words], places, byCross: true, kind: 'captured', army: null, seq };
+  const positions = sidePositions({ x, y: y + 5 }, 14);
+  return { key, lines: [words], positions, byCross: true, kind: 'captured', army: null, seq };
 }

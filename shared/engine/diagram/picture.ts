@@ -76,7 +76,7 @@ export interface Picture {
   /** Merged paths that replace single letters and marks when there are too many. Pale ones have a separate entry. */
   readonly small: readonly (Paled & { readonly shapes: readonly SmallShape[] })[];
   /** Waits that are drawn shortened. `room` is the distance to the next one. */
-  readonly folds: readonly { readonly place: number; readonly skipped: number; readonly room: number }[];
+  readonly folds: readonly { readonly offset: number; readonly skipped: number; readonly room: number }[];
   /** Where the prelude ends. */
   readonly prelude?: number;
   readonly labels: readonly PictureLabel[];
@@ -317,7 +317,7 @@ function foldsIn({ state: { folds }, frame, from }: View, to: number): Picture['
     )
     .filter(({ skipped }) => skipped >= LEAST_SKIPPED)
     .map(({ time, skipped }, i, all) => {
-      const place = positionOnAxis(frame, time);
-      return { place, skipped, room: positionOnAxis(frame, all[i + 1]?.time ?? to) - place };
+      const offset = positionOnAxis(frame, time);
+      return { offset, skipped, room: positionOnAxis(frame, all[i + 1]?.time ?? to) - offset };
     });
 }

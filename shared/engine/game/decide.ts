@@ -165,7 +165,7 @@ function choose({ scene }: GameState, { step, option }: ChooseCommand, actor: Ac
   return [{ type: 'chose', seat, step, option }];
 }
 
-/** If the header sets `night`, dawn is called when the night or the mission ends, unless it has been called already. */
+/** If the header sets `night`, dawn is called when that time comes or the game is complete, unless it has been called already. */
 function nightfall(
   protocol: Protocol,
   state: GameState,

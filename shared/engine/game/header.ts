@@ -69,7 +69,7 @@ export interface GameHeader extends BaseHeader {
   readonly generator?: number;
   /** When dawn is called automatically, and how long after it the game ends. Both in milliseconds of game time. */
   readonly night?: { readonly at: number; readonly within: number };
-  /** The number of the room's mission, from 1. Such a game ends by itself. */
+  /** The number of the room's night, from 1. Such a game ends by itself. */
   readonly mission?: number;
   readonly campaign?: NightRules;
   /** A battle ends once there is nothing left to decide. */
@@ -89,7 +89,7 @@ export interface PlayerHeader extends Setting, Pick<GameHeader, 'battle' | 'stor
   readonly level: HelpLevel;
   /** The rules that the player has learnt. At the level `exam`, the referee still warns about all others. */
   readonly learnt?: readonly string[];
-  /** The number of the room's mission, if this game is one. */
+  /** The number of the room's night, if this game is one. */
   readonly mission?: number;
   readonly campaign?: NightRules;
 }

@@ -111,7 +111,7 @@ function smallestMeeting(cores: readonly Part[]): Part | null {
 }
 
 function isEarlier(a: Part, b: Part): boolean {
-  const i = a.findIndex((index, place) => index !== b[place]);
+  const i = a.findIndex((index, nth) => index !== b[nth]);
   return i !== -1 && (a[i] ?? 0) < (b[i] ?? 0);
 }
 

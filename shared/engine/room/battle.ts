@@ -44,7 +44,7 @@ export const storySettings = (outline: Outline, story: string): RoomSettings => 
   story,
 });
 
-/** A battle generates its own plot, so it can't also be a mission or a lesson. A story scene needs the default army count. */
+/** A battle generates its own plot, so it can't also be a night or a lesson. A story scene needs the default army count. */
 export function wrongBattleField(outline: Outline, settings: RoomSettings): FieldPath | null {
   const { battle, story, armies, mission, campaign, lesson, scene } = settings;
   if (battle === undefined) return story === undefined ? null : ['story'];

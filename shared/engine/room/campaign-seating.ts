@@ -79,7 +79,7 @@ export function nextLineup(outline: Outline, room: RoomState): Lineup {
   return { mission, armies, places };
 }
 
-/** Whether a person commands the red army in this mission. A chosen commander stays, but a drafted one serves only one night. */
+/** Whether a person commands the red army in this night. A chosen commander stays, but a drafted one serves only one night. */
 function hasRedArmy(outline: Outline, { red, nights }: RoomState, mission: number, people: number): boolean {
   const isItsNight = (number: number): boolean => nightOf(outline, number).id === outline.redNight;
   const wasDrafted = isItsNight(mission - 1) && redCommanderIn(nights.at(-2)) === null;

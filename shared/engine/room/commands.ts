@@ -23,7 +23,7 @@ export type RoomCommand =
   /** The speed of game time relative to real time. See `SPEEDS`. */
   | { readonly type: 'speed'; readonly speed: number }
   /**
-   * After a mission, this rotates the seats and starts the next one. `swap`: a battle's players change roles. `notice`: a
+   * After a night, this rotates the seats and starts the next one. `swap`: a battle's players change roles. `notice`: a
    * countdown comes first, if a friend may still be reading about the last game. `red`: in a battle, this member commands the
    * red army, or with null the server does, and everyone else changes roles.
    */

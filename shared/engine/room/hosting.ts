@@ -68,9 +68,9 @@ export interface HostedGame<T extends Types = ErasedTypes> {
   readonly newBot: (view: Narrowed<T>['view'], table: BotTable<Narrowed<T>['view']>) => BotPolicy<Narrowed<T>['move']>;
   /** The game began under rules that are no longer played, so its room ends it. Its record is still judged. */
   readonly isRetired?: boolean;
-  /** Whether this seat is holding up a mission at this game time. */
+  /** Whether this seat is holding up a night at this game time. */
   readonly isMoveDue?: (seat: Seat, now: number) => boolean;
-  /** The seat that the mission raids at this moment, if any. It names each raid only once. */
+  /** The seat that the night raids at this moment, if any. It names each raid only once. */
   readonly takeRaid?: () => Seat | null;
   /** How long an idle player and an absent one may leave a move undone, in game time, if not the usual times. */
   readonly coverAfter?: { readonly idle: number; readonly absent: number };

@@ -43,7 +43,7 @@ export function settingSchemas<Settings = RoomSettings>(
   }) as Entries<Settings>;
 }
 
-/** A campaign that names no mission starts with its first night. */
+/** A campaign that names no `mission` starts with its first night. */
 export function withFirstNight<Settings extends Pick<RoomSettings, 'campaign' | 'mission'>>(
   settings: Settings,
 ): Settings {

@@ -21,7 +21,7 @@ export const COMMON_SETTINGS = {
   night: { is: 'milliseconds' },
   /** The night of a campaign, from 1. Without `campaign`, the room plays one game that ends by itself. */
   mission: { is: 'count', plot: true },
-  /** The missions are the nights of a campaign. Each night then generates its own level, network settings, pace and clock. */
+  /** The room plays a campaign, each night of which generates its own level, network settings, pace and clock. */
   campaign: { is: [true], plot: true },
   valley: { is: 'valley', default: CALM_VALLEY },
   lesson: { is: 'lesson', plot: true },

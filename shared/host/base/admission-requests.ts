@@ -32,7 +32,7 @@ export class AdmissionRequests<Whose extends string> {
   }
 
   /** All requested memberships, including those of rejected requests. The oldest comes first. */
-  get places(): readonly Whose[] {
+  get askers(): readonly Whose[] {
     return [...this.#claims.keys()];
   }
 

@@ -22,7 +22,7 @@ export interface LogBudgetOptions {
   /** Keyed by exactly the people present. It is a new map whenever somebody joins or leaves. */
   readonly people: () => ReadonlyMap<string, unknown>;
   /** The maximum number of people. */
-  readonly places: number;
+  readonly capacity: number;
   /** Shares reserved from the start, as fractions of the whole. */
   readonly kept?: Readonly<Record<string, number>>;
 }
@@ -46,11 +46,11 @@ export class LogBudget {
 
   /** Resets the budget to this log size, and divides the free space into shares. */
   restart(size: number): void {
-    const { most, kept = {}, places } = this.#shares;
+    const { most, kept = {}, capacity } = this.#shares;
     this.#size = size;
     this.#reserved.clear();
     for (const [who, part] of Object.entries(kept)) this.#reserved.set(who, part * Math.max(0, most - size));
-    const share = Math.max(0, this.#unreserved(0)) / (2 * places);
+    const share = Math.max(0, this.#unreserved(0)) / (2 * capacity);
     for (const who of this.#people.keys()) this.#reserved.set(who, share);
   }
 
@@ -106,7 +106,7 @@ export class LogBudget {
     }
     for (const who of this.#people.keys()) {
       if (before.has(who)) continue;
-      this.#reserved.set(who, Math.max(0, this.#unreserved(gathered)) / (2 * this.#shares.places));
+      this.#reserved.set(who, Math.max(0, this.#unreserved(gathered)) / (2 * this.#shares.capacity));
       const bucket = this.#left.pop();
       if (bucket !== undefined) this.#buckets.set(who, bucket);
     }

@@ -109,7 +109,7 @@ export class ClassLog implements StreamOwner {
 
   constructor(code: string, deps: ClassDeps, stored: StoredLog, listeners: Listeners) {
     const { state, length, commands } = stored;
-    const { classLog: most, students: places } = deps.limits;
+    const { classLog: most, students: capacity } = deps.limits;
     const people = (): ClassState['students'] => this.decided.students;
     this.code = code;
     this.outdated = listeners.outdated;
@@ -120,7 +120,7 @@ export class ClassLog implements StreamOwner {
     const evolve = (now: ClassState, event: ClassEvent): ClassState => evolveClass(deps.protocols, now, event);
     this.#stream = new EventStream({ name: classStream(code), state, length, evolve, show: (now) => now });
     this.archive = new ClassArchive(this, deps, stored);
-    this.#budget = new LogBudget(deps, { most, size: this.archive.size, people, places, kept: KEPT_FOR_TEACHING });
+    this.#budget = new LogBudget(deps, { most, size: this.archive.size, people, capacity, kept: KEPT_FOR_TEACHING });
     this.writer = new StreamWriter(this, deps, this.#budget, commands);
   }
 

@@ -3,7 +3,7 @@ import { decideClassInternal } from '../../class/class.ts';
 import { meetingProtocol } from '../../class/protocol.ts';
 import { isAnswerSecret } from '../../class/state/discussion.ts';
 import type { Student } from '../../class/model/people.ts';
-import { decideNextMission, isOnMissions, startsNights } from '../../class/steps/missions.ts';
+import { decideNextNight, isOnCampaign, startsNights } from '../../class/steps/missions.ts';
 import { areGamesPaused } from '../../class/model/agenda.ts';
 import type { ClassState } from '../../class/model/class.ts';
 import type { Outline } from '../../engine/game/outline.ts';
@@ -133,7 +133,7 @@ export class ClassRooms {
     const { armies, protocol } = room.state.settings;
     const playsCampaign = protocolIn(this.#deps.protocols, room.state.settings).outline.campaignOf === outline.id;
     if (armies !== settings.armies || (protocol !== settings.protocol && !playsCampaign)) {
-      // A room whose group has grown or shrunk keeps its mission and its other settings.
+      // A room whose group has grown or shrunk keeps its night and its other settings.
       const isResized =
         protocol === settings.protocol && [settings, room.state.settings].every((one) => isSizedToGroup(outline, one));
       room.classControl.settle(isResized ? { ...room.state.settings, armies: settings.armies } : settings);
@@ -176,7 +176,7 @@ export class ClassRooms {
     const { classControl } = room;
     const isOver = classControl.isInSeries
       ? !this.#battles.isOn
-      : classControl.hasMission && !isOnMissions(decided) && !isNight(decided.settings.room);
+      : classControl.playsNights && !isOnCampaign(decided) && !isNight(decided.settings.room);
     if (isOver) {
       classControl.end();
       classControl.returnSeats();
@@ -198,7 +198,7 @@ export class ClassRooms {
     return room.classControl.begin('attempt');
   }
 
-  /** The class seats a room for its next mission first, and the room starts it once that is durable. */
+  /** The class seats a room for its next night first, and the room starts it once that is durable. */
   async #followMissions(room: Room, state: ClassState): Promise<void> {
     const { code, classControl } = room;
     const { decided } = this.#log;
@@ -211,12 +211,12 @@ export class ClassRooms {
       const played = set.road === undefined ? outline : outlineInPlay(this.#deps.protocols, state);
       if (state.plan.preview && played.campaignOf !== undefined && classControl.announceNight(played, set))
         room.countdown.preview();
-      else await classControl.beginMission(played, set);
+      else await classControl.beginNight(played, set);
       return;
     }
     const present = [...decided.students.keys()].filter((student) => this.#presence.whereabouts(student).is === 'here');
     const command = { type: 'next-mission', room: code, after, present } as const;
-    if (decideNextMission(this.#deps.protocols, decided, command).length > 0) this.#log.runInternal(command);
+    if (decideNextNight(this.#deps.protocols, decided, command).length > 0) this.#log.runInternal(command);
   }
 
   /** A round's game starts with its agenda step and ends at a later one. A manually started game continues. */

@@ -15,7 +15,7 @@ export type ReadingGames = Pick<ClassDeps, 'protocols' | 'store' | 'clock' | 'lo
 export interface ReadGame extends FinishedGame {
   /** The protocol by which its moves are marked and discussed. */
   readonly protocol: PlayedProtocol;
-  /** Null outside missions. */
+  /** Null outside a campaign. */
   readonly night: number | null;
   readonly wrong: WrongMoves;
 }

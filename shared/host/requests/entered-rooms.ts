@@ -18,7 +18,7 @@ export class EnteredRooms {
   readonly #reader: SubscribingClient;
   readonly #most: number;
   /** In order of entry. The array has no spare capacity, because nearly every connection is in only one room. */
-  #places: readonly EnteredRoom[] = [];
+  #entries: readonly EnteredRoom[] = [];
 
   constructor(reader: SubscribingClient, most: number) {
     this.#reader = reader;
@@ -26,44 +26,44 @@ export class EnteredRooms {
   }
 
   get none(): boolean {
-    return this.#places.length === 0;
+    return this.#entries.length === 0;
   }
 
   /** The entry for this room, or for the last entered room if no code is given. */
   in(code: string | undefined): EnteredRoom | null {
-    return (code === undefined ? this.#places.at(-1) : this.#places.find(({ room }) => room.code === code)) ?? null;
+    return (code === undefined ? this.#entries.at(-1) : this.#entries.find(({ room }) => room.code === code)) ?? null;
   }
 
   mayEnter(code: string): boolean {
-    return this.in(code) !== null || this.#places.length < this.#most;
+    return this.in(code) !== null || this.#entries.length < this.#most;
   }
 
   /** With `beside`, the connection also stays in the rooms that it entered before. */
   enter(room: Room, member: Member, beside: boolean, deputy?: DeputyHost): RoomSubscriber {
     const { code } = room;
-    const place = this.in(code);
-    if (!beside) for (const other of this.#places) if (other !== place) this.#leave(other.room.code);
-    const isSame = place?.subscriber.member === member && place.subscriber.deputy === deputy;
-    if (isSame && place.room === room && !room.gone) return place.subscriber;
+    const entry = this.in(code);
+    if (!beside) for (const other of this.#entries) if (other !== entry) this.#leave(other.room.code);
+    const isSame = entry?.subscriber.member === member && entry.subscriber.deputy === deputy;
+    if (isSame && entry.room === room && !room.gone) return entry.subscriber;
     this.#leave(code);
     const subscriber = this.#reader.subscribe(code, member, deputy);
-    this.#places = this.#places.concat({ room, subscriber });
+    this.#entries = this.#entries.concat({ room, subscriber });
     room.presence.enter(subscriber);
     return subscriber;
   }
 
   /** Removes a subscriber that the room has dismissed. */
   lose(subscriber: RoomSubscriber): void {
-    this.#places = this.#places.filter((place) => place.subscriber !== subscriber);
+    this.#entries = this.#entries.filter((entry) => entry.subscriber !== subscriber);
   }
 
   leaveAll(): void {
-    for (const { room } of this.#places) this.#leave(room.code);
+    for (const { room } of this.#entries) this.#leave(room.code);
   }
 
   #leave(code: string): void {
-    const place = this.in(code);
-    place?.room.presence.leave(place.subscriber);
-    this.#places = this.#places.filter((other) => other !== place);
+    const entry = this.in(code);
+    entry?.room.presence.leave(entry.subscriber);
+    this.#entries = this.#entries.filter((other) => other !== entry);
   }
 }

@@ -16,7 +16,7 @@ import { splitInstanceId } from '../../engine/judge/instances.ts';
 /** The caller: a socket of the server, or the page itself if the host runs in a browser. */
 export interface RoomCaller {
   readonly connected: boolean;
-  readonly places: EnteredRooms;
+  readonly entered: EnteredRooms;
   readonly isProgram?: boolean;
   readonly deps: {
     readonly rooms: Rooms;
@@ -36,8 +36,8 @@ type RoomRequests = {
 
 export const ROOM_HANDLERS = {
   enter: async (caller, { code, token, session: game, have, beside = false }) => {
-    const { places, deps } = caller;
-    if (!places.mayEnter(code)) return refused('too-many', { seconds: 60 });
+    const { entered, deps } = caller;
+    if (!entered.mayEnter(code)) return refused('too-many', { seconds: 60 });
     const room = await deps.rooms.find(code);
     const hash = deps.tokenHash(token);
     const { key, deputy }: RoomAccess = (room && (await deps.classes?.passFor(room, hash))) ?? { key: hash };
@@ -52,11 +52,11 @@ export const ROOM_HANDLERS = {
     if (!caller.connected || room.gone || room.memberWith(key) !== member || deputy?.isValid() === false)
       return refused('moved');
     room.turnedAway.delete(caller);
-    const subscriber = places.enter(room, member, beside, deputy);
+    const subscriber = entered.enter(room, member, beside, deputy);
     return (respond) => {
       room.presence.follow(subscriber, game, have, (log) => {
         // The room may have been evicted while the log was read.
-        if (places.in(code)?.subscriber !== subscriber) {
+        if (entered.in(code)?.subscriber !== subscriber) {
           respond(refused('moved'));
           return;
         }
@@ -114,10 +114,10 @@ export function noteGivingUp(caller: RoomCaller, { state, turnedAway }: Room): v
 
 /** Wraps a handler that requires the caller to have entered the named room, or any room if none is named. */
 export function inRoom<Payload extends { readonly room?: string }, Given>(
-  serve: (place: EnteredRoom, payload: Payload, caller: RoomCaller) => Given,
+  serve: (entry: EnteredRoom, payload: Payload, caller: RoomCaller) => Given,
 ) {
   return (caller: RoomCaller, payload: Payload): Given | Refused => {
-    const place = caller.places.in(payload.room);
-    return place === null ? refused('not-entered') : serve(place, payload, caller);
+    const entry = caller.entered.in(payload.room);
+    return entry === null ? refused('not-entered') : serve(entry, payload, caller);
   };
 }

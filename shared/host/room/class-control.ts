@@ -5,7 +5,7 @@ import type { RuleId } from '../../engine/game/verdict.ts';
 import { reconcileMembers, type DesiredMember } from '../../engine/room/reconcile-members.ts';
 import { campaignSettings } from '../../engine/room/campaign.ts';
 import type { NextBattleEvent } from '../../class/steps/battles.ts';
-import type { NextMissionEvent } from '../../class/steps/missions.ts';
+import type { NextNightEvent } from '../../class/steps/missions.ts';
 import type { RoomCommand } from '../../engine/room/commands.ts';
 import type { Member } from '../../engine/room/events.ts';
 import type { RoomSettings } from '../../engine/room/settings.ts';
@@ -80,7 +80,7 @@ export class ClassControl {
     return (await Promise.all(asked)).find((refusal) => refusal !== null) ?? null;
   }
 
-  async beginMission(outline: Outline, set: NextMissionEvent): Promise<void> {
+  async beginNight(outline: Outline, set: NextNightEvent): Promise<void> {
     this.settle(campaignSettings(outline, this.#pending.state.settings.armies, set.number, set));
     await this.begin(this.#deps.ids.session());
   }
@@ -121,7 +121,7 @@ export class ClassControl {
   }
 
   /** Sets the room up for this night without starting it. Returns false if its players already see that it is next. */
-  announceNight(outline: Outline, set: NextMissionEvent): boolean {
+  announceNight(outline: Outline, set: NextNightEvent): boolean {
     const { settings, intermission } = this.#pending.state;
     const shown = (settings.mission ?? 0) + (intermission ? 1 : 0);
     if (settings.protocol === outline.id && shown === set.number) return false;
@@ -129,8 +129,8 @@ export class ClassControl {
     return true;
   }
 
-  /** Whether the room is set up for missions. */
-  get hasMission(): boolean {
+  /** Whether the room is set up for nights. */
+  get playsNights(): boolean {
     return isNight(this.#pending.state.settings);
   }
 

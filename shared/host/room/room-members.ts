@@ -120,7 +120,7 @@ export class RoomMembers {
     const member = [...this.#names].find(([one, other]) => state.members.has(one) && sameName(other, name))?.[0];
     if (member === undefined && isOpenToJoin(state)) return 'open';
     const status = this.#requests.ask(member ?? NEW + name, tokenHash, again);
-    const newcomers = this.#requests.places.filter((whose) => whose.startsWith(NEW));
+    const newcomers = this.#requests.askers.filter((whose) => whose.startsWith(NEW));
     for (const whose of newcomers.slice(0, -MAX_NEWCOMERS)) this.#requests.drop(whose);
     return status;
   }

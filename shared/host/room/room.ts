@@ -76,8 +76,8 @@ export class Room implements RegistryItem {
     const pending = new UncommittedRoom(code, deps, past, { isOnHold, changed: () => this.#writer.changed() });
     this.#pending = pending;
 
-    const { roomLog: most, members: places } = deps.limits;
-    const budget = new LogBudget(deps, { most, size: past.size, people: () => pending.state.members, places });
+    const { roomLog: most, members: capacity } = deps.limits;
+    const budget = new LogBudget(deps, { most, size: past.size, people: () => pending.state.members, capacity });
     const streams = {
       get gathered() {
         return pending.gathered;

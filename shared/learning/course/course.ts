@@ -252,8 +252,8 @@ export function lessonItem(id: string): Item | null {
 /** Lessons outside the course come last. */
 export function inCourseOrder<Lesson extends { readonly id: string }>(lessons: readonly Lesson[]): readonly Lesson[] {
   const rankOf = ({ id }: Lesson): number => {
-    const place = COURSE_ITEMS.findIndex((item) => item.id === id);
-    return place === -1 ? COURSE_ITEMS.length : place;
+    const nth = COURSE_ITEMS.findIndex((item) => item.id === id);
+    return nth === -1 ? COURSE_ITEMS.length : nth;
   };
   return lessons.toSorted((a, b) => rankOf(a) - rankOf(b));
 }

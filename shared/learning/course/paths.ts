@@ -32,14 +32,14 @@ function pathOf(item: Item, track: Track): Path {
   return { kind: 'extras', track, chapter, items: chapter.items.filter((one) => !one.core && !STORY.includes(one)) };
 }
 
-interface Place {
+interface Position {
   readonly path: Path;
   /** Counts from 1. */
   readonly number: number;
   readonly count: number;
 }
 
-export function placeOnPath(item: Item): Place {
+export function positionOnPath(item: Item): Position {
   const path = pathOf(item, trackOf(item));
   return { path, number: path.items.indexOf(item) + 1, count: path.items.length };
 }
@@ -66,7 +66,7 @@ const NOWHERE: NextUp = { next: null, track: FIRST_TRACK, way: 'elsewhere', fini
 export function nextInCourse(id: string | null, isDone: (id: string) => boolean): NextUp {
   const item = findItem(id);
   if (item === null) return NOWHERE;
-  const { path, number } = placeOnPath(item);
+  const { path, number } = positionOnPath(item);
   const { track } = path;
   const isBefore = (a: Item, b: Item): boolean => track.items.indexOf(a) < track.items.indexOf(b);
   const isAllDone = ({ items }: Path): boolean => items.every((one) => isDone(one.id));

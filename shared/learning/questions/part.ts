@@ -39,10 +39,10 @@ export interface QuestionGenerator {
   /** Version 2 and later. New questions come from the last one. It must cover every topic that needs no view. */
   readonly revisions?: readonly ((topic: string, seed: string) => Keyed)[];
   /** Whether a question of a revision may stand at this place in a ticket or homework. If not, another seed is tried. */
-  readonly suits?: (question: Keyed, place: PlaceInQuiz) => boolean;
+  readonly suits?: (question: Keyed, slot: QuizSlot) => boolean;
 }
 
-export interface PlaceInQuiz {
+export interface QuizSlot {
   /** The quiz belongs to the class's first meeting on the protocol. */
   readonly isIntroductory: boolean;
   /** It is the first question on its concept, or begins a run of right answers on it. */

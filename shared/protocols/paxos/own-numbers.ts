@@ -9,8 +9,8 @@ export interface OfficerLineup {
 
 /** The officer's numbers are `first`, `first + step`, `first + 2 * step` and so on. */
 export function ownNumbers(officer: Seat, { armies, officers = [] }: OfficerLineup): { first: number; step: number } {
-  const place = officers.indexOf(officer);
-  return place === -1 ? { first: armyOf(officer), step: armies } : { first: place + 1, step: officers.length };
+  const nth = officers.indexOf(officer);
+  return nth === -1 ? { first: armyOf(officer), step: armies } : { first: nth + 1, step: officers.length };
 }
 
 export function isOwnNumber(officer: Seat, among: OfficerLineup, n: number): boolean {

@@ -13,7 +13,7 @@ import type { PlayerCommand } from './play/commands.ts';
 import type { Act, GameEvent } from './play/events.ts';
 import { playerHeader, type GameHeader, type Header, type PlayerHeader } from './play/header.ts';
 import { noteKnownNumbers } from './play/known-numbers.ts';
-import { completesAnnouncement, completesOrders, endOfBattle, noteProgress, standingOrder } from './play/mission.ts';
+import { completesAnnouncement, completesOrders, endOfBattle, noteProgress, standingOrder } from './play/progress.ts';
 import { isProtocolEvent, RECORD } from './play/record.ts';
 import { redactionContext, redactPaxosEvent, type PlayerEvent } from './play/redact.ts';
 import { turnProgress } from './play/scene/conditions.ts';

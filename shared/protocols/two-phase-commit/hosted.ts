@@ -8,7 +8,7 @@ import type { PlayerCommand } from './events.ts';
 import { nextMove, botPatience } from './help.ts';
 import { lessons } from './lessons/lessons.ts';
 import { NOTEBOOK_STATES, REPLY_KINDS, SENT_KINDS } from './letters.ts';
-import { dealNight, missionHooks } from './missions.ts';
+import { dealNight, nightHooks } from './nights.ts';
 import type { GameState } from './moves.ts';
 import { outline } from './outline.ts';
 import { protocol } from './protocol.ts';
@@ -40,7 +40,7 @@ const hosting: HostingDefinition<{ move: PlayerCommand; view: PlayerView; state:
   move,
   dealNight,
   forGame: (state) => ({
-    ...missionHooks(state),
+    ...nightHooks(state),
     newBot(view, { settings, people, soloView }) {
       const patience = botPatience(settings.valley, settings.pace);
       const least = (): number => (people().length > 1 || soloView() !== null ? PATIENCE_WITH_PEOPLE : 0);

@@ -22,7 +22,7 @@ afterEach(cleanup);
 
 /** Opens a page of a class whose rooms have closed, during the debrief of `game`. */
 async function open(Page, game: object): Promise<void> {
-  render(Page, { place: PLACE, onplace: () => undefined, onlost: () => undefined });
+  render(Page, { credential: PLACE, oncredential: () => undefined, onlost: () => undefined });
   const line = lines.at(-1);
   line.open();
   await settled();

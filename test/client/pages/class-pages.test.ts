@@ -52,7 +52,7 @@ const inRoom = (shape: Parameters<typeof roomView>[0] = {}): RoomView =>
   roomView({ ...shape, rest: { code: ROOM, class: CODE, ...shape.rest } });
 
 async function come(view: StudentView): Promise<void> {
-  render(InClass, { place: PLACE, onsignout: () => signOut(PLACE) });
+  render(InClass, { credential: PLACE, onsignout: () => signOut(PLACE) });
   line().open();
   await settled();
   line().take('enterClass').answer({ ok: true, class: view });

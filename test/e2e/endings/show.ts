@@ -37,11 +37,11 @@ function showDawn({ record, people, red = null, predictions = [], locale }) {
   const names = new Map(Object.entries(people));
   const account = accountOf(verdict, index);
   const reader = { cast: namedCast(castOf(record.header), names), seat: 'A2', red, header: record.header };
-  const story = summaryOf(account, reader);
+  const summary = summaryOf(account, reader);
   const rest = { startedAt: 0, isRed: false, retry: '/retry', onrest() {} };
-  const props = { index, verdict, account, reader, story, predictions, children, ...rest };
+  const props = { index, verdict, account, reader, summary, predictions, children, ...rest };
   render(InCast, { named: record.header, names, Component: BattleDawn, props });
-  return revealTimelineOf(dawnSummaryOf(analyseGame(index, verdict), account), story.battle).scenes;
+  return revealTimelineOf(dawnSummaryOf(analyseGame(index, verdict), account), summary.battle).shots;
 }
 
 document.body.insertAdjacentHTML('beforeend', SVG_SYMBOLS);

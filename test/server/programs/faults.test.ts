@@ -1,7 +1,7 @@
 /** Wrong programs that only a particular fault exposes, and the correct programs that are most like them. */
 import { describe, expect, test } from 'vitest';
 import { brokenRules } from '#shared/protocols/paxos/programs/broken-rules.ts';
-import { randomGame, sceneGames } from '#shared/protocols/paxos/programs/games.ts';
+import { randomGame, testCaseGames } from '#shared/protocols/paxos/programs/games.ts';
 import { Trial } from '#shared/protocols/paxos/programs/trial.ts';
 import { paxos } from '../../support/programs/paxos.mjs';
 import { firstFailure, sampleOf, subjectOf } from '../../support/programs/subject.ts';
@@ -78,7 +78,7 @@ describe('state that a program keeps only in memory', () => {
         return { ...answer({ ...input, ...stored }), store: undefined };
       };
     });
-    const games = sceneGames('proposer').filter(({ setup }) => setup.restarts);
+    const games = testCaseGames('proposer').filter(({ setup }) => setup.restarts);
     expect(verdictOf(await Trial.play(games[0].setup, counting, games[0].steps))).toBe('O5');
   });
 
@@ -86,7 +86,7 @@ describe('state that a program keeps only in memory', () => {
     const sample = sampleOf('');
     let restarts = 0;
     const subject = { ...sample, restart: () => ((restarts += 1), sample.restart()) };
-    for (const { setup, steps } of sceneGames(role)) if (setup.restarts) await Trial.play(setup, subject, steps);
+    for (const { setup, steps } of testCaseGames(role)) if (setup.restarts) await Trial.play(setup, subject, steps);
     expect(restarts).toBeLessThanOrEqual(15);
   });
 });
@@ -113,7 +113,7 @@ describe('with a minority down', () => {
   });
 
   test('the checker tries every largest minority of acceptors that can be down', () => {
-    const choices = sceneGames('proposer').flatMap(({ setup, steps }) => {
+    const choices = testCaseGames('proposer').flatMap(({ setup, steps }) => {
       const played = steps.length === 0 ? steps() : [];
       return [...played].map(({ down }) => `${setup.armies} ${down}`);
     });

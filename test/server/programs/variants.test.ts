@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { brokenRules } from '#shared/protocols/paxos/programs/broken-rules.ts';
 import { checkProgram } from '#shared/learning/lab/check.ts';
 import { explainFailure, explainRemark } from '#shared/protocols/paxos/programs/explain.ts';
-import { randomGame, sceneGames, type PaxosLabRole } from '#shared/protocols/paxos/programs/games.ts';
+import { randomGame, testCaseGames, type PaxosLabRole } from '#shared/protocols/paxos/programs/games.ts';
 import { type TestGame } from '#shared/learning/lab/role.ts';
 import { testCasesFor } from '#shared/protocols/paxos/programs/test-cases.ts';
 import { Trial } from '#shared/protocols/paxos/programs/trial.ts';
@@ -46,7 +46,7 @@ const SAFE = [
 /** The long run plays every scene. Otherwise a few random games are enough, once all that a test needs has happened. */
 function* gamesOf(role: PaxosLabRole, seed: string, isEnough: () => boolean): Iterable<TestGame> {
   const setup = { seat: role === 'acceptor' ? 'A1' : 'P3', armies: 3, proposers: 3, values: ['a', 'b', 'c'] } as const;
-  yield* isLong ? sceneGames(role) : testCasesFor(setup).map((scene) => ({ setup, steps: () => scene }));
+  yield* isLong ? testCaseGames(role) : testCasesFor(setup).map((scene) => ({ setup, steps: () => scene }));
   for (let game = 0; game < (isLong || !isEnough() ? 500 : 25); game += 1) yield randomGame(role, `${seed} ${game}`);
 }
 

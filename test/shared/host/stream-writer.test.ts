@@ -42,7 +42,7 @@ function writerOn(store = moodyStore(memoryStore(Date.now))) {
   const writer = new StreamWriter(
     owner,
     { commit, clock, metrics },
-    new LogBudget({ clock, limits: LIMITS }, { most: LIMITS.roomLog, size: 0, people: () => new Map(), places: 1 }),
+    new LogBudget({ clock, limits: LIMITS }, { most: LIMITS.roomLog, size: 0, people: () => new Map(), capacity: 1 }),
     [],
   );
   const answers: string[] = [];

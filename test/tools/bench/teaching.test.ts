@@ -18,7 +18,7 @@ test('in a simulated class, a student who understands gets higher marks than one
 test('the weakest student heads the list of who needs help, and nobody who understands is on it', async () => {
   // The diagnosis reads finished games, and the few battles of a 20-minute agenda give it too few moves.
   const students = await teachClass(['guesser', 'slips', 'choosing', 'correct', 'correct', 'correct'], 'help 1', 50);
-  const placesOf = (habit: string) => students.filter((one) => one.habit === habit).map((one) => one.helpPlace);
+  const placesOf = (habit: string) => students.filter((one) => one.habit === habit).map((one) => one.helpRank);
   expect(placesOf('guesser')).toMatchObject([{ arrive: -1, battles: 0, ticket: 0 }]);
   expect(new Set(placesOf('correct').flatMap(Object.values))).toEqual(new Set([-1]));
 });

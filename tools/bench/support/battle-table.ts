@@ -200,8 +200,8 @@ export class BattleTable {
   /** As on the page, the players swap roles after each battle. Unless the sets are drawn, they keep them from one set to the next. */
   async playSet(): Promise<readonly (PlayedBattle & { readonly people: readonly Person[] })[]> {
     const battles = [];
-    for (const place of TRICKS.keys()) {
-      await this.start(place > 0 || (this.room.state.settings.drawn === true && this.room.state.sets !== undefined));
+    for (const nth of TRICKS.keys()) {
+      await this.start(nth > 0 || (this.room.state.settings.drawn === true && this.room.state.sets !== undefined));
       const played = await this.finish();
       const people = this.friends.map(({ play, busy, longestWait }) => ({
         seat: play?.seat ?? 'P1',

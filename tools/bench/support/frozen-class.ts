@@ -19,12 +19,12 @@ export interface FrozenClass {
 
 export async function frozenClass(
   from: Store,
-  place: { readonly code: string; readonly token: string },
+  credential: { readonly code: string; readonly token: string },
 ): Promise<FrozenClass> {
-  const stream = classStream(place.code);
+  const stream = classStream(credential.code);
   const copy = memoryStore(() => 0);
   for (const stretch of await from.read(stream)) await copy.commit([{ stream, ...stretch }]);
-  for (const name of [stream, rosterStream(place.code), snapshotStream(place.code)]) {
+  for (const name of [stream, rosterStream(credential.code), snapshotStream(credential.code)]) {
     await copy.setNames(name, await from.names(name));
   }
   // Writes are dropped, so that no opening can leave a snapshot for the next.
@@ -41,7 +41,7 @@ export async function frozenClass(
       await setTimeout(SWEEP_MS);
       const before = process.cpuUsage();
       const { user, system } = await new Promise<NodeJS.CpuUsage>((resolve, reject) => {
-        line.emit('enterClass', { ...place, patches: true }, ({ ok }) =>
+        line.emit('enterClass', { ...credential, patches: true }, ({ ok }) =>
           ok ? resolve(process.cpuUsage(before)) : reject(new Error('The class did not open.')),
         );
       });

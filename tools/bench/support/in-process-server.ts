@@ -140,8 +140,8 @@ export class InProcessServer {
   }
 
   /** `POST /pictures`, which returns the picture's id. The term cannot go on after a refusal. */
-  async addPicture(place: { readonly code: string; readonly token: string }, file: Buffer): Promise<string> {
-    const answer = await uploadPicture({ ...place, data: file.toString('base64') }, ADDRESS, this.#running.deps);
+  async addPicture(credential: { readonly code: string; readonly token: string }, file: Buffer): Promise<string> {
+    const answer = await uploadPicture({ ...credential, data: file.toString('base64') }, ADDRESS, this.#running.deps);
     if (!('id' in answer)) throw new Error(`A picture was refused: ${answer.code}`);
     return answer.id;
   }

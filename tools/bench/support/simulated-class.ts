@@ -52,7 +52,7 @@ export interface StudentResult {
   readonly missed: readonly Concept[];
   readonly standings: Readonly<Record<'afterHour' | 'afterHomework', Standings>>;
   /** The place in the dashboard's list of who needs help, from 0, as each kind of step ends. -1 if not listed. */
-  readonly helpPlace: Readonly<Partial<Record<StepKind, number>>>;
+  readonly helpRank: Readonly<Partial<Record<StepKind, number>>>;
   /** The longest stretch of the battles with nothing to do, and the longest with no move to make. */
   readonly idle: { readonly seconds: number; readonly withoutPredictions: number };
 }
@@ -311,7 +311,7 @@ export async function teachClass(
       afterHour: standingsAfterHour.get(name) ?? {},
       afterHomework: standingsAfterHomework.get(name) ?? {},
     },
-    helpPlace: Object.fromEntries([...helpLists].map(([kind, names]) => [kind, names.indexOf(name)])),
+    helpRank: Object.fromEntries([...helpLists].map(([kind, names]) => [kind, names.indexOf(name)])),
     idle: { seconds: idle.longest, withoutPredictions: moveless.longest },
   }));
 }

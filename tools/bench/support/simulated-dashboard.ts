@@ -12,7 +12,7 @@ const NOTES_MS = { busy: 2000, quiet: 10_000 };
 
 export class SimulatedDashboard {
   readonly #line: Pick<Line, 'on' | 'emit' | 'ask'>;
-  readonly #place: { readonly code: string; readonly token: string };
+  readonly #credential: { readonly code: string; readonly token: string };
   /** The game whose log is followed in each room that was entered. */
   readonly #sessions = new Map<string, string | null>();
   /** How many events of each game have come. */
@@ -20,9 +20,9 @@ export class SimulatedDashboard {
   #last: LastViews | null = null;
   readonly #fetched = new Map<string, { readonly text: string; readonly at: number }>();
 
-  constructor(line: Pick<Line, 'on' | 'emit' | 'ask'>, place: { readonly code: string; readonly token: string }) {
+  constructor(line: Pick<Line, 'on' | 'emit' | 'ask'>, credential: { readonly code: string; readonly token: string }) {
     this.#line = line;
-    this.#place = place;
+    this.#credential = credential;
     line.on('log', (frame) => this.#seeLog(frame));
     line.on('room', (room) => {
       this.#last?.keepRoom(room);
@@ -44,7 +44,7 @@ export class SimulatedDashboard {
   /** Call it on every connection. After a drop, it never resolves. */
   enter(): Promise<void> {
     return new Promise((resolve, reject) => {
-      this.#line.emit('enterClass', { ...this.#place, patches: true }, (answer) => {
+      this.#line.emit('enterClass', { ...this.#credential, patches: true }, (answer) => {
         if (!answer.ok) return reject(new Error(`The dashboard was refused: ${answer.code}`));
         this.#last = new LastViews(answer.class as DashboardView);
         for (const code of this.view.rooms) this.#enterRoom(code, this.#sessions.get(code) ?? null);
@@ -102,7 +102,7 @@ export class SimulatedDashboard {
   #enterRoom(code: string, session: string | null): void {
     this.#sessions.set(code, session);
     const have = this.#have.get(session) ?? 0;
-    this.#line.emit('enter', { code, token: this.#place.token, session, have, beside: true }, (answer) => {
+    this.#line.emit('enter', { code, token: this.#credential.token, session, have, beside: true }, (answer) => {
       if (answer.ok) this.#showRoom(answer.room);
       if (answer.ok && answer.log !== null) this.#seeLog(answer.log);
     });

@@ -89,7 +89,7 @@ export class SimulatedTerm {
   async open(): Promise<void> {
     const opened = await this.server
       .connect()
-      .ask('openClass', { token: this.place.token, plan: [...BATTLE_AGENDAS[50]] });
+      .ask('openClass', { token: this.credential.token, plan: [...BATTLE_AGENDAS[50]] });
     if (!opened.ok) throw new Error(`The class could not be opened: ${opened.code}`);
     this.#code = opened.code;
     await this.openDashboard();
@@ -106,7 +106,7 @@ export class SimulatedTerm {
   async openDashboard(): Promise<void> {
     const line = this.server.connect();
     line.received = this.received = [];
-    this.#desk = new SimulatedDashboard(line, this.place);
+    this.#desk = new SimulatedDashboard(line, this.credential);
     await this.#desk.enter();
   }
 
@@ -148,7 +148,7 @@ export class SimulatedTerm {
   /** Restarts the server, and keeps the class as it is stored now. */
   async freeze(): Promise<FrozenClass> {
     await this.#restart();
-    return frozenClass(this.server.store, this.place);
+    return frozenClass(this.server.store, this.credential);
   }
 
   /** Characters in the class's log. */
@@ -157,7 +157,7 @@ export class SimulatedTerm {
     return stretches.flatMap(({ lines }) => lines).reduce((sum, { length }) => sum + length, 0);
   }
 
-  get place(): { readonly code: string; readonly token: string } {
+  get credential(): { readonly code: string; readonly token: string } {
     return { code: this.#code, token: this.#tokenOf('instructor') };
   }
 
@@ -191,7 +191,7 @@ export class SimulatedTerm {
   async #addSlides(meeting: number): Promise<void> {
     const slides: string[] = [];
     for (let i = 1; i <= SLIDES.pictures; i += 1) {
-      const id = await this.server.addPicture(this.place, photo(`${meeting} ${i}`));
+      const id = await this.server.addPicture(this.credential, photo(`${meeting} ${i}`));
       slides.push(`![Figure ${i}](picture:${id})`);
     }
     const own = { kind: 'slides', minutes: SLIDES.minutes, slides, rich: true } as const;

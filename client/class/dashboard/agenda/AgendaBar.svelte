@@ -31,7 +31,7 @@
   let { model, view, isHidden = false, height = $bindable(), onnext, onedit, onread }: Props = $props();
 
   const uid = $props.id();
-  const SCENES = { code: m.plan_wall_code, seats: m.plan_wall_seats };
+  const SCREENS = { code: m.plan_wall_code, seats: m.plan_wall_seats };
 
   const protocols = classProtocols();
   const meeting = $derived({ model, view, protocol: loadedProtocolOf(protocols, view.settings.room) });
@@ -65,9 +65,9 @@
   });
 
   /** Puts the join code or the seats on the projector until the class moves on. */
-  function show(scene: AgendaView['held']): void {
+  function show(screen: AgendaView['held']): void {
     if (isPresenting) model.debrief.finish();
-    void model.teach({ type: 'hold-wall', scene });
+    void model.teach({ type: 'hold-wall', scene: screen });
   }
 
   function showStep(): void {
@@ -136,14 +136,14 @@
       {/if}
       <div class="row-2" role="group" aria-labelledby="{uid}-wall">
         <span class="label" id="{uid}-wall">{m.plan_wall_put()}</span>
-        {#each [...PINNED_SCREENS, null] as scene (scene)}
-          {#if scene === null ? isOverridden : scene !== 'seats' || view.rooms.length > 0}
+        {#each [...PINNED_SCREENS, null] as screen (screen)}
+          {#if screen === null ? isOverridden : screen !== 'seats' || view.rooms.length > 0}
             <button
               class="bare-button text-button bold"
-              aria-pressed={!isPresenting && scene === view.agenda.held}
-              onclick={() => show(scene === view.agenda.held ? null : scene)}
+              aria-pressed={!isPresenting && screen === view.agenda.held}
+              onclick={() => show(screen === view.agenda.held ? null : screen)}
             >
-              {scene === null ? m.plan_wall_follow() : SCENES[scene]()}
+              {screen === null ? m.plan_wall_follow() : SCREENS[screen]()}
             </button>
           {/if}
         {/each}

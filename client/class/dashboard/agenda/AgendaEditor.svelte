@@ -59,7 +59,7 @@
   let root = $state<HTMLElement>();
   let open = $state<string | null>(null);
   /** The index at which a new step would be inserted. Null while the menu of step kinds is closed. */
-  let place = $state<number | null>(null);
+  let nth = $state<number | null>(null);
   let checked = $state<string | null>(null);
   let saving = $state(false);
   /** The status message. `step`: the step beside which it is shown. `undo`: the edits before the action that it reports. */
@@ -94,14 +94,14 @@
     const wanted = Math.min(after(open) || steps.length - 1, latest);
     if (steps.length >= AGENDA_LIMITS.steps)
       said = { words: m.plan_fault_too_many_steps({ number: AGENDA_LIMITS.steps }) };
-    else place = place === null ? Math.max(after(now), wanted) : null;
+    else nth = nth === null ? Math.max(after(now), wanted) : null;
   }
 
   function add(kind: StepKind): void {
     const step = { ...stepViewsOf({ kind }).blank(), id: newId() };
-    splice(place ?? steps.length, 0, step);
+    splice(nth ?? steps.length, 0, step);
     open = stepKeyOf(step);
-    place = null;
+    nth = null;
     void focus('.fields input');
   }
 
@@ -145,18 +145,18 @@
       </p>
     {/if}
     <p class="line-1">
-      <button class="button" type="button" aria-expanded={place !== null} onclick={offer}>{m.plan_edit_add()}</button>
+      <button class="button" type="button" aria-expanded={nth !== null} onclick={offer}>{m.plan_edit_add()}</button>
       <AgendaFileButtons
         {...{ model, view, draft, check }}
         onload={(plan) => undoable(m.plan_file_loaded(), () => draft.load(plan))}
         say={(words, kind) => (said = { words, kind })}
       />
     </p>
-    {#if place !== null}
+    {#if nth !== null}
       <div class="tiles" style:--tile="19rem">
         <label class="full-row stack-1">
           <span class="muted small">{m.plan_edit_place()}</span>
-          <select class="select wide-select" bind:value={place}>
+          <select class="select wide-select" bind:value={nth}>
             <option value={0}>{m.plan_edit_first()}</option>
             {#each steps as step, i (stepKeyOf(step))}
               <option value={i + 1}>{m.plan_edit_after({ number: i + 1, name: titleOf(step) })}</option>

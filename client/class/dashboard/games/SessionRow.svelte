@@ -71,7 +71,7 @@
       {:else}
         {const { review, players } = $derived(found)}
         {#if review !== null}
-          {const { headline, cause, stars } = $derived(review.story({ people: peopleAmong(players) }))}
+          {const { headline, cause, stars } = $derived(review.summary({ people: peopleAmong(players) }))}
           <div class="stack-1 breaks" style:width="100%">
             <p class="line-2"><b>{headline.words}</b><GoalMark isMet={review.isGoalMet} /></p>
             <p class="readable">{sentences(cause.map(capitalised))}</p>

@@ -90,8 +90,8 @@
 
   /** A meeting and a homework are ordered by their dates, or by their numbers if one has no date. */
   function isBefore(one: GradebookColumn, other: GradebookColumn): boolean {
-    const from = columnTraits(one).place;
-    const to = columnTraits(other).place;
+    const from = columnTraits(one).order;
+    const to = columnTraits(other).order;
     if (from === null || to === null) return false;
     if (one.kind === other.kind) return book.columns.indexOf(one) < book.columns.indexOf(other);
     return from.date !== null && to.date !== null ? from.date < to.date : from.rank < to.rank;

@@ -6,7 +6,7 @@
   import { ruleWords } from '#client/ui/words/by-id.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
   import LaneMark from './LaneMark.svelte';
-  import { placeAtTime, placeOfGame, placeOfMark, placeOfMoment, type Place } from './place.ts';
+  import { targetAtTime, targetOfGame, targetOfMark, targetOfMoment, type RecapTarget } from './target.ts';
   import type { RecapState } from './recap-state.svelte.ts';
   import './results.css';
   import { isInLane, marksOverTime, shareOf, type Bar, type Column, type Lane } from './timeline.ts';
@@ -18,7 +18,7 @@
     column: Column;
     lanes: readonly Lane[];
     hasStrip: boolean;
-    ongo: (place: Place) => void;
+    ongo: (target: RecapTarget) => void;
   }
   let { shown, column, lanes, hasStrip, ongo }: Props = $props();
 
@@ -53,8 +53,8 @@
 
   /** A moment's own time is that of the event before its move. */
   const timeOf = ({ game }: Bar, { origin }: RecapMoment): number =>
-    game.marks.find((mark) => JSON.stringify(placeOfMark(game, mark)) === JSON.stringify(placeOfMoment(origin)))?.at ??
-    origin.at;
+    game.marks.find((mark) => JSON.stringify(targetOfMark(game, mark)) === JSON.stringify(targetOfMoment(origin)))
+      ?.at ?? origin.at;
 
   function barWords(lane: Lane, bar: Bar): string {
     const name = gameWords(recap, bar.game);
@@ -66,17 +66,17 @@
   function press(event: MouseEvent & { currentTarget: HTMLElement }, lane: Lane, bar: Bar): void {
     const { game } = bar;
     const marks = marksIn(lane, bar);
-    if (event.detail === 0) return ongo(placeOfGame(game, marks));
+    if (event.detail === 0) return ongo(targetOfGame(game, marks));
     const { left, width } = event.currentTarget.getBoundingClientRect();
     const at = ((event.clientX - left) / width) * game.lasted;
-    const targets = [
-      ...marks.map((mark) => ({ at: mark.at, place: placeOfMark(game, mark) })),
-      ...momentsIn(lane, bar).map((moment) => ({ at: timeOf(bar, moment), place: placeOfMoment(moment.origin) })),
+    const stops = [
+      ...marks.map((mark) => ({ at: mark.at, target: targetOfMark(game, mark) })),
+      ...momentsIn(lane, bar).map((moment) => ({ at: timeOf(bar, moment), target: targetOfMoment(moment.origin) })),
     ];
-    const [nearest] = targets
-      .filter((target) => (Math.abs(target.at - at) / game.lasted) * width <= REACH)
+    const [nearest] = stops
+      .filter((stop) => (Math.abs(stop.at - at) / game.lasted) * width <= REACH)
       .sort((a, b) => Math.abs(a.at - at) - Math.abs(b.at - at));
-    ongo(nearest?.place ?? placeAtTime(game, at));
+    ongo(nearest?.target ?? targetAtTime(game, at));
   }
 </script>
 

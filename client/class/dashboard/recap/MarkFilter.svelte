@@ -4,11 +4,11 @@
   import { conceptWords } from '#client/ui/words/by-id.ts';
   import { byName } from '../../model/by-name.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
-  import { placeOfMark, type Place } from './place.ts';
+  import { targetOfMark, type RecapTarget } from './target.ts';
   import type { RecapState } from './recap-state.svelte.ts';
 
   /** Narrows the marks to one student's, or one concept's, and goes to the first of them. */
-  let { shown, ongo }: { shown: RecapState; ongo: (place: Place) => void } = $props();
+  let { shown, ongo }: { shown: RecapState; ongo: (target: RecapTarget) => void } = $props();
 
   const { games, names } = $derived(shown.recap);
   const marks = $derived(games.flatMap((game) => game.marks));
@@ -23,7 +23,7 @@
   function showFirst(): void {
     const game = games.find((one) => shown.marksOf(one).length > 0);
     const [mark] = game === undefined ? [] : shown.marksOf(game);
-    if (shown.isFiltered && game && mark) ongo(placeOfMark(game, mark));
+    if (shown.isFiltered && game && mark) ongo(targetOfMark(game, mark));
   }
 </script>
 

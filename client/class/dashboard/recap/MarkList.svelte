@@ -5,7 +5,7 @@
   import { timeWords } from '#client/ui/words/dates.ts';
   import { listed, sentences } from '#client/ui/words/text.ts';
   import MomentRow from './MomentRow.svelte';
-  import { placeOfMark, type Place } from './place.ts';
+  import { targetOfMark, type RecapTarget } from './target.ts';
   import type { RecapState } from './recap-state.svelte.ts';
   import { gameWords } from './words.ts';
   import type { WrongMoveWords } from './wrong-moves.svelte.ts';
@@ -14,7 +14,7 @@
   interface Props {
     shown: RecapState;
     wordsOf: WrongMoveWords;
-    ongo: (place: Place) => void;
+    ongo: (target: RecapTarget) => void;
   }
   let { shown, wordsOf, ongo }: Props = $props();
 
@@ -29,12 +29,12 @@
   <h3 class="heading-3 breaks" id={uid} aria-live="polite">{m.recap_mistakes_of({ subject, count: found.length })}</h3>
   <ol>
     {#each found as { game, mark } (mark)}
-      {const place = $derived(placeOfMark(game, mark))}
+      {const target = $derived(targetOfMark(game, mark))}
       {const who = $derived(shown.nameOf(mark.student) ?? cast.sentence(cast.seat(mark.seat)))}
       <MomentRow
         title={student === null ? who : conceptWords(shown.conceptOf(mark))}
         words={sentences([
-          student !== null && wordsOf({ ...mark, session: place.session }),
+          student !== null && wordsOf({ ...mark, session: target.session }),
           m.dawn_sentence({
             words: m.recap_mistake({
               kind: mark.kind === 'made' && shown.isSafe(mark) ? 'safe' : mark.kind,
@@ -42,9 +42,9 @@
             }),
           }),
         ])}
-        where={gameWords(recap, game, place.session)}
-        isCurrent={shown.place?.session === place.session && shown.place.seq === place.seq}
-        onopen={() => ongo(place)}
+        where={gameWords(recap, game, target.session)}
+        isCurrent={shown.target?.session === target.session && shown.target.seq === target.seq}
+        onopen={() => ongo(target)}
       />
     {/each}
   </ol>

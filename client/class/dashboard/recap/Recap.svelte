@@ -10,7 +10,7 @@
   import { Debrief } from './debrief.svelte.ts';
   import MarkFilter from './MarkFilter.svelte';
   import MarkList from './MarkList.svelte';
-  import type { Place } from './place.ts';
+  import type { RecapTarget } from './target.ts';
   import { RecapState } from './recap-state.svelte.ts';
   import RecapGame from './RecapGame.svelte';
   import RecapTimeline from './RecapTimeline.svelte';
@@ -34,28 +34,28 @@
   provideCast(() => view.meetings[meeting - 1] ?? {});
 
   const wordsOf = untrack(() =>
-    watchWrongMoves(model, meeting, () => shown.student ?? shown.place?.stopped?.student ?? null),
+    watchWrongMoves(model, meeting, () => shown.student ?? shown.target?.stopped?.student ?? null),
   );
 
-  const { place, game } = $derived(shown);
+  const { target, game } = $derived(shown);
   let stage = $state<HTMLElement>();
 
-  function go(to: Place): void {
-    shown.place = to;
+  function go(to: RecapTarget): void {
+    shown.target = to;
     stage?.scrollIntoView({ block: 'nearest' });
   }
 </script>
 
-{#if place === null || game === undefined}
+{#if target === null || game === undefined}
   <RecapTimeline {model} {view} {meeting} {shown} ongo={go} />
   {@render children()}
 {:else}
   <div class="recap">
     <div class="stage" bind:this={stage}>
-      <RecapGame {model} {view} {shown} {debrief} {place} {game} {wordsOf} {onlead} />
+      <RecapGame {model} {view} {shown} {debrief} {target} {game} {wordsOf} {onlead} />
     </div>
     <div class="side">
-      {#if !hidden.outcomes}<MarkFilter {shown} ongo={(to: Place) => (shown.place = to)} />{/if}
+      {#if !hidden.outcomes}<MarkFilter {shown} ongo={(to: RecapTarget) => (shown.target = to)} />{/if}
       {#if shown.isFiltered && !hidden.outcomes}
         <MarkList {shown} {wordsOf} ongo={go} />
       {:else}

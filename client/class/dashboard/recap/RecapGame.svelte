@@ -16,7 +16,7 @@
   import { deleteGame, fetchGame } from '../games/fetch-game.ts';
   import GameMenu from '../games/GameMenu.svelte';
   import type { Debrief } from './debrief.svelte.ts';
-  import type { Place } from './place.ts';
+  import type { RecapTarget } from './target.ts';
   import type { RecapState } from './recap-state.svelte.ts';
   import RecapPlayer from './RecapPlayer.svelte';
   import { gameWords, resultWords } from './words.ts';
@@ -27,18 +27,18 @@
   interface Props extends DashboardProps {
     shown: RecapState;
     debrief: Debrief;
-    place: Place;
+    target: RecapTarget;
     game: RecapGame;
     wordsOf: WrongMoveWords;
     onlead: (session: string, from?: DebriefPosition) => void;
   }
-  let { model, view, shown, debrief, place, game, wordsOf, onlead }: Props = $props();
+  let { model, view, shown, debrief, target, game, wordsOf, onlead }: Props = $props();
 
   const uid = $props.id();
   const viewers = playableProtocols();
   const protocols = dashboardProtocols();
   const replays = providedReplays();
-  const id = $derived(place.session);
+  const id = $derived(target.session);
   const name = $derived(gameWords(shown.recap, game));
   const played = $derived(view.played.find(({ session }) => session === game.session));
   let player = $state<{ here: () => Record<'at' | 'before', DebriefPosition> }>();
@@ -46,13 +46,13 @@
 
   async function openFull(): Promise<void> {
     const seq = player?.here().at.seq ?? 0;
-    shown.place = { session: id, seq };
+    shown.target = { session: id, seq };
     error = (await replays(id)?.(seq)) ?? null;
   }
 
   function lead(): void {
     const { at, before } = player?.here() ?? {};
-    shown.place = { session: id, seq: at?.seq ?? 0 };
+    shown.target = { session: id, seq: at?.seq ?? 0 };
     onlead(id, before);
   }
 
@@ -70,7 +70,7 @@
         aria-label={m.fort_label()}
         bind:value={
           () => splitInstanceId(id).instance,
-          (fort: number | null) => (shown.place = { session: instanceId(game.session, fort) })
+          (fort: number | null) => (shown.target = { session: instanceId(game.session, fort) })
         }
       >
         {#each game.instances as [fort] (fort)}<option value={fort}>{m.recap_fort({ fort })}</option>{/each}
@@ -103,7 +103,7 @@
             bind:this={player}
             {shown}
             {debrief}
-            {place}
+            {target}
             {wordsOf}
             game={replayed}
             names={shown.namesIn(game)}

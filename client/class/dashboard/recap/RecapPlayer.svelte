@@ -18,7 +18,7 @@
   import { hidden } from '../../model/hidden.svelte.ts';
   import type { Debrief } from './debrief.svelte.ts';
   import IncludeBox from './IncludeBox.svelte';
-  import { placeAfter, type Place } from './place.ts';
+  import { targetAfter, type RecapTarget } from './target.ts';
   import type { RecapState } from './recap-state.svelte.ts';
   import type { WrongMoveWords } from './wrong-moves.svelte.ts';
   import { sentences } from '#client/ui/words/text.ts';
@@ -27,12 +27,12 @@
   interface Props {
     shown: RecapState;
     debrief: Debrief;
-    place: Place;
+    target: RecapTarget;
     game: ReplayedGame<FullSession>;
     names: Names;
     wordsOf: WrongMoveWords;
   }
-  let { shown, debrief, place, game, names, wordsOf }: Props = $props();
+  let { shown, debrief, target, game, names, wordsOf }: Props = $props();
 
   /** How long a game's ending stays on screen before the next game plays, in milliseconds. */
   const LINGER_MS = 3000;
@@ -53,7 +53,7 @@
     protocols.find(({ outline }) => isInstance && outline.campaignOf === protocol.outline.id) ?? protocol;
   const turns = teaching.discussing.turnsIn(header, events);
 
-  const stopped = $derived(head.seq === place.seq && !hidden.outcomes ? place.stopped : undefined);
+  const stopped = $derived(head.seq === target.seq && !hidden.outcomes ? target.stopped : undefined);
   /** The move on screen, if a class can be asked about it. */
   const moment = $derived.by(() => {
     const { first = 0, last = 0 } = position.line ?? {};
@@ -64,7 +64,7 @@
 
   /** A mistake, or a move that the reader has picked from a list, stands out from the other letters. */
   const focus = $derived.by(() => {
-    const isPicked = place.seq !== undefined && moment?.seq === place.seq - 1;
+    const isPicked = target.seq !== undefined && moment?.seq === target.seq - 1;
     const standsOut = !head.playing && !hidden.outcomes && (isPicked || position.line?.fault !== undefined);
     if (stopped) return { seat: stopped.seat, seq: head.seq + 1 };
     return moment && standsOut ? { seat: moment.seat, seq: moment.seq + 1 } : undefined;
@@ -78,13 +78,13 @@
     return { at: positionAt(head.seq), before: positionAt(moment?.seq ?? 0) };
   }
 
-  function seqOf({ seq, at, stopped: isStopped }: Place): number {
+  function seqOf({ seq, at, stopped: isStopped }: RecapTarget): number {
     if (seq !== undefined) return isStopped ? seq : position.seqOfMoveAt(seq);
     return events.findLast((event) => event.at <= (at ?? Infinity))?.seq ?? 0;
   }
 
   $effect.pre(() => {
-    const to = { ...place, ...(hidden.outcomes && { seq: 0 }) };
+    const to = { ...target, ...(hidden.outcomes && { seq: 0 }) };
     untrack(() => {
       head.go(seqOf(to));
       if (to.plays) head.play(position.halts);
@@ -99,9 +99,9 @@
   $effect(() => {
     const hasPlayedOut = wasPlaying && !head.playing && head.seq >= head.last;
     wasPlaying = head.playing;
-    const next = hasPlayedOut ? untrack(() => placeAfter(shown.recap, header.id)) : null;
+    const next = hasPlayedOut ? untrack(() => targetAfter(shown.recap, header.id)) : null;
     if (next === null) return undefined;
-    const timer = setTimeout(() => (shown.place = next), LINGER_MS);
+    const timer = setTimeout(() => (shown.target = next), LINGER_MS);
     return () => clearTimeout(timer);
   });
 </script>

@@ -6,7 +6,7 @@
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
   import GameLanes from './GameLanes.svelte';
-  import { gameAt, type Place } from './place.ts';
+  import { gameAt, type RecapTarget } from './target.ts';
   import type { RecapState } from './recap-state.svelte.ts';
   import StepDetails from './StepDetails.svelte';
   import { columnsOf, lanesOf, MAX_LANES, playerLanesOf, playersOf, roomsOf } from './timeline.ts';
@@ -17,7 +17,7 @@
   interface Props extends DashboardProps {
     meeting: number;
     shown: RecapState;
-    ongo: (place: Place) => void;
+    ongo: (target: RecapTarget) => void;
   }
   let { model, view, meeting, shown, ongo }: Props = $props();
 

@@ -13,7 +13,7 @@
   import IncludeBox from './IncludeBox.svelte';
   import MomentPreview from './MomentPreview.svelte';
   import MomentRow from './MomentRow.svelte';
-  import { gameAt, placeOfMoment, type Place } from './place.ts';
+  import { gameAt, targetOfMoment, type RecapTarget } from './target.ts';
   import type { RecapState } from './recap-state.svelte.ts';
   import { gameWords } from './words.ts';
 
@@ -21,7 +21,7 @@
   interface Props extends DashboardProps {
     shown: RecapState;
     debrief: Debrief;
-    ongo: (place: Place) => void;
+    ongo: (target: RecapTarget) => void;
     onteach: () => void;
   }
   let { model, view, shown, debrief, ongo, onteach }: Props = $props();
@@ -63,9 +63,9 @@
 </script>
 
 {#snippet row(moment: GameMoment, title: string, words: string, where: string)}
-  {const place = $derived(placeOfMoment(moment))}
-  {const isCurrent = $derived(shown.place?.session === place.session && shown.place.seq === place.seq)}
-  <MomentRow {title} {words} {where} {isCurrent} onopen={() => ongo(place)}>
+  {const target = $derived(targetOfMoment(moment))}
+  {const isCurrent = $derived(shown.target?.session === target.session && shown.target.seq === target.seq)}
+  <MomentRow {title} {words} {where} {isCurrent} onopen={() => ongo(target)}>
     <div class="acts">
       {#if debrief.isOffered}<IncludeBox {debrief} {moment} name={title} />{/if}
       <button

@@ -6,7 +6,7 @@ import { conceptOfRule, protocolOfTopic, type Concept } from '#shared/learning/q
 import type { RecapGame, RecapView } from '#shared/wire/recap-view.ts';
 import type { Names } from '#client/ui/words/named-cast.ts';
 import { hidden } from '../../model/hidden.svelte.ts';
-import { firstPlace, gameAt, type Place } from './place.ts';
+import { firstTarget, gameAt, type RecapTarget } from './target.ts';
 import type { Seat } from '#shared/engine/game/seats.ts';
 
 /** Choices outlast the page, so that Back from a full replay or a debrief returns to the same moment. */
@@ -15,7 +15,7 @@ const chosen = $state({
   student: null as RecordId | null,
   concept: null as Concept | null,
   showsStopped: false,
-  place: null as Place | null,
+  target: null as RecapTarget | null,
 });
 
 export class RecapState {
@@ -29,25 +29,26 @@ export class RecapState {
     this.#protocols = protocols;
     this.#recap = recap;
     const of = `${code} ${recap().sitting.number}`;
-    if (chosen.of !== of) Object.assign(chosen, { of, student: null, concept: null, showsStopped: false, place: null });
+    if (chosen.of !== of)
+      Object.assign(chosen, { of, student: null, concept: null, showsStopped: false, target: null });
   }
 
   get recap(): RecapView {
     return this.#recap();
   }
 
-  readonly #first = $derived.by(() => firstPlace(this.#recap()));
+  readonly #first = $derived.by(() => firstTarget(this.#recap()));
 
-  get place(): Place | null {
-    return chosen.place !== null && gameAt(this.recap, chosen.place.session) ? chosen.place : this.#first;
+  get target(): RecapTarget | null {
+    return chosen.target !== null && gameAt(this.recap, chosen.target.session) ? chosen.target : this.#first;
   }
 
-  set place(place: Place) {
-    chosen.place = place;
+  set target(target: RecapTarget) {
+    chosen.target = target;
   }
 
   get game(): RecapGame | undefined {
-    return gameAt(this.recap, this.place?.session ?? '');
+    return gameAt(this.recap, this.target?.session ?? '');
   }
 
   get student(): RecordId | null {

@@ -21,15 +21,15 @@
   import OpenAtPublicUrl from '../OpenAtPublicUrl.svelte';
 
   interface Props extends DashboardProps {
-    place: Credential;
-    onplace: (place: Credential) => void;
+    credential: Credential;
+    oncredential: (credential: Credential) => void;
   }
-  let { place, view, model, onplace }: Props = $props();
+  let { credential, view, model, oncredential }: Props = $props();
 
   const home = $derived(inviteAddress(view.lan));
-  const link = $derived(linkOf(place, home));
-  let isSaved = $derived(isLinkSaved(place));
-  const isSecure = $derived(isSaved || view.recoverable || isTiedHere(place));
+  const link = $derived(linkOf(credential, home));
+  let isSaved = $derived(isLinkSaved(credential));
+  const isSecure = $derived(isSaved || view.recoverable || isTiedHere(credential));
   /** Whether the QR code is shown. Students who see the screen could scan the link. */
   let pictured = $state(false);
   let passphrase = $state('');
@@ -37,8 +37,8 @@
   let status = $state<(() => string) | null>(null);
 
   function download(): void {
-    saveInstructorLink(place, home);
-    noteLinkSaved(place);
+    saveInstructorLink(credential, home);
+    noteLinkSaved(credential);
     isSaved = true;
     status = m.dashboard_link_downloaded;
   }
@@ -49,15 +49,15 @@
     isShort = !isLongPassphrase(passphrase);
     if (isShort || (await model.ask('passphrase', { passphrase })) !== null) return;
     passphrase = '';
-    status = () => m.dashboard_passphrase_saved({ address: `${asTyped(home)}/desk`, code: place.code });
+    status = () => m.dashboard_passphrase_saved({ address: `${asTyped(home)}/desk`, code: credential.code });
   }
 
   async function replace(): Promise<void> {
-    const done = (await model.ask('relink', { token: replacementToken(place.code) })) === null;
-    const next = done ? useReplacementToken(place.code) : null;
+    const done = (await model.ask('relink', { token: replacementToken(credential.code) })) === null;
+    const next = done ? useReplacementToken(credential.code) : null;
     if (next === null) return;
     removeAccountClass(next.code);
-    onplace(next);
+    oncredential(next);
   }
 </script>
 
@@ -77,7 +77,7 @@
 </p>
 <form class="field-row" novalidate onsubmit={(event) => void setPassphrase(event)}>
   <!-- A password manager stores the passphrase under the class code. -->
-  <input hidden readonly autocomplete="username" value={place.code} />
+  <input hidden readonly autocomplete="username" value={credential.code} />
   <TextField
     kind="password"
     label={m.dashboard_passphrase_new({ least: MIN_PASSPHRASE_LENGTH })}
@@ -100,7 +100,7 @@
     {m.dashboard_link_replace()}
   </SureButton>
 </CopyLink>
-<OpenAtPublicUrl {place} />
+<OpenAtPublicUrl {credential} />
 {#if pictured}
   <p>{m.dashboard_link_scan()}</p>
   <div style:width="12rem"><QrCode text={link} label={m.dashboard_link()} /></div>

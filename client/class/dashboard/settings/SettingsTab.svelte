@@ -18,10 +18,10 @@
 
   /** What is set once for a whole class. Each colleague sees the parts that their role may change. */
   interface Props extends DashboardProps {
-    place: Credential;
-    onplace: (place: Credential) => void;
+    credential: Credential;
+    oncredential: (credential: Credential) => void;
   }
-  let { model, view, place, onplace }: Props = $props();
+  let { model, view, credential, oncredential }: Props = $props();
 
   const owns = $derived(model.may('owner') && rehearsalOf(view) === undefined);
 </script>
@@ -55,8 +55,8 @@
     onchange={(mark: MarkKind) => void model.teach({ type: 'grade-by', mark })}
   />
 {/snippet}
-{#snippet link()}<OwnLink {place} {view} {model} {onplace} />{/snippet}
-{#snippet account()}<OwnAccount {model} {place} />{/snippet}
+{#snippet link()}<OwnLink {credential} {view} {model} {oncredential} />{/snippet}
+{#snippet account()}<OwnAccount {model} {credential} />{/snippet}
 {#snippet team()}<TeamCard {model} {view} />{/snippet}
 {#snippet retention()}<Retention {model} {view} />{/snippet}
 {#snippet deletion()}<DeleteClass {model} code={view.code} />{/snippet}

@@ -17,7 +17,7 @@
   void taughtClasses().then((found) => (classes = found));
 
   function secure(token: string, way: WayBack): void {
-    classes = classes?.map((one) => (one.place.token === token ? { ...one, way } : one)) ?? null;
+    classes = classes?.map((one) => (one.credential.token === token ? { ...one, way } : one)) ?? null;
   }
 
   async function leave(): Promise<void> {
@@ -37,8 +37,8 @@
     <p class="muted" role="status">{m.keep_coming()}</p>
   {:else if classes.length > 0}
     <ul class="stack-2">
-      {#each classes as taught (taught.place)}
-        <WayBackItem {taught} onsecured={(way: WayBack) => secure(taught.place.token, way)} />
+      {#each classes as taught (taught.credential)}
+        <WayBackItem {taught} onsecured={(way: WayBack) => secure(taught.credential.token, way)} />
       {/each}
     </ul>
   {/if}

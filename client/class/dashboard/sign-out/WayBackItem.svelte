@@ -22,8 +22,8 @@
     unknown: m.dashboard_out_unknown,
   };
 
-  const { place, way } = $derived(taught);
-  const name = $derived(recallClassNote(place.code)?.name ?? '');
+  const { credential, way } = $derived(taught);
+  const name = $derived(recallClassNote(credential.code)?.name ?? '');
   let passphrase = $state('');
   let refusal = $state.raw<Failure | null>(null);
   let words = $state<HTMLElement>();
@@ -37,14 +37,14 @@
   async function submit(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     refusal = isLongPassphrase(passphrase)
-      ? await setPassphrase(place, passphrase)
+      ? await setPassphrase(credential, passphrase)
       : refused('short-passphrase', { least: MIN_PASSPHRASE_LENGTH });
     if (refusal === null) secured('passphrase');
   }
 
   function download(): void {
-    saveInstructorLink(place);
-    noteLinkSaved(place);
+    saveInstructorLink(credential);
+    noteLinkSaved(credential);
     secured('saved-link');
   }
 </script>
@@ -52,7 +52,7 @@
 <li class="framed pad-4 stack-2 one-column">
   <p class="bold breaks">
     {#if name !== ''}<bdi>{name}</bdi> ·{/if}
-    {formatCode(place.code)}
+    {formatCode(credential.code)}
   </p>
   <p class="no-outline" role="status" tabindex="-1" bind:this={words}>{WORDS[way]()}</p>
   {#if isAtRisk(taught)}

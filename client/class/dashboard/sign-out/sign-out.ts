@@ -17,7 +17,7 @@ import { rehearsalOf, rehearsedIn } from '../../meetings/rehearsal.ts';
 export type WayBack = 'account' | 'saved-link' | 'passphrase' | 'invitation' | 'none' | 'unknown';
 
 export interface TaughtClass {
-  readonly place: Credential;
+  readonly credential: Credential;
   readonly way: WayBack;
 }
 
@@ -26,25 +26,28 @@ export const isAtRisk = ({ way }: TaughtClass): boolean => way === 'none' || way
 /** The real classes that this browser can still open. */
 export async function taughtClasses(): Promise<readonly TaughtClass[]> {
   const stored = storedOwnClasses().filter(({ code }) => !isDemo(code) && rehearsedIn(code) === null);
-  const tied = recallAccount()?.classes.filter(({ code }) => !stored.some((place) => place.code === code)) ?? [];
-  const found = await Promise.all([...stored, ...tied].map(async (place) => ({ place, way: await wayBackTo(place) })));
-  return found.flatMap(({ place, way }) => (way === null ? [] : [{ place, way }]));
+  const tied =
+    recallAccount()?.classes.filter(({ code }) => !stored.some((credential) => credential.code === code)) ?? [];
+  const found = await Promise.all(
+    [...stored, ...tied].map(async (credential) => ({ credential, way: await wayBackTo(credential) })),
+  );
+  return found.flatMap(({ credential, way }) => (way === null ? [] : [{ credential, way }]));
 }
 
 /** Null if there is nothing to get back to. */
-async function wayBackTo(place: Credential): Promise<WayBack | null> {
-  if (isTiedHere(place)) return 'account';
-  const reply = await inDashboard(place, (view) => Promise.resolve({ ok: true, view } as const));
-  if (!reply.ok) return reply.code === 'bad-token' ? null : isLinkSaved(place) ? 'saved-link' : 'unknown';
+async function wayBackTo(credential: Credential): Promise<WayBack | null> {
+  if (isTiedHere(credential)) return 'account';
+  const reply = await inDashboard(credential, (view) => Promise.resolve({ ok: true, view } as const));
+  if (!reply.ok) return reply.code === 'bad-token' ? null : isLinkSaved(credential) ? 'saved-link' : 'unknown';
   const { view } = reply;
   if (rehearsalOf(view) !== undefined) return null;
   if (view.you !== undefined) return 'invitation';
   if (view.recoverable) return 'passphrase';
-  return isLinkSaved(place) ? 'saved-link' : 'none';
+  return isLinkSaved(credential) ? 'saved-link' : 'none';
 }
 
-export async function setPassphrase(place: Credential, passphrase: string): Promise<Failure | null> {
-  const reply = await inDashboard(place, (_, { request }) => request('passphrase', { passphrase }));
+export async function setPassphrase(credential: Credential, passphrase: string): Promise<Failure | null> {
+  const reply = await inDashboard(credential, (_, { request }) => request('passphrase', { passphrase }));
   return reply.ok ? null : reply;
 }
 
@@ -63,11 +66,13 @@ function inDashboard<Done extends { readonly ok: true }>(
 /** The browser is signed out at once, even offline. The promise resolves once the server has been told, or can't be. */
 export function signOut(): Promise<unknown> {
   // A downloaded link has this browser's token in it, and must go on working.
-  const unsaved = storedOwnClasses().filter((place) => !isLinkSaved(place));
+  const unsaved = storedOwnClasses().filter((credential) => !isLinkSaved(credential));
   dropAllOwnClasses();
   signOutAccount();
   tellOtherTabs('deleted');
   return Promise.all(
-    unsaved.map((place) => askOnce(({ request }) => request('revokeToken', place), openSocket(place.code, true))),
+    unsaved.map((credential) =>
+      askOnce(({ request }) => request('revokeToken', credential), openSocket(credential.code, true)),
+    ),
   );
 }

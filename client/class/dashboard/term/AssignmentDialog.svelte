@@ -96,7 +96,7 @@
     <p class="bold" role="status">{summary.join(' · ')}</p>
     {#if assignment.title !== null}<p class="muted">{homeworkWords(assignment)}</p>{/if}
     <div class="line-3">
-      <div style:width="8rem"><QrCode text={link} label={m.desk_qr({ address: link })} /></div>
+      <div style:width="8rem"><QrCode text={link} label={m.invite_qr({ address: link })} /></div>
       <div class="stack-2 stretched">
         <p>{records === undefined ? m.assign_link_words() : m.assign_link_chosen()}</p>
         <CopyLink {link} label={m.assign_link()} copied={m.assign_copied()} />

@@ -11,7 +11,7 @@
   import { pageProtocol, playableProtocols } from '#client/protocol.ts';
   import type { FullSession } from '#client/replay/viewer/open-session.ts';
   import type { ReplayedGame } from '#client/replay/viewer/game.svelte.ts';
-  import { firstPictureIndex, storyExcerpt } from './shots.ts';
+  import { firstPictureIndex, summaryExcerpt } from './shots.ts';
 
   /** The dawn of the night under discussion. A different game creates a new component. */
   interface Props {
@@ -40,7 +40,7 @@
       part,
     } = $derived(game)}
     {#if verdict !== null && account !== null}
-      {const whole = $derived(part.story(account, { cast }))}
+      {const whole = $derived(part.summary(account, { cast }))}
       {#snippet board(until: number, battle: DawnBattle | null)}
         {#if dawn && origin === null}
           <dawn.Seat {index} seat={film.seat} {until} />
@@ -51,7 +51,7 @@
       <DawnFilm
         setting={index.header}
         {index}
-        story={storyExcerpt(whole, index, film, origin, cast, protocol.words, dawn !== undefined)}
+        summary={summaryExcerpt(whole, index, film, origin, cast, protocol.words, dawn !== undefined)}
         board={dawn && board}
         {held}
         secret={origin === null ? film.seat : null}

@@ -50,7 +50,7 @@
     const { game: session, instance: fort } = splitInstanceId(origin?.session ?? '');
     const { battle, roomNumber } = view.played.findLast((one) => one.session === session) ?? {};
     const number = roomNumber ?? view.rooms.indexOf(game.room) + 1;
-    const room = number === 0 ? m.discuss_closed_room() : m.desk_room({ number });
+    const room = number === 0 ? m.discuss_closed_room() : m.class_room_number({ number });
     if (battle !== undefined) return m.discuss_battle({ room, battle });
     if (game.night === null) return room;
     return fort === null
@@ -116,7 +116,7 @@
         {#if game !== null && !origin?.similar}
           {const part = $derived(replayPartOf(protocolIn(played, view.settings.room)))}
           {const { outcome } = $derived(
-            part.story(part.account(game.verdict, null), { cast: namedCast(protocol.cast) }),
+            part.summary(part.account(game.verdict, null), { cast: namedCast(protocol.cast) }),
           )}
           <p class="small muted">{outcome}</p>
         {/if}

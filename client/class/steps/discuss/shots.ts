@@ -19,8 +19,8 @@ export const isPutRight = ({ shots }: FilmView): boolean => shots[0] === 'put-ri
  * name broken rules and say what was chosen or known, so until then a caption says only which letters were sent.
  * With `isFogged`, the pictures before the move follow the deciding seat's own letters instead of the story.
  */
-export function storyExcerpt(
-  story: GameSummary,
+export function summaryExcerpt(
+  summary: GameSummary,
   index: SessionIndex,
   { seq, seat, shots }: FilmView,
   origin: Pick<Origin, 'what' | 'rule'> | null,
@@ -74,10 +74,10 @@ export function storyExcerpt(
       return [{ seq: after, words, seats: [seat], letters: sentIn(seq, after), ...tone }];
     }
     if (typeof shot === 'number' && origin === null && isFogged) return [ownBeat(i)];
-    const beat = typeof shot === 'number' ? story.beats[shot] : undefined;
+    const beat = typeof shot === 'number' ? summary.beats[shot] : undefined;
     return beat === undefined ? [] : [origin === null ? plain(beat) : beat];
   }
 
-  const ending = sentences([story.charge ?? [], m.dawn_sentence({ words: story.headline.words })].flat());
-  return { ...story, beats: shots.flatMap(beatsOf), charge: origin && ending };
+  const ending = sentences([summary.charge ?? [], m.dawn_sentence({ words: summary.headline.words })].flat());
+  return { ...summary, beats: shots.flatMap(beatsOf), charge: origin && ending };
 }

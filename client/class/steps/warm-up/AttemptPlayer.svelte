@@ -17,7 +17,7 @@
   }
   let { kit, puzzle, attempt, onstep, children }: Props = $props();
 
-  const { scene, at, count, words } = $derived(attemptFrameOf(kit, puzzle, attempt));
+  const { picture, at, count, words } = $derived(attemptFrameOf(kit, puzzle, attempt));
   const steps = $derived([
     { icon: 'first', label: m.attempts_first(), to: 0 },
     { icon: 'back', label: m.puzzle_film_back(), to: Math.max(0, at - 1) },
@@ -28,7 +28,7 @@
 
 <div class="side-by-side">
   <div class="stage" data-cuts>
-    <Fitted reflows={false}><PositionBoard {scene} /></Fitted>
+    <Fitted reflows={false}><PositionBoard {picture} /></Fitted>
   </div>
   <div class="stack-2">
     <div class="wrap-2">

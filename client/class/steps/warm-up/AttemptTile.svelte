@@ -44,7 +44,9 @@
   </div>
   <div class="miniature" aria-hidden="true" inert data-cuts>
     {#if isNear && moves !== undefined}
-      <Fitted reflows={false}><PositionBoard scene={attemptFrameOf(kit, puzzle, { moves }).scene} tripMs={0} /></Fitted>
+      <Fitted reflows={false}>
+        <PositionBoard picture={attemptFrameOf(kit, puzzle, { moves }).picture} tripMs={0} />
+      </Fitted>
     {/if}
   </div>
   <p class="spread muted small">

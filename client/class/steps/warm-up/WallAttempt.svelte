@@ -11,7 +11,7 @@
   /** An attempt on the projector, beside the plan that it attacks. It never says whose it is. */
   let { kit, id, attempt }: { kit: PuzzleKit; id: string; attempt: ShownAttempt } = $props();
 
-  const { puzzle, positions, scene, at, count, words, isWon } = $derived(attemptFrameOf(kit, id, attempt));
+  const { puzzle, positions, picture, at, count, words, isWon } = $derived(attemptFrameOf(kit, id, attempt));
 </script>
 
 <div class="attempt">
@@ -22,7 +22,7 @@
   <Fitted reflows>
     <PlanCard plan={kit.planOf(puzzle, positions)} active={[puzzle.flaw?.line ?? '']} folded={false} />
   </Fitted>
-  <Fitted reflows={false}><PositionBoard {scene} /></Fitted>
+  <Fitted reflows={false}><PositionBoard {picture} /></Fitted>
   <div class="caption" role="status">
     <b class="count">{count}</b>
     <p>

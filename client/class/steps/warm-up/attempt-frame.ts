@@ -15,7 +15,7 @@ export function attemptFrameOf(kit: PuzzleKit, id: string, { moves, at = moves.l
     positions,
     position,
     at,
-    scene: kit.boardPositionOf(puzzle, positions),
+    picture: kit.boardPositionOf(puzzle, positions),
     isWon: model.isWon(puzzle, position),
     count: m.attempts_move({ at, all: moves.length }),
     words: at === 0 ? m.attempts_start() : kit.turnWords(puzzle, positions),

@@ -11,17 +11,17 @@
   import { PolledValue } from '#client/ui/parts/ticking.svelte.ts';
 
   /** Shows the code with which another device becomes this student's. */
-  let { place, onclose }: { place: Credential; onclose: () => void } = $props();
+  let { credential, onclose }: { credential: Credential; onclose: () => void } = $props();
 
   // The wall clock keeps running while a phone sleeps.
   const clock = new PolledValue(() => Date.now(), 1000);
-  const address = $derived(joinLink(inviteAddress(null), place.code));
+  const address = $derived(joinLink(inviteAddress(null), credential.code));
 
   let offer = $state.raw<Reply<'offerPin'> | null>(null);
   let askedAt = $state(0);
 
   async function ask(): Promise<void> {
-    const { code, token } = place;
+    const { code, token } = credential;
     offer = null;
     askedAt = Date.now();
     offer = await withRetry(() => sharedRequester(code)('offerPin', { code, token }));

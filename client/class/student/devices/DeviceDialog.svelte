@@ -10,13 +10,13 @@
 
   interface Props {
     code: string;
-    place: Credential | null;
+    credential: Credential | null;
     task: DeviceTask;
     /** Called when this device has become another student's, or a student of its own. */
     onchange: () => void;
     onclose: () => void;
   }
-  let { code, place, task, onchange, onclose }: Props = $props();
+  let { code, credential, task, onchange, onclose }: Props = $props();
 
   let refusal = $state.raw<Failure | null>(null);
 
@@ -27,14 +27,14 @@
   }
 </script>
 
-{#if task.kind === 'add' && place !== null}
-  <AddDevice {place} {onclose} />
+{#if task.kind === 'add' && credential !== null}
+  <AddDevice {credential} {onclose} />
 {:else}
   <EnterPin {code} scanned={task.kind === 'scanned' ? task.pin : ''} onpaired={onchange} {onclose}>
-    {#if task.kind === 'apart' && place !== null}
+    {#if task.kind === 'apart' && credential !== null}
       <div class="stack-2 ruled">
         <p class="muted">{m.device_without()}</p>
-        <p><button class="button" onclick={() => void declareNamesake(place)}>{m.door_namesake()}</button></p>
+        <p><button class="button" onclick={() => void declareNamesake(credential)}>{m.door_namesake()}</button></p>
         <Fault of={refusal} />
       </div>
     {/if}

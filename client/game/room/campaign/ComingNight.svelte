@@ -62,7 +62,7 @@
     <PlaceBadge {place} />
     <p>
       <b>
-        {m.mission_next_seat({ who: place === 'red' ? m.lobby_red_seat() : cast.label(place) })}
+        {m.night_next_seat({ who: place === 'red' ? m.lobby_red_seat() : cast.label(place) })}
       </b>{sentenceGap()}{#if place !== 'red' && campaign.newToNextRole}{cast.job?.(place)}{/if}
     </p>
   </div>

@@ -94,7 +94,7 @@
       />
     {/if}
     {#if leads && (isReady || !plays)}
-      <button class="button" onclick={(event) => send(event, { type: 'start' })}>{m.mission_start()}</button>
+      <button class="button" onclick={(event) => send(event, { type: 'start' })}>{m.night_start()}</button>
     {/if}
   </div>
   {#if !isSolo || seconds !== null}
@@ -108,7 +108,7 @@
           {m.campaign_waiting_you()}
         {/if}
       </p>
-      {#if seconds !== null}<b class="heading-4" role="timer">{m.mission_next_in({ seconds })}</b>{/if}
+      {#if seconds !== null}<b class="heading-4" role="timer">{m.night_next_in({ seconds })}</b>{/if}
     </div>
   {/if}
 </div>

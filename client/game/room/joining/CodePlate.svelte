@@ -50,7 +50,7 @@
     {formatCode(code)}
   </svelte:element>
   {#if share}
-    <div class="qr"><QrCode text={address} label={m.desk_qr({ address })} /></div>
+    <div class="qr"><QrCode text={address} label={m.invite_qr({ address })} /></div>
     {#if of === 'class'}
       <!-- Students type this address, so it is never cut short. -->
       <p class="address bold breaks">{asTyped(home)}<wbr />/class/{code}</p>

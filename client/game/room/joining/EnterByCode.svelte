@@ -134,8 +134,8 @@
     else void enter();
   }
 
-  function resume(place: NamedCredential): void {
-    credentials.resume(place);
+  function resume(credential: NamedCredential): void {
+    credentials.resume(credential);
     credentials.confirm(code);
     onentered();
   }
@@ -208,9 +208,11 @@
           {#if !needsSignIn}<p class="quiet small">{words.then()}</p>{/if}
         {/if}
       </form>
-      {#each looked === null ? [] : earlier as place (place.token)}
-        {#if place.name !== null}
-          <button class="button breaks" onclick={() => resume(place)}>{m.door_continue({ name: place.name })}</button>
+      {#each looked === null ? [] : earlier as credential (credential.token)}
+        {#if credential.name !== null}
+          <button class="button breaks" onclick={() => resume(credential)}>
+            {m.door_continue({ name: credential.name })}
+          </button>
         {/if}
       {/each}
       {#if looked !== null && card?.rehearsal === undefined}{@render instead?.()}{/if}

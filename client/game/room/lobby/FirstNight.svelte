@@ -29,7 +29,7 @@
     <NightCard {cast} mission={view.campaign.night} />
     {#if model.nextAt !== null && !view.nextGame}
       <b class="heading-4" role="timer">
-        {m.mission_next_in({ seconds: Math.max(0, Math.round((model.nextAt - clock.now) / 1000)) })}
+        {m.night_next_in({ seconds: Math.max(0, Math.round((model.nextAt - clock.now) / 1000)) })}
       </b>
     {/if}
   </div>

@@ -20,7 +20,7 @@
     <p class="eyebrow">{m.class_your_place()}</p>
   {:else}
     <h1 class="heading-6">
-      {m.desk_room({ number })}
+      {m.class_room_number({ number })}
     </h1>
   {/if}
   <p class="heading-6 line-2">

@@ -38,7 +38,7 @@ const isServed = (name: string): name is keyof Payloads => Object.hasOwn(HANDLER
 
 export class SoloCaller implements RoomCaller {
   readonly deps: RoomCaller['deps'];
-  readonly places = new EnteredRooms(this, 1);
+  readonly entered = new EnteredRooms(this, 1);
   readonly #port: MessagePort;
   readonly #host: RoomHost;
   connected = true;
@@ -67,7 +67,7 @@ export class SoloCaller implements RoomCaller {
       led: (cursor) => tell('led', { room: code, cursor }),
       followers: (followers) => tell('followers', { room: code, ...followers }),
       out: (reason) => {
-        this.places.lose(subscriber);
+        this.entered.lose(subscriber);
         tell('out', reason, code);
       },
     };
@@ -76,7 +76,7 @@ export class SoloCaller implements RoomCaller {
 
   #leave(): void {
     this.connected = false;
-    this.places.leaveAll();
+    this.entered.leaveAll();
     this.#port.close();
   }
 
@@ -112,7 +112,7 @@ export class SoloCaller implements RoomCaller {
 
   /** Returns the game's record, even while it is running. A player can take it to a server to play with others. */
   async record(): Promise<Served> {
-    const room = this.places.in(undefined)?.room ?? null;
+    const room = this.entered.in(undefined)?.room ?? null;
     if (room === null || room.game === null) return refused('no-game');
     return this.recordOf(room.game.session);
   }

@@ -4,7 +4,7 @@
   import { movesNamed, positionsOf } from '#shared/protocols/paxos/puzzles/moves.ts';
   import type { Setup } from '#shared/protocols/paxos/puzzles/position.ts';
   import NetworkPicture from '#client/learning/course/NetworkPicture.svelte';
-  import { broadcast, valleySceneOf } from '#client/learning/course/opening-messages.ts';
+  import { broadcast, valleyPictureOf } from '#client/learning/course/opening-messages.ts';
   import { m } from '#messages';
   import SlideBoard from '#client/learning/puzzles/SlideBoard.svelte';
   import { boardPositionOf } from '../puzzles/board-position.ts';
@@ -25,7 +25,7 @@
     failure: m.slide_adopt_rule,
   };
 
-  const { story } = $derived(lecture.slides[slide]);
+  const { animation } = $derived(lecture.slides[slide]);
 </script>
 
 {#if night !== undefined}
@@ -33,20 +33,20 @@
     {#await import('../march/NightPicture.svelte') then picture}<picture.default {night} />{/await}
   </div>
 {:else if slide === 'problem'}
-  <SlideBoard scene={valleySceneOf(DISAGREEMENT, m.term_red())} />
+  <SlideBoard picture={valleyPictureOf(DISAGREEMENT, m.term_red())} />
 {:else if slide === 'purpose'}
   <div class="picture"><NetworkPicture messages={broadcast(1, '06:00', () => 'delivered')} /></div>
-{:else if story !== undefined}
-  {const moves = $derived(story.moves.slice(0, beat))}
-  {const game = $derived(positionsOf(SETUP, movesNamed(SETUP, [...story.before, ...moves])))}
+{:else if animation !== undefined}
+  {const moves = $derived(animation.moves.slice(0, beat))}
+  {const game = $derived(positionsOf(SETUP, movesNamed(SETUP, [...animation.before, ...moves])))}
   {#key slide}
-    <SlideBoard scene={boardPositionOf(SETUP, game)} />
+    <SlideBoard picture={boardPositionOf(SETUP, game)} />
     <div>
       <p class="card">{RULES[slide]?.()}</p>
       <ol aria-live="polite">
         {#each moves as _, i (i)}
           <li class={{ muted: i + 1 < moves.length }}>
-            {turnWords(SETUP, game.slice(0, story.before.length + i + 2))}
+            {turnWords(SETUP, game.slice(0, animation.before.length + i + 2))}
           </li>
         {/each}
       </ol>

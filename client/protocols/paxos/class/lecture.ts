@@ -50,17 +50,17 @@ export const lecture: Lecture = {
     'phase-1': {
       title: m.slide_prepare_title,
       notes: { goal: m.notes_prepare_goal, say: m.notes_prepare_say, tip: m.notes_prepare_tip },
-      story: { before: [], moves: PREPARE },
+      animation: { before: [], moves: PREPARE },
     },
     'phase-2': {
       title: m.slide_accept_title,
       notes: { goal: m.notes_accept_goal, say: m.notes_accept_say, tip: m.notes_accept_tip },
-      story: { before: PREPARE, moves: ACCEPT },
+      animation: { before: PREPARE, moves: ACCEPT },
     },
     failure: {
       title: m.slide_adopt_title,
       notes: { goal: m.notes_adopt_goal, say: m.notes_adopt_say, tip: m.notes_adopt_tip },
-      story: { before: [...PREPARE, ...ACCEPT], moves: ADOPT },
+      animation: { before: [...PREPARE, ...ACCEPT], moves: ADOPT },
     },
     purpose: {
       title: m.slide_purpose_title,

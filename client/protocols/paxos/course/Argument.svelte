@@ -1,6 +1,6 @@
 <script lang="ts">
   import { acceptorOf } from '#shared/engine/game/seats.ts';
-  import { keepPageState } from '#client/learning/course/keep-place.svelte.ts';
+  import { keepPageState } from '#client/learning/course/page-state.svelte.ts';
   import Step from '#client/learning/course/Step.svelte';
   import NextInCourse from '#client/learning/lessons/NextInCourse.svelte';
   import { progress } from '#client/learning/progress/progress.svelte.ts';
@@ -20,7 +20,7 @@
   let wrong = $state<string | null>(null);
   keepPageState('argument', {
     read: () => ({ index, missed }),
-    restore: (place) => ({ index, missed } = place),
+    restore: (saved) => ({ index, missed } = saved),
     isAtEnd: () => index === QUESTIONS,
   });
 

@@ -24,6 +24,6 @@
 {#if isBriefing}
   <Dialog title={m.log_play()} onclose={() => (isBriefing = false)}>
     <NightCard cast={castOfMarch} mission={MULTI_PAXOS_NIGHT} words={m.log_play_words()} />
-    <PlayButton seat="P1" {settings}>{m.mission_start()}</PlayButton>
+    <PlayButton seat="P1" {settings}>{m.night_start()}</PlayButton>
   </Dialog>
 {/if}

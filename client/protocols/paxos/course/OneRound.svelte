@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { keepPageState } from '#client/learning/course/keep-place.svelte.ts';
+  import { keepPageState } from '#client/learning/course/page-state.svelte.ts';
   import NextInCourse from '#client/learning/lessons/NextInCourse.svelte';
   import { progress } from '#client/learning/progress/progress.svelte.ts';
   import { m } from '#messages';
@@ -9,7 +9,7 @@
 
   let made = $state(0);
   const isOver = $derived(made === ONE_ROUND.decisions.length);
-  keepPageState('one-round', { read: () => ({ made }), restore: (place) => ({ made } = place), isAtEnd: () => isOver });
+  keepPageState('one-round', { read: () => ({ made }), restore: (saved) => ({ made } = saved), isAtEnd: () => isOver });
 
   $effect(() => {
     if (isOver) progress.finish('one-round');

@@ -13,7 +13,7 @@
     STALL_ROUNDS,
   } from '#shared/protocols/paxos/puzzles/sale.ts';
   import { workshop } from '#shared/protocols/paxos/puzzles/workshop.ts';
-  import { keepPageState } from '#client/learning/course/keep-place.svelte.ts';
+  import { keepPageState } from '#client/learning/course/page-state.svelte.ts';
   import NetworkPicture from '#client/learning/course/NetworkPicture.svelte';
   import { broadcast } from '#client/learning/course/opening-messages.ts';
   import NextInCourse from '#client/learning/lessons/NextInCourse.svelte';
@@ -43,7 +43,7 @@
   let tap = $state<Tap>('deliver');
   keepPageState('one-seat', {
     read: () => ({ stage, ids, buyer, leader, start }),
-    restore: (place) => ({ stage, ids, buyer, leader, start } = place),
+    restore: (saved) => ({ stage, ids, buyer, leader, start } = saved),
     isAtEnd: () => stage === 'end',
   });
 
@@ -116,7 +116,7 @@
     reveals={isOver}
     isFitted={isOver}
     isSteady
-    board={{ scene: saleBoardPosition(sale, tap), onmove: isOver ? undefined : play }}
+    board={{ picture: saleBoardPosition(sale, tap), onmove: isOver ? undefined : play }}
   >
     <div class="line breaks" role="status">{words}</div>
     {#snippet actions()}

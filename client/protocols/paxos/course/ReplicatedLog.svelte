@@ -1,6 +1,6 @@
 <script lang="ts">
   import Explorable from '#client/learning/course/Explorable.svelte';
-  import { keepPageState } from '#client/learning/course/keep-place.svelte.ts';
+  import { keepPageState } from '#client/learning/course/page-state.svelte.ts';
   import { withBase } from '#client/platform/browser/base.ts';
   import { m } from '#messages';
   import NextInCourse from '#client/learning/lessons/NextInCourse.svelte';
@@ -85,7 +85,7 @@
   let isAway = false;
   keepPageState('replicated-log', {
     read: () => ({ step, log, delayed, tried }),
-    restore: (place) => ({ step, log, delayed, tried } = place),
+    restore: (saved) => ({ step, log, delayed, tried } = saved),
     isAtEnd: () => step === 'systems' && !isAway,
   });
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Seat } from '#shared/engine/game/seats.ts';
   import Explorable from '#client/learning/course/Explorable.svelte';
-  import { keepPageState } from '#client/learning/course/keep-place.svelte.ts';
+  import { keepPageState } from '#client/learning/course/page-state.svelte.ts';
   import { m } from '#messages';
   import NextInCourse from '#client/learning/lessons/NextInCourse.svelte';
   import { progress } from '#client/learning/progress/progress.svelte.ts';
@@ -25,7 +25,7 @@
   let settled = $state.raw<readonly Seat[]>([]);
   keepPageState('who-knows', {
     read: () => ({ index, isAnswered, picked, settled }),
-    restore: (place) => ({ index, isAnswered, picked, settled } = place),
+    restore: (saved) => ({ index, isAnswered, picked, settled } = saved),
     isAtEnd: () => index === QUESTIONS.length,
   });
 
@@ -65,7 +65,7 @@
 
 <Explorable {heading} {words}>
   <PuzzleBoard
-    scene={whoKnowsBoardPosition(delivered, isAsking ? { picked, settled } : undefined)}
+    picture={whoKnowsBoardPosition(delivered, isAsking ? { picked, settled } : undefined)}
     onmove={isAsking ? pick : undefined}
   />
   {#snippet action()}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { acceptorOf } from '#shared/engine/game/seats.ts';
-  import { keepPageState } from '#client/learning/course/keep-place.svelte.ts';
+  import { keepPageState } from '#client/learning/course/page-state.svelte.ts';
   import { m } from '#messages';
   import { progress } from '#client/learning/progress/progress.svelte.ts';
   import { seatLabel } from '#client/ui/words/seats.ts';
@@ -35,7 +35,7 @@
   // A reload asks the current question again, so its answer isn't kept.
   keepPageState('why-highest', {
     read: () => ({ index, marked, rows, picked }),
-    restore: (place) => ({ index, marked, rows, picked } = place),
+    restore: (saved) => ({ index, marked, rows, picked } = saved),
     isAtEnd: () => index === STEPS.length - 1,
   });
 

@@ -34,7 +34,7 @@ export class DeskModel {
   readonly isGeneral: boolean;
   /** False in a game whose only letters are announcements. */
   readonly isPaxos: boolean;
-  readonly inBattle: boolean;
+  readonly isContested: boolean;
   /** One stamp both writes and replies. The story's scenes have a battle's stamps too. */
   readonly isOneTap: boolean;
   readonly isReplay: boolean;
@@ -62,7 +62,7 @@ export class DeskModel {
     this.play = play;
     this.isGeneral = isAcceptor(seat);
     this.isPaxos = header.letters !== 'announcements';
-    this.inBattle = isContested(header);
+    this.isContested = isContested(header);
     this.isOneTap = isBattle(header);
     this.isReplay = past !== null;
     this.isLive = past === null && !retry;
@@ -83,7 +83,7 @@ export class DeskModel {
       isGuided: () => this.retry !== undefined,
       onobjected: (command, rule) => {
         listener.onobjected(command);
-        if (this.inBattle && this.isLive) noteRuleWarning(header.id, rule);
+        if (this.isContested && this.isLive) noteRuleWarning(header.id, rule);
       },
       onsent: (command) => {
         this.#clearAfter(command);

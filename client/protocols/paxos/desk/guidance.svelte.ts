@@ -27,11 +27,11 @@ export class DeskGuidance {
   #shownIn = $state<string | null>(null);
 
   constructor(model: DeskModel) {
-    const { play, props, inBattle, isLive } = model;
+    const { play, props, isContested, isLive } = model;
     const { header } = play;
     this.#model = model;
     this.#practice = new MasteryTracker(play);
-    this.isCoachable = inBattle && (header.level === 'coached' || header.uncoached === true);
+    this.isCoachable = isContested && (header.level === 'coached' || header.uncoached === true);
     this.#hasCoachChanged = isLive && this.isCoachable && !props.isMirror && noteCoach(header);
   }
 
@@ -58,7 +58,7 @@ export class DeskGuidance {
   });
 
   readonly #praise = $derived.by(() =>
-    this.#praised?.moment === this.#moment && !this.#model.inBattle ? this.#praised.words : '',
+    this.#praised?.moment === this.#moment && !this.#model.isContested ? this.#praised.words : '',
   );
   readonly #isQuiet = $derived.by(() => this.#model.timeouts.quietSeconds !== null && this.#model.letter === null);
 

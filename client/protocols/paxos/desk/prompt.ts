@@ -46,7 +46,7 @@ export interface DeskPrompt extends DeskState {
   /** A script also dictates the move's number and time. */
   readonly isDictated: boolean;
   readonly asked: PlayerCommand | null;
-  /** In a mission or an open step, the kind of move is the officer's decision. */
+  /** In a night or an open step, the kind of move is the officer's decision. */
   readonly choosesStep: boolean;
   /** True if a lesson asks for the proof, but not yet the announcement. */
   readonly isQuiet: boolean;

@@ -14,7 +14,7 @@ interface Source {
   readonly play: PlayerGame;
   readonly here: LessonContext;
   readonly isLive: boolean;
-  readonly inBattle: boolean;
+  readonly isContested: boolean;
 }
 
 export class DeskTimeouts {
@@ -64,7 +64,7 @@ export class DeskTimeouts {
   });
 
   get #isGeneralInLiveBattle(): boolean {
-    const { play, isLive, inBattle } = this.#source;
-    return inBattle && isLive && isAcceptor(play.seat);
+    const { play, isLive, isContested } = this.#source;
+    return isContested && isLive && isAcceptor(play.seat);
   }
 }

@@ -27,7 +27,7 @@
     dawnCaptionsOf,
     questionWords,
     dawnTakeawayWords,
-    revealSceneWords,
+    revealShotWords,
     dawnNarrationFor,
     untoldMistakeWords,
     type DawnCaption,
@@ -39,7 +39,7 @@
 
   /** A battle's or a scene's dawn: the reveal that every page plays together, and then one sentence and what comes next. */
   type Props = BattleDawnProps<SessionIndex, Verdict, Account>;
-  let { index, verdict, account, reader, story, startedAt, predictions, isRed, retry, onrest, children }: Props =
+  let { index, verdict, account, reader, summary, startedAt, predictions, isRed, retry, onrest, children }: Props =
     $props();
 
   // A different game creates a new component.
@@ -48,7 +48,7 @@
   const dawn = untrack(() => dawnSummaryOf(game, account));
   const isOwn = (seq: number): boolean => seat !== null && isOwnMove(account, { seat, seq });
 
-  const reveal = untrack(() => revealTimelineOf(dawn, story.battle));
+  const reveal = untrack(() => revealTimelineOf(dawn, summary.battle));
   /** The armies of a scene, which stay in camp because nobody has given an order. */
   const waiting: DawnBattle = {
     won: false,
@@ -65,11 +65,11 @@
   let pausedAt = $state<number | null>(untrack(() => (account.isStopped ? Infinity : null)));
   const elapsed = (): number => performance.now() - (startedAt ?? -Infinity) - lag;
   const clock = new PolledValue(() => untrack(() => (pausedAt === Infinity ? 0 : elapsed())), FILM_TICK_MS);
-  const scene = $derived(
-    startedAt === null ? undefined : reveal.scenes.find(({ ends }) => (pausedAt ?? clock.now) < ends),
+  const shot = $derived(
+    startedAt === null ? undefined : reveal.shots.find(({ ends }) => (pausedAt ?? clock.now) < ends),
   );
-  const isRevealed = $derived(scene === undefined);
-  const isWaiting = $derived(scene?.type === 'known' || scene?.type === 'moral');
+  const isRevealed = $derived(shot === undefined);
+  const isWaiting = $derived(shot?.type === 'known' || shot?.type === 'moral');
 
   let step = $state<number | null>(null);
   let isAsked = $state(false);
@@ -97,8 +97,8 @@
   const takeaway = $derived.by(() => {
     if (part === null) return '';
     if (isRed && account.mistakes.length === 0 && account.outcome !== 'broken') return m.dawn_red_moral();
-    const isLuckyCamp = story.battle?.won === true && story.headline.won === isRed;
-    return sentences([dawnTakeawayWords(dawn, part, story, telling), isLuckyCamp && m.dawn_lucky_camp()]);
+    const isLuckyCamp = summary.battle?.won === true && summary.headline.won === isRed;
+    return sentences([dawnTakeawayWords(dawn, part, summary, telling), isLuckyCamp && m.dawn_lucky_camp()]);
   });
   /** The steps of the explanation. It doesn't begin with the sentence that is on screen already. */
   const beats = $derived<readonly DawnCaption[]>([
@@ -113,19 +113,19 @@
     const played = { index: sessionIndexOf(whatIf.record), verdict: judgeRecord(whatIf.record) };
     return { ...played, account: accountOf(played.verdict, played.index) };
   });
-  const { headline, battle } = $derived(other === null ? story : summaryOf(other.account, reader));
+  const { headline, battle } = $derived(other === null ? summary : summaryOf(other.account, reader));
 
   const words = $derived.by(() => {
-    if (scene?.type === 'moral') return moral;
-    if (scene !== undefined) return revealSceneWords(scene, dawn, story.battle, predictions.length > 0, telling);
+    if (shot?.type === 'moral') return moral;
+    if (shot !== undefined) return revealShotWords(shot, dawn, summary.battle, predictions.length > 0, telling);
     return beat?.words ?? (whatIf ? whatIfAnswerWords(whatIf) : takeaway);
   });
 
   const turning = $derived.by(() => {
-    if (scene === undefined) return undefined;
+    if (shot === undefined) return undefined;
     const { told } = reveal;
-    if (scene.type === 'row') return { told, turned: scene.turned, pointed: dawn.table[scene.told]?.n ?? null };
-    return { told, turned: scene.type === 'fog' ? 0 : Infinity, pointed: null };
+    if (shot.type === 'row') return { told, turned: shot.turned, pointed: dawn.table[shot.told]?.n ?? null };
+    return { told, turned: shot.type === 'fog' ? 0 : Infinity, pointed: null };
   });
 
   function togglePause(): void {
@@ -142,9 +142,9 @@
 </script>
 
 <section
-  class={['dawn', { paused: !isRevealed && pausedAt !== null, map: isWaiting || scene?.type === 'charge' }]}
+  class={['dawn', { paused: !isRevealed && pausedAt !== null, map: isWaiting || shot?.type === 'charge' }]}
   aria-label={m.dawn_film()}
-  data-scene={scene?.type}
+  data-scene={shot?.type}
 >
   <div class="banner">
     {#if isRevealed}
@@ -164,11 +164,11 @@
     {/if}
   </div>
   <div class="board" inert={!isRevealed && pausedAt === null}>
-    {#if scene?.type === 'charge' && battle !== null}
-      <Battlefield {battle} wave={scene.wave} charging={scene.charging} />
+    {#if shot?.type === 'charge' && battle !== null}
+      <Battlefield {battle} wave={shot.wave} charging={shot.charging} />
     {:else if isWaiting}
       <Battlefield battle={waiting} charging={false} isNight />
-    {:else if scene?.type === 'trick' && dawn.strike !== null}
+    {:else if shot?.type === 'trick' && dawn.strike !== null}
       <TrickBoard strike={dawn.strike} armies={index.header.armies} you={seat} />
     {:else}
       {#key other}
@@ -186,7 +186,7 @@
   </div>
   <div class="desk">
     {#if part !== null && step === null && !isAsked}
-      <OwnMistake words={sentences([untoldMistakeWords(part, words, telling), story.ownMistake])} />
+      <OwnMistake words={sentences([untoldMistakeWords(part, words, telling), summary.ownMistake])} />
     {/if}
     <p class={['line breaks', { caption: !isRevealed }]} aria-live={isRevealed ? 'polite' : 'off'}>
       {reader.cast.sentence(words)}

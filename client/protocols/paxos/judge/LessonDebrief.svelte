@@ -23,7 +23,17 @@
   import { sentenceGap } from '#client/ui/words/text.ts';
 
   /** Adds Paxos's own parts to a lesson's debrief: the red army's score, saboteurs and fixed questions. */
-  let { model, view, lesson, verdict, session, game, story: told, layout, next }: LessonEndingProps<Verdict> = $props();
+  let {
+    model,
+    view,
+    lesson,
+    verdict,
+    session,
+    game,
+    summary: told,
+    layout,
+    next,
+  }: LessonEndingProps<Verdict> = $props();
 
   const index = $derived(game && paxosIndexOf(game.session));
   /** The game time at which a time was first chosen, if the record shows one. */
@@ -92,7 +102,7 @@
   stopped={score?.stopped ?? null}
   retries={!plain}
 >
-  {#snippet ending(headline: Headline, lead: Snippet, story: Snippet)}
+  {#snippet ending(headline: Headline, lead: Snippet, summary: Snippet)}
     {#snippet more()}
       {#if delay !== null && index}
         <LessonScore {score} {delay} {budget} best={progress.climbed(lesson.id)?.fewest ?? null} />
@@ -103,7 +113,7 @@
           {m.lesson_saboteur({ name: ruleWords(rule) })}{sentenceGap()}{m.lesson_secret_words()}
         </p>
       {/each}
-      {@render story()}
+      {@render summary()}
       {#if answers.length > 0}
         <Fold heading={m.lesson_answers()} kept><AnswerLines {answers} /></Fold>
       {/if}

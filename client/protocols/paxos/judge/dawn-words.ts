@@ -15,7 +15,7 @@ import { messageFor, ruleWords } from '#client/ui/words/by-id.ts';
 import { listed, sentences } from '#client/ui/words/text.ts';
 import { letterLabel, pairSign } from '../words/letters.ts';
 import { mistakeWords, turningPointWords, narrationContextOf, type Narration } from './point-words.ts';
-import type { RevealScene } from './reveal.ts';
+import type { RevealShot } from './reveal.ts';
 import { armiesWords } from './summary.ts';
 
 /** How much the board shows. Each stage adds to the one before: the trick, the choice, the marks on moves, and the armies' orders. */
@@ -36,34 +36,34 @@ export const dawnNarrationFor = (account: Account, reader: Reader): Narration =>
 const isSequel = ({ strike }: DawnSummary): boolean => strike !== null && strike.blow !== 'late';
 
 /** What the line says during the reveal, apart from a scene's moral. `hasGuesses`: the generals' secret guesses are on the board. */
-export function revealSceneWords(
-  scene: RevealScene,
+export function revealShotWords(
+  shot: RevealShot,
   dawn: DawnSummary,
   battle: DawnBattle | null,
   hasGuesses: boolean,
   telling: Narration,
 ): string {
-  if (scene.type === 'trick') return strikeWords(dawn, telling);
-  if (scene.type === 'known') return knowledgeWords(dawn.knowledge ?? [], telling);
-  if (scene.type === 'link') return overlapWords(dawn, telling) || savingWords(dawn, telling);
-  if (scene.type === 'charge') return battle === null ? '' : chargeWords(battle, scene, telling);
-  if (scene.type === 'row' && scene.told >= 0) return rowWords(dawn, scene.told, telling);
+  if (shot.type === 'trick') return strikeWords(dawn, telling);
+  if (shot.type === 'known') return knowledgeWords(dawn.knowledge ?? [], telling);
+  if (shot.type === 'link') return overlapWords(dawn, telling) || savingWords(dawn, telling);
+  if (shot.type === 'charge') return battle === null ? '' : chargeWords(battle, shot, telling);
+  if (shot.type === 'row' && shot.told >= 0) return rowWords(dawn, shot.told, telling);
   if (dawn.sorties.length > 0) return m.reveal_sorties({ red: telling.captor });
   return hasGuesses ? m.reveal_guesses() : m.reveal_question();
 }
 
-function rowWords({ table, voters }: DawnSummary, place: number, { all }: Narration): string {
-  const { n = 0, value: proposed, verdict, provers } = table[place] ?? {};
+function rowWords({ table, voters }: DawnSummary, nth: number, { all }: Narration): string {
+  const { n = 0, value: proposed, verdict, provers } = table[nth] ?? {};
   const value = proposed ?? '';
-  if (verdict === undefined) return m.reveal_short({ who: all(voters[place] ?? []), n });
-  const earlier = table.slice(0, place).filter((row) => row.verdict !== undefined);
+  if (verdict === undefined) return m.reveal_short({ who: all(voters[nth] ?? []), n });
+  const earlier = table.slice(0, nth).filter((row) => row.verdict !== undefined);
   if (earlier.length === 0) return (provers?.length === 0 ? m.reveal_chosen_unseen : m.reveal_chosen)({ n, value });
   return (earlier.some((row) => row.value === value) ? m.reveal_again : m.reveal_clash)({ n, value });
 }
 
 function chargeWords(
   battle: DawnBattle,
-  { wave, charging }: Extract<RevealScene, { type: 'charge' }>,
+  { wave, charging }: Extract<RevealShot, { type: 'charge' }>,
   { account }: Narration,
 ): string {
   const waves = attackWaves(battle);
@@ -251,7 +251,7 @@ export function orderSourceWords({ army, source, hasErred }: ArmyOrderSource, { 
 export function dawnTakeawayWords(
   dawn: DawnSummary,
   part: PlayerDebrief,
-  story: GameSummary,
+  summary: GameSummary,
   telling: Narration,
 ): string {
   const { culprits, carry, unaware } = dawn;
@@ -267,13 +267,13 @@ export function dawnTakeawayWords(
   if (dawn.sorties.length > 0 && account.mistakes.length === 0 && !account.isStopped)
     return sortiesWords(dawn, telling);
   const value = account.chosen[0]?.value;
-  if (!account.won || value === undefined || account.ending === 'most') return story.cause[0] ?? '';
+  if (!account.won || value === undefined || account.ending === 'most') return summary.cause[0] ?? '';
   const mistake = part.mistake ?? account.mistakes[0];
   if (mistake !== undefined) return sentences([mistakeWords(mistake, telling), m.dawn_harmless()]);
-  if (account.isScene && unaware !== null)
+  if (account.isStory && unaware !== null)
     return m.dawn_unaware({ who: who(unaware.seat, unaware.seq), held: unaware.pair.value, value });
   // A player whom the referee has stopped isn't praised for what they then did instead.
-  if (story.ownMistake) return m.dawn_final({ value });
+  if (summary.ownMistake) return m.dawn_final({ value });
   // Nearly every battle carries a time into a later round, so that is the takeaway only the first time.
   const { move } = part;
   if (move !== null && (move.hasSlipped || !move.isFirst || carry === null)) return moveWords(move)[0];

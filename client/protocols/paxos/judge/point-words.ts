@@ -3,31 +3,31 @@ import { quorumOf, type Seat } from '#shared/engine/game/seats.ts';
 import type { Account } from '#shared/protocols/paxos/account/account.ts';
 import type { StallReason } from '#shared/protocols/paxos/account/cause.ts';
 import type { Mistake } from '#shared/protocols/paxos/account/mistakes.ts';
-import type { StoryPoint } from '#shared/protocols/paxos/account/points.ts';
+import type { TurningPoint } from '#shared/protocols/paxos/account/points.ts';
 import type { Letter } from '#shared/protocols/paxos/letters.ts';
 import { m } from '#messages';
 import type { SummaryBeat, Reader } from '#client/replay/viewer/summary.ts';
-import { storyPhrases, type StoryPhrases } from '#client/replay/viewer/voice.ts';
+import { summaryPhrases, type SummaryPhrases } from '#client/replay/viewer/voice.ts';
 import type { NamedCast } from '#client/ui/words/named-cast.ts';
 import { listed, sentences } from '#client/ui/words/text.ts';
 import { letterLabel, pairSign } from '../words/letters.ts';
 
-export interface Narration extends StoryPhrases<Letter> {
+export interface Narration extends SummaryPhrases<Letter> {
   readonly account: Account;
   readonly cast: NamedCast;
 }
 
 export function narrationContextOf(account: Account, reader: Reader): Narration {
   const red = reader.red ?? (account.fort?.night === 'turncoat' ? m.fort_turncoat() : null);
-  return { ...storyPhrases(account, { ...reader, red }, letterLabel), account, cast: reader.cast };
+  return { ...summaryPhrases(account, { ...reader, red }, letterLabel), account, cast: reader.cast };
 }
 
 /** Describes a turning point for a reader who doesn't see the board. */
-export function turningPointWords(point: StoryPoint, telling: Narration): string {
+export function turningPointWords(point: TurningPoint, telling: Narration): string {
   return point.type === 'stall' ? stallWords(point.stall, telling) : captionOf(point, telling).words;
 }
 
-export function captionOf(point: StoryPoint, telling: Narration): Pick<SummaryBeat, 'words' | 'seats' | 'tone'> {
+export function captionOf(point: TurningPoint, telling: Narration): Pick<SummaryBeat, 'words' | 'seats' | 'tone'> {
   const { who, all } = telling;
   const { seq } = point;
   switch (point.type) {

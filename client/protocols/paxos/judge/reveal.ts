@@ -12,14 +12,14 @@ import { attackWaves, takesCamp, type DawnBattle } from '#client/ui/board/battle
  *  known   in place of a charge that nobody ordered, the armies wait on their hills, each under the time that it knows
  *  moral   the same picture, with the moral of the story's scene
  */
-export type RevealScene =
+export type RevealShot =
   | { readonly type: 'trick' | 'fog' | 'link' | 'known' | 'moral' }
   | { readonly type: 'row'; readonly turned: number; readonly told: number }
   | { readonly type: 'charge'; readonly wave: number; readonly charging: boolean };
 
 export interface RevealTimeline {
   /** Each with the time at which it ends, in milliseconds. */
-  readonly scenes: readonly (RevealScene & { readonly ends: number })[];
+  readonly shots: readonly (RevealShot & { readonly ends: number })[];
   readonly told: Table;
 }
 
@@ -48,18 +48,18 @@ export function revealTimelineOf(dawn: DawnSummary, battle: DawnBattle | null): 
     .filter((row) => countCells(row, 'accepted') > 0)
     .sort((a, b) => weight(b) - weight(a))
     .slice(0, MAX_TOLD);
-  const rows = table.map((row, i): [RevealScene, number] => [
+  const rows = table.map((row, i): [RevealShot, number] => [
     { type: 'row', turned: i + 1, told: table.findLastIndex((one, k) => k <= i && told.includes(one)) },
     told.includes(row) ? ROW : SILENT / Math.max(2, table.length - told.length),
   ]);
   const waves = battle === null ? 0 : attackWaves(battle).length;
   // The last line then says why the red army scores although it has lost its camp.
   const lastLook = battle !== null && takesCamp(battle) && !battle.won ? READING : LAST_LOOK;
-  const charges = Array.from({ length: waves }, (_, wave): [RevealScene, number][] => [
+  const charges = Array.from({ length: waves }, (_, wave): [RevealShot, number][] => [
     [{ type: 'charge', wave, charging: true }, MARCH],
     [{ type: 'charge', wave, charging: false }, CLASH + (wave === waves - 1 ? lastLook : 0)],
   ]);
-  const timed: [RevealScene, number][] = [[{ type: 'fog' }, FOG], ...rows];
+  const timed: [RevealShot, number][] = [[{ type: 'fog' }, FOG], ...rows];
   if (strike !== null) timed.unshift([{ type: 'trick' }, TRICK]);
   if (table.some(hasLinkCell)) timed.push([{ type: 'link' }, LINK]);
   timed.push(...charges.flat());
@@ -67,5 +67,5 @@ export function revealTimelineOf(dawn: DawnSummary, battle: DawnBattle | null): 
   if (knowledge !== null) timed.push([{ type: 'known' }, READING], [{ type: 'moral' }, READING]);
   const pace = Math.min(1, LONGEST / timed.reduce((sum, [, ms]) => sum + ms, 0));
   let ends = 0;
-  return { scenes: timed.map(([scene, ms]) => ({ ...scene, ends: (ends += pace * ms) })), told };
+  return { shots: timed.map(([shot, ms]) => ({ ...shot, ends: (ends += pace * ms) })), told };
 }

@@ -19,9 +19,9 @@ export function summaryOf(account: Account, reader: Reader): GameSummary {
   const { cast, header, seat = null, plain = false } = reader;
   const telling = narrationContextOf(account, reader);
   const { ending, attacked, stars } = account;
-  const isScene = account.isScene || (header !== undefined && modeOf(header) === 'story');
+  const isStory = account.isStory || (header !== undefined && modeOf(header) === 'story');
   const isStopped = account.isStopped ?? seemsStopped(account, reader);
-  const isFought = !isStopped && (isScene ? account.armies.some(({ value }) => value !== null) : ending !== 'chosen');
+  const isFought = !isStopped && (isStory ? account.armies.some(({ value }) => value !== null) : ending !== 'chosen');
   const learned = [...account.known, ...account.told].find((one) => one.seat === seat);
   const wasCovered = learned !== undefined && seatingAt(account, learned)?.player === null;
   const insight = seat === null || plain || wasCovered ? null : account.insights[seat];

@@ -1,4 +1,4 @@
-/** What a lesson, a mission or a class asks of the seat at a desk. */
+/** What a lesson, a night or a class asks of the seat at a desk. */
 import { isProposer } from '#shared/engine/game/seats.ts';
 import { isBattle, isNight, modeOf } from '#shared/engine/game/mode.ts';
 import { lessons } from '#shared/protocols/paxos/lessons/lessons.ts';
@@ -6,7 +6,7 @@ import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
 import { promptedMove } from '#shared/protocols/paxos/play/scene/moves.ts';
 import type { PlayerView } from '#shared/protocols/paxos/play/view.ts';
 import { decisionAt } from '#shared/learning/lessons/decisions.ts';
-import { actIn, classDecisions, missionDecisions } from '#shared/protocols/paxos/lessons/decisions.ts';
+import { actIn, classDecisions, nightDecisions } from '#shared/protocols/paxos/lessons/decisions.ts';
 import type { KeyDecision } from '#shared/learning/lessons/lesson.ts';
 import { noteChoice } from '#client/learning/lessons/choices.ts';
 import { hasOtherPlayers } from '#client/game/model/room-view.ts';
@@ -57,7 +57,7 @@ export function lessonContextOf(room: RoomModel): LessonContext {
   const decisions = $derived.by(() => {
     const { view } = room;
     if (view === null) return [];
-    if (view.game !== null && isNight(view.game.header)) return missionDecisions(view.armies);
+    if (view.game !== null && isNight(view.game.header)) return nightDecisions(view.armies);
     if (view.lesson !== null) return room.lesson?.decisions ?? [];
     return view.class === null && modeOf(view) !== 'story' ? [] : classDecisions(view.armies);
   });

@@ -181,7 +181,7 @@ function freely(here: LessonContext, view: PlayerView, now: number): NextStep {
   const move = adviceForOfficer(view, now, here.company);
   if (move === null) {
     if (order !== undefined) return waitFor(doneWords(view), true);
-    // At the guided level and in missions, the advice says when to retry.
+    // At the guided level and in nights, the advice says when to retry.
     const isAdvised = isGuided || isNight(header);
     return waitFor(isAdvised || sent.length === 0 ? waitingWords(view) : m.lesson_wait_or_retry());
   }
@@ -191,7 +191,7 @@ function freely(here: LessonContext, view: PlayerView, now: number): NextStep {
     const [n = 1] = firstOwnNumbers(seat, header);
     return helped(view, ask(m.table_first_prepare({ n }), move), prepareHelp(view, false));
   }
-  // In a mission, the officer also decides which kind of move is due.
+  // In a night, the officer also decides which kind of move is due.
   const isOwn = decides ? isNight(header) : !isGuided || (act !== null && progress.can(act.act));
   if (act === null || !isOwn) return stepForMove(here, view, move, adviceWords(move, view));
   return { ...helped(view, ask(m.table_what_now(), move), helpWords(act.act)), isFree: order !== undefined };

@@ -5,6 +5,6 @@ import { nightSummaryOf } from './dawn/summary.ts';
 import road from './replay/road.ts';
 import words from './words.ts';
 
-export const marchReplay = { account: nightAccountOf, story: nightSummaryOf };
+export const marchReplay = { account: nightAccountOf, summary: nightSummaryOf };
 
 export default defineViewer(protocol, { words, road, replay: marchReplay });

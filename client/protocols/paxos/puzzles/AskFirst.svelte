@@ -24,10 +24,10 @@
     const asked = acceptorOf(general);
     const report = reportLine(PUZZLE.plan, { general, accepted: { n: 1, value: '06:00' } });
 
-    const withReport = (scene: BoardPosition): BoardPosition => ({
-      ...scene,
+    const withReport = (picture: BoardPosition): BoardPosition => ({
+      ...picture,
       campOf(seat) {
-        const camp = scene.campOf(seat);
+        const camp = picture.campOf(seat);
         return seat === 'P2' ? { ...camp, lines: [...camp.lines, report] } : camp;
       },
     });
@@ -45,19 +45,19 @@
     return [
       {
         words: m.blind_move(),
-        scene: seeing('P2'),
+        picture: seeing('P2'),
         answers: [
-          { id: 'wait', label: m.blind_wait(), objection: m.blind_wait_fails(), scene: overruled },
+          { id: 'wait', label: m.blind_wait(), objection: m.blind_wait_fails(), picture: overruled },
           { id: 'ask', label: m.blind_ask() },
           { id: 'quit', label: m.blind_quit(), objection: m.blind_quit_fails() },
         ],
       },
       {
         words: m.blind_report({ general }),
-        scene: withReport(seeing('P2', asked)),
+        picture: withReport(seeing('P2', asked)),
         answers: [
           { id: 'adopt', label: '06:00' },
-          { id: 'insist', label: '07:00', objection: m.blind_insist_fails(), scene: withReport(overruled) },
+          { id: 'insist', label: '07:00', objection: m.blind_insist_fails(), picture: withReport(overruled) },
           { id: 'nothing', label: m.blind_nothing(), objection: m.blind_nothing_fails({ general }) },
         ],
       },

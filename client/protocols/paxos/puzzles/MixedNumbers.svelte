@@ -16,11 +16,11 @@
     const start = boardPositionOf(PUZZLE, positionsOf(PUZZLE, PUZZLE.prologue ?? []));
     const end = boardPositionOf(PUZZLE, positionsOf(PUZZLE, attack as readonly Move[]));
     const answers = [
-      { id: 'any', label: m.mixed_any(), objection: m.mixed_any_fails(), scene: end },
+      { id: 'any', label: m.mixed_any(), objection: m.mixed_any_fails(), picture: end },
       { id: 'same', label: m.mixed_same() },
       { id: 'all', label: m.mixed_all(), objection: m.mixed_all_fails() },
     ];
-    return [{ words: m.mixed_move(), scene: { ...start, active: 'P3', used: [] }, answers }] as const;
+    return [{ words: m.mixed_move(), picture: { ...start, active: 'P3', used: [] }, answers }] as const;
   });
 </script>
 

@@ -11,12 +11,12 @@
     /** Why this answer is wrong. The right answer has none. */
     readonly objection?: string;
     /** What comes of a wrong answer, if the board can show it. */
-    readonly scene?: BoardPosition;
+    readonly picture?: BoardPosition;
   }
 
   interface Question {
     readonly words: string;
-    readonly scene: BoardPosition;
+    readonly picture: BoardPosition;
     /** The move whose letter the question is about. */
     readonly hinted?: string;
     readonly answers: readonly Answer[];
@@ -32,7 +32,7 @@
   const uid = $props.id();
   let step = $state(0);
   let given = $state<string | null>(null);
-  const { words, scene, hinted, answers } = $derived(questions[step] ?? questions[0]);
+  const { words, picture, hinted, answers } = $derived(questions[step] ?? questions[0]);
   const wrong = $derived(answers.find(({ id }) => id === given));
 
   function answer({ id, objection }: Answer): void {
@@ -43,14 +43,14 @@
   }
 </script>
 
-<Screen {heading} moment={[step, given]} isFitted board={{ scene: wrong?.scene ?? scene, hinted }}>
+<Screen {heading} moment={[step, given]} isFitted board={{ picture: wrong?.picture ?? picture, hinted }}>
   <div class="stack-1" id={uid} role="status">
-    {#if !wrong?.scene}<p>{words}</p>{/if}
+    {#if !wrong?.picture}<p>{words}</p>{/if}
     {#if wrong}<Note>{wrong.objection}</Note>{/if}
   </div>
   {#snippet actions()}
     <!-- The handlers ignore the second half of a double tap, which would land on the next button. -->
-    {#if wrong?.scene}
+    {#if wrong?.picture}
       <button class="button primary" onclick={({ detail }) => detail < 2 && (given = null)}>{m.stale_rewind()}</button>
     {:else}
       <div role="group" aria-labelledby={uid}>

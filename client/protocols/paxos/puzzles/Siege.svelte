@@ -5,7 +5,7 @@
   import { movesNamed } from '#shared/protocols/paxos/puzzles/moves.ts';
   import type { Position } from '#shared/protocols/paxos/puzzles/position.ts';
   import { SIEGE_CHALLENGE } from '#shared/protocols/paxos/puzzles/puzzles.ts';
-  import { keepPageState } from '#client/learning/course/keep-place.svelte.ts';
+  import { keepPageState } from '#client/learning/course/page-state.svelte.ts';
   import NextInCourse from '#client/learning/lessons/NextInCourse.svelte';
   import { progress } from '#client/learning/progress/progress.svelte.ts';
   import AttackScreen from '#client/learning/puzzles/AttackScreen.svelte';
@@ -40,10 +40,10 @@
 
   keepPageState('paxos', {
     read: () => ({ stage, fair: fair.moveIds, cheat: cheat.moveIds }),
-    restore(place) {
-      stage = place.stage;
-      fair.moves = movesNamed(SIEGE_CHALLENGE, place.fair, startPosition(SIEGE_CHALLENGE));
-      cheat.moves = movesNamed(CHEAT, place.cheat, startPosition(CHEAT));
+    restore(saved) {
+      stage = saved.stage;
+      fair.moves = movesNamed(SIEGE_CHALLENGE, saved.fair, startPosition(SIEGE_CHALLENGE));
+      cheat.moves = movesNamed(CHEAT, saved.cheat, startPosition(CHEAT));
     },
     isAtEnd: () => hasHeld,
   });
@@ -53,7 +53,11 @@
 </script>
 
 {#if stage === 'reveal'}
-  <Screen heading={m.siege_heading()} isFitted board={{ scene: kit.boardPositionOf(SIEGE_CHALLENGE, fair.positions) }}>
+  <Screen
+    heading={m.siege_heading()}
+    isFitted
+    board={{ picture: kit.boardPositionOf(SIEGE_CHALLENGE, fair.positions) }}
+  >
     <ol class="large stack-1">
       {#each [m.siege_ask, m.siege_propose, m.siege_choose] as rule (rule)}<li>{rule()}</li>{/each}
     </ol>

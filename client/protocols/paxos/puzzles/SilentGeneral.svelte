@@ -48,7 +48,7 @@
       { id: 'newer', label: NEWER.value },
       { id: 'own', label: '08:00', objection },
     ];
-    return [{ words: m.silent_move({ general }), scene: fog, answers }] as const;
+    return [{ words: m.silent_move({ general }), picture: fog, answers }] as const;
   });
 </script>
 

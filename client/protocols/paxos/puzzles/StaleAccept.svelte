@@ -36,17 +36,17 @@
     const questions = [
       {
         words: m.stale_move(about),
-        scene: show(before),
+        picture: show(before),
         hinted: moveId(move),
         answers: [
-          { id: 'accept', label: m.stale_accept(), objection: m.stale_accept_fails(about), scene: show(game) },
-          { id: 'warn', label: m.stale_warn(), objection: m.stale_warn_fails(), scene: warned },
+          { id: 'accept', label: m.stale_accept(), objection: m.stale_accept_fails(about), picture: show(game) },
+          { id: 'warn', label: m.stale_warn(), objection: m.stale_warn_fails(), picture: warned },
           { id: 'refuse', label: m.stale_refuse() },
         ],
       },
       {
         words: m.stale_rule(about),
-        scene: show([...before, refusal]),
+        picture: show([...before, refusal]),
         answers: [
           { id: 'all', label: m.stale_all(), objection: m.stale_all_fails(about) },
           { id: 'lower', label: m.stale_lower(about) },

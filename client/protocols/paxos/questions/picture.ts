@@ -42,7 +42,7 @@ export function pictureOfPosition({ armies, seat, letters, votes, notebook }: Po
     seat,
     far: isAcceptor(seat) ? proposersOf(armies) : acceptorsOf(armies),
     setting: [m.question_you({ who: seatLabel(seat), armies })],
-    story: isLong ? summaryOf(seat, telling, form) : whole,
+    events: isLong ? summaryOf(seat, telling, form) : whole,
     aside: (isAcceptor(seat) ? [] : (votes ?? [])).map((vote) => ({
       caption: m.question_own_vote(),
       title: kindWords('accepted'),
@@ -76,18 +76,18 @@ function letterIn(move: PlayerCommand, answered: Letter | undefined): Letter | n
 
 /** The same letter sent to several seats is one entry. */
 function summaryOf(seat: Seat, letters: readonly Letter[], form: Form): readonly PictureEvent[] {
-  const story: PictureEvent[] = [];
+  const events: PictureEvent[] = [];
   for (const letter of letters) {
     const { title, detail } = letterFaceOf(letter);
     // When the question asks for a report, earlier promises must not show it.
     const face = form === 'report' && letter.kind === 'promise' ? { title } : { title, detail };
-    const last = story.at(-1);
-    if (letter.from !== seat) story.push({ ...face, from: letter.from });
+    const last = events.at(-1);
+    if (letter.from !== seat) events.push({ ...face, from: letter.from });
     else if ('re' in letter || !last?.to || last.title !== title || last.detail !== detail) {
-      story.push({ ...face, to: [letter.to] });
-    } else story.splice(-1, 1, { ...face, to: [...new Set([...last.to, letter.to])] });
+      events.push({ ...face, to: [letter.to] });
+    } else events.splice(-1, 1, { ...face, to: [...new Set([...last.to, letter.to])] });
   }
-  return story;
+  return events;
 }
 
 function slipOf(letter: Letter | undefined): QuestionPicture['open'] {

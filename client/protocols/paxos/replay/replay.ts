@@ -31,7 +31,7 @@ export default {
   phases: phasesOf,
   standings: (index: SessionIndex) => (seat: Seat, seq: number) => paxosStandingOf(index, seat, seq),
   account: accountOf,
-  story: summaryOf,
+  summary: summaryOf,
   standIns,
   fortName(header: object) {
     const fort = readFortNote(header);

@@ -1,6 +1,6 @@
 import { quorumOf } from '#shared/engine/game/seats.ts';
 import type { Account } from '#shared/protocols/paxos/account/account.ts';
-import { firstOfEachValue, type StoryPoint } from '#shared/protocols/paxos/account/points.ts';
+import { firstOfEachValue, type TurningPoint } from '#shared/protocols/paxos/account/points.ts';
 import { samePair } from '#shared/protocols/paxos/letters.ts';
 import type { SessionIndex } from '#shared/protocols/paxos/replay/session-index.ts';
 import type { MoveRef } from '#shared/engine/replay/account.ts';
@@ -30,7 +30,7 @@ export function stopsOf({ header: { armies, letters } }: SessionIndex, account: 
   return [start, ...stops, ...handover].sort((a, b) => a.seq - b.seq);
 }
 
-function movesBehind(point: StoryPoint): readonly MoveRef[] {
+function movesBehind(point: TurningPoint): readonly MoveRef[] {
   if ('votes' in point) return point.votes;
   if ('reports' in point) return point.reports;
   if ('mistake' in point) return [point.mistake.reuse?.first ?? point.mistake.ignored ?? []].flat();
@@ -46,17 +46,17 @@ function movesBehind(point: StoryPoint): readonly MoveRef[] {
     : [];
 }
 
-function iconOf(point: StoryPoint): TourStop['icon'] {
+function iconOf(point: TurningPoint): TourStop['icon'] {
   if (point.type === 'chosen') return 'diamond';
   return point.type === 'mistake' ? 'warn' : point.type === 'proved' ? 'eye' : undefined;
 }
 
-function plainReason({ type, letters: [letter] }: StoryPoint, { label }: Cast): string | null {
+function plainReason({ type, letters: [letter] }: TurningPoint, { label }: Cast): string | null {
   const say = type === 'arrived' ? m.tour_letter_arrived_why : m.tour_letter_lost_why;
   return letter === undefined ? null : say({ from: label(letter.from) });
 }
 
-function reasonOf(point: StoryPoint, { tainted, armies }: Account, { label }: Cast): string | null {
+function reasonOf(point: TurningPoint, { tainted, armies }: Account, { label }: Cast): string | null {
   switch (point.type) {
     case 'proposed': {
       const { report, promises } = point.ballot;

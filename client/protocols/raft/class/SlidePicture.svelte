@@ -11,12 +11,12 @@
   /** The board after `beat` moves of a slide's story, and the last of those moves in words. */
   let { slide, beat }: { slide: Slide; beat: number } = $props();
 
-  const { before, moves } = $derived(lecture.slides[slide].story ?? { before: [], moves: [] });
+  const { before, moves } = $derived(lecture.slides[slide].animation ?? { before: [], moves: [] });
   const positions = $derived(
     game.positionsOf(UNLIMITED_RAFT, game.movesNamed(UNLIMITED_RAFT, [...before, ...moves.slice(0, beat)])),
   );
   const isCut = $derived(slide === CUT.slide && beat < CUT.healsAt);
-  const scene = $derived.by(() => {
+  const picture = $derived.by(() => {
     const { letters = [], ...view } = boardViewOf(
       isCut ? { ...UNLIMITED_RAFT, cutOff: CUT.general } : UNLIMITED_RAFT,
       positions,
@@ -28,7 +28,7 @@
 </script>
 
 <div class="story">
-  {#key slide}<SlideBoard {scene} />{/key}
+  {#key slide}<SlideBoard {picture} />{/key}
   <p aria-live="polite">{beat > 0 ? turnWords(UNLIMITED_RAFT, positions) : ''}</p>
 </div>
 

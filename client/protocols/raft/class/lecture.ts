@@ -23,7 +23,7 @@ export const lecture: Lecture = {
       title: m.raft_slide_problem,
       notes: { goal: m.raft_notes_problem_goal, say: m.raft_notes_problem_say, tip: m.raft_notes_problem_tip },
       points: [m.raft_slide_problem_1, m.raft_slide_problem_2, m.raft_slide_problem_3],
-      story: { before: [...ELECTION, ...COMMIT, 'oA'], moves: [] },
+      animation: { before: [...ELECTION, ...COMMIT, 'oA'], moves: [] },
     },
     roles: {
       title: m.raft_slide_words,
@@ -34,25 +34,25 @@ export const lecture: Lecture = {
       title: m.raft_slide_election,
       notes: { goal: m.raft_notes_election_goal, say: m.raft_notes_election_say, tip: m.raft_notes_election_tip },
       points: [m.raft_slide_election_1, m.raft_slide_election_2],
-      story: { before: [], moves: ELECTION },
+      animation: { before: [], moves: ELECTION },
     },
     'phase-2': {
       title: m.raft_slide_append,
       notes: { goal: m.raft_notes_append_goal, say: m.raft_notes_append_say, tip: m.raft_notes_append_tip },
       points: [m.raft_slide_append_1, m.raft_slide_append_2, m.raft_slide_append_3],
-      story: { before: ELECTION, moves: COMMIT },
+      animation: { before: ELECTION, moves: COMMIT },
     },
     failure: {
       title: m.raft_slide_stale,
       notes: { goal: m.raft_notes_stale_goal, say: m.raft_notes_stale_say, tip: m.raft_notes_stale_tip },
       points: [m.raft_slide_stale_1, m.raft_slide_stale_2, m.raft_slide_stale_3],
-      story: { before: [...ELECTION, ...COMMIT, 'oA'], moves: TAKEOVER },
+      animation: { before: [...ELECTION, ...COMMIT, 'oA'], moves: TAKEOVER },
     },
     purpose: {
       title: m.raft_slide_purpose,
       notes: { goal: m.raft_notes_purpose_goal, say: m.raft_notes_purpose_say, tip: m.raft_notes_purpose_tip },
       points: [m.raft_slide_purpose_1, m.raft_slide_purpose_2, m.raft_slide_purpose_3],
-      story: { before: [...ELECTION, ...COMMIT, 'oA', ...TAKEOVER], moves: ['tC', 'vCA3'] },
+      animation: { before: [...ELECTION, ...COMMIT, 'oA', ...TAKEOVER], moves: ['tC', 'vCA3'] },
     },
   },
   notes: {

@@ -2,7 +2,7 @@
   import { NAMES, termAt } from '#shared/protocols/raft/position.ts';
   import Icon from '#client/ui/parts/Icon.svelte';
   import Letter from '../board/Letter.svelte';
-  import { keepPageState } from '#client/learning/course/keep-place.svelte.ts';
+  import { keepPageState } from '#client/learning/course/page-state.svelte.ts';
   import NextInCourse from '#client/learning/lessons/NextInCourse.svelte';
   import { progress } from '#client/learning/progress/progress.svelte.ts';
   import { m } from '#messages';
@@ -21,7 +21,7 @@
   const isOver = $derived(follower === B && isRepaired);
   keepPageState('log-repair', {
     read: () => ({ follower, appends }),
-    restore: (place) => ({ follower, appends } = place),
+    restore: (saved) => ({ follower, appends } = saved),
     isAtEnd: () => isOver,
   });
 

@@ -2,7 +2,7 @@
   import { RAFT } from '#shared/protocols/raft/design.ts';
   import { game } from '#shared/protocols/raft/moves.ts';
   import { moveId, type Challenge } from '#shared/protocols/raft/position.ts';
-  import { keepPageState } from '#client/learning/course/keep-place.svelte.ts';
+  import { keepPageState } from '#client/learning/course/page-state.svelte.ts';
   import { m } from '#messages';
   import NextInCourse from '#client/learning/lessons/NextInCourse.svelte';
   import { progress } from '#client/learning/progress/progress.svelte.ts';
@@ -62,7 +62,7 @@
   });
   keepPageState('quiet-term', {
     read: () => ({ moves }),
-    restore: (place) => ({ moves } = place),
+    restore: (saved) => ({ moves } = saved),
     isAtEnd: () => step === 'end',
   });
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { RAFT } from '#shared/protocols/raft/design.ts';
-  import { keepPageState } from '#client/learning/course/keep-place.svelte.ts';
+  import { keepPageState } from '#client/learning/course/page-state.svelte.ts';
   import { withBase } from '#client/platform/browser/base.ts';
   import { m } from '#messages';
   import NextInCourse from '#client/learning/lessons/NextInCourse.svelte';
@@ -23,7 +23,7 @@
   let isComparing = $state(false);
   keepPageState('raft-paper', {
     read: () => ({ panel, isComparing }),
-    restore: (place) => ({ panel, isComparing } = place),
+    restore: (saved) => ({ panel, isComparing } = saved),
     isAtEnd: () => isComparing,
   });
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { prefersReducedMotion, Tween } from 'svelte/motion';
   import { NAMES, type Each, type Id } from '#shared/protocols/raft/position.ts';
-  import { keepPageState } from '#client/learning/course/keep-place.svelte.ts';
+  import { keepPageState } from '#client/learning/course/page-state.svelte.ts';
   import NextInCourse from '#client/learning/lessons/NextInCourse.svelte';
   import { progress } from '#client/learning/progress/progress.svelte.ts';
   import { m } from '#messages';
@@ -52,7 +52,7 @@
   const isOver = $derived(rule === 'dice' && !isSplitVote(waits));
   keepPageState('split-vote', {
     read: () => ({ act, moves, waits, wasted, hasRun, rule, rolls }),
-    restore: (place) => ({ act, moves, waits, wasted, hasRun, rule, rolls } = place),
+    restore: (saved) => ({ act, moves, waits, wasted, hasRun, rule, rolls } = saved),
     isAtEnd: () => isOver,
   });
 

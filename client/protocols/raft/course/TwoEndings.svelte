@@ -1,6 +1,6 @@
 <script lang="ts">
   import { prefersReducedMotion } from 'svelte/motion';
-  import { keepPageState } from '#client/learning/course/keep-place.svelte.ts';
+  import { keepPageState } from '#client/learning/course/page-state.svelte.ts';
   import NextInCourse from '#client/learning/lessons/NextInCourse.svelte';
   import { progress } from '#client/learning/progress/progress.svelte.ts';
   import { m } from '#messages';
@@ -44,7 +44,7 @@
   let isHinted = $state(false);
   keepPageState('two-endings', {
     read: () => ({ found, moves, idea }),
-    restore: (place) => ({ found, moves, idea } = place),
+    restore: (saved) => ({ found, moves, idea } = saved),
     isAtEnd: () => idea === 'empty',
   });
 

@@ -24,18 +24,18 @@
     [m.tpc_slide_falls, m.tpc_slide_falls_commit, m.tpc_slide_falls_paxos],
   ] as const;
 
-  const { story } = $derived(lecture.slides[slide]);
+  const { animation } = $derived(lecture.slides[slide]);
 </script>
 
 {#if slide === 'problem'}
-  <SlideBoard scene={{ ...boardPositionOf(UNREADY, []), stops: [], red: m.term_red() }} />
-{:else if story !== undefined}
+  <SlideBoard picture={{ ...boardPositionOf(UNREADY, []), stops: [], red: m.term_red() }} />
+{:else if animation !== undefined}
   {const game = $derived(
-    GAME.positionsOf(SOUND, GAME.movesNamed(SOUND, [...story.before, ...story.moves.slice(0, beat)])),
+    GAME.positionsOf(SOUND, GAME.movesNamed(SOUND, [...animation.before, ...animation.moves.slice(0, beat)])),
   )}
   {#key slide}
     <div class="story">
-      <SlideBoard scene={{ ...boardPositionOf(SOUND, game), targets: undefined }} />
+      <SlideBoard picture={{ ...boardPositionOf(SOUND, game), targets: undefined }} />
       <p aria-live="polite">{turnWords(SOUND, game)}</p>
     </div>
   {/key}

@@ -26,19 +26,19 @@ export const lecture: Lecture = {
       title: m.tpc_slide_vote,
       notes: { goal: m.tpc_notes_vote_goal, say: m.tpc_notes_vote_say, tip: m.tpc_notes_vote_tip },
       points: [m.tpc_slide_vote_1, m.tpc_slide_vote_2, m.tpc_slide_vote_3],
-      story: { before: [], moves: TO_ALL },
+      animation: { before: [], moves: TO_ALL },
     },
     'phase-2': {
       title: m.tpc_slide_decide,
       notes: { goal: m.tpc_notes_decide_goal, say: m.tpc_notes_decide_say, tip: m.tpc_notes_decide_tip },
       points: [m.tpc_slide_decide_1, m.tpc_slide_decide_2, m.tpc_slide_decide_3],
-      story: { before: TO_ALL, moves: [...VOTES, ...TO_ALL] },
+      animation: { before: TO_ALL, moves: [...VOTES, ...TO_ALL] },
     },
     failure: {
       title: m.tpc_slide_blocked,
       notes: { goal: m.tpc_notes_blocked_goal, say: m.tpc_notes_blocked_say, tip: m.tpc_notes_blocked_tip },
       points: [m.tpc_slide_blocked_1, m.tpc_slide_blocked_2, m.tpc_slide_blocked_3],
-      story: { before: [...TO_ALL, ...VOTES], moves: ['d1', 'r0', 'r1', 't2'] },
+      animation: { before: [...TO_ALL, ...VOTES], moves: ['d1', 'r0', 'r1', 't2'] },
     },
     purpose: {
       title: m.tpc_slide_purpose,

@@ -58,7 +58,7 @@ export function pictureOf(question: PosedQuestion): QuestionPicture {
     seat,
     far: outline.seats(armies).filter((other) => other !== seat),
     setting: settingOf(question),
-    story: summaryOf(question),
+    events: summaryOf(question),
     open: isAnswering ? { from: last.from, kind: kindWords(last.kind), words: meansWords(last.kind) } : null,
     notebook: notebookLines(notebook),
   };
@@ -72,7 +72,7 @@ export function pictureOfMove({ seat, command, letter, stopped }: MoveSource, he
     seat,
     far: outline.seats(held.armies).filter((other) => other !== seat),
     setting: [m.marks_before()],
-    story: letters.map(({ from, kind }) => ({ ...faceOf(kind as LetterKind), from })),
+    events: letters.map(({ from, kind }) => ({ ...faceOf(kind as LetterKind), from })),
     aside: sent ? [{ ...faceOf(sent), caption: stopped ? m.marks_card_stopped() : m.marks_card_sent() }] : [],
     open: letter
       ? { from: letter.from, kind: kindWords(letter.kind), words: meansWords(letter.kind as LetterKind) }

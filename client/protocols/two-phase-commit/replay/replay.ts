@@ -31,6 +31,6 @@ export default {
   phases: replayPhases,
   standings,
   account: accountOf,
-  story: summaryOf,
+  summary: summaryOf,
   correct: (record, seqs, account: Account) => repairedGame(record, seqs, account),
 } satisfies Partial<ReplayPart>;

@@ -6,7 +6,7 @@ import { STATE_OF, type Letter } from '#shared/protocols/two-phase-commit/letter
 import { OFFICER } from '#shared/protocols/two-phase-commit/outline.ts';
 import { m } from '#messages';
 import type { TimelinePhase, TourStop } from '#client/replay/viewer/replay-part.ts';
-import { storyPhrases } from '#client/replay/viewer/voice.ts';
+import { summaryPhrases } from '#client/replay/viewer/voice.ts';
 import { ruleWords } from '#client/ui/words/by-id.ts';
 import { captionOf } from '../verdict/summary.ts';
 import { kindWords, stateWords } from '../words.ts';
@@ -29,7 +29,7 @@ export function replayStops({ header: { armies } }: SessionIndex, account: Accou
     words: (cast) =>
       captionOf(
         point,
-        storyPhrases<Letter>(account, { cast }, ({ kind }) => kindWords(kind)),
+        summaryPhrases<Letter>(account, { cast }, ({ kind }) => kindWords(kind)),
       ).words,
     reason: () => reasonOf(point),
   }));

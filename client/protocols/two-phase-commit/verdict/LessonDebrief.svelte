@@ -6,14 +6,14 @@
   import { goalsHeadline } from '#client/ui/words/lesson-result.ts';
   import type { Headline } from '#client/ui/words/protocol-words.ts';
 
-  let { model, view, lesson, session, verdict, story, layout, next }: LessonEndingProps<Verdict> = $props();
+  let { model, view, lesson, session, verdict, summary, layout, next }: LessonEndingProps<Verdict> = $props();
 
   const seat = $derived(model.play?.seat ?? null);
   /** A split matters more than which goal was missed. */
-  const split = $derived(story.upset === 'broken' ? story.outcome : undefined);
+  const split = $derived(summary.upset === 'broken' ? summary.outcome : undefined);
 
   const headlineOf = (goals: readonly GoalResult[], acted: boolean): Headline =>
-    seat === null ? story.headline : goalsHeadline({ lesson, goals, acted }, story.outcome, split);
+    seat === null ? summary.headline : goalsHeadline({ lesson, goals, acted }, summary.outcome, split);
 </script>
 
 <Debrief {model} {view} {lesson} {verdict} {session} role={seat} {headlineOf} {next} ending={layout} />

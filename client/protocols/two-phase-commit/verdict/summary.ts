@@ -7,7 +7,7 @@ import { OFFICER } from '#shared/protocols/two-phase-commit/outline.ts';
 import type { DawnBattle } from '#client/ui/board/battle.ts';
 import { m } from '#messages';
 import { headlineTone, type SummaryBeat, type Reader, type GameSummary } from '#client/replay/viewer/summary.ts';
-import { storyPhrases, type StoryPhrases } from '#client/replay/viewer/voice.ts';
+import { summaryPhrases, type SummaryPhrases } from '#client/replay/viewer/voice.ts';
 import { messageFor } from '#client/ui/words/by-id.ts';
 import { kindWords } from '../words.ts';
 
@@ -22,7 +22,7 @@ const generalsWho = (account: Account, decision: Decision | undefined): readonly
 /** The armies succeed whenever they all decide alike, even to go home. */
 export function summaryOf(account: Account, reader: Reader): GameSummary {
   const { outcome, won, decided } = account;
-  const voice = storyPhrases<Letter>(account, reader, ({ kind }) => kindWords(kind));
+  const voice = summaryPhrases<Letter>(account, reader, ({ kind }) => kindWords(kind));
   const isPartial = won && !account.stars.together;
   const words = isPartial ? m.tpc_dawn_head_most() : messageFor(`tpc_headline_${outcome}`);
   const waiting = generalsWho(account, undefined);
@@ -49,7 +49,7 @@ export function summaryOf(account: Account, reader: Reader): GameSummary {
   };
 }
 
-function chargeWords(account: Account, { all }: StoryPhrases<Letter>): string {
+function chargeWords(account: Account, { all }: SummaryPhrases<Letter>): string {
   const attack = generalsWho(account, 'commit');
   if (account.outcome === 'committed') return m.tpc_dawn_all_attack();
   if (account.outcome === 'aborted') return m.tpc_dawn_all_home();
@@ -70,7 +70,7 @@ function battleOf(account: Account): DawnBattle {
   return { won, orders };
 }
 
-function causeWords(account: Account, voice: StoryPhrases<Letter>): readonly string[] {
+function causeWords(account: Account, voice: SummaryPhrases<Letter>): readonly string[] {
   const { who, all } = voice;
   const { outcome, decided, inDoubt, broken, veto } = account;
   const [hitch] = account.hitches;
@@ -114,7 +114,7 @@ function causeWords(account: Account, voice: StoryPhrases<Letter>): readonly str
 
 export function captionOf(
   point: AccountPoint,
-  voice: StoryPhrases<Letter>,
+  voice: SummaryPhrases<Letter>,
 ): Pick<SummaryBeat, 'words' | 'seats' | 'tone'> {
   const who = (seat: Seat): string => voice.who(seat, point.seq);
   switch (point.type) {

@@ -14,7 +14,7 @@
   /** Shown if this browser has the whole record, or a credential for the game's room or class. */
   let { card, fort = null }: { card?: SessionSummary; fort?: number | null } = $props();
 
-  const place = $derived(credentialFor(card?.about?.codes ?? []));
+  const credential = $derived(credentialFor(card?.about?.codes ?? []));
   const onScreen = useShownGame();
   const whole = $derived(onScreen() ?? (card?.seat === null ? card.id : null));
 
@@ -23,7 +23,7 @@
 
   // Preload the dialog: the server may be unreachable by the time of the press, and a permanent link works without it.
   $effect(() => {
-    if (place !== null) dialog().catch(() => undefined);
+    if (credential !== null) dialog().catch(() => undefined);
   });
 
   /**
@@ -33,14 +33,14 @@
   function credentialFor(codes: readonly string[]): Credential | null {
     for (const code of [...codes].reverse()) {
       if (isSoloCode(code)) continue;
-      const place = recallOwnClass(code) ?? classCredentials.recall(code) ?? recallRoomCredential(code);
-      if (place !== null) return place;
+      const credential = recallOwnClass(code) ?? classCredentials.recall(code) ?? recallRoomCredential(code);
+      if (credential !== null) return credential;
     }
     return null;
   }
 </script>
 
-{#if whole !== null || place !== null}
+{#if whole !== null || credential !== null}
   <button class="button" onclick={() => (asked = true)}><Icon name="share" />{m.share_open()}</button>
   {#if asked}
     <Later part={dialog}>
@@ -48,7 +48,7 @@
         <ShareDialog
           {whole}
           ownSeat={card?.seat ?? null}
-          asking={card && place ? { ...place, session: instanceId(sessionOf(card), fort) } : null}
+          asking={card && credential ? { ...credential, session: instanceId(sessionOf(card), fort) } : null}
           onclose={() => (asked = false)}
         />
       {/snippet}

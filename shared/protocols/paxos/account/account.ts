@@ -17,7 +17,7 @@ import { taintedProposals, unawareArmies, repairBlamedMove, type BlameRepair } f
 import { contributionsIn, type PaxosContribution } from './credits.ts';
 import { insightOf, type Insight } from './insight.ts';
 import { mistakeDetailsOf, type Mistake } from './mistakes.ts';
-import { keyMomentsIn, sceneMomentsIn, type StoryPoint } from './points.ts';
+import { keyMomentsIn, storyMomentsIn, type TurningPoint } from './points.ts';
 import type { FortNote } from '../play/fort-game.ts';
 
 export interface ArmyAttack {
@@ -46,7 +46,7 @@ export interface Account extends AnyAccount<RuleId> {
   /** Armies attacked at different times. */
   readonly isParted: boolean;
   /** The game is a scene of the story, which ends before any battle. */
-  readonly isScene: boolean;
+  readonly isStory: boolean;
   /** The game is a battle or a scene that was cut short, which neither side wins. Null without the record. */
   readonly isStopped: boolean | null;
   /** A friend commanded the red army, and the game reached its deadline. */
@@ -58,8 +58,8 @@ export interface Account extends AnyAccount<RuleId> {
   /** What correcting the one blamed move would have changed. */
   readonly whatIf: BlameRepair | null;
   /** Unless agreement broke, why the armies fell short, or how they succeeded. */
-  readonly cause: readonly StoryPoint[];
-  readonly points: readonly StoryPoint[];
+  readonly cause: readonly TurningPoint[];
+  readonly points: readonly TurningPoint[];
   readonly deeds: readonly PaxosContribution[];
   readonly insights: Readonly<Record<Seat, Insight | null>>;
   /** The move that sent the last letter. */
@@ -72,7 +72,7 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
   const game = index && analyseGame(index, verdict);
   const unaware = unawareArmies(verdict);
   const ending = endingOf(verdict, index, unaware.length);
-  const isScene = index !== null && modeOf(index.header) === 'story';
+  const isStory = index !== null && modeOf(index.header) === 'story';
   const stars = starsShown(verdict, index?.header);
   const won = stars.agreed || ending === 'chosen';
   const faults = mistakeDetailsOf(verdict, game);
@@ -87,7 +87,7 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
     chosen,
     blame,
     isParted: areArmiesParted(battle),
-    isScene,
+    isStory,
     isStopped: index && isStopped(index, verdict),
     isOutOfTime: index !== null && isOutOfTime(index),
     fort: game?.fort ?? null,
@@ -106,7 +106,7 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
     tainted: game === null || stars.clean ? [] : taintedProposals(game),
     whatIf: game && blamed && blamed.world !== true && others.length === 0 ? repairBlamedMove(game, blamed) : null,
     ...(game ? keyMomentsIn(game, faults.mistakes, { won, isFought: ending !== 'chosen' }) : { cause: [], points: [] }),
-    ...(game && isScene && chosen.length > 0 && sceneMomentsIn(game, faults.mistakes)),
+    ...(game && isStory && chosen.length > 0 && storyMomentsIn(game, faults.mistakes)),
     deeds: game && won ? contributionsIn(game) : [],
     insights: Object.fromEntries(seatsOf(battle.armies.length).map((seat) => [seat, insightOf(index, verdict, seat)])),
     lastLetter: last ? { seat: last.letter.from, seq: last.sent } : null,

@@ -99,7 +99,7 @@ export function dawnSummaryOf(game: IndexedGame, account: Account): DawnSummary 
     culprits,
     // The only scene in which this rule can be broken also tells the player to break it.
     isScripted:
-      account.isScene && culprits.length > 0 && culprits.every(({ by, rule }) => by === 'P1' && rule === 'O4'),
+      account.isStory && culprits.length > 0 && culprits.every(({ by, rule }) => by === 'P1' && rule === 'O4'),
     strike,
     sorties,
     carry,
@@ -114,8 +114,8 @@ export function dawnSummaryOf(game: IndexedGame, account: Account): DawnSummary 
   };
 }
 
-function knowledgeIn({ isScene, chosen, armies, known, told }: Account): DawnSummary['knowledge'] {
-  if (!isScene || chosen.length === 0 || armies.some(({ value }) => value !== null)) return null;
+function knowledgeIn({ isStory, chosen, armies, known, told }: Account): DawnSummary['knowledge'] {
+  if (!isStory || chosen.length === 0 || armies.some(({ value }) => value !== null)) return null;
   return armies.map(({ army }) => {
     const prover = known.find(({ seat }) => armyOf(seat) === army) ?? null;
     const informed = prover ?? told.find(({ seat }) => armyOf(seat) === army);

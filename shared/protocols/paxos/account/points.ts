@@ -19,7 +19,7 @@ import type { Mistake } from './mistakes.ts';
 import { isReplyToVanguard } from '../play/fort-game.ts';
 
 /** `letters` are those that the moment is about. */
-export type StoryPoint = { readonly seq: number; readonly letters: readonly Letter[]; readonly result?: true } & (
+export type TurningPoint = { readonly seq: number; readonly letters: readonly Letter[]; readonly result?: true } & (
   | { readonly type: 'asked'; readonly ballot: Ballot }
   | { readonly type: 'proposed'; readonly ballot: Ballot; readonly value: string }
   | { readonly type: 'outbid'; readonly outbid: Outbid }
@@ -43,8 +43,8 @@ export type StoryPoint = { readonly seq: number; readonly letters: readonly Lett
 );
 
 interface Moments {
-  readonly cause: readonly StoryPoint[];
-  readonly points: readonly StoryPoint[];
+  readonly cause: readonly TurningPoint[];
+  readonly points: readonly TurningPoint[];
 }
 
 export function keyMomentsIn(
@@ -56,12 +56,12 @@ export function keyMomentsIn(
   if (index.header.letters === 'announcements') {
     return { cause: [], points: turningPoints([], crossings(game).toReversed()) };
   }
-  const pointOf = ({ seq, by, world }: Violation): readonly StoryPoint[] =>
+  const pointOf = ({ seq, by, world }: Violation): readonly TurningPoint[] =>
     world === true
       ? [{ type: 'rain', seq, letters: [], seat: by as Seat }]
       : mistakes.filter((one) => one.seq === seq || one.sequels.some((later) => later.seq === seq)).map(erred);
   // A turning point that is also a mistake is shown as the mistake.
-  const blamed = (point: StoryPoint): StoryPoint => {
+  const blamed = (point: TurningPoint): TurningPoint => {
     const mistake =
       point.type === 'proposed' || point.type === 'asked' ? mistakes.find(({ seq }) => seq === point.seq) : undefined;
     return mistake === undefined ? point : erred(mistake);
@@ -69,7 +69,7 @@ export function keyMomentsIn(
   const choices = firstOfEachValue(verdict.chosen).slice(0, 2);
   const chosen = choices.map((pair) => choice(game, pair));
   const proposals = choices.flatMap((pair) => proposal(ballotFor(game, pair)));
-  const raids = raidsThatCount(game).map((raid): StoryPoint => ({ type: 'raid', letters: [], ...raid }));
+  const raids = raidsThatCount(game).map((raid): TurningPoint => ({ type: 'raid', letters: [], ...raid }));
   const catches = lastRedCapture(game.trails).map(stalled);
   const outbid = outbidRoundsIn(game).filter(({ seq }) => seq < (choices[0]?.seq ?? Infinity));
   // A game with competing officers gets more turning points.
@@ -92,7 +92,7 @@ export function keyMomentsIn(
   const stalls = (verdict.outcome === 'undecided' ? whyUndecided(game) : isFought ? whyUnheard(game) : [])
     .map(stalled)
     // A late letter is shown after the last event, because only then is it known to be late.
-    .map((one): StoryPoint =>
+    .map((one): TurningPoint =>
       one.stall.type === 'late' ? { ...one, seq: index.seqs.at(-1) ?? 0, result: true } : one,
     );
   const troubles = [...(lie === null ? [] : pointOf(lie)), ...stalls];
@@ -140,7 +140,7 @@ export function keyMomentsIn(
 const MAX_SCENE_POINTS = 40;
 
 /** A scene of the story is told in full, and ends with the proof that was found last. */
-export function sceneMomentsIn(game: IndexedGame, mistakes: readonly Mistake[]): Moments {
+export function storyMomentsIn(game: IndexedGame, mistakes: readonly Mistake[]): Moments {
   const { ballots, verdict } = game;
   const proofs = verdict.battle.armies.flatMap((_, nth) => proved(game, nthProof(game, nth)));
   const choices = verdict.chosen.map((pair) => choice(game, pair));
@@ -174,7 +174,7 @@ function raidsThatCount({ index, fort, trails, vanguard }: IndexedGame): readonl
 }
 
 /** How a contest between officers was settled, if there was one. */
-function settlement(game: IndexedGame): readonly StoryPoint[] {
+function settlement(game: IndexedGame): readonly TurningPoint[] {
   const [first] = game.verdict.chosen;
   const deciding = first && ballotFor(game, first);
   // Without the officers' wishes, an earlier proposal shows what one of them wanted.
@@ -200,19 +200,19 @@ const lettersOf = ({ trails }: Ballot, kind: Letter['kind']): readonly Letter[] 
     .map(({ letter }) => letter)
     .filter((letter, i, all) => all.findIndex((one) => one.kind === kind && one.to === letter.to) === i);
 
-function asked(ballot: Ballot): StoryPoint {
+function asked(ballot: Ballot): TurningPoint {
   const [opening] = ballot.trails[0]?.letter.kind === 'accept' ? proposal(ballot) : [];
   return opening ?? { type: 'asked', seq: ballot.seq, letters: lettersOf(ballot, 'prepare'), ballot };
 }
 
-function proposal(ballot: Ballot | undefined): readonly StoryPoint[] {
+function proposal(ballot: Ballot | undefined): readonly TurningPoint[] {
   if (!ballot?.proposal) return [];
   const letters =
     ballot.gaveUp !== null && ballot.report !== null ? [ballot.report.letter] : lettersOf(ballot, 'accept');
   return [{ type: 'proposed', ...ballot.proposal, letters, ballot }];
 }
 
-const outbidden = (outbid: Outbid): StoryPoint => ({
+const outbidden = (outbid: Outbid): TurningPoint => ({
   type: 'outbid',
   seq: outbid.seq,
   letters: [outbid.rejection],
@@ -222,7 +222,7 @@ const outbidden = (outbid: Outbid): StoryPoint => ({
 function acceptances(
   game: IndexedGame,
   pair: Pair,
-): Pick<Extract<StoryPoint, { type: 'chosen' }>, 'pair' | 'votes' | 'letters'> {
+): Pick<Extract<TurningPoint, { type: 'chosen' }>, 'pair' | 'votes' | 'letters'> {
   const votes = votesFor(game, pair)
     .map(({ by, seq }) => ({ seat: by, seq }))
     .sort((a, b) => armyOf(a.seat) - armyOf(b.seat));
@@ -231,7 +231,7 @@ function acceptances(
 }
 
 /** The first proposal that some generals accepted before the choice, but never a majority. */
-function minority(game: IndexedGame): readonly StoryPoint[] {
+function minority(game: IndexedGame): readonly TurningPoint[] {
   const { index, verdict, vanguard } = game;
   const pair = index.seen.find(
     ({ event: { seq }, vote }) =>
@@ -246,24 +246,24 @@ function minority(game: IndexedGame): readonly StoryPoint[] {
 }
 
 /** The proposal that an officer later contradicted under the same number. */
-function firstValue(game: IndexedGame, { switched }: Mistake): readonly StoryPoint[] {
+function firstValue(game: IndexedGame, { switched }: Mistake): readonly TurningPoint[] {
   return switched === undefined ? [] : proposal(ballotFor(game, { n: switched.n, value: switched.before }));
 }
 
-function rainIn({ verdict }: IndexedGame): readonly StoryPoint[] {
-  return [true, false].flatMap((isRoot): StoryPoint[] => {
+function rainIn({ verdict }: IndexedGame): readonly TurningPoint[] {
+  return [true, false].flatMap((isRoot): TurningPoint[] => {
     const first = verdict.violations.find(({ world, root }) => world === true && root === isRoot);
     return first ? [{ type: isRoot ? 'rain' : 'forgot', seq: first.seq, letters: [], seat: first.by as Seat }] : [];
   });
 }
 
-function choice(game: IndexedGame, pair: ChosenPair): StoryPoint {
+function choice(game: IndexedGame, pair: ChosenPair): TurningPoint {
   const first = game.verdict.chosen[0]?.value ?? null;
   const before = first === pair.value ? null : first;
   return { type: 'chosen', seq: pair.seq, result: true, ...acceptances(game, pair), before };
 }
 
-function proved({ trails }: IndexedGame, proof: Proof | null): readonly StoryPoint[] {
+function proved({ trails }: IndexedGame, proof: Proof | null): readonly TurningPoint[] {
   if (proof === null) return [];
   const news = trails
     .filter(({ letter, sent }) => letter.kind === 'announce' && letter.from === proof.officer && sent > proof.seq)
@@ -275,35 +275,35 @@ function proved({ trails }: IndexedGame, proof: Proof | null): readonly StoryPoi
   return [{ type: 'proved', seq: proof.seq, letters, proof, reports, announced: news[0]?.sent ?? null }];
 }
 
-function erred(mistake: Mistake): StoryPoint {
+function erred(mistake: Mistake): TurningPoint {
   return { type: 'mistake', seq: mistake.seq, letters: mistake.letter ? [mistake.letter] : [], mistake };
 }
 
-function stalled(stall: StallReason): Extract<StoryPoint, { type: 'stall' }> {
+function stalled(stall: StallReason): Extract<TurningPoint, { type: 'stall' }> {
   const letters = 'letter' in stall && stall.type !== 'raided' ? [stall.letter] : [];
   return { type: 'stall', seq: stall.seq, letters, stall };
 }
 
 /** The letters of these kinds that were captured and never arrived. */
-function lostLetters({ trails }: IndexedGame, isWanted: (kind: Letter['kind']) => boolean): readonly StoryPoint[] {
+function lostLetters({ trails }: IndexedGame, isWanted: (kind: Letter['kind']) => boolean): readonly TurningPoint[] {
   return trails
     .flatMap((trail) => (isWanted(trail.letter.kind) ? (deliveryFailure(trail) ?? []) : []))
     .filter(({ type, letter }) => type === 'captured' && !isReplyToVanguard(letter))
     .map(stalled);
 }
 
-function firstCopy({ trails }: IndexedGame): readonly StoryPoint[] {
+function firstCopy({ trails }: IndexedGame): readonly TurningPoint[] {
   return trails
-    .flatMap((trail): StoryPoint[] =>
+    .flatMap((trail): TurningPoint[] =>
       trail.again ? [{ type: 'copied', seq: trail.again, letters: [trail.letter], trail }] : [],
     )
     .slice(0, 1);
 }
 
-function crossings({ trails }: IndexedGame): readonly StoryPoint[] {
+function crossings({ trails }: IndexedGame): readonly TurningPoint[] {
   return trails
     .filter(({ letter }) => armyOf(letter.from) !== armyOf(letter.to))
-    .flatMap((trail): readonly StoryPoint[] => {
+    .flatMap((trail): readonly TurningPoint[] => {
       if (trail.arrived !== undefined) return [{ type: 'arrived', seq: trail.arrived, letters: [trail.letter], trail }];
       const hitch = deliveryFailure(trail);
       return hitch?.type === 'captured' ? [stalled(hitch)] : [];

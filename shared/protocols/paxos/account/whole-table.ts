@@ -42,7 +42,7 @@ export function wholeGameTable(
   const requests = trails.filter((trail): trail is Trail<Request> => isRequest(trail.letter));
   const made = mistakes.filter(({ seq, severity }) => seq <= until && severity === 'unsafe');
   const placed = made.map((mistake) => ({ ...mistake, re: requestBehind(game, mistake) }));
-  return distinctRounds(requests.map(({ letter }) => roundOfRequest(letter))).map((round, place) => {
+  return distinctRounds(requests.map(({ letter }) => roundOfRequest(letter))).map((round, nth) => {
     const own = requests.filter(({ letter }) => coversRound(round, roundOfRequest(letter)));
     const replies = trails.filter(({ letter }) => 're' in letter && own.some((one) => one.letter.id === letter.re));
     const chosen = verdict.chosen.find(({ n, value, seq }) => n === round.n && value === round.value && seq <= until);
@@ -55,7 +55,7 @@ export function wholeGameTable(
         hasAccepted: voters.includes(general),
       };
       const broke = placed.find(
-        ({ by, re }) => by === general && (re === undefined ? place === 0 : own.some(({ letter }) => letter.id === re)),
+        ({ by, re }) => by === general && (re === undefined ? nth === 0 : own.some(({ letter }) => letter.id === re)),
       )?.rule;
       return { ...cellOf(general, { ...exchange, proposedAt }, until, fateOf), broke };
     });

@@ -6,7 +6,7 @@ import { hintsOn } from '../play/help.ts';
 import type { SessionRecord } from '#shared/engine/game/record.ts';
 import { isNight } from '#shared/engine/game/mode.ts';
 import type { PlayerView } from '../play/view.ts';
-import { actIn, classDecisions, missionDecisions, isCorrectMove } from '../lessons/decisions.ts';
+import { actIn, classDecisions, nightDecisions, isCorrectMove } from '../lessons/decisions.ts';
 import { decisionAt, startOfPlay } from '#shared/learning/lessons/decisions.ts';
 import { textbookAnswer } from '../answer.ts';
 import { isRequest, type Letter, type Request } from '../letters.ts';
@@ -114,7 +114,7 @@ function bearsOn(letter: Letter, move: PlayerCommand): boolean {
 function isPrompted(header: GameHeader, view: PlayerView, command: PlayerCommand, decisions: Decisions): boolean {
   // The prologue's two armies only exchange announcements, which no concept covers.
   if (header.letters === 'announcements') return true;
-  const own = decisions ?? (isNight(header) ? missionDecisions : classDecisions)(header.armies);
+  const own = decisions ?? (isNight(header) ? nightDecisions : classDecisions)(header.armies);
   if (command.type === 'answer' || decisionAt(own, view.seat, actIn(command, view)) !== -1) return false;
   const isScripted = (header.stage?.[view.seat]?.cues?.length ?? 0) > 0;
   return command.type === 'claim' || isScripted || (view.header.level === 'guided' && !view.cue?.open);

@@ -68,14 +68,14 @@ function weigh(tracker: ChoosableTracker, referee: Referee, acceptors: readonly 
   const { quorum } = referee;
   count(tracker, tracker.shares.get(n), -1);
   tracker.shares.delete(n);
-  const place = binarySearch(tracker.live, (one) => one >= n);
-  const isLive = tracker.live[place] === n;
+  const nth = binarySearch(tracker.live, (one) => one >= n);
+  const isLive = tracker.live[nth] === n;
   const round = referee.rounds.has(n) ? roundIn(referee, n) : null;
   if (round === null || isSettled(round, acceptors, quorum)) {
-    if (isLive) tracker.live.splice(place, 1);
+    if (isLive) tracker.live.splice(nth, 1);
     return;
   }
-  if (!isLive) tracker.live.splice(place, 0, n);
+  if (!isLive) tracker.live.splice(nth, 0, n);
   const share = choosableIn(round, acceptors, quorum);
   tracker.shares.set(n, share);
   count(tracker, share, 1);

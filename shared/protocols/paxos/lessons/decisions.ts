@@ -40,8 +40,8 @@ export function classDecisions(armies: number): readonly KeyDecision[] {
   ]);
 }
 
-/** In a mission, every move of the protocol is a decision. */
-export function missionDecisions(armies: number): readonly KeyDecision[] {
+/** In a night, every move of the protocol is a decision. */
+export function nightDecisions(armies: number): readonly KeyDecision[] {
   return armiesOf(armies).flatMap((army): readonly KeyDecision[] => [
     ...(['prepare', 'accept', 'claim'] as const).map((act) => ({ by: proposerOf(army), act })),
     ...(['answer-prepare', 'answer-accept'] as const).map((act) => ({ by: acceptorOf(army), act })),

@@ -18,9 +18,9 @@ const REPLIES_TO_FINISH = 3;
 /** Each army waits longer than the previous one by this fraction of the base wait. */
 const STAGGER = 0.25;
 
-/** In a mission, a bot covers for an idle player, so this much silence means that a letter was lost. */
-const MISSION_SILENCE = 65_000;
-/** In a mission or a battle, each army backs off this much longer than the previous one after a rejection. */
+/** In a night, a bot covers for an idle player, so this much silence means that a letter was lost. */
+const NIGHT_SILENCE = 65_000;
+/** In a night or a battle, each army backs off this much longer than the previous one after a rejection. */
 const BACKOFF = 20_000;
 
 /** How long a general who has been told the time waits for their officer, if that is a person, to give the order. */
@@ -28,14 +28,14 @@ export const WAIT_FOR_ORDER_MS = 15_000;
 
 export function patienceOf(view: PlayerView): number {
   const { seat, slowestReply, header } = view;
-  if (isNight(header)) return patienceInMission(view);
+  if (isNight(header)) return patienceInNight(view);
   const least = isUnanswered(view) ? SILENCE : LEAST_WAIT;
   const wait = Math.min(LONGEST_WAIT, Math.max(least, slowestReply * REPLIES_TO_FINISH));
   return wait * (1 + STAGGER * (armyOf(seat) - 1));
 }
 
-function patienceInMission(view: PlayerView): number {
-  return untilLastLetter(view) + (isRefused(view) ? BACKOFF * (armyOf(view.seat) - 1) : MISSION_SILENCE);
+function patienceInNight(view: PlayerView): number {
+  return untilLastLetter(view) + (isRefused(view) ? BACKOFF * (armyOf(view.seat) - 1) : NIGHT_SILENCE);
 }
 
 /** An officer who is outbid by a bot can retry at once. People back off for longer after each round, which ends a duel. */

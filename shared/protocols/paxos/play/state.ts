@@ -11,7 +11,7 @@ export interface GameState extends Engine.GameState {
   readonly scene: SceneState | null;
   /** The highest number that each player has written or read. */
   readonly known: Map<Seat, number>;
-  /** In a mission or a battle: the ids of the requests that have been answered, with or without a reply. */
+  /** In a night or a battle: the ids of the requests that have been answered, with or without a reply. */
   readonly answered: Set<string>;
   /** In a battle: the game time at which the last army got its order. */
   decidedAt?: number;

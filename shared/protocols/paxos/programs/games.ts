@@ -59,17 +59,17 @@ export function plainGames(role: PaxosLabRole): readonly Game[] {
 }
 
 /** The games that are the same for every seed, with the simplest first. */
-export function sceneGames(role: PaxosLabRole): readonly Game[] {
+export function testCaseGames(role: PaxosLabRole): readonly Game[] {
   const three = setupOf(role, 3);
   const five = setupOf(role, 5);
   const reversed = TIMES.toReversed();
   const odd = [oddSetupOf(role, 3, 9), oddSetupOf(role, 5, 99, reversed), oddSetupOf(role, 3, 2 ** 24)];
-  const each = (setup: Setup, play: (setup: Setup, scene: TrialSteps) => Game | readonly Game[]): readonly Game[] =>
-    testCasesFor(setup).flatMap((scene) => play(setup, scene));
+  const each = (setup: Setup, play: (setup: Setup, testCase: TrialSteps) => Game | readonly Game[]): readonly Game[] =>
+    testCasesFor(setup).flatMap((testCase) => play(setup, testCase));
   // Repeat an acceptor's requests (`repeatUntilActedOn`) only with five armies, because correctly refused ones are repeated too.
-  const unhurried = (setup: Setup, scene: TrialSteps): Game =>
-    gameOf(setup, scene, role === 'proposer' || setup.armies === 5);
-  const crashing = (setup: Setup, scene: TrialSteps): Game => unhurried(setup, withCrashes(scene, setup.seat));
+  const unhurried = (setup: Setup, testCase: TrialSteps): Game =>
+    gameOf(setup, testCase, role === 'proposer' || setup.armies === 5);
+  const crashing = (setup: Setup, testCase: TrialSteps): Game => unhurried(setup, withCrashes(testCase, setup.seat));
   const variants = [
     ...[...SIZES.map((armies) => setupOf(role, armies)), ...odd].map((setup) =>
       withTests(['rivals', 'network'], each(setup, unhurried)),
@@ -78,47 +78,47 @@ export function sceneGames(role: PaxosLabRole): readonly Game[] {
     ...[three, five, oddSetupOf(role, 5, 89, reversed)].map((setup) => withTests(['crashes'], each(setup, crashing))),
   ];
   return [
-    ...testCasesFor(three).flatMap((_, scene) => variants.flatMap((games) => games[scene] ?? [])),
+    ...testCasesFor(three).flatMap((_, testCase) => variants.flatMap((games) => games[testCase] ?? [])),
     ...withTests(['progress'], progressGames(role)),
     ...[three, five].flatMap((setup) => withTests(['crashes'], each(setup, withEachCrash))),
     ...withTests(
       ['crashes'],
-      restartCasesFor(three).map((scene) => gameOf({ ...three, restarts: true }, scene, true)),
+      restartCasesFor(three).map((testCase) => gameOf({ ...three, restarts: true }, testCase, true)),
     ),
-    ...each(three, (setup, scene) => gameOf(setup, [...warmUp(setup), ...scene])),
+    ...each(three, (setup, testCase) => gameOf(setup, [...warmUp(setup), ...testCase])),
   ];
 }
 
 /** A scene in which reuse of a number is punished. If it ends with a crash, the program's memory is then probed. */
-function gameOf(setup: Setup, scene: TrialSteps, insists = false): Game {
-  return { setup, steps: (trial) => playing(trial, scene, insists) };
+function gameOf(setup: Setup, testCase: TrialSteps, insists = false): Game {
+  return { setup, steps: (trial) => playing(trial, testCase, insists) };
 }
 
-function playing(trial: Trial, scene: TrialSteps, insists: boolean): Iterable<TrialStep> {
+function playing(trial: Trial, testCase: TrialSteps, insists: boolean): Iterable<TrialStep> {
   function* steps(): Iterable<TrialStep> {
-    yield* scene;
-    if (scene.at(-1) === CRASH) yield* probeProposerMemory(trial);
+    yield* testCase;
+    if (testCase.at(-1) === CRASH) yield* probeProposerMemory(trial);
   }
   return punishNumberReuse(trial, insists ? repeatUntilActedOn(trial, steps()) : steps());
 }
 
 /** Adds crashes to a scene. A proposer crashes only beforehand, because most of its bugs need an unbroken round to show. */
-function withCrashes(scene: TrialSteps, seat: Seat): TrialSteps {
-  if (isProposer(seat)) return [timeoutStep(seat), CRASH, ...scene];
-  return scene.flatMap((step) => (stepReachesSeat(step, seat) ? [step, CRASH] : [step]));
+function withCrashes(testCase: TrialSteps, seat: Seat): TrialSteps {
+  if (isProposer(seat)) return [timeoutStep(seat), CRASH, ...testCase];
+  return testCase.flatMap((step) => (stepReachesSeat(step, seat) ? [step, CRASH] : [step]));
 }
 
 /**
  * A crash after each of the program's inputs in turn. The scene then goes on, and a value must still be decided. In a
  * second game, a proposer's memory is probed at once, while a hidden vote makes any reuse of a number harmful.
  */
-function withEachCrash(setup: Setup, scene: TrialSteps): readonly Game[] {
+function withEachCrash(setup: Setup, testCase: TrialSteps): readonly Game[] {
   const { seat, armies } = setup;
-  return scene.flatMap((step, i) => {
+  return testCase.flatMap((step, i) => {
     if (!stepReachesSeat(step, seat)) return [];
-    const before = [...scene.slice(0, i + 1), CRASH];
-    if (armies === 3) return gameOf(setup, [...before, ...scene.slice(i + 1), settle()]);
-    return gameOf(setup, isProposer(seat) ? [...hiddenVoteCase(seat, armies), ...before] : [...before, ...scene]);
+    const before = [...testCase.slice(0, i + 1), CRASH];
+    if (armies === 3) return gameOf(setup, [...before, ...testCase.slice(i + 1), settle()]);
+    return gameOf(setup, isProposer(seat) ? [...hiddenVoteCase(seat, armies), ...before] : [...before, ...testCase]);
   });
 }
 
@@ -151,9 +151,13 @@ export function randomGame(role: PaxosLabRole, seed: string): Game {
     ...(dice.below(2) === 0 && { lowest: dice.pick(LOWEST), step: dice.pick([armies, 10, 100]) }),
   };
   if (dice.below(3) === 0) {
-    const scene = dice.pick(testCasesFor(setup));
-    const crashAt = dice.below(2 * scene.length);
-    return gameOf(setup, crashAt < scene.length ? scene.toSpliced(crashAt, 0, CRASH) : scene, role === 'proposer');
+    const testCase = dice.pick(testCasesFor(setup));
+    const crashAt = dice.below(2 * testCase.length);
+    return gameOf(
+      setup,
+      crashAt < testCase.length ? testCase.toSpliced(crashAt, 0, CRASH) : testCase,
+      role === 'proposer',
+    );
   }
   const proposers = Math.min(armies, dice.pick([2, 3, armies]));
   const seat = dice.pick<Seat>(role === 'acceptor' ? acceptorsOf(armies) : proposersOf(proposers));

@@ -59,8 +59,8 @@ function harmLines(failed: Trial, longer: Trial | null): readonly string[] {
       ? `The program decided ${json(decided.value)}, but the chosen value is ${json(values[0])}.`
       : `Two values are chosen: ${listed(values.map(json))}.`;
   if (lines.length === 0) return [harm];
-  const story = lines.map(({ seats, words }) => `  ${words(listed(seats.map(name)), seats.length > 1 ? '' : 's')}`);
-  if (!isSequel) return ['In another game, the same mistake does harm:', ...story, harm];
+  const sentences = lines.map(({ seats, words }) => `  ${words(listed(seats.map(name)), seats.length > 1 ? '' : 's')}`);
+  if (!isSequel) return ['In another game, the same mistake does harm:', ...sentences, harm];
   const early = failed.referee.chosen.slice(0, 1).map(({ value }) => `  ${json(value)} is already chosen.`);
-  return ['The game can go on like this:', ...early, ...story, harm];
+  return ['The game can go on like this:', ...early, ...sentences, harm];
 }

@@ -3,7 +3,7 @@ import type { Lab, Role } from '#shared/learning/lab/role.ts';
 import { isProtocolEvent } from '../play/record.ts';
 import { brokenRules } from './broken-rules.ts';
 import { explainBreakdown, explainFailure, explainRemark } from './explain.ts';
-import { plainGames, randomGame, sceneGames, type PaxosLabRole } from './games.ts';
+import { plainGames, randomGame, testCaseGames, type PaxosLabRole } from './games.ts';
 import { explainHarm } from './harm.ts';
 import { readOutput, type Input, type Output } from './lines.ts';
 import { playUntilHarm } from './play-on.ts';
@@ -27,7 +27,7 @@ const roleOf = (name: PaxosLabRole): Role<Trial, Input, Output> => ({
   observer,
   scriptedGames: () => [
     ...plainGames(name).map((game) => ({ ...game, area: 'basic', isEssential: true })),
-    ...sceneGames(name),
+    ...testCaseGames(name),
   ],
   randomGames: 400,
   randomGame: (seed) => randomGame(name, seed),

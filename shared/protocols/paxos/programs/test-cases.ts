@@ -36,7 +36,7 @@ export const stepReachesSeat = (step: TrialStep, seat: Seat): boolean =>
 
 /** The simplest scenes come first, so that a bug is met in a game where it breaks only its own rule. */
 export const testCasesFor = ({ seat, armies }: Setup): readonly TrialSteps[] =>
-  isProposer(seat) ? proposerScenes(seat, armies) : acceptorScenes(seat, armies);
+  isProposer(seat) ? proposerCases(seat, armies) : acceptorCases(seat, armies);
 
 /** The few scenes that are played with real restarts. Between them, they need all that a program has to remember. */
 export const restartCasesFor = ({ seat, armies }: Setup): readonly TrialSteps[] =>
@@ -55,7 +55,7 @@ function acceptorMoves(me: Acceptor, armies: number) {
   };
 }
 
-function acceptorScenes(me: Acceptor, armies: number): readonly TrialSteps[] {
+function acceptorCases(me: Acceptor, armies: number): readonly TrialSteps[] {
   const { others, third, vote, voteUnprepared, prepare, late } = acceptorMoves(me, armies);
   return [
     // Each promise reports the latest vote.
@@ -134,7 +134,7 @@ function waysToPropose(me: Proposer, armies: number): readonly TrialSteps[] {
 }
 
 /** The program is the last proposer, so its next number outbids one round of every rival. */
-function proposerScenes(me: Proposer, armies: number): readonly TrialSteps[] {
+function proposerCases(me: Proposer, armies: number): readonly TrialSteps[] {
   const { all, quorum, majority, last, rival } = proposerMoves(me, armies);
   const minority = all.slice(0, quorum - 1);
   const rest = all.slice(quorum - 1);

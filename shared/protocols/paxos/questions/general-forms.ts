@@ -40,24 +40,24 @@ function judgedNotebooks(
 }
 
 /** The first general accepts a time that nobody else accepts, so the other generals leave the choice open. */
-function loneVote(scene: QuestionGame, value: string): Pair {
-  const n = scene.nextNumber();
-  scene.ballot(n, value, scene.generals.slice(1, scene.quorum + 1), [scene.general(0)]);
+function loneVote(setup: QuestionGame, value: string): Pair {
+  const n = setup.nextNumber();
+  setup.ballot(n, value, setup.generals.slice(1, setup.quorum + 1), [setup.general(0)]);
   return { n, value };
 }
 
 export function answerPrepareForm(dice: Dice, version: number): Draft {
-  const scene = new QuestionGame(dice, 'general', { version });
-  if (dice.pick([true, false, false])) loneVote(scene, scene.times[0]);
-  const low = scene.nextNumber();
-  const high = scene.nextNumber();
+  const setup = new QuestionGame(dice, 'general', { version });
+  if (dice.pick([true, false, false])) loneVote(setup, setup.times[0]);
+  const low = setup.nextNumber();
+  const high = setup.nextNumber();
   const [promised, n] = dice.pick([
     [low, high],
     [high, low],
   ]);
-  scene.exchange(promised, null, [scene.home]);
-  const request = scene.arrive(n, null, scene.home);
-  return prepareDraft(scene.referee, scene.notebookPosition(request), request);
+  setup.exchange(promised, null, [setup.home]);
+  const request = setup.arrive(n, null, setup.home);
+  return prepareDraft(setup.referee, setup.notebookPosition(request), request);
 }
 
 export function prepareDraft(referee: Referee, position: Position, request: Request): Draft {
@@ -80,42 +80,42 @@ export function prepareDraft(referee: Referee, position: Position, request: Requ
 }
 
 export function mustReject(dice: Dice): Draft {
-  const scene = new QuestionGame(dice, 'general');
-  const [first, second] = scene.times;
-  loneVote(scene, first);
-  const low = scene.nextNumber();
-  const promised = scene.nextNumber();
-  const high = scene.nextNumber();
-  scene.exchange(promised, null, [scene.home]);
-  const { acceptor } = generalIn(scene.referee, acceptorOf(scene.home));
+  const setup = new QuestionGame(dice, 'general');
+  const [first, second] = setup.times;
+  loneVote(setup, first);
+  const low = setup.nextNumber();
+  const promised = setup.nextNumber();
+  const high = setup.nextNumber();
+  setup.exchange(promised, null, [setup.home]);
+  const { acceptor } = generalIn(setup.referee, acceptorOf(setup.home));
   const request = (n: number, value: string | null) => ({ kind: 'request', n, value }) as const;
   return {
     prompt: { form: 'must-reject' },
-    position: scene.notebookPosition(),
+    position: setup.notebookPosition(),
     candidates: judged(
       [
         [request(low, dice.pick([null, null, first, second])), null],
         [request(promised, second), 'promise-binds-value'],
         [request(high, null), 'promise-is-final'],
       ],
-      ({ n, value }) => textbookAnswer(acceptor, scene.request(n, value, scene.home)).reply?.kind === 'reject',
+      ({ n, value }) => textbookAnswer(acceptor, setup.request(n, value, setup.home)).reply?.kind === 'reject',
     ),
     reason: { code: 'lower', n: low, promised },
   };
 }
 
 export function answerAccept(dice: Dice, version: number): Draft {
-  const scene = new QuestionGame(dice, 'general', { version });
-  const [first, value] = scene.times;
-  loneVote(scene, first);
-  const n = scene.nextNumber();
+  const setup = new QuestionGame(dice, 'general', { version });
+  const [first, value] = setup.times;
+  loneVote(setup, first);
+  const n = setup.nextNumber();
   // The general's promise is lost, so the officer does not hear of its vote and may propose another time.
-  scene.answer(n, null, scene.home);
-  scene.exchange(n, null, scene.back);
-  const promised = dice.pick([true, false]) ? n : scene.nextNumber();
-  if (promised > n) scene.exchange(promised, null, [scene.home]);
-  const request = scene.arrive(n, value, scene.home);
-  return acceptDraft(scene.referee, scene.notebookPosition(request), { ...request, kind: 'accept', value });
+  setup.answer(n, null, setup.home);
+  setup.exchange(n, null, setup.back);
+  const promised = dice.pick([true, false]) ? n : setup.nextNumber();
+  if (promised > n) setup.exchange(promised, null, [setup.home]);
+  const request = setup.arrive(n, value, setup.home);
+  return acceptDraft(setup.referee, setup.notebookPosition(request), { ...request, kind: 'accept', value });
 }
 
 export function acceptDraft(referee: Referee, position: Position, request: AcceptLetter): Draft {
@@ -140,15 +140,15 @@ export function acceptDraft(referee: Referee, position: Position, request: Accep
 }
 
 export function notebookAfterForm(dice: Dice, version: number): Draft {
-  const scene = new QuestionGame(dice, 'general', { version });
-  const [first, value] = scene.times;
-  const before = loneVote(scene, first);
-  const promised = dice.pick([true, false]) ? before.n : scene.nextNumber();
-  if (promised > before.n) scene.exchange(promised, null, [scene.home]);
-  const n = scene.nextNumber();
-  scene.exchange(n, null, scene.back);
-  const request = scene.arrive(n, value, scene.home);
-  const draft = raisePromiseDraft(scene.referee, scene.notebookPosition(request), {
+  const setup = new QuestionGame(dice, 'general', { version });
+  const [first, value] = setup.times;
+  const before = loneVote(setup, first);
+  const promised = dice.pick([true, false]) ? before.n : setup.nextNumber();
+  if (promised > before.n) setup.exchange(promised, null, [setup.home]);
+  const n = setup.nextNumber();
+  setup.exchange(n, null, setup.back);
+  const request = setup.arrive(n, value, setup.home);
+  const draft = raisePromiseDraft(setup.referee, setup.notebookPosition(request), {
     ...request,
     kind: 'accept',
     value,
@@ -175,14 +175,14 @@ export function raisePromiseDraft(referee: Referee, position: Position, request:
 }
 
 export function notebookBeforeForm(dice: Dice, version: number): Draft {
-  const scene = new QuestionGame(dice, 'general', { version });
-  const accepted = loneVote(scene, scene.times[0]);
-  const n = scene.nextNumber();
-  const request = scene.arrive(n, null, scene.home);
+  const setup = new QuestionGame(dice, 'general', { version });
+  const accepted = loneVote(setup, setup.times[0]);
+  const n = setup.nextNumber();
+  const request = setup.arrive(n, null, setup.home);
   return {
     prompt: { form: 'notebook-before-promise', n },
-    position: scene.notebookPosition(request),
-    candidates: judgedNotebooks(scene.referee, request, { kind: 'promise', accepted }, [
+    position: setup.notebookPosition(request),
+    candidates: judgedNotebooks(setup.referee, request, { kind: 'promise', accepted }, [
       [{ promised: n, accepted }, null],
       [{ promised: accepted.n, accepted }, 'memory-is-enough'],
       [{ promised: n, accepted: null }, 'promise-erases-vote'],
@@ -193,27 +193,27 @@ export function notebookBeforeForm(dice: Dice, version: number): Draft {
 }
 
 export function reportForm(dice: Dice, version: number): Draft {
-  const scene = new QuestionGame(dice, 'general', { version });
-  const [first, second] = scene.times;
-  const story = dice.pick(['one-vote', 'two-votes', 'vote-and-rejection', 'rejection'] as const);
-  const oldest = story === 'rejection' ? null : loneVote(scene, first);
-  if (story === 'two-votes') loneVote(scene, second);
-  const rejected = story.endsWith('rejection') ? { n: scene.nextNumber(), value: second } : null;
-  if (rejected !== null) scene.exchange(rejected.n, null, scene.back);
-  const promised = scene.nextNumber();
-  scene.exchange(promised, null, [scene.home]);
-  if (rejected !== null) scene.exchange(rejected.n, rejected.value, [scene.home]);
-  const n = scene.nextNumber();
-  const request = scene.arrive(n, null, scene.home);
+  const setup = new QuestionGame(dice, 'general', { version });
+  const [first, second] = setup.times;
+  const variant = dice.pick(['one-vote', 'two-votes', 'vote-and-rejection', 'rejection'] as const);
+  const oldest = variant === 'rejection' ? null : loneVote(setup, first);
+  if (variant === 'two-votes') loneVote(setup, second);
+  const rejected = variant.endsWith('rejection') ? { n: setup.nextNumber(), value: second } : null;
+  if (rejected !== null) setup.exchange(rejected.n, null, setup.back);
+  const promised = setup.nextNumber();
+  setup.exchange(promised, null, [setup.home]);
+  if (rejected !== null) setup.exchange(rejected.n, rejected.value, [setup.home]);
+  const n = setup.nextNumber();
+  const request = setup.arrive(n, null, setup.home);
 
-  const value = generalIn(scene.referee, request.to).acceptor.accepted?.value ?? second;
-  const draft = reportDraft(scene.referee, scene.position(), request, [
+  const value = generalIn(setup.referee, request.to).acceptor.accepted?.value ?? second;
+  const draft = reportDraft(setup.referee, setup.position(), request, [
     [{ n: promised, value }, 'report-promised-number'],
     [rejected, 'report-unaccepted'],
     [oldest, 'report-first'],
   ]);
   // The later proposal of another time shows that the vote was never chosen, so hiding it could do no harm.
-  return version > 1 && story === 'vote-and-rejection' ? withoutOption(draft, 'report-nothing') : draft;
+  return version > 1 && variant === 'vote-and-rejection' ? withoutOption(draft, 'report-nothing') : draft;
 }
 
 /** For a prepare that the general may grant. `mistaken`: reports to offer besides the right one and an empty one. */
@@ -239,25 +239,25 @@ export function reportDraft(
 
 /** The officer's side of a report: what it says about the general's notebook. */
 export function readReportForm(dice: Dice): Draft {
-  const scene = new QuestionGame(dice, 'officer');
-  const army = scene.general(0);
-  const vote = loneVote(scene, scene.times[0]);
-  const n = scene.nextNumber(scene.home);
-  const subject = dice.pick([army, army, army, scene.general(1)]);
-  const request = scene.request(n, null, subject);
-  const accepted = pairOf(generalIn(scene.referee, request.to).acceptor.accepted);
-  scene.broadcast(n, null);
-  const candidates = judgedNotebooks(scene.referee, request, { kind: 'promise', accepted }, [
+  const setup = new QuestionGame(dice, 'officer');
+  const army = setup.general(0);
+  const vote = loneVote(setup, setup.times[0]);
+  const n = setup.nextNumber(setup.home);
+  const subject = dice.pick([army, army, army, setup.general(1)]);
+  const request = setup.request(n, null, subject);
+  const accepted = pairOf(generalIn(setup.referee, request.to).acceptor.accepted);
+  setup.broadcast(n, null);
+  const candidates = judgedNotebooks(setup.referee, request, { kind: 'promise', accepted }, [
     [{ promised: n, accepted }, null],
     [{ promised: n, accepted: { n, value: vote.value } }, 'report-promised-number'],
     [{ promised: n, accepted: vote }, 'report-unaccepted'],
     [{ promised: n, accepted: null }, 'promise-erases-vote'],
     [{ promised: vote.n, accepted: vote }, accepted === null ? null : 'report-promised-number'],
   ]);
-  scene.exchange(n, null, dice.shuffled(scene.generals.slice(0, 2)));
+  setup.exchange(n, null, dice.shuffled(setup.generals.slice(0, 2)));
   return {
     prompt: { form: 'read-report', army: subject },
-    position: scene.position(),
+    position: setup.position(),
     candidates,
     reason: { code: 'read-report', army: subject, n, accepted },
   };

@@ -1,5 +1,5 @@
 /** Generates questions. The same arguments always give the same question. */
-import type { PlaceInQuiz, QuestionGenerator } from '#shared/learning/questions/part.ts';
+import type { QuizSlot, QuestionGenerator } from '#shared/learning/questions/part.ts';
 import type { PlayerView } from '../play/view.ts';
 import type { Concept, Topic } from './concepts.ts';
 import { judged } from '#shared/learning/questions/candidates.ts';
@@ -84,11 +84,11 @@ export const questions: QuestionGenerator = {
   },
   solve: (question) => solve(question as PosedQuestion)?.id,
   revisions: [2, 3].map((version) => (topic, seed) => standaloneQuestion(topic as StandaloneTopic, seed, version)),
-  suits: (question, place) => suits(question as Question, place),
+  suits: (question, slot) => suits(question as Question, slot),
 };
 
 /** A class meets five generals only in later meetings, and adopting a reported time is the heart of Paxos. */
-function suits({ concept, position, explanation }: Question, { isIntroductory, opensConcept }: PlaceInQuiz): boolean {
+function suits({ concept, position, explanation }: Question, { isIntroductory, opensConcept }: QuizSlot): boolean {
   if (isIntroductory && concept !== 'majorities' && position.armies > 3) return false;
   return !opensConcept || concept !== 'choosing' || explanation.reason.code === 'highest-report';
 }

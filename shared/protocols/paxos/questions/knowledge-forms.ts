@@ -28,42 +28,42 @@ export function isOpenDraft(position: Position): Draft {
 }
 
 export function chosenYetForm(dice: Dice): Draft {
-  const story = dice.pick(['own-vote', 'few-replies', 'no-reports', 'replies', 'replies', 'reports'] as const);
-  const scene = new QuestionGame(dice, story === 'own-vote' ? 'general' : 'officer');
-  const { front, back, home } = scene;
-  const [value] = scene.times;
-  if (story === 'own-vote') scene.ballot(scene.nextNumber(), value, front, [home]);
-  if (story === 'few-replies') scene.ballot(scene.nextNumber(home), value, front, front.slice(1));
-  if (story === 'replies') scene.ballot(scene.nextNumber(home), value, front, dice.pick([front, back]));
-  if (story === 'reports') scene.ballot(scene.nextNumber(), value, front, back);
-  if (story.endsWith('reports')) scene.exchange(scene.nextNumber(home), null, back);
-  return isChosenDraft(scene.position());
+  const variant = dice.pick(['own-vote', 'few-replies', 'no-reports', 'replies', 'replies', 'reports'] as const);
+  const setup = new QuestionGame(dice, variant === 'own-vote' ? 'general' : 'officer');
+  const { front, back, home } = setup;
+  const [value] = setup.times;
+  if (variant === 'own-vote') setup.ballot(setup.nextNumber(), value, front, [home]);
+  if (variant === 'few-replies') setup.ballot(setup.nextNumber(home), value, front, front.slice(1));
+  if (variant === 'replies') setup.ballot(setup.nextNumber(home), value, front, dice.pick([front, back]));
+  if (variant === 'reports') setup.ballot(setup.nextNumber(), value, front, back);
+  if (variant.endsWith('reports')) setup.exchange(setup.nextNumber(home), null, back);
+  return isChosenDraft(setup.position());
 }
 
 export function stillOpenForm(dice: Dice): Draft {
-  const story = dice.pick(['no-votes', 'one-vote', 'two-times', 'two-times', 'chosen'] as const);
-  const scene = new QuestionGame(dice, 'officer', story === 'two-times' ? { armies: 3 } : {});
-  const { front, back, home } = scene;
-  const [first, second] = scene.times;
-  if (story !== 'no-votes') {
-    scene.ballot(scene.nextNumber(), first, front, story === 'chosen' ? front : [scene.general(0)]);
+  const variant = dice.pick(['no-votes', 'one-vote', 'two-times', 'two-times', 'chosen'] as const);
+  const setup = new QuestionGame(dice, 'officer', variant === 'two-times' ? { armies: 3 } : {});
+  const { front, back, home } = setup;
+  const [first, second] = setup.times;
+  if (variant !== 'no-votes') {
+    setup.ballot(setup.nextNumber(), first, front, variant === 'chosen' ? front : [setup.general(0)]);
   }
-  if (story === 'two-times') scene.ballot(scene.nextNumber(), second, back, [scene.general(1)]);
-  scene.exchange(scene.nextNumber(home), null, dice.shuffled(front));
-  return isOpenDraft(scene.position());
+  if (variant === 'two-times') setup.ballot(setup.nextNumber(), second, back, [setup.general(1)]);
+  setup.exchange(setup.nextNumber(home), null, dice.shuffled(front));
+  return isOpenDraft(setup.position());
 }
 
 /** An accept gets no reply from one general. Its promise for a later number may settle what happened. */
 export function silentGeneralForm(dice: Dice): Draft {
-  const scene = new QuestionGame(dice, 'officer', { armies: 3 });
-  const story = dice.pick(['reported', 'denied', 'silent'] as const);
-  const army = scene.general(0);
-  const pair = { n: scene.nextNumber(scene.home), value: scene.times[0] };
-  scene.ballot(pair.n, pair.value, scene.front, []);
-  if (story === 'reported') scene.answer(pair.n, pair.value, army);
-  if (story === 'silent' && dice.pick([true, false])) scene.exchange(pair.n, pair.value, [scene.general(1)]);
-  else scene.exchange(scene.nextNumber(scene.home), null, [story === 'silent' ? scene.general(1) : army]);
-  const position = scene.position();
+  const setup = new QuestionGame(dice, 'officer', { armies: 3 });
+  const variant = dice.pick(['reported', 'denied', 'silent'] as const);
+  const army = setup.general(0);
+  const pair = { n: setup.nextNumber(setup.home), value: setup.times[0] };
+  setup.ballot(pair.n, pair.value, setup.front, []);
+  if (variant === 'reported') setup.answer(pair.n, pair.value, army);
+  if (variant === 'silent' && dice.pick([true, false])) setup.exchange(pair.n, pair.value, [setup.general(1)]);
+  else setup.exchange(setup.nextNumber(setup.home), null, [variant === 'silent' ? setup.general(1) : army]);
+  const position = setup.position();
   return yesNoDraft({ form: 'has-accepted', army, ...pair }, position, deduceHasAccepted(position, army, pair), {
     yes: 'sent-is-received',
     no: 'silence-means-no',
@@ -75,34 +75,34 @@ const DUEL_FORMS = ['duel-two-times', 'duel-forever', 'duel-must-end', 'duel-rec
 
 /** A general watches two officers outbid each other. The game is then played on, and the referee says how it ends. */
 export function duelForm(dice: Dice): Draft {
-  const scene = new QuestionGame(dice, 'general');
-  const { referee, front } = scene;
-  const [one, other] = dice.shuffled(scene.generals);
+  const setup = new QuestionGame(dice, 'general');
+  const { referee, front } = setup;
+  const [one, other] = dice.shuffled(setup.generals);
   const officerAt = (turn: number): number | undefined => (turn % 2 === 0 ? one : other);
-  const timeAt = (turn: number): string => scene.times[turn % 2 === 0 ? 0 : 1];
+  const timeAt = (turn: number): string => setup.times[turn % 2 === 0 ? 0 : 1];
   let turn = 0;
-  let n = scene.nextNumber(one);
+  let n = setup.nextNumber(one);
   const outbid = (): void => {
-    const next = scene.nextNumber(officerAt(turn + 1));
-    scene.exchange(next, null, front);
-    scene.exchange(n, timeAt(turn), front);
+    const next = setup.nextNumber(officerAt(turn + 1));
+    setup.exchange(next, null, front);
+    setup.exchange(n, timeAt(turn), front);
     n = next;
     turn = turn + 1;
   };
-  scene.exchange(n, null, front);
+  setup.exchange(n, null, front);
   outbid();
   outbid();
-  const position = scene.position();
+  const position = setup.position();
   const last = n;
 
   // Two more turns restore the same situation with higher numbers, so they can be repeated for ever.
   outbid();
   outbid();
   const endless = referee.chosen.length === 0;
-  scene.exchange(n, timeAt(turn), front);
+  setup.exchange(n, timeAt(turn), front);
   const recovers = referee.chosen.length > 0;
   // The rival then learns of that time and has to adopt it.
-  scene.ballot(scene.nextNumber(officerAt(turn + 1)), timeAt(turn), scene.back, scene.back);
+  setup.ballot(setup.nextNumber(officerAt(turn + 1)), timeAt(turn), setup.back, setup.back);
 
   const form = dice.pick(DUEL_FORMS);
   const [holds, code, misconception] = (

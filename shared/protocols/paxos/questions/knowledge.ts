@@ -31,10 +31,10 @@ export interface Conclusion {
 
 export function positionFromView({ header, seat, sent, received, knowledge, notebook }: PlayerView): Position {
   const letters = [
-    ...sent.map((letter, i) => ({ letter, place: i + 0.5 })),
-    ...[...received.values()].map(({ letter, after }) => ({ letter, place: after })),
+    ...sent.map((letter, i) => ({ letter, order: i + 0.5 })),
+    ...[...received.values()].map(({ letter, after }) => ({ letter, order: after })),
   ]
-    .sort((a, b) => a.place - b.place)
+    .sort((a, b) => a.order - b.order)
     .map(({ letter }) => letter);
   return { ...positionFromLetters(header, seat, letters, knowledge), notebook: isAcceptor(seat) ? notebook : null };
 }

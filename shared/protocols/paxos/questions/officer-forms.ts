@@ -15,12 +15,12 @@ import type { Dice } from '#shared/engine/game/dice.ts';
 const officerOf = ({ referee, home }: QuestionGame): OfficerState => officerIn(referee, proposerOf(home));
 const ascending = (armies: Iterable<number>): readonly number[] => [...armies].sort((a, b) => a - b);
 
-function maySend(scene: QuestionGame, n: number, value: string | null): boolean {
-  return findingsOnAct(scene.referee, { type: 'sent', letter: scene.request(n, value, 1) }).length === 0;
+function maySend(setup: QuestionGame, n: number, value: string | null): boolean {
+  return findingsOnAct(setup.referee, { type: 'sent', letter: setup.request(n, value, 1) }).length === 0;
 }
 
-function promisesReason(scene: QuestionGame, n: number): Reason {
-  return { code: 'promises', n, generals: ascending(officerOf(scene).proposer.promises.get(n)?.keys() ?? []) };
+function promisesReason(setup: QuestionGame, n: number): Reason {
+  return { code: 'promises', n, generals: ascending(officerOf(setup).proposer.promises.get(n)?.keys() ?? []) };
 }
 
 export function countCandidates(
@@ -37,14 +37,14 @@ export function countCandidates(
 
 /** Plays on, one reply at a time, and counts the replies that arrive before the goal is reached. */
 function repliesUntil(
-  scene: QuestionGame,
+  setup: QuestionGame,
   n: number,
   value: string | null,
   heard: number,
   goal: () => boolean,
 ): number {
   let count = 0;
-  for (; !goal(); count += 1) scene.exchange(n, value, [scene.general(heard + count)]);
+  for (; !goal(); count += 1) setup.exchange(n, value, [setup.general(heard + count)]);
   return count;
 }
 
@@ -56,13 +56,13 @@ export function promisesNeededForm(dice: Dice, version: number): Draft {
     [5, 2],
     [5, 3],
   ]);
-  const scene = new QuestionGame(dice, 'officer', { armies, version });
-  if (dice.pick([true, false])) scene.nextNumber(scene.home);
-  const n = scene.nextNumber(scene.home);
-  scene.exchange(n, null, scene.generals.slice(0, heard));
-  const position = scene.position();
-  const reason = promisesReason(scene, n);
-  const key = repliesUntil(scene, n, null, heard, () => maySend(scene, n, scene.times[0]));
+  const setup = new QuestionGame(dice, 'officer', { armies, version });
+  if (dice.pick([true, false])) setup.nextNumber(setup.home);
+  const n = setup.nextNumber(setup.home);
+  setup.exchange(n, null, setup.generals.slice(0, heard));
+  const position = setup.position();
+  const reason = promisesReason(setup, n);
+  const key = repliesUntil(setup, n, null, heard, () => maySend(setup, n, setup.times[0]));
   const candidates = countCandidates(key, [
     [0, 'minority-is-enough'],
     [armies - heard, 'majority-is-not-enough'],
@@ -73,19 +73,19 @@ export function promisesNeededForm(dice: Dice, version: number): Draft {
 }
 
 export function overlap(dice: Dice): Draft {
-  const scene = new QuestionGame(dice, 'officer', { armies: dice.pick([3, 5]) });
-  const n = scene.nextNumber(scene.home);
-  const generals = scene.generals.slice(0, scene.quorum + dice.pick([0, 0, 1]));
-  scene.exchange(n, null, generals);
+  const setup = new QuestionGame(dice, 'officer', { armies: dice.pick([3, 5]) });
+  const n = setup.nextNumber(setup.home);
+  const generals = setup.generals.slice(0, setup.quorum + dice.pick([0, 0, 1]));
+  setup.exchange(n, null, generals);
   // `back` starts from the other end of the list, so no quorum shares fewer generals.
-  const key = scene.back.filter((army) => generals.includes(army)).length;
+  const key = setup.back.filter((army) => generals.includes(army)).length;
   return {
     prompt: { form: 'overlap', n },
-    position: scene.position(),
+    position: setup.position(),
     candidates: countCandidates(key, [
       [0, 'majorities-may-miss'],
       [generals.length, 'majorities-coincide'],
-      [scene.quorum, 'majorities-coincide'],
+      [setup.quorum, 'majorities-coincide'],
       [key + 1, 'majorities-coincide'],
     ]),
     reason: { code: 'overlap', n, generals: ascending(generals) },
@@ -94,33 +94,33 @@ export function overlap(dice: Dice): Draft {
 
 /** Like `promisesNeededForm`, but a promise arrives twice, or one for an earlier number arrives late. */
 export function strayPromisesForm(dice: Dice, version: number): Draft {
-  const scene = new QuestionGame(dice, 'officer', { armies: dice.pick([3, 5]), version });
-  const noise = dice.pick(scene.armies === 3 ? ['copy', 'stale'] : ['copy', 'stale', 'both']);
-  const heard = noise === 'both' ? 1 : 1 + dice.below(scene.quorum - 1);
-  const stale = noise === 'copy' ? [] : [scene.answer(scene.nextNumber(scene.home), null, scene.general(-1))];
-  const n = scene.nextNumber(scene.home);
-  const fresh = scene.generals.slice(0, heard).map((army) => scene.answer(n, null, army));
+  const setup = new QuestionGame(dice, 'officer', { armies: dice.pick([3, 5]), version });
+  const noise = dice.pick(setup.armies === 3 ? ['copy', 'stale'] : ['copy', 'stale', 'both']);
+  const heard = noise === 'both' ? 1 : 1 + dice.below(setup.quorum - 1);
+  const stale = noise === 'copy' ? [] : [setup.answer(setup.nextNumber(setup.home), null, setup.general(-1))];
+  const n = setup.nextNumber(setup.home);
+  const fresh = setup.generals.slice(0, heard).map((army) => setup.answer(n, null, army));
   const copies = noise === 'stale' ? [] : fresh.slice(0, 1);
-  for (const letter of dice.shuffled([...fresh, ...copies, ...stale])) scene.deliver(letter);
-  const position = scene.position();
-  const reason = promisesReason(scene, n);
-  const key = repliesUntil(scene, n, null, heard, () => maySend(scene, n, scene.times[0]));
+  for (const letter of dice.shuffled([...fresh, ...copies, ...stale])) setup.deliver(letter);
+  const position = setup.position();
+  const reason = promisesReason(setup, n);
+  const key = repliesUntil(setup, n, null, heard, () => maySend(setup, n, setup.times[0]));
   const candidates = countCandidates(key, [
     [key - stale.length, 'old-promises-count'],
     [key - copies.length - stale.length, 'duplicates-count'],
-    [scene.armies - heard, 'majority-is-not-enough'],
+    [setup.armies - heard, 'majority-is-not-enough'],
   ]);
   return { prompt: { form: 'promises-needed', n }, position, candidates, reason };
 }
 
 function allowedTimes(
-  scene: QuestionGame,
+  setup: QuestionGame,
   n: number,
   times: readonly (readonly [string, Misconception | null])[],
   reason: Reason,
-  wish = scene.times[2],
+  wish = setup.times[2],
 ): Draft {
-  const allowed = TIMES.filter((value) => maySend(scene, n, value));
+  const allowed = TIMES.filter((value) => maySend(setup, n, value));
   const choices: readonly (readonly [Choice, Misconception | null])[] = [
     ...times.map(([value, misconception]) => [{ kind: 'time', value }, misconception] as const),
     [{ kind: 'any-time' }, 'own-value'],
@@ -128,7 +128,7 @@ function allowedTimes(
   ];
   return {
     prompt: { form: 'allowed-times', n, wish },
-    position: scene.position(),
+    position: setup.position(),
     candidates: judged(choices, (choice) =>
       choice.kind === 'time'
         ? allowed.length === 1 && allowed[0] === choice.value
@@ -139,75 +139,75 @@ function allowedTimes(
 }
 
 /** Two rivals each get their own time accepted by a minority of `front`. The later one has a single vote. */
-function rivalVotes(scene: QuestionGame, first: string, second: string): Pair {
-  const { front, back, quorum } = scene;
-  scene.ballot(scene.nextNumber(), first, front, front.slice(0, -1));
-  const n = scene.nextNumber();
-  scene.ballot(n, second, back, [scene.general(quorum - 1)]);
+function rivalVotes(setup: QuestionGame, first: string, second: string): Pair {
+  const { front, back, quorum } = setup;
+  setup.ballot(setup.nextNumber(), first, front, front.slice(0, -1));
+  const n = setup.nextNumber();
+  setup.ballot(n, second, back, [setup.general(quorum - 1)]);
   return { n, value: second };
 }
 
 export function rivalReportsForm(dice: Dice, version: number): Draft {
-  const scene = new QuestionGame(dice, 'officer', { armies: dice.pick([3, 5]), version });
-  const [older, newer] = scene.times;
-  const pair = rivalVotes(scene, older, newer);
-  const n = scene.nextNumber(scene.home);
-  const order = dice.shuffled(scene.front);
-  scene.exchange(n, null, order);
-  const byArrival = order.at(-1) === scene.front.at(-1) ? 'first-delivered' : 'last-delivered';
+  const setup = new QuestionGame(dice, 'officer', { armies: dice.pick([3, 5]), version });
+  const [older, newer] = setup.times;
+  const pair = rivalVotes(setup, older, newer);
+  const n = setup.nextNumber(setup.home);
+  const order = dice.shuffled(setup.front);
+  setup.exchange(n, null, order);
+  const byArrival = order.at(-1) === setup.front.at(-1) ? 'first-delivered' : 'last-delivered';
   const times = [
     [newer, null],
-    [older, scene.armies > 3 ? 'most-frequent' : byArrival],
+    [older, setup.armies > 3 ? 'most-frequent' : byArrival],
   ] as const;
-  return allowedTimes(scene, n, times, { code: 'highest-report', pair });
+  return allowedTimes(setup, n, times, { code: 'highest-report', pair });
 }
 
 /** One general has voted. Its promise is among a quorum, is the only one so far, or is missing. */
 export function singleReportForm(dice: Dice, version: number): Draft {
-  const scene = new QuestionGame(dice, 'officer', { version });
-  const story = dice.pick(['reported', 'too-few', 'too-few', 'missing', 'missing'] as const);
-  const pair = { n: scene.nextNumber(story === 'missing' ? scene.home : undefined), value: scene.times[0] };
-  scene.exchange(pair.n, null, scene.front);
-  scene.answer(pair.n, pair.value, scene.general(0));
-  const n = scene.nextNumber(scene.home);
-  const heard = { reported: scene.front, 'too-few': scene.front.slice(0, -1), missing: scene.back }[story];
-  scene.exchange(n, null, dice.shuffled(heard));
-  if (story === 'too-few')
-    return allowedTimes(scene, n, [[pair.value, 'minority-is-enough']], promisesReason(scene, n));
-  const reason: Reason = story === 'reported' ? { code: 'highest-report', pair } : { code: 'none-reported', n };
+  const setup = new QuestionGame(dice, 'officer', { version });
+  const variant = dice.pick(['reported', 'too-few', 'too-few', 'missing', 'missing'] as const);
+  const pair = { n: setup.nextNumber(variant === 'missing' ? setup.home : undefined), value: setup.times[0] };
+  setup.exchange(pair.n, null, setup.front);
+  setup.answer(pair.n, pair.value, setup.general(0));
+  const n = setup.nextNumber(setup.home);
+  const heard = { reported: setup.front, 'too-few': setup.front.slice(0, -1), missing: setup.back }[variant];
+  setup.exchange(n, null, dice.shuffled(heard));
+  if (variant === 'too-few')
+    return allowedTimes(setup, n, [[pair.value, 'minority-is-enough']], promisesReason(setup, n));
+  const reason: Reason = variant === 'reported' ? { code: 'highest-report', pair } : { code: 'none-reported', n };
   // An officer who was free to pick their earlier proposal still wants that time.
-  const wish = version >= 3 && story === 'missing' ? pair.value : undefined;
-  return allowedTimes(scene, n, [[pair.value, 'first-proposal-wins']], reason, wish);
+  const wish = version >= 3 && variant === 'missing' ? pair.value : undefined;
+  return allowedTimes(setup, n, [[pair.value, 'first-proposal-wins']], reason, wish);
 }
 
 /** A report arrives after the accept has left. */
 export function lateReportForm(dice: Dice, version: number): Draft {
-  const scene = new QuestionGame(dice, 'officer', { version });
-  const [reported, , wish] = scene.times;
-  scene.ballot(scene.nextNumber(), reported, scene.front, [scene.general(0)]);
-  const n = scene.nextNumber(scene.home);
-  scene.ballot(n, wish, scene.back, []);
-  scene.exchange(n, null, [scene.general(0)]);
+  const setup = new QuestionGame(dice, 'officer', { version });
+  const [reported, , wish] = setup.times;
+  setup.ballot(setup.nextNumber(), reported, setup.front, [setup.general(0)]);
+  const n = setup.nextNumber(setup.home);
+  setup.ballot(n, wish, setup.back, []);
+  setup.exchange(n, null, [setup.general(0)]);
   const times = [
     [wish, null],
     [reported, 'last-delivered'],
   ] as const;
-  return allowedTimes(scene, n, times, { code: 'already-sent', pair: { n, value: wish } });
+  return allowedTimes(setup, n, times, { code: 'already-sent', pair: { n, value: wish } });
 }
 
 export function provenTimeForm(dice: Dice): Draft {
-  const scene = new QuestionGame(dice, 'officer');
-  const { front, back, quorum } = scene;
-  const [other, value] = scene.times;
+  const setup = new QuestionGame(dice, 'officer');
+  const { front, back, quorum } = setup;
+  const [other, value] = setup.times;
   const proven = dice.pick([true, true, false]);
-  scene.ballot(scene.nextNumber(), other, front, [scene.general(0)]);
-  scene.ballot(scene.nextNumber(), value, back, proven ? back : back.slice(1));
-  if (!proven) scene.ballot(scene.nextNumber(), value, back, back.slice(0, 1));
-  scene.exchange(scene.nextNumber(scene.home), null, dice.shuffled([scene.general(0), ...back]));
+  setup.ballot(setup.nextNumber(), other, front, [setup.general(0)]);
+  setup.ballot(setup.nextNumber(), value, back, proven ? back : back.slice(1));
+  if (!proven) setup.ballot(setup.nextNumber(), value, back, back.slice(0, 1));
+  setup.exchange(setup.nextNumber(setup.home), null, dice.shuffled([setup.general(0), ...back]));
 
-  const position = scene.position();
+  const position = setup.position();
   const seen = votesSeen(position);
-  const proof = seen.find(({ pair }) => canProve(officerOf(scene).knowledge, pair, quorum));
+  const proof = seen.find(({ pair }) => canProve(officerOf(setup).knowledge, pair, quorum));
   const best = proof ?? seen[0];
   const choices: readonly (readonly [Choice, Misconception])[] = [
     [{ kind: 'time', value }, 'numbers-add-up'],
@@ -223,17 +223,17 @@ export function provenTimeForm(dice: Dice): Draft {
 }
 
 export function votesNeededForm(dice: Dice): Draft {
-  const scene = new QuestionGame(dice, 'officer');
-  const { armies, quorum, back } = scene;
-  const [value] = scene.times;
+  const setup = new QuestionGame(dice, 'officer');
+  const { armies, quorum, back } = setup;
+  const [value] = setup.times;
   const older = dice.pick([1, 1, 0]);
-  if (older > 0) scene.ballot(scene.nextNumber(), value, back, [scene.general(-1)]);
-  const pair = { n: scene.nextNumber(scene.home), value };
-  const generals = scene.generals.slice(0, 1 + dice.below(quorum - 1));
-  scene.ballot(pair.n, value, back, generals);
-  const position = scene.position();
-  const isProven = (): boolean => canProve(officerOf(scene).knowledge, pair, quorum);
-  const key = repliesUntil(scene, pair.n, value, generals.length, isProven);
+  if (older > 0) setup.ballot(setup.nextNumber(), value, back, [setup.general(-1)]);
+  const pair = { n: setup.nextNumber(setup.home), value };
+  const generals = setup.generals.slice(0, 1 + dice.below(quorum - 1));
+  setup.ballot(pair.n, value, back, generals);
+  const position = setup.position();
+  const isProven = (): boolean => canProve(officerOf(setup).knowledge, pair, quorum);
+  const key = repliesUntil(setup, pair.n, value, generals.length, isProven);
   return {
     prompt: { form: 'votes-needed', ...pair },
     position,
@@ -248,30 +248,30 @@ export function votesNeededForm(dice: Dice): Draft {
 
 /** A majority has promised a rival's number. The right letter breaks no rule, and a quorum would grant it. */
 export function retryForm(dice: Dice, version: number): Draft {
-  const scene = new QuestionGame(dice, 'officer', { version });
-  const first = scene.nextNumber(scene.home);
-  const tooLow = scene.nextNumber(scene.home);
-  const promised = scene.nextNumber();
-  const n = scene.nextNumber(scene.home);
-  scene.exchange(promised, null, scene.front);
-  scene.exchange(first, null, scene.front);
+  const setup = new QuestionGame(dice, 'officer', { version });
+  const first = setup.nextNumber(setup.home);
+  const tooLow = setup.nextNumber(setup.home);
+  const promised = setup.nextNumber();
+  const n = setup.nextNumber(setup.home);
+  setup.exchange(promised, null, setup.front);
+  setup.exchange(first, null, setup.front);
   const isGranted = (number: number, value: string | null, army: number): boolean =>
-    textbookAnswer(generalIn(scene.referee, acceptorOf(army)).acceptor, scene.request(number, value, army)).reply
+    textbookAnswer(generalIn(setup.referee, acceptorOf(army)).acceptor, setup.request(number, value, army)).reply
       ?.kind !== 'reject';
   const request = (number: number, value: string | null) => ({ kind: 'request', n: number, value }) as const;
   return {
     prompt: { form: 'retry' },
-    position: scene.position(),
+    position: setup.position(),
     candidates: judged(
       [
         [request(n, null), null],
         [request(tooLow, null), 'low-retry-helps'],
         [request(first, null), 'low-retry-helps'],
-        [request(n, scene.times[0]), 'retry-skips-prepare'],
+        [request(n, setup.times[0]), 'retry-skips-prepare'],
       ],
       (letter) =>
-        maySend(scene, letter.n, letter.value) &&
-        scene.generals.filter((army) => isGranted(letter.n, letter.value, army)).length >= scene.quorum,
+        maySend(setup, letter.n, letter.value) &&
+        setup.generals.filter((army) => isGranted(letter.n, letter.value, army)).length >= setup.quorum,
     ),
     reason: { code: 'outbid', n, promised },
   };

@@ -43,11 +43,11 @@ export function makeDueMoves(board: Board, seat: Seat): void {
 }
 
 /** A key that matches a letter with its counterpart in another line of play, ignoring values and what a reply says. */
-function placeOf(letters: ReadonlyMap<string, Letter>, id: string): string {
+function roleOf(letters: ReadonlyMap<string, Letter>, id: string): string {
   const letter = letters.get(id);
   if (letter === undefined) return id;
   return 're' in letter
-    ? `re ${placeOf(letters, letter.re)}`
+    ? `re ${roleOf(letters, letter.re)}`
     : [letter.kind, letter.from, letter.to, 'n' in letter && letter.n].join(' ');
 }
 
@@ -59,7 +59,7 @@ export function replayRestCorrectly(board: Board, played: readonly GameEvent[], 
   const { state } = board;
   const { letters } = state.referee.messages;
   const originals = new Map(played.flatMap((event) => letterSentBy(event) ?? []).map((one) => [one.id, one]));
-  const isLike = (id: string, original: string): boolean => placeOf(letters, id) === placeOf(originals, original);
+  const isLike = (id: string, original: string): boolean => roleOf(letters, id) === roleOf(originals, original);
   const happened = new Set(board.events.slice(from).map((event) => JSON.stringify({ ...event, seq: 0 })));
   const rest = played.slice(from).filter((event) => !happened.has(JSON.stringify({ ...event, seq: 0 })));
 

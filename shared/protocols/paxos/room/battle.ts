@@ -19,7 +19,7 @@ import { isRequest } from '../letters.ts';
 import { honestBot } from '../play/bots/honest-bot.ts';
 import type { PlayerCommand } from '../play/commands.ts';
 import type { GameHeader } from '../play/header.ts';
-import { isMoveDue } from '../play/mission.ts';
+import { isMoveDue } from '../play/progress.ts';
 import { isRefused } from '../play/patience.ts';
 import type { GameState } from '../play/state.ts';
 import type { PlayerView } from '../play/view.ts';

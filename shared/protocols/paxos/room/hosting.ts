@@ -7,7 +7,7 @@ import { generatePlot } from '../cunning/deal.ts';
 import { entry, reply, time } from '../play/command-schemas.ts';
 import type { PlayerCommand } from '../play/commands.ts';
 import type { GameEvent } from '../play/events.ts';
-import { isMoveDue } from '../play/mission.ts';
+import { isMoveDue } from '../play/progress.ts';
 import type { GameState } from '../play/state.ts';
 import type { PlayerView } from '../play/view.ts';
 import type { StoryId } from '../outline.ts';

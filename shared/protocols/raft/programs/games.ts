@@ -48,10 +48,10 @@ function gameOf(size: number, style: AppendStyle, ...scripts: readonly (Script |
 }
 
 const staged = (
-  scenes: readonly TestCase[],
+  testCases: readonly TestCase[],
   style: AppendStyle,
   ...ending: readonly (Script | ProgressTest)[]
-): readonly Game[] => scenes.map(([size, play]) => gameOf(size, style, play, ...ending));
+): readonly Game[] => testCases.map(([size, play]) => gameOf(size, style, play, ...ending));
 
 const withSetup = (game: Game, setup: Partial<Setup>): Game => ({ ...game, setup: { ...game.setup, ...setup } });
 

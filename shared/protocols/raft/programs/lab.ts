@@ -48,7 +48,7 @@ const role: Role<Trial, Input, Output> = {
   },
   examine: probeServerStates,
   explainFailure,
-  explainBreakdown: (trial) => storyLines(trial).join('\n'),
+  explainBreakdown: (trial) => reportLines(trial).join('\n'),
   explainRemark: (id) =>
     `Harmless (${id}): It resets its election timer on a requestVote, appendEntries or reply from an earlier term. That is safe, but a server that is behind can then delay an election.`,
   save: saveGame,
@@ -101,7 +101,7 @@ function observer(): Observer<Input> {
   };
 }
 
-function storyLines(trial: Trial): readonly string[] {
+function reportLines(trial: Trial): readonly string[] {
   const { servers, exchanges } = trial;
   return [
     `The shortest game found, with ${servers.length} servers. A message that no move delivers is lost:`,
@@ -123,7 +123,7 @@ function explainFailure(trial: Trial): string {
   return [
     `${rule === null ? 'No progress' : `Rule ${rule} is broken`}. ${fault}`,
     '',
-    ...storyLines(trial),
+    ...reportLines(trial),
     '',
     ...notes.map(([heading, text]) => `${heading}: ${text}`),
     '',

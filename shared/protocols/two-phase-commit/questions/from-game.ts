@@ -41,20 +41,20 @@ export function questionBeforeMove(
   const isPlain = duty.decision === null && notebook.state === (duty.promised ? 'prepared' : 'working');
   if (!isPlain || heard.decisions.size > 0 || history.length === 0 || history.length > MAX_HISTORY) return null;
 
-  const scene = {
+  const setup = {
     allows: (effect: Effect) => findingOn(player, effect, armies) === null,
     position: () => ({ armies, seat, history, notebook: notebook.state, down: [] }),
   };
   const dice = new Dice(seed);
   if (isInDoubt(duty))
-    return questionOf('doubt', mayDecide('general-may', scene, keyReason('in-doubt'), IN_DOUBT_BELIEFS), dice);
+    return questionOf('doubt', mayDecide('general-may', setup, keyReason('in-doubt'), IN_DOUBT_BELIEFS), dice);
   if (seat !== OFFICER) return null;
   const refusers = history.flatMap((entry) => (entry.type === 'received' && entry.kind === 'no' ? [entry.from] : []));
   // The textbooks don't say what to make of a general who has voted both ways.
   if (refusers.some((general) => heard.yes.has(general))) return null;
   const [missing] = acceptorsOf(armies).filter((general) => !held.yes.has(general));
   if (missing === undefined)
-    return questionOf('unanimity', mayDecide('officer-may', scene, keyReason('all-yes'), ALL_VOTES_BELIEFS), dice);
+    return questionOf('unanimity', mayDecide('officer-may', setup, keyReason('all-yes'), ALL_VOTES_BELIEFS), dice);
   const [refuser] = refusers;
   const burnt = [...heard.yes].filter((general) => !held.yes.has(general));
   const [concept, reason, belief] =
@@ -65,7 +65,7 @@ export function questionBeforeMove(
         : (['unanimity', keyReason('votes-missing', missing), 'silence-is-yes'] as const);
   return questionOf(
     concept,
-    mayDecide('officer-may', scene, reason, [belief, belief, null, 'officer-must-wait']),
+    mayDecide('officer-may', setup, reason, [belief, belief, null, 'officer-must-wait']),
     dice,
   );
 }

@@ -20,7 +20,7 @@ const onlost = vi.fn();
 
 beforeEach(async () => {
   localStorage.clear();
-  render(InDashboard, { place: PLACE, onplace: () => undefined, onlost });
+  render(InDashboard, { credential: PLACE, oncredential: () => undefined, onlost });
   line = lines.at(-1) ?? expect.fail('no line');
   line.open();
   await settled();

@@ -246,9 +246,9 @@ test('the class shows “Not secured yet” until its current instructor link ha
   vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue();
   const view = deskView({ recoverable: false });
   const { model } = fakeModel(view);
-  const isAtRisk = (place: typeof PLACE) => {
+  const isAtRisk = (credential: typeof PLACE) => {
     cleanup();
-    render(OwnLink, { place, view, model, onplace: vi.fn() });
+    render(OwnLink, { credential, view, model, oncredential: vi.fn() });
     return screen.queryByText('Not secured yet') !== null;
   };
   expect(isAtRisk(PLACE)).toBe(true);
@@ -261,7 +261,7 @@ test('the class shows “Not secured yet” until its current instructor link ha
 test('a passphrase is sent only once it is long enough', async () => {
   const view = deskView({ recoverable: false });
   const { model, request } = fakeModel(view);
-  render(OwnLink, { place: PLACE, view, model, onplace: vi.fn() });
+  render(OwnLink, { credential: PLACE, view, model, oncredential: vi.fn() });
   const field = screen.getByLabelText(/^New passphrase/);
   await fireEvent.input(field, { target: { value: '1234567' } });
   await press('Set passphrase');
@@ -277,16 +277,16 @@ test('the instructor link is replaced after a confirmation, and the browser stor
   rememberOwnClass(PLACE);
   const view = deskView();
   const { model, request } = fakeModel(view);
-  const onplace = vi.fn();
-  render(OwnLink, { place: PLACE, view, model, onplace });
+  const oncredential = vi.fn();
+  render(OwnLink, { credential: PLACE, view, model, oncredential });
   await press('Replace link');
   expect(request).not.toHaveBeenCalled();
   await press(/^Replace it\?/);
   await waitFor(() => {
-    expect(onplace).toHaveBeenCalledOnce();
+    expect(oncredential).toHaveBeenCalledOnce();
   });
   const [[, asked] = []] = request.mock.calls as [string, { token: string }][];
-  expect(onplace).toHaveBeenCalledWith({ code: PLACE.code, token: asked?.token });
+  expect(oncredential).toHaveBeenCalledWith({ code: PLACE.code, token: asked?.token });
   expect(recallOwnClass(PLACE.code)?.token).toBe(asked?.token);
 });
 
@@ -295,12 +295,12 @@ test('a refused replacement keeps the old instructor link, and the retry sends t
   const view = deskView();
   const { model, request } = fakeModel(view);
   request.mockResolvedValueOnce(refused('too-fast', { seconds: 1 }));
-  const onplace = vi.fn();
-  render(OwnLink, { place: PLACE, view, model, onplace });
+  const oncredential = vi.fn();
+  render(OwnLink, { credential: PLACE, view, model, oncredential });
   await press('Replace link');
   await press(/^Replace it\?/);
   await Promise.resolve();
-  expect(onplace).not.toHaveBeenCalled();
+  expect(oncredential).not.toHaveBeenCalled();
   expect(recallOwnClass(PLACE.code)).toEqual(PLACE);
   await press('Replace link');
   await press(/^Replace it\?/);
@@ -334,6 +334,6 @@ test.each([
   ],
 ])('%s to set a passphrase', (_, fields, words) => {
   const view = deskView({ recoverable: false, ...fields });
-  const place = { code: 'W4YB4K', token: 'unsaved' };
-  expect(render(WayBackIn, { model: fakeModel(view).model, view, place }).container.textContent).toMatch(words);
+  const credential = { code: 'W4YB4K', token: 'unsaved' };
+  expect(render(WayBackIn, { model: fakeModel(view).model, view, credential }).container.textContent).toMatch(words);
 });

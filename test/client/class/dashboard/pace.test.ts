@@ -180,7 +180,7 @@ describe('while a finished game is replayed to the class in a debrief', () => {
   }
 
   test('Next goes to the game’s next turning point, and Back from the first one ends the debrief', async () => {
-    const { debrief, taught } = await presenting({ session: 'a', places: [{ seq: 9, at: 0 }] });
+    const { debrief, taught } = await presenting({ session: 'a', positions: [{ seq: 9, at: 0 }] });
     await click(/^Next: Next turning point/);
     expect(debrief.step).toHaveBeenCalledExactlyOnceWith(1);
     await wait(1000);

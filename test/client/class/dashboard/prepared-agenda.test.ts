@@ -90,7 +90,7 @@ test.each(['phase-1', 'phase-2', 'failure'] as const)(
   'each click on two-phase commit’s "%s" shows a new move',
   async (slide) => {
     const { container, rerender } = render(CommitPicture, { slide, beat: 0 });
-    const moves = commitLecture.slides[slide].story?.moves ?? [];
+    const moves = commitLecture.slides[slide].animation?.moves ?? [];
     const told = new Set<string | undefined>();
     for (const beat of moves.keys()) {
       await rerender({ beat: beat + 1 });

@@ -1,7 +1,7 @@
 /** How a recap is laid out, where its playhead goes, and how its moments get into an agenda. */
 import { describe, expect, test } from 'vitest';
 import { withDebrief, withMoment } from '#client/class/dashboard/recap/debrief-steps.ts';
-import { placeAfter, placeAtTime, placeOfGame } from '#client/class/dashboard/recap/place.ts';
+import { targetAfter, targetAtTime, targetOfGame } from '#client/class/dashboard/recap/target.ts';
 import { columnsOf, lanesOf, marksOverTime, playerLanesOf } from '#client/class/dashboard/recap/timeline.ts';
 import { headlineWords, stepResultWords } from '#client/class/dashboard/recap/words.ts';
 
@@ -77,16 +77,16 @@ describe('the playhead', () => {
   const games = [game('night', 1, 0, { instances }), game('other', 2, 0), game('next', 1, MINUTE, { instances })];
 
   test('runs on into the next fort, and then into the room’s next game', () => {
-    const after = ['night.1', 'night.3', 'next.3', 'other'].map((id) => placeAfter({ games }, id)?.session);
+    const after = ['night.1', 'night.3', 'next.3', 'other'].map((id) => targetAfter({ games }, id)?.session);
     expect(after).toEqual(['night.3', 'next.1', undefined, undefined]);
   });
 
   test('at a time within a night, is in the fort that began last', () => {
-    expect([0, 499, 500].map((at) => placeAtTime(games[0], at).session)).toEqual(['night.1', 'night.1', 'night.3']);
+    expect([0, 499, 500].map((at) => targetAtTime(games[0], at).session)).toEqual(['night.1', 'night.1', 'night.3']);
   });
 
   test('opens a game at the move that lost it', () => {
-    expect(placeOfGame(games[1], [mark(3), mark(8, { kind: 'decisive' })])).toEqual({ session: 'other', seq: 8 });
+    expect(targetOfGame(games[1], [mark(3), mark(8, { kind: 'decisive' })])).toEqual({ session: 'other', seq: 8 });
   });
 });
 

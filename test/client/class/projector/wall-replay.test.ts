@@ -83,6 +83,6 @@ test('only the debrief’s last position shows “End of the game”', async () 
   render(WallReplay, { debrief, session, name: 'Room 1' });
   await stand();
   const pictures: string[] = [];
-  for (const place of debrief.halts?.places ?? []) pictures.push(await stand(place));
+  for (const place of debrief.halts?.positions ?? []) pictures.push(await stand(place));
   expect(pictures.filter((one) => one.includes('End of the game'))).toEqual(pictures.slice(-1));
 });

@@ -5,7 +5,7 @@ import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { namedCast } from '#client/ui/words/named-cast.ts';
 import { OFFERED_PROTOCOLS } from '#client/protocols/registry.ts';
 import { openSession } from '#client/replay/viewer/open-session.ts';
-import { storyExcerpt } from '#client/class/steps/discuss/shots.ts';
+import { summaryExcerpt } from '#client/class/steps/discuss/shots.ts';
 import {
   filmAround,
   candidateMomentsIn,
@@ -36,9 +36,9 @@ test.each(EXAMPLES)(
     const protocol = protocolIn(CLASS_PROTOCOLS, header);
     const verdict = protocolIn(PROTOCOLS, header).judge(record);
     const cast = namedCast(protocol.cast);
-    const story = protocol.replay.story(protocol.replay.account(verdict, index), { cast });
+    const summary = protocol.replay.summary(protocol.replay.account(verdict, index), { cast });
     const points = protocolIn(PROTOCOLS, header).teaching.discussing.pointsIn(record, verdict);
-    expect(points.map(({ seq }) => seq)).toEqual(story.beats.map(({ seq }) => seq));
+    expect(points.map(({ seq }) => seq)).toEqual(summary.beats.map(({ seq }) => seq));
 
     const game = { session: name, room: name, header, events: index.events, verdict, students: new Map(), stopped: [] };
     const origins = pickBestMoments(
@@ -49,7 +49,7 @@ test.each(EXAMPLES)(
     ).flatMap(({ origin }) => origin ?? []);
     for (const origin of origins.flatMap((one) => [one, { ...one, what: 'stopped' } as const])) {
       const { before, after } = filmAround(origin, points);
-      const lead = storyExcerpt(story, index, { ...origin, shots: before, shot: 0 }, null, cast, protocol.words);
+      const lead = summaryExcerpt(summary, index, { ...origin, shots: before, shot: 0 }, null, cast, protocol.words);
       const later = trailsOf(index).flatMap(({ sent, letter }) => (sent > origin.seq ? letter.id : []));
       expect(lead).toMatchObject({ charge: null, beats: { length: before.length - 1 } });
       expect(lead.beats.flatMap(({ letters }) => letters).filter(({ id }) => later.includes(id))).toEqual([]);
@@ -57,8 +57,8 @@ test.each(EXAMPLES)(
         /rule|chosen|know|proof|wait|warning/,
       );
 
-      const fogged = storyExcerpt(
-        story,
+      const fogged = summaryExcerpt(
+        summary,
         index,
         { ...origin, shots: before, shot: 0 },
         null,
@@ -69,7 +69,7 @@ test.each(EXAMPLES)(
       const shown = fogged.beats.flatMap(({ letters }) => letters);
       expect(shown.filter(({ from, to }) => from !== origin.seat && to !== origin.seat)).toEqual([]);
 
-      const rest = storyExcerpt(story, index, { ...origin, shots: after, shot: 0 }, origin, cast, protocol.words);
+      const rest = summaryExcerpt(summary, index, { ...origin, shots: after, shot: 0 }, origin, cast, protocol.words);
       expect(rest).toMatchObject({ charge: expect.any(String), beats: { length: after.length - 1 } });
       expect(rest.beats[0]?.seq).toBe(origin.seq + Number(origin.what !== 'stopped'));
     }

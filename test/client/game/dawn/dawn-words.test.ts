@@ -38,19 +38,19 @@ function tell(
   const reader = { cast: namedCast(castOf(header), names), seat, people };
   const dawn = dawnSummaryOf(game, account);
   const telling = words.dawnNarrationFor(account, reader);
-  const story = { ...summaryOf(account, reader), ownMistake };
+  const summary = { ...summaryOf(account, reader), ownMistake };
   const isOwn = (seq) => isOwnMove(account, { seat, seq });
   const part = playerDebriefOf(game, account, dawn.culprits, { seat, isOwn, experience: { slips, shown } });
   const said = (text) => reader.cast.sentence(text).replaceAll('\u00a0', ' ');
   const { whatIf } = part;
   return {
-    story,
+    summary,
     part,
     table: dawn.table,
-    headline: story.headline.words,
+    headline: summary.headline.words,
     beats: words.dawnCaptionsOf(dawn, telling).map((beat) => said(beat.words)),
-    rest: said(words.dawnTakeawayWords(dawn, part, story, telling)),
-    untold: said(words.untoldMistakeWords(part, words.dawnTakeawayWords(dawn, part, story, telling), telling)),
+    rest: said(words.dawnTakeawayWords(dawn, part, summary, telling)),
+    untold: said(words.untoldMistakeWords(part, words.dawnTakeawayWords(dawn, part, summary, telling), telling)),
     sources: dawn.armies.map((army) => words.orderSourceWords(army, telling).replaceAll('\u00a0', ' ')),
     whatIf: whatIf && [words.questionWords(whatIf), words.whatIfAnswerWords(whatIf)].map(said),
   };
@@ -191,7 +191,7 @@ describe('the explanation of a battle that goes wrong', () => {
     expect(told).toMatchObject({
       headline: 'The armies split between 06:00 and 07:00',
       rest: 'Ann called 06:00 chosen, but it never was.',
-      story: { stars: { agreed: { earned: false } } },
+      summary: { stars: { agreed: { earned: false } } },
     });
     expect(told.beats.at(-2)).toBe('Officer 3 told army 1 to attack at 06:00. Pia told army 3 to attack at 07:00.');
   });
@@ -227,10 +227,10 @@ describe('the explanation of a battle that goes wrong', () => {
   });
 
   test('doesn’t call a stopped battle a defeat', () => {
-    const { story, rest } = tell(withEvents(scene(BEGUN), scene(BEGUN).events.length, { type: 'ended' }), 'A1', {
+    const { summary, rest } = tell(withEvents(scene(BEGUN), scene(BEGUN).events.length, { type: 'ended' }), 'A1', {
       isStopped: true,
     });
-    expect(story).toMatchObject({ headline: { words: 'The battle was stopped', won: null }, battle: null });
+    expect(summary).toMatchObject({ headline: { words: 'The battle was stopped', won: null }, battle: null });
     expect(rest).toBe('No time was chosen.');
   });
 
@@ -272,13 +272,13 @@ test('any battle has a consistent result, a summary of at most 32 words, and cor
     const seats = seatsOf(armies);
     const seat = judged(record).account.mistakes.at(-1)?.by ?? seats[record.events.length % seats.length];
     const people = new Map(seats.map((one) => [one, `Person-${one}`]));
-    const { story, headline, beats, rest, sources, whatIf } = tell(record, seat, { names: people, people });
-    const { won, tone } = story.headline;
-    expect(won && tone === undefined, id).toBe(Object.values(story.stars).every(({ earned }) => earned));
-    expect(story.battle?.won ?? false, id).toBe(story.stars.agreed.earned);
-    if (story.battle?.orders.some(({ fate }) => fate === 'repelled'))
-      expect([won, story.battle.won], id).toEqual([false, false]);
-    if (!story.stars.clean.earned) expect(story.insight ?? '', id).not.toMatch(/couldn’t have known/);
+    const { summary, headline, beats, rest, sources, whatIf } = tell(record, seat, { names: people, people });
+    const { won, tone } = summary.headline;
+    expect(won && tone === undefined, id).toBe(Object.values(summary.stars).every(({ earned }) => earned));
+    expect(summary.battle?.won ?? false, id).toBe(summary.stars.agreed.earned);
+    if (summary.battle?.orders.some(({ fate }) => fate === 'repelled'))
+      expect([won, summary.battle.won], id).toEqual([false, false]);
+    if (!summary.stars.clean.earned) expect(summary.insight ?? '', id).not.toMatch(/couldn’t have known/);
 
     expect(`${headline} ${rest}`.split(/\s/).length, `${id}: ${headline} ${rest}`).toBeLessThanOrEqual(32);
     for (const line of [`${headline}.`, ...beats, rest, ...(whatIf ?? [])]) {
@@ -301,8 +301,8 @@ describe('the scripted scene in which two officers’ proposals cross', () => {
     const { record } = readRecord(await world.host.verdicts.record(room.state.session));
     await world.host.stop();
 
-    const { story, table, rest } = tell(record, 'P1', { names: new Map() });
-    expect([story.headline, story.charge]).toEqual([{ words: 'Consensus reached: 07:00', won: true }, null]);
+    const { summary, table, rest } = tell(record, 'P1', { names: new Map() });
+    expect([summary.headline, summary.charge]).toEqual([{ words: 'Consensus reached: 07:00', won: true }, null]);
     expect(table.map(({ cells }) => cells.map(({ state }) => state).join(' '))).toEqual([
       'accepted refused captured',
       'captured accepted accepted',
@@ -311,22 +311,22 @@ describe('the scripted scene in which two officers’ proposals cross', () => {
     expect(rest).toBe(
       'At the moment when 07:00 was chosen, general 1 still held 06:00, and couldn’t know. Only a majority decides.',
     );
-    expect(story.cause.at(-1)).toMatch(/got proof that 07:00 was chosen\.$/);
-    expect(story.beats.filter(({ tone }) => tone === 'captured')).toHaveLength(3);
+    expect(summary.cause.at(-1)).toMatch(/got proof that 07:00 was chosen\.$/);
+    expect(summary.beats.filter(({ tone }) => tone === 'captured')).toHaveLength(3);
   });
 
   test('in its stubborn-officer variant, says that the script ordered the officer’s mistake', () => {
     const { header, events } = example('story-stubborn');
-    expect(tell({ header: { ...header, story: 'stubborn-officer' }, events }, 'P1').rest).toBe(
+    expect(tell({ header: { ...header, summary: 'stubborn-officer' }, events }, 'P1').rest).toBe(
       'You proposed 06:00, although the highest-numbered report was #2 07:00. That was a secret order in the script.',
     );
   });
 
   test('is narrated during play from each seat’s own letters', () => {
     const cast = namedCast(castOf(CROSSING.header));
-    function linesOf(seat, story, cue = null) {
+    function linesOf(seat, summary, cue = null) {
       const { header, events } = perspectiveOf(judged(CROSSING).game.index, seat);
-      const view = newView({ ...header, story }, seat);
+      const view = newView({ ...header, summary }, seat);
       return events.map((event) => narrationOf({ ...viewEvent(view, event), cue }, cast)).join('');
     }
     expect(linesOf('A2', 'crossing')).toMatch(/nobody has told officer.1.*a rival’s #2.*carries 07:00/);

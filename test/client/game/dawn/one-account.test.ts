@@ -103,55 +103,55 @@ describe.each([
       return alike.slice(0, shareOf(alike.length));
     });
     for (const { seed, record, verdict, index, replayed, account, seats, cast } of shown) {
-      const story = replay.story(account, { cast });
+      const summary = replay.summary(account, { cast });
       const outcome = oracle.headline(verdict);
       const count = account.mistakes.length;
-      const props = { story, headline: story.headline, cause: story.cause, isScored: true, onjudge() {}, lead };
+      const props = { summary, headline: summary.headline, cause: summary.cause, isScored: true, onjudge() {}, lead };
       const ending = await dawn({ ...props, setting: record.header, index });
       const headline = ending.querySelector('h2').textContent;
       expect(headline, seed).toMatch(outcome);
       const stars = [...ending.querySelector('ul').children];
       const earned = stars.map((star) => star.querySelector('.earned') !== null);
       expect(earned, seed).toEqual(Object.values(protocol.stars(verdict)));
-      const won = earned[0] || story.battle === null;
-      expect([story.won, story.headline.won], seed).toEqual([
+      const won = earned[0] || summary.battle === null;
+      expect([summary.won, summary.headline.won], seed).toEqual([
         won,
         id === 'paxos' ? headline.startsWith('Consensus reached') : won,
       ]);
-      if (story.battle === null)
+      if (summary.battle === null)
         expect(
           record.events.filter(({ type }) => /ordered|dawn/.test(type)),
           seed,
         ).toEqual([]);
       expect(countIn(stars[2].textContent), seed).toBe(count);
-      expect(story.credits.length > 0 && !won, seed).toBe(false);
-      expect(story.cause, seed).not.toEqual([]);
-      const attackers = (story.battle?.orders ?? []).filter(({ fate }) => fate !== 'stays').map(({ seat }) => seat);
-      expect(story.battle?.won === true && !earned[0], seed).toBe(false);
+      expect(summary.credits.length > 0 && !won, seed).toBe(false);
+      expect(summary.cause, seed).not.toEqual([]);
+      const attackers = (summary.battle?.orders ?? []).filter(({ fate }) => fate !== 'stays').map(({ seat }) => seat);
+      expect(summary.battle?.won === true && !earned[0], seed).toBe(false);
       expect(attackers, seed).toEqual(oracle.attackers(verdict));
 
-      const red = summaryForRedArmy(story);
+      const red = summaryForRedArmy(summary);
       expect([red.headline.won, red.cause[0]], seed).toEqual([!won, `${headline}.`]);
 
       const nameless = namedCast(castOf(record.header));
-      const told = replay.story(account, { cast: nameless });
+      const told = replay.summary(account, { cast: nameless });
       const seen = await sheet({ game: replayed });
       // Outside a replay, the panel has the default cast.
-      const { cause } = replayed.story(namedCast(castOf({})));
+      const { cause } = replayed.summary(namedCast(castOf({})));
       expect(seen.querySelector('p').textContent, seed).toBe(cause.map(nameless.sentence).join(' '));
       expect(countIn(seen.querySelector('h3').textContent), seed).toBe(count);
-      const blind = replay.story(replay.account(verdict, null), { cast: nameless });
+      const blind = replay.summary(replay.account(verdict, null), { cast: nameless });
       expect(blind.headline.words, seed).toMatch(outcome);
       expect(countMistakes(blind.charges), seed).toBe(count);
 
       let owned = account.mistakes.filter(({ by, seq }) => isByBot(record, by, seq)).length;
       for (const seat of new Set([seats[0], ...account.mistakes.map(({ by }) => by)])) {
-        const fold = (await own({ seat, story: replay.story(account, { cast, seat }) })).querySelector('summary');
+        const fold = (await own({ seat, summary: replay.summary(account, { cast, seat }) })).querySelector('summary');
         if (fold !== null) owned += countIn(fold.textContent);
       }
       expect(owned, seed).toBe(count);
 
-      const review = instructorReviewOf({ ...protocol, cast: castOf(record.header) }, record, verdict, []).story();
+      const review = instructorReviewOf({ ...protocol, cast: castOf(record.header) }, record, verdict, []).summary();
       expect([review.headline, review.cause, countMistakes(review.charges)], seed).toEqual([
         told.headline,
         told.cause,
@@ -163,7 +163,7 @@ describe.each([
       expect(
         stops.slice(1, -1).map(({ seq, words }) => [seq, words(cast)]),
         seed,
-      ).toEqual(story.beats.map(({ seq, words }) => [seq, words]));
+      ).toEqual(summary.beats.map(({ seq, words }) => [seq, words]));
       const warned = stops.filter(({ words }) => /breaks a rule/.test(words(cast))).map(({ seq }) => seq);
       expect(
         account.mistakes.map(({ seq }) => seq),
@@ -196,7 +196,7 @@ describe.each([
           ),
           seed,
         ).toBe('broken');
-      const { cause, charges } = replay.story(account, { cast });
+      const { cause, charges } = replay.summary(account, { cast });
       expect(charges.filter(({ isBlamed }) => isBlamed).flatMap(({ seqs }) => seqs).length, seed).toBe(
         blame.length + alsoBlamed.length,
       );
@@ -213,7 +213,7 @@ describe.each([
 
   test('credit a person only with their own moves, and show a raid among the turning points', () => {
     for (const { seed, record, account, cast } of games) {
-      const { credits, beats } = replay.story(account, { cast });
+      const { credits, beats } = replay.summary(account, { cast });
       const people = account.deeds
         .filter(({ seat, seq }) => !isByBot(record, seat, seq))
         .map(({ seat }) => `Person-${seat}`);
@@ -247,20 +247,20 @@ describe.each([false, true])('random games of the march, with player mistakes: %
 
       for (const given of [index, null]) {
         const told = replay.account(verdict, given);
-        const story = replay.story(told, { cast });
+        const summary = replay.summary(told, { cast });
         expect(
           told.mistakes
             .flatMap((one) => [one, ...one.sequels])
             .map(name)
             .sort(),
         ).toEqual(wrong.map(name).sort());
-        const page = await dawn({ story });
-        const own = gap && single.story(single.account(paxos.judge(gap), given && single.index(gap)), { cast });
+        const page = await dawn({ summary });
+        const own = gap && single.summary(single.account(paxos.judge(gap), given && single.index(gap)), { cast });
         const blamed = own?.charges.flatMap(({ isBlamed, words }) => (isBlamed ? words : []));
         const cause = own?.upset === 'broken' ? blamed.slice(0, 2) : own && [`${own.headline.words}.`, ...own.cause];
         for (const textContent of [
           page.textContent,
-          [story.headline.words, ...story.cause.map(cast.sentence)].join(' '),
+          [summary.headline.words, ...summary.cause.map(cast.sentence)].join(' '),
         ]) {
           expect(textContent).toContain(`${taken} of ${forts.length} forts`);
           expect(textContent).toContain(own ? cause.map(cast.sentence).join(' ') : 'Nothing could stop');
@@ -274,7 +274,7 @@ describe.each([false, true])('random games of the march, with player mistakes: %
         );
         // A missed star gives only its reason, which needn't be a mistake.
         expect(countIn(stars[2].textContent) || 0).toBe(account.mistakes.length);
-        expect(countMistakes(story.charges)).toBe(account.mistakes.length);
+        expect(countMistakes(summary.charges)).toBe(account.mistakes.length);
         expect(page.textContent.includes('The turncoat wins')).toBe(
           verdict.turncoat !== null && taken < verdict.goals[1] && verdict.accusation?.seat !== verdict.turncoat.seat,
         );
@@ -293,7 +293,7 @@ describe.each([false, true])('random games of the march, with player mistakes: %
       const takers = forts.flatMap(({ status, order }, i) => (status === 'taken' ? [[i + 1, order.by]] : []));
       expect(takers).toEqual(conquests);
       for (const { by: seat } of account.mistakes.slice(-1)) {
-        expect(replay.story(account, { cast, seat }).charges.find(({ kind }) => kind === 'mistake').isOwn).toBe(true);
+        expect(replay.summary(account, { cast, seat }).charges.find(({ kind }) => kind === 'mistake').isOwn).toBe(true);
       }
     },
   );

@@ -8,7 +8,7 @@ import { language } from '#client/platform/i18n/language.svelte.ts';
 import {
   dawnCaptionsOf,
   dawnTakeawayWords,
-  revealSceneWords,
+  revealShotWords,
   dawnNarrationFor,
 } from '#client/protocols/paxos/judge/dawn-words.ts';
 import { mistakeWords } from '#client/protocols/paxos/judge/point-words.ts';
@@ -33,27 +33,27 @@ function revealed(record, seat = null) {
   const { game, account } = judged(record);
   const reader = { cast: namedCast(castOf(record.header), new Map()), seat, red: 'Rosa' };
   const dawn = dawnSummaryOf(game, account);
-  const story = summaryOf(account, reader);
+  const summary = summaryOf(account, reader);
   const telling = dawnNarrationFor(account, reader);
-  const { scenes } = revealTimelineOf(dawn, story.battle);
-  const lines = scenes.map((one) =>
-    revealSceneWords(one, dawn, story.battle, false, telling).replaceAll('\u00a0', ' '),
+  const { shots } = revealTimelineOf(dawn, summary.battle);
+  const lines = shots.map((one) =>
+    revealShotWords(one, dawn, summary.battle, false, telling).replaceAll('\u00a0', ' '),
   );
-  return { account, dawn, story, telling, scenes, lines };
+  return { account, dawn, summary, telling, shots, lines };
 }
 
 test('the end-of-game animation is the same for every seat, lasts at most 17 s, and calls only chosen times chosen', () => {
   const types = new Set();
   for (const record of [...correctGames().slice(0, 40), ...wildGames().slice(-60)]) {
     const { id } = record.header;
-    const { account, dawn, scenes, lines } = revealed(record, 'A1');
-    expect(revealed(record, 'P2').scenes, id).toEqual(scenes);
-    expect(scenes.at(-1).ends, id).toBeLessThan(17_001);
-    expect(scenes.filter(({ type }) => type === 'row').length, id).toBe(dawn.table.length);
+    const { account, dawn, shots, lines } = revealed(record, 'A1');
+    expect(revealed(record, 'P2').shots, id).toEqual(shots);
+    expect(shots.at(-1).ends, id).toBeLessThan(17_001);
+    expect(shots.filter(({ type }) => type === 'row').length, id).toBe(dawn.table.length);
     expect(lines, id).not.toContain('');
     const named = lines.flatMap((line) => /got a majority.*?(\d\d:\d\d)/.exec(line)?.[1] ?? []);
     expect(new Set(named), id).toEqual(new Set(account.chosen.map(({ value }) => value)));
-    for (const { type } of scenes) types.add(type);
+    for (const { type } of shots) types.add(type);
   }
   expect(types).toEqual(new Set(['fog', 'row', 'link', 'charge']));
 });
@@ -77,9 +77,9 @@ describe('the attack at dawn', () => {
     'takes the camp whenever a majority of %i armies attacks together, however they split',
     (armies) => {
       for (const times of splitsOf(armies)) {
-        const { account, dawn, story, telling, lines } = revealed(attackingAt(times));
+        const { account, dawn, summary, telling, lines } = revealed(attackingAt(times));
         const isTaken = times.some((time) => time && times.filter((one) => one === time).length >= quorumOf(armies));
-        expect(takesCamp(story.battle), String(times)).toBe(isTaken);
+        expect(takesCamp(summary.battle), String(times)).toBe(isTaken);
         expect(/t(ake|ook) the camp/.test(lines.join()), String(times)).toBe(isTaken);
         if (!isTaken || account.won) continue;
         expect(lines.at(-1), String(times)).toMatch(/took the camp.* scores\.$/);
@@ -98,8 +98,8 @@ describe('the attack at dawn', () => {
     [['06:00', '07:00', '11:00'], 'army 3 attacked alone at 11:00, and was lost.'],
     [['06:00', '06:00', '07:00', '07:00'], 'armies 3 and 4 attacked without a majority at 07:00, and were lost.'],
   ])('at %j is a defeat, and its last line says why', (times, line) => {
-    const { story, lines } = revealed(attackingAt(times));
-    expect([story.won, story.battle.won, lines.at(-1)]).toEqual([false, false, line]);
+    const { summary, lines } = revealed(attackingAt(times));
+    expect([summary.won, summary.battle.won, lines.at(-1)]).toEqual([false, false, line]);
   });
 });
 
@@ -115,17 +115,17 @@ test.each([
   const { record } = readRecord(await world.host.verdicts.record(room.state.session));
   await world.host.stop();
 
-  const { dawn, story, scenes, lines } = revealed(record, 'P1');
-  expect(story.battle).toBeNull();
+  const { dawn, summary, shots, lines } = revealed(record, 'P1');
+  expect(summary.battle).toBeNull();
   expect(dawn.knowledge.map(({ value }) => value)).toEqual(known);
-  expect(scenes.slice(-2).map(({ type }) => type)).toEqual(['known', 'moral']);
+  expect(shots.slice(-2).map(({ type }) => type)).toEqual(['known', 'moral']);
   expect(lines.at(-2)).toBe(line);
 });
 
 test('the stubborn officer’s scene ends with two officers who know different times', () => {
   const { header, events } = example('story-stubborn');
-  const { story, lines } = revealed({ header: { ...header, story: 'stubborn-officer' }, events }, 'P1');
-  expect(story.battle).toBeNull();
+  const { summary, lines } = revealed({ header: { ...header, summary: 'stubborn-officer' }, events }, 'P1');
+  expect(summary.battle).toBeNull();
   expect(lines.at(-2)).toBe('You had proof of 06:00. Officer 2 had proof of 07:00. Nobody had told army 3 yet.');
 });
 
@@ -152,11 +152,11 @@ describe('in sets of battles on the real host', () => {
     const shown = new Set();
     for (const record of battles) {
       const { id, ambush } = record.header;
-      const { account, dawn, scenes, lines } = revealed(record);
+      const { account, dawn, shots, lines } = revealed(record);
       // A mistake may end the battle before the trick.
       if (dawn.strike === null && account.mistakes.length > 0) continue;
-      expect([scenes[0].type, lines[0]], id).toEqual(['trick', expect.stringMatching(WORDS[ambush.trick])]);
-      expect(scenes.at(-1).ends, id).toBeLessThan(17_001);
+      expect([shots[0].type, lines[0]], id).toEqual(['trick', expect.stringMatching(WORDS[ambush.trick])]);
+      expect(shots.at(-1).ends, id).toBeLessThan(17_001);
       for (const { general } of dawn.table.flatMap(({ cells }) => cells.filter(({ blow }) => blow)))
         expect(lines[0], id).toContain(`general ${general.slice(1)}`);
       shown.add(ambush.trick);
@@ -166,9 +166,9 @@ describe('in sets of battles on the real host', () => {
 
   test('every seat sees the same scenes and the same marks on the table', () => {
     for (const record of battles) {
-      const { dawn, scenes } = revealed(record);
+      const { dawn, shots } = revealed(record);
       for (const seat of seatsOf(record.header.armies))
-        expect(revealed(record, seat), record.header.id).toMatchObject({ dawn: { table: dawn.table }, scenes });
+        expect(revealed(record, seat), record.header.id).toMatchObject({ dawn: { table: dawn.table }, shots });
     }
   });
 
@@ -208,16 +208,16 @@ test.each(['captures', 'random'])(
     });
     const commander = new Commander(tactic, 3, table.world);
     const record = await table.playVersus();
-    const { account, dawn, story, telling } = revealed(record);
+    const { account, dawn, summary, telling } = revealed(record);
     const moves = record.events.filter(({ byRed }) => byRed).length;
     const told = dawnCaptionsOf(dawn, telling).filter(({ words }) => words.startsWith('Rosa '));
     expect([moves > 2, told.length, account.isStopped]).toEqual([true, moves, false]);
     expect(dawn.table.some(({ blow, cells }) => blow ?? cells.some((cell) => cell.blow))).toBe(true);
-    expect(dawnTakeawayWords(dawn, { mistake: null, move: null }, story, telling)).toMatch(
+    expect(dawnTakeawayWords(dawn, { mistake: null, move: null }, summary, telling)).toMatch(
       /^Rosa .*couldn’t (stop|split) you/,
     );
     const { winner } = table.room.state.versus;
-    expect(story.headline.words).toMatch(winner === 'red' ? /^Out of time: Rosa held out/ : /^Consensus reached/);
+    expect(summary.headline.words).toMatch(winner === 'red' ? /^Out of time: Rosa held out/ : /^Consensus reached/);
     expect(winner).toBe(tactic === 'captures' ? 'red' : 'blue');
   },
 );

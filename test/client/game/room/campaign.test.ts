@@ -6,7 +6,7 @@ import { OFFERED_PROTOCOLS } from '#client/protocols/registry.ts';
 import { nightConductIn, type PlayerConduct } from '#client/game/room/campaign/conduct.ts';
 import { honoursOf } from '#client/game/room/campaign/honours.ts';
 import { teamRankOf } from '#client/game/room/campaign/score.ts';
-import NextMission from '#client/game/room/campaign/NextMission.svelte';
+import NextNight from '#client/game/room/campaign/NextNight.svelte';
 import { nightBriefing, nightTitle } from '#client/ui/words/nights.ts';
 import type { SeatOrRed } from '#shared/engine/room/state.ts';
 import type { CampaignView, NightView, RoomView } from '#shared/wire/room-view.ts';
@@ -30,7 +30,7 @@ function afterNight(number: number, you: string, campaign: Partial<CampaignView>
   const view = friendsView(FRIENDS, you, { night: number, nights, ...campaign }, { phase: 'over', ...rest, mission });
   const arrange = vi.fn();
   const nextAt = mission.nextIn === null ? null : performance.now() + mission.nextIn;
-  render(NextMission, { model: { arrange, nextAt }, view, campaign: view.campaign });
+  render(NextNight, { model: { arrange, nextAt }, view, campaign: view.campaign });
   return arrange;
 }
 

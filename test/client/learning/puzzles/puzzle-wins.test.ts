@@ -158,7 +158,7 @@ describe('the dawn scene that ends a puzzle', () => {
   test('an officer who took no part is labelled as told the time, with a note that this assumes letters arrive', () => {
     const quiet = after(FIRST, 's10 d11 d12');
     vi.useFakeTimers();
-    render(PuzzleBoard, { scene: kit.boardPositionOf(FIRST, quiet.positions), ending: dawnOf(quiet) });
+    render(PuzzleBoard, { picture: kit.boardPositionOf(FIRST, quiet.positions), ending: dawnOf(quiet) });
     for (let ms = 0; ms < 3000; ms += 50) wait(50);
     const labels = [...document.querySelectorAll('.order')].map((one) => one.textContent.trim());
     expect(labels).toEqual(['orders 06:00', 'is told 06:00']);
@@ -216,7 +216,7 @@ test('a general’s card distinguishes an acceptance forgotten in a raid from on
 
 describe('the seats’ cards on a puzzle’s board', () => {
   const show = ({ challenge, positions }: PuzzleAttack) =>
-    render(PuzzleBoard, { scene: kit.boardPositionOf(challenge, positions) });
+    render(PuzzleBoard, { picture: kit.boardPositionOf(challenge, positions) });
   const textsOf = (selector) => [...document.querySelectorAll(selector)].map(({ textContent }) => textContent);
 
   test.each([

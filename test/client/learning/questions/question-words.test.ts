@@ -88,7 +88,7 @@ describe.each(['en', 'zh'] as const)('in %s', (locale) => {
     const title = { en: 'promise #', zh: '承诺 #' }[locale];
     const promises = QUESTIONS.filter(({ prompt }) => prompt.form === 'report').flatMap((question) =>
       pictureOf(question)
-        .story.map(optionSpeech)
+        .events.map(optionSpeech)
         .filter((text) => text.startsWith(title)),
     );
     expect(new Set(promises.map((text) => text.replace(/\d+/, 'n')))).toEqual(new Set([`${title}n`]));

@@ -4,7 +4,7 @@ import { ClassModel } from '#client/class/model/class-model.svelte.ts';
 import { stepTimeLeft } from '#client/class/model/step-times.ts';
 import { Connection } from '#client/platform/net/connection.svelte.ts';
 import { RoomModel } from '#client/game/model/room-model.svelte.ts';
-import NextMission from '#client/game/room/campaign/NextMission.svelte';
+import NextNight from '#client/game/room/campaign/NextNight.svelte';
 import { deskView } from '../../support/classes.ts';
 import { FakeLine, settled } from '../../support/fake-socket.ts';
 import { friendsView } from '../../support/friends.ts';
@@ -77,7 +77,7 @@ test('the countdown to the next night is right when it appears late, and after a
   await open(RoomModel);
   await answer(waiting(30_000));
   await vi.advanceTimersByTimeAsync(10_000);
-  render(NextMission, { model, view: model.view, campaign: model.view.campaign });
+  render(NextNight, { model, view: model.view, campaign: model.view.campaign });
   expect(screen.getByRole('timer').textContent).toBe('Starts in 20 s');
   await jump(5000);
   await answer(waiting(14_000));

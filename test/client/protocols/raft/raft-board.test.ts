@@ -24,14 +24,14 @@ const linesOf = (challenge) => kit.planOf(challenge).flatMap(({ lines }) => line
 async function playOnBoard(challenge, ids) {
   cleanup();
   const attempt = new PuzzleAttack(kit, challenge);
-  const scene = () => kit.boardPositionOf(challenge, attempt.positions);
+  const picture = () => kit.boardPositionOf(challenge, attempt.positions);
   const onmove = (id) => attempt.play(model.legalMove(challenge, attempt.position, id));
-  const { rerender } = render(PositionBoard, { scene: scene(), onmove });
+  const { rerender } = render(PositionBoard, { picture: picture(), onmove });
   for (const id of ids) {
     for (let pages = 0; pages < 20 && !control(id); pages += 1)
       await fireEvent.click(screen.getByLabelText(`Letters to ${id[2]}`).querySelector('.pile'));
     await fireEvent.click(control(id));
-    await rerender({ scene: scene() });
+    await rerender({ picture: picture() });
     expect(kit.turnWords(challenge, attempt.positions)).toMatch(/^(?!.*(undefined|NaN| {2}))[ABC].+\.$/);
   }
   expect(attempt.moveIds).toEqual(ids);
@@ -80,7 +80,7 @@ test.each(outline.puzzles.slice(0, 8))(
     const attempt = new PuzzleAttack(kit, model.puzzle(id));
     for (const move of runSearch(searchForWin(model, attempt.challenge)).moves) {
       cleanup();
-      render(PositionBoard, { scene: kit.boardPositionOf(attempt.challenge, attempt.positions), onmove: () => {} });
+      render(PositionBoard, { picture: kit.boardPositionOf(attempt.challenge, attempt.positions), onmove: () => {} });
       expect(control(model.moveId(move)), model.moveId(move)).not.toBeNull();
       attempt.play(move);
     }

@@ -143,7 +143,7 @@ describe('a prediction question about a letter that is sent to two generals', ()
     const run = new PuzzleRun(kit, id);
     const { challenge, positions } = run.trial(repair);
     const shown = positions.slice(0, run.prediction(repair).at + 1);
-    render(PositionBoard, { scene: kit.boardPositionOf(challenge, shown) });
+    render(PositionBoard, { picture: kit.boardPositionOf(challenge, shown) });
     const replies = lane(sender).textContent.matchAll(/(\w), term \d\s+refused/g);
     expect(Array.from(replies, ([, name]) => name)).toEqual(refusers);
     for (const name of refusers) expect(kit.turnWords(challenge, shown)).toMatch(new RegExp(`${name} [^.]*refuses`));
@@ -201,7 +201,7 @@ test('a follower’s commit of a rival leader’s entry of the same term is expl
 describe('a delivered letter', () => {
   function letter(id, moves, move, hinted?) {
     const { challenge, positions } = after(id, moves);
-    render(PositionBoard, { scene: kit.boardPositionOf(challenge, positions), onmove: () => {}, hinted });
+    render(PositionBoard, { picture: kit.boardPositionOf(challenge, positions), onmove: () => {}, hinted });
     return document.querySelector(`[data-move=${move}]`);
   }
 

@@ -20,12 +20,12 @@ test.each(Object.keys(REPLIES))(
     const letter = { from: 'A1', kind };
     const history = [{ type: 'received', ...letter }, { type: 'raid' }, { type: 'received', ...letter }];
     const position = { armies: 3, seat: 'A2', history, notebook: 'working', down: [] };
-    const { story, open } = pictureOf({ prompt: { form: 'answer-ask' }, position });
+    const { events, open } = pictureOf({ prompt: { form: 'answer-ask' }, position });
     const texts = [
       words.letter(letter),
       words.kind(letter),
       words.face(letter).title,
-      ...story.map(({ title }) => title),
+      ...events.map(({ title }) => title),
       open.kind,
       optionFace(null, { kind: 'move', sends: kind, state: 'prepared' }).title,
       classWords.move({ seat: 'P1', command: { type: 'send', kind } }),

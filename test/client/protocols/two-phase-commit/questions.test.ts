@@ -55,7 +55,7 @@ test('the setting names exactly the camps that are down', () => {
 test('a general’s abort is listed before the late prepare, and no other story has it', () => {
   questionsWhere(({ explanation }) => explanation.reason.code === 'vote-late');
   for (const question of QUESTIONS) {
-    const at = pictureOf(question).story.findIndex(({ title }) => title === 'You time out and abort');
+    const at = pictureOf(question).events.findIndex(({ title }) => title === 'You time out and abort');
     expect(at).toBe(question.explanation.reason.code === 'vote-late' ? 0 : -1);
   }
 });

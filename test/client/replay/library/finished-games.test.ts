@@ -45,9 +45,9 @@ function finished(name, change = (events) => events) {
   const session = sessionOf(text);
   const { cast } = protocolIn(OFFERED_PROTOCOLS, header);
   const { verdict, extent } = judgeText(PROTOCOLS, text);
-  const story = gameOf(session).story(namedCast(cast));
+  const summary = gameOf(session).summary(namedCast(cast));
   const protocol = { ...session.protocol, cast };
-  return { ...session, protocol, verdict, extent, story, mistakes: countMistakes(story.charges) };
+  return { ...session, protocol, verdict, extent, summary, mistakes: countMistakes(summary.charges) };
 }
 
 async function row({ text, verdict, extent }, players = {}, students = []) {
@@ -100,20 +100,20 @@ describe.each([
     const game = finished(name);
     const text = await row(game);
     expect([game.mistakes, countIn(text)]).toEqual([mistakes, mistakes]);
-    expect(text).toContain(game.story.headline.words);
-    for (const sentence of game.story.cause) expect(text.toLowerCase()).toContain(sentence.toLowerCase());
+    expect(text).toContain(game.summary.headline.words);
+    for (const sentence of game.summary.cause) expect(text.toLowerCase()).toContain(sentence.toLowerCase());
   });
 
   test('has the same headline and count on its room’s card', async () => {
     const game = finished(name);
     const text = await roomCard(game);
-    expect(text).toContain(game.story.headline.words);
+    expect(text).toContain(game.summary.headline.words);
     expect(countIn(text)).toBe(mistakes);
   });
 
   test('has the same headline and count in the library', async () => {
     const game = finished(name);
-    const text = await libraryCard(recordEntry('game', game.text, game, SOURCE), game.story.headline.words);
+    const text = await libraryCard(recordEntry('game', game.text, game, SOURCE), game.summary.headline.words);
     expect(countIn(text)).toBe(mistakes);
   });
 });
@@ -155,13 +155,13 @@ describe('the library’s card for a player’s own game', () => {
 
   test.each(['break-o3', 'two-phase-commit/break-t3'])('says that the mistake in %s was theirs', async (name) => {
     const game = finished(name);
-    expect(await libraryCard(keptBy(game), game.story.headline.words)).toContain('1 mistake, yours');
+    expect(await libraryCard(keptBy(game), game.summary.headline.words)).toContain('1 mistake, yours');
   });
 
   test('doesn’t call another’s mistake theirs', async () => {
     const game = finished('story-stubborn');
     const kept = ownLogEntry(perspectiveOf(game.index, 'A2'), { verdict: game.verdict }, [], SOURCE);
-    expect(await libraryCard(kept, game.story.headline.words)).toMatch(/1 mistake, not yours/);
+    expect(await libraryCard(kept, game.summary.headline.words)).toMatch(/1 mistake, not yours/);
   });
 
   test('counts as having mistakes to practise only if the player made a real mistake', () => {

@@ -11,7 +11,7 @@ import { OFFERED_PROTOCOLS } from '#client/protocols/registry.ts';
 import { packFragment, unpackFragment } from '#client/replay/library/packing.ts';
 import { anonymise } from '#client/replay/library/share/anonymise.ts';
 import { lastingLinkTo, escapeLinkMarkup } from '#client/replay/library/share/lasting-link.ts';
-import { replayPlaceIn } from '#client/replay/viewer/address.ts';
+import { replayTargetIn } from '#client/replay/viewer/address.ts';
 import { ReplayedGame } from '#client/replay/viewer/game.svelte.ts';
 import { openRecord } from '#client/replay/viewer/open-session.ts';
 import { namedCast } from '#client/ui/words/named-cast.ts';
@@ -56,7 +56,7 @@ function tellingOf(session) {
     stops: game.stops(as).map((stop) => [stop.seq, stop.words(cast), stop.reason?.(cast)]),
     moves: game.lines(as).map((line) => game.words(line, as, cast)),
   }));
-  return { views, cause: game.story(cast).cause };
+  return { views, cause: game.summary(cast).cause };
 }
 
 /** Shares the game as played, and then its second part as a side line. */
@@ -69,7 +69,7 @@ async function expectRestored(given, seed) {
     const link = lastingLinkTo(protocol, { played: record, line, ...place });
     const shown = await open(line ? recordOfLine(record, line) : record);
     const { session } = await openLinkedSelection(PROTOCOLS, addressOf(link));
-    expect(replayPlaceIn(addressOf(link).search, session)).toEqual(place);
+    expect(replayTargetIn(addressOf(link).search, session)).toEqual(place);
     expect(verdictOf(session)).toEqual(verdictOf(shown));
     expect(tellingOf(session)).toEqual(tellingOf(shown));
     const ids = [record.header.seed, ...lettersIn(record), ...record.events.map(({ player }) => player)];

@@ -27,7 +27,7 @@ test.each(['first', 'road', 'storm', 'raids', 'turncoat'])(
       const { events } = game.session.index;
       const seated = events.find(({ type }) => type === 'seated').seq;
       if (seated === 1) continue;
-      const story = game.story(cast);
+      const summary = game.summary(cast);
       const { marks, posted } = game.session.index.drawing;
       const diagram = diagramPartOf(game.session.protocol, cast.names);
       const early = [
@@ -41,7 +41,7 @@ test.each(['first', 'road', 'storm', 'raids', 'turncoat'])(
         ...game.lines('all').flatMap((line) => (line.first < seated ? [game.words(line, 'all', cast)] : [])),
         ...marks.flatMap((mark) => (mark.seq < seated ? [markTitle(diagram, mark)] : [])),
         ...[...posted.values()].flatMap((one) => (one.seq < seated ? [letterTitle(diagram, one)] : [])),
-        ...story.beats.flatMap(({ seq, words }) => (seq < seated ? [words] : [])),
+        ...summary.beats.flatMap(({ seq, words }) => (seq < seated ? [words] : [])),
         ...events.flatMap(({ seq, standing }) => (standing ? [game.track('all').words(seq, cast)] : [])),
       ];
       expect(early.filter((words) => PERSON.test(words))).toEqual([]);
@@ -60,7 +60,7 @@ test('a fort that no player wrote about says so, despite scripted earlier moves 
   const forts = await fortsOf(playedNight('raids', { idle: ['P1', 'P2', 'P3'] }));
   expect(new Set(forts.map(({ account }) => account.outcome))).toEqual(new Set(['undecided', 'consensus']));
   for (const game of forts)
-    expect(game.story(cast).cause.slice(game.account.outcome === 'consensus' ? 1 : 0)).toEqual([
+    expect(game.summary(cast).cause.slice(game.account.outcome === 'consensus' ? 1 : 0)).toEqual([
       'Nobody wrote about this fort tonight.',
     ]);
 });
@@ -71,7 +71,7 @@ test('in a stored night of the first edition, every ambush is attributed to the 
   // A letter whose copy was ambushed too counts once.
   const ambushed = new Set(night.text.match(/"letter":"[^"]+"(?=,"copy":\d+,"byRed")/g));
   expect(forts.flatMap(({ account }) => account.catches)).toHaveLength(ambushed.size);
-  const told = forts.flatMap((game) => game.story(cast).beats.map(({ words }) => words)).join(' ');
+  const told = forts.flatMap((game) => game.summary(cast).beats.map(({ words }) => words)).join(' ');
   expect(told).toContain('the turncoat captured');
   expect(told).not.toContain('red army');
 });

@@ -1,7 +1,7 @@
 import { cleanup, render, screen } from '../../support/render.ts';
 import { flushSync } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { replayPlaceIn, searchWith } from '#client/replay/viewer/address.ts';
+import { replayTargetIn, searchWith } from '#client/replay/viewer/address.ts';
 import OpenSession from '#client/pages/OpenSession.svelte';
 import { exampleSession, ownSession } from '../../support/replays.ts';
 import { fakeJudge } from '../../support/stand-ins.ts';
@@ -12,8 +12,8 @@ const session = exampleSession('story-crossing');
 
 describe('the replay position in the URL', () => {
   test('is parsed into an event number and a viewpoint', () => {
-    expect(replayPlaceIn('?at=46&as=P1', session)).toEqual({ seq: 46, as: 'P1' });
-    expect(replayPlaceIn('', session)).toEqual({ seq: 0, as: 'all' });
+    expect(replayTargetIn('?at=46&as=P1', session)).toEqual({ seq: 46, as: 'P1' });
+    expect(replayTargetIn('', session)).toEqual({ seq: 0, as: 'all' });
   });
 
   test.each([
@@ -24,12 +24,12 @@ describe('the replay position in the URL', () => {
     ['?at=soon&as=P9', { seq: 0, as: 'all' }],
     ['?at=&as=', { seq: 0, as: 'all' }],
   ] as const)('is clamped or reset if it is invalid: %s', (search, place) => {
-    expect(replayPlaceIn(search, session)).toEqual(place);
+    expect(replayTargetIn(search, session)).toEqual(place);
   });
 
   test('is always from the player’s own seat if only their log is available', () => {
     const own = ownSession('story-crossing', 'A2');
-    expect(replayPlaceIn('?at=99&as=P1', own)).toEqual({ seq: own.log.events.length, as: 'A2' });
+    expect(replayTargetIn('?at=99&as=P1', own)).toEqual({ seq: own.log.events.length, as: 'A2' });
   });
 
   test('is written without changing other parameters', () => {

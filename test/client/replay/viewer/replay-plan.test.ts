@@ -56,9 +56,9 @@ test.each([
     expect(document.body.textContent).not.toMatch(BLAME);
     await fireEvent.keyDown(window, { key: 'ArrowRight' });
   }
-  const story = (await summaryOfGame(OFFERED_PROTOCOLS, await library.find(card.id))).story?.();
-  expect(story?.charges).toEqual([]);
-  expect(story?.headline.words).toBe(document.querySelector('.result h2')?.textContent);
+  const summary = (await summaryOfGame(OFFERED_PROTOCOLS, await library.find(card.id))).summary?.();
+  expect(summary?.charges).toEqual([]);
+  expect(summary?.headline.words).toBe(document.querySelector('.result h2')?.textContent);
 });
 
 test('a puzzle’s replay shows only the officers in that puzzle, and ends by quoting the plan’s faulty rule', async () => {

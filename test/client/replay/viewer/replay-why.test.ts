@@ -87,7 +87,7 @@ describe('the verdict and its explanation', () => {
         )
         .not.toContain(timeOf(game, line.fault));
       expect
-        .soft([corrected.story(cast).outcome, ...lines.map((one) => corrected.words(one, 'all', cast))].join(), name)
+        .soft([corrected.summary(cast).outcome, ...lines.map((one) => corrected.words(one, 'all', cast))].join(), name)
         .not.toMatch(/undefined|\{/);
       if (game.account.blame.some(({ seq }) => seq === line.fault.seq))
         expect.soft(corrected.verdict.outcome, name).not.toBe('broken');

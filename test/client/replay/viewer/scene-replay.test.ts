@@ -37,12 +37,12 @@ function played(id: string, person: Seat) {
 const cast = namedCast(castOf({}));
 const stopWords = (stop) => stop.words(cast).replaceAll('\u00a0', ' ');
 const rowsOf = ({ seqs, words }: ReplayTrack): readonly string[] => seqs.map((seq) => words(seq, cast));
-const storyFor = (verdict, index, seat) => replay.story(replay.account(verdict, index), { seat, cast });
+const summaryFor = (verdict, index, seat) => replay.summary(replay.account(verdict, index), { seat, cast });
 
 test('a scene that stops when a time is chosen ends on the choice, without a battle', () => {
   const { verdict, index } = played('red-army', 'A1');
   expect(replay.stops(index, replay.account(verdict, index)).at(-1)?.icon).toBe('diamond');
-  const { headline, cause, charge, battle } = storyFor(verdict, index, null);
+  const { headline, cause, charge, battle } = summaryFor(verdict, index, null);
   expect(headline).toEqual({ words: expect.stringMatching(/^Consensus reached: \d\d:00$/), won: true });
   expect(cause.join()).toContain('it was chosen');
   expect(cause.join()).not.toMatch(/dawn|attack/);
@@ -65,7 +65,7 @@ test('a lesson’s guided replay has a stop where a minority accepts a time that
 
 test('an officer who learns the time in a later round is told which round that was', () => {
   const { verdict, index } = played('crossing', 'P1');
-  expect(storyFor(verdict, index, 'P1').insight).toMatch(/^You knew once it was chosen again under number 3/);
+  expect(summaryFor(verdict, index, 'P1').insight).toMatch(/^You knew once it was chosen again under number 3/);
 });
 
 test('a scene’s replay opens at the event that the verdict names, although prompts are left out', () => {
@@ -98,9 +98,9 @@ describe('rain that erases a notebook', () => {
     expect(sheet).toContain('G10');
     expect(sheet).toContain('Nobody’s fault');
     expect(screen.getByRole('heading', { name: 'No mistakes' })).toBeTruthy();
-    const story = storyFor(verdict, index, 'A2');
-    expect(render(OwnVerdict, { story, seat: 'A2' }).container.textContent).toBe('');
-    expect(storyFor(verdict, index, 'A2').cause.at(-1)).toMatch(/^Not your fault/);
+    const summary = summaryFor(verdict, index, 'A2');
+    expect(render(OwnVerdict, { summary, seat: 'A2' }).container.textContent).toBe('');
+    expect(summaryFor(verdict, index, 'A2').cause.at(-1)).toMatch(/^Not your fault/);
   });
 
   test('is not offered as a mistake to retry, whether the general then reports from notebook or memory', () => {

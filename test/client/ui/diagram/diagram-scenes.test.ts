@@ -98,13 +98,13 @@ for (const scene of ['story-sequential', 'story-crossing'] as const) {
 
       test(`a captured letter’s cross lies just before the lane that it didn’t reach (turned: ${turned})`, () => {
         const picture = pictureIn(scene, turned);
-        const places = picture.lanes.map(({ at }) => at);
+        const positions = picture.lanes.map(({ at }) => at);
         const lost = picture.letters.filter(({ fate }) => fate === 'captured');
         expect(lost).toHaveLength(scene === 'story-crossing' ? 3 : 0);
         for (const { letter, start, end } of lost) {
           const goal = picture.lanes.findIndex(({ seat }) => seat === letter.to);
-          const down = (places[goal] ?? NaN) > start[axis];
-          const gutter = [places[goal] ?? NaN, places[goal + (down ? -1 : 1)] ?? NaN].sort((a, b) => a - b);
+          const down = (positions[goal] ?? NaN) > start[axis];
+          const gutter = [positions[goal] ?? NaN, positions[goal + (down ? -1 : 1)] ?? NaN].sort((a, b) => a - b);
           expect(end[axis], letter.id).toBeGreaterThan((gutter[0] ?? NaN) + (turned ? 0 : 17));
           expect(end[axis], letter.id).toBeLessThan((gutter[1] ?? NaN) - (turned ? 0 : 17));
         }

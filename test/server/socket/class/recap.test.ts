@@ -1,6 +1,6 @@
 /** The replay of a whole sitting, as the server gives it. */
 import { describe, expect, test, vi } from 'vitest';
-import { placeOfMark, placeOfMoment } from '#client/class/dashboard/recap/place.ts';
+import { targetOfMark, targetOfMoment } from '#client/class/dashboard/recap/target.ts';
 import { actRows } from '#shared/class/marks/acts-spreadsheet.ts';
 import { protocolIn } from '#shared/engine/game/protocol-id.ts';
 import { isMistake } from '#shared/engine/game/verdict.ts';
@@ -36,7 +36,7 @@ describe.each(Object.keys(GAMES))('a meeting of %s', (kind) => {
         if (game.result !== 'broken')
           expect(game.result === 'agreed').toBe(protocolIn(PROTOCOLS, verdict).stars(verdict).agreed);
         for (const mark of game.marks) {
-          const place = placeOfMark(game, mark);
+          const place = targetOfMark(game, mark);
           const own = await gameOf(live, place.session);
           expect(mark.at).toBe(own.events[place.seq - 1].at);
           if (mark.kind === 'stopped') continue;
@@ -57,7 +57,7 @@ describe.each(Object.keys(GAMES))('a meeting of %s', (kind) => {
       }
       expect(moments.length).toBeLessThanOrEqual(5);
       for (const { origin } of moments.filter((one) => one.origin.what !== 'stopped')) {
-        const { session, seq } = placeOfMoment(origin);
+        const { session, seq } = targetOfMoment(origin);
         expect((await gameOf(live, session)).acts.find((act) => act.seq === seq).seat).toBe(origin.seat);
       }
     },

@@ -103,11 +103,11 @@ test('in a vertical picture, time runs down and lanes stand side by side', () =>
 
 describe('a label', () => {
   const within = { x: 0, y: 0, width: 200, height: 100 };
-  const place = (x: number) => ({ at: { x, y: 50 }, anchor: 'start' as const });
+  const offset = (x: number) => ({ at: { x, y: 50 }, anchor: 'start' as const });
 
   test('takes the first place that is free', () => {
     const boxes = [{ x: 0, y: 40, width: 60, height: 20 }];
-    const [label] = placeLabels([{ key: 'a', lines: ['ok 1'], places: [place(10), place(80)] }], {
+    const [label] = placeLabels([{ key: 'a', lines: ['ok 1'], positions: [offset(10), offset(80)] }], {
       within,
       boxes,
       lines: [],
@@ -117,7 +117,7 @@ describe('a label', () => {
 
   test('is shortened where only its short form fits', () => {
     const linesAt = (x: number) =>
-      placeLabels([{ key: 'a', lines: ['promise #1'], short: 'promise', places: [place(x)] }], {
+      placeLabels([{ key: 'a', lines: ['promise #1'], short: 'promise', positions: [offset(x)] }], {
         within,
         boxes: [],
         lines: [],
@@ -127,7 +127,7 @@ describe('a label', () => {
 
   test('is left out where it would lie on a letter, or reach out of the picture', () => {
     const line = { start: { x: 0, y: 0 }, end: { x: 100, y: 90 } };
-    const wanted = [{ key: 'a', lines: ['ok 1'], places: [place(40), place(190)] }];
+    const wanted = [{ key: 'a', lines: ['ok 1'], positions: [offset(40), offset(190)] }];
     expect(placeLabels(wanted, { within, boxes: [], lines: [line] })).toEqual([]);
   });
 });

@@ -237,8 +237,8 @@ describe('a record in which everything happens at once', () => {
   test('an answer is drawn after its letter arrives, and no two answers share a point', () => {
     for (const { start, end, letter } of state.waits.done) expect((end ?? 0) - start, letter.id).toBeGreaterThan(0);
     const answers = state.marks.filter(({ type }) => type === 'promise' || type === 'vote' || type === 'refusal');
-    const places = answers.map(({ seat, time }) => `${seat} ${time}`);
-    expect(new Set(places).size).toBe(places.length);
+    const positions = answers.map(({ seat, time }) => `${seat} ${time}`);
+    expect(new Set(positions).size).toBe(positions.length);
   });
 
   test('an acceptance is spaced apart from the general’s previous answer, with extra room for a reported vote’s label', () => {

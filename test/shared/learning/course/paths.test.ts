@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { COURSE_ITEMS, findItem, TRACKS, type Item } from '#shared/learning/course/course.ts';
-import { nextInCourse, placeOnPath } from '#shared/learning/course/paths.ts';
+import { nextInCourse, positionOnPath } from '#shared/learning/course/paths.ts';
 
 const idsOf = (items: readonly Item[]): string[] => items.map(({ id }) => id);
 const doneOf =
   (...done: readonly string[]) =>
   (id: string) =>
     done.includes(id);
-const pathOf = (id: string) => idsOf(placeOnPath(findItem(id)).path.items);
-const PLACES = TRACKS.flatMap((track) => track.items.map((item) => placeOnPath(item)));
+const pathOf = (id: string) => idsOf(positionOnPath(findItem(id)).path.items);
+const PLACES = TRACKS.flatMap((track) => track.items.map((item) => positionOnPath(item)));
 const PATHS = PLACES.filter(({ number }) => number === 1).map(({ path }) => path);
 const CORE = pathOf('replicas');
 const COMMIT = pathOf('all-or-none');
@@ -19,7 +19,7 @@ test('every course item is on exactly one path, and placeOnPath gives its positi
   expect(PATHS.flatMap(({ items }) => idsOf(items)).sort()).toEqual(idsOf(COURSE_ITEMS).sort());
   for (const path of PATHS) {
     const count = path.items.length;
-    expect(path.items.map((item) => placeOnPath(item))).toEqual(
+    expect(path.items.map((item) => positionOnPath(item))).toEqual(
       path.items.map((_, at) => ({ path, number: at + 1, count })),
     );
   }

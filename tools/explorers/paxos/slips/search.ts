@@ -4,7 +4,7 @@ import { ARMIES, numbersUpTo } from '../setting.ts';
 import { boundFor } from './bound.ts';
 import type { SlipId } from './id.ts';
 import { ACCEPTS_OF, grantedByQuorum } from './masks.ts';
-import { newSlipWorld, type Move, type Place, type SlipState, type SlipWorld, type Successor } from './world.ts';
+import { newSlipWorld, type Move, type Address, type SlipState, type SlipWorld, type Successor } from './world.ts';
 
 export type Search =
   | { readonly found: true; readonly moves: readonly Move[]; readonly acts: number; readonly states: number }
@@ -26,15 +26,15 @@ export function search(numbers: number, slips: readonly SlipId[]): Search {
   const waiting: Found[][] = [];
 
   function reach(state: SlipState, acts: number, parent: Found | null): void {
-    const { outer, inner } = world.placeOf(state);
-    const places = (found[outer] ??= new Map<number, Found>());
-    const known = places.get(inner);
+    const { outer, inner } = world.addressOf(state);
+    const byInner = (found[outer] ??= new Map<number, Found>());
+    const known = byInner.get(inner);
     if (known && known.acts <= acts) return;
     const node = known ?? { state, acts, parent };
     node.acts = acts;
     node.parent = parent;
     if (!known) {
-      places.set(inner, node);
+      byInner.set(inner, node);
       states += 1;
     }
     (waiting[acts + bound(state)] ??= []).push(node);
@@ -89,9 +89,9 @@ function movesTo(world: SlipWorld, last: Found): readonly Move[] {
   let here: { readonly state: SlipState; readonly acts: number } | undefined = way[0];
   for (const { state, acts } of way.slice(1)) {
     const before: number = here?.acts ?? 0;
-    const place = world.placeOf(state);
+    const address = world.addressOf(state);
     const next: Successor | undefined = (here ? world.successors(here.state) : []).find(
-      (one) => before + one.acts === acts && isAt(world, one.state, place),
+      (one) => before + one.acts === acts && isAt(world, one.state, address),
     );
     if (next === undefined) throw new Error('a state was found that no way leads to');
     moves.push(next.move);
@@ -100,7 +100,7 @@ function movesTo(world: SlipWorld, last: Found): readonly Move[] {
   return moves;
 }
 
-function isAt(world: SlipWorld, state: SlipState, place: Place): boolean {
-  const { outer, inner } = world.placeOf(state);
-  return outer === place.outer && inner === place.inner;
+function isAt(world: SlipWorld, state: SlipState, address: Address): boolean {
+  const { outer, inner } = world.addressOf(state);
+  return outer === address.outer && inner === address.inner;
 }

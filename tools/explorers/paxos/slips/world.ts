@@ -26,7 +26,7 @@ export interface Successor {
 }
 
 /** Where a state is kept: one number for its officers and slips, one for its generals. */
-export interface Place {
+export interface Address {
   readonly outer: number;
   readonly inner: number;
 }
@@ -35,7 +35,7 @@ export interface SlipWorld {
   readonly start: (owners: Officers['owners']) => SlipState;
   readonly successors: (state: SlipState) => readonly Successor[];
   /** The same for states that differ only in which general is which, and which value is which. */
-  readonly placeOf: (state: SlipState) => Place;
+  readonly addressOf: (state: SlipState) => Address;
 }
 
 export function newSlipWorld(numbers: number, slips: readonly SlipId[]): SlipWorld {
@@ -71,16 +71,16 @@ export function newSlipWorld(numbers: number, slips: readonly SlipId[]): SlipWor
     return found;
   }
 
-  function placeWith(officers: OfficersNode, [a, b, c]: readonly GeneralNode[], left: number): Place {
+  function addressWith(officers: OfficersNode, [a, b, c]: readonly GeneralNode[], left: number): Address {
     const ids = [a?.id ?? 0, b?.id ?? 0, c?.id ?? 0] as const;
     const low = Math.min(...ids);
     const high = Math.max(...ids);
     return { outer: officers.id * bitsOfLeft + left, inner: pack(low, ids[0] + ids[1] + ids[2] - low - high, high) };
   }
 
-  function placeOf({ officers, generals, left }: SlipState): Place {
-    const plain = placeWith(officers, generals, left);
-    const mirror = placeWith(nodes.mirrorOfOfficers(officers), generals.map(nodes.mirrorOf), left);
+  function addressOf({ officers, generals, left }: SlipState): Address {
+    const plain = addressWith(officers, generals, left);
+    const mirror = addressWith(nodes.mirrorOfOfficers(officers), generals.map(nodes.mirrorOf), left);
     return plain.outer - mirror.outer || plain.inner - mirror.inner ? lower(plain, mirror) : plain;
   }
 
@@ -91,11 +91,11 @@ export function newSlipWorld(numbers: number, slips: readonly SlipId[]): SlipWor
       left: bitsOfLeft - 1,
     }),
     successors,
-    placeOf,
+    addressOf,
   };
 }
 
-function lower(a: Place, b: Place): Place {
+function lower(a: Address, b: Address): Address {
   return a.outer < b.outer || (a.outer === b.outer && a.inner < b.inner) ? a : b;
 }
 

@@ -39,7 +39,7 @@
   });
 
   async function show(fault: LessonFault): Promise<void> {
-    if (!(await focusField(fault.path))) json?.show(editing.placeOf(fault));
+    if (!(await focusField(fault.path))) json?.show(editing.rangeOf(fault));
   }
 
   const isVersion1 = $derived(editing.at('format') === SCRIPT_FORMAT);

@@ -46,8 +46,8 @@
       fresh={editing.freshStep}
       movable
     >
-      {#snippet children(place: string, i: number)}
-        <StepFields {editing} path={place} name={name({ number: i + 1 })} />
+      {#snippet children(itemPath: string, i: number)}
+        <StepFields {editing} path={itemPath} name={name({ number: i + 1 })} />
       {/snippet}
     </ListOf>
   {/each}

@@ -36,8 +36,8 @@
     ] as const as [path, heading] (path)
   }
     <ListOf {editing} {path} {heading} entry={paragraph} fresh={{}}>
-      {#snippet children(place: string, i: number)}
-        <TextPair {editing} path={place} label={paragraph(i + 1)} />
+      {#snippet children(itemPath: string, i: number)}
+        <TextPair {editing} path={itemPath} label={paragraph(i + 1)} />
       {/snippet}
     </ListOf>
   {/each}

@@ -99,7 +99,7 @@ export class EditedLesson implements EditableSettings {
     return words.filter((one, i) => words.indexOf(one) === i);
   }
 
-  placeOf({ code, path, params }: LessonFault): TextRange {
+  rangeOf({ code, path, params }: LessonFault): TextRange {
     if (code !== 'not-json') return path === '' ? { from: 0, to: 0 } : rangeOfPath(this.text, path);
     const from = offsetOf(this.text, Number(params['line']), Number(params['column']));
     return { from, to: from + 1 };

@@ -19,7 +19,7 @@
 
   /** The result of a night: how far the army got, why it stopped, and who did what. */
   interface Props {
-    story: NightSummary;
+    summary: NightSummary;
     onopen?: ((fort: number) => void) | undefined;
     /** True if embedded in a page that has its own heading. */
     within?: boolean;
@@ -27,11 +27,11 @@
     isLast?: boolean;
     children?: Snippet;
   }
-  let { story, onopen, within = false, isLast = false, children }: Props = $props();
+  let { summary, onopen, within = false, isLast = false, children }: Props = $props();
 
   let selected = $state<number | null>(null);
-  const { treason, longLetters, namesMultiPaxos, nearMiss } = $derived(story);
-  const mistakes = $derived(story.charges.filter(({ kind }) => kind === 'mistake'));
+  const { treason, longLetters, namesMultiPaxos, nearMiss } = $derived(summary);
+  const mistakes = $derived(summary.charges.filter(({ kind }) => kind === 'mistake'));
 
   /** Closes the sheet and waits a tick, so that it first returns the focus to its fort. */
   async function open(fort: number): Promise<void> {
@@ -56,33 +56,33 @@
   {#if isLast}{@render children?.()}{/if}
   <div class="stack-3">
     {#if within}
-      <h2 class="heading-5 breaks">{story.headline.words}</h2>
+      <h2 class="heading-5 breaks">{summary.headline.words}</h2>
     {:else}
-      <ResultHeader headline={story.headline} />
+      <ResultHeader headline={summary.headline} />
     {/if}
-    <OwnMistake words={story.ownMistake} />
-    {#if story.bots}
-      <p class="row-2 bold"><Icon name="bot" />{story.bots}</p>
+    <OwnMistake words={summary.ownMistake} />
+    {#if summary.bots}
+      <p class="row-2 bold"><Icon name="bot" />{summary.bots}</p>
     {/if}
-    {#if namesMultiPaxos}<LongLetters story={longLetters} explains />{/if}
+    {#if namesMultiPaxos}<LongLetters summary={longLetters} explains />{/if}
     <div>
       <Road
         label={m.fort_all()}
         tiles={withStars(
-          story.forts.map(({ tile }) => tile),
-          story.goals,
-          story.taken,
+          summary.forts.map(({ tile }) => tile),
+          summary.goals,
+          summary.taken,
         )}
-        run={story.taken}
+        run={summary.taken}
         onselect={(fort: number) => (selected = fort)}
         opens
       />
       <p class="muted small screen-only">{m.march_dawn_tap()}</p>
     </div>
-    <p class="cause breaks"><b>{story.halt}</b>{sentenceGap()}{sentences(story.why)}</p>
-    {#each story.footnotes as words (words)}<p class="muted small">{words}</p>{/each}
-    {#if longLetters && !namesMultiPaxos}<LongLetters story={longLetters} explains={false} />{/if}
-    <TeamStars stars={story.stars} />
+    <p class="cause breaks"><b>{summary.halt}</b>{sentenceGap()}{sentences(summary.why)}</p>
+    {#each summary.footnotes as words (words)}<p class="muted small">{words}</p>{/each}
+    {#if longLetters && !namesMultiPaxos}<LongLetters summary={longLetters} explains={false} />{/if}
+    <TeamStars stars={summary.stars} />
     <!-- A single mistake needs no list, because the third star's text describes it. -->
     {#if mistakes.length > 1}
       <h3 class="heading-3">{m.march_dawn_mistakes()}</h3>
@@ -94,15 +94,15 @@
         {/each}
       </ul>
     {/if}
-    {#if nearMiss}<NearMiss story={nearMiss} />{/if}
-    <CreditList credits={story.credits} />
+    {#if nearMiss}<NearMiss summary={nearMiss} />{/if}
+    <CreditList credits={summary.credits} />
   </div>
   {#if !isLast}{@render children?.()}{/if}
 </EndingColumns>
 {#if selected !== null}
   {const fort = $derived(selected)}
   <FortSheet
-    fort={atFort(story.forts, fort)}
+    fort={atFort(summary.forts, fort)}
     onopen={onopen && (() => void open(fort))}
     onclose={() => (selected = null)}
   />

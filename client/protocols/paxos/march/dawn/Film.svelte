@@ -15,57 +15,57 @@
 
   /** The army takes fort after fort, and stops at the gap. Then the turncoat is unmasked. */
   interface Props {
-    story: NightSummary;
+    summary: NightSummary;
     /** How many milliseconds ago the film began for everyone else. */
     since: number;
     onend: () => void;
   }
-  let { story, since, onend }: Props = $props();
+  let { summary, since, onend }: Props = $props();
 
   const cast = useCast();
   const began = performance.now() - untrack(() => since);
   const clock = new PolledValue(() => performance.now() - began, FILM_TICK_MS);
 
-  const { treason } = $derived(story);
-  const { scene, run } = $derived(nightFrameAt(clock.now, story.taken, treason !== null));
+  const { treason } = $derived(summary);
+  const { shot, run } = $derived(nightFrameAt(clock.now, summary.taken, treason !== null));
   $effect(() => {
-    if (scene === 'over') untrack(onend);
+    if (shot === 'over') untrack(onend);
   });
 
-  const halted = $derived(scene !== 'fog' && scene !== 'march');
-  const unmasking = $derived(scene === 'suspense' || scene === 'reveal');
+  const halted = $derived(shot !== 'fog' && shot !== 'march');
+  const unmasking = $derived(shot === 'suspense' || shot === 'reveal');
   const tiles = $derived(
-    story.forts.map(({ tile }, i): FortTile =>
+    summary.forts.map(({ tile }, i): FortTile =>
       halted || i < run ? tile : { name: tile.name, note: '', label: '', look: 'standing', army: 0 },
     ),
   );
   const [title, ...lines] = $derived.by(() => {
-    if (scene === 'fog') return [m.march_dawn_opening()];
-    if (scene === 'march') return [story.forts[run - 1]?.fall];
-    if (scene === 'suspense') return [m.march_dawn_suspense()];
-    if (scene === 'reveal' && treason) return [treason.title, ...treason.acts.slice(0, 2).map(({ words }) => words)];
-    return [story.halt, ...story.gist];
+    if (shot === 'fog') return [m.march_dawn_opening()];
+    if (shot === 'march') return [summary.forts[run - 1]?.fall];
+    if (shot === 'suspense') return [m.march_dawn_suspense()];
+    if (shot === 'reveal' && treason) return [treason.title, ...treason.acts.slice(0, 2).map(({ words }) => words)];
+    return [summary.halt, ...summary.gist];
   });
 </script>
 
 <FilmFrame
   steps={tiles.length}
-  step={scene === 'fog' ? -1 : halted ? run : run - 1}
-  tone={scene === 'reveal' ? 'captured' : undefined}
-  hurried={scene === 'march'}
+  step={shot === 'fog' ? -1 : halted ? run : run - 1}
+  tone={shot === 'reveal' ? 'captured' : undefined}
+  hurried={shot === 'march'}
   {onend}
 >
   <div class={['picture', { long: tiles.length > 4 }]} aria-hidden="true">
     <div class={['sky stack-3 one-column', { unmasking }]}>
       {#if treason && unmasking}
-        <div class={['suspects', scene]}>
-          {#each proposersOf(story.armies) as seat, i (seat)}
-            <p class={{ guilty: scene === 'reveal' && seat === treason.seat }} style:--turn={i}>
+        <div class={['suspects', shot]}>
+          {#each proposersOf(summary.armies) as seat, i (seat)}
+            <p class={{ guilty: shot === 'reveal' && seat === treason.seat }} style:--turn={i}>
               <Badge {seat} size="3.5rem" /><span class="one-line" data-cuts>{cast.sentence(cast.label(seat))}</span>
             </p>
           {/each}
         </div>
-        {#if scene === 'reveal'}<p class="result heading-4">{treason.result}</p>{/if}
+        {#if shot === 'reveal'}<p class="result heading-4">{treason.result}</p>{/if}
       {:else}
         <i class="sun" style:--risen={run / tiles.length}></i>
         <p class="score heading-5">
@@ -74,7 +74,7 @@
       {/if}
     </div>
     {#if !unmasking}
-      <Road label={m.fort_all()} tiles={withStars(tiles, story.goals, run)} {run} large />
+      <Road label={m.fort_all()} tiles={withStars(tiles, summary.goals, run)} {run} large />
     {/if}
   </div>
   {#snippet caption()}

@@ -15,7 +15,7 @@
     $props();
 
   const cast = useCast();
-  const { headline, cause, beats, charges, credits } = $derived(fort.story);
+  const { headline, cause, beats, charges, credits } = $derived(fort.summary);
 </script>
 
 <Dialog title={fort.tile.name} low {onclose}>
@@ -30,5 +30,5 @@
   <CreditList {credits} />
   {#if fort.hasVanguard}<p class="muted small">{m.fort_vanguard_is()}</p>{/if}
   <ChargeList {charges} showsId={false} />
-  {#if fort.nearMiss}<NearMiss story={fort.nearMiss} />{/if}
+  {#if fort.nearMiss}<NearMiss summary={fort.nearMiss} />{/if}
 </Dialog>

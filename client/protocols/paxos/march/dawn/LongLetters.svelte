@@ -2,11 +2,11 @@
   import { m } from '#messages';
   import Emblem from '#client/ui/parts/Emblem.svelte';
   import Icon from '#client/ui/parts/Icon.svelte';
-  import type { LongLetterStory } from './long-letter-story.ts';
+  import type { LongLetterWords } from './long-letter-words.ts';
   import { sentenceGap } from '#client/ui/words/text.ts';
 
   /** The letters that were saved, and the road as a log with its leaders. `story` is null without the record. */
-  let { story, explains }: { story: LongLetterStory | null; explains: boolean } = $props();
+  let { summary, explains }: { summary: LongLetterWords | null; explains: boolean } = $props();
 
   /** A longer row of envelopes is cut short. Its number still counts them all. */
   const MAX_DRAWN = 96;
@@ -30,24 +30,24 @@
 <section class="card" aria-label={m.march_post_long()}>
   {#if explains}
     <div class="on-valley stack-2">
-      <h3 class="heading-4">{story?.leaders ? m.march_multi_done() : m.march_multi_idea()}</h3>
+      <h3 class="heading-4">{summary?.leaders ? m.march_multi_done() : m.march_multi_idea()}</h3>
       <p>{m.march_multi_names()}</p>
       <p class="small"><b>{m.march_multi_why()}</b>{sentenceGap()}{m.march_multi_why_words()}</p>
       <p class="small"><b>{m.march_multi_when()}</b>{sentenceGap()}{m.march_multi_when_words()}</p>
       <p class="small"><b>{m.march_multi_real()}</b>{sentenceGap()}{m.march_multi_real_words()}</p>
     </div>
   {/if}
-  {#if story}
+  {#if summary}
     <div class="stack-2">
-      <h3 class="heading-4">{story.title}</h3>
+      <h3 class="heading-4">{summary.title}</h3>
       <dl class="postage small">
-        {@render pile(m.march_post_single(), story.postage.fortByFort, false)}
-        {@render pile(m.march_post_long(), story.postage.long, true)}
+        {@render pile(m.march_post_single(), summary.postage.fortByFort, false)}
+        {@render pile(m.march_post_long(), summary.postage.long, true)}
       </dl>
-      <p class="muted small">{story.basis}</p>
-      {#if story.log.length > 0}
-        <div class="log equal-columns" role="img" aria-label={story.leaders ?? story.duel}>
-          {#each story.log as { name, army, isContested }, i (i)}
+      <p class="muted small">{summary.basis}</p>
+      {#if summary.log.length > 0}
+        <div class="log equal-columns" role="img" aria-label={summary.leaders ?? summary.duel}>
+          {#each summary.log as { name, army, isContested }, i (i)}
             <span class="entry" title={name}>
               {name.charAt(0)}
               {#if army > 0}<Emblem {army} />{/if}
@@ -55,10 +55,10 @@
             </span>
           {/each}
         </div>
-        {#if story.leaders}<p class="small breaks" aria-hidden="true">{story.leaders}</p>{/if}
+        {#if summary.leaders}<p class="small breaks" aria-hidden="true">{summary.leaders}</p>{/if}
       {/if}
-      {#if story.duel}
-        <p class="row-2 small breaks"><Icon name="duel" />{story.duel}</p>
+      {#if summary.duel}
+        <p class="row-2 small breaks"><Icon name="duel" />{summary.duel}</p>
       {/if}
     </div>
   {/if}

@@ -1,21 +1,21 @@
 <script lang="ts">
   import { m } from '#messages';
   import Badge from '#client/ui/parts/Badge.svelte';
-  import type { NearMissStory } from './near-miss-story.ts';
+  import type { NearMissWords } from './near-miss-words.ts';
   import { sentenceGap } from '#client/ui/words/text.ts';
 
   /** Each step shows its generals in fixed columns, so that the reader can see where two majorities meet. */
-  let { story }: { story: NearMissStory } = $props();
+  let { summary }: { summary: NearMissWords } = $props();
 </script>
 
 <section class="stack-2">
-  <h3 class="heading-4">{story.title}</h3>
-  <p class="small breaks"><b>{story.mistake}</b>{sentenceGap()}{m.march_near_suppose()}</p>
+  <h3 class="heading-4">{summary.title}</h3>
+  <p class="small breaks"><b>{summary.mistake}</b>{sentenceGap()}{m.march_near_suppose()}</p>
   <ol class="small">
-    {#each story.steps as { words, generals, chosen }, i (i)}
+    {#each summary.steps as { words, generals, chosen }, i (i)}
       <li class="row-2 ruled">
         <span class="generals">
-          {#each story.generals as seat (seat)}
+          {#each summary.generals as seat (seat)}
             <span class={{ absent: !generals.includes(seat) }}>
               <Badge {seat} size="1.375rem" />
             </span>
@@ -28,7 +28,7 @@
       </li>
     {/each}
   </ol>
-  <p class="fault-text"><b>{story.ending}</b></p>
+  <p class="fault-text"><b>{summary.ending}</b></p>
 </section>
 
 <style>

@@ -5,7 +5,7 @@ import { atFort } from '#shared/protocols/paxos/march/header.ts';
 import type { MoveRef } from '#shared/engine/replay/account.ts';
 import { m } from '#messages';
 import type { Reader } from '#client/replay/viewer/summary.ts';
-import { storyPhrases } from '#client/replay/viewer/voice.ts';
+import { summaryPhrases } from '#client/replay/viewer/voice.ts';
 import { listed } from '#client/ui/words/text.ts';
 import { letterLabel } from '../../words/letters.ts';
 import { fortName } from '../../words/forts.ts';
@@ -21,7 +21,7 @@ export function nightVoice(account: NightAccount, reader: Reader) {
   }
   function who(move: MoveRef | FortMove): string {
     const counted = 'fort' in move ? atFort(account.forts, move.fort).account : account;
-    return storyPhrases(counted, reader, letterLabel).who(move.seat, move.seq);
+    return summaryPhrases(counted, reader, letterLabel).who(move.seat, move.seq);
   }
   const all = (moves: readonly (MoveRef | FortMove)[]): string => listed([...new Set(moves.map(who))]);
   return { fort, forts, who, all, sentence: reader.cast.sentence };

@@ -10,20 +10,20 @@ import { moverNameAt } from '#client/replay/viewer/voice.ts';
 import { messageFor } from '#client/ui/words/by-id.ts';
 import { summaryOf as paxosSummaryOf } from '../../judge/summary.ts';
 import { tileOf, type FortTile } from '../tiles.ts';
-import { longLetterStory, type LongLetterStory } from './long-letter-story.ts';
-import { nearMissStory, type NearMissStory } from './near-miss-story.ts';
+import { longLetterWords, type LongLetterWords } from './long-letter-words.ts';
+import { nearMissWords, type NearMissWords } from './near-miss-words.ts';
 import { nightVoice, type NightVoice } from './night-voice.ts';
-import { treasonStory, type TreasonStory } from './treason-story.ts';
+import { treasonWords, type TreasonWords } from './treason-words.ts';
 import { listed, sentences } from '#client/ui/words/text.ts';
 
 export interface FortSummary {
   readonly tile: FortTile;
-  readonly story: GameSummary;
+  readonly summary: GameSummary;
   /** Who took it. Null if it stands. */
   readonly fall: string | null;
   /** Why it doesn't count, if the armies attacked or could have. */
   readonly ruling: string | null;
-  readonly nearMiss: NearMissStory | null;
+  readonly nearMiss: NearMissWords | null;
   readonly hasVanguard: boolean;
 }
 
@@ -38,11 +38,11 @@ export interface NightSummary extends GameSummary, Pick<NightAccount, 'taken' | 
   /** A note that bots made every move. Null otherwise. */
   readonly bots: string | null;
   readonly footnotes: readonly string[];
-  readonly nearMiss: NearMissStory | null;
-  readonly longLetters: LongLetterStory | null;
+  readonly nearMiss: NearMissWords | null;
+  readonly longLetters: LongLetterWords | null;
   /** True on the first night with long letters. */
   readonly namesMultiPaxos: boolean;
-  readonly treason: TreasonStory | null;
+  readonly treason: TreasonWords | null;
 }
 
 export function nightSummaryOf(account: NightAccount, reader: Reader): NightSummary {
@@ -59,16 +59,16 @@ export function nightSummaryOf(account: NightAccount, reader: Reader): NightSumm
     : m.march_dawn_through();
   const early = cutShort && (cutShort.isConflict ? m.march_dawn_cut_conflict() : m.march_dawn_cut_reached());
   function tell(number: number): readonly string[] {
-    const { story, ruling, tile } = atFort(forts, number);
+    const { summary, ruling, tile } = atFort(forts, number);
     const own = atFort(account.forts, number);
     if (own.status !== 'split')
-      return [m.dawn_sentence(story.headline), ...story.cause, ruling ?? []].flat().map(cast.sentence);
+      return [m.dawn_sentence(summary.headline), ...summary.cause, ruling ?? []].flat().map(cast.sentence);
     const times = [...new Set(own.account.chosen.map(({ value }) => value))];
     const say = number === gap ? m.march_dawn_fort_split : m.march_dawn_also_split;
     const sequel = number === cutShort?.fort ? early : ruling;
     return [
       say({ fort: tile.name, values: listed(times), count: times.length }),
-      ...story.cause.slice(0, 2),
+      ...summary.cause.slice(0, 2),
       sequel ?? [],
     ].flat();
   }
@@ -118,17 +118,17 @@ export function nightSummaryOf(account: NightAccount, reader: Reader): NightSumm
       clean: { earned: stars.clean, label: m.dawn_star_clean(), miss: unclean },
     },
     nearMiss: nearMisses.find(({ isOwn }) => isOwn) ?? nearMisses[0] ?? null,
-    longLetters: longLetterStory(account, voice),
+    longLetters: longLetterWords(account, voice),
     namesMultiPaxos: account.isLong && account.night === 'raids',
-    treason: treasonStory(account, voice),
+    treason: treasonWords(account, voice),
     credits: creditsOf(account, reader, voice),
-    facts: forts.map(({ tile, story }) => ({
+    facts: forts.map(({ tile, summary }) => ({
       label: tile.name,
-      lines: [story.headline.words, ...(story.won ? [] : story.cause.slice(0, 1))].map((line) => ({
+      lines: [summary.headline.words, ...(summary.won ? [] : summary.cause.slice(0, 1))].map((line) => ({
         words: cast.sentence(line),
       })),
     })),
-    catches: forts.flatMap(({ story }) => story.catches),
+    catches: forts.flatMap(({ summary }) => summary.catches),
     upset: account.outcome === 'broken' ? 'broken' : null,
     beats: [],
     charge: null,
@@ -143,15 +143,15 @@ function fortSummaryOf(own: FortAccount, { wasted }: NightAccount, reader: Reade
   const tile = tileOf(fort, status, taker ? armyOf(taker.seat) : 0);
   const note = m.march_dawn_tile_wasted();
   const isLucky = status !== 'taken' && account.attacked !== null;
-  const story = paxosSummaryOf(account, reader);
+  const summary = paxosSummaryOf(account, reader);
   // A fort where two times were chosen is lost in any case, so the story names only the moves that caused that.
-  const blamed = story.charges.flatMap(({ isBlamed, words }) => (isBlamed ? words : []));
+  const blamed = summary.charges.flatMap(({ isBlamed, words }) => (isBlamed ? words : []));
   return {
     tile: wasted.includes(number) ? { ...tile, note, label: note } : tile,
-    story: status === 'split' ? { ...story, cause: blamed } : story,
+    summary: status === 'split' ? { ...summary, cause: blamed } : summary,
     fall: taker && voice.sentence(m.march_dawn_fell({ fort, who: voice.who(taker) })),
     ruling: status === 'split' ? m.march_dawn_split() : isLucky ? m.march_dawn_unchosen_won() : null,
-    nearMiss: nearMissStory(own, fort, reader),
+    nearMiss: nearMissWords(own, fort, reader),
     hasVanguard: Boolean(account.prelude),
   };
 }
@@ -161,7 +161,7 @@ function chargesOf(account: NightAccount, stories: readonly FortSummary[], voice
   const fortOf = new Map(account.forts.flatMap(({ number, seqs }) => [...seqs.values()].map((seq) => [seq, number])));
   return account.forts
     .flatMap((fort) =>
-      atFort(stories, fort.number).story.charges.flatMap((charge) => {
+      atFort(stories, fort.number).summary.charges.flatMap((charge) => {
         const all = charge.seqs.map((seq) => fort.seqs.get(seq) ?? 0);
         const taps = account.mistakes.filter(({ seq }) => all.includes(seq));
         const seqs = charge.kind === 'mistake' ? taps.map(({ seq }) => seq) : all;

@@ -9,17 +9,17 @@ const SUSPENSE = 2000;
 const REVEAL = 5000;
 
 interface Frame {
-  readonly scene: 'fog' | 'march' | 'halt' | 'suspense' | 'reveal' | 'over';
+  readonly shot: 'fog' | 'march' | 'halt' | 'suspense' | 'reveal' | 'over';
   /** How many forts have fallen so far. */
   readonly run: number;
 }
 
 export function nightFrameAt(elapsed: number, taken: number, hasTurncoat: boolean): Frame {
-  if (elapsed < FOG) return { scene: 'fog', run: 0 };
+  if (elapsed < FOG) return { shot: 'fog', run: 0 };
   const step = Math.min(STEP, MARCH / taken);
   const halted = elapsed - FOG - taken * step;
-  if (halted < 0) return { scene: 'march', run: Math.floor((elapsed - FOG) / step) + 1 };
-  if (halted < HALT) return { scene: 'halt', run: taken };
-  if (!hasTurncoat || halted >= HALT + SUSPENSE + REVEAL) return { scene: 'over', run: taken };
-  return { scene: halted < HALT + SUSPENSE ? 'suspense' : 'reveal', run: taken };
+  if (halted < 0) return { shot: 'march', run: Math.floor((elapsed - FOG) / step) + 1 };
+  if (halted < HALT) return { shot: 'halt', run: taken };
+  if (!hasTurncoat || halted >= HALT + SUSPENSE + REVEAL) return { shot: 'over', run: taken };
+  return { shot: halted < HALT + SUSPENSE ? 'suspense' : 'reveal', run: taken };
 }

@@ -18,4 +18,4 @@
   const account = $derived(nightAccountOf(judgeNight(night.record), night.index));
 </script>
 
-<Ending story={nightSummaryOf(account, { cast })} {onopen} within />
+<Ending summary={nightSummaryOf(account, { cast })} {onopen} within />

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { FortView } from '#shared/protocols/paxos/march/view.ts';
   import type { Offer } from '#client/game/seat/offer.ts';
-  import { heldUntilChange } from '#client/game/seat/places.svelte.ts';
+  import { heldUntilChange } from '#client/game/seat/stable-slots.svelte.ts';
   import Stamps from '#client/game/seat/Stamps.svelte';
   import { m } from '#messages';
   import { chosenEvidenceIn, timeOptionsIn } from '../../desk/letters.ts';

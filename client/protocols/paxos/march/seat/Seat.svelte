@@ -7,7 +7,7 @@
   import { atFort, ANNOUNCE_GRACE_MS, RAID_MS } from '#shared/protocols/paxos/march/header.ts';
   import { ARREST_PENALTY, floodedGeneral, isTooLate, type MarchView } from '#shared/protocols/paxos/march/view.ts';
   import { hintsOn } from '#shared/protocols/paxos/play/help.ts';
-  import { heldUntilChange } from '#client/game/seat/places.svelte.ts';
+  import { heldUntilChange } from '#client/game/seat/stable-slots.svelte.ts';
   import Stamp from '#client/ui/board/Stamp.svelte';
   import { m } from '#messages';
   import { useCast } from '#client/ui/parts/cast.ts';

@@ -1,5 +1,5 @@
 /** Which of an officer's steps is open at a fort. Only the player's own taps change it, never an arriving letter. */
-import { heldUntilChange } from '#client/game/seat/places.svelte.ts';
+import { heldUntilChange } from '#client/game/seat/stable-slots.svelte.ts';
 
 export type OfficerStep = 'ask' | 'propose' | 'attack';
 

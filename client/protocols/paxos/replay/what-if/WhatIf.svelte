@@ -48,10 +48,10 @@
     const box = untrack(() => root);
     if (box?.contains(document.activeElement) !== true) return;
     const rows = () => [...box.querySelectorAll('.row')];
-    const place = rows().findIndex((one) => one.contains(document.activeElement));
+    const nth = rows().findIndex((one) => one.contains(document.activeElement));
     void tick().then(() => {
       if (box.contains(document.activeElement)) return;
-      (rows()[place] ?? box).querySelector<HTMLElement>('select, button')?.focus({ preventScroll: true });
+      (rows()[nth] ?? box).querySelector<HTMLElement>('select, button')?.focus({ preventScroll: true });
     });
   });
 </script>

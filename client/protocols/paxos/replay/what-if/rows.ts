@@ -80,9 +80,9 @@ export function letterRows(board: Board): readonly WhatIfRow[] {
     ),
   );
   const ids = [...letters.keys()];
-  const placeOf = ({ letter }: WhatIfRow): number =>
+  const orderOf = ({ letter }: WhatIfRow): number =>
     ids.indexOf(letter && 're' in letter ? letter.re : (letter?.id ?? ''));
-  return [...arrived, ...underWay].sort((a, b) => placeOf(a) - placeOf(b));
+  return [...arrived, ...underWay].sort((a, b) => orderOf(a) - orderOf(b));
 }
 
 /** The officers, and any seat that a raid has taken down. */

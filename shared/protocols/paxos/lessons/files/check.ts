@@ -36,7 +36,7 @@ export function checkLesson(value: unknown): CheckedLesson {
     ...(typeof value === 'object' ? unknownFields(value, output) : []),
   ];
   const faults = [...shape, ...semanticFaults(output, shape, plotFaults)];
-  if (faults.length > 0 || !success) return { ok: false, faults: onePerPlace(faults) };
+  if (faults.length > 0 || !success) return { ok: false, faults: onePerPath(faults) };
   return isTooBig(output) ? { ok: false, faults: [tooBig(bytesOf(output))] } : { ok: true, lesson: output };
 }
 
@@ -59,8 +59,8 @@ export function tooBig(got: number): LessonFault {
   return { path: '', code: 'too-big', params: { got, most: LARGEST_LESSON } };
 }
 
-function onePerPlace(faults: readonly LessonFault[]): readonly LessonFault[] {
-  const places = new Map<string, LessonFault>();
-  for (const fault of faults) if (!places.has(fault.path)) places.set(fault.path, fault);
-  return [...places.values()];
+function onePerPath(faults: readonly LessonFault[]): readonly LessonFault[] {
+  const byPath = new Map<string, LessonFault>();
+  for (const fault of faults) if (!byPath.has(fault.path)) byPath.set(fault.path, fault);
+  return [...byPath.values()];
 }

@@ -24,7 +24,7 @@ export function scriptBotMove(
   const cue = dueCue(part);
   if (cue !== null && cue.do.type !== 'answer') {
     const command = commandFor(view, cue.do);
-    if (isInTheStory(view, part, command)) return command;
+    if (isInScript(view, part, command)) return command;
     // The game has diverged from the script, so the bot plays honestly instead.
     return honestBot(view, temper, now);
   }
@@ -44,7 +44,7 @@ function waitsInVain({ astray, cues, done }: Part, { patience }: OfficerBotOptio
 }
 
 /** Only a bot with a temper makes mistakes. Other bots skip a scripted act that is now wrong in their view. */
-function isInTheStory(view: PlayerView, { plan }: Part, command: PlayerCommand): boolean {
+function isInScript(view: PlayerView, { plan }: Part, command: PlayerCommand): boolean {
   if (plan.temper !== undefined) return true;
   const guided = view.header.level === 'guided';
   return !hintsOn(view, command).some(({ certain, severity }) => guided || (certain && severity === 'unsafe'));
@@ -62,7 +62,7 @@ function generalOnStage(view: PlayerView, part: Part): PlayerCommand | null {
     if (cue !== null) {
       const { entry, reply } = cue.action;
       const wanted: PlayerCommand = { type: 'answer', re: letter.id, entry, reply };
-      if (isInTheStory(view, part, wanted)) return wanted;
+      if (isInScript(view, part, wanted)) return wanted;
     }
     return part.plan.temper === 'notebook' ? answerByNotebook(view, letter) : correctAnswerTo(view, letter);
   }

@@ -44,7 +44,7 @@ export function advanceScripts(parts: ProgressBySeat, event: GameEvent, find: Fi
   if (parts.size === 0) return;
   const moved = lettersMoved(event, find);
   const fits = new Map([...parts].map(([seat, part]) => [seat, cueOf(part, seat, event, find)]));
-  const strays = [...parts].some(([seat, part]) => leavesStory(part, seat, event, fits.get(seat) ?? null));
+  const strays = [...parts].some(([seat, part]) => leavesScript(part, seat, event, fits.get(seat) ?? null));
   for (const [seat, part] of parts) {
     if (strays) part.astray ??= event.at;
     part.cues.forEach(({ when }, i) => {
@@ -75,7 +75,7 @@ function cueOf(part: Part, seat: Seat, event: GameEvent, find: Find): Fit | null
  * Called before the event is applied. An officer leaves the script with a proposal that is neither due nor a
  * repetition. A general leaves it with an answer of another kind.
  */
-function leavesStory(part: Part, seat: Seat, event: GameEvent, fit: Fit | null): boolean {
+function leavesScript(part: Part, seat: Seat, event: GameEvent, fit: Fit | null): boolean {
   if (isScriptOver(part)) return false;
   if (event.type === 'answered' && event.by === seat) {
     const action = fit === null ? null : part.cues[fit.i]?.do;

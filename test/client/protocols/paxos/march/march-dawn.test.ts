@@ -18,9 +18,9 @@ const RIGHT = ['A2', 'A3'];
 
 const nightAt = (fort, ...options) => Object.assign(new ScriptedNight(...options), { fort });
 const storedNight = (name) => ({ dawn: () => accountOfNight(firstEditionNight(name)) });
-const storyAt = (night) => nightSummaryOf(night.dawn(), { cast });
+const summaryAt = (night) => nightSummaryOf(night.dawn(), { cast });
 const pageOf = (night) =>
-  render(march.road.Ending, { story: storyAt(night) }, march).container.textContent.replaceAll(/\s+/g, ' ');
+  render(march.road.Ending, { summary: summaryAt(night) }, march).container.textContent.replaceAll(/\s+/g, ' ');
 
 describe('an officer’s attack order that rests on reports with different ballot numbers', () => {
   test('is explained in the night’s summary: the reports, the armies’ refusal, and who took the fort later', () => {
@@ -67,13 +67,13 @@ describe('the night’s summary of a split fort, where two different times were 
     night.propose('P1', 10, value, LEFT);
     night.propose('P2', 11, '11:00', RIGHT);
     if (orders > 0) night.attack('P1', 10, value);
-    const { why, forts } = storyAt(night);
+    const { why, forts } = summaryAt(night);
     expect(why).toEqual([
       `Ash split: ${value} and 11:00 were both chosen.`,
       expect.stringMatching(/^Bob proposed 11:00/),
       expect.any(String),
     ]);
-    expect([...why.slice(1), ...forts[0].story.cause, forts[0].ruling].join(' ')).not.toMatch(/chosen|\bwon\b/);
+    expect([...why.slice(1), ...forts[0].summary.cause, forts[0].ruling].join(' ')).not.toMatch(/chosen|\bwon\b/);
   });
 
   test('still reports the split if the night didn’t end early', () => {
@@ -96,7 +96,7 @@ describe('the night’s summary of a missing reply', () => {
     night.ask('P1', 22, ['A1']);
     night.move('P1', { type: 'prepare', n: 22, to: ['A2'] });
     night.move('P1', { type: 'prepare', n: 22, to: ['A2'] }, wait);
-    return storyAt(night).why.join(' ');
+    return summaryAt(night).why.join(' ');
   }
 
   test('blames the storm if the only copy of the request that arrived came just before dawn', () => {
@@ -111,14 +111,14 @@ describe('the night’s summary of a missing reply', () => {
     const night = nightAt(1, 'storm', { floods: [{ seat: 'A2', at: 2200, until: 5000 }] });
     night.ask('P1', 22, LEFT);
     night.move('P1', { type: 'prepare', n: 22, to: ['A2'] }, 40_000);
-    expect(storyAt(night).why.at(-1)).toMatch(/^The storm took .* from Eve to Ann/);
+    expect(summaryAt(night).why.at(-1)).toMatch(/^The storm took .* from Eve to Ann/);
   });
 });
 
 test('an officer is not blamed for promises that came just before dawn', () => {
   const night = nightAt(1);
   night.ask('P1', 10, LEFT);
-  expect(storyAt(night).why.at(-1)).toBe('The last letter reached Ann too late.');
+  expect(summaryAt(night).why.at(-1)).toBe('The last letter reached Ann too late.');
 });
 
 test('players are credited for forts beyond the first untaken one, and bots get no credit', () => {
@@ -212,7 +212,7 @@ describe('the night’s summary of long letters (one prepare for many forts)', (
     const slips = { A1: (fort) => (fort === 4 ? {} : { entry: {} }) };
     night.askLong('P1', 22, [1, 4, 7, 10], LEFT, slips);
     night.askLong('P2', 23, [2, 5], LEFT, slips);
-    const { charges, stars } = storyAt(night);
+    const { charges, stars } = summaryAt(night);
     expect(countMistakes(charges)).toBe(2);
     expect(stars.clean.miss).toBe('2 mistakes.');
     expect(charges[0].words).toMatch(/^Ash, Glen and Jay: Dee/);
@@ -268,7 +268,7 @@ test('the summary credits a player with taking a fort or taking part at one, rat
   night.take('P1', 4);
   night.fort = 2;
   night.ask('P2', 5, LEFT);
-  const words = Object.fromEntries(storyAt(night).credits.map((credit) => [credit.seat, credit.words]));
+  const words = Object.fromEntries(summaryAt(night).credits.map((credit) => [credit.seat, credit.words]));
   expect(words).toMatchObject({ P1: 'took Ash', P2: 'took part at Birch' });
 });
 
@@ -279,8 +279,8 @@ test('a fort’s story names the generals whose reports gave the proof', () => {
   night.propose('P1', 1, '05:00', ['A2'], { A2: { reply: null } });
   night.ask('P2', 2, LEFT);
   night.attack('P2', 1, '05:00');
-  const { forts } = storyAt(night);
-  expect(forts[3].story.beats.map(({ words }) => words).join(' ')).toMatch(
+  const { forts } = summaryAt(night);
+  expect(forts[3].summary.beats.map(({ words }) => words).join(' ')).toMatch(
     /Dee and Eve reported #1\s05:00, which proved to Bob/,
   );
 });

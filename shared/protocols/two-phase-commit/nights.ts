@@ -1,4 +1,4 @@
-/** The missions, which are also the nights of a campaign: a calm game, a raid on the officer, a lost decision, and then a storm. */
+/** The nights of the campaign: a calm game, a raid on the officer, a lost decision, and then a storm. */
 import { isDelivered } from '../../engine/game/message-log.ts';
 import { CALM_VALLEY, type NetworkSettings } from '../../engine/game/network.ts';
 import type { Seat } from '../../engine/game/seats.ts';
@@ -42,7 +42,7 @@ const LADDER: readonly Rung[] = [
 
 const rungOf = (number: number): Rung => LADDER[number - 1] ?? STORM;
 
-function missionSettings(number: number, armies: number): RoomSettings & Settings {
+function nightSettings(number: number, armies: number): RoomSettings & Settings {
   const { level, allReady, faults } = rungOf(number);
   return {
     ...defaultSettings(outline),
@@ -60,10 +60,10 @@ function missionSettings(number: number, armies: number): RoomSettings & Setting
 /** The red army's captures in a night. Too few to keep a decision from everyone, because a general in doubt can ask the others. */
 const CATCHES = 5;
 
-/** The same missions in a campaign, where they go faster for a person who plays alone. */
+/** The nights go faster for a person who plays alone. */
 export function dealNight({ id, armies, people, red }: NightSetup): DealtNight & Settings {
   const number = outline.nights.findIndex((night) => night === id) + 1;
-  const { valley, pace, ready } = missionSettings(number, armies);
+  const { valley, pace, ready } = nightSettings(number, armies);
   const isAlone = people.length <= 1 && !red;
   const walk = red ? ([3500, 5000] as const) : isAlone ? ([800, 1600] as const) : valley.walk;
   return {
@@ -75,7 +75,7 @@ export function dealNight({ id, armies, people, red }: NightSetup): DealtNight &
   };
 }
 
-export function missionHooks(state: GameState): Pick<HostedGame, 'isMoveDue' | 'takeRaid'> {
+export function nightHooks(state: GameState): Pick<HostedGame, 'isMoveDue' | 'takeRaid'> {
   const { header, referee } = state;
   const { mission, campaign } = header;
   let isRaidPlanned = mission !== undefined && rungOf(campaign ? nightOf(outline, mission).number : mission).raid;

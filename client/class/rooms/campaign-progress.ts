@@ -1,19 +1,19 @@
-/** How far each room has come in the current step's missions, and whether it is time to move on. */
+/** How far each room has come in the current step's campaign, and whether it is time to move on. */
 import type { Outline } from '#shared/engine/game/outline.ts';
 import type { CampaignTotal } from '#shared/engine/room/parts/campaign.ts';
 import type { DashboardView } from '#shared/wire/class-view.ts';
 import type { NightView, RoomView } from '#shared/wire/room-view.ts';
 import { awaitsFirstNight } from '../../game/model/room-view.ts';
 
-/** After this many missions, a room has seen the main idea, and everyone has changed seats. */
+/** After this many nights, a room has seen the main idea, and everyone has changed seats. */
 const ENOUGH = 2;
 
 export interface RoomProgress {
   readonly room: number;
   readonly protocol: string;
-  /** The number of its current or last mission. */
+  /** The number of its current or last night. */
   readonly mission: number;
-  /** How many missions it has finished in this step. */
+  /** How many nights it has finished in this step. */
   readonly finished: number;
   /** The nights of its campaign that have their stars. */
   readonly nights: readonly NightView[];
@@ -21,7 +21,7 @@ export interface RoomProgress {
 }
 
 /** Leaves out rooms that haven't begun, such as those without students. */
-export function missionProgress(
+export function campaignProgress(
   { rooms, played }: Pick<DashboardView, 'rooms' | 'played'>,
   viewOf: (code: string) => Pick<RoomView, 'protocol' | 'mission' | 'campaign' | 'game' | 'phase'> | null,
 ): readonly RoomProgress[] {
@@ -55,17 +55,17 @@ export function roomRanksOf(progress: readonly Pick<RoomProgress, 'room' | 'tota
   return new Map(totals.map((own) => [own.room, 1 + totals.filter((other) => lead(other, own) > 0).length]));
 }
 
-export type MissionAdvice =
+export type CampaignAdvice =
   /** `behind`: the numbers of the rooms that have not played enough yet. */
   { readonly kind: 'wait'; readonly behind: readonly number[] } | { readonly kind: 'may' | 'time' | 'done' };
 
 /** `left`: milliseconds left in the step, or null if it has no time limit. */
-export function missionAdvice(
+export function campaignAdvice(
   { nights = [] }: Outline,
   progress: readonly RoomProgress[],
   left: number | null,
   firstNight = 1,
-): MissionAdvice {
+): CampaignAdvice {
   if (left !== null && left <= 0) return { kind: 'time' };
   const behind = progress.filter(({ finished }) => finished < ENOUGH).map(({ room }) => room);
   if (behind.length > 0) return { kind: 'wait', behind };

@@ -7,7 +7,7 @@ import { formatGameTime } from '#client/ui/words/events.ts';
 import type { NightVoice } from './night-voice.ts';
 import { sentences } from '#client/ui/words/text.ts';
 
-export interface TreasonStory {
+export interface TreasonWords {
   readonly seat: Seat;
   readonly title: string;
   readonly acts: readonly { readonly icon: IconName; readonly words: string }[];
@@ -18,7 +18,7 @@ export interface TreasonStory {
   readonly lesson: string;
 }
 
-export function treasonStory(account: NightAccount, voice: NightVoice): TreasonStory | null {
+export function treasonWords(account: NightAccount, voice: NightVoice): TreasonWords | null {
   const { treason, goals, edition, stars, outcome } = account;
   if (treason === null) return null;
   const { acts, trial } = (edition === undefined ? ambusher : bluffer)(treason, voice);
@@ -34,7 +34,7 @@ export function treasonStory(account: NightAccount, voice: NightVoice): TreasonS
   };
 }
 
-type Told = Pick<TreasonStory, 'acts'> & { readonly trial: readonly string[] };
+type Told = Pick<TreasonWords, 'acts'> & { readonly trial: readonly string[] };
 
 function ambusher(treason: TreasonReport, { who }: NightVoice): Told {
   const { accusation, at, catches } = treason;
@@ -65,7 +65,7 @@ function bluffer({ tricks, votes, accusation }: TreasonReport, voice: NightVoice
 }
 
 /** One line for each kind of trick, and for each friend who was outbid. */
-function trickLines(tricks: readonly Trick[], { who, forts }: NightVoice): TreasonStory['acts'] {
+function trickLines(tricks: readonly Trick[], { who, forts }: NightVoice): TreasonWords['acts'] {
   const lines = {
     outbid: ['duel', m.march_trick_outbid],
     'too-few': ['slip', m.march_trick_too_few],

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Item } from '#shared/learning/course/course.ts';
-  import { placeOnPath } from '#shared/learning/course/paths.ts';
+  import { positionOnPath } from '#shared/learning/course/paths.ts';
   import { rootClass } from '../../platform/browser/root-class.ts';
   import { m } from '#messages';
   import { pathNames } from '../words/course.ts';
@@ -8,7 +8,7 @@
   /** One line of a header, such as "6 of 13 · Paxos". A header that has this line stays on screen. */
   let { item }: { item: Item } = $props();
 
-  const { path, number, count } = $derived(placeOnPath(item));
+  const { path, number, count } = $derived(positionOnPath(item));
 </script>
 
 <p class="course-place small muted" data-cuts {@attach rootClass('in-course')}>

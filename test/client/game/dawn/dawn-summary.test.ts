@@ -30,8 +30,8 @@ function tell(record, { names = NAMES, seat = null, red = null, isOpen = true, p
     people,
     plain: header.letters === 'announcements',
   };
-  const story = part.story(part.account(verdict, isOpen ? part.index(record) : null), reader);
-  const plain = JSON.parse(JSON.stringify(story).replaceAll('\u00a0', ' '));
+  const summary = part.summary(part.account(verdict, isOpen ? part.index(record) : null), reader);
+  const plain = JSON.parse(JSON.stringify(summary).replaceAll('\u00a0', ' '));
   const credits = Object.fromEntries(plain.credits.map((credit) => [credit.seat, credit.words]));
   const stars = (part) => Object.fromEntries(Object.entries(plain.stars).map(([star, told]) => [star, told[part]]));
   const points = plain.beats.map(({ words }) => words);
@@ -84,8 +84,8 @@ describe('a game that ends once the chosen time is proven', () => {
   });
 
   test('still counts as a win for the red army in a campaign', () => {
-    const story = tell(scene(PROVED, { header: { campaign: { catches: 3 } } }));
-    expect([story.headline, summaryForRedArmy(story).headline.won]).toEqual([{ ...REACHED, tone: 'flawed' }, true]);
+    const summary = tell(scene(PROVED, { header: { campaign: { catches: 3 } } }));
+    expect([summary.headline, summaryForRedArmy(summary).headline.won]).toEqual([{ ...REACHED, tone: 'flawed' }, true]);
   });
 });
 
@@ -104,16 +104,16 @@ describe('agreement broken by several false reports', () => {
   });
 
   test('says that attacking together was luck, and doesn’t credit the red army’s captures for the broken agreement', () => {
-    const story = tell(scene(LIED + ATTACK('07:00')));
+    const summary = tell(scene(LIED + ATTACK('07:00')));
     const luck = 'armies 1, 2 and 3 happened to attack together at 07:00, but two different times were chosen.';
-    expect([story.charge, story.cause[0]]).toEqual([luck, luck]);
-    expect(story.misses.together).toBe('Attacking together was luck, not agreement.');
-    expect(story.misses.clean).toMatch(/^5 mistakes.* Al ordered the attack at 07:00 on a guess/);
-    const { headline, cause } = summaryForRedArmy({ ...story, catches: ['“prepare #1”'] });
+    expect([summary.charge, summary.cause[0]]).toEqual([luck, luck]);
+    expect(summary.misses.together).toBe('Attacking together was luck, not agreement.');
+    expect(summary.misses.clean).toMatch(/^5 mistakes.* Al ordered the attack at 07:00 on a guess/);
+    const { headline, cause } = summaryForRedArmy({ ...summary, catches: ['“prepare #1”'] });
     expect(headline).toEqual({ words: 'You win: their agreement broke', won: true });
     expect(cause).toEqual([
-      `${story.headline.words}.`,
-      ...story.cause,
+      `${summary.headline.words}.`,
+      ...summary.cause,
       'You won because it broke, not because of your captures.',
     ]);
   });
@@ -347,10 +347,10 @@ describe('the red army in a game’s result', () => {
   }
 
   test.each(['Rex', null])('gets no credit for letters that were lost by chance (its commander: %s)', (red) => {
-    const story = tell(night('P1 prepare 1 -> A1 A2\ncapture prepare 1', false), { red });
-    expect(story.cause).toEqual(['“prepare #1” went astray on its way from Ann to Al.']);
-    expect(story.points).toContain('A letter from Ann to Al went astray.');
-    expect(summaryForRedArmy(story).headline).toEqual({ words: 'You win: they fell short', won: true });
+    const summary = tell(night('P1 prepare 1 -> A1 A2\ncapture prepare 1', false), { red });
+    expect(summary.cause).toEqual(['“prepare #1” went astray on its way from Ann to Al.']);
+    expect(summary.points).toContain('A letter from Ann to Al went astray.');
+    expect(summaryForRedArmy(summary).headline).toEqual({ words: 'You win: they fell short', won: true });
   });
 
   test('is named in the armies’ victory, and its capture is a turning point', () => {
@@ -418,10 +418,10 @@ describe('the result of a two-phase commit game', () => {
 });
 
 describe('the chosen time, who knew it, and who attacked', () => {
-  const story = () => tell(scene(CHOSEN + ATTACK('07:00')));
+  const summary = () => tell(scene(CHOSEN + ATTACK('07:00')));
 
   test('are reported separately when the armies guess a time other than the chosen one', () => {
-    const { headline, cause, facts, stars } = story();
+    const { headline, cause, facts, stars } = summary();
     expect(headline).toEqual({ words: 'The wrong time: 06:00 was chosen, not 07:00', won: false, tone: 'mistaken' });
     expect(cause.at(-1)).toBe('armies 1, 2 and 3 attacked at 07:00 on a guess.');
     expect(facts).toMatchObject([
@@ -439,7 +439,7 @@ describe('the chosen time, who knew it, and who attacked', () => {
   });
 
   test('nobody gets credit in a defeat', () => {
-    expect(story().credits).toEqual({});
+    expect(summary().credits).toEqual({});
     expect(tell(scene(PROVED, AT_DAWN)).credits).toEqual({});
   });
 });
@@ -448,8 +448,8 @@ describe('reporting mistakes', () => {
   const kinds = ({ charges }) => charges.map(({ kind }) => kind);
 
   test('a safe move that differs from the textbook’s isn’t counted as a mistake', () => {
-    const story = tell(example('value-unconventional'));
-    expect([kinds(story), story.stars.clean]).toEqual([['safe'], true]);
+    const summary = tell(example('value-unconventional'));
+    expect([kinds(summary), summary.stars.clean]).toEqual([['safe'], true]);
     expect(
       kinds(tell(scene('P1 prepare 1 -> A1\ndeliver prepare 1\nA1 answers P1 prepare 1 with [0 | nothing] reject 0'))),
     ).toEqual(['safe']);
@@ -510,12 +510,12 @@ describe('credit after a seat changes hands', () => {
     credited.filter(({ seat }) => seat === 'A2').map(({ who, isOwn, words }) => [who, isOwn, words]);
 
   test('a bot that covered for a player is credited with its own moves', () => {
-    const story = tell(handedOver({ player: 'bo', bot: true }), { seat: 'A2' });
-    expect(creditsOf(story)).toEqual([
+    const summary = tell(handedOver({ player: 'bo', bot: true }), { seat: 'A2' });
+    expect(creditsOf(summary)).toEqual([
       ['Bo', true, 'gave a promise that counted'],
       ['general 2 (bot)', false, 'joined the deciding majority'],
     ]);
-    expect(story.points).toContain('Al and general 2 (bot) accepted #1 06:00, so it was chosen.');
+    expect(summary.points).toContain('Al and general 2 (bot) accepted #1 06:00, so it was chosen.');
   });
 
   test('a player who left the seat keeps the credit for their earlier moves', () => {

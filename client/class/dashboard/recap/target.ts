@@ -5,7 +5,7 @@ import type { RuleMark } from '#shared/class/recap/game-digest.ts';
 import { instanceId, splitInstanceId } from '#shared/engine/judge/instances.ts';
 import type { RecapGame, RecapView } from '#shared/wire/recap-view.ts';
 
-export interface Place {
+export interface RecapTarget {
   /** The game, or one of its instances. */
   readonly session: string;
   /** The event to show, or else the game time. With neither, the game is shown at its end. */
@@ -21,7 +21,10 @@ export function gameAt({ games }: Pick<RecapView, 'games'>, id: string): RecapGa
   return games.find(({ session }) => session === game);
 }
 
-export function placeOfMark({ session }: RecapGame, { instance, seq, seat, rule, kind, student }: RuleMark): Place {
+export function targetOfMark(
+  { session }: RecapGame,
+  { instance, seq, seat, rule, kind, student }: RuleMark,
+): RecapTarget {
   return {
     session: instanceId(session, instance ?? null),
     seq,
@@ -30,13 +33,20 @@ export function placeOfMark({ session }: RecapGame, { instance, seq, seat, rule,
 }
 
 /** Just after the move, which a moment names by the event before it. */
-export function placeOfMoment({ session, seq, seat, what, rule, students }: GameMoment & Partial<Origin>): Place {
+export function targetOfMoment({
+  session,
+  seq,
+  seat,
+  what,
+  rule,
+  students,
+}: GameMoment & Partial<Origin>): RecapTarget {
   const student = students?.[0] ?? null;
   return what === 'stopped' && rule ? { session, seq, stopped: { seat, rule, student } } : { session, seq: seq + 1 };
 }
 
 /** In a game of many instances, this is in the one that began last. */
-export function placeAtTime({ session, instances }: RecapGame, at: number): Place {
+export function targetAtTime({ session, instances }: RecapGame, at: number): RecapTarget {
   if (instances === undefined) return { session, at };
   const begun = instances.filter(([, from]) => from <= at).toSorted((a, b) => a[1] - b[1]);
   const [instance = 1] = begun.at(-1) ?? instances[0] ?? [];
@@ -44,24 +54,24 @@ export function placeAtTime({ session, instances }: RecapGame, at: number): Plac
 }
 
 /** A game opens at its gravest mark, or else at its end. */
-export function placeOfGame(game: RecapGame, marks: readonly RuleMark[]): Place {
+export function targetOfGame(game: RecapGame, marks: readonly RuleMark[]): RecapTarget {
   const mark = marks.find(({ kind }) => kind === 'decisive') ?? marks[0];
-  return mark === undefined ? placeAtTime(game, game.lasted) : placeOfMark(game, mark);
+  return mark === undefined ? targetAtTime(game, game.lasted) : targetOfMark(game, mark);
 }
 
 /** Playing runs on into the next instance, and then into the room's next game. Null after the last. */
-export function placeAfter(recap: Pick<RecapView, 'games'>, id: string): Place | null {
+export function targetAfter(recap: Pick<RecapView, 'games'>, id: string): RecapTarget | null {
   const game = gameAt(recap, id);
   if (game === undefined) return null;
   const { instance } = splitInstanceId(id);
   const [later] = game.instances?.find(([number]) => number > (instance ?? 0)) ?? [];
   if (later !== undefined) return { session: instanceId(game.session, later), seq: 0, plays: true };
   const next = recap.games.slice(recap.games.indexOf(game) + 1).find(({ room }) => room === game.room);
-  return next === undefined ? null : { session: placeAtTime(next, -1).session, seq: 0, plays: true };
+  return next === undefined ? null : { session: targetAtTime(next, -1).session, seq: 0, plays: true };
 }
 
 /** The moment that is most worth showing. Null if the sitting has no games. */
-export function firstPlace({ moments, games }: Pick<RecapView, 'moments' | 'games'>): Place | null {
-  if (moments[0] !== undefined) return placeOfMoment(moments[0].origin);
-  return games[0] === undefined ? null : placeOfGame(games[0], games[0].marks);
+export function firstTarget({ moments, games }: Pick<RecapView, 'moments' | 'games'>): RecapTarget | null {
+  if (moments[0] !== undefined) return targetOfMoment(moments[0].origin);
+  return games[0] === undefined ? null : targetOfGame(games[0], games[0].marks);
 }

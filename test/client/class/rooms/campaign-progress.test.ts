@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { roomRanksOf, missionAdvice, missionProgress } from '#client/class/rooms/mission-progress.ts';
+import { roomRanksOf, campaignAdvice, campaignProgress } from '#client/class/rooms/campaign-progress.ts';
 import { outline } from '#shared/protocols/paxos/outline.ts';
 
 describe('missionProgress', () => {
@@ -10,7 +10,7 @@ describe('missionProgress', () => {
     const judged = { number: 4, stars: { agreed: true, together: true, clean: false } };
     const campaign = { nights: [judged, { number: 5, stars: null }] };
     const room = { protocol: 'paxos', campaign, phase: 'over', game: null };
-    expect(missionProgress(desk, (code) => ({ ...room, mission: code === 'B' ? mission : null }))).toEqual([
+    expect(campaignProgress(desk, (code) => ({ ...room, mission: code === 'B' ? mission : null }))).toEqual([
       { room: 2, protocol: 'paxos', mission: 5, finished: 1, nights: [judged] },
     ]);
   });
@@ -24,7 +24,7 @@ describe('missionAdvice', () => {
     [[1], 0, { kind: 'time' }],
   ])('with %j missions finished and %j ms left, the advice is %j', (counts, left, advice) => {
     const progress = counts.map((finished, i) => ({ room: i + 1, mission: finished + 1, finished }));
-    expect(missionAdvice(outline, progress, left)).toEqual(advice);
+    expect(campaignAdvice(outline, progress, left)).toEqual(advice);
   });
 });
 

@@ -1,4 +1,4 @@
-/** Detects when a mission or a battle is over, and which seats are holding it up. */
+/** Detects when a night or a battle is over, and which seats are holding it up. */
 import type * as Engine from '#shared/engine/game/events.ts';
 import { endsByItself, isContested, isNight, modeOf } from '#shared/engine/game/mode.ts';
 import type { TimedEvents } from '#shared/engine/game/protocol.ts';

@@ -2,7 +2,7 @@ import { onDestroy } from 'svelte';
 import type { Item } from '#shared/learning/course/course.ts';
 import { tabStorage } from '../../platform/browser/storage.ts';
 
-interface Place<State> {
+interface PageState<State> {
   /** Everything that the student has changed on the page, as data that JSON can hold. */
   readonly read: () => State;
   readonly restore: (state: State) => void;
@@ -10,7 +10,7 @@ interface Place<State> {
 }
 
 /** Keeps a page's state through reloads and navigation, unless it is left at its end. Call it during initialisation. */
-export function keepPageState<State>(id: Item['id'], { read, restore, isAtEnd }: Place<State>): void {
+export function keepPageState<State>(id: Item['id'], { read, restore, isAtEnd }: PageState<State>): void {
   const key = `place:${id}`;
   const kept = tabStorage.recall(key);
   try {
@@ -20,9 +20,9 @@ export function keepPageState<State>(id: Item['id'], { read, restore, isAtEnd }:
   }
   const start = JSON.stringify(read());
   $effect(() => {
-    const place = JSON.stringify(read());
+    const saved = JSON.stringify(read());
     // Merely opening a page stores nothing, so a browser with blocked storage gives no warning for it.
-    if (place !== start || tabStorage.recall(key) !== null) tabStorage.remember(key, place);
+    if (saved !== start || tabStorage.recall(key) !== null) tabStorage.remember(key, saved);
   });
   onDestroy(() => {
     if (isAtEnd()) tabStorage.forget(key);

@@ -3,7 +3,7 @@ import { forget, recall, remember } from '../browser/storage.ts';
 import { roomCredentials } from './credentials.ts';
 import { classCredentials } from './student-credentials.ts';
 
-export interface RecentPlace {
+export interface RecentVisit {
   /** The first part of its address: a room, a student's class or an instructor's dashboard. */
   readonly kind: 'room' | 'class' | 'desk';
   readonly code: string;
@@ -17,45 +17,45 @@ const MOST = 12;
 const LISTED_MS = 14 * 24 * 60 * 60 * 1000;
 const ENTRY = /^(room|class|desk)\/(\w+)\/(\d+)$/;
 
-function stored(): readonly RecentPlace[] {
+function stored(): readonly RecentVisit[] {
   return (recall(KEY) ?? '').split(' ').flatMap((entry) => {
     const [, kind, code = '', at] = ENTRY.exec(entry) ?? [];
-    return kind === undefined ? [] : [{ kind: kind as RecentPlace['kind'], code, at: Number(at) }];
+    return kind === undefined ? [] : [{ kind: kind as RecentVisit['kind'], code, at: Number(at) }];
   });
 }
 
-function store(places: readonly RecentPlace[]): void {
-  if (places.length === 0) forget(KEY);
-  else remember(KEY, places.map(({ kind, code, at }) => `${kind}/${code}/${at}`).join(' '));
+function store(visits: readonly RecentVisit[]): void {
+  if (visits.length === 0) forget(KEY);
+  else remember(KEY, visits.map(({ kind, code, at }) => `${kind}/${code}/${at}`).join(' '));
 }
 
-function isCurrent({ kind, code, at }: RecentPlace): boolean {
+function isCurrent({ kind, code, at }: RecentVisit): boolean {
   if (Date.now() - at > LISTED_MS) return false;
   return kind === 'desk' || (kind === 'room' ? roomCredentials : classCredentials).all(code).length > 0;
 }
 
 /** The latest first. Those that were left, or not visited for two weeks, are deleted from the list. */
-export function recentPlaces(): readonly RecentPlace[] {
+export function recentVisits(): readonly RecentVisit[] {
   const all = stored();
   const current = all.filter(isCurrent);
   if (current.length < all.length) store(current);
   return current;
 }
 
-export function noteVisit(kind: RecentPlace['kind'], code: string): void {
+export function noteVisit(kind: RecentVisit['kind'], code: string): void {
   const others = stored().filter((other) => other.kind !== kind || other.code !== code);
   store([{ kind, code, at: Date.now() }, ...others].slice(0, MOST));
 }
 
 export function forgetVisit(code: string): void {
   const all = stored();
-  if (all.some((place) => place.code === code)) store(all.filter((place) => place.code !== code));
+  if (all.some((visit) => visit.code === code)) store(all.filter((visit) => visit.code !== code));
 }
 
-export const recentPlacePath = ({ kind, code }: Pick<RecentPlace, 'kind' | 'code'>): string => `/${kind}/${code}`;
+export const visitPath = ({ kind, code }: Pick<RecentVisit, 'kind' | 'code'>): string => `/${kind}/${code}`;
 
 /** The room or class that an address belongs to, if any. */
-export function placeAt(address: string): Pick<RecentPlace, 'kind' | 'code'> | null {
+export function visitAt(address: string): Pick<RecentVisit, 'kind' | 'code'> | null {
   const [, kind, code = ''] = /^\/(room|class|desk)\/(\w+)/.exec(address) ?? [];
-  return kind === undefined ? null : { kind: kind as RecentPlace['kind'], code };
+  return kind === undefined ? null : { kind: kind as RecentVisit['kind'], code };
 }

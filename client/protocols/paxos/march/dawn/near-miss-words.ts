@@ -9,7 +9,7 @@ import { listed, sentences } from '#client/ui/words/text.ts';
 import { mistakeWords, narrationContextOf } from '../../judge/point-words.ts';
 import { pairSign } from '../../words/letters.ts';
 
-export interface NearMissStory {
+export interface NearMissWords {
   readonly title: string;
   readonly isOwn: boolean;
   readonly mistake: string;
@@ -22,7 +22,7 @@ export interface NearMissStory {
   readonly ending: string;
 }
 
-export function nearMissStory({ account, nearMiss }: FortAccount, fort: string, reader: Reader): NearMissStory | null {
+export function nearMissWords({ account, nearMiss }: FortAccount, fort: string, reader: Reader): NearMissWords | null {
   if (nearMiss === null) return null;
   const { mistake, chosen } = nearMiss;
   const { sentence, label } = reader.cast;

@@ -6,7 +6,7 @@ import { m } from '#messages';
 import type { NightVoice } from './night-voice.ts';
 import { sentences } from '#client/ui/words/text.ts';
 
-export interface LongLetterStory extends Pick<LongLetterSummary, 'postage'> {
+export interface LongLetterWords extends Pick<LongLetterSummary, 'postage'> {
   readonly title: string;
   /** Explains what `postage` counts. */
   readonly basis: string;
@@ -16,7 +16,7 @@ export interface LongLetterStory extends Pick<LongLetterSummary, 'postage'> {
   readonly duel: string | null;
 }
 
-export function longLetterStory({ longLetters, forts }: NightAccount, voice: NightVoice): LongLetterStory | null {
+export function longLetterWords({ longLetters, forts }: NightAccount, voice: NightVoice): LongLetterWords | null {
   if (longLetters === null) return null;
   const { isUsed, postage, leads, duels } = longLetters;
   const count = postage.fortByFort - postage.long;
