@@ -50,6 +50,11 @@ test.each(['#server/config.ts', '#client/main.ts', '#messages'])('the core may n
   expect(faultsIn(imports).join()).toContain('is not above');
 });
 
+test('an import against the layers is reported alone, without the circle that it closes', () => {
+  const down = ['client/pages/a.ts', 'shared/engine/game/b.ts'];
+  expect(faultsIn([down, down.toReversed()])).toEqual([expect.stringContaining('shared is not above client')]);
+});
+
 test('a folder that is missing from layers.js is reported', () => {
   expect(faultOf('client/chat', 'client/ui/parts')).toContain('Add chat to layers.js');
 });

@@ -75,9 +75,11 @@ const hasOwnFolder = (file: string): boolean => /^(client|server)\//.test(file) 
 export function faultsIn(imports: readonly Import[]): readonly string[] {
   const say = ([from, to]: Import, why: string | undefined): string[] =>
     why === undefined ? [] : [`${from} imports ${to}. ${why}`];
+  const wrongWay = imports.flatMap((one) => say(one, intoProtocol(one) ?? againstLayers(one)));
+  // One import against the layers can put a thousand others into a circle, which would bury it.
+  if (wrongWay.length > 0) return wrongWay;
   const betweenFolders = imports.filter((files) => files.every(hasOwnFolder));
   return [
-    ...imports.flatMap((one) => say(one, intoProtocol(one) ?? againstLayers(one))),
     ...circlesIn(imports, (file) => file).flatMap((one) => say(one, 'That is part of a circle of files.')),
     ...circlesIn(betweenFolders, (file) => path.dirname(file)).flatMap((one) =>
       say(one, 'That is part of a circle of folders.'),
