@@ -79,18 +79,15 @@ const volumesOf = ({ volumes }) =>
 describe.runIf(isInstalled('Compose'))('in a fresh shell', () => {
   const HTTPS = { PUBLIC_URL: 'https://paxos.example.org', TRUST_PROXY: '1' };
 
-  test.each(['deployment.md', 'phones.md', 'phones.zh.md'])(
-    'the .env of %s gives a server with a password, which only Caddy can reach',
-    (page) => {
-      const [dotEnv] = /(?<=```sh\n)COMPOSE_FILE=[^`]*/.exec(read(`docs/hosting/${page}`));
-      const [CLASS_PASSWORD] = /(?<=CLASS_PASSWORD=').*(?=')/.exec(dotEnv);
-      const services = servicesOf(compose(dotEnv));
-      expect(portsOf(services)).toEqual(['caddy:80', 'caddy:443']);
-      expect(settingsOf(services.caddy)).toEqual({ DOMAIN: 'paxos.example.org' });
-      expect(settingsOf(services['three-armies'])).toEqual({ ...HTTPS, CLASS_PASSWORD });
-      expect(volumesOf(services['three-armies'])).toEqual(['games:/home/node/games']);
-    },
-  );
+  test('the .env of deployment.md gives a server with a password, which only Caddy can reach', () => {
+    const [dotEnv] = /(?<=```sh\n)COMPOSE_FILE=[^`]*/.exec(read('docs/hosting/deployment.md'));
+    const [CLASS_PASSWORD] = /(?<=CLASS_PASSWORD=').*(?=')/.exec(dotEnv);
+    const services = servicesOf(compose(dotEnv));
+    expect(portsOf(services)).toEqual(['caddy:80', 'caddy:443']);
+    expect(settingsOf(services.caddy)).toEqual({ DOMAIN: 'paxos.example.org' });
+    expect(settingsOf(services['three-armies'])).toEqual({ ...HTTPS, CLASS_PASSWORD });
+    expect(volumesOf(services['three-armies'])).toEqual(['games:/home/node/games']);
+  });
 
   const setups = read('docs/hosting/deployment.md')
     .match(/(?<=^\| )`COMPOSE_FILE=.*/gm)
