@@ -1,4 +1,4 @@
-/** How long an item of the course takes. docs/players/course.md gives the reasons for the rates. */
+/** How long an item of the course takes. The rates are estimates, and haven't been measured with students. */
 
 /** What a student who makes no mistakes presses, reads and watches. */
 export interface EffortCounts {

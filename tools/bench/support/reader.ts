@@ -1,4 +1,4 @@
-/** A student at a page, who counts what they press, read and watch. docs/players/course.md defines the counts. */
+/** A student at a page, who counts what they press, read and watch. Each distinct sentence or label counts once. */
 import type { Locator, Page } from '@playwright/test';
 import type { EffortCounts } from '#shared/learning/course/duration.ts';
 

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { ALL_LESSONS } from '../../../support/built-in-lessons.ts';
+import { chapterOfLesson } from '#shared/learning/course/course.ts';
 import { DEFINITIONS } from '#shared/learning/lessons/lesson.ts';
 import { FIXED_QUESTION_KINDS } from '#shared/protocols/paxos/lessons/scripts/format.ts';
 import type { SceneLesson } from '#shared/protocols/paxos/lessons/lesson.ts';
@@ -44,10 +45,10 @@ test('the lesson guide’s example has no warnings, and a student reaches every 
   }
 });
 
-test('the guide lists the built-in lessons in order, with their titles', () => {
-  const table = guide.split('\n## Built-in lessons\n')[1]?.split('\n## ')[0] ?? '';
-  const rows = [...table.matchAll(/^\| ([^|]+) \| `([\w-]+)` \|/gm)];
-  expect(rows.map(([, title, id]) => [title, id])).toEqual(ALL_LESSONS.map(({ title, id }) => [title.en, id]));
+test('the guide gives the title and id of each built-in lesson that the course doesn’t list', () => {
+  const named = [...guide.matchAll(/"([^"]+)" \(`([\w-]+)`\)/g)].map(([, title, id]) => [title, id]);
+  const unlisted = ALL_LESSONS.filter(({ id }) => chapterOfLesson(id) === null);
+  expect(named).toEqual(unlisted.map(({ title, id }) => [title.en, id]));
 });
 
 test('the lesson format reference lists every field of the example lesson', () => {
