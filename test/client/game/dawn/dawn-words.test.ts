@@ -317,16 +317,16 @@ describe('the scripted scene in which two officers’ proposals cross', () => {
 
   test('in its stubborn-officer variant, says that the script ordered the officer’s mistake', () => {
     const { header, events } = example('story-stubborn');
-    expect(tell({ header: { ...header, summary: 'stubborn-officer' }, events }, 'P1').rest).toBe(
+    expect(tell({ header: { ...header, story: 'stubborn-officer' }, events }, 'P1').rest).toBe(
       'You proposed 06:00, although the highest-numbered report was #2 07:00. That was a secret order in the script.',
     );
   });
 
   test('is narrated during play from each seat’s own letters', () => {
     const cast = namedCast(castOf(CROSSING.header));
-    function linesOf(seat, summary, cue = null) {
+    function linesOf(seat, story, cue = null) {
       const { header, events } = perspectiveOf(judged(CROSSING).game.index, seat);
-      const view = newView({ ...header, summary }, seat);
+      const view = newView({ ...header, story }, seat);
       return events.map((event) => narrationOf({ ...viewEvent(view, event), cue }, cast)).join('');
     }
     expect(linesOf('A2', 'crossing')).toMatch(/nobody has told officer.1.*a rival’s #2.*carries 07:00/);

@@ -124,7 +124,7 @@ test.each([
 
 test('the stubborn officer’s scene ends with two officers who know different times', () => {
   const { header, events } = example('story-stubborn');
-  const { summary, lines } = revealed({ header: { ...header, summary: 'stubborn-officer' }, events }, 'P1');
+  const { summary, lines } = revealed({ header: { ...header, story: 'stubborn-officer' }, events }, 'P1');
   expect(summary.battle).toBeNull();
   expect(lines.at(-2)).toBe('You had proof of 06:00. Officer 2 had proof of 07:00. Nobody had told army 3 yet.');
 });
