@@ -1,4 +1,5 @@
 /** What a desk tells its player: the task, the status line, praise for a right decision, and hints on request. */
+import { onDestroy } from 'svelte';
 import { lessons } from '#shared/protocols/paxos/lessons/lessons.ts';
 import type { PlayerCommand } from '#shared/protocols/paxos/play/commands.ts';
 import type { RuleId } from '#shared/protocols/paxos/rules.ts';
@@ -25,7 +26,9 @@ export class DeskGuidance {
   #praised = $state.raw<{ words: string; type: PlayerCommand['type']; moment: string } | null>(null);
   /** The situation in which the player asked to be shown the move. */
   #shownIn = $state<string | null>(null);
+  #isDestroyed = false;
 
+  /** Create it during component initialisation. */
   constructor(model: DeskModel) {
     const { play, props, inBattle, isLive } = model;
     const { header } = play;
@@ -33,6 +36,7 @@ export class DeskGuidance {
     this.#practice = new MasteryTracker(play);
     this.isCoachable = inBattle && (header.level === 'coached' || header.uncoached === true);
     this.#hasCoachChanged = isLive && this.isCoachable && !props.isMirror && noteCoach(header);
+    onDestroy(() => (this.#isDestroyed = true));
   }
 
   /** What the player is trying to achieve in a lesson or a scene. */
@@ -100,6 +104,8 @@ export class DeskGuidance {
     const { play, here } = this.#model;
     const { header, view } = play;
     this.#practice.done(command);
+    // The server may confirm a game's last move after dawn has replaced the desk, whose state can't be read any more.
+    if (this.#isDestroyed) return;
     const isPraised = header.level !== 'exam' && wasRightFirstTry(lessons, here.decisions, header.id, view, command);
     // One tap sends a proof and then its announcement, so keep the praise for the proof.
     const kept = command.type === 'announce' && this.#praised?.type === 'claim' ? this.#praised.words : '';

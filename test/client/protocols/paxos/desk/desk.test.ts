@@ -1,6 +1,6 @@
 /** A seat's desk in Paxos: what it shows, and what its taps send. */
 import { cleanup, fireEvent, screen } from '@testing-library/svelte';
-import { afterEach, describe, expect, test } from 'vitest';
+import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { m } from '#messages';
 import { language } from '#client/platform/i18n/language.svelte.ts';
 import { refused } from '#shared/wire/refusal.ts';
@@ -227,6 +227,20 @@ describe('a move', () => {
     expect([game.moves.length, game.play.view.sent.length]).toEqual([1, 1]);
     expect(page()).not.toContain(m.letter_kept());
     expect([canTap(write(2)), pressed()]).toEqual([true, []]);
+  });
+
+  test('that is confirmed after the desk has closed reads none of its destroyed state', async () => {
+    const warn = vi.spyOn(console, 'warn');
+    onTestFinished(() => warn.mockRestore());
+    const game = await asked().sit();
+    let confirm;
+    game.answerWith = new Promise((resolve) => (confirm = resolve));
+    await tap(...promise(1));
+    cleanup();
+    confirm(null);
+    await settled();
+    expect(game.play.view.sent).toHaveLength(1);
+    expect(warn).not.toHaveBeenCalled();
   });
 
   test('that the server refuses is explained, and what was written stays', async () => {
