@@ -1,4 +1,4 @@
-/** A match on the host's phone. The friends are scripted, and time runs at eight times its speed. */
+/** A match on the host's phone. The friends are scripted, and time runs at eight times its speed once a turn is set up. */
 import { honestBot } from '#shared/protocols/paxos/play/bots/honest-bot.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { expect, test } from './fixtures.ts';
@@ -9,6 +9,8 @@ import { Person } from './support/person.ts';
 
 const PHONE = { viewport: { width: 360, height: 664 }, locale: 'en-US', colorScheme: 'light' } as const;
 const NAMES = ['Ben', 'Catherine Montgomery', '王小明', 'Eve', 'Farid'];
+/** At the speed of play, bots can finish a turn in a few seconds, before a busy page has shown it. So each turn opens slowly. */
+const SPEED = { opening: 0.5, playing: 8 };
 
 const headlineOn = (page) => dawnOn(page).getByRole('heading', { level: 2 });
 
@@ -17,15 +19,19 @@ test.use({ viewport: PHONE.viewport });
 async function gather(page, baseURL, size) {
   const ann = new Person(page, 'Ann');
   const code = await ann.createRoom();
+  // The page asks for Ann's seat once it has loaded. A host who has none when a game begins is refused one.
+  await expect(ann.button(/^Leave seat/)).toBeVisible();
   const token = await page.evaluate((room) => sessionStorage.getItem(`room/${room}`), code);
   /** Does what the host's page has no button for, from a second device. */
   async function asHost(act) {
-    const host = Object.assign(new LivePlayer(baseURL, 'Ann'), { code, token });
+    // Each device needs ids of its own, or the server takes its commands for repeats of an earlier device's.
+    const host = Object.assign(new LivePlayer(baseURL, 'Ann'), { code, token, newId: () => crypto.randomUUID() });
     await host.connected();
     await host.enter(true);
     await act(host);
     host.close();
   }
+  const setSpeed = (speed) => asHost((host) => host.arrange({ type: 'speed', speed }));
   const friends = [];
   for (const name of NAMES.slice(0, size - 1)) {
     const friend = await new LivePlayer(baseURL, name).join(code);
@@ -33,10 +39,8 @@ async function gather(page, baseURL, size) {
     friends.push(friend);
   }
   await playByTheRules(page);
-  await asHost(async (host) => {
-    await host.arrange({ type: 'speed', speed: 8 });
-    await host.arrange({ type: 'start', red: host.room.versus.next });
-  });
+  await setSpeed(SPEED.opening);
+  await asHost((host) => host.arrange({ type: 'start', red: host.room.versus.next }));
   const [ben] = friends;
 
   /** As the commander, Ben captures the first replies. The generals guess, and everyone else keeps the rules. */
@@ -45,10 +49,11 @@ async function gather(page, baseURL, size) {
     for (const friend of friends) await friend.enter(true);
     for (const friend of friends) await friend.arrange({ type: 'predict', value: '23:59', stands: false });
     await first();
+    await setSpeed(SPEED.playing);
     const begun = performance.now();
     let seen = 0;
     async function isOver() {
-      const now = (performance.now() - begun) * 8;
+      const now = (performance.now() - begun) * SPEED.playing;
       for (const friend of friends.filter(({ room }) => room.you.seat !== null)) {
         const move = honestBot(friend.view, { wish: '06:00', patience: 30_000 }, now);
         if (move !== null) await friend.act(move);
@@ -59,6 +64,7 @@ async function gather(page, baseURL, size) {
       return ben.room.phase === 'over';
     }
     await expect.poll(isOver, { intervals: [100], timeout: 90_000 }).toBe(true);
+    await setSpeed(SPEED.opening);
   }
   async function look(state) {
     await lookAround(page, `match-${size}-${state}`);
