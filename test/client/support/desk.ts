@@ -1,6 +1,7 @@
 /** Taps and reads a desk as a player does: by the names of its controls. */
 import { fireEvent, screen } from '@testing-library/svelte';
 import { tick } from 'svelte';
+import { vi } from 'vitest';
 import { m } from '#messages';
 
 type Name = string | RegExp;
@@ -80,6 +81,7 @@ export async function writeFreely(): Promise<void> {
   await tap(m.table_more());
   const fold = screen.queryByRole('heading', { name: m.free_title() });
   if (fold !== null) await tap(fold.parentElement);
+  await vi.dynamicImportSettled();
 }
 
 /** Fills in fields of Write freely by their labels. A list names the boxes to leave ticked. */

@@ -3,12 +3,12 @@
   import Stamps from '#client/game/seat/Stamps.svelte';
   import { m } from '#messages';
   import Fold from '#client/ui/parts/Fold.svelte';
+  import Later from '#client/ui/parts/Later.svelte';
   import type { DeskModel } from './desk-model.svelte.ts';
   import { draftedReplyFor } from './general.ts';
   import { standingOrderWords } from './line.ts';
   import { freeFormDraft, orderOffers } from './offers.ts';
   import { stepOffers } from './officer.ts';
-  import WriteFreely from './WriteFreely.svelte';
 
   /** The drawer with every move that the seat can make, whether or not the desk offers it now. */
   let { model, close }: { model: DeskModel; close: () => void } = $props();
@@ -37,4 +37,8 @@
 {/each}
 <p class="muted">{standingOrderWords(play.view)}</p>
 <Stamps label={m.order_heading()} offers={orderOffers(prompt, null, submission, true)} hasKeys={false} />
-<Fold heading={m.free_title()}><WriteFreely {play} {submission} draft={freeFormDraft(prompt, letter)} /></Fold>
+<Fold heading={m.free_title()}>
+  <Later part={() => import('./WriteFreely.svelte')}>
+    {#snippet children(WriteFreely)}<WriteFreely {play} {submission} draft={freeFormDraft(prompt, letter)} />{/snippet}
+  </Later>
+</Fold>
