@@ -66,9 +66,9 @@ export async function gameAccessFor(
 > {
   const tokenHash = hashToken(token);
   const { game } = splitInstanceId(session);
-  const standing = await standingOf(code, tokenHash, game, sharing);
-  if (standing === null) return refused('bad-token');
-  const room = standing.room === null ? null : await roomAsOfGame(sharing, standing.room, game);
+  const sender = await senderOf(code, tokenHash, game, sharing);
+  if (sender === null) return refused('bad-token');
+  const room = sender.room === null ? null : await roomAsOfGame(sharing, sender.room, game);
   const [head] = await linesOf(session, sharing);
   if (room === null || head === undefined) return refused('session-gone');
 
@@ -79,7 +79,7 @@ export async function gameAccessFor(
   const belongs = sight !== null || memberWith(room, tokenHash) !== null;
   const opensItself = [room.nights, room.battles].some((games) => games?.at(-1)?.session === room.session);
   const isOpenToPlayer = sight !== null && !room.withheld && !isVoting && opensItself;
-  const everything = room.phase === 'over' && (standing.host || isOpenToPlayer || (room.released && belongs));
+  const everything = room.phase === 'over' && (sender.host || isOpenToPlayer || (room.released && belongs));
   return { everything, seats, sight };
 }
 
@@ -132,7 +132,7 @@ export async function finishedGameView(
 }
 
 /** Null if the token is no member's. `room` is where the game was played, or null if not in this class. */
-async function standingOf(
+async function senderOf(
   code: string,
   tokenHash: string,
   session: string,

@@ -414,7 +414,7 @@ export interface StudentView {
   readonly hintNoteOnly?: true;
   /** The puzzle during the warm-up step. */
   readonly warmUp: OwnWarmUp | null;
-  /** Predictions during the nights step, and the exit ticket during its step. */
+  /** The exit ticket, during its step. */
   readonly quiz: QuizView | null;
   readonly homework: readonly OpenHomework[];
   /** This student's marks in the current meeting. `withheld`: the instructor has replaced them, and this device has no proof. */

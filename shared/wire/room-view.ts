@@ -225,7 +225,7 @@ export interface RoomView {
   readonly lesson: LessonView | null;
   /** Null unless the room plays a campaign. */
   readonly mission: NextNightView | null;
-  /** Null unless the nights are a campaign. */
+  /** Null unless the room plays one. */
   readonly campaign: CampaignView | null;
   /** The room is set to play a battle. */
   readonly battle: boolean;

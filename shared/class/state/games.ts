@@ -63,7 +63,7 @@ export function hasSittingBegun(state: ClassState): boolean {
   return state.plan.since !== null || sessionsIn(state, { meeting: state.meeting }).length > 0;
 }
 
-/** What the rooms play at the moment: the meeting's protocol or, during a campaign, its campaign. */
+/** What the rooms play at the moment: the meeting's protocol or, in a `missions` step, its campaign. */
 export function outlineInPlay(protocols: Outlined, state: ClassState): Outline {
   const { outline } = protocolIn(protocols, state.settings.room);
   return gameKindIn(state.plan) === 'nights' && state.plan.roads !== undefined

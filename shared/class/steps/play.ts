@@ -36,7 +36,7 @@ export const play: StepRules<PlayStep> = {
   activity: null,
 };
 
-/** Reseats the students who still command the red army because the nights ended on the night for which they were drafted. */
+/** Reseats the students who still command the red army because the campaign ended on the night for which they were drafted. */
 export function reseatCommanders(outline: Outline, state: ClassState): readonly ClassEvent[] {
   return state.rooms.flatMap((room) => {
     const back = commanderToReseat(outline, state, room);

@@ -165,7 +165,7 @@ function choose({ scene }: GameState, { step, option }: ChooseCommand, actor: Ac
   return [{ type: 'chose', seat, step, option }];
 }
 
-/** If the header sets `night`, dawn is called when that time comes or the game is complete, unless it has been called already. */
+/** If the header sets `night`, dawn is called at that time, or once a single night's work is done, unless it has been called already. */
 function nightfall(
   protocol: Protocol,
   state: GameState,
