@@ -18,14 +18,14 @@ const SEATS = [
 
 test.use({ viewport: { width: 360, height: 640 } });
 
-test('every offered move is visible on screen, and no move button changes position or takes another’s tap', async ({
-  page,
-}, info) => {
-  await openBarePage(page, info, 'seats', 'playSeat');
-  const run = (name: string, input: object) =>
-    expect.soft(page.evaluate(`${name}(${JSON.stringify(input)})`), JSON.stringify(input)).resolves;
+for (const locale of ['en', 'zh']) {
+  test(`every offered move is visible on screen, and no move button changes position or takes another’s tap: ${locale}`, async ({
+    page,
+  }, info) => {
+    await openBarePage(page, info, 'seats', 'playSeat');
+    const run = (name: string, input: object) =>
+      expect.soft(page.evaluate(`${name}(${JSON.stringify(input)})`), JSON.stringify(input)).resolves;
 
-  for (const locale of ['en', 'zh']) {
     await run('lateReports', { armies: 3, reports: 1, locale }).toContain('propose 5 08:00');
     await run('lateReports', { armies: 7, reports: 4, locale }).toContain('propose 9 11:00');
     await run('sealOverLine', { locale }).toBeLessThanOrEqual(0);
@@ -36,5 +36,5 @@ test('every offered move is visible on screen, and no move button changes positi
       for (const { sizes, ...seat } of SEATS)
         await run('playSeat', { ...seat, armies: sizes[seed % sizes.length], locale, seed }).toBeGreaterThan(0);
     }
-  }
-});
+  });
+}

@@ -100,7 +100,9 @@ function roundTurn({ view, isTimedOut, choosesStep }: DeskPrompt): readonly Offi
 export function hasRetryRow(view: PlayerView): boolean {
   const { header, knowledge, down, ended, mishap } = view;
   if (!isVersus(header) || down || ended) return false;
-  return hasAnnounced(view) || (knowledge.told.size === 0 && currentRequests(view).length > 0 && mishap !== 'raid');
+  // A guide still asks for the proof after an announcement, and that stamp would slide down if the row beneath it went.
+  const isInRound = knowledge.told.size === 0 || (header.level === 'guided' && knowledge.known.size > 0);
+  return hasAnnounced(view) || (isInRound && currentRequests(view).length > 0 && mishap !== 'raid');
 }
 
 /** Each tap gives the generals another letter to answer, so these stamps are disabled while replies may be under way. */
