@@ -153,7 +153,7 @@ test('a static site works in a frame and saves there, but offers to delete nothi
   const frame = page.frame('site');
   await frame.getByRole('link', { name: 'Past games' }).click();
   await frame.locator('input[type=file]').first().setInputFiles('examples/duel.jsonl');
-  await expect(frame.getByText('duel.jsonl')).toBeVisible();
+  await expect(frame.locator('li.game')).toContainText('duel.jsonl');
   await expect(page.frameLocator('[name=server]').locator('#app')).toHaveCount(0);
   await frame.goto(`${site.home}lessons/edit/`);
   await frame.getByRole('button', { name: 'Start from scratch' }).click();

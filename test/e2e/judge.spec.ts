@@ -44,7 +44,7 @@ test('text may be pasted', async ({ page }) => {
     clipboardData.setData('text/plain', text);
     heading.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
   }, SOUND);
-  await expect(page.getByRole('listitem')).toContainText(/Pasted text.*Consensus reached/s);
+  await expect(page.getByRole('listitem')).toContainText(/Consensus reached.*Pasted text/s);
 });
 
 test('every example can be opened', async ({ page }) => {

@@ -42,7 +42,7 @@ test('records of both protocols are judged together, and a blocked game is repla
   await lookAround(page, 'replay-two-phase-commit');
 
   await page.goto('/replay');
-  await expect(page.getByRole('link', { name: /blocked-after-commit/ }).first()).toBeVisible();
+  await expect(blocked.getByRole('link')).toBeVisible();
 });
 
 test('a game in a room is debriefed, replayed from a seat and shared', async ({ browser, page }) => {
