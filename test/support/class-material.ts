@@ -28,11 +28,11 @@ export async function loadClass(origin: string, text: string, alter = (_name, an
   const { material, pictures } = accepted(readClassFile(ALL_PROTOCOLS, Buffer.from(text)));
   const owner = new LiveInstructor(origin, newToken().slice(0, 8));
   onTestFinished(() => owner.close());
-  const place = { code: await owner.openClass(), token: owner.token };
+  const credential = { code: await owner.openClass(), token: owner.token };
   const request = async (name, payload) => alter(name, await owner.request(name, payload));
-  const upload = (data) => uploadTo(origin, place, data);
+  const upload = (data) => uploadTo(origin, credential, data);
   return {
     owner,
-    refusal: await fillClass({ place, request, upload }, shiftDatesTo(material, null), pictures, () => undefined),
+    refusal: await fillClass({ credential, request, upload }, shiftDatesTo(material, null), pictures, () => undefined),
   };
 }

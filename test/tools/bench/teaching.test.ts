@@ -11,14 +11,15 @@ test('in a simulated class, a student who understands gets higher marks than one
   expect(of('idle')?.understanding).toBe(0);
   for (const habit of ['guesser', 'help-only']) {
     expect(of(habit)?.understanding).toBeLessThan(of('correct')?.understanding ?? 0);
-    expect(of(habit)?.weakest.afterHomework).not.toEqual([]);
+    const standings = Object.values(of(habit)?.standings.afterHomework ?? {});
+    expect(standings.map(({ standing }) => standing)).toContain('needs-work');
   }
 });
 
 test('the weakest student heads the list of who needs help, and nobody who understands is on it', async () => {
   // The diagnosis reads finished games, and the few battles of a 20-minute agenda give it too few moves.
   const students = await teachClass(['guesser', 'slips', 'choosing', 'correct', 'correct', 'correct'], 'help 1', 50);
-  const placesOf = (habit: string) => students.filter((one) => one.habit === habit).map((one) => one.helpRank);
-  expect(placesOf('guesser')).toMatchObject([{ arrive: -1, battles: 0, ticket: 0 }]);
-  expect(new Set(placesOf('correct').flatMap(Object.values))).toEqual(new Set([-1]));
+  const ranksOf = (habit: string) => students.filter((one) => one.habit === habit).map((one) => one.helpRank);
+  expect(ranksOf('guesser')).toMatchObject([{ arrive: -1, battles: 0, ticket: 0 }]);
+  expect(new Set(ranksOf('correct').flatMap(Object.values))).toEqual(new Set([-1]));
 });

@@ -51,7 +51,7 @@ export interface StudentResult {
   /** The concepts in which the grid then shows a miss. */
   readonly missed: readonly Concept[];
   readonly standings: Readonly<Record<'afterHour' | 'afterHomework', Standings>>;
-  /** The place in the dashboard's list of who needs help, from 0, as each kind of step ends. -1 if not listed. */
+  /** The rank in the dashboard's list of who needs help, from 0, as each kind of step ends. -1 if not listed. */
   readonly helpRank: Readonly<Partial<Record<StepKind, number>>>;
   /** The longest stretch of the battles with nothing to do, and the longest with no move to make. */
   readonly idle: { readonly seconds: number; readonly withoutPredictions: number };
