@@ -3,7 +3,7 @@ import { isGuest, isMeetingOn, sittingOf } from '#shared/class/state/sittings.ts
 import { recordsIn, type StudentRecord } from '#shared/class/students/records.ts';
 import { isOverridden, shownIdOf } from '#shared/class/students/devices.ts';
 import { homeworkColumnId } from '#shared/class/marks/gradebook.ts';
-import { isSealed } from '#shared/class/marks/term-marks.ts';
+import { isSealed } from '#shared/class/marks/homework-deadlines.ts';
 import type { Person } from '#shared/class/model/people.ts';
 import type { WorkerCaller } from '#shared/host/class/homework-workers.ts';
 import { INSTRUCTOR } from '#shared/host/class/class-presence.ts';

@@ -6,7 +6,8 @@ import { loadWeek, studentWorkView } from '#shared/host/class/class-standings.ts
 import { NO_WORK, scopeKey, workIn, type Scope } from '#shared/class/model/evidence.ts';
 import { homeworkColumnId, type Gradebook } from '#shared/class/marks/gradebook.ts';
 import { countedRecords, type StudentRecord } from '#shared/class/students/records.ts';
-import { countedIn, earlierSumOf, gradebookOf, isSealed, markedPseudonym } from '#shared/class/marks/term-marks.ts';
+import { isSealed } from '#shared/class/marks/homework-deadlines.ts';
+import { countedIn, earlierSumOf, gradebookOf, markedPseudonym } from '#shared/class/marks/term-marks.ts';
 import { ownResults } from '#shared/class/questions/ticket-contents.ts';
 import type { Classroom } from '#shared/host/class/classroom.ts';
 import { hasLegacyGrades, sessionsIn } from '#shared/class/state/games.ts';

@@ -16,7 +16,7 @@ import { countedRecords, type Register, type StudentRecord } from '../students/r
 import { sectionOf } from '../students/sections.ts';
 import { sealedMeetings } from './sealed-tickets.ts';
 import { carriedAfter, standingsOf, type Carried, type Stage, type Standings } from './standing.ts';
-import { isSealed } from './term-marks.ts';
+import { isSealed } from './homework-deadlines.ts';
 import { scopesOfWeek, weekOf, type Week } from './weeks.ts';
 import { classNeeds } from './class-needs.ts';
 

@@ -18,14 +18,7 @@ import { hasLegacyGrades } from '../state/games.ts';
 import { hasFinalTicket, sittingOf } from '../state/sittings.ts';
 import { deletionRequests } from '../state/students.ts';
 import type { Adjustment } from '../students/adjustments.ts';
-import {
-  countedRecords,
-  recordViews,
-  recordsIn,
-  type NameOf,
-  type Register,
-  type StudentRecord,
-} from '../students/records.ts';
+import { countedRecords, recordViews, type NameOf, type Register, type StudentRecord } from '../students/records.ts';
 import {
   homeworkColumnId,
   type Gradebook,
@@ -35,6 +28,7 @@ import {
   type MeetingColumn,
   type WaitingWork,
 } from './gradebook.ts';
+import { extensionOf, isAwaited, isSealed } from './homework-deadlines.ts';
 import type { MarkSum } from './mark-sums.ts';
 import { marksInScope, worksheetScore } from './scope-marks.ts';
 import { isTicketSealed } from './sealed-tickets.ts';
@@ -248,19 +242,6 @@ function progressOf(protocols: Outlined, state: ClassState, scope: Scope, who: s
     : null;
 }
 
-export function extensionOf(record: StudentRecord | null, assignment: number): number | undefined {
-  return record?.adjustments[homeworkColumnId(assignment)]?.until;
-}
-
-/** Whether students must not see this homework's keys and marks yet, because somebody may still answer. */
-export function isSealed(state: ClassState, register: Register, number: number, now: number): boolean {
-  const assignment = assignmentIn(state, number);
-  if (assignment === null || !('task' in assignment) || assignment.task.kind !== 'own') return false;
-  const mayAnswer = (record: StudentRecord | null): boolean =>
-    isAcceptingWork(assignment, now, extensionOf(record, number), record && sectionOf(state, register, record.id));
-  return assignment.task.sealed && [null, ...recordsIn(register)].some(mayAnswer);
-}
-
 /** Seals a column. Even a mark would reveal which answers were right, so it is hidden from students, averages and exports. */
 function sealed(column: Column, isForStudent: boolean): Column {
   const marksOf = isForStudent ? () => null : column.marksOf;
@@ -353,9 +334,7 @@ function homeworkColumns(
       // Without a deadline, a lesson counts once it is begun, and so does the homework of earlier releases.
       const waitsForEnd =
         'uniform' in assignment || (!isLegacy && (extension ?? deadlineFor(assignment, section)) !== null);
-      const isLapsed = assignment.lapsed?.includes(Math.max(extension ?? 0, deadlineFor(assignment, section) ?? 0));
-      const isAwaited = isLapsed === true || isAcceptingWork(assignment, now, extension, section);
-      return isAwaited && (marks?.participation ?? 0) < (waitsForEnd ? 100 : 1);
+      return isAwaited(assignment, now, extension, section) && (marks?.participation ?? 0) < (waitsForEnd ? 100 : 1);
     };
     const heading: HomeworkColumn = {
       kind: 'homework',

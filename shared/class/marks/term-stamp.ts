@@ -14,7 +14,7 @@ import { isDamaged, recordsIn, type Register, type StudentRecord } from '../stud
 import { sectionOf, sectionsIn } from '../students/sections.ts';
 import { homeworkColumnId } from './gradebook.ts';
 import { sealedMeetings } from './sealed-tickets.ts';
-import { extensionOf } from './term-marks.ts';
+import { extensionOf } from './homework-deadlines.ts';
 
 const CLASS_STAMPS = memo<string>();
 const OWN_STAMPS = memo<string>();

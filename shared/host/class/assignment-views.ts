@@ -17,7 +17,7 @@ import { scopeKey } from '../../class/model/evidence.ts';
 import { homeworkColumnId } from '../../class/marks/gradebook.ts';
 import { memo } from '../../class/collections.ts';
 import type { StudentRecord } from '../../class/students/records.ts';
-import { extensionOf } from '../../class/marks/term-marks.ts';
+import { extensionOf } from '../../class/marks/homework-deadlines.ts';
 import { findClassGame } from '../../class/state/games.ts';
 import type { ClassState } from '../../class/model/class.ts';
 import type { Outlined } from '../../engine/game/outline.ts';

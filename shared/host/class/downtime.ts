@@ -1,6 +1,6 @@
 /** Keeps the time in which the server didn't run from counting against a class: its steps stand still, and its deadlines move. */
 import { homeworkColumnId } from '../../class/marks/gradebook.ts';
-import { extensionOf } from '../../class/marks/term-marks.ts';
+import { extensionOf } from '../../class/marks/homework-deadlines.ts';
 import { deadlinesPassedIn, movedDeadline, type DeadlinesPassed } from '../../class/parts/deadlines.ts';
 import { recordsIn, type Register, type StoredRecord } from '../../class/students/records.ts';
 import type { HostDowntime } from '../base/clock.ts';

@@ -1,5 +1,5 @@
 /** Finds out who is beginning a homework, and gives them a pseudonym if they need one. */
-import { extensionOf } from '../../class/marks/term-marks.ts';
+import { extensionOf } from '../../class/marks/homework-deadlines.ts';
 import type { CommandOf } from '../../class/model/class.ts';
 import type { Worksheet } from '../../class/model/homework.ts';
 import type { Person } from '../../class/model/people.ts';
