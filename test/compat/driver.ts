@@ -68,12 +68,11 @@ export class Driver {
     }
   }
 
-  /** Wraps a store so that every call to it is tracked. */
+  /** Wraps a store so that every call to it, or to its heartbeat, is tracked. */
   tracked<Store extends object>(store: Store): Store {
-    const methods = Object.entries(store) as [string, (...args: unknown[]) => Promise<unknown>][];
-    return Object.fromEntries(
-      methods.map(([name, method]) => [name, (...args: unknown[]) => this.track(method(...args))]),
-    ) as Store;
+    const wrapped = (member: object) =>
+      typeof member === 'function' ? (...args: unknown[]) => this.track(member(...args)) : this.tracked(member);
+    return Object.fromEntries(Object.entries(store).map(([name, member]) => [name, wrapped(member)])) as Store;
   }
 
   async perform(action: Action): Promise<Step> {

@@ -51,21 +51,15 @@ const TRUE_BREAKDOWN: KnownDifference = {
 };
 
 const KEPT_FOR_GOOD: KnownDifference = {
-  checks: ['stored', 'wire'],
+  checks: ['stored'],
   at: /\.keeping\.(over|byItself|most|unfinished|whole|scheduled)$/,
   reason: 'A class and its games are kept until somebody deletes them.',
 };
 
 const ONE_RULE: KnownDifference = {
-  checks: ['stored', 'wire', 'exports'],
+  checks: ['stored', 'exports'],
   at: /\.(weakest|diagnosis|revisit(?<!ticket\.revisit)|battles\.missed|struggle\.(concept|rule|misconception))(\.|$)/,
   reason: 'These follow the rule for where a student stands, instead of rankings of their own.',
-};
-
-const ACCEPT_UNDER_ACCEPTING: KnownDifference = {
-  checks: ['wire'],
-  at: /(views\.Ilya\.\w+|^Ilya \w+: answer\.class|^\w+ (marks|evidence): answer)\.marks\.(s2\.)?byConcept\.promising\.(asked|right)$|^(mentor|Ilya) evidence: answer\.evidence\./,
-  reason: "Ilya's acceptance of another time is no longer also evidence on promising.",
 };
 
 const ONLY_PLAYED: KnownDifference = {
@@ -80,67 +74,15 @@ const DELAY_OUTLASTS_TAKEOVER: KnownDifference = {
   reason: "This turn ends after the restart, so today's rule times it: a bot's takeover doesn't end a person's delay.",
 };
 
-/** A class's view, in an answer or in a frame of one of these clients. */
-const viewOf = (who: string, fields: string): RegExp =>
-  new RegExp(String.raw`^((${who}) [^:]+: answer\.class|[^:]+: views\.(${who})\.\w+)\.(${fields})$`);
-
-const SAFE_DEFAULTS: readonly Omit<KnownDifference, 'checks'>[] = [
-  {
-    at: viewOf('Mae|zoe|abe|stray', String.raw`quiz\.right`),
-    reason: "A ticket's score waits while it has sealed questions.",
-  },
-  {
-    at: viewOf(
-      'zoe',
-      String.raw`quiz\.current\.question\.(key|explanation)|marks\.(understanding|graded\.right|byConcept\.majorities\.\w+)`,
-    ),
-    reason: "The key to an instructor's own question waits, and so do the marks that would give it away.",
-  },
-  { at: /^half attempt: answer\.name$/, reason: 'It is sent with a token instead of a name, so no name comes back.' },
-  { at: /^(borrowed|phone) claim: answer\.in$/, reason: 'In a class, a second device gets in at once.' },
-  {
-    at: viewOf('mentor|tutor', String.raw`claims\.0\.(claim|since)|(students|absent)\.length|ticket\.students`),
-    reason: 'A second device is a student of its own until its claim is settled, and the claim has another number.',
-  },
-  {
-    at: viewOf('mentor', String.raw`students\.5\.(student|place|struggle\.weakness)|absent\.\d\.(student|name|record)`),
-    reason: "Mona's second device, which was admitted with a whole list, has its own pseudonym and no seat yet.",
-  },
-  {
-    at: viewOf('Hana|Ilya', String.raw`waiting|seats\.\d\.(member|name)`),
-    reason: "Mona's first device has lost its seat.",
-  },
-  {
-    at: /^mentor gradebook: answer\.gradebook\.rows\.\d\.(aliases|merged)\.length$/,
-    reason: "Mona's second device is merged into her record.",
-  },
-  {
-    at: /^tutor answerClaim: (frames\.gus|views\.tutor\.\w+\.students\.0\.is)$/,
-    reason: 'Approving a second device no longer signs out the first.',
-  },
-  {
-    at: viewOf('left', String.raw`homework\.(length|\d\.(assignment|title|leftOut))`),
-    reason:
-      "A name that is typed after homework was assigned to chosen students gets it too, so it can't learn who they are.",
-  },
-];
-
 /** By the release's number. */
 const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
-  '0.10.0': [
-    DELAY_OUTLASTS_TAKEOVER,
-    ONE_RULE,
-    ONLY_PLAYED,
-    ACCEPT_UNDER_ACCEPTING,
-    TRUE_BREAKDOWN,
-    TYPED_NAMES_MARKS,
-    ...SAFE_DEFAULTS.map((one) => ({ ...one, checks: ['wire'] as const })),
-  ],
-  '0.9.0': [ONE_RULE, ONLY_PLAYED, TRUE_BREAKDOWN, LADDER_ROOM, TYPED_NAMES_MARKS],
-  '0.8.0': [ONE_RULE, ONLY_PLAYED, TRUE_BREAKDOWN, LADDER_ROOM, TYPED_NAMES_MARKS],
-  '0.7.0': [ONE_RULE, ONLY_PLAYED, LADDER_ROOM, TYPED_NAMES_MARKS],
-  '0.6.0': [ONE_RULE, LADDER_ROOM, TYPED_NAMES_MARKS],
+  '0.10.0': [KEPT_FOR_GOOD, DELAY_OUTLASTS_TAKEOVER, ONE_RULE, ONLY_PLAYED, TRUE_BREAKDOWN, TYPED_NAMES_MARKS],
+  '0.9.0': [KEPT_FOR_GOOD, ONE_RULE, ONLY_PLAYED, TRUE_BREAKDOWN, LADDER_ROOM, TYPED_NAMES_MARKS],
+  '0.8.0': [KEPT_FOR_GOOD, ONE_RULE, ONLY_PLAYED, TRUE_BREAKDOWN, LADDER_ROOM, TYPED_NAMES_MARKS],
+  '0.7.0': [KEPT_FOR_GOOD, ONE_RULE, ONLY_PLAYED, LADDER_ROOM, TYPED_NAMES_MARKS],
+  '0.6.0': [KEPT_FOR_GOOD, ONE_RULE, LADDER_ROOM, TYPED_NAMES_MARKS],
   '0.5.0': [
+    KEPT_FOR_GOOD,
     ONE_RULE,
     LADDER_ROOM,
     TYPED_NAMES_MARKS,
@@ -150,8 +92,9 @@ const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
       reason: "A running night of the march's first edition ends when its room loads, and is marked at once.",
     },
   ],
-  '0.4.0': [ONE_RULE, LADDER_ROOM, CANVAS_NAMESAKES],
+  '0.4.0': [KEPT_FOR_GOOD, ONE_RULE, LADDER_ROOM, CANVAS_NAMESAKES],
   '0.3.0': [
+    KEPT_FOR_GOOD,
     ONE_RULE,
     LADDER_ROOM,
     CANVAS_NAMESAKES,
@@ -162,12 +105,13 @@ const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
       reason: "The recorder left the marks out of this file. The release's dashboard included them.",
     },
   ],
-  '0.2.0': [NOT_YET_DUE],
+  '0.2.0': [KEPT_FOR_GOOD, NOT_YET_DUE],
+  '0.1.0': [KEPT_FOR_GOOD],
 };
 
 /** Lists the differences that are not known, and the known ones that no longer occur. */
 export function unexplained(release: string, check: Check, found: readonly Difference[]): readonly string[] {
-  const known = [KEPT_FOR_GOOD, ...(KNOWN[release] ?? [])].filter(({ checks }) => checks.includes(check));
+  const known = (KNOWN[release] ?? []).filter(({ checks }) => checks.includes(check));
   const stale = known.filter((entry) => !found.some((one) => entry.at.test(one.at)));
   return [
     ...found.filter((one) => !isWithdrawnField(one) && !known.some((entry) => entry.at.test(one.at))).map(describe),

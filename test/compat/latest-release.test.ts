@@ -17,7 +17,6 @@ import { CAMPUS_VARIABLES, startProvider } from './provider.ts';
 import { differences, replay } from './replay.ts';
 import { kindOf, readReleases, readVisit } from './transcript.ts';
 import { withUpgradeSteps } from './upgrade-steps.ts';
-import { WITHDRAWN_BENCHMARKS, WITHDRAWN_REQUESTS } from './withdrawn.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
 const [release] = readReleases().slice(-1);
@@ -27,7 +26,7 @@ describe(`release ${release.number}`, () => {
 
   test('its requests still get the same answers and frames', async () => {
     const { wireVersion } = release;
-    const replayed = await replay(firstVisit, {
+    const replayed = await replay(release, firstVisit, {
       store: memoryStore,
       start: FIRST_VISIT,
       wireVersion,
@@ -38,7 +37,7 @@ describe(`release ${release.number}`, () => {
 
   test('its transcript covers every request and command that it offered', () => {
     const accepted = firstVisit.filter(({ answer }) => (answer as { ok?: boolean } | undefined)?.ok);
-    const covered = [...accepted.map(kindOf), ...WITHDRAWN_REQUESTS];
+    const covered = accepted.map(kindOf);
     expect(release.requests.filter((kind) => !covered.includes(kind))).toEqual([]);
   });
 
@@ -83,8 +82,9 @@ describe(`release ${release.number}`, () => {
   test('its npm scripts and benchmarks still exist', () => {
     const { scripts } = JSON.parse(readFileSync(path.join(ROOT, 'package.json'), 'utf8')) as { scripts: object };
     expect(release.scripts.filter((script) => !(script in scripts))).toEqual([]);
-    const benchmarks = release.benchmarks.filter((bench) => !WITHDRAWN_BENCHMARKS.includes(bench));
-    expect(benchmarks.filter((bench) => !existsSync(path.join(ROOT, 'tools/bench', `${bench}.ts`)))).toEqual([]);
+    expect(release.benchmarks.filter((bench) => !existsSync(path.join(ROOT, 'tools/bench', `${bench}.ts`)))).toEqual(
+      [],
+    );
   });
 
   test('its commands and their options still exist', async () => {

@@ -5,6 +5,7 @@ import type { Answer } from '#shared/wire/wire.ts';
 import { RETURN_VISIT, type Driver } from './driver.ts';
 import type { ExportCode } from './exports.ts';
 import { tokenOf } from './recording.ts';
+import type { Devices } from './scenario-marks-devices.ts';
 import { DEADLINE } from './scenario-marks.ts';
 
 /** The marks are exported twice. */
@@ -15,6 +16,8 @@ export type Files = Record<string, string>;
 /** What `record-marks.ts` writes beside a stored class. */
 export interface StoredMarks {
   readonly code: string;
+  /** Only from 0.11.0 on. */
+  readonly devices?: Devices;
   readonly files: Record<keyof typeof DAYS, Files>;
 }
 

@@ -23,7 +23,13 @@ type Row = Record<string, string>;
 const stored = (name: string) =>
   JSON.parse(readFileSync(path.join(MARKS_FOLDER, `${name}.json`), 'utf8')) as StoredMarks;
 const rowsIn = (text = '') => Papa.parse<Row>(text, { header: true, delimiter: ',' }).data;
-const whose = (row: Row) => row['session'] ?? row['name'] ?? row['Student'] ?? row['Email address'];
+const whose = (row: Row) => row['session'] ?? row['name'] ?? row['Student'] ?? row['Email address'] ?? row['ID number'];
+
+/** The roster of 0.1.0 has only names. Moodle's file goes by ID in a class where some students have no email address. */
+function moodleKeysOf(name: string): readonly string[] {
+  if (name === '56be35dc') return [];
+  return ROSTER.map(({ id, email }) => (stored(name).devices ? id : email));
+}
 
 /** Each meeting opens with the last agenda that the log has for it, whatever the release's snapshot had dropped. */
 async function expectEveryPlan({ desk, request }, log): Promise<void> {
@@ -115,8 +121,7 @@ describe.each(Object.entries(DAYS))('marks exported %s', (day, start) => {
       for (const [file, text] of Object.entries(after)) {
         const order = rowsIn(text).map(whose);
         if (file.startsWith('attempts')) expect(order, file).toEqual(rowsIn(before[file] ?? text).map(whose));
-        else if (file === 'moodle')
-          expect(order, file).toEqual(name === '56be35dc' ? [] : ROSTER.map(({ email }) => email));
+        else if (file === 'moodle') expect(order.slice(0, roster.length), file).toEqual(moodleKeysOf(name));
         else expect(order.slice(file === 'canvas' ? 1 : 0).slice(0, roster.length), file).toEqual(roster);
       }
     },

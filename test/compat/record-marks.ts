@@ -10,33 +10,39 @@ import { FIRST_VISIT, type Driver } from './driver.ts';
 import { dashboardAt, DAYS, marksFiles, type Files } from './marks-files.ts';
 import type { Recording } from './recording.ts';
 import { loadRelease, output, record, scratch } from './release.ts';
-import { markedClass } from './scenario-marks.ts';
+import { VISITS_AFTER_OUTAGES } from './scenario-marks-devices.ts';
+import { DEADLINE, markedClass } from './scenario-marks.ts';
 import { MARKS_FOLDER } from './transcript.ts';
 
 async function recordMarks(commit: string): Promise<void> {
   const release = await loadRelease(commit);
   const database = path.join(output, `${commit}.db`);
   const copy = path.join(scratch, 'copy.db');
+  const heartbeat = release.heartbeatIn(scratch);
   async function visit<Result>(
     file: string,
     start: number,
     play: (recording: Recording, driver: Driver) => Promise<Result>,
   ) {
     let wallTime = () => start;
-    const store = release.sqliteStore(file, () => wallTime());
+    // The exports are made as if the server had run all along, so no deadline moves for them.
+    const store = { ...release.sqliteStore(file, () => wallTime()), ...(file === database && { heartbeat }) };
     const { result } = await record(release, { file: null, start, store }, (recording, driver) => {
       wallTime = driver.wallTime;
       return play(recording, driver);
     });
     return result;
   }
-  const code = await visit(database, FIRST_VISIT, markedClass);
+  const marked = await visit(database, FIRST_VISIT, markedClass);
+  for (const { start, play } of VISITS_AFTER_OUTAGES)
+    await visit(database, start, (recording) => play(recording, marked, DEADLINE));
+  const { code, devices } = marked;
   const files: Record<string, Files> = {};
   for (const [day, start] of Object.entries(DAYS)) {
     fs.cpSync(database, copy);
     files[day] = await visit(copy, start, async (_, driver) => marksFiles(release, await dashboardAt(driver, code)));
   }
-  fs.writeFileSync(path.join(output, `${commit}.json`), `${JSON.stringify({ code, files }, null, 2)}\n`);
+  fs.writeFileSync(path.join(output, `${commit}.json`), `${JSON.stringify({ code, devices, files }, null, 2)}\n`);
   fs.cpSync(output, MARKS_FOLDER, { recursive: true, force: false });
 }
 

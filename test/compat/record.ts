@@ -9,6 +9,7 @@ import path from 'node:path';
 import type { Store } from '#shared/host/base/store.ts';
 import { PATIENCE_MS } from '../support/patience.ts';
 import { newCluster } from '../support/postgres.ts';
+import { SANDBOX_IF_POSSIBLE } from '../support/programs/sandbox.ts';
 import { commandsIn, gradedIn } from './commands.ts';
 import { FIRST_VISIT, RETURN_VISIT } from './driver.ts';
 import { exportsOf } from './exports.ts';
@@ -52,6 +53,7 @@ const SAMPLE_VARIABLES: Readonly<Record<string, string>> = {
   LOG_LEVEL: 'debug',
   LIMITS: '{"members":10}',
   CLASS_PASSWORD: 'example',
+  THREE_ARMIES_IMAGE: '1',
   ...CAMPUS_VARIABLES,
   OIDC_REDIRECT_URI: `${HOME}/paxos/sign-in`,
   OIDC_INSTRUCTORS: 'lecturer@example.edu, @staff.example.edu, groups=faculty',
@@ -82,7 +84,8 @@ async function recordFirstVisit(code: ReleaseCode, sqlite: Store) {
     const postgres = await code.openPostgres(cluster.address, console, { databaseMs: PATIENCE_MS });
     if (typeof postgres === 'string') throw new Error(postgres);
     const stored = await play(mirrored(sqlite, postgres));
-    const dump = execFileSync('pg_dump', ['--inserts', '--no-owner', cluster.address], { encoding: 'utf8' });
+    const options = { encoding: 'utf8', maxBuffer: Infinity } as const;
+    const dump = execFileSync('pg_dump', ['--inserts', '--no-owner', cluster.address], options);
     // Comments name the machine's PostgreSQL build, and only psql understands backslash commands.
     write('postgres.sql', dump.replaceAll(/^(--.*|\\.*|SET .*_timeout .*|)\n/gm, ''));
     return stored;
@@ -135,7 +138,7 @@ async function supplementOf(code: ReleaseCode): Promise<Supplement> {
     course: code.COURSE_ITEMS.map(({ id }) => id),
     commands: await commandsIn(source),
     stages: Object.fromEntries(code.LAB_ROLES.map(({ name, areas }) => [name, Object.keys(areas)])),
-    graded: gradedIn(source, scratch),
+    graded: gradedIn(source, scratch, SANDBOX_IF_POSSIBLE),
     explored: { [slip]: execFileSync(process.execPath, explore, { cwd: source, encoding: 'utf8' }) },
   };
 }

@@ -12,7 +12,8 @@ export interface Reply {
   readonly token: string;
   readonly text: string;
   readonly link: string;
-  readonly links: readonly { readonly link: string }[];
+  readonly links: readonly { readonly record: string; readonly link: string }[];
+  readonly pin: string;
   readonly room: RoomView;
   readonly class: DashboardView & Pick<StudentView, 'quiz'>;
   readonly worksheet: WorksheetView;

@@ -7,6 +7,7 @@ export { anonymise } from '#client/replay/library/share/anonymise.ts';
 export { lastingLinkTo } from '#client/replay/library/share/lasting-link.ts';
 export { configFrom } from '#server/config.ts';
 export { backUp } from '#server/store/backup.ts';
+export { heartbeatIn } from '#server/store/heartbeat-file.ts';
 export { openPostgres } from '#server/store/open-postgres.ts';
 export { sqliteStore } from '#server/store/sqlite-store.ts';
 export { writeAgendaFile } from '#shared/class/agenda-file.ts';

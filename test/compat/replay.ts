@@ -8,16 +8,19 @@ import { startServer } from '../support/live-server.ts';
 import { PATIENCE_MS } from '../support/patience.ts';
 import { Driver, SEED } from './driver.ts';
 import { CAMPUS_VARIABLES } from './provider.ts';
-import { kindOf, parseLines, REMOVED, type Step } from './transcript.ts';
+import { isBefore, kindOf, parseLines, REMOVED, type Release, type Step } from './transcript.ts';
 import { ALL_PROTOCOLS, PROTOCOLS } from '#shared/protocols/registry.ts';
 import { Situation } from '#shared/protocols/paxos/cunning/field.ts';
 
 /** A transcript picks the options of the questions that it was asked, so new work must draw them from the same generator. */
-const RECORDED_PROTOCOLS = ALL_PROTOCOLS.map((protocol) =>
-  protocol.questions?.revisions
-    ? { ...protocol, questions: { ...protocol.questions, revisions: protocol.questions.revisions.slice(0, 1) } }
-    : protocol,
-);
+function recordedProtocols(release: Release): typeof ALL_PROTOCOLS {
+  const count = isBefore(release, '0.11.0') ? 1 : 2;
+  return ALL_PROTOCOLS.map((protocol) =>
+    protocol.questions?.revisions
+      ? { ...protocol, questions: { ...protocol.questions, revisions: protocol.questions.revisions.slice(0, count) } }
+      : protocol,
+  );
+}
 
 export interface Difference {
   /** The client, its request and the path of the field, as in `host enter: answer.room.seats.0.name`. */
@@ -85,11 +88,14 @@ interface Visit {
 }
 
 /** Starts today's server as the recorder starts a release's. Closes it and its store when the test ends. */
-export async function drive({ store, start, wireVersion = WIRE_VERSION }: Visit): Promise<Driver> {
+export async function drive(
+  { store, start, wireVersion = WIRE_VERSION }: Visit,
+  protocols = ALL_PROTOCOLS,
+): Promise<Driver> {
   const driver = new Driver(start, wireVersion);
   await driver.offerSignIn();
   const server = await startServer({
-    protocols: RECORDED_PROTOCOLS,
+    protocols,
     store: driver.tracked(store(driver.wallTime)),
     clock: driver.clock,
     wallTime: driver.wallTime,
@@ -106,15 +112,15 @@ export async function drive({ store, start, wireVersion = WIRE_VERSION }: Visit)
   return driver;
 }
 
-/** A transcript answers each letter at the moment when it got it, so the red army must not keep letters back to fill a wait. */
+/** A transcript answers each letter at the moment when it got it. Up to 0.10.0, the red army kept none back to fill a wait. */
 function keepRecordedPace(): void {
   const mayStarve = vi.spyOn(Situation.prototype, 'mayStarve').mockReturnValue(false);
   onTestFinished(() => mayStarve.mockRestore());
 }
 
-export async function replay(transcript: readonly Step[], visit: Visit): Promise<Replayed> {
-  keepRecordedPace();
-  const driver = await drive(visit);
+export async function replay(release: Release, transcript: readonly Step[], visit: Visit): Promise<Replayed> {
+  if (isBefore(release, '0.11.0')) keepRecordedPace();
+  const driver = await drive(visit, recordedProtocols(release));
   const ids = new IdMap();
   const views: Step['views'] = {};
   const steps: Step[] = [];

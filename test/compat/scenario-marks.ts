@@ -3,6 +3,14 @@
  * runs it.
  */
 import { clientsOf, PROMISE, SETTINGS, tokenOf, type Recording } from './recording.ts';
+import {
+  beforeOutages,
+  DEVICE_STUDENTS,
+  rosterEntryOf,
+  SECOND_WEEKS_STUDENT,
+  severalDevices,
+  type MarkedClass,
+} from './scenario-marks-devices.ts';
 import { beginSheet, MASTERY_TASK } from './scenario-mastery.ts';
 import { scaledMarks } from './scenario-material.ts';
 import { RAFT_TASK, RICH_QUESTION } from './scenario-sections.ts';
@@ -160,7 +168,7 @@ async function secondSchemeMeeting(recording: Recording, code: string, meeting: 
   for (const student of [Zoe, Mia, Kim]) await student.send('hang up');
 }
 
-/** A game, then a meeting whose only student is removed afterwards, and last one that stops during its exit ticket. */
+/** The first meeting is a game. The second has only one student, who is removed after the fifth. */
 async function meetings(recording: Recording, code: string): Promise<void> {
   const { teacher, Zoe, Mia, Abe, Yan, Rex } = clientsOf(recording, 'teacher', 'Zoe', 'Mia', 'Abe', 'Yan', 'Rex');
   for (const [name, student] of Object.entries({ Zoe, Mia, Abe, Yan }))
@@ -172,16 +180,21 @@ async function meetings(recording: Recording, code: string): Promise<void> {
 
   for (const student of [Zoe, Mia]) await leave(student);
   await teacher.teach('next-meeting', { from: 1 });
+  await teacher.send('roster', { students: [rosterEntryOf(SECOND_WEEKS_STUDENT)], only: false, mode: 'add' });
   await Rex.send('attend', { code, name: 'Rex', token: Rex.token });
   await enter(Rex);
   await game(recording, code, { s5: 'P1' }, ['Rex']);
   await preparedMeeting(recording, code);
   await battlesMeeting(recording, code, 4);
   await secondSchemeMeeting(recording, code, 5);
-  const { meeting } = (await teacher.send('enterClass', { code, token: teacher.token })).class;
-  await teacher.teach('next-meeting', { from: meeting });
   await teacher.teach('remove', { student: 's5' });
+}
 
+/** The last meeting stops during its exit ticket. */
+async function unfinishedMeeting(recording: Recording, code: string): Promise<void> {
+  const { teacher, Zoe, Mia, Yan } = clientsOf(recording, 'teacher', 'Zoe', 'Mia', 'Yan');
+  const enter = async ({ send, token }: typeof Zoe) => (await send('enterClass', { code, token })).class;
+  await teacher.teach('next-meeting', { from: (await enter(teacher)).meeting });
   await teacher.teach('set-steps', { steps: ['arrive', 'ticket', 'end'].map((kind) => ({ kind, minutes: null })) });
   for (const student of [Zoe, Mia, Yan]) await enter(student);
   await teacher.teach('go', { from: 0, to: 1 });
@@ -195,7 +208,7 @@ async function meetings(recording: Recording, code: string): Promise<void> {
 
 type Effort = 'opens' | 'gives up' | 'begins' | 'finishes';
 
-/** Eve works twice: under her name, and then under her ID. */
+/** Eve comes to no meeting, and works twice: under her name, and then on another device under her ID. */
 const EFFORTS: readonly (readonly [name: string, Effort])[] = [
   ['Zoe', 'finishes'],
   ['Mia', 'gives up'],
@@ -206,10 +219,17 @@ const EFFORTS: readonly (readonly [name: string, Effort])[] = [
   ['Yan', 'begins'],
 ];
 
+/** Eve's devices type who they are in the first homework. From then on, everybody sends the token with which they began. */
+const callerOf = (name: string, assignment: number) =>
+  assignment === 1 && ['Eve', EVES_ID].includes(name)
+    ? { name, token: tokenOf(name) }
+    : { as: tokenOf(name), token: tokenOf(`${name}-${assignment}`) };
+
 async function playLesson(recording: Recording, code: string, assignment: number, name: string, effort: Effort) {
   const who = `${name}-${assignment}`;
   const { [who]: player } = clientsOf(recording, who);
-  await player.enter((await player.send('attempt', { code, assignment, name, role: 'A1', token: player.token })).code);
+  const attempt = await player.send('attempt', { code, assignment, role: 'A1', ...callerOf(name, assignment) });
+  await player.enter(attempt.code, attempt.token);
   await player.wait(2000);
   if (effort === 'finishes' || effort === 'begins') await player.answer(PROMISE);
   await player.wait(1000);
@@ -221,10 +241,10 @@ async function playLesson(recording: Recording, code: string, assignment: number
 
 async function doWorksheet(recording: Recording, code: string, assignment: number, name: string, effort: Effort) {
   const { home } = clientsOf(recording, 'home');
-  const token = tokenOf(`${name}-${assignment}`);
+  const { as, token } = callerOf(name, assignment);
   const work = async (command?: object) =>
     (await home.send('worksheet', { code, assignment, token, command })).worksheet;
-  await home.send('beginWorksheet', { code, assignment, name, token });
+  await home.send('beginWorksheet', { code, assignment, as, token });
   const isQuiz = (await work()).quiz !== null;
   if (isQuiz && effort === 'gives up') await work({ type: 'pose' });
   for (const puzzle of PUZZLES.slice(0, { opens: 0, 'gives up': 0, begins: 1, finishes: 2 }[effort])) {
@@ -306,9 +326,9 @@ async function sections(recording: Recording, code: string): Promise<void> {
     await teacher.teach('assign', { task, title: null, until: DEADLINE });
     await teacher.teach('set-section-deadline', { assignment, section: 'B', until: DEADLINE + 30 * 86_400_000 });
     for (const name of ['Zoe', 'Mia', 'Abe']) {
-      const token = tokenOf(`${name}-${assignment}`);
+      const { as, token } = callerOf(name, assignment);
       const work = (command: object) => home.send('worksheet', { code, assignment, token, command });
-      await home.send('beginWorksheet', { code, assignment, name, token });
+      await home.send('beginWorksheet', { code, assignment, as, token });
       const current = (await work({ type: 'pose' })).worksheet.quiz?.current;
       await work({
         type: 'pick',
@@ -365,19 +385,23 @@ async function practiceByConcept(recording: Recording, code: string): Promise<vo
   }
 }
 
-/** Returns the class's code. */
-export async function markedClass(recording: Recording): Promise<string> {
+/** The first visit. `VISITS_AFTER_OUTAGES` follow it. */
+export async function markedClass(recording: Recording): Promise<MarkedClass> {
   const { teacher } = clientsOf(recording, 'teacher');
   const { token } = teacher;
   const { code } = await teacher.send('openClass', { token, settings: { room: SETTINGS, leftovers: 'bots' } });
   await teacher.send('enterClass', { code, token });
-  await teacher.send('roster', { students: ROSTER, only: false });
+  await teacher.send('roster', { students: [...ROSTER, ...DEVICE_STUDENTS.map(rosterEntryOf)], only: false });
+  const marked = { code, devices: {} };
   await meetings(recording, code);
   const assignments = await homework(recording, code);
   await adjustments(recording, code, assignments);
   await uploads(recording);
+  await severalDevices(recording, marked, DEADLINE);
+  await unfinishedMeeting(recording, code);
   await sections(recording, code);
   await masteryAndSkips(recording, code);
   await practiceByConcept(recording, code);
-  return code;
+  await beforeOutages(recording, marked);
+  return marked;
 }

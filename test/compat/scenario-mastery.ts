@@ -23,7 +23,7 @@ const PLAN = [
 const enterClass = async ({ send, token }: Client, code: string) => (await send('enterClass', { code, token })).class;
 
 /** A student's quiz. `send` sends a command, and `read` returns the quiz as it stands. An answer is `r` (right) or `w`. */
-function quizOf(recording: Recording, send, read) {
+export function quizOf(recording: Recording, send, read) {
   async function pose() {
     await send({ type: 'pose' });
     return (await read()).current;
@@ -44,7 +44,7 @@ function quizOf(recording: Recording, send, read) {
   return { pick, answer, skip, read };
 }
 
-function ticketOf(recording: Recording, student: Client, code: string) {
+export function ticketOf(recording: Recording, student: Client, code: string) {
   const send = ({ type, ...fields }) => student.study(type, fields);
   return quizOf(recording, send, async () => (await enterClass(student, code)).quiz);
 }
@@ -53,10 +53,11 @@ function sheetOf(recording: Recording, code: string, assignment: number, name: s
   const { home } = clientsOf(recording, 'home');
   const address = { code, assignment, token: tokenOf(`${name}-${assignment}`) };
   const send = (command?: object, refusal?: string) => home.send('worksheet', { ...address, command }, refusal);
-  const begin = () => home.send('beginWorksheet', { ...address, name });
+  const begin = () => home.send('beginWorksheet', { ...address, as: tokenOf(name) });
   return { ...quizOf(recording, send, async () => (await send()).worksheet.quiz), send, begin };
 }
 
+/** The student has joined the class with `tokenOf(name)`. */
 export async function beginSheet(recording: Recording, code: string, assignment: number, name: string) {
   const sheet = sheetOf(recording, code, assignment, name);
   await sheet.begin();

@@ -166,7 +166,7 @@ async function afterTheMeeting(recording: Recording, code: string): Promise<void
 
   const sheet = { code, assignment: 1, token: tokenOf('Tess-at-home') };
   await Tess.send('look', { code });
-  await Tess.send('beginWorksheet', { ...sheet, name: 'Tess' });
+  await Tess.send('beginWorksheet', { ...sheet, as: Tess.token });
   for (const option of [0, 1]) {
     const current = (await Tess.send('worksheet', { ...sheet, command: { type: 'pose' } })).worksheet.quiz?.current;
     const command = { type: 'pick', question: current?.id, option: current?.question.options[option]?.id };

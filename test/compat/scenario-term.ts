@@ -1,5 +1,5 @@
 /** The part of the scenario for scenes, two-phase commit, meetings and homework. */
-import { ACCEPTED, clientsOf, PROMISE, SETTINGS, VALLEY, type Recording } from './recording.ts';
+import { ACCEPTED, clientsOf, PROMISE, SETTINGS, tokenOf, VALLEY, type Recording } from './recording.ts';
 
 export const COMMIT_SETTINGS = {
   protocol: 'two-phase-commit',
@@ -184,7 +184,7 @@ async function homework(recording: Recording, code: string) {
   await professor.teach('assign', { ...open, lesson: SCENE_LESSON.id, own: true });
   await professor.teach('assign', { ...open, lesson: 'one-general', own: false });
 
-  const person = { code, name: 'Uma', identifier: 'u1' };
+  const person = { code, as: tokenOf('uma') };
   const work = (assignment: number, command: object) =>
     sheet.send('worksheet', { code, assignment, token: sheet.token, command });
   for (const assignment of [1, 2]) await sheet.send('beginWorksheet', { ...person, assignment, token: sheet.token });
@@ -194,8 +194,8 @@ async function homework(recording: Recording, code: string) {
   await work(2, { type: 'solve', puzzle: 'no-report', moves: recording.solution('no-report') });
 
   const rooms = [];
-  for (const [player, identifier] of [[done, 'u1'] as const, [half, 'u2'] as const]) {
-    const attempt = { ...person, identifier, assignment: 3, role: 'A1', token: player.token, returning: true };
+  for (const [player, student] of [[done, 'uma'] as const, [half, 'vic'] as const]) {
+    const attempt = { code, as: tokenOf(student), assignment: 3, role: 'A1', token: player.token };
     rooms.push((await player.send('attempt', attempt)).code);
     await player.enter(rooms.at(-1) ?? '');
     await player.wait(1000);

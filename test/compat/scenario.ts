@@ -3,6 +3,7 @@ import { ACCEPTED, clientsOf, PROMISE, SETTINGS, tokenOf, type Recording } from 
 import { battlesFirstVisit, battlesReturnVisit } from './scenario-battles.ts';
 import { courseFirstVisit, courseReturnVisit } from './scenario-course.ts';
 import { cunningFirstVisit, cunningReturnVisit } from './scenario-cunning.ts';
+import { devicesFirstVisit, devicesReadBack } from './scenario-devices.ts';
 import { friendsFirstVisit, friendsReturnVisit } from './scenario-friends.ts';
 import { masteryFirstVisit, masteryReturnVisit, unfinishedTicket } from './scenario-mastery.ts';
 import { materialFirstVisit, materialReturnVisit } from './scenario-material.ts';
@@ -192,8 +193,13 @@ async function assignment(recording: Recording, code: string) {
   await teacher.teach('set-assignment', { assignment: 1, open: true, until: Date.UTC(2026, 1, 1) });
   await good.send('assignment', { code, assignment: 1 });
   const rooms = [];
-  for (const [player, name] of [[good, 'Ada'] as const, [idle, '王本'] as const, [deleted, 'Eve'] as const]) {
-    const attempt = await player.send('attempt', { code, assignment: 1, name, role: 'A1', token: player.token });
+  const players = new Map([
+    [good, { as: tokenOf('ada') }],
+    [idle, { as: tokenOf('ben') }],
+    [deleted, { name: 'Eve' }],
+  ]);
+  for (const [player, who] of players) {
+    const attempt = await player.send('attempt', { code, assignment: 1, ...who, role: 'A1', token: player.token });
     const { room } = await player.enter(attempt.code);
     await player.wait(2000);
     if (player === good) {
@@ -285,6 +291,7 @@ export async function firstVisit(recording: Recording) {
   const friends = await friendsFirstVisit(recording);
   const practised = await masteryFirstVisit(recording);
   const reasons = await reasonsFirstVisit(recording);
+  const devices = await devicesFirstVisit(recording);
 
   const finished = await finishedRoom(recording);
   const unfinished = await unfinishedRoom(recording);
@@ -318,6 +325,7 @@ export async function firstVisit(recording: Recording) {
     friends,
     mastery,
     reasons,
+    devices,
   };
 }
 
@@ -370,6 +378,7 @@ export async function returnVisit(recording: Recording, stored: Awaited<ReturnTy
   await friendsReturnVisit(recording, stored.friends);
   await masteryReturnVisit(recording, stored.mastery);
   await reasonsReturnVisit(recording, stored.reasons);
+  await devicesReadBack(recording, stored.devices);
   await cunningReturnVisit(recording, stored.cunning);
   await signInReturnVisit(recording, stored.campus);
 }

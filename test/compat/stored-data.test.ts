@@ -65,7 +65,7 @@ describe.each(RELEASES.map((one) => [one.number, one] as const))('release %s', (
   /** Old tokens and links show the same rooms, games and class, and a paused game can be finished. */
   async function expectStoredData(opened: Store | string): Promise<void> {
     if (typeof opened === 'string') throw new Error(opened);
-    const replayed = await replay(returnVisit, { store: () => opened, start: RETURN_VISIT });
+    const replayed = await replay(release, returnVisit, { store: () => opened, start: RETURN_VISIT });
     expect(unexplained(number, 'stored', replayed.differences)).toEqual([]);
 
     useEnglishBrowser();

@@ -126,8 +126,12 @@ function readRelease(commit: string): Release {
   };
 }
 
+const compareNumbers = (a: string, b: string): number => a.localeCompare(b, 'en', { numeric: true });
+
+export const isBefore = (release: Release, number: string): boolean => compareNumbers(release.number, number) < 0;
+
 /** The oldest comes first. */
 export function readReleases(): readonly Release[] {
   const releases = readdirSync(RELEASES_FOLDER).map(readRelease);
-  return releases.sort((a, b) => a.number.localeCompare(b.number, 'en', { numeric: true }));
+  return releases.sort((a, b) => compareNumbers(a.number, b.number));
 }

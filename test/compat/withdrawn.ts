@@ -1,8 +1,5 @@
-/** What 0.10.0 still sent and accepted for the sake of older programs. Its manual for current ones has none of it, so it may be missing. */
+/** What 0.10.0 still sent for the sake of older programs. Its manual for current ones has none of it, so it may be missing. */
 import type { Difference } from './replay.ts';
-
-export const WITHDRAWN_REQUESTS = ['arrange linger'];
-export const WITHDRAWN_BENCHMARKS = ['campaign'];
 
 /** A class's view, in an answer or in a frame. */
 const CLASS = String.raw`: (answer\.class|views\.[^.]+\.\w+)\.`;
