@@ -41,8 +41,11 @@ export async function listGames(
   if (classroom === null || who === null) return refused('bad-token');
   const { state, names, team } = classroom;
   const teacher = teacherByToken(state, hashToken(token));
+  const own = names.deviceWith(hashToken(token))?.own.pseudonyms.filter((one) => one.startsWith('s')) ?? [];
   const isTheirs = ({ room }: PlayedGame): boolean =>
-    teacher ? team.seesGamesIn(teacher, room) : [...(state.members.get(room)?.values() ?? [])].includes(who);
+    teacher
+      ? team.seesGamesIn(teacher, room)
+      : [...(state.members.get(room)?.values() ?? [])].some((one) => own.includes(one));
 
   /** Null if it can't be opened, or nobody moved in it. */
   async function read({ session }: PlayedGame): Promise<SharedLog | null> {

@@ -74,9 +74,9 @@ export async function gameAccessFor(
 
   const header = JSON.parse(head) as GameHeader;
   const seats = protocolIn(sharing.protocols, header).outline.seats(header.armies);
-  const sight = room.held.get(tokenHash) ?? null;
+  const sight = sender.keys.map((key) => room.held.get(key)).find(Boolean) ?? null;
   // A player still belongs to the room after moving on to the next room.
-  const belongs = sight !== null || memberWith(room, tokenHash) !== null;
+  const belongs = sight !== null || sender.keys.some((key) => memberWith(room, key) !== null);
   const opensItself = [room.nights, room.battles].some((games) => games?.at(-1)?.session === room.session);
   const isOpenToPlayer = sight !== null && !room.withheld && !isVoting && opensItself;
   const everything = room.phase === 'over' && (sender.host || isOpenToPlayer || (room.released && belongs));
@@ -131,24 +131,28 @@ export async function finishedGameView(
   return { log: { header: protocol.playerHeader(header, seat), seat, events } };
 }
 
-/** Null if the token is no member's. `room` is where the game was played, or null if not in this class. */
+/** Null if the token is no member's. `room` is where the game was played, or null if not in this class. Rooms know the sender by `keys`. */
 async function senderOf(
   code: string,
   tokenHash: string,
   session: string,
   { rooms, classes }: ShareDeps,
-): Promise<{ readonly room: string | null; readonly host: boolean } | null> {
+): Promise<{ readonly room: string | null; readonly host: boolean; readonly keys: readonly string[] } | null> {
   const classroom = await classes.find(code);
   if (classroom !== null) {
     const who = classroom.whoHas(tokenHash);
     const played = findClassGame(classroom.state, session);
     const teacher = teacherByToken(classroom.state, tokenHash);
     const host = teacher !== null && classroom.team.seesGame(teacher, session);
-    return who === null ? null : { room: played?.room ?? null, host };
+    return who === null
+      ? null
+      : { room: played?.room ?? null, host, keys: [tokenHash, ...classroom.roomKeysOf(tokenHash)] };
   }
   const room = await rooms.find(code);
-  const member = room?.memberWith((await classes.passFor(room, tokenHash)).key) ?? null;
-  return room === null || member === null ? null : { room: code, host: member === room.state.host };
+  if (room === null) return null;
+  const { key } = await classes.passFor(room, tokenHash);
+  const member = room.memberWith(key);
+  return member === null ? null : { room: code, host: member === room.state.host, keys: [tokenHash, key] };
 }
 
 async function linesOf(session: string, { protocols, store }: ShareDeps): Promise<readonly string[]> {

@@ -104,6 +104,10 @@ const RECORDS: Table<ByType<NonNullable<Requests['records']['command']>>> = {
   adjust: ({ record }) => ({ role: 'marker', students: [record] }),
   excuse: ({ record }) => ({ role: 'marker', students: [record] }),
   approve: ({ who }) => ({ role: 'marker', students: [who] }),
+  'let-in': ({ students }) => ({ role: 'assistant', students }),
+  settle: ({ record }) => ({ role: 'marker', students: [record] }),
+  'move-work': ({ record, to = record }) => ({ role: 'marker', students: [record, to] }),
+  'discard-work': ({ record }) => ({ role: 'marker', students: [record] }),
   restart: MANAGE_ACCESS,
   merge: MANAGE_ACCESS,
   unmerge: MANAGE_ACCESS,
@@ -150,6 +154,7 @@ const REQUESTS: Table<Requests> = {
   arrange: 'room',
   record: 'room',
   ending: 'room',
+  answerClaim: 'room',
 
   study: 'student',
   stuck: 'student',
@@ -167,14 +172,6 @@ const REQUESTS: Table<Requests> = {
   ticketAnswers: ({ cell }) => ({ ...RUN_MEETING_ACCESS, students: cell ? [cell.student] : [] }),
   shortlist: ({ moment }) => (moment === undefined ? RUN_MEETING_ACCESS : { ...READ, game: moment.session }),
   recap: READ,
-  answerClaim({ room, claim, instead }, sender) {
-    const found = sender?.classroom.claims.find(claim);
-    const changesMarks = instead !== undefined || found?.waiting === null;
-    return room === undefined
-      ? { role: changesMarks ? 'marker' : 'assistant', students: found ? [found.record.id] : [] }
-      : 'room';
-  },
-  admitClaims: ({ claims }) => ({ ...READ, students: claims.map(({ student }) => student) }),
   lead: ({ room, cursor }, sender) =>
     room === undefined && sender !== null ? { ...RUN_MEETING_ACCESS, game: cursor?.session } : 'room',
   debrief: ({ room }, sender) => (room === undefined && sender?.subscriber.teacher ? RUN_MEETING_ACCESS : 'room'),

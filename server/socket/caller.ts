@@ -26,7 +26,6 @@ import type { checkAccess } from './access.ts';
 const COSTS: Readonly<Record<string, number>> = {
   attend: 4,
   claim: 4,
-  admitClaims: 10,
   signIn: 4,
   accountLink: 4,
   beginSignIn: 10,

@@ -1,6 +1,12 @@
 /** Puts a class together from its parts, and hands each event and command to those that handle it. */
 import type { Outlined } from '../engine/game/outline.ts';
-import type { ClassPart, Deciding, InternalContext, StudentContext, Handler } from './model/class-part.ts';
+import {
+  type ClassPart,
+  type Deciding,
+  type Handler,
+  type InternalContext,
+  type StudentContext,
+} from './model/class-part.ts';
 import type {
   ClassCommand,
   ClassEvent,
@@ -32,6 +38,8 @@ import { isStudent } from './state/students.ts';
 import { STEP_PARTS } from './steps/table.ts';
 import { chroniclesPart } from './parts/chronicle.ts';
 import { helpPart } from './parts/help.ts';
+import { pinsPart } from './parts/pins.ts';
+import { triesPart } from './parts/tries.ts';
 
 /** Each handler is only ever given its own type of event or command. */
 interface AnyPart {
@@ -55,6 +63,8 @@ const PARTS = Object.values({
   plan: agendaPart,
   homework: homeworkPart,
   deadlines: deadlinesPart,
+  tries: triesPart,
+  pins: pinsPart,
   chronicles: chroniclesPart,
   help: helpPart,
   attempts: attemptsPart,
@@ -129,11 +139,11 @@ export function decideStudent(
   command: StudentCommand,
   by: Student,
   now: number,
-  aliases: readonly string[] = [],
+  { aliases = [by], holder = by }: Partial<Pick<StudentContext, 'aliases' | 'holder'>> = {},
 ): ClassDecision {
   if (!(command.type === 'leave' ? isStudent(state, by) : state.students.has(by))) return refuse('unknown-student');
   const [decide] = studentCommandsOf(command.type);
-  return decide(state, command, { protocols, protocol: meetingProtocol(protocols, state), by, now, aliases });
+  return decide(state, command, { protocols, protocol: meetingProtocol(protocols, state), by, now, aliases, holder });
 }
 
 export function decideClassInternal(

@@ -8,8 +8,10 @@ import { assignmentIn } from './state/assignments.ts';
 import {
   firstAttempts,
   isOwnAnswer,
+  isUnanswered,
   parseQuizId,
   scopeKey,
+  withShelvedActivities,
   workIn,
   type Scope,
   type ShelvedTrails,
@@ -22,6 +24,7 @@ import type { ClassState } from './model/class.ts';
 import { worksheetScore } from './marks/scope-marks.ts';
 import { lastMeeting, sittingOf } from './state/sittings.ts';
 import { trailsOf } from './marks/standing.ts';
+import { overdueOf } from './state/overdue.ts';
 
 export interface ArchiveShelf {
   /** By student or person. */
@@ -80,7 +83,9 @@ export function withoutArchived(
   const trails = new Map(state.trails?.get(key));
   for (const [who, own] of work) {
     if (settled.work.get(who) !== own) continue;
-    if (own.evidence.length > 0) trails.set(who, withTrailsOf(own, trails.get(who)));
+    const earlier = trails.get(who);
+    if ('meeting' in scope) trails.set(who, { ...withTrailsOf(own, earlier), ...partTaken(own, earlier) });
+    else if (own.evidence.length > 0) trails.set(who, withTrailsOf(own, earlier));
     if ('meeting' in scope) work.delete(who);
     else
       work.set(who, {
@@ -102,6 +107,12 @@ function withTrailsOf({ evidence }: Work, earlier: ShelvedTrails | undefined): S
   const own = [...(earlier?.own ?? []), ...evidence.filter((one) => isOwnAnswer(one) && one.concept !== null)];
   const others = evidence.filter((one) => !isOwnAnswer(one));
   return { trails: trailsOf(others, earlier?.trails), ...(own.length > 0 && { own }) };
+}
+
+function partTaken(work: Work, earlier: ShelvedTrails | undefined): Omit<ShelvedTrails, 'trails'> {
+  const { activities, excused } = withShelvedActivities(work, earlier);
+  const answers = work.evidence.filter((one) => one.ticket && !isUnanswered(one)).length;
+  return { activities, ...(excused && { excused }), ticketAnswers: answers + (earlier?.ticketAnswers ?? 0) };
 }
 
 /** The state with all the work on this scope, which then needs no trails. */
@@ -129,6 +140,8 @@ function isFinal(
   work: Work,
 ): boolean {
   if (work.evidence.length === 0) return false;
+  // Late answers must stay apart from the others, because an extension can make them count.
+  if (work.evidence.length > (overdueOf(state, scope.assignment, who)?.answers ?? Infinity)) return false;
   const assignment = assignmentIn(state, scope.assignment);
   if (assignment === null || !('task' in assignment)) return true;
   // Other tasks are never final: an instructor's key can be corrected, and an exam is only part of its worksheet.
@@ -158,12 +171,10 @@ function summaryOf(
 /** Merges shelved and unshelved work. Both can exist, as an unreadable game is marked later and an excuse can come at any time. */
 function joined(shelved: Work | undefined, own: Work): Work {
   if (shelved === undefined) return own;
-  const done = Object.entries(shelved.activities).filter(([, tookPart]) => tookPart);
   return {
     ...(shelved.solutions && { solutions: shelved.solutions }),
     ...((shelved.misses ?? own.misses) && { misses: { ...shelved.misses, ...own.misses } }),
-    ...((shelved.excused ?? own.excused) && { excused: { ...shelved.excused, ...own.excused } }),
+    ...withShelvedActivities(own, shelved),
     evidence: firstAttempts(shelved.evidence, own.evidence),
-    activities: { ...shelved.activities, ...own.activities, ...Object.fromEntries(done) },
   };
 }

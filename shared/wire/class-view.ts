@@ -140,8 +140,10 @@ export type AssignmentCard = AssignmentHeading &
     readonly yours?: true;
     /** The student whose personal link or class token came with the request. */
     readonly name?: string;
-    /** Another device was using that name, so this one's work is kept apart. */
+    /** This device only typed a name that was in use. It may work even if the homework isn't `open`. */
     readonly provisional?: true;
+    /** Only with proof: the student's try so far is an unknown device's, which one of their own would replace. */
+    readonly triedElsewhere?: true;
     readonly linksOnly?: true;
     /** It is closed, except to students with an extension. */
     readonly extended?: true;
@@ -224,28 +226,6 @@ export interface AttemptView {
   readonly lesson?: LessonAssignmentView['lesson'];
 }
 
-/** A conflict between two devices under one name. The gradebook has both sides' marks. */
-export interface ClaimView {
-  readonly claim: number;
-  /** The student whose name it is, by their first pseudonym and by their record. */
-  readonly student: string;
-  readonly record: RecordId;
-  /** Why `admitClaims` skips this claim, so that the instructor has to answer it individually. */
-  readonly doubt?: ClaimDoubt;
-  /** The second device is known to be the student's, so only its repeated work is in question. */
-  readonly joined?: true;
-  /** The record's own side has shown proof, so it can't be an impostor's. */
-  readonly proven?: true;
-  /** The homework and the exit tickets that both sides have tried. */
-  readonly repeated?: readonly ColumnId[];
-}
-
-/**
- * `repeated`: both sides have done the same work. `contested`: several devices wait under this name. `connected`: the first
- * device has the class open. `personal`: the student has shown proof or has a campus account, and can return by that.
- */
-export type ClaimDoubt = 'repeated' | 'contested' | 'connected' | 'personal';
-
 /** Retention periods for automatic deletion, in days. `FOR_GOOD` stands for no limit. */
 export interface RetentionDays {
   /** The instructor's choice for games. Only `DELETING_DAYS` delete any. */
@@ -300,8 +280,10 @@ export interface DashboardView {
   /** The rooms are on the march, which limits the armies and has no seat for the red army. */
   readonly marching?: true;
   readonly students: readonly StudentOfClass[];
-  /** The conflicts between devices under one name that wait to be settled. */
-  readonly claims: readonly ClaimView[];
+  /** The cells with two tries, or with work in doubt, that nobody has looked at. */
+  readonly flagged?: readonly { readonly record: RecordId; readonly column: ColumnId }[];
+  /** The unknown devices that are connected, and wait to be let into the locked class. */
+  readonly lockedOut?: readonly Pick<StudentOfClass, 'student' | 'name' | 'record' | 'key'>[];
   /** Codes, in order of opening. */
   readonly rooms: readonly string[];
   /** The rooms whose logs cannot be read. */
@@ -368,7 +350,7 @@ export interface StudentView {
   readonly role: 'student';
   /** This device has proof, and so is shown everything in the student's record. */
   readonly proven?: true;
-  /** Another device was using this name, so this one's work is kept apart. */
+  /** Another device was using this name, so this one is unknown. */
   readonly provisional?: true;
   /** It came while the class was locked, so it gets homework but no seat. */
   readonly lockedOut?: true;

@@ -11,12 +11,10 @@ export type WireRefusal =
   | 'old-version'
   /** The claim was answered or replaced, or has expired. */
   | 'claim-over'
-  /** The code for adding a device is unknown, has expired, or has been used. */
-  | 'bad-pin'
-  /** The token that was sent with such a code is already another student's. */
+  /** The token that was sent with the code for adding a device is already another student's. */
   | 'other-student'
-  /** Only the instructor can say that this device is a namesake's. */
-  | 'ask-instructor'
+  /** The name has as many devices as it may have, and all of them have work. */
+  | 'too-many-devices'
   | 'unknown-request'
   /** The request has no acknowledgement callback. */
   | 'no-answer'

@@ -6,7 +6,6 @@ import { isEngineCommand, type Move } from '../engine/game/commands.ts';
 import { checkFields, letterId, durationSchema, number, wholeNumber, seat } from '../engine/game/schemas.ts';
 import { lessonId, MAX_QUESTIONS } from '../learning/lessons/schema.ts';
 import { MAX_ARMIES } from '../engine/game/seats.ts';
-import { MAX_NAMES } from '../engine/room/names.ts';
 import { JOIN_CODE_PATTERN, normalizeCode } from '../engine/room/typed-text.ts';
 import { anySettingsSchema, type SettingsSchema } from '../engine/room/settings-schema.ts';
 import { SPEEDS } from '../engine/room/settings.ts';
@@ -19,14 +18,15 @@ import {
   namesake,
   person,
   rawName,
+  rawReason,
+  reasonText,
   record,
   recordCommand,
+  returning,
   rosterSchema,
   student,
   studentKey,
   uploadCommand,
-  rawReason,
-  reasonText,
 } from './student-schemas.ts';
 import { REACTIONS } from '../engine/room/events.ts';
 import { classSchemas, meetingKeySchema } from './class-schemas.ts';
@@ -159,8 +159,7 @@ const WORKER = {
   as: v.exactOptional(token),
   identifier,
   namesake,
-  /** False: a name that has done homework already is refused, so that the sender can be asked whether it is theirs. */
-  returning: v.exactOptional(v.boolean()),
+  returning,
 };
 
 /** The request to fork a game: its record up to the moment from which the new game continues. */
@@ -252,24 +251,14 @@ export function requestSchemas(protocols: BaseProtocols) {
       /** Without this, a proof that has expired starts a class that isn't tied. */
       mustTie: v.exactOptional(v.boolean()),
     }),
-    attend: v.strictObject({ code, name: rawName, token, identifier, namesake }),
+    attend: v.strictObject({ code, name: rawName, token, identifier, namesake, returning }),
     /** These three take a student's own token. */
     offerPin: v.strictObject({ code, token }),
-    pair: v.strictObject({ code, token, pin: v.pipe(v.string(), v.regex(/^\d{8}$/)) }),
+    pair: v.strictObject({ code, token, pin: v.pipe(v.string(), v.regex(/^\d{8}$/)), name: v.exactOptional(rawName) }),
     namesake: v.strictObject({ code, token }),
     claim: v.strictObject({ code, name: rawName, token, again: v.boolean(), identifier }),
-    /** Approves those of these claims that have no `doubt`. */
-    admitClaims: v.strictObject({
-      claims: v.pipe(v.array(v.strictObject({ claim, student: v.union([student, person]) })), v.maxLength(MAX_NAMES)),
-    }),
-    answerClaim: v.strictObject({
-      claim,
-      admit: v.boolean(),
-      /** In a class: its repeated `work` counts instead of the record's, or its `device` is the student's and the first wasn't. */
-      instead: v.exactOptional(v.picklist(['work', 'device'])),
-      /** The code of a room that belongs to no class. If omitted, the claim is for this socket's class. */
-      room: v.exactOptional(code),
-    }),
+    /** `room`: the code of a room that belongs to no class. */
+    answerClaim: v.strictObject({ claim, admit: v.boolean(), room: code }),
     /**
      * `patches`: an instructor is sent `patch` frames instead of whole views. `attended`: the student didn't ask to enter,
      * so this counts as attending only the meeting with that number. 0 is no meeting. `sitIn`: they attend even if it

@@ -24,6 +24,8 @@ export const moment = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(
 
 /** True: the sender is not the person who already has this name, and joins under a numbered name. */
 export const namesake = v.exactOptional(v.boolean());
+/** False: a name that is in use is refused, so that the sender can be asked whether it is theirs. */
+export const returning = v.exactOptional(v.boolean());
 /** Says which of the roster's namesakes the sender is: an id, e-mail address or username. Null: the sender has none. */
 export const identifier = v.exactOptional(v.nullable(rawName));
 
@@ -153,10 +155,22 @@ export const uploadCommand: v.GenericSchema<unknown, UploadCommand> = v.pipe(
 /** Checks only the id's form. An activity that the student hasn't missed is refused later, so no list of kinds is needed. */
 const activity = v.custom<Activity>((id) => typeof id === 'string' && /^[a-z-]{1,20}( \S{1,80})?$/.test(id));
 
+const pseudonym = v.union([student, person]);
+
 export const recordCommand: v.GenericSchema<unknown, RecordCommand> = v.variant('type', [
   v.strictObject({ type: v.literal('merge'), from: record, into: record }),
   v.strictObject({ type: v.picklist(['unmerge', 'delete', 'keep', 'restored', 'replace-link']), record }),
-  v.strictObject({ type: v.picklist(['split', 'approve']), who: v.union([student, person]) }),
+  v.strictObject({ type: v.picklist(['split', 'approve']), who: pseudonym }),
+  v.strictObject({ type: v.literal('let-in'), students: v.pipe(v.array(student), v.maxLength(MAX_NAMES)) }),
+  v.strictObject({
+    type: v.literal('settle'),
+    record,
+    column: columnIdSchema,
+    seen: v.pipe(v.array(pseudonym), v.maxLength(MAX_NAMES)),
+    counts: v.exactOptional(pseudonym),
+  }),
+  v.strictObject({ type: v.literal('move-work'), record, who: pseudonym, to: v.exactOptional(record) }),
+  v.strictObject({ type: v.literal('discard-work'), record, who: pseudonym }),
   v.strictObject({ type: v.literal('restart'), record, assignment: number }),
   v.strictObject({ type: v.literal('excuse'), record, meeting: number, activity, on: v.boolean() }),
   v.strictObject({ type: v.literal('edit'), record, cells: v.pipe(v.array(cellEdit), v.maxLength(200)) }),

@@ -54,7 +54,7 @@ export const OLDEST_WIRE_VERSION = 12;
 export const MESSAGE_BYTES = 192 * 1024;
 
 interface Provisional {
-  /** Another device was using this name, so this one's work is kept apart. */
+  /** Another device was using this name, so this one is unknown. */
   readonly provisional?: true;
 }
 
@@ -143,11 +143,11 @@ interface Data {
   /** A code with which another device becomes this student's, and the seconds for which it is valid. */
   readonly offerPin: { readonly pin: string; readonly seconds: number };
   readonly pair: Joined;
-  readonly namesake: object;
+  /** `flagged`: the device has handed in work, which stays under the name. */
+  readonly namesake: { readonly flagged?: true };
   /** `in`: the token is now valid for this student in the class. */
   readonly claim: Provisional & { readonly in: boolean };
   readonly answerClaim: object;
-  readonly admitClaims: { readonly admitted: number };
   readonly enterClass: { readonly class: ClassView; readonly led?: DebriefCursor };
   readonly teach: object;
   readonly study: object;

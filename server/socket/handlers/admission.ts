@@ -12,7 +12,6 @@ import type { Answer } from '#shared/wire/wire.ts';
 import { hashToken } from '../../system/random-ids.ts';
 import type { Handlers } from '../caller.ts';
 import { findRoom } from './join.ts';
-import { asInstructor } from './preconditions.ts';
 import { attend } from './devices.ts';
 import type { Requests } from '#shared/wire/schemas.ts';
 
@@ -25,28 +24,17 @@ export const ADMISSION_HANDLERS = {
     const { again, ...said } = rest;
     if (!(found instanceof Classroom)) return claimInRoom(found, said.name, hashToken(token), again);
     if (found.state.rehearsal === 'ended') return refused('rehearsal-ended');
-    // In a class, nobody waits to get in. The device's work is kept apart instead.
+    // In a class, nobody waits to get in. The device is unknown instead.
     const answer = await attend(found, { ...said, returning: true }, token, caller);
     return answer.ok ? { ok: true, in: true, ...(answer.provisional && { provisional: true }) } : answer;
   },
 
-  answerClaim: (caller, payload) => (payload.room === undefined ? answerAsInstructor : answerInRoom)(caller, payload),
-
-  admitClaims: asInstructor(async (classroom, { claims }) => {
-    const admitted = await classroom.claims.admitAll(claims);
-    return typeof admitted === 'number' ? { ok: true, admitted } : admitted;
-  }),
+  answerClaim: inRoom(({ room, subscriber }, payload: Requests['answerClaim']) =>
+    respondTo((answer) => {
+      room.members.answerRequest(subscriber.member, payload.claim, payload.admit, answer);
+    }),
+  ),
 } satisfies Partial<Handlers>;
-
-const answerAsInstructor = asInstructor(
-  async ({ claims }, request: Requests['answerClaim']) => (await claims.answer(request)) ?? ({ ok: true } as const),
-);
-
-const answerInRoom = inRoom(({ room, subscriber }, payload: { claim: number; admit: boolean; room?: string }) =>
-  respondTo((answer) => {
-    room.members.answerRequest(subscriber.member, payload.claim, payload.admit, answer);
-  }),
-);
 
 function claimInRoom(room: Room, raw: string, token: string, again: boolean): Answer<'claim'> {
   const name = tidyName(raw);

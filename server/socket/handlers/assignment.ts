@@ -11,30 +11,33 @@ import type { Classroom } from '#shared/host/class/classroom.ts';
 import { worksheetView, type WorksheetView } from '#shared/class/marks/worksheets.ts';
 import { assignmentCard, attemptViews, deadlineView, worksheetResults } from '#shared/host/class/assignment-views.ts';
 import { hashToken } from '../../system/random-ids.ts';
-import type { Assignment, Worksheet } from '#shared/class/model/homework.ts';
-import type { DeadlineView } from '#shared/wire/class-view.ts';
+import type { Worksheet } from '#shared/class/model/homework.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import type { Requests } from '#shared/wire/schemas.ts';
 import type { Answer } from '#shared/wire/wire.ts';
 import type { Handlers, Caller } from '../caller.ts';
 import { asInstructor, introduce, numberedNameOnly, withClassCode } from './preconditions.ts';
+import { hasTry } from '#shared/class/marks/tries.ts';
 
 export const ASSIGNMENT_HANDLERS = {
   assignment: withClassCode((classroom, { assignment: number, as }) => {
-    const { state, names } = classroom;
+    const { state, names, workers } = classroom;
     const assignment = assignmentIn(state, number);
     if (assignment === null) return refused('unknown-assignment');
     const known = as === undefined ? null : names.deviceWith(hashToken(as));
     const device = known?.hasProof || !state.linksOnly ? known : null;
-    const reader = device?.record.id ?? (as === undefined ? undefined : workerWith(classroom, number, hashToken(as)));
-    const deadlineOf = (handle: string | undefined): DeadlineView => ownDeadline(classroom, number, assignment, handle);
-    const card = assignmentCard(
-      state,
-      number,
-      assignment,
-      deadlineOf(reader),
-      device?.own ?? ownWork(classroom, reader),
-    );
+    const worker = as === undefined || device ? undefined : workerWith(classroom, number, hashToken(as));
+    const reader = device?.record.id ?? worker;
+    const terms = device
+      ? workers.termsOf(device.record, device.part, number)
+      : workers.termsOfPerson(worker ?? '', number);
+    const now = classroom.now();
+    const shown = device?.own ?? ownWork(classroom, worker);
+    const card = assignmentCard(state, number, assignment, deadlineView(assignment, now, terms), shown);
+    const isOpenTo = (record: StudentRecord): boolean =>
+      deadlineView(assignment, now, workers.termsOf(record, null, number)).open;
+    const hasTried = (record: StudentRecord): boolean =>
+      record.pseudonyms.some((who) => hasTry(state, { assignment: number }, who));
     const name = device && (names.nameOfDevice(device) ?? shownIdOf(device));
     return {
       ok: true,
@@ -43,11 +46,12 @@ export const ASSIGNMENT_HANDLERS = {
         ...(isMeetingFor(classroom, reader) && { meetingOn: true }),
         ...(reader !== undefined && { yours: true }),
         ...(name !== null && { name }),
-        ...names.provisionalField(device),
+        ...(terms.mayBeLate && { provisional: true }),
+        ...(device && hasTried(device.own) && !hasTried(device.held) && { triedElsewhere: true }),
         ...(device && !isAssignedTo(state, number, device.own) && { notAssigned: true }),
         ...(!device && assignment.deadlines && { deadlines: assignment.deadlines }),
         ...(state.linksOnly && { linksOnly: true }),
-        ...(!card.open && recordsIn(names.register).some(({ id }) => deadlineOf(id).open) && { extended: true }),
+        ...(!card.open && recordsIn(names.register).some(isOpenTo) && { extended: true }),
       },
     };
   }),
@@ -108,7 +112,7 @@ export const ASSIGNMENT_HANDLERS = {
         sheet,
         worksheetView(classroom.protocols, state, assignment.task, sheet, sealed, now),
       ),
-      deadline: ownDeadline(classroom, number, assignment, person),
+      deadline: deadlineView(assignment, now, classroom.workers.termsOfPerson(person, number)),
     };
   }),
 
@@ -169,17 +173,6 @@ function workerWith({ state, workers }: Classroom, assignment: number, tokenHash
 function ownWork({ names }: Classroom, person: Person | undefined): StudentRecord | null {
   const record = person === undefined ? null : names.recordOf(person);
   return record && { ...record, pseudonyms: [person ?? ''], since: Infinity };
-}
-
-/** `handle` is a pseudonym or a record's id. A stranger has none, and gets the class's deadline. */
-function ownDeadline(
-  classroom: Classroom,
-  number: number,
-  assignment: Assignment,
-  handle: string | undefined,
-): DeadlineView {
-  const { extension, section } = classroom.workers.termsOf(handle, number);
-  return deadlineView(assignment, classroom.now(), extension, section);
 }
 
 /** Whether this student's own meeting is gathering or under way. An unknown reader may belong to any section. */

@@ -6,7 +6,8 @@ import type { Introduction } from '#shared/class/students/newcomers.ts';
 import { nameIn, recordWithLink } from '#shared/class/students/records.ts';
 import { INSTRUCTOR } from '#shared/host/class/class-presence.ts';
 import type { Classroom } from '#shared/host/class/classroom.ts';
-import { PAIRING_MS } from '#shared/host/class/pairing.ts';
+import { PAIRING_MS } from '#shared/class/parts/pins.ts';
+import { typedUnder } from '#shared/class/students/inheritance.ts';
 import { refused } from '#shared/wire/refusal.ts';
 import type { Answer, TypedWork } from '#shared/wire/wire.ts';
 import { hashToken } from '../../system/random-ids.ts';
@@ -24,36 +25,38 @@ export const DEVICE_HANDLERS = {
     if (!preview)
       return (await admission.signIn(device.token, { mine, token: earlier })) ?? { ok: true, code, token: link };
     const name = nameIn(device.record, names.of) ?? device.record.id;
-    const typed = admission.typedUnder(device, earlier);
+    const typed = typedUnder(names.enrolled(), device, earlier);
     const asked = typed.length > 0 && { typed: typedWork(classroom, typed) };
     return { ok: true, code, token: link, name, in: device.student !== null, ...asked };
   }),
 
-  offerPin: withClassCode(({ names, pairing }, { token }) => {
+  offerPin: withClassCode(async ({ names, pairing }, { token }) => {
     const device = names.deviceWith(hashToken(token));
     if (device === null || device.own.pseudonyms.length === 0) return refused('bad-token');
-    const newPin = (): string => String(randomInt(1e8)).padStart(8, '0');
-    return { ok: true, pin: pairing.offer(device, newPin), seconds: PAIRING_MS / 1000 };
+    const pin = await pairing.offer(device.token, () => String(randomInt(1e8)).padStart(8, '0'));
+    return typeof pin === 'string' ? { ok: true, pin, seconds: PAIRING_MS / 1000 } : pin;
   }),
 
-  pair: withClassCode(async (classroom, { code, token, pin }, { throttle }) => {
+  pair: withClassCode(async (found, { code, token, pin, name: typed }, { deps, throttle }) => {
+    // Another server may have made the offer.
+    const classroom = (await deps.classes.latest(code)) ?? found;
     const { names, pairing } = classroom;
     const hash = hashToken(token);
     if (classroom.whoHas(hash) === INSTRUCTOR) return refused('not-student');
-    const isRight = () => Promise.resolve(pairing.isValid(pin, hash));
-    const redeem = async (): Promise<Answer<'pair'>> => {
-      const refusal = await pairing.redeem(pin, hash);
+    const by = pairing.check(pin, hash, typed);
+    if (typeof by !== 'string') return by;
+    // Each pairing writes to the class's log, so it is throttled like beginning homework.
+    return throttle.open('attempt', async (): Promise<Answer<'pair'>> => {
+      const refusal = await pairing.redeem(by, pin, hash);
       const device = names.deviceWith(hash);
       const name = device && names.nameOfDevice(device);
       return refusal ?? { ok: true, code, token, ...(name !== null && { name }) };
-    };
-    // Each pairing writes to the class's log, so it is throttled like beginning homework.
-    return (await throttle.unlock(`${code} pin`, isRight, refused('bad-pin'))) ?? throttle.open('attempt', redeem);
+    });
   }),
 
   namesake: withClassCode(async ({ names, admission }, { token }) => {
     const device = names.deviceWith(hashToken(token));
-    return device === null ? refused('bad-token') : ((await admission.declareNamesake(device)) ?? { ok: true });
+    return device === null ? refused('bad-token') : { ok: true, ...(await admission.declareNamesake(device)) };
   }),
 } satisfies Partial<Handlers>;
 

@@ -5,7 +5,6 @@ import { splitMaterial } from '#shared/class/material/parts.ts';
 import { NO_MATERIAL, type Material } from '#shared/class/model/material.ts';
 import { meetingProtocol } from '#shared/class/protocol.ts';
 import { discussionNotes, otherVotes, type DiscussionNotes } from '#shared/class/questions/discussion-views.ts';
-import { ticketPseudonym } from '#shared/class/questions/quiz.ts';
 import { ticketQuestionAt, ticketGrid } from '#shared/class/questions/ticket-answers.ts';
 import { draftIn } from '#shared/class/state/assignments.ts';
 import { findClassGame } from '#shared/class/state/games.ts';
@@ -23,6 +22,7 @@ import { findMeeting } from '#shared/class/state/meeting-list.ts';
 import { meetingView } from '#shared/wire/meeting-view.ts';
 import { attendanceAt } from '#shared/class/marks/attendance.ts';
 import { recapView } from '#shared/host/class/recap-views.ts';
+import { ticketHolderFor } from '#shared/class/marks/meeting-work.ts';
 
 /** In characters. This many can arrive over a slow link before the request times out. */
 const PART_SIZE = 250_000;
@@ -152,7 +152,7 @@ export const INSTRUCTOR_HANDLERS = {
     const { outline } = meetingProtocol(protocols, state);
     const holderOf = (student: string): string => {
       const device = names.deviceWith(state.students.get(student)?.token ?? '');
-      return ticketPseudonym(outline, state, student, device?.own.pseudonyms ?? []);
+      return device === null ? student : ticketHolderFor(state, device, student);
     };
     const holders = new Map([...state.students.keys()].filter(sees).map((student) => [student, holderOf(student)]));
     const grid = ticketGrid(protocols, outline, state, holders);

@@ -3,15 +3,14 @@ import { classNeeds } from '#shared/class/marks/class-needs.ts';
 import { sealedScopes, standingsIn, standingsOfStudent } from '#shared/class/marks/meeting-standings.ts';
 import { conceptsNeedingWork, standingsOf } from '#shared/class/marks/standing.ts';
 import { loadWeek, studentWorkView } from '#shared/host/class/class-standings.ts';
-import { NO_WORK, scopeKey, workIn, type Scope } from '#shared/class/model/evidence.ts';
+import { NO_WORK, workIn } from '#shared/class/model/evidence.ts';
 import { homeworkColumnId, type Gradebook } from '#shared/class/marks/gradebook.ts';
-import { countedRecords, type StudentRecord } from '#shared/class/students/records.ts';
+import { recordsIn, type StudentRecord } from '#shared/class/students/records.ts';
 import { isSealed } from '#shared/class/marks/homework-deadlines.ts';
-import { countedIn, earlierSumOf, gradebookOf, markedPseudonym } from '#shared/class/marks/term-marks.ts';
+import { earlierSumOf, gradebookOf } from '#shared/class/marks/term-marks.ts';
 import { ownResults } from '#shared/class/questions/ticket-contents.ts';
 import type { Classroom } from '#shared/host/class/classroom.ts';
 import { hasLegacyGrades, sessionsIn } from '#shared/class/state/games.ts';
-import { marksInScope } from '#shared/class/marks/scope-marks.ts';
 import { ownQuestionsIn } from '#shared/class/state/answer-keys.ts';
 import { isTicketSealed } from '#shared/class/marks/sealed-tickets.ts';
 import { sealedMarksView, studentMarksView } from '#shared/wire/marks-view.ts';
@@ -20,13 +19,14 @@ import { hashToken } from '../../system/random-ids.ts';
 import type { Handlers } from '../caller.ts';
 import { asInstructor, asStudent, withClassCode } from './preconditions.ts';
 import { lastMeeting, schemeOf, sittingOf, storedScopes } from '#shared/class/state/sittings.ts';
-import { countedScopes } from '#shared/class/marks/sitting-marks.ts';
 import { sheetViews } from '#shared/class/parts/sheets.ts';
 import { ownTermOf } from '#shared/class/marks/own-term.ts';
 import { isOverridden, shownIdOf } from '#shared/class/students/devices.ts';
 import type { Requests } from '#shared/wire/schemas.ts';
 import type { Answer } from '#shared/wire/wire.ts';
 import { unversionedSeed } from '#shared/learning/questions/question.ts';
+import { countedWorkIn } from '#shared/class/marks/counted-work.ts';
+import { hasMarksIn, studentMarksIn } from '#shared/class/marks/scope-marks.ts';
 
 export const MARKS_HANDLERS = {
   marks: asInstructor(async (classroom, { scope }, { sees }) => {
@@ -37,25 +37,26 @@ export const MARKS_HANDLERS = {
     const sessions = stored.flatMap((one) => sessionsIn(classroom.state, one));
     const viewed = await loadWeek(classroom, scope);
     const { state } = viewed;
-    const scopeFor = countedScopes(protocols, state, classroom.names.register, scope);
+    const { names } = classroom;
+    const workOf = countedWorkIn(protocols, state, scope);
     const legacy = hasLegacyGrades(state, scope);
     const grades = legacy && 'meeting' in scope && { grades: visible(await classroom.term.legacyGrades()) };
-    const countingIn = (one: Scope) =>
-      Object.entries(marksInScope(protocols, state, one)).filter(([who]) => scopeKey(scopeFor(who)) === scopeKey(one));
-    const standings = visible(standingsIn(viewed, classroom.names.register));
-    const diagnosed = stored.flatMap(countingIn).map(([who, own]) => {
-      const record = classroom.names.recordOf(who);
-      const weakest = record ? conceptsNeedingWork(standings[record.id] ?? standingsOfStudent(viewed, record)) : [];
-      return [who, { ...own, weakest }] as const;
+    const standings = visible(standingsIn(viewed, names.register));
+    const students = recordsIn(names.register)
+      .filter(({ id }) => sees(id))
+      .map((record) => ({ record, ...workOf(record, names.sectionOf(record.id)) }));
+    const diagnosed = students.flatMap(({ record, state: pooled, scope: counted }) => {
+      const own = record.pseudonyms.filter((who) => hasMarksIn(pooled, counted, who));
+      if (own.length === 0) return [];
+      const weakest = conceptsNeedingWork(standings[record.id] ?? standingsOfStudent(viewed, record));
+      return own.map((who) => [who, { ...studentMarksIn(protocols, pooled, counted, who), weakest }] as const);
     });
-    const marks = visible(Object.fromEntries(diagnosed));
-    const counted = countedRecords(classroom.names.register).flatMap((record) => {
-      const who = countedIn(protocols, state, scope, marks, record);
-      return who === null ? [] : [[record.id, who] as const];
-    });
-    const workOf = (who: string) => workIn(state.portfolio, scopeFor(who)).get(who) ?? NO_WORK;
+    const marks = Object.fromEntries(diagnosed);
+    const counted = students.flatMap(({ record, who = record.pseudonyms.find((one) => one in marks), ...work }) =>
+      who === undefined ? [] : [{ record, who, work: workIn(work.state.portfolio, work.scope).get(who) ?? NO_WORK }],
+    );
     const questions = stored.map((one) => ownQuestionsIn(state, one)).find(({ length }) => length > 0) ?? [];
-    const evidence = counted.flatMap(([, who]) => workOf(who).evidence);
+    const evidence = counted.flatMap(({ work }) => work.evidence);
     const own = questions.length > 0 && { own: ownResults(questions, evidence) };
     const diagnosis = classNeeds(protocols, standings).map(({ concept, met: students, missedBy, misconception }) => ({
       concept,
@@ -64,7 +65,8 @@ export const MARKS_HANDLERS = {
       misconception,
     }));
     const rules = { legacy, ...schemeOf(state, stored[0] ?? scope) };
-    return { ok: true, marks, counted: Object.fromEntries(counted), ...own, ...rules, ...grades, sessions, diagnosis };
+    const byRecord = Object.fromEntries(counted.map(({ record, who }) => [record.id, who]));
+    return { ok: true, marks, counted: byRecord, ...own, ...rules, ...grades, sessions, diagnosis };
   }),
 
   sheets: asInstructor(({ state, names }) => ({ ok: true, sheets: sheetViews(state, (who) => names.of(who)) })),
@@ -121,6 +123,15 @@ export const MARKS_HANDLERS = {
   }),
 } satisfies Partial<Handlers>;
 
+const NOBODY: StudentRecord = {
+  id: '',
+  listed: null,
+  pseudonyms: [],
+  adjustments: {},
+  uploaded: {},
+  parts: [{ id: '', pseudonyms: [] }],
+};
+
 const anyEvidence = asInstructor((classroom, request: Requests['evidence']) =>
   evidenceOf(classroom, request, classroom.names.recordOf(request.who)),
 );
@@ -153,13 +164,14 @@ async function evidenceOf(
   { isForStudent = false, isWithheld = false } = {},
 ): Promise<Answer<'evidence'>> {
   const { protocols, names } = classroom;
-  const scope = countedScopes(protocols, classroom.state, names.register, asked)(handle, record);
   const viewed = await loadWeek(classroom, asked);
-  const { state } = viewed;
-  const who = record && handle.startsWith('r') ? (markedPseudonym(protocols, state, scope, record) ?? '') : handle;
+  const counted = countedWorkIn(protocols, viewed.state, asked)(record ?? NOBODY, names.sectionOf(record?.id ?? ''));
+  const { state, scope } = counted;
+  const isRecord = record !== null && handle.startsWith('r');
+  const who = isRecord ? (counted.who ?? record.pseudonyms.find((one) => hasMarksIn(state, scope, one)) ?? '') : handle;
   const earlierSum =
-    record && handle.startsWith('r') && hasLegacyGrades(state, asked)
-      ? earlierSumOf(protocols, state, await classroom.term.earlierGrades(), asked, record)
+    isRecord && hasLegacyGrades(state, asked)
+      ? earlierSumOf(await classroom.term.earlierGrades(), asked, record)
       : null;
   if (isWithheld && (earlierSum !== null || workIn(state.portfolio, scope).has(who))) return refused('link-required');
   const isHidden =

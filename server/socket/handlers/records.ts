@@ -1,7 +1,7 @@
 import { peopleIn } from '#shared/class/state/assignments.ts';
 import { deletionRequests, isStudent } from '#shared/class/state/students.ts';
 import { clashesBetween } from '#shared/class/students/adjustments.ts';
-import { recordViews } from '#shared/class/students/records.ts';
+import { recordViews, type RecordCommand } from '#shared/class/students/records.ts';
 import { tidyEntry, withoutDuplicates, type StudentKey } from '#shared/class/students/roster.ts';
 import type { Classroom } from '#shared/host/class/classroom.ts';
 import { respondTo } from '#shared/host/requests/result.ts';
@@ -13,6 +13,8 @@ import { asInstructor } from './preconditions.ts';
 import { withSection } from '#shared/class/students/sections.ts';
 import { EVERY_COLUMN, type MarkChange } from '#shared/class/students/mark-history.ts';
 import { unapprovedIn } from '#shared/class/students/devices.ts';
+import { deviceViews } from '#shared/class/marks/conflicts.ts';
+import type { Authorship } from '#shared/class/model/team.ts';
 
 export const RECORDS = {
   roster: asInstructor(async (classroom, request) => {
@@ -34,16 +36,17 @@ export const RECORDS = {
   }),
 
   records: asInstructor(async (classroom, { command }, { author, sees }) => {
-    const { enrolment, names } = classroom;
-    const refusal = command === undefined ? null : await enrolment.run(command, newToken, author);
+    const { names } = classroom;
+    const refusal = command === undefined ? null : await runOnRecords(classroom, command, author);
     if (refusal !== null) return refusal;
     const records = recordViews(names.register, names.of, deletionRequests(classroom.state)).map((listed) => {
       const view = withSection(classroom.state, names.register, listed);
       const record = names.recordOf(view.record);
       const { adjustments = {}, uploaded = {} } = record ?? {};
-      const unapproved = record === null || view.waitsFor ? [] : unapprovedIn(names.enrolled(), record);
+      const unapproved = record === null ? [] : unapprovedIn(names.enrolled(), record);
       return {
         ...view,
+        ...(record && record.pseudonyms.length > 0 && { devices: deviceViews(classroom.state, record) }),
         ...(unapproved.length > 0 && { unapproved }),
         ...(Object.keys(adjustments).length > 0 && { adjustments }),
         ...(Object.keys(uploaded).length > 0 && { uploaded }),
@@ -76,6 +79,23 @@ export const RECORDS = {
     return (await (name === null ? deleteName(classroom, who) : rename(classroom, who, name, key))) ?? { ok: true };
   }),
 } satisfies Partial<Handlers>;
+
+function runOnRecords(
+  { enrolment, devices }: Classroom,
+  command: RecordCommand,
+  author: Authorship,
+): Promise<Refused | null> {
+  switch (command.type) {
+    case 'approve':
+    case 'let-in':
+    case 'settle':
+    case 'move-work':
+    case 'discard-work':
+      return devices.run(command, author);
+    default:
+      return enrolment.run(command, newToken, author);
+  }
+}
 
 /** Deletes a student's name, and their reasons, which may give it away. Their marks stay. */
 async function deleteName({ enrolment, attempts, reasons }: Classroom, who: string): Promise<null> {

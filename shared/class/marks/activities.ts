@@ -1,6 +1,8 @@
 /** The activities behind a participation mark: those that a student took part in, and those that they missed. */
 import {
   NO_WORK,
+  scopeKey,
+  withShelvedActivities,
   workIn,
   type Activity,
   type ActivityDetail,
@@ -90,14 +92,20 @@ export function excuseFor(
 
 /** Empty for a student who was absent. */
 function markedIn(state: ClassState, meeting: number, who: string): readonly Entry[] {
-  const work = markedWork(state, { meeting }, who);
+  return entriesOf(markedActivities(state, meeting, who));
+}
+
+/** A student's work in a sitting, with the activities that their mark counts, even if it is shelved. */
+export function markedActivities(state: ClassState, meeting: number, who: string): Work {
+  const live = markedWork(state, { meeting }, who);
+  const work = { ...live, ...withShelvedActivities(live, state.trails?.get(scopeKey({ meeting }))?.get(who)) };
   const final = state.term.ended[meeting - 1]?.marks;
   const own = final === undefined || who in final ? entriesOf(work) : [];
   // Omit games that were marked only after the meeting had ended: they aren't part of its mark.
   const markUpTo = (index: number): number =>
     participationOf({ ...work, activities: Object.fromEntries(own.slice(0, index + 1)) }).participation;
   const last = own.findLastIndex((_, i) => markUpTo(i) === final?.[who]?.participation);
-  return last === -1 ? own : own.slice(0, last + 1);
+  return { ...work, activities: Object.fromEntries(last === -1 ? own : own.slice(0, last + 1)) };
 }
 
 /** Each room has its own games, so an absent student has missed as much as the busiest classmate was offered. */

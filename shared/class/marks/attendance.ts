@@ -6,9 +6,10 @@ import type { Section } from '../model/sections.ts';
 import type { ClassState } from '../model/class.ts';
 import { activityPuzzleOf } from '../state/puzzle-work.ts';
 import { sittingsOf } from '../state/sittings.ts';
-import { countedRecords, nameIn, type Register } from '../students/records.ts';
+import { nameIn, recordsIn, type Register, type StudentRecord } from '../students/records.ts';
 import { sectionOf } from '../students/sections.ts';
 import { fullPortfolio } from '../steps/table.ts';
+import { joinedAfterMeeting } from '../students/joining.ts';
 
 export interface Attendee {
   readonly record: RecordId;
@@ -22,7 +23,7 @@ export interface Attendee {
   readonly puzzles: Readonly<Record<string, { readonly tried: boolean; readonly moves?: readonly string[] }>>;
 }
 
-/** Every student of the class. `state` must include the meeting's shelved work. */
+/** Every student who was in the class by then. `state` must include the meeting's shelved work. */
 export function attendanceAt(
   protocols: Outlined,
   state: ClassState,
@@ -31,7 +32,9 @@ export function attendanceAt(
 ): readonly Attendee[] {
   const portfolio = fullPortfolio(state);
   const sittings = sittingsOf(state, meeting);
-  return countedRecords(names.register).map((record) => {
+  const hadJoined = ({ id, joined }: StudentRecord): boolean =>
+    !joinedAfterMeeting(state, joined, meeting, sectionOf(state, names.register, id));
+  return recordsIn(names.register).flatMap((record) => {
     const visits = sittings.flatMap((sitting) =>
       record.pseudonyms.map((who) => ({ sitting, who, work: workIn(portfolio, { meeting: sitting }).get(who) })),
     );
@@ -48,7 +51,7 @@ export function attendanceAt(
           };
       }
     }
-    return {
+    const attendee = {
       record: record.id,
       name: nameIn(record, names.of),
       section: sectionOf(state, names.register, record.id),
@@ -62,5 +65,6 @@ export function attendanceAt(
       tookPart: visits.some(({ work }) => Object.values(work?.activities ?? {}).includes(true)),
       puzzles,
     };
+    return attendee.present || hadJoined(record) ? attendee : [];
   });
 }

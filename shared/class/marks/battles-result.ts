@@ -8,7 +8,7 @@ import type { ClassState } from '../model/class.ts';
 import { workIn, type Activity, type Evidence } from '../model/evidence.ts';
 import { playActivity } from '../state/turnout.ts';
 import { isOnlyPlay, traitsOf, type StepTraits } from '../model/step-traits.ts';
-import { countedRecords, type Register } from '../students/records.ts';
+import { recordsIn, type Register } from '../students/records.ts';
 import { classNeeds, type ClassNeed } from './class-needs.ts';
 import { currentWeek, pastOf, standingsOfStudent, type WeekInView } from './meeting-standings.ts';
 
@@ -60,9 +60,7 @@ export function battlesResult(protocols: Outlined, state: ClassState, register: 
 
 function sharedNeeds(viewed: WeekInView, register: Register): Omit<BattlesResult, 'score'> {
   const { protocols, state } = viewed;
-  const present = countedRecords(register).filter(({ pseudonyms }) =>
-    pseudonyms.some((who) => state.students.has(who)),
-  );
+  const present = recordsIn(register).filter(({ pseudonyms }) => pseudonyms.some((who) => state.students.has(who)));
   const standings = present.map((record) => [record.id, standingsOfStudent(viewed, record)] as const);
   const needs = classNeeds(protocols, Object.fromEntries(standings));
   const commonest = (count: (need: ClassNeed) => number): SharedNeeds =>

@@ -7,7 +7,7 @@ import type { Scope } from '../model/evidence.ts';
 import type { Task } from '../model/homework.ts';
 import type { ColumnId, MarkKind, MarkPair, UploadSettings } from '../model/marks.ts';
 import type { Adjustment, UploadedPoints } from '../students/adjustments.ts';
-import type { RecordView } from '../students/records.ts';
+import { type DeviceView, type RecordView } from '../students/records.ts';
 import type { SectionDeadline } from '../model/sections.ts';
 
 interface Column {
@@ -99,22 +99,34 @@ export interface GradebookRow extends RecordView {
   readonly pending?: readonly ColumnId[];
   /** The meetings whose exit ticket counts only for other students. */
   readonly ungraded?: readonly ColumnId[];
-  /** The homework that only other students were given. */
+  /** The homework that only other students were given, and what had ended before this one joined. */
   readonly unassigned?: readonly ColumnId[];
   /** The numbers of the meetings that the student came to, in a sitting that gave them no marks. */
   readonly attended?: readonly number[];
   readonly points?: UploadedPoints;
-  /** Work that other devices did under this name. It doesn't count until its claim is settled. */
-  readonly waiting?: readonly WaitingWork[];
+  /** The cells with two tries, or with work that is in doubt. */
+  readonly conflicts?: Readonly<Record<ColumnId, Conflict>>;
   /** Only for a device without proof: the columns whose marks it isn't shown. */
   readonly withheld?: readonly ColumnId[];
 }
 
-export interface WaitingWork {
-  readonly claim: number;
-  readonly name: string | null;
-  /** By column. Null where no work waits. */
-  readonly marks: readonly (MarkPair | null)[];
+export interface Conflict {
+  /** Nobody who may change marks has looked at all its entries yet. */
+  readonly flagged?: true;
+  /** The earliest first. */
+  readonly entries: readonly ConflictEntry[];
+}
+
+/** One pseudonym's work in a cell. */
+export interface ConflictEntry extends Pick<DeviceView, 'who' | 'trust' | 'doubt'> {
+  /** When its try began, in milliseconds since 1970. */
+  readonly at?: number;
+  /** How many questions and tasks it has done, and of how many. */
+  readonly done?: number;
+  readonly size?: number;
+  /** What this work earns by itself. */
+  readonly marks: MarkPair | null;
+  readonly counts?: true;
 }
 
 export interface Gradebook {
@@ -172,9 +184,10 @@ export function cellOf({ columns }: Gradebook, row: GradebookRow, index: number,
   return kind === 'understanding' && 'incomplete' in marks ? cell('incomplete', 0) : cell('marked', computed);
 }
 
-/** Whether some work for this cell waits to be settled. The cell's own mark stands meanwhile. */
-export function hasWaitingWork({ waiting = [] }: GradebookRow, index: number): boolean {
-  return waiting.some(({ marks }) => Boolean(marks[index]));
+/** A meeting's continuation has the meeting's conflict. */
+export function conflictAt({ conflicts }: GradebookRow, column: GradebookColumn): Conflict | undefined {
+  if (column.kind !== 'meeting') return conflicts?.[column.id];
+  return column.part === 'legacy' ? undefined : conflicts?.[`meeting_${column.meeting}`];
 }
 
 export const isCounted = ({ leftOut, unmarked }: GradebookColumn): boolean => !leftOut && !unmarked;

@@ -12,13 +12,14 @@ import { markedByCurrentKeys } from '../state/answer-keys.ts';
 import { assignmentIn } from '../state/assignments.ts';
 import { isGuest, sittingOf, sittingsOf, storedScopes } from '../state/sittings.ts';
 import { currentTraits } from '../model/step-traits.ts';
-import { countedRecords, type Register, type StudentRecord } from '../students/records.ts';
+import { recordsIn, type Register, type StudentRecord } from '../students/records.ts';
 import { sectionOf } from '../students/sections.ts';
 import { sealedMeetings } from './sealed-tickets.ts';
 import { carriedAfter, standingsOf, type Carried, type Stage, type Standings } from './standing.ts';
 import { isSealed } from './homework-deadlines.ts';
 import { scopesOfWeek, weekOf, type Week } from './weeks.ts';
 import { classNeeds } from './class-needs.ts';
+import { joinedAfterMeeting } from '../students/joining.ts';
 
 /** A week of a class, as somebody may see it. */
 export interface WeekInView {
@@ -52,12 +53,14 @@ export function standingsIn(
 ): Readonly<Record<RecordId, Standings>> {
   const { state, week } = viewed;
   const sittings = sittingsOf(state, week.meeting).map((number) => sittingOf(state, number));
-  const entries = countedRecords(register).flatMap((record) => {
+  const entries = recordsIn(register).flatMap((record) => {
     const own = sectionOf(state, register, record.id);
     if (isGuest({ section }, own)) return [];
     const standings = standingsOfStudent(viewed, record);
     const isDropped = record.listed === null && record.parts[0].entry !== undefined;
-    const wasExpected = !isDropped && (sittings.length === 0 || sittings.some((sitting) => !isGuest(sitting, own)));
+    const isLater = joinedAfterMeeting(state, record.joined, week.meeting, own);
+    const wasExpected =
+      !isDropped && !isLater && (sittings.length === 0 || sittings.some((sitting) => !isGuest(sitting, own)));
     return wasExpected || Object.values(standings).some((one) => !one?.untried)
       ? [[record.id, standings] as const]
       : [];

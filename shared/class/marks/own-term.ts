@@ -36,7 +36,7 @@ export function ownTermOf(enrolled: Enrolled, book: Gradebook, device: Device, n
     marks: cells.map(({ marks }) => marks),
     adjusted: Object.fromEntries(adjusted),
     pending: pending.filter((id) => ids.includes(id)),
-    ...(unassigned && { unassigned }),
+    ...(unassigned && { unassigned: unassigned.filter((id) => ids.includes(id) && !withheld.includes(id)) }),
     ...(ungraded && { ungraded }),
     ...(damaged && { damaged }),
     ...(withheld.length > 0 && { withheld }),
@@ -50,9 +50,9 @@ export function ownTermOf(enrolled: Enrolled, book: Gradebook, device: Device, n
  * replaced the 0. With a roster, all that came before the device is withheld, or an override would show that a name is listed.
  */
 function mayShowMissing({ state, register }: Enrolled, device: Device, column: GradebookColumn): boolean {
-  const { own, record, hasProof, claimed } = device;
+  const { own, record, hasProof } = device;
   if (hasProof) return true;
-  if (claimed !== null || own.pseudonyms.length < record.pseudonyms.length || isOverridden(device, column.id))
+  if (own.isUnknown || own.pseudonyms.length < record.pseudonyms.length || isOverridden(device, column.id))
     return false;
   if (rosterOf(register).length === 0) return true;
   if (column.kind === 'homework') return !cameAfter(own, column.assignment);

@@ -17,6 +17,11 @@ export function marksInScope(protocols: Outlined, state: ClassState, scope: Scop
   return Object.fromEntries([...everyone].map((who) => [who, studentMarksIn(protocols, state, scope, who)]));
 }
 
+export function hasMarksIn(state: ClassState, scope: Scope, who: string): boolean {
+  const hasSheet = 'assignment' in scope && state.worksheets.get(scope.assignment)?.has(who) === true;
+  return hasSheet || workIn(state.portfolio, scope).has(who);
+}
+
 /** One student's or person's marks, under the scope's rule. On a worksheet, the understanding mark is its grade. */
 export function studentMarksIn(protocols: Outlined, state: ClassState, scope: Scope, who: string): Marks {
   const work = markedWork(state, scope, who);

@@ -1,7 +1,7 @@
 /** Fills the gradebook from the log and the register. */
 import type { Outlined } from '../../engine/game/outline.ts';
 import { grouped, memo } from '../collections.ts';
-import { hasEvidence, scopeKey, workIn, type Scope } from '../model/evidence.ts';
+import { scopeKey, type Scope } from '../model/evidence.ts';
 import type { Assignment } from '../model/homework.ts';
 import {
   uploadsIn,
@@ -13,12 +13,12 @@ import {
 } from '../model/marks.ts';
 import type { RecordId } from '../model/people.ts';
 import type { ClassState } from '../model/class.ts';
-import { assignmentIn, deadlineFor, hasTried, isAssignedTo, isAcceptingWork } from '../state/assignments.ts';
+import { deadlineFor, isAssignedTo, isAcceptingWork } from '../state/assignments.ts';
 import { hasLegacyGrades } from '../state/games.ts';
 import { hasFinalTicket, sittingOf } from '../state/sittings.ts';
 import { deletionRequests } from '../state/students.ts';
 import type { Adjustment } from '../students/adjustments.ts';
-import { countedRecords, recordViews, type NameOf, type Register, type StudentRecord } from '../students/records.ts';
+import { recordsIn, recordViews, type NameOf, type Register, type StudentRecord } from '../students/records.ts';
 import {
   homeworkColumnId,
   type Gradebook,
@@ -26,16 +26,18 @@ import {
   type GradebookRow,
   type HomeworkColumn,
   type MeetingColumn,
-  type WaitingWork,
 } from './gradebook.ts';
 import { extensionOf, isAwaited, isSealed } from './homework-deadlines.ts';
 import type { MarkSum } from './mark-sums.ts';
-import { marksInScope, worksheetScore } from './scope-marks.ts';
+import { marksInScope, studentMarksIn } from './scope-marks.ts';
 import { isTicketSealed } from './sealed-tickets.ts';
 import { sectionOf, sectionsIn, withSection } from '../students/sections.ts';
 import { pointsOf } from '../students/uploaded-marks.ts';
-import { countedSitting, hasSectionMet, heldSittings, type HeldSitting } from './sitting-marks.ts';
-import { claimsIn, hasTicketAnswers, withoutRepeats, type Claim } from '../students/claims.ts';
+import { hasSectionMet, heldSittings, missedSitting, type HeldSitting } from './sitting-marks.ts';
+import { joinedAfterHomework, joinedAfterMeeting } from '../students/joining.ts';
+import { conflictsOf, conflictView } from './conflicts.ts';
+import { countedHomework, type CountedHomework } from './homework-work.ts';
+import { countedVisit, type CountedVisit } from './meeting-work.ts';
 
 interface Column {
   readonly heading: GradebookColumn;
@@ -46,6 +48,8 @@ interface Column {
   /** It counts even if nobody does it. */
   readonly isRequired?: boolean;
   readonly isAssigned?: (record: StudentRecord) => boolean;
+  /** It had ended when the student joined. */
+  readonly isBeforeJoining: (record: StudentRecord) => boolean;
 }
 
 /** The single grades that an earlier release gave. They stand for both marks. */
@@ -69,16 +73,17 @@ export function gradebookOf(
   own?: StudentRecord,
 ): Gradebook {
   const { register } = names;
-  const records = countedRecords(register);
+  const records = recordsIn(register);
+  const sittings = heldSittings(protocols, state);
   const isHidden = ({ heading }: Column): boolean => {
     if (heading.kind === 'homework') return isSealed(state, register, heading.assignment, now);
     const isOwnTicket = own !== undefined && heading.kind === 'meeting' && heading.part !== 'legacy';
     return isOwnTicket && isTicketSealed(state, register, heading.meeting);
   };
   const columns = [
-    ...meetingColumns(protocols, state, register, earlier.firstMeeting),
+    ...meetingColumns(state, sittings, register, earlier.firstMeeting),
     ...homeworkColumns(protocols, state, register, earlier, now, own?.id),
-    ...uploadsIn(state.marking).map(uploadedColumn),
+    ...uploadsIn(state.marking).map((upload) => uploadedColumn(state, upload)),
   ]
     .map((column) => (isHidden(column) ? sealed(column, own !== undefined) : column))
     .filter(
@@ -92,13 +97,16 @@ export function gradebookOf(
     const attended = pseudonyms.flatMap((who) => unmarkedAt.get(who) ?? []).map(({ meeting }) => meeting);
     return attended.length === 0 ? {} : { attended };
   };
-  const claims = grouped(own ? [] : claimsIn(state, register), ({ record }) => [record]);
+  const conflictsField = (record: StudentRecord): Pick<GradebookRow, 'conflicts'> => {
+    const cells = own ? [] : conflictsOf(state, record);
+    const views = cells.map((cell) => [cell.column, conflictView(protocols, state, sittings, record, cell)] as const);
+    return views.length === 0 ? {} : { conflicts: Object.fromEntries(views) };
+  };
   const shown = new Map((own ? [own] : records).map((record) => [record.id, record]));
   const rows = recordViews(register, names.of, deletionRequests(state)).flatMap((view) => {
     const record = shown.get(view.record);
     if (record === undefined) return [];
-    const waiting = claims.get(record)?.map((claim) => waitingWork(state, claim, columns, names.of));
-    const cells = { ...cellsOf(record, columns), ...attendanceOf(record), ...(waiting && { waiting }) };
+    const cells = { ...cellsOf(record, columns), ...attendanceOf(record), ...conflictsField(record) };
     return [{ ...withSection(state, register, view), ...cells }];
   });
   const isUnmarked = ({ heading, marksOf, isRequired, isPending }: Column): boolean =>
@@ -122,20 +130,6 @@ export function gradebookOf(
   };
 }
 
-function waitingWork(state: ClassState, claim: Claim, columns: readonly Column[], nameOf: NameOf): WaitingWork {
-  const { waiting, part, pseudonyms, repeated } = claim;
-  const side = waiting ?? { ...claim.record, parts: [part] as const, pseudonyms, uploaded: {} };
-  const isInQuestion = (column: GradebookColumn): boolean => {
-    if (waiting === null) return repeated.includes(column.id);
-    return column.kind !== 'homework' || pseudonyms.some((who) => hasTried(state, column.assignment, who));
-  };
-  return {
-    claim: claim.claim,
-    name: nameOf(pseudonyms[0] ?? ''),
-    marks: columns.map(({ heading, marksOf }) => (isInQuestion(heading) ? marksOf(side) : null)),
-  };
-}
-
 function cellsOf(
   record: StudentRecord,
   columns: readonly Column[],
@@ -150,7 +144,10 @@ function cellsOf(
   const pending = cells.filter(({ isPending }) => isPending).map(({ id }) => id);
   const ungraded = columns.filter(({ lacksTicket }) => lacksTicket?.(record)).map(({ heading }) => heading.id);
   const unassigned = columns
-    .filter(({ isAssigned }) => isAssigned?.(record) === false)
+    .filter(({ heading, isAssigned, isBeforeJoining }, i) => {
+      const isEmpty = cells[i]?.computed === null && !pending.includes(heading.id);
+      return isAssigned?.(record) === false || (isEmpty && isBeforeJoining(record));
+    })
     .map(({ heading }) => heading.id);
   const points = pointsOf(record);
   return {
@@ -171,75 +168,19 @@ function overridden(computed: MarkPair | null, { understanding, participation }:
   };
 }
 
-/**
- * Which of a student's pseudonyms counts: the one with the most complete work, and then the earliest. It is never simply
- * the best, so using a second name is not a second try. Work that a second device has repeated counts only if it was chosen.
- */
-export function countedIn(
-  protocols: Outlined,
-  state: ClassState,
-  scope: Scope,
-  marks: SittingResult['marks'],
-  { pseudonyms, parts }: Pick<StudentRecord, 'pseudonyms' | 'parts'>,
-): string | null {
-  const rank = (who: string): number => {
-    const own = marks[who];
-    if (own === undefined) return -1;
-    const ticket = hasFinalTicket(own) ? 1000 : own.partial ? 500 : 0;
-    return progressOf(protocols, state, scope, who) ?? ticket + own.participation;
-  };
-  const marked = pseudonyms.filter((who) => who in marks);
-  if (marked.length < 2) return marked[0] ?? null;
-  const byPart = parts.map((part) => marked.filter((who) => part.pseudonyms.includes(who)));
-  const ignored = byPart.flatMap((own) => ignoredEarlier(state, scope, own));
-  // In a meeting, a second device continues the first, unless both have answered the exit ticket.
-  const isTry = (who: string): boolean =>
-    'assignment' in scope ? hasTried(state, scope.assignment, who) : hasTicketAnswers(marks[who]);
-  const candidates = withoutRepeats({ pseudonyms: marked, parts }, isTry).filter((who) => !ignored.includes(who));
-  return candidates.sort((a, b) => rank(b) - rank(a))[0] ?? null;
-}
-
-/** The pseudonym whose work is behind a record's mark. The gradebook picks it by the marks with which a meeting ended. */
-export function markedPseudonym(
-  protocols: Outlined,
-  state: ClassState,
-  scope: Scope,
-  record: StudentRecord,
-): string | null {
-  const ended = 'meeting' in scope ? state.term.ended[scope.meeting - 1]?.marks : undefined;
-  return countedIn(protocols, state, scope, ended ?? marksInScope(protocols, state, scope), record);
-}
-
 /** The sum of the single grade that an earlier release gave a student in this scope. Null if it gave none. */
 export function earlierSumOf(
-  protocols: Outlined,
-  state: ClassState,
   { firstMeeting, homework }: EarlierGrades,
   scope: Scope,
   record: StudentRecord,
 ): MarkSum | null {
-  const given =
-    'meeting' in scope
-      ? firstMeeting[countedIn(protocols, state, scope, asMarks(firstMeeting), record) ?? '']
-      : homework(scope.assignment, record.pseudonyms);
+  const given = 'meeting' in scope ? bestGrade(firstMeeting, record) : homework(scope.assignment, record.pseudonyms);
   return given ? { kind: 'points', parts: given.parts, mark: given.grade } : null;
 }
 
-/** The pseudonyms whose work release 0.3.0 ignored. It counted only the first with any evidence, and its marks stand. */
-function ignoredEarlier(state: ClassState, scope: Scope, pseudonyms: readonly string[]): readonly string[] {
-  if ('meeting' in scope) return [];
-  const counted = pseudonyms.find((who) => hasEvidence(workIn(state.portfolio, scope).get(who))) ?? pseudonyms[0];
-  return pseudonyms.filter((who) => who !== counted && state.earlierWork.get(scope.assignment)?.has(who));
-}
-
-/** The questions answered or the puzzles solved. Null if there is no such worksheet. */
-function progressOf(protocols: Outlined, state: ClassState, scope: Scope, who: string): number | null {
-  if ('meeting' in scope) return null;
-  const assignment = assignmentIn(state, scope.assignment);
-  const sheet = state.worksheets.get(scope.assignment)?.get(who);
-  return sheet && assignment && 'task' in assignment
-    ? worksheetScore(protocols, state, assignment.task, sheet).done
-    : null;
+/** The oldest meetings had no exit ticket, and a single grade. */
+function bestGrade(grades: LegacyGrades, { pseudonyms }: StudentRecord): Grade | undefined {
+  return pseudonyms.flatMap((who) => grades[who] ?? []).sort((a, b) => b.grade - a.grade)[0];
 }
 
 /** Seals a column. Even a mark would reveal which answers were right, so it is hidden from students, averages and exports. */
@@ -250,22 +191,21 @@ function sealed(column: Column, isForStudent: boolean): Column {
 
 /** A meeting in which nobody was marked has no column. */
 function meetingColumns(
-  protocols: Outlined,
   state: ClassState,
+  held: readonly HeldSitting[],
   register: Register,
   legacy: LegacyGrades,
 ): readonly Column[] {
-  const byMeeting = grouped(heldSittings(protocols, state), ({ meeting }) => [meeting]);
+  const byMeeting = grouped(held, ({ meeting }) => [meeting]);
   const given = asMarks(legacy);
   const hasLegacy = Object.keys(given).length > 0;
   const column = (heading: MeetingColumn, sittings: readonly HeldSitting[]): Column => {
+    const visits = memo<CountedVisit | undefined>();
+    const visitOf = (record: StudentRecord) => visits([record], () => countedVisit(state, sittings, record));
     const sittingFor = (record: StudentRecord) =>
-      countedSitting(sittings, record, sectionOf(state, register, record.id));
+      visitOf(record)?.sitting ?? missedSitting(sittings, sectionOf(state, register, record.id));
     const isUngraded = sittings.every(({ ticket }) => ticket === 'none');
-    const marksOf: Column['marksOf'] = (record) => {
-      const { marks = {}, number = 0 } = sittingFor(record) ?? {};
-      return marks[countedIn(protocols, state, { meeting: number }, marks, record) ?? ''] ?? null;
-    };
+    const marksOf: Column['marksOf'] = (record) => visitOf(record)?.marks ?? null;
     const lacksTicket = (record: StudentRecord): boolean => {
       const section = sectionOf(state, register, record.id);
       // If nothing counted in the section's finished sitting, its students are neither absent nor still expected.
@@ -286,6 +226,8 @@ function meetingColumns(
         );
       },
       lacksTicket,
+      isBeforeJoining: ({ id, joined }) =>
+        joinedAfterMeeting(state, joined, heading.meeting, sectionOf(state, register, id)),
     };
   };
   const columns = [...byMeeting]
@@ -305,7 +247,14 @@ function meetingColumns(
   if (!hasLegacy) return columns;
   const first = { meeting: 1, began: (state.term.ended[0] ?? state.term).began };
   const sitting = { ...first, marks: given, section: null, number: 1, isOver: true, isRequired: true };
-  return [column({ kind: 'meeting', id: 'meeting_1', ...first, part: 'legacy' }, [sitting]), ...columns];
+  const marksOf: Column['marksOf'] = (record) => {
+    const best = bestGrade(legacy, record);
+    return best ? both(best.grade) : null;
+  };
+  return [
+    { ...column({ kind: 'meeting', id: 'meeting_1', ...first, part: 'legacy' }, [sitting]), marksOf },
+    ...columns,
+  ];
 }
 
 function homeworkColumns(
@@ -325,6 +274,8 @@ function homeworkColumns(
     const open = isAcceptingWork(assignment, now, 0, ownSection) && ({ open: true } as const);
     // An earlier release gave one grade, which doesn't say whether the work is finished.
     const isLegacy = !('task' in assignment) && hasLegacyGrades(state, { assignment: i + 1 });
+    const counted = memo<CountedHomework>();
+    const workOf = (record: StudentRecord) => counted([record], () => countedHomework(protocols, state, i + 1, record));
     const isPending: Column['isPending'] = (record, marks) => {
       const extension = extensionOf(record, i + 1);
       const section = sectionOf(state, register, record.id);
@@ -334,7 +285,10 @@ function homeworkColumns(
       // Without a deadline, a lesson counts once it is begun, and so does the homework of earlier releases.
       const waitsForEnd =
         'uniform' in assignment || (!isLegacy && (extension ?? deadlineFor(assignment, section)) !== null);
-      return isAwaited(assignment, now, extension, section) && (marks?.participation ?? 0) < (waitsForEnd ? 100 : 1);
+      const { participation = 0 } = marks ?? {};
+      // Another device's finished try doesn't finish the one that counts.
+      const isDone = waitsForEnd ? participation === 100 && (isLegacy || workOf(record).isFinished) : participation > 0;
+      return !isDone && isAwaited(assignment, now, extension, section);
     };
     const heading: HomeworkColumn = {
       kind: 'homework',
@@ -351,8 +305,12 @@ function homeworkColumns(
       const given = earlier.homework(i + 1, pseudonyms);
       return given === null ? null : both(given.grade);
     };
-    const marksOf = isLegacy ? earlierMarks : homeworkMarks(protocols, state, assignment, i + 1);
-    return [{ heading, marksOf, isPending, isAssigned, isRequired: assignment.required === true }];
+    const marksOf = isLegacy ? earlierMarks : homeworkMarks(protocols, state, assignment, i + 1, workOf);
+    const isBeforeJoining: Column['isBeforeJoining'] = (record) => {
+      const terms = { extension: extensionOf(record, i + 1), section: sectionOf(state, register, record.id) };
+      return joinedAfterHomework(record.joined, i + 1, assignment, terms);
+    };
+    return [{ heading, marksOf, isPending, isAssigned, isBeforeJoining, isRequired: assignment.required === true }];
   });
 }
 
@@ -364,21 +322,26 @@ function homeworkMarks(
   state: ClassState,
   assignment: Assignment,
   number: number,
+  workOf: (record: StudentRecord) => CountedHomework,
 ): Column['marksOf'] {
   const scope = { assignment: number };
   const inputs = [assignment, state.portfolio.get(scopeKey(scope)), state.worksheets.get(number)] as const;
   const all = HOMEWORK(inputs, () => marksInScope(protocols, state, scope));
   return (record) => {
-    const own = all[countedIn(protocols, state, scope, all, record) ?? ''];
+    const { who, state: pooled } = workOf(record);
+    if (who === undefined) return null;
+    const own = pooled === state ? all[who] : studentMarksIn(protocols, pooled, scope, who);
     return own === undefined ? null : { participation: own.participation, understanding: own.understanding };
   };
 }
 
-function uploadedColumn(upload: UploadHeading): Column {
+function uploadedColumn({ marking }: ClassState, upload: UploadHeading): Column {
+  const earlier = marking.uploads?.indexOf(upload) ?? 0;
   return {
     heading: { ...upload, kind: 'upload', uploaded: true },
     marksOf: ({ uploaded: { [upload.id]: mark } }) => (mark === undefined ? null : both(mark)),
     isPending: (_, marks) => marks === null && !upload.missingIsZero,
+    isBeforeJoining: ({ joined }) => earlier < (joined?.uploads ?? 0),
   };
 }
 

@@ -32,7 +32,7 @@ export function termStamp(
   return OWN_STAMPS([record, shared, section, work], () => {
     const { id, pseudonyms, adjustments, uploaded, parts } = record;
     // The history shows what was done to the work behind a mark, such as an excused activity or a restart.
-    const histories = parts.map(({ history }) => history);
+    const histories = parts.map(({ history, doubt }) => [history, doubt]);
     return digestOf([shared, section, work, id, pseudonyms, adjustments, uploaded, histories, isDamaged(record)]);
   });
 }

@@ -11,6 +11,7 @@ import {
   type CheckedCommand,
   type Task,
   type Worksheet,
+  type WorkTerms,
 } from '../model/homework.ts';
 import type { QuizCommand } from '../model/questions.ts';
 import { done, eventsOf, type ClassDecision } from '../model/decision.ts';
@@ -19,11 +20,11 @@ import { workIn } from '../model/evidence.ts';
 import type { Student } from '../model/people.ts';
 import type { ClassProtocols } from '../protocol.ts';
 import { ownQuestionsIn } from '../state/answer-keys.ts';
-import { assignmentIn, isAcceptingWork, hasSharedBlueprint } from '../state/assignments.ts';
+import { assignmentIn, hasSharedBlueprint, takesWork } from '../state/assignments.ts';
 import { coveringBlueprint } from '../questions/blueprint.ts';
 import { masteryOf, questionsLeft, waitAfterMistake, waitForTomorrow, type Mastery } from '../model/mastery.ts';
 import { answersTo, decideQuiz, posedIn, quizView, sealedQuiz, type Quiz, type QuizView } from '../questions/quiz.ts';
-import type { Section } from '../model/sections.ts';
+import { noteLateness } from '../state/overdue.ts';
 
 export interface WorksheetView {
   readonly quiz: QuizView | null;
@@ -36,25 +37,28 @@ export function decideWorksheet(
   state: ClassState,
   { assignment: number, person }: Worksheet,
   command: CheckedCommand,
-  {
-    student,
-    now,
-    extension,
-    section,
-  }: {
-    readonly student: Student | null;
-    readonly now: number;
-    readonly extension?: number | undefined;
-    readonly section?: Section | null;
-  },
+  { student, now, ...terms }: WorkTerms & { readonly student: Student | null; readonly now: number },
 ): ClassDecision {
   const assignment = assignmentIn(state, number);
   const sheet = state.worksheets.get(number)?.get(person);
   if (assignment === null || !('task' in assignment) || !sheet) return { ok: false, code: 'unknown-assignment' };
-  if (!isAcceptingWork(assignment, now, extension, section)) return { ok: false, code: 'assignment-closed' };
-  const { task } = assignment;
+  if (!takesWork(assignment, now, terms)) return { ok: false, code: 'assignment-closed' };
+  const decision = decideOnSheet(protocols, state, assignment.task, sheet, command, { student, now });
+  if (!decision.ok || decision.events.length === 0) return decision;
+  return done(...noteLateness(state, { assignment: number, person, at: now, ...terms }), ...decision.events);
+}
+
+function decideOnSheet(
+  protocols: ClassProtocols,
+  state: ClassState,
+  task: Task,
+  sheet: Worksheet,
+  command: CheckedCommand,
+  { student, now }: { readonly student: Student | null; readonly now: number },
+): ClassDecision {
   // A shelved worksheet is finished, and its questions are no longer in the state.
-  if (workIn(state.portfolio, { assignment: number }).get(person)?.shelved) return { ok: true, events: [] };
+  if (workIn(state.portfolio, { assignment: sheet.assignment }).get(sheet.person)?.shelved)
+    return { ok: true, events: [] };
   const quiz = quizOf(state, task, sheet, student);
   if (quiz?.mastery && command.type === 'pose') return decidePose(protocols, state, quiz, quiz.mastery, now);
   const decision =

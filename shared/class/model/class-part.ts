@@ -16,10 +16,12 @@ export interface Deciding extends DecisionContext {
   readonly decide: (state: ClassState, command: ClassCommand) => ClassDecision;
 }
 
-/** `aliases`: all pseudonyms of this student. */
 export type StudentContext = Pick<Deciding, 'protocols' | 'protocol' | 'now'> & {
   by: Student;
+  /** The pseudonyms whose work the sender's device may continue. */
   aliases: readonly string[];
+  /** The one of them under which it answers the exit ticket. */
+  holder: Student;
 };
 export type InternalContext = Pick<Deciding, 'protocols'>;
 

@@ -32,6 +32,8 @@ export type ClassRefusal =
   | 'class-locked'
   | 'rehearsal-ended'
   | 'class-full'
+  /** The code for adding a device is unknown, has expired, or has been used. */
+  | 'bad-pin'
   /** Somebody else has changed the same thing since the sender saw it. */
   | 'changed-meanwhile'
   | 'unknown-student'

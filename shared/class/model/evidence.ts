@@ -139,6 +139,10 @@ export interface ShelvedTrails {
   readonly trails: Trails;
   /** The answers to an instructor's questions stay whole, because their keys can still be corrected. */
   readonly own?: readonly Evidence[];
+  /** These are kept of a meeting, because its marks must be worked out again if the student has other pseudonyms in it. */
+  readonly activities?: Work['activities'];
+  readonly excused?: Work['excused'];
+  readonly ticketAnswers?: number;
 }
 
 /** By scope, and then by student (in a meeting) or person (in an assignment). */
@@ -164,6 +168,18 @@ export function workIn(portfolio: Portfolio, scope: Scope): ReadonlyMap<string, 
 export function countedActivities({ activities, excused }: Work): readonly (readonly [Activity, boolean])[] {
   const all = Object.entries(activities) as [Activity, boolean][];
   return all.filter(([activity, done]) => done || excused?.[activity] !== true);
+}
+
+/** A student's activities and excuses, with those that were shelved earlier. Taking part is never undone. */
+export function withShelvedActivities(
+  own: Work,
+  shelved: Pick<ShelvedTrails, 'activities' | 'excused'> = {},
+): Pick<Work, 'activities' | 'excused'> {
+  const done = Object.entries(shelved.activities ?? {}).filter(([, tookPart]) => tookPart);
+  return {
+    ...((shelved.excused ?? own.excused) && { excused: { ...shelved.excused, ...own.excused } }),
+    activities: { ...shelved.activities, ...own.activities, ...Object.fromEntries(done) },
+  };
 }
 
 export function hasEvidence({ evidence, shelved }: Work = NO_WORK): boolean {

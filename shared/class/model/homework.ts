@@ -11,6 +11,7 @@ import type { KeyedOwn, OwnQuestion, QuizCommand } from './questions.ts';
 import type { Section, SectionDeadline } from './sections.ts';
 import type { SolveCommand } from './puzzle-attempts.ts';
 import type { GeneratorField } from '../../learning/questions/question.ts';
+import type { TryStart } from './tries.ts';
 
 /** The limit on a class's own lessons. Each is up to 12 KiB, and the class is held in memory. */
 export const MAX_LESSONS = 20;
@@ -142,7 +143,17 @@ export interface AssignmentTerms extends SchemeField, GeneratorField {
   readonly gone: boolean;
 }
 
+/** The deadline that applies to a student. */
+export interface WorkTerms {
+  readonly extension?: number | undefined;
+  readonly section?: Section | null;
+  /** Their device isn't told of extensions, so its work is taken at any time. */
+  readonly mayBeLate?: boolean;
+}
+
 export interface Attempt {
+  /** How well its device was known when it began, and under whose name. Missing if an earlier release began it. */
+  readonly by?: Starter;
   /** The hash of the token of the device that began it. Missing if an earlier release did. */
   readonly device?: string;
   readonly assignment: number;
@@ -165,7 +176,10 @@ export interface Attempt {
   readonly result: LessonResult | null;
 }
 
-export interface AttemptStart {
+export type Starter = Omit<TryStart, 'at'>;
+
+export interface AttemptStart extends WorkTerms {
+  readonly by?: Starter;
   readonly device?: string | undefined;
   /** It is the first attempt of a student whom the class expects, which a full assignment still takes. */
   readonly isExpected?: boolean;
@@ -174,8 +188,6 @@ export interface AttemptStart {
   readonly role: LessonRole;
   readonly at: number;
   readonly lesson?: string | undefined;
-  readonly extension?: number | undefined;
-  readonly section?: Section | null;
 }
 
 export interface Worksheet {
@@ -184,7 +196,9 @@ export interface Worksheet {
   /** When it was begun, in milliseconds since 1970. */
   readonly at: number;
   /** The concepts that were chosen for this person, if the assignment has `practice`. */
-  readonly concepts?: readonly Concept[];
+  readonly concepts?: readonly Concept[] | undefined;
+  /** As in an attempt. */
+  readonly by?: Starter;
   /** Hashes of the tokens that open it. */
   readonly tokens: readonly string[];
   /** The hash of the token of the first device that opened it. Missing if only an earlier release has. */
@@ -194,6 +208,7 @@ export interface Worksheet {
 }
 
 export interface WorksheetStart {
+  readonly by?: Starter;
   readonly device?: string;
   readonly assignment: number;
   readonly person: Person;

@@ -10,6 +10,21 @@ export type Person = string;
 /** `r1` for a record that the instructor made, or `rs1` and `rp1` for one that began with that pseudonym. */
 export type RecordId = string;
 
+/** How sure it is that a device is the student's whose name it uses. docs/instructors/students.md has the rule. */
+export type Trust = 'proof' | 'known' | 'unknown';
+
+/** How far the class had got when a student was first listed or seen. */
+export interface Joined {
+  /** Milliseconds since 1970. */
+  readonly at: number;
+  /** How many sittings were over, and how many uploaded columns and assignments there were. */
+  readonly sittings: number;
+  readonly uploads: number;
+  readonly homework: number;
+  /** The assignments that had been closed by hand. */
+  readonly closed?: readonly number[];
+}
+
 /** Where a student is: on a seat, beside another player on it, watching, or the commander of the red army. */
 export interface SeatPlace {
   readonly room: string;

@@ -8,26 +8,26 @@ import { logAsEvent, type ClassPart } from '../model/class-part.ts';
 import type { ClassState } from '../model/class.ts';
 import { done, refuse } from '../model/decision.ts';
 import {
-  MAX_ATTEMPTS,
   type Attempt,
   type AttemptStart,
-  type WorksheetStart,
+  type Starter,
   type Worksheet,
+  type WorksheetStart,
+  type WorkTerms,
 } from '../model/homework.ts';
 import type { Person } from '../model/people.ts';
-import type { Section } from '../model/sections.ts';
 import { passLesson } from '../marks/worksheets.ts';
 import {
-  attemptRefusal,
   assignmentIn,
-  attemptRoomsOf,
   attemptByToken,
+  attemptRefusal,
+  attemptRoomsOf,
   hasBegun,
-  isAcceptingWork,
-  worksheetsAt,
   worksheetByToken,
+  worksheetRefusal,
 } from '../state/assignments.ts';
 import { evolveEarlierWork } from '../marks/earlier-work.ts';
+import { noteLateness } from '../state/overdue.ts';
 
 type AttemptsRecord =
   /** The tokens of these people's worksheets and attempts stop working. Null stands for everyone's worksheets. */
@@ -58,18 +58,18 @@ interface Attempts {
       })
     | { readonly type: 'score'; readonly room: string; readonly result: LessonResult }
     /** Begins a person's worksheet, or opens it in another browser. */
-    | (WorksheetStart & {
-        readonly type: 'begin-worksheet';
-        /** The class expects this student, so a full assignment still takes them. */
-        readonly isExpected?: boolean;
-        readonly extension?: number | undefined;
-        readonly section?: Section | null;
-      })
+    | (WorksheetStart &
+        WorkTerms & {
+          readonly type: 'begin-worksheet';
+          /** The class expects this student, so a full assignment still takes them. */
+          readonly isExpected?: boolean;
+        })
     | AttemptsRecord;
   events:
     /** `token` is the SHA-256 of the token for this attempt's room. */
     | {
         readonly type: 'attempted';
+        readonly by?: Starter;
         readonly device?: string;
         readonly lesson?: string;
         readonly assignment: number;
@@ -113,8 +113,8 @@ export const attemptsPart: ClassPart<Attempts> = {
       if (attemptByToken(state, command.token) !== null) return done();
       const reason = attemptRefusal(state, command);
       if (reason !== null) return refuse(reason);
-      const { assignment, person, token, room, role, at, lesson, device } = command;
-      return done({
+      const { assignment, person, token, room, role, at, lesson, device, by } = command;
+      return done(...noteLateness(state, command), {
         type: 'attempted',
         assignment,
         person,
@@ -124,6 +124,7 @@ export const attemptsPart: ClassPart<Attempts> = {
         at,
         ...(lesson && { lesson }),
         ...(device && { device }),
+        ...(by && { by }),
       });
     },
     score(state, { room, result }, { protocols }) {
@@ -133,15 +134,13 @@ export const attemptsPart: ClassPart<Attempts> = {
       return isOpen ? done({ type: 'scored', room, result }, ...passLesson(protocols, state, attempt, result)) : done();
     },
     'begin-worksheet'(state, command) {
-      const { assignment: number, person, token, device, at, concepts, extension, section, isExpected } = command;
-      const assignment = assignmentIn(state, number);
-      if (assignment === null || !('task' in assignment)) return { ok: false, code: 'unknown-assignment' };
-      if (worksheetByToken(state, number, token) !== null) return { ok: true, events: [] };
-      if (!isAcceptingWork(assignment, at, extension, section)) return { ok: false, code: 'assignment-closed' };
-      const others = worksheetsAt(state, number).filter((sheet) => sheet.person !== person);
-      if (!isExpected && others.length >= MAX_ATTEMPTS) return { ok: false, code: 'attempts-used' };
+      const { assignment: number, person, token, device, at, concepts, by } = command;
+      if (worksheetByToken(state, number, token) !== null) return done();
+      const reason = worksheetRefusal(state, command);
+      if (reason !== null) return refuse(reason);
       const begun = { type: 'worksheet-begun', assignment: number, person, token, at } as const;
-      return done({ ...begun, ...(concepts && { concepts }), ...(device && { device }) });
+      const fields = { ...(concepts && { concepts }), ...(device && { device }), ...(by && { by }) };
+      return done(...noteLateness(state, command), { ...begun, ...fields });
     },
     'signed-out': logAsEvent,
     'homework-restarted'(state, command) {
@@ -152,7 +151,7 @@ export const attemptsPart: ClassPart<Attempts> = {
   },
   events: {
     attempted(state, event) {
-      const { assignment, person, token, room, role, at, scripted, lesson, device } = event;
+      const { assignment, person, token, room, role, at, scripted, lesson, device, by } = event;
       const byPerson = state.attemptRooms.get(assignment);
       const rooms = byPerson?.get(person) ?? [];
       const number = Math.max(0, ...rooms.map((one) => state.attempts.get(one)?.number ?? 0)) + 1;
@@ -168,6 +167,7 @@ export const attemptsPart: ClassPart<Attempts> = {
         result: null,
         ...(lesson && { lesson }),
         ...(device && { device }),
+        ...(by && { by }),
       };
       return {
         attempts: withEntry(state.attempts, room, scripted ? { ...attempt, scripted } : attempt),
@@ -182,8 +182,16 @@ export const attemptsPart: ClassPart<Attempts> = {
       unscored: withoutEntry(state.unscored, room),
     }),
     'worksheet-begun'(state, event) {
-      const { assignment, person, at, token, concepts, device } = event;
-      const blank = { assignment, person, at, ...(concepts && { concepts }), tokens: [], solved: [] };
+      const { assignment, person, at, token, concepts, device, by } = event;
+      const blank = {
+        assignment,
+        person,
+        at,
+        ...(concepts && { concepts }),
+        ...(by && { by }),
+        tokens: [],
+        solved: [],
+      };
       const sheet = state.worksheets.get(assignment)?.get(person) ?? blank;
       const tokens = [...sheet.tokens, token].slice(-MAX_TOKENS);
       return {

@@ -39,6 +39,7 @@ import { hasLegacyGrades, hasSittingBegun, sessionsIn } from '../state/games.ts'
 import { isGradedByTicket, schemeOf, sittingOf, sittingsOf } from '../state/sittings.ts';
 import { isParticipationMarked, isGame, isPlayActivity, withMissedWork, withoutActivity } from '../state/turnout.ts';
 import { countingAt, rulesOf, fullPortfolio } from '../steps/table.ts';
+import type { TryBegun } from '../model/tries.ts';
 
 type MarksRecord =
   /** The instructor leaves a missed activity out of one student's participation, or counts it again. */
@@ -76,7 +77,7 @@ interface Marks {
       | {
           readonly type: 'mark';
           readonly session: string;
-          readonly found: readonly (EvidenceEvent | ActivityCounted | BattleScored)[];
+          readonly found: readonly (EvidenceEvent | ActivityCounted | BattleScored | TryBegun)[];
         }
       | { readonly type: 'add-upload'; readonly title: string; readonly outOf?: number }
       | { readonly type: 'set-upload'; readonly column: ColumnId; readonly changes: Partial<Omit<UploadHeading, 'id'>> }

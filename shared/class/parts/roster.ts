@@ -105,7 +105,10 @@ export const rosterPart: ClassPart<Roster> = {
     dismiss: (state, { student }) =>
       isStudent(state, student) ? done(...withdrawStudent(state, student, false)) : refuse('unknown-student'),
   },
-  studentCommands: { leave: (state, { keep }, { by }) => done(...withdrawStudent(state, by, keep !== true)) },
+  studentCommands: {
+    leave: (state, { keep }, { aliases }) =>
+      done(...aliases.flatMap((who) => (isStudent(state, who) ? withdrawStudent(state, who, keep !== true) : []))),
+  },
   internalCommands: {
     arrive(state, { token, student, fromHome }, { protocols }) {
       const who = student ?? `s${state.arrived + 1}`;

@@ -117,16 +117,10 @@ export interface TicketView {
   }[];
 }
 
-/** The questions that the current step offers this student. All of a student's `aliases` share one exit ticket. */
-export function quizAtStep(
-  outline: Outline,
-  state: ClassState,
-  student: Student,
-  now: number,
-  aliases: readonly string[] = [],
-): Quiz | null {
+/** The questions that the current step offers this student. */
+export function quizAtStep(outline: Outline, state: ClassState, student: Student, now: number): Quiz | null {
   const traits = currentTraits(state.plan);
-  const ticket = ticketOf(outline, state, ticketPseudonym(outline, state, student, aliases));
+  const ticket = ticketOf(outline, state, student);
   if (traits.ticket === 'open') return ticket;
   const isExtraTime =
     traits.ticket === 'finishing' &&
@@ -143,18 +137,6 @@ function isFinishing(outline: Outline, state: ClassState, ticket: Quiz): boolean
   const hasBegun = length > 0 || 'scheme' in schemeOf(state, { meeting: state.meeting });
   const isOn = counted === undefined ? ticketContents(outline, state).fixed : (counted.ticket ?? hasBegun);
   return isOn && posedIn(state, ticket).length > 0 && length < ticket.size;
-}
-
-/** The pseudonym under which a student has got furthest in this meeting's ticket. */
-export function ticketPseudonym(
-  outline: Outline,
-  state: ClassState,
-  student: Student,
-  aliases: readonly string[],
-): Student {
-  const others = aliases.filter((who) => who !== student && who.startsWith('s'));
-  const answered = (who: Student): number => answersTo(state, ticketOf(outline, state, who)).length;
-  return others.reduce((best, who) => (answered(who) > answered(best) ? who : best), student);
 }
 
 export function hasSeenTicket(outline: Outline, state: ClassState, student: Student): boolean {
@@ -303,16 +285,17 @@ export function sealedQuiz(view: QuizView): QuizView {
 
 const TICKETS = memo<TicketView>();
 
-export function ticketView(outline: Outline, state: ClassState): TicketView {
-  const { students, portfolio, meeting, settings, term } = state;
+/** `holders`: a pseudonym for each student in the meeting, under which they take the ticket. */
+export function ticketView(outline: Outline, state: ClassState, holders: readonly Student[]): TicketView {
+  const { portfolio, meeting, settings, term } = state;
   return TICKETS(
-    [students, workIn(portfolio, { meeting }), settings, ticketContents(outline, state), state.quizzes, term.counted],
-    () => countTickets(outline, state),
+    [holders, workIn(portfolio, { meeting }), settings, ticketContents(outline, state), state.quizzes, term.counted],
+    () => countTickets(outline, state, holders),
   );
 }
 
-function countTickets(outline: Outline, state: ClassState): TicketView {
-  const tickets = [...state.students.keys()].map((student) => ticketOf(outline, state, student));
+function countTickets(outline: Outline, state: ClassState, holders: readonly Student[]): TicketView {
+  const tickets = holders.map((student) => ticketOf(outline, state, student));
   const all = tickets.flatMap((quiz) => answersTo(state, quiz));
   const revisit = conceptsOf(outline).map((concept) => {
     const answers = all.filter((one) => one.concept === concept);

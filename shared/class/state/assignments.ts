@@ -5,12 +5,12 @@ import type { LessonRole } from '../../learning/lessons/goals.ts';
 import { questionStepIndexes } from '../../learning/lessons/scene-questions.ts';
 import type { Concept } from '../../learning/questions/concepts.ts';
 import { memo } from '../collections.ts';
-import { quizId, workIn } from '../model/evidence.ts';
+import { workIn } from '../model/evidence.ts';
 import {
   contentsOf,
-  STREAK_LIMITS,
   MAX_ATTEMPTS,
   MAX_SET_QUESTIONS,
+  STREAK_LIMITS,
   type Assignment,
   type AssignmentTerms,
   type Attempt,
@@ -18,6 +18,7 @@ import {
   type HomeworkDraft,
   type Task,
   type Worksheet,
+  type WorkTerms,
 } from '../model/homework.ts';
 import type { RecordId, Person } from '../model/people.ts';
 import type { ClassState } from '../model/class.ts';
@@ -59,7 +60,11 @@ export function assignmentIn({ assignments }: Assigning, number: number): Assign
 /** What homework needs of a student's record. */
 interface Assignee {
   readonly pseudonyms: readonly string[];
-  readonly parts: readonly { readonly id: RecordId }[];
+  readonly parts: readonly {
+    readonly id: RecordId;
+    readonly pseudonyms: readonly string[];
+    readonly unknown?: true | undefined;
+  }[];
   readonly since?: number;
 }
 
@@ -72,7 +77,17 @@ export function isAssignedTo(state: ClassState, number: number, record: Assignee
   const chosen = state.assignments[number - 1]?.records;
   if (chosen === undefined || record === null || cameAfter(record, number)) return true;
   const hasWorked = (who: string): boolean => hasBegun(state, number, who) || isRestarted(state, number, who);
-  return record.parts.some(({ id }) => chosen.includes(id)) || record.pseudonyms.some(hasWorked);
+  return record.parts.some(({ id }) => chosen.includes(id)) || knownAt(state, number, record).some(hasWorked);
+}
+
+/** The pseudonyms whose work on an assignment can change what the student is given. An unknown device's never does. */
+function knownAt(state: ClassState, number: number, { pseudonyms, parts }: Assignee): readonly string[] {
+  const unknown = parts.flatMap((part) => (part.unknown ? part.pseudonyms : []));
+  return pseudonyms.filter((who) => !unknown.includes(who) && startsAt(state, number, who)[0]?.by?.trust !== 'unknown');
+}
+
+export function knownSheets(state: ClassState, number: number, record: Assignee): readonly Worksheet[] {
+  return knownAt(state, number, record).flatMap((who) => state.worksheets.get(number)?.get(who) ?? []);
 }
 
 /** Whether a device without proof came after the assignment was given. It then isn't told whom that is for. */
@@ -84,39 +99,32 @@ export function conceptsFor(
   number: number,
   record: Assignee | null,
 ): readonly Concept[] | undefined {
-  const { practice } = state.assignments[number - 1] ?? {};
-  if (practice === undefined || record === null) return undefined;
-  const [sheet] = record.pseudonyms.flatMap((who) => state.worksheets.get(number)?.get(who) ?? []);
-  if (sheet !== undefined) return sheet.concepts;
-  if (cameAfter(record, number)) return undefined;
+  if (state.assignments[number - 1]?.practice === undefined || record === null) return undefined;
+  const [sheet] = knownSheets(state, number, record);
+  return sheet === undefined ? practiceFor(state, number, record) : sheet.concepts;
+}
+
+/** The concepts that the instructor chose for this student, if any. */
+export function practiceFor(state: ClassState, number: number, record: Assignee): readonly Concept[] | undefined {
+  const { practice = [] } = state.assignments[number - 1] ?? {};
   const own = practice.filter(({ records }) => record.parts.some(({ id }) => records.includes(id)));
-  return own.length === 0 ? undefined : own.map(({ concept }) => concept);
+  return own.length === 0 || cameAfter(record, number) ? undefined : own.map(({ concept }) => concept);
 }
 
 export function hasBegun({ worksheets, attemptRooms }: ClassState, assignment: number, who: Person): boolean {
   return [worksheets, attemptRooms].some((all) => all.get(assignment)?.has(who));
 }
 
-/** Whether the person has been shown a question, or has solved or played anything. Merely opening a worksheet is no try. */
-export function hasTried(state: ClassState, assignment: number, who: Person): boolean {
-  const scope = { assignment };
-  return (
-    hasBegun(state, assignment, who) &&
-    (state.attemptRooms.get(assignment)?.has(who) === true ||
-      workIn(state.portfolio, scope).has(who) ||
-      state.quizzes.has(quizId({ purpose: 'homework', scope, who })))
-  );
-}
-
-/** The first device of this person's worksheet, and that of each stored attempt. Undefined where an earlier release noted none. */
-export function devicesAt(
+/** This person's worksheet, and each of their stored attempts. */
+export function startsAt(
   { worksheets, attemptRooms, attempts }: ClassState,
   assignment: number,
   who: Person,
-): readonly (string | undefined)[] {
+): readonly (Worksheet | Attempt)[] {
   const rooms = attemptRooms.get(assignment)?.get(who) ?? [];
-  const work = [worksheets.get(assignment)?.get(who), ...rooms.map((room) => attempts.get(room))];
-  return work.filter((one) => one !== undefined).map(({ device }) => device);
+  return [worksheets.get(assignment)?.get(who), ...rooms.map((room) => attempts.get(room))].filter(
+    (one) => one !== undefined,
+  );
 }
 
 export function isRestarted({ assignments }: Assigning, assignment: number, who: Person): boolean {
@@ -180,6 +188,10 @@ export function isAcceptingWork(
   return now < extension || (terms.open && now < (deadlineFor(terms, section) ?? Infinity));
 }
 
+export function takesWork(terms: AssignmentTerms, now: number, { extension, section, mayBeLate }: WorkTerms): boolean {
+  return mayBeLate === true || isAcceptingWork(terms, now, extension, section);
+}
+
 export function isAssignmentOpen(terms: Pick<AssignmentTerms, 'open' | 'until' | 'deadlines'>, now: number): boolean {
   const sections = terms.deadlines?.map(({ section }) => section) ?? [];
   return [null, ...sections].some((section) => isAcceptingWork(terms, now, 0, section));
@@ -194,14 +206,25 @@ export function deadlineFor(
 
 export function attemptRefusal(
   state: Assigning,
-  { assignment: number, role, lesson, at, extension, section, isExpected }: AttemptStart,
+  { assignment: number, role, lesson, at, isExpected, ...terms }: AttemptStart,
 ): 'unknown-assignment' | 'assignment-closed' | 'attempts-used' | 'no-such-seat' | null {
   const assignment = assignmentIn(state, number);
   const seats = assignment && seatsAt(assignment, lesson);
   if (assignment === null || seats === null) return 'unknown-assignment';
-  if (!isAcceptingWork(assignment, at, extension, section)) return 'assignment-closed';
+  if (!takesWork(assignment, at, terms)) return 'assignment-closed';
   if (!seats.includes(role)) return 'no-such-seat';
   return !isExpected && attemptsAt(state, number).length >= MAX_ATTEMPTS ? 'attempts-used' : null;
+}
+
+export function worksheetRefusal(
+  state: ClassState,
+  { assignment: number, person, at, isExpected, ...terms }: Omit<AttemptStart, 'role'>,
+): 'unknown-assignment' | 'assignment-closed' | 'attempts-used' | null {
+  const assignment = assignmentIn(state, number);
+  if (assignment === null || !('task' in assignment)) return 'unknown-assignment';
+  if (!takesWork(assignment, at, terms)) return 'assignment-closed';
+  const sheets = state.worksheets.get(number);
+  return !isExpected && !sheets?.has(person) && (sheets?.size ?? 0) >= MAX_ATTEMPTS ? 'attempts-used' : null;
 }
 
 /** The roles on offer. A worksheet's lesson has the one that the course gives it. Null if there is no such lesson. */

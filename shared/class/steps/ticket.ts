@@ -60,8 +60,8 @@ export const ticketPart: ClassPart<Tickets> = {
 };
 
 function decideTicket(state: ClassState, command: QuizCommand, from: StudentContext): ClassDecision {
-  const { protocols, protocol, by, now, aliases } = from;
-  return decideQuiz(protocols, state, quizAtStep(protocol.outline, state, by, now, aliases), command);
+  const { protocols, protocol, holder, now } = from;
+  return decideQuiz(protocols, state, quizAtStep(protocol.outline, state, holder, now), command);
 }
 
 const answering: ActivityRules = {

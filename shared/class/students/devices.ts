@@ -5,16 +5,16 @@
  */
 import { memo } from '../collections.ts';
 import type { ClassState } from '../model/class.ts';
-import type { RecordId, Student } from '../model/people.ts';
+import type { RecordId, Student, Trust } from '../model/people.ts';
 import { isStudent, studentByToken } from '../state/students.ts';
 import type { Adjustments } from './adjustments.ts';
-import { isSameLabel } from './identify.ts';
 import {
-  claimedRecord,
+  indexOf,
+  partIn,
+  partsHeldWith,
   partWith,
   recordOf,
   withRecords,
-  type NameOf,
   type Register,
   type StoredRecord,
   type StudentRecord,
@@ -31,14 +31,14 @@ export interface Device {
   /** The hash of its token. */
   readonly token: string;
   readonly hasProof: boolean;
-  /** Its record, with only what the device may see and work on. */
+  /** Its record, with only what the device may see. */
   readonly own: StudentRecord;
+  /** Its record, with only the work that it may continue. With proof, that is all but the unknown devices'. */
+  readonly held: StudentRecord;
   /** Its whole record, which is never for the device's eyes. */
   readonly record: StudentRecord;
   /** The part of the record that gets its new work. */
   readonly part: StoredRecord;
-  /** The record whose name it typed, if its work waits apart from that one. */
-  readonly claimed: StudentRecord | null;
   /** Who it is in meetings. Null if it has only done homework, or is a link that isn't signed in. */
   readonly student: Student | null;
 }
@@ -46,20 +46,25 @@ export interface Device {
 /** Null if the token is no student's. */
 export function deviceIn(enrolled: Enrolled, token: string): Device | null {
   const { state, register } = enrolled;
-  const entry = entriesIn(enrolled).get(token) ?? arrivalOf(enrolled, token);
-  const record = entry && recordOf(register, entry.part);
-  const part = record?.parts.find(({ id }) => id === entry?.part);
-  if (!entry || !record || !part) return null;
-  const claimed = claimedRecord(register, record);
-  const found = { token, hasProof: entry.kind !== 'name', record, part, claimed };
+  const linked = linksIn(enrolled).get(token);
+  const id = linked ?? indexOf(register).byToken.get(token) ?? arrivalOf(enrolled, token);
+  const record = recordOf(register, id ?? '');
+  const part = record?.parts.find((one) => one.id === id);
+  if (!record || !part) return null;
+  const isLink = linked !== undefined;
+  const hasProof = isLink || part.devices?.some((one) => one.token === token && one.proof) === true;
+  const found = { token, hasProof, record, part };
   // A link inherits nothing until its student has said whether the work under their name is theirs.
-  if (entry.kind === 'link' && !isConfirmed(enrolled, record))
-    return { ...found, own: { ...record, pseudonyms: [] }, student: null };
+  if (isLink && !isConfirmed(enrolled, record)) {
+    const nothing = { ...record, pseudonyms: [] };
+    return { ...found, own: nothing, held: nothing, student: null };
+  }
 
-  const held = heldWith(record, part);
-  const own = found.hasProof ? record : WITHOUT_PROOF([part, record, claimed], () => withoutProof(held, claimed));
-  const device = { ...found, own, student: studentAmong(state, [part, held, own]) };
-  if (device.student !== null || entry.kind === 'link') return device;
+  const paired = pairedWith(record, part);
+  const own = hasProof ? record : WITHOUT_PROOF([part, record], () => withoutProof(paired, part));
+  const held = hasProof ? knownWork(record) : own;
+  const device = { ...found, own, held, student: studentAmong(state, paired, held) };
+  if (device.student !== null || isLink) return device;
   // A student who has left is signed out, and only their link leads back. A deleted one is in the register until that is durable.
   return leftAs(state, device) !== null || part.pseudonyms.some((who) => state.deleted.has(who)) ? null : device;
 }
@@ -69,7 +74,7 @@ const WITHOUT_PROOF = memo<StudentRecord>();
 
 /** The pseudonym under which this device's holder has left the class, if they have. */
 export function leftAs({ left }: ClassState, { record, part }: Device): Student | null {
-  return heldWith(record, part).pseudonyms.find((who) => left.has(who)) ?? null;
+  return pairedWith(record, part).pseudonyms.find((who) => left.has(who)) ?? null;
 }
 
 /** What a device is told that its record's id is. The real one would show whether the name that it typed is on the roster. */
@@ -82,75 +87,78 @@ export function isAdmissible(state: ClassState, { listed, pseudonyms }: StudentR
   return !state.listedOnly || listed !== null || pseudonyms.some((who) => isStudent(state, who));
 }
 
-interface Entry {
-  readonly part: RecordId;
-  readonly kind: 'name' | 'proof' | 'link';
+/** How well a stored record's devices are known. Paired devices share their tries, and so any proof. */
+export function trustOf(record: StudentRecord, part: StoredRecord): Trust {
+  if (part.unknown) return 'unknown';
+  return partsHeldWith(record, part).some(({ confirmed }) => confirmed) ? 'proof' : 'known';
 }
 
-const ENTRIES = memo<ReadonlyMap<string, Entry>>();
-/** Every arrival makes a new register, so each link is hashed only once. */
-const LINK_HASHES = new WeakMap<StoredRecord, string>();
-
-function entriesIn({ register, tokenHash }: Enrolled): ReadonlyMap<string, Entry> {
-  return ENTRIES([register], () => {
-    const entries = new Map<string, Entry>();
-    for (const part of register.stored.values()) {
-      for (const { token, proof } of part.devices ?? [])
-        entries.set(token, { part: part.id, kind: proof ? 'proof' : 'name' });
-      if (part.link === undefined) continue;
-      const hash = LINK_HASHES.get(part) ?? tokenHash(part.link);
-      LINK_HASHES.set(part, hash);
-      entries.set(hash, { part: part.id, kind: 'link' });
-    }
-    return entries;
-  });
+export function trustIn(record: StudentRecord | null, who: string): Trust {
+  const part = partIn(record, who);
+  return record && part ? trustOf(record, part) : 'unknown';
 }
 
-function arrivalOf({ state, register }: Enrolled, token: string): Entry | null {
-  const student = studentByToken(state, token);
-  const part = student === null ? null : partWith(register, student);
-  return part && { part: part.id, kind: 'name' };
+/** Whether the device is told that another has used its name. */
+export const isProvisional = (part: Pick<StoredRecord, 'unknown' | 'untold'> | null | undefined): boolean =>
+  part?.unknown === true && !part.untold;
+
+const LINKS = memo<ReadonlyMap<string, RecordId>>();
+
+/** The stored records that have a link, by its hash. */
+export function linksIn({ register, tokenHash }: Enrolled): ReadonlyMap<string, RecordId> {
+  const { byLink } = indexOf(register);
+  return LINKS([byLink], () => new Map([...byLink].map(([link, id]) => [tokenHash(link), id])));
 }
 
-export const holderOf = ({ holder, id }: StoredRecord): RecordId => holder ?? id;
-
-export function partsHeldWith({ parts }: StudentRecord, part: StoredRecord): readonly StoredRecord[] {
-  return parts.filter((one) => holderOf(one) === holderOf(part));
+function arrivalOf({ state, register }: Enrolled, token: string): RecordId | undefined {
+  return partWith(register, studentByToken(state, token) ?? '')?.id;
 }
 
-/** A record with only the work that this part's devices have done, or share with another part's. */
-export function heldWith(record: StudentRecord, part: StoredRecord): StudentRecord {
-  const parts = partsHeldWith(record, part);
+function withOnly(record: StudentRecord, parts: readonly StoredRecord[]): StudentRecord {
   if (parts.length === record.parts.length) return record;
   const pseudonyms = record.pseudonyms.filter((who) => parts.some((one) => one.pseudonyms.includes(who)));
   return { ...record, pseudonyms };
 }
 
-/** Of all that the instructor has entered, only the extensions apply. */
-function withoutProof(held: StudentRecord, claimed: StudentRecord | null): StudentRecord {
-  const extensions = Object.entries((claimed ?? held).adjustments).flatMap(([column, { until }]) =>
-    until === undefined ? [] : [[column, { until }] as const],
-  );
-  const own = held.parts.filter(({ pseudonyms }) => pseudonyms.some((who) => held.pseudonyms.includes(who)));
-  const since = claimed === null ? Math.min(...own.map((part) => part.since ?? 0)) : Infinity;
-  return { ...held, adjustments: Object.fromEntries(extensions) as Adjustments, uploaded: {}, since };
+/** A record with only the work of this part's devices, and of those paired with them. */
+export function pairedWith(record: StudentRecord, part: StoredRecord): StudentRecord {
+  return withOnly(record, partsHeldWith(record, part));
 }
 
-/** Paired devices may have arrived as two students. Each keeps its own during that meeting, and they share one from then on. */
-function studentAmong(
+export function knownWork(record: StudentRecord): StudentRecord {
+  return withOnly(
+    record,
+    record.parts.filter(({ unknown }) => !unknown),
+  );
+}
+
+/** Of all that the instructor has entered, a known device gets only the extensions. */
+function withoutProof(paired: StudentRecord, part: StoredRecord): StudentRecord {
+  if (part.unknown) return { ...paired, adjustments: {}, uploaded: {}, since: Infinity, isUnknown: true };
+  const extensions = Object.entries(paired.adjustments).flatMap(([column, { until }]) =>
+    until === undefined ? [] : [[column, { until }] as const],
+  );
+  const own = paired.parts.filter(({ pseudonyms }) => pseudonyms.some((who) => paired.pseudonyms.includes(who)));
+  const since = Math.min(...own.map((one) => one.since ?? 0));
+  return { ...paired, adjustments: Object.fromEntries(extensions) as Adjustments, uploaded: {}, since };
+}
+
+/** Paired devices may have arrived as two students. They share one, preferably with a seat. */
+export function studentAmong(
   { students, absent }: ClassState,
-  [part, held, own]: readonly [StoredRecord, StudentRecord, StudentRecord],
+  paired: StudentRecord,
+  held: StudentRecord,
 ): Student | null {
-  const present = ({ pseudonyms }: Pick<StoredRecord, 'pseudonyms'>) => pseudonyms.find((who) => students.has(who));
+  const present = ({ pseudonyms }: StudentRecord) =>
+    pseudonyms.find((who) => students.get(who)?.place) ?? pseudonyms.find((who) => students.has(who));
   const away = ({ pseudonyms }: StudentRecord) => pseudonyms.find((who) => absent.has(who));
-  return present(part) ?? present(held) ?? away(held) ?? present(own) ?? away(own) ?? null;
+  return present(paired) ?? away(paired) ?? present(held) ?? away(held) ?? null;
 }
 
 /** Whether somebody has shown proof of being this student. Earlier releases recorded that only by making the link their token. */
 export function isConfirmed(enrolled: Enrolled, { parts, pseudonyms }: StudentRecord): boolean {
   const { students, absent } = enrolled.state;
-  const cameByLink = (who: string): boolean =>
-    entriesIn(enrolled).get(students.get(who)?.token ?? absent.get(who) ?? '')?.kind === 'link';
+  const cameByLink = (who: string): boolean => linksIn(enrolled).has(students.get(who)?.token ?? absent.get(who) ?? '');
   return parts.some(({ confirmed }) => confirmed) || pseudonyms.some(cameByLink);
 }
 
@@ -158,14 +166,6 @@ export function isConfirmed(enrolled: Enrolled, { parts, pseudonyms }: StudentRe
 export function isOverridden({ hasProof, record }: Pick<Device, 'hasProof' | 'record'>, column: string): boolean {
   const { understanding, participation, excused } = record.adjustments[column] ?? {};
   return !hasProof && (understanding ?? participation ?? excused) !== undefined;
-}
-
-/**
- * Whether a device is told that its work waits apart. That needs a name in use like the one that it typed. Otherwise it would
- * learn who is on the roster, or whose identifier it has guessed.
- */
-export function isToldToWait(name: string, claimed: StudentRecord, nameOf: NameOf): boolean {
-  return claimed.pseudonyms.some((who) => isSameLabel(nameOf(who) ?? '', name));
 }
 
 export function isLockedOut({ locked }: ClassState, { part, hasProof }: Device): boolean {
@@ -177,9 +177,13 @@ function tokensOf(enrolled: Enrolled, { pseudonyms, devices = [] }: StoredRecord
   const { students, absent } = enrolled.state;
   const arrived = pseudonyms.flatMap((who) => students.get(who)?.token ?? absent.get(who) ?? []);
   const added = devices.map(({ token }) => token);
-  const isDevice = (token: string): boolean =>
-    !token.startsWith(REVOKED) && entriesIn(enrolled).get(token)?.kind !== 'link';
+  const isDevice = (token: string): boolean => !token.startsWith(REVOKED) && !linksIn(enrolled).has(token);
   return [...new Set([...arrived, ...added])].filter(isDevice);
+}
+
+/** The hashes of the tokens of all a student's devices, and of their links. */
+export function tokensIn(enrolled: Enrolled, { parts }: StudentRecord): readonly string[] {
+  return parts.flatMap((part) => [...tokensOf(enrolled, part), ...(part.link ? [enrolled.tokenHash(part.link)] : [])]);
 }
 
 /** Begins a value that replaces a student's token in the log. It is no token's hash. */
@@ -190,7 +194,7 @@ export function unapprovedIn(enrolled: Enrolled, record: StudentRecord): readonl
   const parts = record.parts.filter((part) =>
     tokensOf(enrolled, part).some((token) => deviceIn(enrolled, token)?.hasProof === false),
   );
-  return [...new Set(parts.flatMap((part) => heldWith(record, part).pseudonyms.slice(0, 1)))];
+  return [...new Set(parts.flatMap((part) => pairedWith(record, part).pseudonyms.slice(0, 1)))];
 }
 
 /** A student who has more devices than this is signed out on the one that was added first. */
@@ -205,27 +209,23 @@ export function withDevices(register: Register, id: RecordId, tokens: readonly s
   return withRecords(register, [{ ...part, devices, ...(hasProof && { confirmed: true, lockedOut: undefined }) }]);
 }
 
-/** Gives proof to the devices of these stored records. Each stays with its own, so that undoing a merge takes it along. */
-export function withProof(enrolled: Enrolled, parts: readonly StoredRecord[]): Register {
-  return parts.reduce((now, part) => withDevices(now, part.id, tokensOf(enrolled, part), true), enrolled.register);
-}
-
-/** Gives proof to all the devices of this pseudonym's holder. Work that waits is approved only by answering its claim. */
-export function withApproval(enrolled: Enrolled, who: string): Register | 'changed-meanwhile' {
+/** Gives proof to this pseudonym's devices. Each stays with its own stored record, so that undoing a merge takes it along. */
+export function withApproval(enrolled: Enrolled, who: string): Register {
   const { register } = enrolled;
   const record = recordOf(register, who);
-  const part = partWith(register, who);
-  if (record === null || part === null || claimedRecord(register, record) !== null) return 'changed-meanwhile';
-  return withProof(enrolled, partsHeldWith(record, part));
+  const part = partIn(record, who);
+  const parts = record && part ? partsHeldWith(record, part) : [];
+  const known = withRecords(
+    register,
+    parts.map((one) => ({ ...one, unknown: undefined, doubt: undefined })),
+  );
+  return parts.reduce((now, one) => withDevices(now, one.id, tokensOf(enrolled, one), true), known);
 }
 
 export function withoutToken(register: Register, token: string | undefined): Register {
-  const holders = [...register.stored.values()].filter(({ devices }) => devices?.some((one) => one.token === token));
-  if (holders.length === 0) return register;
-  return withRecords(
-    register,
-    holders.map((part) => ({ ...part, devices: part.devices?.filter((one) => one.token !== token) })),
-  );
+  const part = register.stored.get(indexOf(register).byToken.get(token ?? '') ?? '');
+  if (part === undefined) return register;
+  return withRecords(register, [{ ...part, devices: part.devices?.filter((one) => one.token !== token) }]);
 }
 
 export function withoutDevices(register: Register, handle: string): Register {

@@ -3,16 +3,15 @@
  * the roster arrives, and from then on the record identifies them.
  */
 import { MAX_NAMES, isNamesake, nameKey, plainKey, sameName, withoutNumber } from '../../engine/room/names.ts';
-import { grouped } from '../collections.ts';
+import { grouped, memo } from '../collections.ts';
 import { hasAccount } from './accounts.ts';
 import { clashesBetween } from './adjustments.ts';
 import {
-  claimedRecord,
   dormantRecords,
   isUnusedRecord,
   personalLinkOf,
-  mergeAsSecond,
-  mergeRecordInto,
+  recordListedAs,
+  recordOf,
   recordsIn,
   rosterOf,
   withRecords,
@@ -31,6 +30,8 @@ import {
   type RosterEntry,
   type UploadMode,
 } from './roster.ts';
+import { mergeAsUnknown, mergeRecordInto } from './merges.ts';
+import type { Joined } from '../model/people.ts';
 
 export interface RosterIndex {
   /** The entries with this name, or else those that differ from it only in accents, punctuation or word order. */
@@ -40,7 +41,11 @@ export interface RosterIndex {
   readonly only: (typed: string) => RosterEntry | null;
 }
 
-export function indexRoster(roster: readonly RosterEntry[]): RosterIndex {
+const ROSTERS = memo<RosterIndex>();
+
+export const indexRoster = (roster: readonly RosterEntry[]): RosterIndex => ROSTERS([roster], () => buildIndex(roster));
+
+function buildIndex(roster: readonly RosterEntry[]): RosterIndex {
   const exact = grouped(roster, (entry) => spellingsOf(entry).exact);
   const loose = grouped(roster, (entry) => spellingsOf(entry).loose);
   const identified = grouped(roster, (entry) => spellingsOf(entry).identifiers);
@@ -60,7 +65,7 @@ export function indexRoster(roster: readonly RosterEntry[]): RosterIndex {
 
 type Spellings = Readonly<Record<'exact' | 'loose' | 'identifiers', readonly string[]>>;
 
-/** The roster is indexed for everyone who joins, so each entry is normalised only once. */
+/** An upload indexes the roster several times, so each entry is normalised only once. */
 const SPELLINGS = new WeakMap<RosterEntry, Spellings>();
 
 function spellingsOf(entry: RosterEntry): Spellings {
@@ -93,6 +98,18 @@ export function isSameLabel(one: string, other: string): boolean {
   return isRespelling(withoutNumber(one), withoutNumber(other));
 }
 
+/** Whether one of the record's devices has typed a name like this one. */
+export function isNameInUse(name: string, { pseudonyms }: StudentRecord, nameOf: NameOf): boolean {
+  return pseudonyms.some((who) => isSameLabel(nameOf(who) ?? '', name));
+}
+
+/** The names that people have typed. */
+export interface TypedNames {
+  readonly of: NameOf;
+  /** The pseudonyms whose names are the same label as this one. */
+  readonly alike: (name: string) => readonly string[];
+}
+
 /** Whether a student has typed one of this entry's identifiers in place of a name. */
 export function isIdentifierOf(entry: RosterEntry, typed: string): boolean {
   return identifiersOf(entry).map(identifierKey).includes(identifierKey(typed));
@@ -123,11 +140,14 @@ export type IdentityMatch =
     };
 
 /** Works out which student is joining. A stranger sees the result, so identifiers are compared only among namesakes. */
-export function identify(register: Register, nameOf: NameOf, { name, identifier }: SelfIdentification): IdentityMatch {
-  const records = recordsIn(register);
+export function identify(
+  register: Register,
+  typed: TypedNames,
+  { name, identifier }: SelfIdentification,
+): IdentityMatch {
   const roster = indexRoster(rosterOf(register));
   const holders = (entries: readonly (RosterEntry | null)[]) =>
-    records.filter(({ listed }) => listed !== null && entries.includes(listed.entry));
+    entries.flatMap((entry) => (entry && recordListedAs(register, entry)) ?? []);
   const called = [name, withoutNumber(name)].map(roster.called).find(({ length }) => length > 0) ?? [];
   const settled = { is: 'settled', isListed: called.length > 0, isProven: false, identified: null } as const;
   const mustProve = called.length > 1 && called.some((entry) => identifiersOf(entry).length > 0);
@@ -138,13 +158,11 @@ export function identify(register: Register, nameOf: NameOf, { name, identifier 
   }
 
   const uses = ({ pseudonyms }: StudentRecord, isSame: typeof sameName): boolean =>
-    pseudonyms.some((who) => isSame(nameOf(who) ?? '', name));
+    pseudonyms.some((who) => isSame(typed.of(who) ?? '', name));
   // Names off the roster match as loosely as those on it, or the difference would show who is on it.
   const isAlike = called.length === 0 && rosterOf(register).length > 0 ? isSameLabel : isNamesake;
-  const others = records.filter(
-    (one) =>
-      (one.listed === null || called.length === 0) && claimedRecord(register, one) === null && uses(one, isAlike),
-  );
+  const users = new Set(typed.alike(name).flatMap((who) => recordOf(register, who) ?? []));
+  const others = [...users].filter((one) => (one.listed === null || called.length === 0) && uses(one, isAlike));
   // "Ann (2)" says which Ann is meant. A plain name means the roster's Ann before any other.
   const exact = withoutNumber(name) === name ? 1 : 4;
   const rank = (one: StudentRecord): number => (uses(one, sameName) ? exact : 0) + (one.listed === null ? 0 : 2);
@@ -169,16 +187,19 @@ export function withRoster(
   nameOf: NameOf,
   uploaded: readonly RosterEntry[],
   mode: UploadMode,
+  now?: Joined,
 ): Register {
   const records = [...recordsIn(register), ...dormantRecords(register)];
   const { roster, added, earlier } = rosterChange(rosterOf(register), uploaded, mode);
   const dropped = records.flatMap(({ listed, parts }) => (listed === null ? (parts[0].entry ?? []) : []));
   const returned = new Map([...recognise(dropped, added, 'replace')].map(([old, entry]) => [entry, old]));
   const owners = new Map(records.map(({ parts: [own] }) => [own.entry, own]));
+  // A class's first roster counts from the start.
+  const joined = records.some(({ parts }) => parts[0].entry) ? now : undefined;
   let { numbered } = register;
   const lines = roster.map((entry, line): StoredRecord => {
     const old = earlier.get(entry) ?? returned.get(entry);
-    return { ...((old && owners.get(old)) ?? { id: `r${(numbered += 1)}`, pseudonyms: [] }), entry, line };
+    return { ...((old && owners.get(old)) ?? { id: `r${(numbered += 1)}`, pseudonyms: [], joined }), entry, line };
   });
   const listedIds = new Set(lines.map(({ id }) => id));
   const others = records.filter(({ id }) => !listedIds.has(id));
@@ -199,7 +220,7 @@ function withEarlyComers(register: Register, nameOf: NameOf, before: Register): 
   const matches = recordsIn(register).flatMap((record) => {
     const [own] = record.parts;
     // A campus account must never be matched to a roster entry by name.
-    if (own.entry !== undefined || own.apart || hasAccount(record) || claimedRecord(register, record)) return [];
+    if (own.entry !== undefined || own.apart || hasAccount(record)) return [];
     const names = record.pseudonyms.flatMap((who) => nameOf(who) ?? []);
     const [entry, ...others] = new Set(names.flatMap((name) => roster.only(name) ?? []));
     if (entry === undefined || others.length > 0) return [];
@@ -209,18 +230,21 @@ function withEarlyComers(register: Register, nameOf: NameOf, before: Register): 
   return matches
     .sort((a, b) => Number(b.isExact) - Number(a.isExact))
     .reduce((now, { record, entry }) => {
-      const target = recordsIn(now).find(({ listed }) => listed?.entry === entry);
-      if (target === undefined || (attends(target) && attends(record))) return now;
+      const target = recordListedAs(now, entry);
+      if (target === null || (attends(target) && attends(record))) return now;
       // Don't merge automatically if something that the instructor entered would stop counting. Only they can accept that.
       if (clashesBetween(target, record).length > 0) return now;
       const [own] = record.parts;
       const [line] = target.parts;
       const isBlank = isUnusedRecord(target) && line.link === undefined;
-      if (!isBlank) return (target.pseudonyms.length > 0 ? mergeAsSecond : mergeRecordInto)(now, record, target);
+      const isTold = isNameInUse(nameOf(record.pseudonyms[0] ?? '') ?? '', target, nameOf);
+      if (target.pseudonyms.length > 0) return mergeAsUnknown(now, record, target, isTold);
+      if (!isBlank) return mergeRecordInto(now, record, target);
       // An assignment may name a record from before this upload, so its id must still lead to the student.
-      const matched = withRecords(now, [{ ...own, entry, line: line.line }], [line.id]);
+      const joined = line.joined && own.joined;
+      const matched = withRecords(now, [{ ...own, entry, line: line.line, joined }], [line.id]);
       return before.stored.has(line.id)
-        ? withRecords(matched, [{ id: line.id, pseudonyms: [], into: own.id }])
+        ? withRecords(matched, [{ id: line.id, pseudonyms: [], into: own.id, joined: line.joined }])
         : matched;
     }, register);
 }

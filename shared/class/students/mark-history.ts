@@ -5,13 +5,16 @@ import { ADJUSTMENT_FIELDS, type Adjustment, type AdjustmentChanges } from './ad
 
 const MAX_CHANGES = 20;
 
+/** `settle`: looked at a flagged cell. `choose`: also chose its try. */
+type DeviceAction = 'settle' | 'choose' | 'approve' | 'move-work' | 'discard-work';
+
 /** Has the fields that were changed. A note's text is left out, so that deleting the note deletes it. */
 export interface MarkChange extends Authorship, Omit<AdjustmentChanges, 'note'> {
   readonly note?: true | null;
   /** The mark that an upload gave. Null if it removed the mark. */
   readonly uploaded?: number | null;
   /** What was done to the work behind the computed mark. */
-  readonly action?: 'restart' | 'correct-key' | 'merge' | 'separate' | 'excuse' | 'unexcuse';
+  readonly action?: 'restart' | 'correct-key' | 'merge' | 'separate' | 'excuse' | 'unexcuse' | DeviceAction;
 }
 
 /** The column key for a change that can affect any of a student's marks. */

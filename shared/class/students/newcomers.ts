@@ -1,17 +1,18 @@
-/** Where a device goes that has only typed a name: into the record of that name if it is the first, and otherwise apart. */
+/** Where a device goes that has only typed a name: into the record of that name, where it is known only if it is the first. */
+import type { ClassState } from '../model/class.ts';
+import type { Joined } from '../model/people.ts';
 import { isStudent } from '../state/students.ts';
-import { hasWorked } from './claims.ts';
-import { isAdmissible, isConfirmed, isToldToWait, withoutToken, type Enrolled } from './devices.ts';
-import { identify, type SelfIdentification } from './identify.ts';
+import { isAdmissible, isConfirmed, pairedWith, withoutToken, type Enrolled } from './devices.ts';
+import { identify, isNameInUse, type SelfIdentification, type TypedNames } from './identify.ts';
 import {
-  countedRecords,
+  addedTo,
   isUnusedRecord,
-  recordsWaitingFor,
+  partWith,
+  recordsIn,
   rosterOf,
-  withPseudonym,
+  withoutPseudonyms,
   withRecords,
   type Holding,
-  type NameOf,
   type Register,
   type StoredRecord,
   type StudentRecord,
@@ -25,7 +26,7 @@ export interface Newcomer {
   /** The stored record that gets the pseudonym. If it is null, a new one is made. */
   readonly part: StoredRecord | null;
   /** What is noted in that record. */
-  readonly fields?: Holding & Pick<StoredRecord, 'apart' | 'into' | 'rank'>;
+  readonly fields?: Holding & Pick<StoredRecord, 'apart' | 'into' | 'rank' | 'added' | 'joined'>;
 }
 
 export interface Introduction extends SelfIdentification {
@@ -34,18 +35,20 @@ export interface Introduction extends SelfIdentification {
 }
 
 export type Placement =
-  | { readonly is: 'ambiguous' | 'mistaken' | 'unlisted' }
+  | { readonly is: 'ambiguous' | 'mistaken' | 'unlisted' | 'crowded' }
   /** They must say whether they are one of these students. */
   | { readonly is: 'taken'; readonly by: readonly StudentRecord[] }
-  /** `record` is the student whose name it is. `evicts`: a record without work that must make room first. */
-  | (Newcomer & { readonly is: 'first' | 'waiting'; readonly record: StudentRecord; readonly evicts?: StudentRecord })
+  /** `record` is the student whose name it is. `evicts`: the pseudonyms of an idle device that must make room first. */
+  | (Newcomer & { readonly is: 'first' | 'later'; readonly record: StudentRecord; readonly evicts?: readonly string[] })
   | (Newcomer & { readonly is: 'stranger'; readonly record: null; readonly evicts?: undefined });
 
-/** `mostStudents` is a limit of the server. */
-export function placeName(enrolled: Enrolled, nameOf: NameOf, said: Introduction, mostStudents: number): Placement {
+/** How many devices may be added under one name, and how many of those may have done nothing. */
+const MAX_ADDED = { all: 64, idle: 5 };
+
+export function placeName(enrolled: Enrolled, typed: TypedNames, said: Introduction, joined?: Joined): Placement {
   const { state, register } = enrolled;
   const { name, namesake = false, returning } = said;
-  const identity = identify(register, nameOf, said);
+  const identity = identify(register, typed, said);
   if (identity.is !== 'settled') return identity;
   // Under this rule, an identifier in place of a name would show whether it is somebody's.
   if (state.listedOnly && identity.identified !== null && identity.fits.length === 0) return { is: 'unlisted' };
@@ -55,26 +58,28 @@ export function placeName(enrolled: Enrolled, nameOf: NameOf, said: Introduction
   const used = namesake && !identity.isProven ? [] : fits.filter(isUsed);
   const free = fits.find((record) => !isUsed(record));
   const since = state.assignments.length || undefined;
-  const fields = { since, apart: identity.isListed || undefined };
-  const stranger: Placement = state.listedOnly
-    ? { is: 'unlisted' }
-    : { is: 'stranger', name, record: null, part: null, fields };
 
   const [record] = used;
-  if (record === undefined)
-    return free ? { is: 'first', name, record: free, part: free.parts[0], fields: { since } } : stranger;
-  const mustAsk = returning === undefined ? free !== undefined : !returning && isToldToWait(name, record, nameOf);
-  if (mustAsk && identity.identified === null && !identity.isProven) return { is: 'taken', by: used };
-  if (hasNoDevice(enrolled, record))
-    return { is: 'first', name, record, part: null, fields: { ...secondPartOf(record), since } };
-  const waiting = { is: 'waiting', name, record, part: null, fields: { waitsFor: record.id, since } } as const;
-  // A record that was just evicted is in the register until its deletion is durable.
-  const others = recordsWaitingFor(register, record).filter(
-    ({ pseudonyms }) => !pseudonyms.some((who) => state.deleted.has(who)),
-  );
-  if (hasRoomToWait(register, record, others, mostStudents)) return waiting;
-  const evicts = others.find((one) => isIdle(enrolled, one));
-  return evicts ? { ...waiting, evicts } : stranger;
+  if (record === undefined) {
+    if (free) return { is: 'first', name, record: free, part: free.parts[0], fields: { since } };
+    const fields = { since, joined, apart: identity.isListed || undefined };
+    return state.listedOnly ? { is: 'unlisted' } : { is: 'stranger', name, record: null, part: null, fields };
+  }
+  const isTold = isNameInUse(name, record, typed.of);
+  const mustAsk = returning === undefined ? free !== undefined : !returning && (isTold || free !== undefined);
+  if (mustAsk && !namesake && (isTold || (identity.identified === null && !identity.isProven)))
+    return { is: 'taken', by: used };
+  const added = { name, record, part: null, fields: { ...addedTo(record), since, joined } };
+  if (hasNoDevice(enrolled, record)) return { ...added, is: 'first' };
+  const fields = { ...added.fields, unknown: true, untold: !isTold || undefined } as const;
+  // A device that was just evicted is in the register until its deletion is durable.
+  const others = record.parts.filter((part) => part.added && !part.pseudonyms.some((who) => state.deleted.has(who)));
+  const idle = (others.length < MAX_ADDED.idle ? [] : others)
+    .filter(({ unknown, holder, id }) => unknown && (holder ?? id) === id)
+    .map((part) => pairedWith(record, part).pseudonyms)
+    .filter((pseudonyms) => isIdle(state, pseudonyms));
+  if (others.length < MAX_ADDED.all && idle.length < MAX_ADDED.idle) return { ...added, is: 'later', fields };
+  return idle[0] ? { ...added, is: 'later', fields, evicts: idle[0] } : { is: 'crowded' };
 }
 
 /** Earlier releases gave no lasting token for homework, so a student who never came to a meeting has work but no device. */
@@ -87,42 +92,21 @@ export function hasNoDevice(enrolled: Enrolled, record: StudentRecord): boolean 
   );
 }
 
-/** The fields of a new part of this record, whose work doesn't replace any that the record has. */
-export function secondPartOf({ id, parts }: StudentRecord): NonNullable<Newcomer['fields']> {
-  return { into: id, rank: Math.max(...parts.map(({ rank = 0 }) => rank)) + 1, second: 'open' };
-}
-
-/** How many devices may wait under one name. */
-const MAX_WAITING = 5;
-/** Each device that has waited stays in the register. A class keeps this many for each place, and every student half as many. */
-const DEVICES_PER_PLACE = 8;
-
-function hasRoomToWait(
-  register: Register,
-  record: StudentRecord,
-  waiting: readonly StudentRecord[],
-  mostStudents: number,
-): boolean {
-  const isExtra = ({ waitsFor, second }: StoredRecord): boolean => (waitsFor ?? second) !== undefined;
-  const hasFew = [record, ...waiting].flatMap(({ parts }) => parts.filter(isExtra)).length < DEVICES_PER_PLACE / 2;
+/** Whether the pseudonym has answered, solved or played anything, or has been marked for a meeting. */
+export function hasWorked({ portfolio, term, attemptRooms }: ClassState, who: string): boolean {
   return (
-    waiting.length < MAX_WAITING &&
-    (hasFew || [...register.stored.values()].filter(isExtra).length < DEVICES_PER_PLACE * mostStudents)
+    [...portfolio.values()].some((scope) => scope.has(who)) ||
+    term.ended.some(({ marks, unmarked }) => who in marks || unmarked?.includes(who)) ||
+    [...attemptRooms.values()].some((rooms) => rooms.has(who))
   );
 }
 
-/** Whether deleting the record would lose nothing: no work, no seat, and nothing that the instructor has entered. */
-function isIdle({ state }: Enrolled, record: StudentRecord): boolean {
-  const { parts, pseudonyms } = record;
-  const isPlain = parts.every(({ entry, link, confirmed }) => (entry ?? link ?? confirmed) === undefined);
-  return (
-    isPlain &&
-    isUnusedRecord({ ...record, pseudonyms: [] }) &&
-    pseudonyms.every((who) => !hasWorked(state, who) && !state.students.get(who)?.place)
-  );
+/** Whether deleting these pseudonyms would lose no work, no attendance and no seat. */
+function isIdle(state: ClassState, pseudonyms: readonly string[]): boolean {
+  return pseudonyms.every((who) => !state.students.get(who)?.place && !hasWorked(state, who));
 }
 
-/** Whether every place is taken. A student with several devices takes one, and a device that waits takes none. */
+/** Whether every place is taken. A student with several devices takes one. */
 export function isClassFull(enrolled: Enrolled, mostStudents: number): boolean {
   const { state } = enrolled;
   // Students who have left free their places, but their records remain, so the number who have left is limited too.
@@ -131,7 +115,7 @@ export function isClassFull(enrolled: Enrolled, mostStudents: number): boolean {
 }
 
 function placeHolders({ state, register }: Enrolled): readonly StudentRecord[] {
-  return countedRecords(register).filter(({ pseudonyms }) => pseudonyms.some((who) => isStudent(state, who)));
+  return recordsIn(register).filter(({ pseudonyms }) => pseudonyms.some((who) => isStudent(state, who)));
 }
 
 /**
@@ -140,11 +124,18 @@ function placeHolders({ state, register }: Enrolled): readonly StudentRecord[] {
  */
 export function idleGuestIn(enrolled: Enrolled): StudentRecord | null {
   if (rosterOf(enrolled.register).length === 0) return null;
-  return placeHolders(enrolled).find((record) => isIdle(enrolled, record)) ?? null;
+  const isPlain = (record: StudentRecord): boolean =>
+    record.parts.every(({ entry, link, confirmed }) => (entry ?? link ?? confirmed) === undefined) &&
+    isUnusedRecord({ ...record, pseudonyms: [] });
+  return placeHolders(enrolled).find((one) => isPlain(one) && isIdle(enrolled.state, one.pseudonyms)) ?? null;
 }
 
 export function withNewcomer(register: Register, who: string, { part, fields, token }: Newcomer): Register {
-  const next = withPseudonym(withoutToken(register, token), who, part?.id ?? null);
-  const own = [...next.stored.values()].find(({ pseudonyms }) => pseudonyms.includes(who));
-  return own && fields ? withRecords(next, [{ ...own, ...fields }]) : next;
+  // After a crash, the pseudonym may have been given an empty record of its own.
+  const rest = withoutToken(
+    partWith(register, who)?.id === part?.id ? register : withoutPseudonyms(register, [who]),
+    token,
+  );
+  const own = rest.stored.get(part?.id ?? '') ?? { id: `r${who}`, pseudonyms: [] };
+  return withRecords(rest, [{ ...own, pseudonyms: [...new Set([...own.pseudonyms, who])], ...fields }]);
 }

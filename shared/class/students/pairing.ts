@@ -1,9 +1,8 @@
 /** Makes two devices one student's, once the second has entered a code that the first shows. */
-import { withJoined } from './claims.ts';
 import { deviceIn, withDevices, withoutToken, type Device, type Enrolled } from './devices.ts';
-import type { Register } from './records.ts';
+import { holderOf, partsHeldWith, withRecords, type Register, type StoredRecord } from './records.ts';
 
-/** Gives the device with `token` all that the issuer has. Work that it has done under the same name joins. */
+/** Gives the device with `token` all that the issuer has. If it has worked under the same name, both then share their work. */
 export function withPairing(
   enrolled: Enrolled,
   issuerToken: string,
@@ -14,16 +13,25 @@ export function withPairing(
   const device = deviceIn(enrolled, token);
   if (issuer === null) return 'bad-pin';
   if (device === null) return withDevices(withoutToken(register, token), issuer.part.id, [token], issuer.hasProof);
-  const seesSameWork = device.own.pseudonyms.join() === issuer.own.pseudonyms.join();
-  if (seesSameWork && (device.hasProof || !issuer.hasProof)) return register;
-  if (!mayJoin(device, issuer)) return 'other-student';
-  const joined = withJoined(register, device.part.id, issuer.part.id, issuer.part);
-  return issuer.hasProof ? withDevices(joined, device.part.id, [token], true) : joined;
+  if (device.record !== issuer.record) return 'other-student';
+  if (device.hasProof) return issuer.hasProof ? register : 'other-student';
+  const isPaired = holderOf(device.part) === holderOf(issuer.part);
+  if (!isPaired && !mayJoin(device, issuer)) return 'other-student';
+  const paired = isPaired ? register : withHolder(register, device, issuer.part);
+  return issuer.hasProof ? withDevices(paired, device.part.id, [token], true) : paired;
 }
 
-/** The first device of a record joins only one with proof. Otherwise a code from a stranger would show them its work. */
-function mayJoin({ claimed, record, part, hasProof }: Device, issuer: Device): boolean {
-  if (hasProof) return false;
-  if (claimed !== null) return claimed === (issuer.claimed ?? issuer.record);
-  return record === issuer.record && (issuer.hasProof || part.into !== undefined);
+/** A known device never joins an unknown one, or a code from a stranger would show them its work. */
+function mayJoin({ part }: Device, issuer: Device): boolean {
+  return part.unknown === true || issuer.hasProof || (!issuer.part.unknown && part.into !== undefined);
+}
+
+/** The device, and those paired with it, become as well known as this stored record's. */
+export function withHolder(register: Register, { record, part }: Device, issuer: StoredRecord): Register {
+  const { unknown, lockedOut } = issuer;
+  const shared = { holder: holderOf(issuer), unknown, lockedOut, ...(!unknown && { doubt: undefined }) };
+  return withRecords(
+    register,
+    partsHeldWith(record, part).map((one) => ({ ...one, ...shared })),
+  );
 }

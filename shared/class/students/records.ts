@@ -3,13 +3,12 @@
  * homework, and each of them belongs to exactly one record. Records hold personal data, so they are stored with the names.
  */
 import type { Activity } from '../model/evidence.ts';
-import { grouped, memo } from '../collections.ts';
+import { memo, withEntry, withoutEntry } from '../collections.ts';
 import type { ColumnId } from '../model/marks.ts';
-import type { CampusUser, RecordId } from '../model/people.ts';
+import type { CampusUser, Joined, RecordId, Trust } from '../model/people.ts';
 import {
   changeAdjustment,
   combineAdjustments,
-  pruneReplacements,
   withPrecedence,
   withChanges,
   type Adjustment,
@@ -22,20 +21,22 @@ import {
 import { rosterKeysOf, type RosterEntry, type StudentKey } from './roster.ts';
 import { changeBetween, withChange, type MarkChange, type MarkHistory } from './mark-history.ts';
 import type { Authorship } from '../model/team.ts';
+import { indexOfAll, reindexed, type RegisterIndex } from './register-index.ts';
 
 /** Who has done the work of a stored record's pseudonyms. All of it goes when the last pseudonym does. */
 export interface Holding {
   /** The hashes of its devices' tokens. The token with which a student arrived is in the log, and is here only with proof. */
   readonly devices?: readonly { readonly token: string; readonly proof?: true }[] | undefined;
-  /** The merged record whose devices are the same person's. Without it, the record's devices are on their own. */
+  /** The stored record whose devices these are paired with. */
   readonly holder?: RecordId | undefined;
-  /** Its device typed the name of this other record, which was in use. Its work counts for nobody until that is settled. */
-  readonly waitsFor?: RecordId | undefined;
-  /**
-   * It joined a record that was in use. Where both have done the same work, its own counts only once the instructor has
-   * `chosen` it. Until they decide, the conflict is `open`.
-   */
-  readonly second?: 'open' | 'kept' | 'chosen' | undefined;
+  /** Its devices only typed a name that was in use, or the student hasn't said that they are theirs. */
+  readonly unknown?: true | undefined;
+  /** They aren't told so, because that would show who is on the roster, or whose identifier they have guessed. */
+  readonly untold?: true | undefined;
+  /** Why its work is flagged. `unsettled`: release 0.11.0 stored it in a way that may hide a conflict. */
+  readonly doubt?: 'disowned' | 'namesake' | 'unsettled' | undefined;
+  /** Ranks the tries that it made under another name, or before tries were logged. See `PRECEDENCE`. */
+  readonly precedence?: number | undefined;
   /** The student has shown proof, and has taken the record's work as their own. */
   readonly confirmed?: true | undefined;
   /** How many assignments there were when its first device came. It isn't told whom those were for, or who has missed them. */
@@ -47,12 +48,26 @@ export interface Holding {
 export const NO_HOLDING: Record<keyof Holding, undefined> = {
   devices: undefined,
   holder: undefined,
-  waitsFor: undefined,
-  second: undefined,
+  unknown: undefined,
+  untold: undefined,
+  doubt: undefined,
+  precedence: undefined,
   confirmed: undefined,
   since: undefined,
   lockedOut: undefined,
 };
+
+/**
+ * Of two tries, the one with the lower number counts. Release 0.11.0's choices between devices lie around `known`, and those below it
+ * are the instructor's.
+ */
+export const PRECEDENCE = { known: 0, waited: 1e4, unknown: 2e4, moved: 3e4, disowned: 4e4 };
+
+/** Somebody who may change marks has looked at the work of these pseudonyms in a cell, and may have chosen the try that counts. */
+export interface Settlement {
+  readonly seen: readonly string[];
+  readonly counts?: string | undefined;
+}
 
 /** Merging only sets `into` and `rank`, so that undoing it restores both records exactly. */
 export interface StoredRecord extends AdjustmentHolder, Holding {
@@ -64,6 +79,11 @@ export interface StoredRecord extends AdjustmentHolder, Holding {
   readonly into?: RecordId | undefined;
   /** Orders the merged records of one student. Missing if an earlier release merged it. */
   readonly rank?: number | undefined;
+  /** It was added to the record `into` for one more device, and holds nothing else. */
+  readonly added?: true | undefined;
+  /** Missing if the student counts from the start of the class. */
+  readonly joined?: Joined | undefined;
+  readonly settled?: Readonly<Record<ColumnId, Settlement>> | undefined;
   /** The student is known not to be the roster entry that their name suggests. */
   readonly apart?: true | undefined;
   /** The secret in the student's personal link. */
@@ -97,8 +117,11 @@ export interface StudentRecord {
   /** Where merged records have a mark in the same column, the first one's counts. */
   readonly uploaded: UploadedPercents;
   readonly parts: readonly [own: StoredRecord, ...merged: StoredRecord[]];
+  readonly joined?: Joined | undefined;
   /** Only in what a device without proof may see: the assignments up to this number came before it. */
   readonly since?: number;
+  /** Only in what an unknown device may see. */
+  readonly isUnknown?: true;
 }
 
 /** The name that was typed for a pseudonym. Null if it was deleted. */
@@ -119,8 +142,8 @@ export interface RecordView extends Omit<RosterEntry, 'name'> {
   readonly aliases: readonly { readonly who: string; readonly name: string | null }[];
   readonly merged: readonly { readonly record: RecordId; readonly name: string | null }[];
   readonly asksDeletion?: true;
-  /** Its work waits apart from this record, whose name it typed. */
-  readonly waitsFor?: RecordId;
+  /** Only in the answer to `records`. */
+  readonly devices?: readonly DeviceView[];
   /** A pseudonym for each person whose devices have no proof, and so are shown nothing that the instructor enters. */
   readonly unapproved?: readonly string[];
   /** The labels of their campus accounts. A merged record may have several. */
@@ -132,14 +155,33 @@ export interface RecordView extends Omit<RosterEntry, 'name'> {
   readonly uploaded?: UploadedPercents;
 }
 
+/** A device, together with those that are paired with it. */
+export interface DeviceView {
+  /** Its first pseudonym. */
+  readonly who: string;
+  readonly trust: Trust;
+  readonly doubt?: Holding['doubt'];
+  readonly work: readonly ColumnId[];
+}
+
+export type DeviceCommand =
+  /** Says that the devices of this pseudonym are the student's own. */
+  | { readonly type: 'approve'; readonly who: string }
+  /** Lets these devices take part in a locked class. */
+  | { readonly type: 'let-in'; readonly students: readonly string[] }
+  /** Clears the flag of a cell. It is refused unless `seen` has all the work in question. */
+  | (Settlement & { readonly type: 'settle'; readonly record: RecordId; readonly column: ColumnId })
+  /** Gives this pseudonym's device, with all its work, to another student or to a new one. */
+  | { readonly type: 'move-work'; readonly record: RecordId; readonly who: string; readonly to?: RecordId }
+  | { readonly type: 'discard-work'; readonly record: RecordId; readonly who: string };
+
 export type RecordCommand =
+  | DeviceCommand
   | { readonly type: 'merge'; readonly from: RecordId; readonly into: RecordId }
   /** `keep` declines a request for deletion. `restored` says that a damaged record has been entered again. */
   | { readonly type: 'unmerge' | 'delete' | 'keep' | 'restored' | 'replace-link'; readonly record: RecordId }
   /** Gives this pseudonym a record of its own. */
   | { readonly type: 'split'; readonly who: string }
-  /** Says that the devices of this pseudonym are the student's own. */
-  | { readonly type: 'approve'; readonly who: string }
   /** Deletes the student's work on this homework, so that they can do it again. */
   | { readonly type: 'restart'; readonly record: RecordId; readonly assignment: number }
   /** Leaves a missed activity out of the student's participation in this meeting, or counts it again. */
@@ -160,55 +202,102 @@ export type RecordCommand =
       readonly adjustment: Adjustment;
     };
 
-interface Index {
-  readonly records: readonly StudentRecord[];
-  readonly dormant: readonly StudentRecord[];
-  readonly roster: readonly RosterEntry[];
-  /** Each student's record, by pseudonym and by the id of each of its parts. */
-  readonly owners: ReadonlyMap<string, StudentRecord>;
+const INDEXES = new WeakMap<Register['stored'], RegisterIndex>();
+
+export function indexOf({ stored }: Register): RegisterIndex {
+  const index = INDEXES.get(stored) ?? indexOfAll(stored.values());
+  INDEXES.set(stored, index);
+  return index;
 }
 
-const INDEXES = new WeakMap<Register, Index>();
-/** Caches the students' records, because every arrival makes a new register in which all the other students are unchanged. */
-const JOINED = memo<StudentRecord>();
-
-function indexOf(register: Register): Index {
-  const known = INDEXES.get(register);
-  if (known !== undefined) return known;
-  const rootOf = (part: StoredRecord): StoredRecord => {
-    const parent = register.stored.get(part.into ?? '');
-    return parent === undefined ? part : rootOf(parent);
-  };
-  const groups = grouped([...register.stored.values()], (part) => [rootOf(part)]);
-  const lines = [...groups.keys()]
-    .filter(({ line }) => line !== undefined)
-    .sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
-  const roster = lines.flatMap(({ entry }) => entry ?? []);
-  const keys = rosterKeysOf(roster);
-  const joined = (own: StoredRecord, key?: StudentKey): StudentRecord => {
-    const group = groups.get(own) ?? [];
-    return JOINED([own, key, group.length, ...group], () => joinParts(ranked(own, group), key));
-  };
-  const others = [...groups.keys()].filter(({ line }) => line === undefined).map((own) => joined(own));
-  const records = [
-    ...lines.map((own, i) => joined(own, keys[i])),
-    ...others
-      .filter((one) => !isUnusedRecord(one))
-      .sort((a, b) => byArrival(a.pseudonyms[0] ?? a.id, b.pseudonyms[0] ?? b.id)),
-  ];
-  const owners = new Map<string, StudentRecord>();
-  const dormant = others.filter(isUnusedRecord);
-  for (const record of [...records, ...dormant]) {
-    for (const who of record.pseudonyms) owners.set(who, record);
-    for (const { id } of record.parts) owners.set(id, record);
+export function withRecords(
+  register: Register,
+  parts: readonly StoredRecord[],
+  removed: readonly RecordId[] = [],
+): Register {
+  let { stored } = register;
+  let index = indexOf(register);
+  const changes = [...parts.map((part) => [part.id, part] as const), ...removed.map((id) => [id] as const)];
+  for (const [id, part] of changes) {
+    index = reindexed(index, id, stored.get(id), part);
+    stored = part ? withEntry(stored, id, part) : withoutEntry(stored, id);
   }
-  const index = { records, dormant, roster, owners };
-  INDEXES.set(register, index);
-  return index;
+  INDEXES.set(stored, index);
+  return changes.length === 0 ? register : { ...register, stored };
+}
+
+interface Lines {
+  readonly roster: readonly RosterEntry[];
+  /** In the roster's order. */
+  readonly keys: ReadonlyMap<RecordId, StudentKey | undefined>;
+  readonly holders: ReadonlyMap<RosterEntry | undefined, RecordId>;
+}
+
+const LINES = memo<Lines>();
+
+function linesOf(register: Register): Lines {
+  return LINES([indexOf(register).roster], () => {
+    const lines = [...register.stored.values()]
+      .filter((part) => part.line !== undefined && rootOf(register, part) === part)
+      .sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
+    const roster = lines.flatMap(({ entry }) => entry ?? []);
+    const keys = rosterKeysOf(roster);
+    return {
+      roster,
+      keys: new Map(lines.map(({ id }, i) => [id, keys[i]])),
+      holders: new Map(lines.map(({ id, entry }) => [entry, id])),
+    };
+  });
+}
+
+function rootOf(register: Register, part: StoredRecord): StoredRecord {
+  const parent = register.stored.get(part.into ?? '');
+  return parent === undefined ? part : rootOf(register, parent);
+}
+
+function mergedInto(register: Register, { id }: StoredRecord): readonly StoredRecord[] {
+  const merged = indexOf(register).merged.get(id) ?? [];
+  return merged
+    .flatMap((one) => register.stored.get(one) ?? [])
+    .flatMap((part) => [part, ...mergedInto(register, part)]);
+}
+
+/** Caches the students' records, because every arrival makes a new register in which all the other students are unchanged. */
+const RECORDS = memo<StudentRecord>();
+
+function recordWith(register: Register, own: StoredRecord): StudentRecord {
+  const merged = mergedInto(register, own);
+  const key = linesOf(register).keys.get(own.id);
+  return RECORDS([own, key, merged.length, ...merged], () => joinParts(ranked(own, merged), key));
+}
+
+/** `handle`: a pseudonym, or the id of any of the record's parts. */
+export function recordOf(register: Register, handle: string): StudentRecord | null {
+  const part = register.stored.get(indexOf(register).byPseudonym.get(handle) ?? handle);
+  return part === undefined ? null : recordWith(register, rootOf(register, part));
+}
+
+const LISTS = memo<Record<'records' | 'dormant', readonly StudentRecord[]>>();
+
+function listsOf(register: Register): Record<'records' | 'dormant', readonly StudentRecord[]> {
+  return LISTS([register.stored], () => {
+    const { keys } = linesOf(register);
+    const others = [...register.stored.values()]
+      .filter((part) => !keys.has(part.id) && rootOf(register, part) === part)
+      .map((own) => recordWith(register, own));
+    const records = [
+      ...[...keys.keys()].flatMap((id) => recordOf(register, id) ?? []),
+      ...others
+        .filter((one) => !isUnusedRecord(one))
+        .sort((a, b) => byArrival(a.pseudonyms[0] ?? a.id, b.pseudonyms[0] ?? b.id)),
+    ];
+    return { records, dormant: others.filter(isUnusedRecord) };
+  });
 }
 
 function joinParts(parts: StudentRecord['parts'], key: StudentKey | undefined): StudentRecord {
   const [{ id, entry }] = parts;
+  const [first] = parts.filter(({ added }) => !added).sort((a, b) => (a.joined?.at ?? 0) - (b.joined?.at ?? 0));
   return {
     id,
     listed: entry && key !== undefined ? { entry, key } : null,
@@ -216,12 +305,13 @@ function joinParts(parts: StudentRecord['parts'], key: StudentKey | undefined): 
     adjustments: combineAdjustments(parts),
     uploaded: parts.reduce<UploadedPercents>((earlier, { uploaded }) => ({ ...uploaded, ...earlier }), {}),
     parts,
+    ...(first?.joined && { joined: first.joined }),
   };
 }
 
 /** Orders merged records. In an earlier release's merge, a record's adjustment of a cell fully replaces those of later records. */
-function ranked(own: StoredRecord, group: readonly StoredRecord[]): StudentRecord['parts'] {
-  const others = group.filter((part) => part !== own).sort((a, b) => (a.rank ?? 0) - (b.rank ?? 0));
+function ranked(own: StoredRecord, merged: readonly StoredRecord[]): StudentRecord['parts'] {
+  const others = merged.toSorted((a, b) => (a.rank ?? 0) - (b.rank ?? 0) || byArrival(a.id, b.id));
   const upgraded = (part: StoredRecord, later: readonly StoredRecord[]): StoredRecord => {
     const unranked = later.filter(({ rank }) => rank === undefined);
     return Object.keys(part.adjustments ?? {}).reduce((now, column) => withPrecedence(now, unranked, column), part);
@@ -236,12 +326,12 @@ export function byArrival(a: string, b: string): number {
 
 /** The roster in its order, and then everybody else in order of arrival. */
 export function recordsIn(register: Register): readonly StudentRecord[] {
-  return indexOf(register).records;
+  return listsOf(register).records;
 }
 
 /** The students who left the roster before they had any work. They are listed nowhere, but keep their links. */
 export function dormantRecords(register: Register): readonly StudentRecord[] {
-  return indexOf(register).dormant;
+  return listsOf(register).dormant;
 }
 
 export function isUnusedRecord(record: StudentRecord): boolean {
@@ -254,43 +344,16 @@ export function isDamaged({ parts }: StudentRecord): boolean {
 }
 
 export function rosterOf(register: Register): readonly RosterEntry[] {
-  return indexOf(register).roster;
+  return linesOf(register).roster;
 }
 
-export function recordOf(register: Register, handle: string): StudentRecord | null {
-  return indexOf(register).owners.get(handle) ?? null;
-}
-
-/** The record for which this one's work waits. Null unless it waits. */
-export function claimedRecord(register: Register, record: StudentRecord): StudentRecord | null {
-  const { waitsFor } = record.parts[0];
-  const claimed = waitsFor === undefined ? null : recordOf(register, waitsFor);
-  return claimed === record ? null : claimed;
-}
-
-/** One record for each student. Work that waits under somebody's name counts for nobody, so its record is left out. */
-export function countedRecords(register: Register): readonly StudentRecord[] {
-  return recordsIn(register).filter((record) => claimedRecord(register, record) === null);
-}
-
-/** The record whose section and deadlines apply to a pseudonym or a record: the one that it waits for, or else its own. */
-export function namedRecord(register: Register, handle: string): StudentRecord | null {
-  const own = recordOf(register, handle);
-  return own && (claimedRecord(register, own) ?? own);
-}
-
-const WAITING = memo<ReadonlyMap<StudentRecord | null, readonly StudentRecord[]>>();
-
-export function recordsWaitingFor(register: Register, record: StudentRecord): readonly StudentRecord[] {
-  return (
-    WAITING([register], () => grouped(recordsIn(register), (one) => [claimedRecord(register, one)])).get(record) ?? []
-  );
+export function recordListedAs(register: Register, entry: RosterEntry): StudentRecord | null {
+  return recordOf(register, linesOf(register).holders.get(entry) ?? '');
 }
 
 /** The links of merged records keep working. */
 export function recordWithLink(register: Register, link: string): StudentRecord | null {
-  for (const part of register.stored.values()) if (part.link === link) return recordOf(register, part.id);
-  return null;
+  return recordOf(register, indexOf(register).byLink.get(link) ?? '');
 }
 
 export function personalLinkOf({ parts }: StudentRecord): string | null {
@@ -304,24 +367,21 @@ export function nameIn({ listed, parts }: Pick<StudentRecord, 'listed' | 'parts'
 
 /** `asking`: the students who have asked to be deleted. */
 export function recordViews(register: Register, nameOf: NameOf, asking: ReadonlySet<string>): readonly RecordView[] {
-  const { records, roster } = indexOf(register);
-  return records.map((record) => {
+  const roster = rosterOf(register);
+  return recordsIn(register).map((record) => {
     const { id, listed, pseudonyms, parts } = record;
     const accounts = parts.flatMap(({ account }) => account?.label ?? []);
-    const claimed = claimedRecord(register, record);
     return {
       record: id,
       ...(listed === null
         ? { name: nameIn(record, nameOf), id: null, email: null, username: null }
         : { ...listed.entry, key: listed.key }),
-      ...(claimed && { waitsFor: claimed.id }),
       ...(listed === null &&
-        claimed === null &&
         roster.length > 0 && { unlisted: pseudonyms[0] ?? id, ...(parts[0].entry && { dropped: true as const }) }),
       aliases: pseudonyms.map((who) => ({ who, name: nameOf(who) })),
       merged: parts
         .slice(1)
-        .filter((part) => part.pseudonyms.length > 0 || part.entry !== undefined)
+        .filter((part) => !part.added && (part.pseudonyms.length > 0 || part.entry !== undefined))
         .map((part) => ({ record: part.id, name: nameIn({ listed: null, parts: [part] }, nameOf) })),
       ...(pseudonyms.some((who) => asking.has(who)) && { asksDeletion: true as const }),
       ...(accounts.length > 0 && { accounts }),
@@ -330,115 +390,44 @@ export function recordViews(register: Register, nameOf: NameOf, asking: Readonly
   });
 }
 
-export function withRecords(
-  register: Register,
-  parts: readonly StoredRecord[],
-  removed: readonly RecordId[] = [],
-): Register {
-  const stored = new Map(register.stored);
-  for (const part of parts) stored.set(part.id, part);
-  for (const id of removed) stored.delete(id);
-  return { ...register, stored };
-}
-
 export function partWith(register: Register, who: string): StoredRecord | null {
-  return recordOf(register, who)?.parts.find(({ pseudonyms }) => pseudonyms.includes(who)) ?? null;
+  return partIn(recordOf(register, who), who);
 }
 
-const withoutTheirProof = ({ devices }: Holding): Holding['devices'] => devices?.map(({ token }) => ({ token }));
-
-/**
- * Moves a pseudonym to a record, or to a new one if `id` is null. The devices that it shared with other pseudonyms are signed out,
- * because nothing says whose they are.
- */
-export function withPseudonym(register: Register, who: string, id: RecordId | null, apart?: true): Register {
-  const source = partWith(register, who);
-  const rest = source
-    ? withoutPseudonyms(withRecords(register, [{ ...source, devices: undefined }]), [who], id)
-    : register;
-  const target = rest.stored.get(id ?? '');
-  if (target !== undefined) return withRecords(rest, [{ ...target, pseudonyms: [...target.pseudonyms, who] }]);
-  if (source === null) return withRecords(rest, [{ id: `r${who}`, pseudonyms: [who], apart }]);
-  const numbered = rest.numbered + 1;
-  const devices = source.pseudonyms.length === 1 ? withoutTheirProof(source) : undefined;
-  return withRecords({ ...rest, numbered }, [
-    { id: `r${numbered}`, pseudonyms: [who], apart, devices, since: source.since },
-  ]);
+export function partIn(record: Pick<StudentRecord, 'parts'> | null, who: string): StoredRecord | null {
+  return record?.parts.find(({ pseudonyms }) => pseudonyms.includes(who)) ?? null;
 }
 
-/** A student who is left with no pseudonym and no line on the roster loses their record, unless it is `spared`. */
-export function withoutPseudonyms(
-  register: Register,
-  gone: readonly string[],
-  spared: RecordId | null = null,
-): Register {
+export const holderOf = ({ holder, id }: StoredRecord): RecordId => holder ?? id;
+
+/** This part of a record, and those whose devices are paired with its own. */
+export function partsHeldWith({ parts }: StudentRecord, part: StoredRecord): readonly StoredRecord[] {
+  return parts.filter((one) => holderOf(one) === holderOf(part));
+}
+
+/** The fields of a stored record that is added to this student's for one more device. */
+export function addedTo({ id, parts }: StudentRecord): { into: RecordId; rank: number; added: true } {
+  return { into: id, rank: Math.max(...parts.map(({ rank = 0 }) => rank)) + 1, added: true };
+}
+
+/** A student who is left with no pseudonym and no line on the roster loses their record. */
+export function withoutPseudonyms(register: Register, gone: readonly string[]): Register {
   const owners = [...new Set(gone.flatMap((who) => recordOf(register, who) ?? []))];
   const remaining = (all: readonly string[]): readonly string[] => all.filter((who) => !gone.includes(who));
-  const isEmpty = ({ id, listed, pseudonyms }: StudentRecord): boolean =>
-    id !== spared && listed === null && remaining(pseudonyms).length === 0;
-  const parts = owners.flatMap((owner) => owner.parts);
+  const isEmpty = ({ listed, pseudonyms }: StudentRecord): boolean =>
+    listed === null && remaining(pseudonyms).length === 0;
+  const changed = owners
+    .flatMap((owner) => owner.parts)
+    .filter(({ pseudonyms }) => remaining(pseudonyms).length < pseudonyms.length)
+    .map((part) => ({ ...part, pseudonyms: remaining(part.pseudonyms) }))
+    .map((part) => (part.pseudonyms.length === 0 ? { ...part, ...NO_HOLDING } : part));
+  const spent = changed.filter(({ added, pseudonyms }) => added && pseudonyms.length === 0);
+  const removed = [...spent, ...owners.filter(isEmpty).flatMap((owner) => owner.parts)];
   return withRecords(
     register,
-    parts.map((part) => {
-      const pseudonyms = remaining(part.pseudonyms);
-      const isEmptied = pseudonyms.length === 0 && part.pseudonyms.length > 0;
-      return { ...part, pseudonyms, ...(isEmptied && NO_HOLDING) };
-    }),
-    owners.filter(isEmpty).flatMap((owner) => owner.parts.map(({ id }) => id)),
+    changed,
+    removed.map(({ id }) => id),
   );
-}
-
-/** Merges two records. If one is on the roster, the other is always merged into it. */
-export function mergeRecords(register: Register, from: StudentRecord, into: StudentRecord): Register | 'both-listed' {
-  if (from.id === into.id) return register;
-  if (from.listed !== null) return into.listed === null ? mergeRecords(register, into, from) : 'both-listed';
-  // Work that has waited joins the student, and doesn't replace theirs.
-  if (claimedRecord(register, from) !== null) return mergeAsSecond(register, from, into);
-  if (claimedRecord(register, into) !== null) return mergeAsSecond(register, into, from);
-  return mergeRecordInto(register, from, into);
-}
-
-export function mergeRecordInto(register: Register, from: StudentRecord, into: StudentRecord): Register {
-  const added = pruneReplacements(from.parts).map((part) => ({ ...part, into: part.into ?? into.id }));
-  const parts = [...pruneReplacements(into.parts), ...added].map((part, rank) =>
-    rank === 0 ? part : { ...part, rank },
-  );
-  return withRecords(register, parts);
-}
-
-/** Merges work into a record that is in use, without letting it replace any of that record's own. */
-export function mergeAsSecond(register: Register, from: StudentRecord, into: StudentRecord): Register {
-  const joined = { waitsFor: undefined, lockedOut: undefined, second: 'open' } as const;
-  const [own, ...merged] = from.parts;
-  const parts = [{ ...own, ...joined }, ...merged.map((part) => ({ ...part, ...joined }))] as const;
-  return mergeRecordInto(register, { ...from, parts }, into);
-}
-
-export function unmergeRecord(register: Register, id: RecordId): Register {
-  const part = register.stored.get(id);
-  if (part?.into === undefined) return register;
-  const alone = { ...part, into: undefined, rank: undefined, apart: true } as const;
-  const apart = withRecords(register, [alone]);
-  if (part.second === undefined) return apart;
-  // It had joined as another device of the student whom it leaves, so any proof was for that student.
-  const parts = recordOf(apart, id)?.parts ?? [];
-  return withRecords(
-    apart,
-    parts.map((one) => ({
-      ...one,
-      devices: withoutTheirProof(one),
-      confirmed: undefined,
-      ...(one.id === id && { second: undefined }),
-    })),
-  );
-}
-
-/** Gives a pseudonym a record of its own. If it had one before a merge, it gets that back with its adjustments. */
-export function separatePseudonym(register: Register, { parts }: StudentRecord, who: string): Register {
-  const isOwn = ({ id, pseudonyms }: StoredRecord): boolean =>
-    pseudonyms.join() === who && parts.every(({ into }) => into !== id);
-  const part = parts.slice(1).find(isOwn);
-  return part === undefined ? withPseudonym(register, who, null, true) : unmergeRecord(register, part.id);
 }
 
 export function adjustCells(

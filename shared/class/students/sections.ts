@@ -2,14 +2,14 @@
 import { memo } from '../collections.ts';
 import { NO_SECTION_EDITS, type Section, type SectionLookup } from '../model/sections.ts';
 import type { ClassState } from '../model/class.ts';
-import { namedRecord, recordOf, recordsIn, type RecordView, type Register } from './records.ts';
+import { recordOf, recordsIn, type RecordView, type Register } from './records.ts';
 import { sectionIn } from './roster.ts';
 
 type Edited = Pick<ClassState, 'sections'>;
 
 /** `handle`: a pseudonym or a record's id. */
 export function sectionOf(state: Edited, register: Register, handle: string): Section | null {
-  const record = namedRecord(register, handle);
+  const record = recordOf(register, handle);
   const moves = record?.parts.map(({ id }) => state.sections?.moved.get(id)) ?? [];
   const moved = moves.find((section) => section !== undefined);
   return moved === undefined ? listedSection(state, register, record?.id ?? handle) : moved;

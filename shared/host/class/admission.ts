@@ -1,20 +1,18 @@
 /** Lets students' devices into a class: by a typed name, or by a personal link. */
-import type { Student } from '../../class/model/people.ts';
+import { type Joined, type Student } from '../../class/model/people.ts';
 import { studentByToken } from '../../class/state/students.ts';
-import { withJoined, withoutClaim, withWorkSetAside } from '../../class/students/claims.ts';
 import {
   deviceIn,
   isAdmissible,
-  isConfirmed,
   isLockedOut,
-  isToldToWait,
+  isProvisional,
   leftAs,
-  withDevices,
   type Device,
+  type Enrolled,
 } from '../../class/students/devices.ts';
 import { isIdentifierOf, isRespelling } from '../../class/students/identify.ts';
 import {
-  hasNoDevice,
+  hasWorked,
   idleGuestIn,
   isClassFull,
   placeName,
@@ -22,34 +20,36 @@ import {
   type Newcomer,
   type Placement,
 } from '../../class/students/newcomers.ts';
-import { nameIn, recordOf, withRecords, type Register, type StudentRecord } from '../../class/students/records.ts';
+import { nameIn, partsHeldWith, withRecords, type Register } from '../../class/students/records.ts';
 import { withoutNumber } from '../../engine/room/names.ts';
 import { nameTakenRefusal, refused, type Refused } from '../../wire/refusal.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassDeps } from './deps.ts';
 import type { Enrolment } from './enrolment.ts';
+import type { DeviceCommands } from './device-commands.ts';
+import { withDoubt } from '../../class/students/doubts.ts';
+import { typedUnder, withLinkShown, type Inheritance } from '../../class/students/inheritance.ts';
+import { joinedNow } from '../../class/students/joining.ts';
+import { withWorkMoved } from '../../class/students/merges.ts';
 
 export type PlacedName = Extract<Placement, Newcomer>;
 
-/** What the owner of a link says of the work that typed names have done. */
-interface Inheritance {
-  /** Whether it is theirs. If not, it leaves their record and waits. Unless they say, only an earlier release's homework is. */
-  readonly mine?: boolean | undefined;
-  /** The hash of the token that their device has had so far. */
-  readonly token?: string | undefined;
-}
+/** Devices take no place of their own, but each gets a seat. A meeting has this many for each place. */
+const DEVICES_PER_PLACE = 3;
 
 export class Admission {
   readonly #log: ClassLog;
   readonly #names: ClassNames;
   readonly #enrolment: Enrolment;
+  readonly #devices: DeviceCommands;
   readonly #deps: ClassDeps;
 
-  constructor(log: ClassLog, names: ClassNames, enrolment: Enrolment, deps: ClassDeps) {
+  constructor(log: ClassLog, names: ClassNames, enrolment: Enrolment, devices: DeviceCommands, deps: ClassDeps) {
     this.#log = log;
     this.#names = names;
     this.#enrolment = enrolment;
+    this.#devices = devices;
     this.#deps = deps;
   }
 
@@ -57,12 +57,14 @@ export class Admission {
   place(said: Introduction, token: string): PlacedName | Refused {
     const { decided } = this.#log;
     const { name } = said;
-    const placed = placeName(this.#names.enrolled(decided), this.#names.of, said, this.#deps.limits.students);
+    const placed = placeName(this.#names.enrolled(decided), this.#names.typed, said, this.joinedNow());
     switch (placed.is) {
       case 'ambiguous':
         return refused('which-student', { name });
       case 'mistaken':
         return refused('wrong-identifier');
+      case 'crowded':
+        return refused('too-many-devices', { name });
       case 'unlisted':
         return refused(said.identifier === null ? 'which-student' : 'not-on-roster', { name });
       case 'taken': {
@@ -72,6 +74,10 @@ export class Admission {
       default:
         return { ...placed, token, fields: { ...placed.fields, lockedOut: decided.locked || undefined } };
     }
+  }
+
+  joinedNow(): Joined | undefined {
+    return joinedNow(this.#log.decided, this.#deps.wallTime());
   }
 
   /** Whether this token is a student's, or is about to be. */
@@ -88,31 +94,37 @@ export class Admission {
     if (known !== null) return isLockedOut(decided, known) ? refused('class-locked') : this.bringIn(known);
     if ('ok' in placed) return placed;
     // A student who is already in the class may always fetch their homework, so only their seat waits for the instructor.
-    const isTold = placed.is === 'waiting' && isToldToWait(said.name, placed.record, this.#names.of);
-    if (decided.locked && !isTold) return refused('class-locked');
+    if (decided.locked && !isProvisional(placed.fields)) return refused('class-locked');
     return this.#makeRoomFor(placed) ?? this.arrive(placed, token, decided.locked);
   }
 
   /** Gives a device that has only done homework a student for meetings. They are absent until they enter the class. */
   async bringIn(device: Device): Promise<Student | Refused> {
-    const { own, record, part, claimed, hasProof, token } = device;
+    const { own, record, part, hasProof, token } = device;
     const name = this.#names.nameOfDevice(device);
     const { decided } = this.#log;
     // A link that inherits nothing yet, or whose student has left, must sign in first.
     if (name === null || own.pseudonyms.length === 0 || leftAs(decided, device) !== null) return refused('bad-token');
-    if (!isAdmissible(decided, claimed ?? record)) return refused('not-on-roster', { name });
-    const isExpected = hasProof || claimed !== null || record.listed !== null;
-    return this.#makeRoom(isExpected) ?? this.arrive({ name, part }, token, true);
+    if (!isAdmissible(decided, record)) return refused('not-on-roster', { name });
+    const refusal = part.unknown ? this.#checkSeats() : this.#makeRoom(hasProof || record.listed !== null);
+    return refusal ?? this.arrive({ name, part }, token, true);
   }
 
-  /** Deletes the idle record that a name displaces, if any. */
+  /** Deletes the idle device that a name displaces, if any. */
   evictFor({ evicts }: PlacedName): void {
-    if (evicts !== undefined) this.#log.runInternal({ type: 'deleted', who: evicts.pseudonyms });
+    if (evicts !== undefined) this.#log.runInternal({ type: 'deleted', who: evicts });
   }
 
   #makeRoomFor(placed: PlacedName): Refused | null {
-    this.evictFor(placed);
-    return placed.is === 'waiting' ? null : this.#makeRoom(Boolean(placed.record?.listed));
+    const refusal = placed.is === 'later' ? this.#checkSeats() : this.#makeRoom(Boolean(placed.record?.listed));
+    if (refusal === null) this.evictFor(placed);
+    return refusal;
+  }
+
+  #checkSeats(): Refused | null {
+    return this.#log.decided.students.size < DEVICES_PER_PLACE * this.#deps.limits.students
+      ? null
+      : refused('class-full');
   }
 
   /** One who `isExpected` gets a place even if no idle guest can give one up. */
@@ -164,56 +176,34 @@ export class Admission {
     return true;
   }
 
-  /** The device says that it is another student with the same name. */
-  async declareNamesake(device: Device): Promise<Refused | null> {
-    const { claimed, record } = device;
-    if (claimed === null || this.#names.provisionalField(device).provisional === undefined) return null;
-    // Once a student has shown proof, only the instructor settles the work under their name, which they may have disowned.
-    if (isConfirmed(this.#names.enrolled(), claimed)) return refused('ask-instructor');
-    if (this.#log.decided.listedOnly) return refused('not-on-roster', { name: this.#names.nameOfDevice(device) ?? '' });
+  /** The device says that it is another student's with the same name. Once it has handed in work, that only flags the work. */
+  async declareNamesake(device: Device): Promise<{ readonly flagged?: true } | Refused> {
+    const { own, record, part } = device;
+    const { decided } = this.#log;
+    if (this.#names.provisionalField(device).provisional === undefined) return {};
+    if (part.doubt !== undefined) return { flagged: true };
+    if (own.pseudonyms.some((who) => hasWorked(decided, who))) {
+      const doubted = (register: Register) => withDoubt(register, partsHeldWith(record, part), 'namesake');
+      return (await this.#enrolment.edit(doubted)) ?? { flagged: true };
+    }
+    if (decided.listedOnly) return refused('not-on-roster', { name: this.#names.nameOfDevice(device) ?? '' });
     // Its student takes a place of their own from now on.
-    const refusal = device.student === null ? null : this.#makeRoom(false);
-    return refusal ?? this.#enrolment.edit((register) => withoutClaim(register, record.id));
-  }
-
-  /** The pseudonyms whose work the owner of this link must be asked about: the record's own, or else those of their own device. */
-  typedUnder(link: Device, token: string | undefined): readonly string[] {
-    const { record } = link;
-    const isUnasked = record.pseudonyms.length > 0 && !isConfirmed(this.#names.enrolled(), record);
-    return isUnasked ? record.pseudonyms : (this.#waitingOn(record, token)?.own.pseudonyms ?? []);
-  }
-
-  #waitingOn(record: StudentRecord, token: string | undefined): Device | null {
-    const device = token === undefined ? null : this.#names.deviceWith(token);
-    return device?.claimed?.id === record.id ? device : null;
+    const [who = ''] = own.pseudonyms;
+    const refusal =
+      (device.student === null ? null : this.#makeRoom(false)) ??
+      (await this.#enrolment.edit((register) => withWorkMoved(register, who, null, this.joinedNow())));
+    if (refusal === null) await this.#enrolment.yieldName(own.pseudonyms);
+    return refusal ?? {};
   }
 
   /** Notes that the student has shown their link, and settles what it inherits. */
-  async confirm({ record, part }: Device, inheritance: Inheritance = {}): Promise<Refused | null> {
-    const { mine = hasNoDevice(this.#names.enrolled(), record), token } = inheritance;
-    const isNew = !isConfirmed(this.#names.enrolled(), record);
-    const isAskedAboutRecord = isNew && record.pseudonyms.length > 0;
-    const joining = mine || isAskedAboutRecord ? this.#waitingOn(record, token) : null;
-    if (!isNew && joining === null) return null;
-    let disowned: readonly string[] = [];
-    const refusal = await this.#enrolment.edit((register) => {
-      const current = recordOf(register, part.id);
-      if (current === null) return register;
-      const disowns = !mine && !isConfirmed({ ...this.#names.enrolled(), register }, current);
-      disowned = disowns ? current.pseudonyms : [];
-      const own = withFields(disowns ? withWorkSetAside(register, part.id, true) : register, part.id, {
-        confirmed: true,
-      });
-      const joined = joining === null ? own : withJoined(own, joining.record.id, part.id);
-      // The device that has shown the link has proof under its earlier token too, so nobody is asked to approve that.
-      const earlier = deviceIn({ ...this.#names.enrolled(), register: joined }, token ?? '');
-      const isUnproven = earlier?.record.id === current.id && !earlier.hasProof;
-      return isUnproven ? withDevices(joined, earlier.part.id, [earlier.token], true) : joined;
-    });
-    if (refusal !== null) return refusal;
-    await this.#enrolment.yieldName(disowned);
-    await this.#enrolment.takeName(joining?.record.pseudonyms ?? []);
-    return null;
+  async confirm({ token: link }: Device, inheritance: Inheritance = {}): Promise<Refused | null> {
+    const shown = (enrolled: Enrolled): Register => withLinkShown(enrolled, link, inheritance);
+    if (shown(this.#names.enrolled()) === this.#names.register) return null;
+    const browser = this.#names.deviceWith(inheritance.token ?? '');
+    const refusal = await this.#enrolment.tryEdit(shown);
+    if (refusal === null && browser !== null) await this.#devices.afterPairing(browser.own.pseudonyms);
+    return refusal;
   }
 
   /** Admits the owner of a personal link, whose hash is `token`. It gets into a locked or a full class too. */
@@ -223,7 +213,7 @@ export class Admission {
     const { record } = before;
     const name = nameIn(record, this.#names.of) ?? record.id;
     if (!isAdmissible(this.#log.decided, record)) return refused('not-on-roster', { name });
-    const isAsked = this.typedUnder(before, inheritance.token).length > 0;
+    const isAsked = typedUnder(this.#names.enrolled(), before, inheritance.token).length > 0;
     const refusal = isAsked ? await this.confirm(before, inheritance) : null;
     if (refusal !== null) return refusal;
 

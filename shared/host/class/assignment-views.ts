@@ -4,7 +4,6 @@ import {
   assignmentIn,
   attemptsAt,
   conceptsFor,
-  hasFinished,
   isAssignedTo,
   deadlineFor,
   isAssignmentOpen,
@@ -12,7 +11,7 @@ import {
   questionCount,
   worksheetsAt,
 } from '../../class/state/assignments.ts';
-import { ownTask, type Assignment, type Homework } from '../../class/model/homework.ts';
+import { ownTask, type Assignment, type Homework, type WorkTerms } from '../../class/model/homework.ts';
 import { scopeKey } from '../../class/model/evidence.ts';
 import { homeworkColumnId } from '../../class/marks/gradebook.ts';
 import { memo } from '../../class/collections.ts';
@@ -36,6 +35,7 @@ import type {
 } from '../../wire/class-view.ts';
 import type { Section } from '../../class/model/sections.ts';
 import type { Concept } from '../../learning/questions/concepts.ts';
+import { countedHomework } from '../../class/marks/homework-work.ts';
 
 interface NamedClass {
   readonly state: ClassState;
@@ -119,9 +119,9 @@ export function assignmentCard(
 export function deadlineView(
   assignment: Assignment,
   now: number,
-  extension: number | undefined,
-  section: Section | null,
+  { extension: own, section = null, mayBeLate }: WorkTerms,
 ): DeadlineView {
+  const extension = mayBeLate ? undefined : own;
   return {
     until: deadlineOf(assignment, extension, section),
     open: isAcceptingWork(assignment, now, extension, section),
@@ -147,16 +147,17 @@ function deadlineOf(assignment: Assignment, extension: number | undefined, secti
 }
 
 export function openHomework(
+  protocols: Outlined,
   state: ClassState,
   now: number,
-  record: StudentRecord | null,
+  record: StudentRecord,
   section: Section | null,
 ): readonly OpenHomework[] {
   return state.assignments.flatMap((assignment, i) => {
     const { title, gone } = assignment;
     const extension = extensionOf(record, i + 1);
     if (gone || !isAcceptingWork(assignment, now, extension, section) || !isAssignedTo(state, i + 1, record)) return [];
-    const finished = hasFinished(state, i + 1, record) && ({ finished: true } as const);
+    const finished = countedHomework(protocols, state, i + 1, record).isFinished && ({ finished: true } as const);
     return [
       {
         assignment: i + 1,

@@ -3,19 +3,20 @@
  * person plays one role, and bots play the rest. The class scores the finished game from the record and the verdict.
  */
 import type { ClassState } from '../../class/model/class.ts';
-import type { Assignment, Attempt, Worksheet } from '../../class/model/homework.ts';
+import { type Assignment, type Attempt, type Worksheet, type WorkTerms } from '../../class/model/homework.ts';
 import type { Person } from '../../class/model/people.ts';
 import { isPlayed, playedIn } from '../../class/protocol.ts';
 import {
-  attemptRefusal,
   assignmentIn,
-  attemptsAt,
   attemptByToken,
+  attemptRefusal,
+  attemptsAt,
+  attemptToEvict,
   conceptsFor,
   hasBegun,
   lessonOf,
-  attemptToEvict,
   worksheetByToken,
+  worksheetRefusal,
 } from '../../class/state/assignments.ts';
 import { findClassGame } from '../../class/state/games.ts';
 import { examOf, type Lesson } from '../../learning/lessons/lesson.ts';
@@ -32,15 +33,12 @@ import { markScene } from '../../learning/lessons/scene-questions.ts';
 import { lessonRoomSettings } from '../../learning/lessons/settings-of.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import { findBuiltInLesson } from '../../learning/lessons/built-in.ts';
-import type { HomeworkWorkers, WorkerCaller } from './homework-workers.ts';
+import type { HomeworkWorkers, WorkRequest } from './homework-workers.ts';
 
-export interface AttemptRequest {
-  readonly assignment: number;
-  readonly caller: WorkerCaller;
+export interface AttemptRequest extends WorkRequest {
   readonly role: LessonRole;
   /** The id of a lesson on the caller's worksheet. */
   readonly lesson?: string | undefined;
-  readonly tokenHash: string;
 }
 
 /** The lesson that an attempt plays. */
@@ -67,20 +65,18 @@ export class Attempts {
 
   /** A retry with the same token, after a lost response, returns the same attempt. */
   async begin(request: AttemptRequest): Promise<Attempt | Refused> {
-    const { assignment: number, caller, role, tokenHash: token } = request;
+    const { assignment: number, role, tokenHash: token } = request;
     const { rooms, wallTime } = this.#deps;
     if (attemptByToken(this.#log.state, token) === null) {
-      const expected =
-        (await this.#workers.prepare(caller, number, token)) ?? this.#workers.find(caller, number, token);
+      const asked = { assignment: number, role, lesson: request.lesson, at: wallTime() };
+      const refusalFor = (terms: WorkTerms) =>
+        attemptRefusal(this.#log.decided, { ...asked, ...terms, person: '', isExpected: true });
+      const expected = (await this.#workers.prepare(request, refusalFor)) ?? this.#workers.find(request);
       if ('ok' in expected) return expected;
       const wish = {
-        assignment: number,
+        ...asked,
+        ...expected.terms,
         person: expected.person,
-        role,
-        lesson: request.lesson,
-        at: wallTime(),
-        extension: expected.extension,
-        section: expected.section,
         isExpected: expected.isExpected && !hasBegun(this.#log.decided, number, expected.person),
       };
       if (attemptRefusal(this.#log.decided, wish) === 'attempts-used') this.#makeRoom(number);
@@ -95,14 +91,15 @@ export class Attempts {
       // Somebody else may have taken the last free attempt meanwhile.
       if (attemptRefusal(this.#log.decided, wish) === 'attempts-used') this.#makeRoom(number);
       // Somebody else may also have taken the name or the next pseudonym.
-      const found = this.#workers.find(caller, number, token);
+      const found = this.#workers.find(request);
       if ('ok' in found) return found;
-      const { person, device } = found;
+      const { person, device, by } = found;
       const refusal = await this.#workers.start(found, {
         type: 'attempt',
         ...wish,
         person,
         device,
+        by,
         token,
         room: room.code,
       });
@@ -111,39 +108,38 @@ export class Attempts {
     const attempt = attemptByToken(this.#log.state, token);
     const room = attempt === null ? null : await rooms.find(attempt.room);
     if (attempt === null || room === null) return refused('moved');
-    await this.#workers.storeName(attempt, caller, token);
+    await this.#workers.storeName(attempt.person, request);
     // The token may have been revoked meanwhile.
     if (attemptByToken(this.#log.state, token) === null) return refused('bad-token');
     return (await this.#rooms.settleAttempt(room, attempt)) ?? attempt;
   }
 
   /** Begins or continues a worksheet. A retry with the same token returns the same one. */
-  async beginWorksheet({
-    assignment,
-    caller,
-    tokenHash: token,
-  }: Omit<AttemptRequest, 'role'>): Promise<Worksheet | Refused> {
+  async beginWorksheet(request: WorkRequest): Promise<Worksheet | Refused> {
+    const { assignment, tokenHash: token } = request;
     if (worksheetByToken(this.#log.state, assignment, token) === null) {
-      const found =
-        (await this.#workers.prepare(caller, assignment, token)) ?? this.#workers.find(caller, assignment, token);
+      const at = this.#deps.wallTime();
+      const refusalFor = (terms: WorkTerms) =>
+        worksheetRefusal(this.#log.decided, { assignment, at, ...terms, person: '', isExpected: true });
+      const found = (await this.#workers.prepare(request, refusalFor)) ?? this.#workers.find(request);
       if ('ok' in found) return found;
       const command = {
         type: 'begin-worksheet',
         assignment,
         person: found.person,
         ...(found.device && { device: found.device }),
+        by: found.by,
         isExpected: found.isExpected,
         token,
-        at: this.#deps.wallTime(),
-        concepts: conceptsFor(this.#log.decided, assignment, found.own),
-        extension: found.extension,
-        section: found.section,
+        at,
+        concepts: conceptsFor(this.#log.decided, assignment, found.held),
+        ...found.terms,
       } as const;
       const refusal = await this.#workers.start(found, command);
       if (refusal !== null) return refusal;
     }
     const sheet = worksheetByToken(this.#log.state, assignment, token);
-    if (sheet !== null) await this.#workers.storeName(sheet, caller, token);
+    if (sheet !== null) await this.#workers.storeName(sheet.person, request);
     return sheet ?? refused('moved');
   }
 

@@ -51,6 +51,7 @@ const ENDS: ReadonlySet<string> = new Set<Asked['type']>([
   'mark',
   'erase',
   'legacy-graded',
+  'pin-cancelled',
 ]);
 
 /** A full class must still let its people in, and let its instructor give marks and make space. These commands have only a rate limit. */
@@ -61,6 +62,8 @@ const ESSENTIAL: ReadonlySet<string> = new Set<Asked['type']>([
   'change-passphrase',
   'colleague-set',
   'rekey',
+  'pin-offered',
+  'pin-used',
   'return',
   'went-home',
   'next-meeting',

@@ -27,8 +27,10 @@ import { COLLEAGUE_ID } from '../../class/model/team.ts';
 import type { Section } from '../../class/model/sections.ts';
 import { sectionOf, sectionsIn } from '../../class/students/sections.ts';
 import { withFirstSections } from '../../class/students/first-sections.ts';
-import { deviceIn, isToldToWait, type Device, type Enrolled } from '../../class/students/devices.ts';
+import { deviceIn, isProvisional, type Device, type Enrolled } from '../../class/students/devices.ts';
 import { withNewcomer, type Newcomer } from '../../class/students/newcomers.ts';
+import { withEarlierDevices } from '../../class/students/earlier-devices.ts';
+import { NameIndex } from './typed-names.ts';
 
 export interface StoredNames {
   /** By pseudonym. */
@@ -61,7 +63,7 @@ export async function readNames({ store, log }: ClassDeps, code: string, state: 
 
 export class ClassNames {
   /** A name is added as soon as its owner's arrival is decided, before it is stored. */
-  readonly #given: Map<string, string>;
+  readonly typed: NameIndex;
   readonly #code: string;
   readonly #log: ClassLog;
   readonly #presence: ClassPresence;
@@ -77,12 +79,13 @@ export class ClassNames {
   constructor(log: ClassLog, presence: ClassPresence, deps: ClassDeps, { names, roster }: StoredNames) {
     const { code, state } = log;
     this.#log = log;
-    this.#given = new Map(names);
+    this.typed = new NameIndex(names);
     this.#code = code;
     this.#presence = presence;
     this.#deps = deps;
     this.#rows = roster;
-    this.#register = withFirstSections(state, registerFromRows(roster, pseudonymsIn(state), this.of));
+    const stored = registerFromRows(roster, pseudonymsIn(state), this.of);
+    this.#register = withEarlierDevices(withFirstSections(state, stored), this.of);
     this.#changes = deps.wallTime();
     // The server may have stopped between logging a deletion and erasing the names.
     const overdue = [...state.deleted].filter((who) => names.has(who) || this.recordOf(who) !== null);
@@ -104,7 +107,7 @@ export class ClassNames {
     return this.#changes;
   }
 
-  readonly of: NameOf = (who) => this.#given.get(who) ?? null;
+  readonly of: NameOf = (who) => this.typed.of(who);
 
   recordOf(handle: string): StudentRecord | null {
     return recordOf(this.#register, handle);
@@ -127,8 +130,7 @@ export class ClassNames {
 
   /** The `provisional` field of an answer to this device. */
   provisionalField(device: Device | null): { readonly provisional?: true } {
-    const isTold = device?.claimed && isToldToWait(this.nameOfDevice(device) ?? '', device.claimed, this.of);
-    return isTold ? { provisional: true } : {};
+    return isProvisional(device?.part) && !device?.hasProof ? { provisional: true } : {};
   }
 
   get sections(): readonly Section[] {
@@ -148,7 +150,7 @@ export class ClassNames {
   }
 
   identify(introduction: SelfIdentification): IdentityMatch {
-    return identify(this.#register, this.of, introduction);
+    return identify(this.#register, this.typed, introduction);
   }
 
   /** The meeting pseudonym of the student who does homework as `person`. */
@@ -160,16 +162,19 @@ export class ClassNames {
   labelFor(who: string, name: string): string {
     const own = this.recordOf(who)?.pseudonyms ?? [who];
     const earlier = own.flatMap((one) => this.of(one) ?? []).find((label) => isNamesake(label, name));
-    const others = [...this.#given]
-      .filter(([one]) => !own.includes(one) && !COLLEAGUE_ID.test(one))
-      .map(([, label]) => label);
+    const others = this.typed
+      .alike(name)
+      .flatMap((one) => (own.includes(one) || COLLEAGUE_ID.test(one) ? [] : (this.of(one) ?? [])));
     const free = uniqueName(name, others);
     return free === name ? name : (earlier ?? free);
   }
 
   /** The first free numbered form of a name that is in use. */
   numbered(name: string): string {
-    return uniqueName(name, [...this.#given.values()]);
+    return uniqueName(
+      name,
+      this.typed.alike(name).flatMap((who) => this.of(who) ?? []),
+    );
   }
 
   /** Gives a pseudonym its record and its name in memory. `set` stores them. */
@@ -178,11 +183,11 @@ export class ClassNames {
     // A server may have stopped after storing the record, but before storing the name.
     const isPlaced = own !== null && (own.listed !== null || own.pseudonyms.length > 1);
     if (!isPlaced) this.#register = withNewcomer(this.#register, who, newcomer);
-    this.#given.set(who, this.labelFor(who, newcomer.name));
+    this.typed.set(who, this.labelFor(who, newcomer.name));
   }
 
   release(who: string): void {
-    this.#given.delete(who);
+    this.typed.set(who, null);
     this.#register = withoutPseudonyms(this.#register, [who]);
   }
 
@@ -193,15 +198,14 @@ export class ClassNames {
     await (name === null
       ? store.forgetName(classStream(this.#code), who)
       : store.setName(classStream(this.#code), who, name));
-    if (name === null) this.#given.delete(who);
-    else this.#given.set(who, name);
+    this.typed.set(who, name);
     this.#changed();
   }
 
   /** Deletes these pseudonyms' names, and takes them out of their records. Memory changes at once. */
   async forget(who: readonly string[]): Promise<void> {
     if (who.length === 0) return;
-    for (const one of who) this.#given.delete(one);
+    for (const one of who) this.typed.set(one, null);
     this.#register = withoutPseudonyms(this.#register, who);
     for (const one of who) await this.set(one, null);
   }
@@ -244,7 +248,7 @@ export class ClassNames {
     };
     return this.#inTurn(async () => {
       await from(rosterStream(this.#code), this.#rows);
-      await from(classStream(this.#code), this.#given);
+      await from(classStream(this.#code), this.typed.all);
     }).catch((error: unknown) => {
       log.error({ error, class: this.#code }, 'failed to check the stored names');
     });

@@ -1,7 +1,7 @@
 /** Builds the instructor's and the students' views of a class. Only the fields listed here are exposed. */
 import { meetingProtocol, type ClassProtocols } from '../../class/protocol.ts';
 import { correctionsIn } from '../../class/state/answer-keys.ts';
-import { NO_WORK, workIn } from '../../class/model/evidence.ts';
+import { workIn } from '../../class/model/evidence.ts';
 import { highlightedMoment } from '../../class/state/discussion.ts';
 import { dashboardDiscussion, studentDiscussion } from '../../class/questions/discussion-views.ts';
 import type { Student } from '../../class/model/people.ts';
@@ -20,14 +20,13 @@ import { placesOf } from '../../class/state/seating.ts';
 import type { ClassState } from '../../class/model/class.ts';
 import type { DashboardView, SittingView, StudentOfClass, StudentView } from '../../wire/class-view.ts';
 import { deletionRequests } from '../../class/state/students.ts';
-import { countedRecords, isDamaged, nameIn, recordsIn, type StudentRecord } from '../../class/students/records.ts';
-import { quizAtStep, quizView, sealedQuiz, ticketPseudonym, ticketView } from '../../class/questions/quiz.ts';
+import { isDamaged, nameIn, partIn, recordsIn, type StudentRecord } from '../../class/students/records.ts';
+import { quizAtStep, quizView, sealedQuiz, ticketView } from '../../class/questions/quiz.ts';
 import { ownWarmUp, warmUpView } from '../../class/steps/warm-up.ts';
 import { assignmentViews, draftViews, openHomework } from './assignment-views.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassReasons } from './class-reasons.ts';
 import type { ClassPresence } from './class-presence.ts';
-import type { ClassClaims } from './class-claims.ts';
 import { protocolField } from '../../engine/game/protocol-id.ts';
 import { hasEarlierTicket, isGuest, isInRecess, sittingOf, timeSince } from '../../class/state/sittings.ts';
 import { meetingSummaries } from '../../class/state/meeting-list.ts';
@@ -41,7 +40,8 @@ import {
 import { conceptsNeedingWork } from '../../class/marks/standing.ts';
 import { pollView } from '../../class/model/polls.ts';
 import { sheetsSummary } from '../../class/parts/sheets.ts';
-import { hasTicketElsewhere } from '../../class/students/claims.ts';
+import { flaggedCells } from '../../class/marks/conflicts.ts';
+import { ticketHolderFor, ticketHolderIn, ticketHolders, withCurrentWork } from '../../class/marks/meeting-work.ts';
 import { isLockedOut, isOverridden, type Device } from '../../class/students/devices.ts';
 import type { Concept } from '../../learning/questions/concepts.ts';
 import { helpFields } from './help-fields.ts';
@@ -54,7 +54,6 @@ interface ViewedClass extends Pick<DashboardView, 'code' | 'keeping' | 'lan' | '
   readonly names: ClassNames;
   readonly reasons: ClassReasons;
   readonly presence: ClassPresence;
-  readonly claims: ClassClaims;
   readonly unreadable: ReadonlySet<string>;
   /** Milliseconds since 1970. */
   readonly now: () => number;
@@ -74,18 +73,21 @@ function recordNameField(names: ViewedClass['names'], student: string): { readon
 /** Whether an absent student only stands for another device of somebody who is listed already. */
 function isOtherDevice({ students, absent }: ClassState, names: ViewedClass['names'], student: string): boolean {
   const record = names.recordOf(student);
-  if (!record?.parts.some(({ second }) => second)) return false;
+  if (!record?.parts.some(({ added }) => added)) return false;
   return (
     record.pseudonyms.some((who) => students.has(who)) || record.pseudonyms.find((who) => absent.has(who)) !== student
   );
 }
 
 function mergedField(names: ViewedClass['names'], student: string): Pick<StudentOfClass, 'merged'> {
-  return names.recordOf(student)?.parts[0].pseudonyms.includes(student) === false ? { merged: true } : {};
+  const record = names.recordOf(student);
+  const part = partIn(record, student);
+  const name = part?.added ? part.into : part?.id;
+  return name === record?.id ? {} : { merged: true };
 }
 
 export function dashboardView(classroom: ViewedClass, atServer: boolean): DashboardView {
-  const { code, protocols, state, unreadable, names, presence, claims, keeping, stalled } = classroom;
+  const { code, protocols, state, unreadable, names, presence, keeping, stalled } = classroom;
   const { outline } = meetingProtocol(protocols, state);
   const elapsed = state.plan.since === null ? null : Math.max(0, timeSince(state, state.plan.since, classroom.now()));
   const counting = countingAt(state, classroom.now());
@@ -93,8 +95,7 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
   const discussion = dashboardDiscussion(state);
   const battles = battlesResult(protocols, state, names.register);
   const sealed = sealedMeetings(state, names.register);
-  const unlisted =
-    names.roster.length === 0 ? 0 : countedRecords(names.register).filter(({ listed }) => !listed).length;
+  const unlisted = names.roster.length === 0 ? 0 : recordsIn(names.register).filter(({ listed }) => !listed).length;
   const work = workIn(state.portfolio, { meeting: state.meeting });
   const ticket = ticketStatusOf(state);
   const week = currentWeek(protocols, state);
@@ -104,6 +105,12 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
     names.recordOf(student)?.pseudonyms.some((who) => who !== student && work.get(who)?.activities.ticket)
       ? { ...ticket, isDue: false }
       : ticket;
+  const flagged = flaggedCells(state, names.register);
+  const lockedOut = [...(state.locked ? state.absent.keys() : [])]
+    .filter(
+      (student) => presence.whereabouts(student).is === 'here' && partIn(names.recordOf(student), student)?.lockedOut,
+    )
+    .map((student) => ({ student, ...names.participant(student) }));
   const damaged = recordsIn(names.register)
     .filter(isDamaged)
     .map((record) => ({
@@ -164,7 +171,8 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
         presence.reportOf(student),
       ),
     ),
-    claims: claims.views,
+    ...(flagged.length > 0 && { flagged }),
+    ...(lockedOut.length > 0 && { lockedOut }),
     rooms: state.rooms,
     unreadable: state.rooms.filter((room) => unreadable.has(room)),
     ...(damaged.length > 0 && { damaged }),
@@ -175,7 +183,7 @@ export function dashboardView(classroom: ViewedClass, atServer: boolean): Dashbo
     assignments: assignmentViews(protocols, state),
     ...(state.drafts && { drafts: draftViews(protocols, state) }),
     warmUp: warmUpView(outline, state, (student) => names.of(student)),
-    ticket: ticketView(outline, state),
+    ticket: ticketView(outline, state, ticketHolders(state, names.register)),
     ...(sealed.length > 0 && { sealed }),
     ...(battles && { battles }),
     ...(counting && { counting }),
@@ -307,20 +315,21 @@ export function studentView(classroom: ViewedClass, student: Student, device: De
   const record = device.own;
   const aliases = record.pseudonyms;
   const scope = { meeting: state.meeting };
-  const holder = ticketPseudonym(outline, state, student, aliases);
-  const work = workIn(state.portfolio, scope).get(holder) ?? NO_WORK;
+  const holder = ticketHolderFor(state, device, student);
+  // With proof, the marks are the record's, and the try that counts may be another device's.
+  const counted = ticketHolderIn(state, record) ?? student;
+  const works = aliases.flatMap((who) => workIn(state.portfolio, scope).get(who) ?? []);
   const sitting = sittingOf(state);
   const section = names.sectionOf(student);
   const guestOf = isGuest(sitting, section) ? sitting.section : null;
   // Hide the quiz from a student outside this sitting, because their own section may get the same questions later.
   const lockedOut = token !== undefined && isLockedOut(state, device);
   const isOutside = lockedOut || (sitting.section !== null && classroom.decided.absent.has(student));
-  const isTicketTaken = hasTicketElsewhere(state, device, student);
-  const quiz = isOutside || isTicketTaken ? null : quizAtStep(outline, state, student, classroom.now(), aliases);
+  const quiz = isOutside ? null : quizAtStep(outline, state, holder, classroom.now());
   const discussion = isOutside ? null : studentDiscussion(state, student);
-  const homework = openHomework(state, classroom.now(), record, section);
-  const isWithheld = work !== NO_WORK && isOverridden(device, `meeting_${sitting.meeting}`);
-  const marked = isWithheld ? '' : holder;
+  const homework = openHomework(protocols, state, classroom.now(), record, section);
+  const isWithheld = works.length > 0 && isOverridden(device, `meeting_${sitting.meeting}`);
+  const marked = isWithheld ? '' : counted;
   const isSealed = isTicketSealed(state, names.register, sitting.meeting);
   const ahead = state.plan.steps.slice(state.plan.at + 1);
   const nextGame = ahead.findIndex((step) => rulesOf(step).games !== undefined);
@@ -337,7 +346,7 @@ export function studentView(classroom: ViewedClass, student: Student, device: De
     ...(token !== undefined && classroom.decided.absent.has(student) && { absent: true }),
     ...(isInRecess(state) && { recess: { cameAt: cameAt(state, aliases) } }),
     ...(guestOf !== null && { guestOf }),
-    ...((isTicketTaken || (state.sittings && hasEarlierTicket(state, aliases))) && { earlierTicket: true }),
+    ...(state.sittings && hasEarlierTicket(state, device.held.pseudonyms) && { earlierTicket: true }),
     name: names.of(student),
     ...(device.hasProof && { proven: true }),
     ...names.provisionalField(device),
@@ -357,15 +366,18 @@ export function studentView(classroom: ViewedClass, student: Student, device: De
     quiz: shownQuiz && isSealed ? sealedQuiz(shownQuiz) : shownQuiz,
     homework,
     marks: OWN_MARKS(
-      [work, record, state.term, state.closed, state.meeting, state.plan.at, isWithheld, isSealed],
-      () => ({
-        meeting: sitting.meeting,
-        ...(isSealed
-          ? sealedMarks(protocols, state, state.meeting, marked)
-          : studentMarksIn(protocols, state, scope, marked)),
-        weakest: isWithheld ? [] : ownNeeds(classroom, record),
-        ...(isWithheld && { withheld: true }),
-      }),
+      [record, state.term, state.closed, state.meeting, state.plan.at, isWithheld, isSealed, works.length, ...works],
+      () => {
+        const pooled = isWithheld ? state : withCurrentWork(state, counted, aliases);
+        return {
+          meeting: sitting.meeting,
+          ...(isSealed
+            ? sealedMarks(protocols, pooled, state.meeting, marked)
+            : studentMarksIn(protocols, pooled, scope, marked)),
+          weakest: isWithheld ? [] : ownNeeds(classroom, record),
+          ...(isWithheld && { withheld: true }),
+        };
+      },
     ),
     corrections: CORRECTIONS([state.term], () => correctionsIn(state)),
     termStamp: termStamp(state, names.register, record, open),

@@ -70,7 +70,7 @@ export class Classes extends Registry<Classroom> {
   /** Notifies the class that one of its rooms was loaded, or that a game began or ended there. */
   async follow(room: Room): Promise<void> {
     const code = room.state.class;
-    const classroom = code === null ? null : await this.#latest(code);
+    const classroom = code === null ? null : await this.latest(code);
     await classroom?.follow(room);
   }
 
@@ -85,7 +85,7 @@ export class Classes extends Registry<Classroom> {
   async tiedTo(person: string): Promise<readonly Classroom[]> {
     const found: Classroom[] = [];
     for (const code of await classCodesOfAccount(this.#deps.store, person)) {
-      const classroom = await this.#latest(code).catch((error: unknown) => {
+      const classroom = await this.latest(code).catch((error: unknown) => {
         if (error instanceof DamagedStream || error instanceof NewerStream) return null;
         throw error;
       });
@@ -95,7 +95,7 @@ export class Classes extends Registry<Classroom> {
   }
 
   /** The class, up to date with the store. A stale copy would undo other hosts' decisions in its rooms. */
-  async #latest(code: string): Promise<Classroom | null> {
+  async latest(code: string): Promise<Classroom | null> {
     const known = this.running(code);
     if (known !== null) this.dropStale(await this.#deps.store.lengths([classStream(code)]));
     return this.find(code);
@@ -136,7 +136,7 @@ export class Classes extends Registry<Classroom> {
 
   /** Deletes a trial whose day is over, even if it is in use. After a refusal, the next sweep tries again. */
   async endTrial(code: string): Promise<void> {
-    const classroom = await this.#latest(code);
+    const classroom = await this.latest(code);
     if (classroom !== null) await this.delete(classroom, () => undefined);
   }
 

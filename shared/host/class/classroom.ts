@@ -22,10 +22,12 @@ import type { OnCommit } from '../base/stream-writer.ts';
 import { Attempts } from './attempts.ts';
 import type { HostDowntime } from '../base/clock.ts';
 import { Admission } from './admission.ts';
-import { ClassClaims } from './class-claims.ts';
+import { DeviceCommands } from './device-commands.ts';
 import { HomeworkWorkers } from './homework-workers.ts';
 import { Pairing } from './pairing.ts';
-import { hasTicketElsewhere } from '../../class/students/claims.ts';
+import { ticketHolderFor } from '../../class/marks/meeting-work.ts';
+import { withTryBegun } from '../../class/marks/tries.ts';
+import type { ClassDecision } from '../../class/model/decision.ts';
 import type { Device } from '../../class/students/devices.ts';
 import type { RoomAccess } from '../room/room-view.ts';
 import { ClassPresence, INSTRUCTOR, type ClassViewer, type ClassViewerId } from './class-presence.ts';
@@ -86,7 +88,7 @@ export class Classroom implements RegistryItem {
   readonly pictures: ClassPictures;
   readonly term: TermTracker;
   readonly downtime: ClassDowntime;
-  readonly claims: ClassClaims;
+  readonly devices: DeviceCommands;
   readonly admission: Admission;
   readonly pairing: Pairing;
   readonly workers: HomeworkWorkers;
@@ -122,8 +124,12 @@ export class Classroom implements RegistryItem {
     this.#rooms = new ClassRooms(log, this.names, presence, deps);
     this.puzzle = new PuzzleProgress(deps);
     this.enrolment = new Enrolment(log, this.names, this.#rooms, deps);
-    this.admission = new Admission(log, this.names, this.enrolment, deps);
-    this.pairing = new Pairing(this.names, this.enrolment, deps.clock);
+    this.marker = new GameMarker(log, presence.history, deps);
+    this.term = new TermTracker(log, presence, this.marker, this.names, deps);
+    const { names, term, marker, enrolment } = this;
+    this.devices = new DeviceCommands({ log, names, presence, enrolment, term }, deps);
+    this.admission = new Admission(log, names, enrolment, this.devices, deps);
+    this.pairing = new Pairing({ log, names, enrolment, devices: this.devices }, deps);
     this.workers = new HomeworkWorkers(log, this.names, this.admission, deps);
     this.attempts = new Attempts(log, this.#rooms, this.workers, deps);
     this.uploads = new GradebookUploads(log, this.names);
@@ -132,13 +138,9 @@ export class Classroom implements RegistryItem {
     this.teamAccounts = new TeamAccounts(log, deps.store);
     this.studentAccounts = new StudentAccounts(log, this.names, this.enrolment, this.admission, deps);
     this.pictures = new ClassPictures(log, deps);
-    this.marker = new GameMarker(log, presence.history, deps);
     this.recaps = new Recaps(log, this.marker, deps);
-    this.term = new TermTracker(log, presence, this.marker, this.names, deps);
     this.downtime = new ClassDowntime(log, this.names, deps);
-    const { names, term, marker } = this;
     this.#teaching = new TeachingCommands({ log, rooms: this.#rooms, presence, names, term, marker }, deps);
-    this.claims = new ClassClaims({ log, names, presence, enrolment: this.enrolment });
   }
 
   get state(): ClassState {
@@ -203,7 +205,7 @@ export class Classroom implements RegistryItem {
   /** The device with which a student has entered. Null once it is signed out, or is no longer that student's. */
   deviceOf({ who, token }: ClassViewer): Device | null {
     const device = this.names.deviceWith(token);
-    return device?.own.pseudonyms.includes(who) ? device : null;
+    return device?.held.pseudonyms.includes(who) ? device : null;
   }
 
   /** What a token opens in one of the class's rooms. A room knows a student by the token with which they arrived. */
@@ -212,6 +214,13 @@ export class Classroom implements RegistryItem {
     const student = this.state.rooms.includes(room) && this.names.deviceWith(tokenHash)?.student;
     const key = student ? this.state.students.get(student)?.token : undefined;
     return key === undefined ? this.team.passFor(room, tokenHash) : { key };
+  }
+
+  /** The tokens by which rooms knew the students whose work this device may see. */
+  roomKeysOf(tokenHash: string): readonly string[] {
+    const { students, absent } = this.state;
+    const pseudonyms = this.names.deviceWith(tokenHash)?.own.pseudonyms ?? [];
+    return pseudonyms.flatMap((who) => students.get(who)?.token ?? absent.get(who) ?? []);
   }
 
   #deskView(teacher: Teacher | null, atServer: boolean): DashboardView | null {
@@ -259,14 +268,14 @@ export class Classroom implements RegistryItem {
   }
 
   study(student: Student, device: Device, id: string, command: StudentCommand, answer: OnCommit): void {
-    const isForTicket = command.type === 'pose' || command.type === 'pick' || command.type === 'skip';
-    if (isForTicket && hasTicketElsewhere(this.decided, device, student)) {
-      answer(refused('not-offered'));
-      return;
-    }
-    const { pseudonyms } = device.own;
     const own = `${student}:${id}`;
-    const decide = () => decideStudent(this.protocols, this.decided, command, student, this.now(), pseudonyms);
+    // An unknown device can't ask for the deletion of the student whose name it typed.
+    const allowed =
+      command.type === 'leave' && device.part.unknown ? ({ type: 'leave', keep: true } as const) : command;
+    const decide = () => {
+      const sender = { aliases: device.held.pseudonyms, holder: ticketHolderFor(this.decided, device, student) };
+      return this.#withTry(decideStudent(this.protocols, this.decided, allowed, student, this.now(), sender));
+    };
     this.#log.run(own, payerOf(command, { who: student }), decide, (refusal) => {
       if (refusal !== null && CLOSED_CODES.has(refusal.code)) this.#log.noteLate(student, command);
       answer(refusal);
@@ -278,14 +287,18 @@ export class Classroom implements RegistryItem {
     const context = {
       student: this.names.studentOf(sheet.person),
       now: this.now(),
-      ...this.workers.termsOf(sheet.person, sheet.assignment),
+      ...this.workers.termsOfPerson(sheet.person, sheet.assignment),
     };
     this.#log.run(
       null,
       { who: sheet.person },
-      () => decideWorksheet(this.protocols, this.decided, sheet, command, context),
+      () => this.#withTry(decideWorksheet(this.protocols, this.decided, sheet, command, context)),
       answer,
     );
+  }
+
+  #withTry(decision: ClassDecision): ClassDecision {
+    return withTryBegun(this.decided, this.names.register, decision, this.now());
   }
 
   /** Deletes the record of a finished game of this class. Refuses if the game is unknown or still running. */

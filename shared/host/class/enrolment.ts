@@ -4,28 +4,23 @@
  */
 import { peopleIn } from '../../class/state/assignments.ts';
 import type { InternalClassCommand } from '../../class/model/class.ts';
-import type { Student, RecordId } from '../../class/model/people.ts';
+import { type Joined, type RecordId, type Student } from '../../class/model/people.ts';
 import { withoutWaitingFor } from '../../class/students/accounts.ts';
 import { changesTo, conflictsOf, type CellEdit } from '../../class/students/adjustments.ts';
 import { digestOf } from '../../class/agenda-edits.ts';
 import { rosterEffect } from '../../class/students/roster-effect.ts';
 import { isIdentifierOf, withCorrections, withRoster } from '../../class/students/identify.ts';
-import { everyStudent, isStudent } from '../../class/state/students.ts';
+import { isStudent, studentByToken } from '../../class/state/students.ts';
 import {
   adjustCells,
+  partIn,
   personalLinkOf,
-  mergeRecordInto,
-  mergeRecords,
-  countedRecords,
+  recordMarkChange,
   recordOf,
   recordsIn,
-  recordsWaitingFor,
-  separatePseudonym,
-  recordMarkChange,
-  unmergeRecord,
   withNewLinks,
-  withPseudonym,
   withRecords,
+  type DeviceCommand,
   type RecordCommand,
   type Register,
   type StudentRecord,
@@ -34,10 +29,6 @@ import { UNLISTED, type RosterUpload, type StudentKey } from '../../class/studen
 import { isRegisterFull } from '../../class/students/stored-records.ts';
 import { MAX_NAMES, sameName, withoutNumber } from '../../engine/room/names.ts';
 import { refused, type Refused, type WireRefusal } from '../../wire/refusal.ts';
-import { excuseFor } from '../../class/marks/activities.ts';
-import { countedScopes } from '../../class/marks/sitting-marks.ts';
-import { markedPseudonym } from '../../class/marks/term-marks.ts';
-import { workIn } from '../../class/model/evidence.ts';
 import { hasLegacyGrades } from '../../class/state/games.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
 import type { ClassLog } from './class-log.ts';
@@ -47,7 +38,16 @@ import type { ClassDeps } from './deps.ts';
 import type { Authorship } from '../../class/model/team.ts';
 import { homeworkColumnId } from '../../class/marks/gradebook.ts';
 import { EVERY_COLUMN } from '../../class/students/mark-history.ts';
-import { isConfirmed, REVOKED, withApproval, withoutDevices, type Enrolled } from '../../class/students/devices.ts';
+import { isConfirmed, linksIn, REVOKED, withoutDevices, type Enrolled } from '../../class/students/devices.ts';
+import { excusesFor } from '../../class/marks/counted-work.ts';
+import { joinedNow } from '../../class/students/joining.ts';
+import {
+  mergeRecordInto,
+  mergeRecords,
+  separatePseudonym,
+  unmergeRecord,
+  withWorkMoved,
+} from '../../class/students/merges.ts';
 
 type Edit = (register: Register) => Register;
 
@@ -102,10 +102,11 @@ export class Enrolment {
     }
   }
 
-  /** Takes a pseudonym's student off the roster, and deletes their identifiers and their account. */
+  /** Takes a pseudonym's student off the roster, and deletes their identifiers and their account. An unknown device's doesn't. */
   unlist(who: string): Promise<void> {
     return this.#names.change((register) => {
-      const parts = recordOf(register, who)?.parts ?? [];
+      const record = recordOf(register, who);
+      const parts = record === null || partIn(record, who)?.unknown ? [] : record.parts;
       return withRecords(
         register,
         parts.map((part) => ({ ...part, entry: undefined, line: undefined, account: undefined })),
@@ -120,10 +121,12 @@ export class Enrolment {
     if (key !== UNLISTED && target === undefined) return refused('not-on-roster', { name });
     if (target === undefined) return own?.listed === null ? null : this.#separate(who);
     if (own === null || own.id === target.id) return null;
+    if (partIn(own, who)?.unknown)
+      return this.edit((register) => withWorkMoved(register, who, recordOf(register, target.id), this.#joinedNow()));
     if (own.listed === null) return this.#merge(own.id, target.id);
     // It gets a stored record of its own there, so that its device isn't shown the other student's work.
     return this.edit((register) => {
-      const apart = withPseudonym(register, who, null);
+      const apart = separatePseudonym(register, who, this.#joinedNow());
       const moved = recordOf(apart, who);
       const into = recordOf(apart, target.id);
       return moved && into ? mergeRecordInto(apart, moved, into) : register;
@@ -132,7 +135,7 @@ export class Enrolment {
 
   /** A dry run of a roster upload. Nothing is stored. */
   tryUpload({ entries, mode, corrections }: RosterUpload, register = this.#names.register) {
-    const next = withRoster(withCorrections(register, corrections), this.#names.of, entries, mode);
+    const next = withRoster(withCorrections(register, corrections), this.#names.of, entries, mode, this.#joinedNow());
     const effect = rosterEffect(this.#log.decided, register, next, this.#names.of);
     if (effect.total > MAX_NAMES) return refused('roster-full', { most: MAX_NAMES });
     return { ok: true, next, effect, digest: digestOf(effect) } as const;
@@ -154,8 +157,7 @@ export class Enrolment {
   async links(
     newLink: () => string,
   ): Promise<readonly { readonly record: RecordId; readonly link: string }[] | Refused> {
-    const lacking = (register: Register) =>
-      countedRecords(register).filter((record) => personalLinkOf(record) === null);
+    const lacking = (register: Register) => recordsIn(register).filter((record) => personalLinkOf(record) === null);
     const isComplete = lacking(this.#names.register).length === 0;
     const refusal = isComplete
       ? null
@@ -169,7 +171,11 @@ export class Enrolment {
     );
   }
 
-  async run(command: RecordCommand, newLink: () => string, author: Authorship): Promise<Refused | null> {
+  async run(
+    command: Exclude<RecordCommand, DeviceCommand>,
+    newLink: () => string,
+    author: Authorship,
+  ): Promise<Refused | null> {
     const sign = (who: RecordId, action: 'merge' | 'separate') =>
       this.#names
         .change((register) => recordMarkChange(register, who, EVERY_COLUMN, { ...author, action }))
@@ -217,8 +223,6 @@ export class Enrolment {
       case 'split':
         if (record.listed === null && pseudonyms.length === 1) return null;
         return (await this.#split(record, command.who)) ?? sign(id, 'separate');
-      case 'approve':
-        return this.tryEdit((enrolled) => withApproval(enrolled, command.who));
       case 'replace-link':
         return this.replaceLink(id, newLink);
       case 'delete':
@@ -246,16 +250,13 @@ export class Enrolment {
     { meeting, activity, on }: Extract<RecordCommand, { type: 'excuse' }>,
     author: Authorship,
   ): Promise<Refused | null> {
-    const { protocols } = this.#deps;
-    const scope = countedScopes(protocols, this.#log.state, this.#names.register, { meeting })(record.id);
-    const state = await this.#log.archive.recall(scope);
-    const who = markedPseudonym(protocols, state, scope, record) ?? '';
-    const event = 'meeting' in scope ? excuseFor(state, { ...scope, who, activity, on }) : null;
-    if (event === null) return refused('changed-meanwhile');
-    if ((workIn(state.portfolio, scope).get(who)?.excused?.[activity] ?? false) === on) return null;
+    const state = await this.#log.archive.recallAll({ meeting });
+    const events = excusesFor(this.#deps.protocols, state, record, { meeting, activity, on });
+    if (events === null) return refused('changed-meanwhile');
+    if (events.length === 0) return null;
     const column = `meeting_${meeting}${hasLegacyGrades(state, { meeting }) ? '_continued' : ''}`;
     const change = { ...author, action: on ? 'excuse' : 'unexcuse' } as const;
-    return this.edit((register) => recordMarkChange(register, record.id, column, change), event);
+    return this.edit((register) => recordMarkChange(register, record.id, column, change), ...events);
   }
 
   /** An edit without `seen` overwrites whatever is there. */
@@ -284,11 +285,7 @@ export class Enrolment {
   async #split({ id }: StudentRecord, who: string): Promise<Refused | null> {
     const signOut = () =>
       ({ type: 'signed-out', people: [...new Set([who, ...(this.#names.recordOf(id)?.pseudonyms ?? [])])] }) as const;
-    const edit: Edit = (register) => {
-      const signedOut = withoutDevices(register, who);
-      const record = recordOf(signedOut, who);
-      return record === null ? register : separatePseudonym(signedOut, record, who);
-    };
+    const edit: Edit = (register) => separatePseudonym(withoutDevices(register, who), who, this.#joinedNow());
     // The device may begin homework until its token is revoked.
     return (await this.edit(edit, ...this.#revoke([who]), signOut())) ?? this.#log.record(signOut());
   }
@@ -301,22 +298,20 @@ export class Enrolment {
   }
 
   #separate(who: string): Promise<Refused | null> {
-    const edit: Edit = (register) => {
-      const record = recordOf(register, who);
-      return record === null ? register : separatePseudonym(register, record, who);
-    };
-    return this.edit(edit);
+    return this.edit((register) => separatePseudonym(register, who, this.#joinedNow()));
   }
 
-  /** Work that waits under the student's name goes with them. */
-  async #delete(record: StudentRecord): Promise<Refused | null> {
-    const own = record.id;
-    const records = [record, ...recordsWaitingFor(this.#names.register, record)];
-    const ids = records.flatMap(({ parts }) => parts.map(({ id }) => id));
-    const pseudonyms = records.flatMap((one) => one.pseudonyms);
+  #joinedNow(): Joined | undefined {
+    return joinedNow(this.#log.decided, this.#deps.wallTime());
+  }
+
+  async #delete({ id: own, parts, pseudonyms }: StudentRecord): Promise<Refused | null> {
     const all = new Set(pseudonyms);
     const edit: Edit = (register) => {
-      for (const who of ids.flatMap((id) => register.stored.get(id)?.pseudonyms ?? [])) all.add(who);
+      // A device may have been added while the deletion was being stored.
+      const now = recordOf(register, own);
+      for (const who of now?.id === own ? now.pseudonyms : []) all.add(who);
+      const ids = (now?.id === own ? now.parts : parts).map(({ id }) => id);
       return withRecords(withoutWaitingFor(register, own), [], ids);
     };
     const refusal = await this.edit(edit, { type: 'deleted', who: pseudonyms });
@@ -338,7 +333,10 @@ export class Enrolment {
   }
 
   /** An edit that may be refused. Edits are queued, so it is decided again on the register that it finally meets. */
-  async tryEdit(decide: (enrolled: Enrolled) => Register | WireRefusal): Promise<Refused | null> {
+  async tryEdit(
+    decide: (enrolled: Enrolled) => Register | WireRefusal,
+    ...first: readonly InternalClassCommand[]
+  ): Promise<Refused | null> {
     let refusal = null as Refused | null;
     const edit: Edit = (register) => {
       const outcome = decide({ ...this.#names.enrolled(this.#log.decided), register });
@@ -347,7 +345,7 @@ export class Enrolment {
     };
     edit(this.#names.register);
     if (refusal !== null) return refusal;
-    return (await this.edit(edit)) ?? refusal;
+    return (await this.edit(edit, ...first)) ?? refusal;
   }
 
   /** Every edit writes to the log, which counts as use and reveals if another server has taken the class over. */
@@ -371,12 +369,13 @@ export class Enrolment {
 
   /** Signs out everyone whose token is a link that will no longer be their own. */
   #revocations(before: Register, next: Register): readonly InternalClassCommand[] {
-    const holders = new Map([...everyStudent(this.#log.decided)].map(([student, token]) => [token, student]));
-    return [...before.stored.values()].flatMap(({ id, link }): InternalClassCommand[] => {
-      const student = link && holders.get(this.#deps.ids.tokenHash(link));
-      if (!student || recordOf(next, student) === null) return [];
-      const isOwn = next.stored.get(id)?.link === link && recordOf(next, id) === recordOf(next, student);
-      return isOwn ? [] : [...this.#revoke([student])];
+    const { decided } = this.#log;
+    const isSame = (one: Register, id: RecordId, student: Student): boolean =>
+      one.stored.get(id)?.link === before.stored.get(id)?.link && recordOf(one, id) === recordOf(one, student);
+    return [...linksIn({ ...this.#names.enrolled(decided), register: before })].flatMap(([token, id]) => {
+      const student = studentByToken(decided, token);
+      const isLost = student !== null && recordOf(next, student) !== null && !isSame(next, id, student);
+      return isLost ? this.#revoke([student]) : [];
     });
   }
 }

@@ -217,20 +217,21 @@ export class GameMarker {
   }
 
   /** The evidence from a homework attempt. Only a person's first attempt with any evidence counts, and later ones are practice. */
-  #atHome(scope: { readonly assignment: number }, record: SessionRecord, room: RoomState): readonly EvidenceEvent[] {
+  #atHome(scope: { readonly assignment: number }, record: SessionRecord, room: RoomState): CommandOf<'mark'>['found'] {
     const { attempts, portfolio } = this.#log.decided;
     const attempt = attempts.get(room.code);
     const lesson = attempt && lessonOf(this.#log.decided, attempt);
     if (!attempt || !lesson) return [];
-    const { person: who, role } = attempt;
+    const { person: who, role, at, by } = attempt;
     const protocol = playedIn(this.#deps.protocols, lesson);
     const [own = NOBODY] = evidenceInGame(protocol, record, room.aids, lesson.decisions ?? []).values();
     const replies = protocol.teaching.marking.repliesIn?.(record, role, lesson, room.replies);
     const evidence = [...own.evidence, ...(replies?.evidence ?? [])];
     const acted = hasActed(protocol, role, record);
-    const isFirst = !hasEvidence(workIn(portfolio, scope).get(who));
+    const isTry = acted && evidence.length > 0 && !hasEvidence(workIn(portfolio, scope).get(who));
     return [
-      ...(acted && isFirst && evidence.length > 0 ? [{ type: 'observed', scope, who, evidence } as const] : []),
+      ...(isTry && by ? [{ type: 'try-begun', scope, who, at, ...by } as const] : []),
+      ...(isTry ? [{ type: 'observed', scope, who, evidence } as const] : []),
       { type: 'participated', scope, who: [who], activity: 'homework', done: acted },
       { type: 'participated', scope, who: [who], activity: 'homework end', done: acted && !own.leftEarly },
     ];

@@ -1,11 +1,19 @@
 /** Finds out who is beginning a homework, and gives them a pseudonym if they need one. */
 import { extensionOf } from '../../class/marks/homework-deadlines.ts';
 import type { CommandOf } from '../../class/model/class.ts';
-import type { Worksheet } from '../../class/model/homework.ts';
+import { type Starter, type Worksheet, type WorkTerms } from '../../class/model/homework.ts';
 import type { Person } from '../../class/model/people.ts';
-import type { Section } from '../../class/model/sections.ts';
 import { isAssignedTo, worksheetByToken } from '../../class/state/assignments.ts';
-import { deviceIn, heldWith, isAdmissible, shownIdOf, type Device } from '../../class/students/devices.ts';
+import {
+  deviceIn,
+  isAdmissible,
+  isProvisional,
+  pairedWith,
+  shownIdOf,
+  trustIn,
+  trustOf,
+  type Device,
+} from '../../class/students/devices.ts';
 import {
   nextPerson,
   orphanedWork,
@@ -14,8 +22,8 @@ import {
   type Doing,
 } from '../../class/marks/homework-persons.ts';
 import type { Introduction, Newcomer } from '../../class/students/newcomers.ts';
-import { namedRecord, partWith, type StudentRecord } from '../../class/students/records.ts';
-import { refused, type Refused } from '../../wire/refusal.ts';
+import { partIn, type StoredRecord, type StudentRecord } from '../../class/students/records.ts';
+import { refused, type Refused, type WireRefusal } from '../../wire/refusal.ts';
 import type { Admission, PlacedName } from './admission.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
@@ -24,18 +32,22 @@ import type { ClassDeps } from './deps.ts';
 /** A typed name, or the hash of a device's or a worksheet's token. It is looked up when the work begins, as it may be revoked. */
 export type WorkerCaller = Introduction | { readonly as: string } | { readonly worksheet: string };
 
-/** The deadline that applies to somebody. */
-export interface Terms {
-  readonly extension: number | undefined;
-  readonly section: Section | null;
+export interface WorkRequest {
+  readonly assignment: number;
+  readonly caller: WorkerCaller;
+  readonly tokenHash: string;
 }
 
-export interface Worker extends Terms {
+type DevicePart = Pick<StoredRecord, 'unknown' | 'untold'>;
+
+export interface Worker {
   readonly person: Person;
   /** The hash of their device's token, if they gave it. */
   readonly device: string | undefined;
-  /** What their device may see. Null if it is new. */
-  readonly own: StudentRecord | null;
+  readonly by: Starter;
+  readonly terms: WorkTerms;
+  /** The work that their device may continue. Null if it is new. */
+  readonly held: StudentRecord | null;
   /** Whether they are on the roster or have shown proof. */
   readonly isExpected: boolean;
   /** Set if `person` is new. */
@@ -55,45 +67,72 @@ export class HomeworkWorkers {
     this.#deps = deps;
   }
 
-  /** `handle`: a pseudonym or a record's id. A device whose work waits has the deadline of the student whose name it typed. */
-  termsOf(handle: string | undefined, assignment: number): Terms {
-    const record = namedRecord(this.#names.register, handle ?? '');
-    return { extension: extensionOf(record, assignment), section: record && this.#names.sectionOf(record.id) };
+  /** The deadline that applies to a record's work from one of its devices. An unknown device's is never told of an extension. */
+  termsOf(record: StudentRecord | null, part: DevicePart | null, assignment: number): WorkTerms {
+    const mayBeLate = isProvisional(part);
+    const extension = part?.unknown && !mayBeLate ? undefined : extensionOf(record, assignment);
+    return { extension, section: record && this.#names.sectionOf(record.id), mayBeLate };
+  }
+
+  termsOfPerson(person: Person, assignment: number): WorkTerms {
+    const record = this.#names.recordOf(person);
+    return this.termsOf(record, partIn(record, person), assignment);
   }
 
   /** The worksheet that this token opens. */
   sheetWith(assignment: number, token: string): Worksheet | Refused {
     const sheet = worksheetByToken(this.#log.state, assignment, token);
     const record = sheet && this.#names.recordOf(sheet.person);
-    const part = sheet && partWith(this.#names.register, sheet.person);
+    const part = sheet && partIn(record, sheet.person);
     if (sheet === null || record === null || part === null) return refused('bad-token');
-    // After two devices are paired, they may continue only the worksheet that is marked. A person without a name begins again.
-    const person = personToContinue(this.#doing(assignment), heldWith(record, part), record);
+    // After two devices are paired, they continue only one of their worksheets. A person without a name begins again.
+    const person = personToContinue(this.#doing(assignment), pairedWith(record, part));
     return person === sheet.person ? sheet : refused('bad-token');
   }
 
-  /** Stores what must precede `find`: what a link inherits, or a device for a name that may finish orphaned work. */
-  async prepare(caller: WorkerCaller, assignment: number, token: string): Promise<Refused | null> {
+  /**
+   * Stores what must precede `find`: what a link inherits, or a device for a name that may finish orphaned work. It stores nothing
+   * for a request that is going to be refused.
+   */
+  async prepare(
+    { caller, assignment, tokenHash: token }: WorkRequest,
+    refusalFor: (terms: WorkTerms) => WireRefusal | null,
+  ): Promise<Refused | null> {
     if ('worksheet' in caller) return null;
+    const { decided } = this.#log;
+    const wouldStart = (record: StudentRecord): boolean =>
+      isAdmissible(decided, record) &&
+      isAssignedTo(decided, assignment, record) &&
+      refusalFor(this.termsOf(record, null, assignment)) === null;
     const device = this.#deviceOf(caller, token);
-    if (device !== null) return device.hasProof ? this.#admission.confirm(device) : null;
-    if ('as' in caller || this.#log.decided.linksOnly) return null;
+    if (device !== null) return device.hasProof && wouldStart(device.record) ? this.#admission.confirm(device) : null;
+    if ('as' in caller || decided.linksOnly) return null;
     const placed = this.#admission.place(caller, token);
     if ('ok' in placed || placed.record === null || !orphanedWork(this.#doing(assignment), placed.record, token))
       return null;
+    if (!wouldStart(placed.record)) return null;
     this.#admission.evictFor(placed);
     const student = await this.#admission.arrive(placed, token, true);
     return typeof student === 'string' ? null : student;
   }
 
-  /** `token` is that of the new attempt or worksheet. With a typed name, it becomes the device's own. */
-  find(caller: WorkerCaller, assignment: number, token: string): Worker | Refused {
+  /** The request's token is that of the new attempt or worksheet. With a typed name, it becomes the device's own. */
+  find({ caller, assignment, tokenHash: token }: WorkRequest): Worker | Refused {
     const { decided } = this.#log;
     if ('worksheet' in caller) {
       const sheet = this.sheetWith(assignment, caller.worksheet);
       if ('ok' in sheet) return sheet;
       const { person } = sheet;
-      return { person, device: undefined, own: null, isExpected: true, ...this.termsOf(person, assignment) };
+      const record = this.#names.recordOf(person);
+      const by = { trust: trustIn(record, person), record: record?.id ?? '' };
+      return {
+        person,
+        device: undefined,
+        by,
+        held: null,
+        isExpected: true,
+        terms: this.termsOfPerson(person, assignment),
+      };
     }
     const device = this.#deviceOf(caller, token);
     if (decided.linksOnly && !device?.hasProof) return refused('link-required');
@@ -101,13 +140,16 @@ export class HomeworkWorkers {
     if ('as' in caller) return refused('bad-token');
     const placed = this.#admission.place(caller, token);
     if ('ok' in placed) return placed;
+    const { record, fields = null } = placed;
+    const person = nextPerson(decided);
     return {
-      person: nextPerson(decided),
+      person,
       device: token,
-      own: null,
-      isExpected: Boolean(placed.record?.listed),
-      newcomer: { ...placed, fields: { ...placed.fields, devices: [{ token }] } },
-      ...this.termsOf(placed.record?.id, assignment),
+      by: { trust: fields?.unknown ? 'unknown' : 'known', record: record?.id ?? `r${person}` },
+      terms: this.termsOf(record, fields, assignment),
+      held: null,
+      isExpected: Boolean(record?.listed),
+      newcomer: { ...placed, fields: { ...fields, devices: [{ token }] } },
     };
   }
 
@@ -117,15 +159,19 @@ export class HomeworkWorkers {
 
   #workerOn(device: Device, assignment: number): Worker | Refused {
     const { decided } = this.#log;
-    const { own, record, claimed, hasProof, token } = device;
+    const { held, record, part, hasProof, token } = device;
     const name = this.#names.nameOfDevice(device) ?? shownIdOf(device);
-    if (device.student === null && !isAdmissible(decided, claimed ?? record)) return refused('not-on-roster', { name });
-    if (!isAssignedTo(decided, assignment, own)) return refused('not-assigned');
-    const isExpected = hasProof || (claimed ?? record).listed !== null;
-    const worker = { device: token, own, isExpected, ...this.termsOf(record.id, assignment) };
-    const found = personFor(this.#doing(assignment), device);
-    if (typeof found === 'string') return { ...worker, person: found };
-    return { ...worker, person: nextPerson(decided), newcomer: { ...found, name } };
+    if (device.student === null && !isAdmissible(decided, record)) return refused('not-on-roster', { name });
+    if (!isAssignedTo(decided, assignment, held)) return refused('not-assigned');
+    const worker = {
+      device: token,
+      by: { trust: trustOf(record, part), record: record.id },
+      terms: this.termsOf(record, part, assignment),
+      held,
+      isExpected: hasProof || record.listed !== null,
+    };
+    const person = personFor(this.#doing(assignment), device);
+    return person ? { ...worker, person } : { ...worker, person: nextPerson(decided), newcomer: { part, name } };
   }
 
   /** Starts an attempt or a worksheet, and names the person if they are new. */
@@ -144,13 +190,10 @@ export class HomeworkWorkers {
   }
 
   /** A retry runs this too, in case the store failed or the server stopped the first time. */
-  async storeName(
-    { person, assignment }: Pick<Worksheet, 'person' | 'assignment'>,
-    caller: WorkerCaller,
-    token: string,
-  ): Promise<void> {
+  async storeName(person: Person, request: WorkRequest): Promise<void> {
+    const { caller } = request;
     if (this.#names.of(person) === null && !this.#log.decided.deleted.has(person)) {
-      const found = this.find(caller, assignment, token);
+      const found = this.find(request);
       const typed = 'name' in caller && { name: caller.name };
       if (!('ok' in found) && found.newcomer !== undefined)
         this.#names.reserve(person, { ...found.newcomer, ...typed });

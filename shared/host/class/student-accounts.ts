@@ -103,7 +103,7 @@ export class StudentAccounts {
     const record = recordWithLink(this.#names.register, link);
     if (refusal !== null || record === null) return refusal ?? refused('changed-meanwhile');
     const student = await this.#admission.arrive(
-      { name, part: record.parts[0], fields: { confirmed: true } },
+      { name, part: record.parts[0], fields: { confirmed: true, joined: this.#admission.joinedNow() } },
       this.#deps.ids.tokenHash(link),
       true,
     );

@@ -22,6 +22,8 @@ import { bestSubject, highlightedSubject, previewOf, shortlistOf } from './discu
 import type { GameMarker } from './game-marker.ts';
 import type { TermTracker } from './term-keeper.ts';
 import type { SubjectSource } from '../../class/steps/step-rules.ts';
+import { pairedWith } from '../../class/students/devices.ts';
+import { partIn } from '../../class/students/records.ts';
 
 /** The instructor's rate limit is higher, because they act for a whole class. */
 const PAYER = { who: 'instructor', times: 8 };
@@ -173,7 +175,11 @@ export class TeachingCommands {
 
   /** The student's homework pseudonyms. Empty if they are also in the class under another name, so that their homework is kept. */
   #peopleOf(student: string): readonly string[] {
-    const others = this.#names.recordOf(student)?.pseudonyms.filter((who) => who !== student) ?? [];
+    const record = this.#names.recordOf(student);
+    const part = partIn(record, student);
+    // An unknown device takes only its own homework with it.
+    const whose = record && part?.unknown ? pairedWith(record, part) : record;
+    const others = whose?.pseudonyms.filter((who) => who !== student) ?? [];
     return others.some((who) => who.startsWith('s')) ? [] : others;
   }
 

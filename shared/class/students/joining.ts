@@ -1,0 +1,40 @@
+/** What had ended before a student was first listed or seen. They aren't marked for it, unless they have done it. */
+import type { ClassState } from '../model/class.ts';
+import type { Assignment } from '../model/homework.ts';
+import type { Joined } from '../model/people.ts';
+import type { Section } from '../model/sections.ts';
+import { currentTraits } from '../model/step-traits.ts';
+import { deadlineFor } from '../state/assignments.ts';
+import { isGuest, sittingOf, sittingsOf } from '../state/sittings.ts';
+
+/** Undefined if nothing can have ended yet. */
+export function joinedNow({ meeting, plan, assignments, marking }: ClassState, at: number): Joined | undefined {
+  const sittings = currentTraits(plan).isWrapUp ? meeting : meeting - 1;
+  const uploads = marking.uploads?.length ?? 0;
+  if (sittings + assignments.length + uploads === 0) return undefined;
+  const closed = assignments.flatMap(({ open, gone }, i) => (open || gone ? [] : i + 1));
+  return { at, sittings, uploads, homework: assignments.length, ...(closed.length > 0 && { closed }) };
+}
+
+/** Whether every sitting of the meeting that this section could come to was over. */
+export function joinedAfterMeeting(
+  state: ClassState,
+  joined: Joined | undefined,
+  meeting: number,
+  section: Section | null,
+): boolean {
+  const own = sittingsOf(state, meeting).filter((sitting) => !isGuest(sittingOf(state, sitting), section));
+  return joined !== undefined && own.length > 0 && own.every((sitting) => sitting <= joined.sittings);
+}
+
+/** A later deadline or an extension assigns the homework after all. */
+export function joinedAfterHomework(
+  joined: Joined | undefined,
+  number: number,
+  assignment: Assignment,
+  { extension = 0, section }: { readonly extension: number | undefined; readonly section: Section | null },
+): boolean {
+  if (joined === undefined || number > joined.homework || extension > joined.at) return false;
+  const wasClosed = !assignment.open && joined.closed?.includes(number) === true;
+  return wasClosed || (deadlineFor(assignment, section) ?? Infinity) <= joined.at;
+}

@@ -1,0 +1,124 @@
+/** The instructor's ways to say whose work it is: merging records, separating them, and giving a device to another student. */
+import type { Joined, RecordId } from '../model/people.ts';
+import { pruneReplacements } from './adjustments.ts';
+import {
+  addedTo,
+  NO_HOLDING,
+  partsHeldWith,
+  partWith,
+  PRECEDENCE,
+  recordOf,
+  withoutPseudonyms,
+  withRecords,
+  type Holding,
+  type Register,
+  type StoredRecord,
+  type StudentRecord,
+} from './records.ts';
+
+/** Merges two records. If one is on the roster, the other is always merged into it. */
+export function mergeRecords(register: Register, from: StudentRecord, into: StudentRecord): Register | 'both-listed' {
+  if (from.id === into.id) return register;
+  if (from.listed !== null) return into.listed === null ? mergeRecords(register, into, from) : 'both-listed';
+  return mergeRecordInto(register, from, into);
+}
+
+export function mergeRecordInto(register: Register, from: StudentRecord, into: StudentRecord): Register {
+  const added = pruneReplacements(from.parts).map((part) => ({ ...part, into: part.into ?? into.id }));
+  const parts = [...pruneReplacements(into.parts), ...added].map((part, rank) =>
+    rank === 0 ? part : { ...part, rank },
+  );
+  return withRecords(register, parts);
+}
+
+/** Proof was for the student whom a device leaves. */
+const withoutProof = ({ devices }: Holding): Holding => ({
+  devices: devices?.map(({ token }) => ({ token })),
+  confirmed: undefined,
+  doubt: undefined,
+});
+
+/** The device is the first of a student of its own. */
+const AS_FIRST = { unknown: undefined, untold: undefined, precedence: undefined, added: undefined } as const;
+
+/** Merges a record on nobody's word, as when its name fits a roster entry that is in use. Its tries then displace none. */
+export function mergeAsUnknown(
+  register: Register,
+  from: StudentRecord,
+  into: StudentRecord,
+  isTold: boolean,
+): Register {
+  const demoted = (part: StoredRecord): StoredRecord => ({
+    ...part,
+    ...(!part.confirmed && { unknown: true, untold: !isTold || undefined }),
+    precedence: PRECEDENCE.moved,
+  });
+  const [own, ...merged] = from.parts;
+  return mergeRecordInto(register, { ...from, parts: [demoted(own), ...merged.map(demoted)] }, into);
+}
+
+export function unmergeRecord(register: Register, id: RecordId): Register {
+  const part = register.stored.get(id);
+  if (part?.into === undefined) return register;
+  const alone = { ...part, ...AS_FIRST, into: undefined, rank: undefined, apart: true } as const;
+  const apart = withRecords(register, [alone]);
+  const parts = part.added ? (recordOf(apart, id)?.parts ?? []) : [];
+  return withRecords(
+    apart,
+    parts.map((one) => ({ ...one, ...withoutProof(one) })),
+  );
+}
+
+/**
+ * Gives a pseudonym a record of its own. If it had one before a merge, it gets that back with its adjustments. Otherwise the devices
+ * that it shared with other pseudonyms are signed out, because nothing says whose they are.
+ */
+export function separatePseudonym(register: Register, who: string, now: Joined | undefined): Register {
+  const { parts = [] } = recordOf(register, who) ?? {};
+  const source = partWith(register, who);
+  if (source === null) return register;
+  const isAlone = source.pseudonyms.length === 1;
+  if (isAlone && source !== parts[0] && parts.every(({ into }) => into !== source.id))
+    return unmergeRecord(register, source.id);
+  const rest = withoutPseudonyms(withRecords(register, [{ ...source, devices: undefined }]), [who]);
+  const numbered = rest.numbered + 1;
+  const { since, joined = now } = source;
+  const own = { id: `r${numbered}`, pseudonyms: [who], apart: true, since, joined } as const;
+  return withRecords({ ...rest, numbered }, [{ ...own, ...(isAlone && withoutProof(source)) }]);
+}
+
+/**
+ * Takes the pseudonyms and devices of these stored records into new ones, which `place` completes. What the instructor has entered,
+ * and any link, stay where they are.
+ */
+export function withHoldingsMoved(
+  register: Register,
+  parts: readonly StoredRecord[],
+  place: (moved: StoredRecord, first: RecordId) => StoredRecord,
+): Register {
+  const idAt = (i: number): RecordId => `r${register.numbered + 1 + i}`;
+  const moved = parts.map(({ pseudonyms, devices, since, lockedOut, precedence, joined }, i) =>
+    place({ id: idAt(i), pseudonyms, devices, since, lockedOut, precedence, joined, holder: idAt(0) }, idAt(0)),
+  );
+  const emptied = parts.map((part) => ({ ...part, ...NO_HOLDING, pseudonyms: [] }));
+  const spent = parts.filter(({ added }) => added).map(({ id }) => id);
+  return withRecords({ ...register, numbered: register.numbered + parts.length }, [...emptied, ...moved], spent);
+}
+
+/** Gives a pseudonym's device, and those paired with it, to another student. Without one, they become a student of their own. */
+export function withWorkMoved(
+  register: Register,
+  who: string,
+  to: StudentRecord | null,
+  now: Joined | undefined,
+): Register {
+  const record = recordOf(register, who);
+  const part = partWith(register, who);
+  if (record === null || part === null) return register;
+  return withHoldingsMoved(register, partsHeldWith(record, part), (moved, first) => {
+    const own = { ...moved, ...withoutProof(moved) };
+    if (to !== null) return { ...own, ...addedTo(to), unknown: true, precedence: PRECEDENCE.moved };
+    const whose = own.id === first ? ({ apart: true } as const) : ({ into: first, rank: 1, added: true } as const);
+    return { ...own, precedence: undefined, joined: own.joined ?? now, ...whose };
+  });
+}
