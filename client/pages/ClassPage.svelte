@@ -32,7 +32,7 @@
                 {#snippet children(HomeworkList)}<HomeworkList view={{ code, homework }} {name} />{/snippet}
               </Later>
             {/snippet}
-            {#snippet instead()}<DeviceButton kind="enter" />{/snippet}
+            {#snippet instead(name: string, label?: string)}<DeviceButton kind="enter" {name} {label} />{/snippet}
           </EnterByCode>
         {:else}
           <Joined title={m.class_title({ code: formatCode(code) })} screen={lazyClassPage} {prefetch}>

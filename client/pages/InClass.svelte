@@ -14,7 +14,6 @@
   import RoomNote from '../ui/parts/RoomNote.svelte';
   import ClassBar from '../class/student/ClassBar.svelte';
   import { ClassModel } from '../class/model/class-model.svelte.ts';
-  import ApartNotice from '../class/student/devices/ApartNotice.svelte';
   import HandButton from '../class/student/HandButton.svelte';
   import OutOfClass from '../class/student/OutOfClass.svelte';
   import NoticeBoard from '../game/room/notices/NoticeBoard.svelte';
@@ -92,9 +91,7 @@
   {:else}
     <RehearsalBadge rehearsal={view.rehearsal} />
     {#if view.absent || (view.recess && model.debrief.cursor === null)}
-      <NoticeBoard {model}>
-        {#if view.provisional}<ApartNotice code={credential.code} />{/if}
-      </NoticeBoard>
+      <NoticeBoard {model} />
       <OutOfClass {view} onattend={attend} onmarks={() => (showsMarks = true)} />
     {:else}
       <Later part={() => import('./StudentPages.svelte')}>

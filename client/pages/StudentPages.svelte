@@ -23,7 +23,6 @@
   import NudgeNotice from '../class/student/NudgeNotice.svelte';
   import { newStuckReporter } from '#shared/wire/stumbles.ts';
   import WaitingRoom from '../class/student/WaitingRoom.svelte';
-  import ApartNotice from '../class/student/devices/ApartNotice.svelte';
 
   interface Props {
     model: ClassModel;
@@ -170,7 +169,6 @@
 
 {#snippet classNotices(offer: Snippet)}
   <ResumedNotice credentials={classCredentials} code={view.code} name={view.name} {acts} {onswitch} />
-  {#if view.provisional && !acts}<ApartNotice code={view.code} />{/if}
   {#if visit !== null}<Notice icon="person" onclose={() => (closedAt = view.activity.kind)}>{visit}</Notice>{/if}
   {#if isPaused}<Notice icon="pause">{m.class_paused()}</Notice>{/if}
   {#if newSeat !== null}<NewSeat of={view} {...newSeat} onclose={() => rememberSeat('known')} />{/if}

@@ -141,7 +141,7 @@ interface Data {
   readonly openClass: { readonly code: string; readonly token: string; readonly tied?: true };
   readonly attend: Joined & Provisional;
   /** A code with which another device becomes this student's, and the seconds for which it is valid. */
-  readonly offerPin: { readonly pin: string; readonly seconds: number };
+  readonly offerPin: { readonly pin: string; readonly seconds: number; readonly name?: string };
   readonly pair: Joined;
   /** `flagged`: the device has handed in work, which stays under the name. */
   readonly namesake: { readonly flagged?: true };

@@ -105,5 +105,7 @@ export function homeworkProgressOf(
     .filter(({ state }) => state !== 'unassigned');
   // A game may be played many times, so its attempts would count a student twice.
   const begun = given.filter(({ computed }) => computed !== null).length;
-  return { count: Math.min(begun, assignment.scored), all: given.length, begun };
+  // A student may finish a worksheet's tasks on several devices, none of which has done them all.
+  const finished = 'task' in assignment ? given.filter(({ computed }) => computed === 100).length : assignment.scored;
+  return { count: Math.min(begun, finished), all: given.length, begun };
 }

@@ -5,6 +5,7 @@
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import HomeworkList from '../student/HomeworkList.svelte';
   import MeetingMarks from '../student/MeetingMarks.svelte';
+  import EarlierTry from '../student/devices/EarlierTry.svelte';
   import Quiz from '../student/Quiz.svelte';
   import { m } from '#messages';
   import WithAnyProtocol from '../../ui/parts/WithAnyProtocol.svelte';
@@ -74,6 +75,7 @@
   <div class="page-body narrow question-page one-column stack-3">
     <h1 class="eyebrow">{m.plan_ticket()}</h1>
     {#if screen === 'wrap-up'}<p role="status">{m.quiz_extra_time()}</p>{/if}
+    {#if view.provisional && quiz.answered === 0}<EarlierTry />{/if}
     <WithAnyProtocol of={view}>
       <Quiz {quiz} send={model.study}><HomeworkList {view} /></Quiz>
     </WithAnyProtocol>

@@ -5,7 +5,6 @@
   import { timeWords } from '../../ui/words/dates.ts';
   import { sentenceGap } from '../../ui/words/text.ts';
   import type { LiveTerms } from './live-terms.svelte.ts';
-  import ApartNotice from './devices/ApartNotice.svelte';
 
   /** What can't wait until the homework is done: a meeting that is under way, and a deadline that is near. */
   let { code, live }: { code: string; live: LiveTerms } = $props();
@@ -19,7 +18,7 @@
 </script>
 
 <div class="sticky-top" role="status">
-  {#if terms?.provisional}<ApartNotice {code} />{/if}
+  {#if live.isLate}<Notice icon="wait">{m.assignment_late()}</Notice>{/if}
   {#if terms?.meetingOn}
     <Notice icon="person">
       {m.homework_meeting_on()}{sentenceGap()}<a class="bold" href={withBase(`/class/${code}`)}>
@@ -27,7 +26,7 @@
       </a>
     </Notice>
   {/if}
-  {#if terms?.until && isReaders && !live.isClosed && minutes < NEAR_MINUTES}
+  {#if terms?.until && isReaders && !live.isClosed && !live.isLate && minutes < NEAR_MINUTES}
     <Notice icon="wait">
       {m.assignment_near({ time: timeWords(terms.until) })}{sentenceGap()}<b role="timer" aria-live="off">
         {m.assignment_minutes_left({ count: minutes })}

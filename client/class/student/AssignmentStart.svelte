@@ -30,6 +30,7 @@
   import { offerToDeleteData } from '../../replay/library/LeftBehind.svelte';
   import AssignmentNotices from './AssignmentNotices.svelte';
   import DeviceButton from './devices/DeviceButton.svelte';
+  import EarlierTry from './devices/EarlierTry.svelte';
   import { signOutWords } from './devices/sign-out-words.ts';
   import { LiveTerms, type Terms } from './live-terms.svelte.ts';
   import type { IdentityControls } from './StudentIdentity.svelte';
@@ -159,7 +160,7 @@
 {/snippet}
 
 {#snippet useCode()}
-  {#if !isUsedHere}<DeviceButton kind="enter" />{/if}
+  {#if !isUsedHere}<DeviceButton kind="enter" {name} label={m.door_yes_code()} />{/if}
 {/snippet}
 
 {#snippet closed()}
@@ -203,15 +204,15 @@
         />
         <JoinQuestion
           {questions}
-          taken={
-            isUsedHere
-              ? { words: m.door_taken(), me: m.door_confirm() }
-              : { words: m.assignment_taken(), me: m.assignment_without_code() }
-          }
+          taken={{ words: m.door_taken(), me: isUsedHere ? m.door_confirm() : m.door_yes_no_code() }}
           onanswer={(answer: JoinAnswer) => void begin(answer)}
           instead={useCode}
           onme={beginAs}
         />
+      {/if}
+      {#if card.triedElsewhere}<p class="callout">{m.device_tried_elsewhere()}</p>{/if}
+      {#if 'lesson' in card && (card.provisional || (questions.current?.code === 'name-taken' && !isUsedHere))}
+        <EarlierTry />
       {/if}
       <p class="quiet">{m.assignment_seen()}</p>
       <ul class="stack-1">
@@ -241,7 +242,7 @@
     <div class="stack-1 ruled">
       <p class="wrap-2">
         <a class="button" href={withBase(`/class/${code}`)}>{m.assignment_class()}</a>
-        <DeviceButton kind={live.terms?.provisional ? 'apart' : 'add'} />
+        <DeviceButton kind={live.terms?.provisional ? 'unknown' : 'add'} />
         {#if hasLink}
           <button class="button" aria-describedby={uid} onclick={signOut}>{m.class_sign_out()}</button>
         {:else}
@@ -253,7 +254,7 @@
       <p class="quiet small" id={uid}>{signOutWords(hasLink)}</p>
     </div>
   {:else if questions.current?.code !== 'name-taken'}
-    <p><DeviceButton kind="enter" /></p>
+    <p><DeviceButton kind="enter" {name} /></p>
   {/if}
 {/snippet}
 

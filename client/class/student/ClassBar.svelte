@@ -62,13 +62,13 @@
         </p>
       {/if}
       <button class="button" aria-haspopup="dialog" onclick={onmarks}>{m.own_term()}</button>
-      <DeviceButton kind={view.provisional ? 'apart' : 'add'} />
+      <DeviceButton kind={view.provisional ? 'unknown' : 'add'} />
       <button class="button" onclick={onswitch}>{m.door_switch()}</button>
       <SureButton sure={m.class_sign_out_sure()} describedby={uid} onsure={signOut}>{m.class_sign_out()}</SureButton>
       <p class="quiet small" id={uid}>{signOutWords(isLink)}</p>
       <div class="stack-1 ruled">
         <p class="quiet small" id="{uid}-leave">{m.class_leave_words()}</p>
-        <TickBox class="small" label={m.class_leave_delete()} bind:checked={asksDeletion} />
+        {#if !view.provisional}<TickBox class="small" label={m.class_leave_delete()} bind:checked={asksDeletion} />{/if}
         <SureButton sure={m.class_leave_sure()} describedby="{uid}-leave" onsure={() => void leave()}>
           {m.class_leave()}
         </SureButton>

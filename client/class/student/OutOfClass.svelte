@@ -8,6 +8,7 @@
   import Later from '../../ui/parts/Later.svelte';
   import PersonName from '../../game/room/PersonName.svelte';
   import { isTodaysSitting } from '../meetings/dates.ts';
+  import DeviceButton from './devices/DeviceButton.svelte';
   import HomeworkList from './HomeworkList.svelte';
 
   let { view, onattend, onmarks }: { view: StudentView; onattend: () => void; onmarks: () => void } = $props();
@@ -33,7 +34,10 @@
     </p>
   </div>
   {#if !view.recess && view.lockedOut}
-    <p class="card pad-4" role="status">{m.device_locked_out()}</p>
+    <div class="card stack-2 pad-4">
+      <p role="status">{m.device_locked_out()}</p>
+      <DeviceButton kind="unknown" />
+    </div>
   {:else if !view.recess}
     <div class="card stack-2 pad-4">
       <p class="breaks" role="status">

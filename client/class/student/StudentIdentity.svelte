@@ -112,8 +112,8 @@
   }
 
   function look(): void {
-    const pin = takeOpenedPin();
-    if (pin !== null) deviceTask = { kind: 'scanned', pin };
+    const scanned = takeOpenedPin();
+    if (scanned !== null) deviceTask = { kind: 'enter', ...scanned };
     const opened = takeOpenedLink('class', code);
     if (opened !== null) void preview(opened.secret);
   }

@@ -22,6 +22,7 @@
   import DesignTask from './DesignTask.svelte';
   import type { LiveTerms } from './live-terms.svelte.ts';
   import PuzzleTask from './PuzzleTask.svelte';
+  import EarlierTry from './devices/EarlierTry.svelte';
   import Quiz from './Quiz.svelte';
   import Fault from '../../ui/parts/Fault.svelte';
 
@@ -162,6 +163,7 @@
     <h1 class="eyebrow breaks"><bdi>{title}</bdi></h1>
     {#if isClosed}{@render closed()}{/if}
     {#if quiz !== null && (isInExam || items.length === 0)}
+      {#if live.terms?.provisional && quiz.answered === 0 && quiz.mastery === undefined}<EarlierTry />{/if}
       {#key isClosed}
         <Quiz {quiz} {send} {isWithheld} {isClosed}><p>{m.assignment_told()}</p></Quiz>
       {/key}

@@ -32,7 +32,10 @@ export class LiveTerms {
     return (until ?? Infinity) - now - Math.max(0, this.#clock.now - this.#seenAt);
   });
   readonly hasPassed = $derived(this.left <= 0);
-  readonly isClosed = $derived(this.terms?.open === false || this.left <= -CONFIRM_MS);
+  readonly #isOver = $derived(this.terms?.open === false || this.left <= -CONFIRM_MS);
+  /** An unknown device isn't told whether its student has an extension, so it may go on. */
+  readonly isLate = $derived(this.#isOver && this.terms?.provisional === true);
+  readonly isClosed = $derived(this.#isOver && !this.isLate);
 
   /** `as` gives the token by which the server knows the reader. `ongone` is called if the assignment was deleted. */
   constructor(code: string, card: AssignmentCard, as: () => string | null, ongone: () => void) {

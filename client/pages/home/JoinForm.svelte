@@ -10,6 +10,8 @@
   import type { Reply } from '../../platform/net/response.ts';
   import { enterByName, lookUpCode } from '../../platform/net/join-requests.ts';
   import { JoinQuestions, type JoinAnswer } from '../../game/room/joining/join-questions.svelte.ts';
+  import { handOver } from '../../game/room/joining/handed-over.ts';
+  import { classCredentials } from '../../platform/net/student-credentials.ts';
   import { JoinBackoff } from '../../platform/net/join-backoff.svelte.ts';
   import Later from '../../ui/parts/Later.svelte';
   import JoinRetryNotice from '../../ui/parts/JoinRetryNotice.svelte';
@@ -60,7 +62,11 @@
     target = { of, code: wanted };
     card = 'class' in looked ? looked.class : null;
     const reply = await enterByName(of, wanted, questions.introduce(answer));
-    return reply.ok ? { ok: true, go: () => goTo(of, reply.code) } : reply;
+    if (reply.ok) return { ok: true, go: () => goTo(of, reply.code) };
+    if (of === 'room' || reply.code !== 'name-taken' || classCredentials.all(wanted).length > 0) return reply;
+    // The class's own form also offers to pair this device with the student's other one.
+    handOver({ name, isPressed: true });
+    return { ok: true, go: () => goToClass(wanted) };
   }
 
   function goTo(of: 'class' | 'room', wanted: string): Promise<unknown> {

@@ -71,7 +71,8 @@ export const JOIN_METHODS: Readonly<Record<'room' | 'class', Entrance>> = {
   },
   class: {
     credentials: classCredentials,
-    join: (credential, said) => sharedRequester(credential.code)('attend', { ...credential, ...said }),
+    join: (credential, said) =>
+      sharedRequester(credential.code)('attend', { ...credential, ...said, returning: false }),
     nameOf: async (connection, credential) => {
       const reply = await connection.request('enterClass', { ...credential, attended: 0 });
       if (!reply.ok) return reply;

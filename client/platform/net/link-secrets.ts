@@ -61,10 +61,12 @@ export function holdOpenedLink(kind: 'class' | 'desk', code: string, secret: str
 }
 
 /** The code for adding a device that this tab was opened with, if any. It leaves the address bar. */
-export function takeOpenedPin(): string | null {
-  const pin = /^#pin-(\d+)/.exec(location.hash)?.[1] ?? null;
-  if (pin !== null) history.replaceState(history.state, '', location.pathname + location.search);
-  return pin;
+export function takeOpenedPin(): { readonly pin: string; readonly name: string } | null {
+  const pin = /^#pin-(\d+)/.exec(location.hash)?.[1];
+  if (pin === undefined) return null;
+  const name = new URLSearchParams(location.hash).get('name') ?? '';
+  history.replaceState(history.state, '', location.pathname + location.search);
+  return { pin, name };
 }
 
 export function forgetOpenedLink(kind: 'class' | 'desk', code: string): void {

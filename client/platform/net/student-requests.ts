@@ -9,7 +9,7 @@ import { sharedRequester } from './kept-connections.ts';
 import type { Reply } from './response.ts';
 import { classCredentials, credentialsNamed, keepPersonalLink, rememberAttempt } from './student-credentials.ts';
 
-/** The token that this tab has had so far, whose work may wait under the name of a link's owner. */
+/** The token that this tab has had so far, which may have worked under the name of a link's owner. */
 function earlierToken(code: string): { readonly token?: string } {
   const credential = classCredentials.recall(code);
   return credential === null ? {} : { token: credential.token };
@@ -34,8 +34,9 @@ export async function signIn(code: string, link: string, claimed?: string): Prom
 }
 
 /** Makes this tab a device of the student whose other device shows this code. Work that it has done under their name joins. */
-export async function pairDevice(code: string, pin: string): Promise<Reply<'pair'>> {
-  const pair = (token: string): Promise<Reply<'pair'>> => sharedRequester(code)('pair', { code, token, pin });
+export async function pairDevice(code: string, pin: string, name = ''): Promise<Reply<'pair'>> {
+  const pair = (token: string): Promise<Reply<'pair'>> =>
+    sharedRequester(code)('pair', { code, token, pin, ...(name !== '' && { name }) });
   const own = classCredentials.recall(code);
   const joined = own && (await pair(own.token));
   const needsNewToken = joined === null || (!joined.ok && joined.code === 'other-student');

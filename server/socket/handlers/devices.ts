@@ -34,7 +34,10 @@ export const DEVICE_HANDLERS = {
     const device = names.deviceWith(hashToken(token));
     if (device === null || device.own.pseudonyms.length === 0) return refused('bad-token');
     const pin = await pairing.offer(device.token, () => String(randomInt(1e8)).padStart(8, '0'));
-    return typeof pin === 'string' ? { ok: true, pin, seconds: PAIRING_MS / 1000 } : pin;
+    const name = names.nameOfDevice(device);
+    return typeof pin === 'string'
+      ? { ok: true, pin, seconds: PAIRING_MS / 1000, ...(name !== null && { name }) }
+      : pin;
   }),
 
   pair: withClassCode(async (found, { code, token, pin, name: typed }, { deps, throttle }) => {

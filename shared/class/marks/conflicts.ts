@@ -151,6 +151,6 @@ export function deviceViews(state: ClassState, record: StudentRecord): readonly 
     const [who = ''] = pseudonyms;
     const doubt = parts.find((part) => part.doubt)?.doubt;
     const work = scopes.filter((scope) => pseudonyms.some((one) => hasWorkIn(state, scope, one)));
-    return { who, trust: trustIn(record, who), ...(doubt && { doubt }), work: work.map(columnOfScope) };
+    return { who, pseudonyms, trust: trustIn(record, who), ...(doubt && { doubt }), work: work.map(columnOfScope) };
   });
 }

@@ -190,6 +190,11 @@ export function conflictAt({ conflicts }: GradebookRow, column: GradebookColumn)
   return column.part === 'legacy' ? undefined : conflicts?.[`meeting_${column.meeting}`];
 }
 
+export function isFlagged({ columns }: Gradebook, row: GradebookRow, index: number): boolean {
+  const column = columns[index];
+  return column !== undefined && conflictAt(row, column)?.flagged === true;
+}
+
 export const isCounted = ({ leftOut, unmarked }: GradebookColumn): boolean => !leftOut && !unmarked;
 
 /** Whether the student's average is below 50, or their last two dated marks that count are both 0. */

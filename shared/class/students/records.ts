@@ -159,6 +159,7 @@ export interface RecordView extends Omit<RosterEntry, 'name'> {
 export interface DeviceView {
   /** Its first pseudonym. */
   readonly who: string;
+  readonly pseudonyms: readonly string[];
   readonly trust: Trust;
   readonly doubt?: Holding['doubt'];
   readonly work: readonly ColumnId[];

@@ -83,7 +83,11 @@ export class Pairing {
   #offeredTo(open: readonly Offered[], token: string, name: string | undefined): readonly Offered[] {
     const { names } = this.#class;
     const identity = name === undefined ? null : names.identify({ name, identifier: null });
-    const records = identity?.is === 'settled' ? identity.fits : [names.deviceWith(token)?.record ?? []].flat();
+    const users =
+      name === undefined
+        ? [names.deviceWith(token)?.record]
+        : names.typed.alike(name).map((who) => names.recordOf(who));
+    const records = [...users, ...(identity?.is === 'settled' ? identity.fits : [])].flatMap((one) => one ?? []);
     const tokens = new Set(records.flatMap((record) => tokensIn(names.enrolled(), record)));
     return open.filter(([by]) => tokens.has(by));
   }

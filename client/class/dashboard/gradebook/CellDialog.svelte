@@ -20,7 +20,7 @@
   import { ruleListWords } from '#client/ui/words/by-id.ts';
   import { dateWords } from '#client/ui/words/dates.ts';
   import { withIdentifier } from '#client/ui/words/identities.ts';
-  import ClaimCard from '../devices/ClaimCard.svelte';
+  import ConflictCard from '../devices/ConflictCard.svelte';
   import RestartHomework from '../students/RestartHomework.svelte';
   import AdjustmentForm from './AdjustmentForm.svelte';
   import CorrectKey from '../../results/CorrectKey.svelte';
@@ -58,11 +58,6 @@
   const isUngraded = $derived(columnTraits(column).isUngraded || row.ungraded?.includes(column.id) === true);
 
   const adjustment = $derived(row.adjusted?.[column.id]?.adjustment);
-  const claims = $derived(
-    view.claims.filter(({ claim }) =>
-      row.waiting?.some((one) => one.claim === claim && one.marks[book.columns.indexOf(column)]),
-    ),
-  );
   const weakest = $derived(work.answer?.marks.weakest ?? []);
 
   /** Whether the form is open. It starts open for an uploaded mark, which has no evidence to show. */
@@ -169,7 +164,14 @@
   {#if adjustment?.note !== undefined}
     <p class="breaks"><bdi>{adjustment.note}</bdi></p>
   {/if}
-  {#each claims as claim (claim.claim)}<ClaimCard {model} {claim} {book} {row} />{/each}
+  <ConflictCard
+    {model}
+    {book}
+    {row}
+    {column}
+    heading={m.conflict_heading()}
+    ondone={() => void Promise.all([work.refresh(), refresh()])}
+  />
   {#if model.may('marker')}
     <Fold heading={m.book_change()} kept bind:open={isChanging}>
       <div class="stack-3">

@@ -1,7 +1,7 @@
 <script lang="ts">
   import {
     cellOf,
-    hasWaitingWork,
+    isFlagged,
     columnTraits,
     type Gradebook,
     type WorkColumn,
@@ -104,7 +104,7 @@
       <MarkCell
         cell={cellOf(book, row, index, kind)}
         {column}
-        waits={hasWaitingWork(row, index)}
+        isFlagged={isFlagged(book, row, index)}
         onclick={() => oncell(row, column)}
       />
     {/each}

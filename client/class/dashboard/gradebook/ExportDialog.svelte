@@ -1,11 +1,6 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import {
-    countedColumns,
-    hasWaitingWork,
-    type Gradebook,
-    type GradebookColumn,
-  } from '#shared/class/marks/gradebook.ts';
+  import { countedColumns, isFlagged, type Gradebook, type GradebookColumn } from '#shared/class/marks/gradebook.ts';
   import { MARK_KINDS, type MarkKind } from '#shared/class/model/marks.ts';
   import type { DashboardView } from '#shared/wire/class-view.ts';
   import { FILE_TYPES, saveFile } from '#client/platform/browser/save-file.ts';
@@ -100,10 +95,10 @@
   );
   const unsettled = $derived(
     book.rows
-      .filter((row) => row.waiting !== undefined && (section === null || row.section === section))
+      .filter((row) => row.conflicts !== undefined && (section === null || row.section === section))
       .flatMap((row) =>
         chosen
-          .filter((column) => hasWaitingWork(row, book.columns.indexOf(column)))
+          .filter((column) => isFlagged(book, row, book.columns.indexOf(column)))
           .map((column) => m.assign_about({ what: row.name ?? m.room_nameless(), title: columnWords(column) })),
       ),
   );

@@ -3,7 +3,7 @@
   import {
     averageOf,
     cellOf,
-    hasWaitingWork,
+    isFlagged,
     isFallingBehind,
     columnTraits,
     type Gradebook,
@@ -262,7 +262,7 @@
             <MarkCell
               cell={cellOf(shown, row, i, kind)}
               {column}
-              waits={hasWaitingWork(row, i)}
+              isFlagged={isFlagged(book, row, i)}
               onclick={() => openCell(row, column)}
             />
           {/each}

@@ -7,11 +7,10 @@
   interface Props {
     cell: Cell;
     column: GradebookColumn;
-    /** Another device's work for this cell waits to be settled. */
-    waits?: boolean;
+    isFlagged?: boolean;
     onclick: () => void;
   }
-  let { cell, column, waits = false, onclick }: Props = $props();
+  let { cell, column, isFlagged = false, onclick }: Props = $props();
 
   const { state: status, grade, computed, adjustment } = $derived(cell);
   const counts = $derived(grade !== null && isCounted(column));
@@ -20,7 +19,7 @@
     [
       !isNumber && cellWords(cell, column),
       status === 'overridden' && (computed === null ? m.book_set() : m.book_was({ mark: computed })),
-      waits && m.book_second_device(),
+      isFlagged && m.book_flagged(),
       adjustment.note !== undefined && m.book_has_note(),
     ].filter(Boolean),
   );

@@ -6,6 +6,11 @@
     separate: m.history_separate,
     excuse: m.history_excuse_activity,
     unexcuse: m.history_unexcuse_activity,
+    settle: m.history_settle,
+    choose: m.history_choose,
+    approve: m.history_approve,
+    'move-work': m.history_move_work,
+    'discard-work': m.history_discard_work,
   };
 
   export function markChangeWords(change: Partial<MarkChange>, column: GradebookColumn): string {

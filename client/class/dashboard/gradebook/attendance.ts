@@ -22,6 +22,11 @@ export function attendedMeeting(
   };
 }
 
+/** Whether the meeting had ended when the student joined the class. */
+export function joinedAfter(book: Gradebook, { unassigned }: GradebookRow, meeting: number): boolean {
+  return unassigned?.includes(book.columns[columnOf(book, meeting)]?.id ?? '') ?? false;
+}
+
 export const recordsPresentAt = (view: DashboardView, meeting: number): readonly string[] =>
   meeting === view.meeting && !isUnstarted(view) ? view.students.map(({ record }) => record) : [];
 
@@ -33,7 +38,7 @@ export function studentAttendance(
 ): { count: number; all: number } {
   const held = sittingsSoFar(view).filter((one) => one.held);
   const came = held.filter(({ meeting }) => attendedMeeting(book, meeting, recordsPresentAt(view, meeting))(row));
-  const own = held.filter((one) => !isGuest(one, row.section ?? null));
+  const own = held.filter((one) => !isGuest(one, row.section ?? null) && !joinedAfter(book, row, one.meeting));
   const count = (some: readonly Sitting[]): number => new Set(some.map(({ meeting }) => meeting)).size;
   return { count: count(came), all: count([...came, ...own]) };
 }

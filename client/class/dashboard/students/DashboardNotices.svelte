@@ -6,11 +6,11 @@
   import { hidden } from '../../model/hidden.svelte.ts';
   import NamesSwitch from '../../rooms/NamesSwitch.svelte';
   import ApprovalOffer from '../devices/ApprovalOffer.svelte';
-  import ClaimsNotice from '../devices/ClaimsNotice.svelte';
+  import DeviceNotices from '../devices/DeviceNotices.svelte';
   import OutageNotices from '../../homework/OutageNotices.svelte';
   import MatchAccounts from './MatchAccounts.svelte';
 
-  /** What awaits the instructor on every tab: limits that are near, moved deadlines, devices to settle, and campus accounts to match. */
+  /** What awaits the instructor on every tab: limits that are near, moved deadlines, flagged marks, and campus accounts to match. */
   let { model, view }: DashboardProps = $props();
   const SENTENCES = {
     size: m.near_limit_size,
@@ -48,6 +48,6 @@
     </Notice>
   {/if}
 </div>
-<ClaimsNotice {model} {view} />
+<DeviceNotices {model} {view} />
 <ApprovalOffer {model} {view} />
 {#if isMatching}<MatchAccounts {model} {view} onclose={() => (isMatching = false)} />{/if}

@@ -10,13 +10,12 @@
   import Dialog from '#client/ui/parts/Dialog.svelte';
   import Fold from '#client/ui/parts/Fold.svelte';
   import SureButton from '#client/ui/parts/SureButton.svelte';
-  import PersonName from '#client/game/room/PersonName.svelte';
   import { deadlineWords } from '#client/ui/words/dates.ts';
   import { homeworkTitle } from '#client/ui/words/homework.ts';
   import { markKindWords } from '#client/ui/words/marks.ts';
   import { listed } from '#client/ui/words/text.ts';
   import { refusalWords } from '#client/ui/words/refusals.ts';
-  import ApproveDevice from '../devices/ApproveDevice.svelte';
+  import StudentDevices from '../devices/StudentDevices.svelte';
   import SeatActions from './SeatActions.svelte';
   import PickForm from './PickForm.svelte';
   import { watchRecords } from '../../model/records.svelte.ts';
@@ -130,7 +129,6 @@
         </div>
       {/if}
     {/if}
-    {#if student.waitsFor !== undefined}<p class="muted">{m.claim_second_words()}</p>{/if}
     {#if student.asksDeletion}<p class="callout">{m.student_asks_words()}</p>{/if}
   {/if}
   {@render children?.()}
@@ -143,48 +141,25 @@
       run={attempt}
     />
   {/if}
-  {#if student?.unapproved !== undefined && model.may('marker')}
-    <Fold heading={m.approve_title()}>
-      <p class="muted small">{m.approve_words()}</p>
-      <div class="wrap-2">
-        <ApproveDevice {student} onapprove={(command: RecordCommand) => void run(command, m.approve_done)} />
-      </div>
+  {#if student?.devices !== undefined && model.may('marker')}
+    <Fold heading={m.devices_heading()} beside={String(student.devices.length)}>
+      <StudentDevices
+        {model}
+        {student}
+        onapprove={(command: RecordCommand) => void run(command, m.approve_done)}
+        ondone={(words: string) =>
+          void attempt(
+            () => Promise.resolve(null),
+            () => words,
+          )
+        }
+      />
     </Fold>
   {/if}
   {#if view !== null && student !== undefined && model.may('co-instructor')}
     {const { record, aliases, merged } = $derived(student)}
     {const merges = $derived(mergesFor(student, records.all ?? []))}
     <Fold heading={m.student_record()} bind:open={showsRecord}>
-      <section class="stack-2 one-column ruled">
-        <h4 class="heading-3">{m.student_names()}</h4>
-        {#if aliases.length === 0}<p class="quiet">{m.student_names_none()}</p>{/if}
-        {#each aliases as { who, name: typed } (who)}
-          {const isHomework = $derived(who.startsWith('p'))}
-          <div class="spread">
-            <p class="breaks" id="{uid}-{who}">
-              <b><PersonName name={typed} /></b>
-              <span class="muted small">{isHomework ? m.student_in_homework() : m.student_in_meetings()}</span>
-            </p>
-            {#if student.key !== undefined || aliases.length > 1}
-              <SureButton
-                sure={isHomework ? m.student_split_homework_sure() : m.student_split_sure()}
-                describedby="{uid}-{who}"
-                onsure={() =>
-                  void run({ type: 'split', who }, isHomework ? m.student_split_homework_done : m.student_split_done)
-                }
-              >
-                {m.student_split()}
-              </SureButton>
-            {/if}
-          </div>
-        {/each}
-        {#if aliases.length > (student.key === undefined ? 1 : 0)}
-          <p class="muted small">
-            {m.student_split_words()}
-          </p>
-        {/if}
-      </section>
-
       {#if view.assignments.length > 0 && aliases.some(({ who }) => who.startsWith('p'))}
         <section class="stack-2 one-column ruled">
           <h4 class="heading-3" id="{uid}-restart">{m.restart_heading()}</h4>

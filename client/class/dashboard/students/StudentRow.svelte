@@ -30,7 +30,9 @@
       trouble && trouble.kind !== 'away' && formatGameTime(trouble.ms),
       present?.struggle && missedWords(present.struggle),
       stored?.unlisted !== undefined && m.dashboard_unlisted(),
-      stored?.waitsFor !== undefined && m.claim_second(),
+      present &&
+        stored?.devices?.some(({ trust, pseudonyms }) => trust === 'unknown' && pseudonyms.includes(present.student)) &&
+        m.devices_unknown(),
       stored?.asksDeletion && m.students_requests(),
     ].filter(Boolean),
   );

@@ -67,9 +67,7 @@ export function studentListRows(
       ...rowOf(one.student, one),
       ...(people[i] && { present: { ...one, ...people[i] } }),
     })),
-    ...records
-      .filter(({ record, waitsFor }) => !come.has(record) && waitsFor === undefined)
-      .map((one) => rowOf(one.record, one)),
+    ...records.filter(({ record }) => !come.has(record)).map((one) => rowOf(one.record, one)),
   ].sort(byName);
 }
 

@@ -2,7 +2,7 @@
 import { cellOf, type Cell, type Gradebook } from '#shared/class/marks/gradebook.ts';
 import type { Sitting } from '#shared/class/model/sections.ts';
 import { inSection } from '../../meetings/sections.ts';
-import { attendedMeeting, columnOf } from '../gradebook/attendance.ts';
+import { attendedMeeting, columnOf, joinedAfter } from '../gradebook/attendance.ts';
 
 export interface AttendanceCount {
   readonly count: number;
@@ -17,7 +17,7 @@ export function sittingAttendance(
   { meeting, section }: Sitting,
   here: readonly string[] = [],
 ): AttendanceCount {
-  const rows = inSection(enrolled(book), section);
+  const rows = inSection(enrolled(book), section).filter((row) => !joinedAfter(book, row, meeting));
   return { count: rows.filter(attendedMeeting(book, meeting, here)).length, all: rows.length };
 }
 

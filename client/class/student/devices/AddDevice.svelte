@@ -36,7 +36,10 @@
     <p class="breaks">{m.device_add_how({ address: asTyped(address), button: m.device_enter() })}</p>
     <div class="pin">
       <p class="heading-6" translate="no" role="status">{formatCode(offer.pin)}</p>
-      <QrCode text="{address}#pin-{offer.pin}" label={m.device_add_qr()} />
+      <QrCode
+        text="{address}#pin-{offer.pin}&{new URLSearchParams({ name: offer.name ?? '' })}"
+        label={m.device_add_qr()}
+      />
     </div>
     <p class="small muted">{m.device_add_once({ minutes: Math.round(offer.seconds / 60) })}</p>
   {:else}

@@ -1,12 +1,12 @@
 <script lang="ts">
   import { m } from '#messages';
-  import { deviceDialogOpener } from './device-task.ts';
+  import { deviceDialogOpener, type DeviceTask } from './device-task.ts';
 
-  let { kind }: { kind: 'add' | 'enter' | 'apart' } = $props();
+  let { kind, name, label }: DeviceTask & { label?: string | undefined } = $props();
 
   const open = deviceDialogOpener();
 </script>
 
-<button class="button" type="button" aria-haspopup="dialog" onclick={() => open({ kind })}>
-  {kind === 'add' ? m.device_add() : m.device_enter()}
+<button class="button" type="button" aria-haspopup="dialog" onclick={() => open({ kind, name })}>
+  {label ?? (kind === 'add' ? m.device_add() : m.device_enter())}
 </button>

@@ -20,21 +20,25 @@
 
   let refusal = $state.raw<Failure | null>(null);
 
+  let isFlagged = $state(false);
+
   async function declareNamesake({ token }: Credential): Promise<void> {
     const reply = await withRetry(() => sharedRequester(code)('namesake', { code, token }));
-    if (reply.ok) onchange();
-    else refusal = reply;
+    if (!reply.ok) refusal = reply;
+    else if (reply.flagged) isFlagged = true;
+    else onchange();
   }
 </script>
 
 {#if task.kind === 'add' && credential !== null}
   <AddDevice {credential} {onclose} />
 {:else}
-  <EnterPin {code} scanned={task.kind === 'scanned' ? task.pin : ''} onpaired={onchange} {onclose}>
-    {#if task.kind === 'apart' && credential !== null}
+  <EnterPin {code} name={task.name} scanned={task.pin} onpaired={onchange} {onclose}>
+    {#if task.kind === 'unknown' && credential !== null}
       <div class="stack-2 ruled">
         <p class="muted">{m.device_without()}</p>
-        <p><button class="button" onclick={() => void declareNamesake(credential)}>{m.door_namesake()}</button></p>
+        <p><button class="button" onclick={() => void declareNamesake(credential)}>{m.device_namesake()}</button></p>
+        <p class="bold no-gap" role="status">{isFlagged ? m.device_namesake_flagged() : ''}</p>
         <Fault of={refusal} />
       </div>
     {/if}

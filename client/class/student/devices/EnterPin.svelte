@@ -11,13 +11,14 @@
   /** Takes the code that the student's other device shows. A scanned code waits for a press too, as anybody can send a link. */
   interface Props {
     code: string;
-    scanned?: string;
+    name?: string | undefined;
+    scanned?: string | undefined;
     onpaired: () => void;
     onclose: () => void;
     /** What to do without a code. */
     children?: Snippet;
   }
-  let { code, scanned = '', onpaired, onclose, children }: Props = $props();
+  let { code, name = '', scanned = '', onpaired, onclose, children }: Props = $props();
 
   let typed = $state(untrack(() => scanned));
   let error = $state.raw<(() => string) | null>(null);
@@ -29,7 +30,7 @@
     error = pin.length === 8 ? null : m.device_pin_length;
     if (isBusy || error !== null) return;
     isBusy = true;
-    const reply = await withRetry(() => pairDevice(code, pin));
+    const reply = await withRetry(() => pairDevice(code, pin, name.trim()));
     isBusy = false;
     if (reply.ok) onpaired();
     else error = () => refusalWords(reply);

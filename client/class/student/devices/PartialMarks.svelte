@@ -11,7 +11,7 @@
 <div class="callout stack-2">
   <p>{m.device_partial()}</p>
   {#if view.provisional}
-    <p><DeviceButton kind="apart" /></p>
+    <p><DeviceButton kind="unknown" /></p>
   {/if}
   <SignInButton purpose={{ kind: 'study', code: view.code }} />
 </div>

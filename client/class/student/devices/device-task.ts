@@ -1,9 +1,13 @@
 import { getContext, setContext } from 'svelte';
 
-/** `add`: show a code for another device. `enter`: type one. `apart`: the same, for a device whose work is kept apart. */
-export type DeviceTask =
-  | { readonly kind: 'add' | 'enter' | 'apart' }
-  | { readonly kind: 'scanned'; readonly pin: string };
+/** `add`: show a code for another device. `enter`: type one. `unknown`: the same, on a device that has typed a name in use. */
+export interface DeviceTask {
+  readonly kind: 'add' | 'enter' | 'unknown';
+  /** The student's name, if it is known. The server then checks the code against theirs alone. */
+  readonly name?: string | undefined;
+  /** A code that was scanned. */
+  readonly pin?: string;
+}
 
 type Opener = (task: DeviceTask) => void;
 

@@ -1,11 +1,12 @@
 <script lang="ts">
-  import { onDestroy, untrack } from 'svelte';
+  import { onDestroy, untrack, type Snippet } from 'svelte';
   import type { SelfIdentification } from '#shared/class/students/identify.ts';
   import { refused } from '#shared/wire/refusal.ts';
   import { CLAIM_EXPIRY_MS } from '#shared/wire/wire.ts';
   import { m } from '#messages';
   import { claimMembership, enterByName } from '#client/platform/net/join-requests.ts';
   import type { Failure } from '#client/platform/net/retry-when-busy.ts';
+  import { credentialsNamed } from '#client/platform/net/student-credentials.ts';
   import { refusalWords } from '#client/ui/words/refusals.ts';
   import type { JoinQuestions, JoinAnswer } from './join-questions.svelte.ts';
   import JoinQuestion from './JoinQuestion.svelte';
@@ -17,14 +18,17 @@
     onanswer: (answer: JoinAnswer) => void;
     /** Called after admission. This browser then holds the membership. */
     onback: () => unknown;
+    /** The way in with a code from another device. */
+    instead?: Snippet | undefined;
   }
-  let { of, code, questions, onanswer, onback }: Props = $props();
+  let { of, code, questions, onanswer, onback, instead }: Props = $props();
 
   const EVERY_MS = 3000;
   /** Temporary refusals. The request may still succeed after one of them. */
   const TEMPORARY: ReadonlySet<string> = new Set(['offline', 'too-many', 'too-fast', 'store-down', 'moved']);
 
   let refusal = $state.raw<Failure | null>(null);
+  const offersCode = $derived(instead !== undefined && credentialsNamed(code, questions.said.name).length === 0);
   let closed = false;
   onDestroy(() => {
     closed = true;
@@ -90,8 +94,9 @@
   taken={
     of === 'room'
       ? { words: m.class_claim_question(), me: m.class_claim() }
-      : { words: m.door_taken(), me: m.door_confirm() }
+      : { words: m.door_taken(), me: offersCode ? m.door_yes_no_code() : m.door_confirm() }
   }
+  instead={offersCode ? instead : undefined}
   status={questions.isWaiting || refusal !== null ? status : undefined}
   onanswer={(answer: JoinAnswer) => {
     refusal = null;

@@ -1,18 +1,3 @@
-<script lang="ts" module>
-  /** What was done on the form of the wrong kind of page, such as a room's for a class's code. */
-  interface Entry {
-    readonly name: string;
-    readonly isPressed: boolean;
-  }
-  let handedOver: Entry | null = null;
-
-  function takeEntry(): Entry | null {
-    const entry = handedOver;
-    handedOver = null;
-    return entry;
-  }
-</script>
-
 <script lang="ts">
   import { onDestroy, onMount, tick, untrack, type Snippet } from 'svelte';
   import { findProtocol } from '#shared/engine/game/protocol-id.ts';
@@ -33,6 +18,7 @@
   import TextField from '#client/ui/parts/TextField.svelte';
   import { offeredProtocols } from '#client/protocol.ts';
   import { JoinQuestions, type JoinAnswer } from './join-questions.svelte.ts';
+  import { handOver, takeEntry } from './handed-over.ts';
   import AdmissionRequest from './AdmissionRequest.svelte';
   import RoomNote from '#client/ui/parts/RoomNote.svelte';
   import { isSoloCode } from '#client/platform/net/solo-room-code.ts';
@@ -45,8 +31,8 @@
     onentered: () => void;
     /** Lists a class's homework, which can be done without joining, for the name that has been typed. */
     homework?: Snippet<[readonly OpenHomework[], string]>;
-    /** Another way in, shown under the form. */
-    instead?: Snippet;
+    /** Another way in, for the name that has been typed. It is shown under the form, or as an answer with this label. */
+    instead?: Snippet<[name: string, label?: string]>;
   }
   let { code, of, onform, onentered, homework, instead }: Props = $props();
 
@@ -105,7 +91,7 @@
     if (reply === null) return;
     // The code may be a class's instead of a room's, or the reverse, and each kind has its own page.
     if (reply.ok && !(of in reply)) {
-      handedOver = { name, isPressed };
+      handOver({ name, isPressed });
       void (of === 'room' ? goToClass(code) : goToRoom(code));
       return;
     }
@@ -156,6 +142,7 @@
   });
 </script>
 
+{#snippet useCode()}{@render instead?.(name, m.door_yes_code())}{/snippet}
 {#snippet offer()}{#if card?.homework}{@render homework?.(card.homework, name)}{/if}{/snippet}
 
 <Page title={words.title(shown)}>
@@ -196,6 +183,7 @@
             {questions}
             onanswer={(answer: JoinAnswer) => void enter(answer)}
             onback={onentered}
+            instead={instead && useCode}
           />
         {/if}
         {#if backoff.again !== null}
@@ -215,7 +203,7 @@
           </button>
         {/if}
       {/each}
-      {#if looked !== null && card?.rehearsal === undefined}{@render instead?.()}{/if}
+      {#if looked !== null && card?.rehearsal === undefined && !isQuestioned}{@render instead?.(name)}{/if}
       {#if !leadsWithHomework}{@render offer()}{/if}
     </section>
   {:else if looked.code === 'unknown-room' && isSoloCode(code)}
