@@ -7,6 +7,7 @@ import { isPlayable, type BaseProtocols } from '../full-protocol.ts';
 import type { Registry } from './base/registry.ts';
 import { Classes } from './class/classes.ts';
 import type { Classroom } from './class/classroom.ts';
+import { trustedTime } from './base/clock-history.ts';
 import type { HostDeps } from './base/deps.ts';
 import { Outages } from './base/outages.ts';
 import type { ServerStore } from './base/store.ts';
@@ -50,10 +51,10 @@ export function createHost({
     },
   });
   const { commit } = roomDeps;
-  const outages = new Outages(deps, (outage) => {
+  const outages = new Outages(deps, () => {
     for (const { code, downtime } of classes) {
-      downtime.moveDeadlines(outage).catch((error: unknown) => {
-        log.error({ error, class: code }, 'failed to move the deadlines that passed in an outage');
+      downtime.moveDeadlines().catch((error: unknown) => {
+        log.error({ error, class: code }, 'failed to move the deadlines after an outage');
       });
     }
   });
@@ -82,21 +83,24 @@ export function createHost({
       classes.dropStale(lengths);
       for (const one of stored) if (!one.gone && !lengths.get(classStream(one.code))) classes.dropWithRooms(one);
     },
-    deleteOld: async () =>
-      deleteExpired({
+    deleteOld: async () => {
+      // The clock may have jumped.
+      if (!(await outages.refresh())) return [];
+      return deleteExpired({
         protocols,
         store,
         clock,
         limits,
-        now: wallTime(),
-        restoredAt: (await outages.known()).restoredAt,
+        now: trustedTime(outages.known, outages.now()),
+        downtimes: outages.known,
         loaded: (code) => classes.running(code)?.state ?? null,
         isOver: (session) => verdicts.isOver(session),
         inUse: () => new Set([...rooms.streams(), ...classes.streams()]),
         expire: (code, sessions) => classes.expire(code, sessions),
         endTrial: (code) => classes.endTrial(code),
         legacyGrades: (state) => legacyGradesOf(roomDeps, state),
-      }),
+      });
+    },
     handOver: (pause) => handOver(rooms, classes, pause),
     stop: async () => {
       for (const { downtime } of classes) downtime.noteStandstill({ from: wallTime() });

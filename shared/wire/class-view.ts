@@ -174,9 +174,9 @@ interface AssignmentStatus extends AssignmentHeading {
   readonly meeting?: MeetingKey;
   /** Not closed by hand. */
   readonly open: boolean;
-  /** The latest of the deadlines that have moved because the server was off. */
+  /** The latest of the class's and the sections' deadlines that have been postponed because the server was off. */
   readonly movedTo?: number;
-  /** Such a deadline has passed in another outage, so unfinished work doesn't count until the terms are set. */
+  /** Release 0.11.0 let a deadline pass in an outage, so unfinished work doesn't count until the terms are set. */
   readonly lapsed?: true;
   /** The only students who get it, as they were chosen. Some may have been merged or deleted since. */
   readonly records?: readonly RecordId[];

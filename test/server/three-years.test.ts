@@ -70,6 +70,10 @@ async function serverOn(folder) {
   await server.restart(THREE_YEARS);
   store.heartbeat = heartbeatIn(folder);
   await server.restart();
+  // The clock is trusted once the server has run for a day.
+  await server.host.deleteOld();
+  await store.heartbeat.beat(server.wallTime() + DAY);
+  await server.sleep(DAY, false);
   onTestFinished(() => server.host.stop().then(store.close));
   await server.host.deleteOld();
   return server;

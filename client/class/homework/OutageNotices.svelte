@@ -6,7 +6,7 @@
   import { homeworkTitle } from '../../ui/words/homework.ts';
   import type { DashboardProps } from '../model/class-model.svelte.ts';
 
-  /** Tells the instructor of deadlines that passed while the server was off. */
+  /** Tells the instructor of deadlines that an outage has postponed, and of those that an earlier release let pass in one. */
   let { model, view }: DashboardProps = $props();
 
   /** A dismissed notice comes back when the page is loaded again, until the new deadline has passed. */

@@ -15,7 +15,7 @@ interface Column {
   readonly leftOut?: true;
   /** Nobody has a mark in it, so it doesn't count. */
   readonly unmarked?: true;
-  /** Its marks are pending, and withheld from students, until nobody can answer any more. */
+  /** Its marks are withheld from students. The instructor's gradebook has this only until the class's and the sections' deadlines. */
   readonly sealed?: true;
 }
 

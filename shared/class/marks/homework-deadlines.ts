@@ -1,5 +1,6 @@
 /** What a homework's deadlines mean for its marks: whose work is still awaited, and whether its keys are sealed. */
 import type { ClassState } from '../model/class.ts';
+import { finalAt, type ClockGap } from '../model/clock-gaps.ts';
 import type { Assignment } from '../model/homework.ts';
 import type { Section } from '../model/sections.ts';
 import { assignmentIn, deadlineFor, isAcceptingWork } from '../state/assignments.ts';
@@ -7,17 +8,34 @@ import { recordsIn, type Register, type StudentRecord } from '../students/record
 import { sectionOf } from '../students/sections.ts';
 import { homeworkColumnId } from './gradebook.ts';
 
+/** For this long after the clock has jumped ahead, a deadline that it has jumped over may turn out not to have passed. */
+const DOUBT_MS = 24 * 60 * 60_000;
+
 export function extensionOf(record: StudentRecord | null, assignment: number): number | undefined {
   return record?.adjustments[homeworkColumnId(assignment)]?.until;
 }
 
+/** The assignment, if its keys are hidden for as long as anybody can answer. */
+export function sealingAssignment(state: ClassState, number: number): Assignment | null {
+  const assignment = assignmentIn(state, number);
+  const task = assignment !== null && 'task' in assignment ? assignment.task : null;
+  return task?.kind === 'own' && task.sealed ? assignment : null;
+}
+
 /** Whether students must not see this homework's keys and marks yet, because somebody may still answer. */
 export function isSealed(state: ClassState, register: Register, number: number, now: number): boolean {
-  const assignment = assignmentIn(state, number);
-  if (assignment === null || !('task' in assignment) || assignment.task.kind !== 'own') return false;
-  const mayAnswer = (record: StudentRecord | null): boolean =>
-    isAcceptingWork(assignment, now, extensionOf(record, number), record && sectionOf(state, register, record.id));
-  return assignment.task.sealed && [null, ...recordsIn(register)].some(mayAnswer);
+  const assignment = sealingAssignment(state, number);
+  if (assignment === null) return false;
+  const doubted = state.clockGaps?.filter((gap) => now < Math.min(gap.to + DOUBT_MS, finalAt(gap))) ?? [];
+  const mayAnswer = (record: StudentRecord | null): boolean => {
+    const extension = extensionOf(record, number);
+    const section = record && sectionOf(state, register, record.id);
+    const isOpenAt = (time: number): boolean => isAcceptingWork(assignment, time, extension, section);
+    // A gap moves every deadline out of itself, so one that lies in it was set afterwards, perhaps by the right time.
+    const hasSkipped = ({ from, to }: ClockGap): boolean => isOpenAt(from) && !isOpenAt(to);
+    return isAwaited(assignment, now, extension, section) || doubted.some(hasSkipped);
+  };
+  return [null, ...recordsIn(register)].some(mayAnswer);
 }
 
 /** Whether a student's unfinished work is still blank, rather than 0. */

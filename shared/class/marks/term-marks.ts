@@ -13,7 +13,14 @@ import {
 } from '../model/marks.ts';
 import type { RecordId } from '../model/people.ts';
 import type { ClassState } from '../model/class.ts';
-import { assignmentIn, deadlineFor, hasTried, isAssignedTo, isAcceptingWork } from '../state/assignments.ts';
+import {
+  assignmentIn,
+  deadlineFor,
+  hasTried,
+  isAssignedTo,
+  isAcceptingWork,
+  isAssignmentOpen,
+} from '../state/assignments.ts';
 import { hasLegacyGrades } from '../state/games.ts';
 import { hasFinalTicket, sittingOf } from '../state/sittings.ts';
 import { deletionRequests } from '../state/students.ts';
@@ -28,7 +35,7 @@ import {
   type MeetingColumn,
   type WaitingWork,
 } from './gradebook.ts';
-import { extensionOf, isAwaited, isSealed } from './homework-deadlines.ts';
+import { extensionOf, isAwaited, isSealed, sealingAssignment } from './homework-deadlines.ts';
 import type { MarkSum } from './mark-sums.ts';
 import { marksInScope, worksheetScore } from './scope-marks.ts';
 import { isTicketSealed } from './sealed-tickets.ts';
@@ -71,7 +78,7 @@ export function gradebookOf(
   const { register } = names;
   const records = countedRecords(register);
   const isHidden = ({ heading }: Column): boolean => {
-    if (heading.kind === 'homework') return isSealed(state, register, heading.assignment, now);
+    if (heading.kind === 'homework') return own !== undefined && isSealed(state, register, heading.assignment, now);
     const isOwnTicket = own !== undefined && heading.kind === 'meeting' && heading.part !== 'legacy';
     return isOwnTicket && isTicketSealed(state, register, heading.meeting);
   };
@@ -80,7 +87,7 @@ export function gradebookOf(
     ...homeworkColumns(protocols, state, register, earlier, now, own?.id),
     ...uploadsIn(state.marking).map(uploadedColumn),
   ]
-    .map((column) => (isHidden(column) ? sealed(column, own !== undefined) : column))
+    .map((column) => (isHidden(column) ? sealed(column) : own ? column : heldUntilDue(state, register, now, column)))
     .filter(
       ({ heading, isAssigned }) => own === undefined || heading.id in own.adjustments || isAssigned?.(own) !== false,
     );
@@ -242,10 +249,20 @@ function progressOf(protocols: Outlined, state: ClassState, scope: Scope, who: s
     : null;
 }
 
-/** Seals a column. Even a mark would reveal which answers were right, so it is hidden from students, averages and exports. */
-function sealed(column: Column, isForStudent: boolean): Column {
-  const marksOf = isForStudent ? () => null : column.marksOf;
-  return { ...column, heading: { ...column.heading, sealed: true }, marksOf, isPending: () => true };
+/** Seals a column for a student. Even a mark would reveal which answers were right. */
+function sealed(column: Column): Column {
+  return { ...column, heading: { ...column.heading, sealed: true }, marksOf: () => null, isPending: () => true };
+}
+
+/** Keeps each mark of a sealed homework out of the instructor's averages and exports until its student's own deadline. */
+function heldUntilDue(state: ClassState, register: Register, now: number, column: Column): Column {
+  const { heading } = column;
+  const assignment = heading.kind === 'homework' && sealingAssignment(state, heading.assignment);
+  if (!assignment) return column;
+  const isPending: Column['isPending'] = (record, marks) =>
+    isAcceptingWork(assignment, now, extensionOf(record, heading.assignment), sectionOf(state, register, record.id)) ||
+    column.isPending(record, marks);
+  return { ...column, heading: { ...heading, ...(isAssignmentOpen(assignment, now) && { sealed: true }) }, isPending };
 }
 
 /** A meeting in which nobody was marked has no column. */

@@ -5,6 +5,7 @@ import type { LessonResult } from '../../learning/lessons/result.ts';
 import type { PuzzleId } from '../../learning/puzzles/puzzles.ts';
 import type { Concept } from '../../learning/questions/concepts.ts';
 import type { SchemeField } from './marks.ts';
+import type { MovedDeadline } from './clock-gaps.ts';
 import type { MeetingKey } from './meetings.ts';
 import type { Person, RecordId } from './people.ts';
 import type { KeyedOwn, OwnQuestion, QuizCommand } from './questions.ts';
@@ -123,9 +124,9 @@ export interface AssignmentTerms extends SchemeField, GeneratorField {
   /** The deadline for starting an attempt or working on a worksheet, in milliseconds since 1970. */
   readonly until: number | null;
   readonly deadlines?: readonly SectionDeadline[];
-  /** The deadlines, of the class, a section or a student, that are where they are because of an outage. */
-  readonly moved?: readonly number[];
-  /** Those of them that passed in another outage. Unfinished work then counts only once the instructor has set the terms. */
+  /** What gaps in the server's clock have done to the deadlines. The class's has no section. */
+  readonly moved?: readonly (MovedDeadline & { readonly section: Section | null })[];
+  /** The deadlines that release 0.11.0 let pass in an outage. Unfinished work counts only once the instructor has set the terms. */
   readonly lapsed?: readonly number[];
   readonly open: boolean;
   /** The meeting that it follows, which may since have been removed. It affects no mark. */

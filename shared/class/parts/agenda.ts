@@ -163,6 +163,12 @@ export const agendaPart: ClassPart<Planning> = {
     'wall-held': ({ plan }, { scene }) => ({ plan: { ...plan, held: scene } }),
   },
   follows: {
+    /** A clock that was ahead has left a standstill that ends in the future. No step would last any time until then. */
+    'clock-jumped'({ standstills }, { gaps }) {
+      const end = gaps.findLast(({ corrects }) => corrects)?.to;
+      if (standstills === undefined || end === undefined) return {};
+      return { standstills: standstills.map(({ from, to }) => ({ from, to: to && Math.min(to, end) })) };
+    },
     'meeting-ended': ({ plan, round, standstills }, { steps }) => ({
       plan: newAgenda(steps, round + 1, plan.steps),
       ...(standstills && { standstills: undefined }),

@@ -1,26 +1,25 @@
-/** Deadlines that passed while the server was off. Each moves once, so that homework on a laptop can't stay open for ever. */
+/** Takes the class's and its sections' deadlines through the gaps in the server's clock. Extensions are in the students' records. */
 import type { ClassPart } from '../model/class-part.ts';
-import type { ClassState } from '../model/class.ts';
+import { deadlineAfter, finalAt, movedBy, type ClockGap } from '../model/clock-gaps.ts';
+import type { Assignment } from '../model/homework.ts';
+import type { Section } from '../model/sections.ts';
 import { withTerms } from './homework.ts';
 import { withChangeCounted } from './marks.ts';
 
-const MINUTE_MS = 60_000;
-/** A shorter outage is a restart, which keeps nobody from their homework. */
-const SHORTEST_OUTAGE_MS = 15 * MINUTE_MS;
-/** The most time that a moved deadline leaves after the outage. */
-const LONGEST_GRACE_MS = 7 * 24 * 60 * MINUTE_MS;
-
-/** All times are in milliseconds since 1970. */
-export interface DeadlinesPassed {
-  readonly type: 'deadlines-passed';
-  readonly assignment: number;
-  readonly moves: readonly { readonly from: number; readonly to: number }[];
-  /** Those that had been moved before. They stay where they are. */
-  readonly lapsed: readonly number[];
-}
-
 interface Deadlines {
-  events: DeadlinesPassed;
+  state: {
+    /** The last gap that the deadlines allow for, after the earlier ones that a correction could still undo. */
+    readonly clockGaps?: readonly ClockGap[];
+  };
+  events:
+    | { readonly type: 'clock-jumped'; readonly gaps: readonly ClockGap[] }
+    /** Only release 0.11.0 wrote this. It moved a deadline once, and `lapsed` has those that passed in a second outage. */
+    | {
+        readonly type: 'deadlines-passed';
+        readonly assignment: number;
+        readonly moves: readonly { readonly from: number; readonly to: number }[];
+        readonly lapsed: readonly number[];
+      };
 }
 
 declare module '../model/class.ts' {
@@ -30,15 +29,25 @@ declare module '../model/class.ts' {
 }
 
 export const deadlinesPart: ClassPart<Deadlines> = {
+  state: {},
   events: {
+    'clock-jumped'({ assignments, clockGaps = [], marking }, { gaps }) {
+      const next = assignments.map((one) => (one.gone ? one : gaps.reduce(afterGap, one)));
+      return {
+        clockGaps: gaps.reduce(withGap, clockGaps),
+        ...(next.some((one, i) => one !== assignments[i]) && {
+          assignments: next,
+          marking: withChangeCounted(marking),
+        }),
+      };
+    },
     'deadlines-passed'(state, event) {
-      const { until = null, deadlines, moved = [], lapsed = [], open } = state.assignments[event.assignment - 1] ?? {};
-      const later = (time: number): number => (open ? movedDeadline(event, time) : time);
+      const { until = null, deadlines, lapsed = [], open } = state.assignments[event.assignment - 1] ?? {};
+      const later = (time: number): number => (open && event.moves.find(({ from }) => from === time)?.to) || time;
       return {
         ...withTerms(state, event.assignment, {
           until: until && later(until),
           ...(deadlines && { deadlines: deadlines.map((one) => ({ ...one, until: later(one.until) })) }),
-          moved: [...moved, ...event.moves.map(({ to }) => to)],
           lapsed: [...lapsed, ...event.lapsed],
         }),
         marking: withChangeCounted(state.marking),
@@ -47,31 +56,27 @@ export const deadlinesPart: ClassPart<Deadlines> = {
   },
 };
 
-export function movedDeadline({ moves }: DeadlinesPassed, until: number): number {
-  return moves.find(({ from }) => from === until)?.to ?? until;
+function withGap(gaps: readonly ClockGap[], gap: ClockGap): readonly ClockGap[] {
+  const { wrong = gap, actual: { from, to } = gap } = gap.corrects ?? {};
+  return [...gaps.filter((one) => one.id < wrong.id && finalAt(one) > from), { id: gap.id, from, to }];
 }
 
-/** What an outage means for each homework. `extensionsOf` gives the students' own deadlines, which aren't in the log. */
-export function deadlinesPassedIn(
-  { assignments }: ClassState,
-  outage: { readonly from: number; readonly to: number },
-  extensionsOf: (assignment: number) => readonly number[],
-): readonly DeadlinesPassed[] {
-  const length = outage.to - outage.from;
-  if (length < SHORTEST_OUTAGE_MS) return [];
-  const later = (until: number): number =>
-    Math.min(until + Math.round(length / MINUTE_MS) * MINUTE_MS, outage.to + LONGEST_GRACE_MS);
-  return assignments.flatMap(({ gone, open, until, deadlines = [], moved = [], lapsed = [] }, i) => {
-    const shared = open ? [until ?? 0, ...deadlines.map((one) => one.until)] : [];
-    const passed = [...new Set([...shared, ...extensionsOf(i + 1)])].filter(
-      (time) => outage.from < time && time <= outage.to && !lapsed.includes(time),
-    );
-    if (gone || passed.length === 0) return [];
-    return {
-      type: 'deadlines-passed',
-      assignment: i + 1,
-      moves: passed.filter((time) => !moved.includes(time)).map((from) => ({ from, to: later(from) })),
-      lapsed: passed.filter((time) => moved.includes(time)),
-    };
+function afterGap(assignment: Assignment, gap: ClockGap): Assignment {
+  const { until, deadlines, moved = [], lapsed, open } = assignment;
+  const changed = [...(until === null ? [] : [{ section: null, until }]), ...(deadlines ?? [])].flatMap((deadline) => {
+    const before = moved.find(({ section }) => section === deadline.section);
+    const after = movedBy(gap, deadline.until, before, open);
+    return after === undefined || after === before ? [] : { ...after, section: deadline.section };
   });
+  // A deadline that has lapsed is known by its time, so that must go back with it.
+  const alsoLapsed = lapsed?.map((time) => deadlineAfter(time, gap)).filter((time) => !lapsed.includes(time)) ?? [];
+  if (changed.length === 0 && alsoLapsed.length === 0) return assignment;
+  const newTimeOf = (section: Section | null) => changed.find((one) => one.section === section)?.until;
+  return {
+    ...assignment,
+    until: newTimeOf(null) ?? until,
+    ...(deadlines && { deadlines: deadlines.map((one) => ({ ...one, until: newTimeOf(one.section) ?? one.until })) }),
+    moved: [...moved.filter(({ section }) => newTimeOf(section) === undefined), ...changed],
+    ...(lapsed && { lapsed: [...lapsed, ...alsoLapsed] }),
+  };
 }

@@ -241,9 +241,8 @@ export const homeworkPart: ClassPart<Assignments> = {
       };
       return { assignments: [...state.assignments, { ...homework, ...terms }] };
     },
-    /** This also settles what an outage has done to the deadlines. */
     'assignment-set'(state, { assignment, open, until }) {
-      const settled = state.assignments[assignment - 1]?.moved && { moved: [], lapsed: [] };
+      const settled = state.assignments[assignment - 1]?.lapsed && { lapsed: [] };
       return withTerms(state, assignment, { open, until, ...settled });
     },
     'assignment-moved': (state, { assignment, meeting }) => withTerms(state, assignment, { meeting }),

@@ -179,7 +179,9 @@ function withName(state: ClassState, from: Section, to: Section | null): Partial
       ? all.filter(({ section }) => section !== from)
       : all.map((one) => (one.section === from ? { ...one, section: to } : one));
   const assignments = state.assignments.map((one) =>
-    one.deadlines ? { ...one, deadlines: inTimes(one.deadlines) } : one,
+    one.deadlines
+      ? { ...one, deadlines: inTimes(one.deadlines), ...(one.moved && { moved: inTimes(one.moved) }) }
+      : one,
   );
   return {
     ...edited(state, {

@@ -4,6 +4,7 @@
  */
 import type { Activity } from '../model/evidence.ts';
 import { grouped, memo } from '../collections.ts';
+import type { MovedDeadline } from '../model/clock-gaps.ts';
 import type { ColumnId } from '../model/marks.ts';
 import type { CampusUser, RecordId } from '../model/people.ts';
 import {
@@ -75,6 +76,8 @@ export interface StoredRecord extends AdjustmentHolder, Holding {
   readonly uploaded?: UploadedPercents | undefined;
   readonly points?: UploadedPoints | undefined;
   readonly history?: MarkHistory | undefined;
+  /** What gaps in the server's clock have done to its extensions. */
+  readonly movedExtensions?: Readonly<Record<ColumnId, MovedDeadline>> | undefined;
   /** What is legible of a row that was damaged beyond repair. It stays until the instructor has restored the record. */
   readonly damaged?: string | undefined;
 }

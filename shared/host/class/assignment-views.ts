@@ -13,6 +13,7 @@ import {
   worksheetsAt,
 } from '../../class/state/assignments.ts';
 import { ownTask, type Assignment, type Homework } from '../../class/model/homework.ts';
+import { isPostponed } from '../../class/model/clock-gaps.ts';
 import { scopeKey } from '../../class/model/evidence.ts';
 import { homeworkColumnId } from '../../class/marks/gradebook.ts';
 import { memo } from '../../class/collections.ts';
@@ -67,6 +68,7 @@ function assignmentView(
   number: number,
 ): AssignmentView {
   const { title, until, open, records, deadlines, moved = [], lapsed = [], meeting = null } = assignment;
+  const postponed = open ? moved.filter((one) => isPostponed(one, deadlineFor(assignment, one.section))) : [];
   const terms = {
     assignment: number,
     title,
@@ -74,7 +76,7 @@ function assignmentView(
     open,
     ...(records && { records }),
     ...(deadlines && { deadlines }),
-    ...(moved.length > 0 && { movedTo: Math.max(...moved) }),
+    ...(postponed.length > 0 && { movedTo: Math.max(...postponed.map((one) => one.until)) }),
     ...(lapsed.length > 0 && { lapsed: true as const }),
     ...(meeting !== null && { meeting }),
   };

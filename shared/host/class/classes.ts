@@ -155,6 +155,7 @@ export class Classes extends Registry<Classroom> {
     const classroom = this.add(this.#build(code, { ...NO_LOG, names: new Map(), roster: new Map(), reasons: [] }));
     const refusal = await new Promise<Refused | null>((resolve) => {
       classroom.runInternal({ type: 'open', code, ...opening }, resolve);
+      classroom.downtime.begin();
     });
     if (refusal === null) classroom.pictures.adopt(opening);
     else this.drop(classroom, null);

@@ -125,7 +125,7 @@ export class Classroom implements RegistryItem {
     this.admission = new Admission(log, this.names, this.enrolment, deps);
     this.pairing = new Pairing(this.names, this.enrolment, deps.clock);
     this.workers = new HomeworkWorkers(log, this.names, this.admission, deps);
-    this.attempts = new Attempts(log, this.#rooms, this.workers, deps);
+    this.attempts = new Attempts(log, this.#rooms, this.workers, { ...deps, wallTime: () => this.now() });
     this.uploads = new GradebookUploads(log, this.names);
     this.team = new Team(log, this.names, presence, deps);
     this.ownerTokens = new OwnerTokens(log, deps.store);
@@ -173,7 +173,7 @@ export class Classroom implements RegistryItem {
 
   /** Milliseconds since 1970. */
   now(): number {
-    return this.#deps.wallTime();
+    return this.downtime.now();
   }
 
   get lan(): readonly string[] {

@@ -12,7 +12,7 @@ export interface ClassDeps extends Omit<HostDeps, 'protocols'> {
   readonly protocols: ClassProtocols;
   readonly commit: GroupCommit;
   readonly rooms: Rooms;
-  readonly outages: Pick<Outages, 'known'>;
+  readonly outages: Pick<Outages, 'known' | 'now' | 'refresh'>;
   readonly verdicts: VerdictCache;
   /** A code that neither a room nor a class has. */
   readonly freeCode: () => Promise<string>;

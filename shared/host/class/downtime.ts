@@ -1,9 +1,9 @@
-/** Keeps the time in which the server didn't run from counting against a class: its steps stand still, and its deadlines move. */
+/** Keeps outages and wrong clocks from counting against a class: its steps stand still, and its deadlines move. */
 import { homeworkColumnId } from '../../class/marks/gradebook.ts';
-import { extensionOf } from '../../class/marks/homework-deadlines.ts';
-import { deadlinesPassedIn, movedDeadline, type DeadlinesPassed } from '../../class/parts/deadlines.ts';
-import { recordsIn, type Register, type StoredRecord } from '../../class/students/records.ts';
-import type { HostDowntime } from '../base/clock.ts';
+import type { ClassState } from '../../class/model/class.ts';
+import { canMoveDeadlines, movedBy, type ClockGap } from '../../class/model/clock-gaps.ts';
+import type { ColumnId } from '../../class/model/marks.ts';
+import { withRecords, type Register, type StoredRecord } from '../../class/students/records.ts';
 import { classStream } from '../base/stream-names.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
@@ -16,11 +16,20 @@ export class ClassDowntime {
   readonly #log: ClassLog;
   readonly #names: ClassNames;
   readonly #deps: ClassDeps;
+  /** Stands in for the id of the last gap that the class allows for, until its log has one. */
+  #changedAt = Infinity;
+  #isMoving = false;
 
   constructor(log: ClassLog, names: ClassNames, deps: ClassDeps) {
     this.#log = log;
     this.#names = names;
     this.#deps = deps;
+  }
+
+  /** The time by which deadlines are judged. It stands still at a gap until they have moved, so no request finds them passed. */
+  now(): number {
+    const [gap] = this.#missed(this.#log.state);
+    return gap === undefined ? this.#deps.outages.now() : (gap.corrects?.actual ?? gap).from;
   }
 
   /** Logs a time in which the server didn't run, if a step was in progress. Without `to`, it lasts until the class is next loaded. */
@@ -31,39 +40,69 @@ export class ClassDowntime {
     this.#log.append(null, () => [{ type: 'server-stopped', at: from }, ...resumed]);
   }
 
-  /** Makes up for the outages since the class's last change. Call it on loading, before anything else is written. */
+  /** Notes that the gaps so far don't concern this new class. A clock that is wrong, or has been, couldn't tell that by its age. */
+  begin(): void {
+    const { outages, wallTime } = this.#deps;
+    const gaps = outages.known.gaps.filter(canMoveDeadlines).slice(-1);
+    this.#changedAt = gaps[0]?.id ?? wallTime();
+    if (gaps.length > 0) this.#log.append(null, () => [{ type: 'clock-jumped', gaps }]);
+  }
+
+  /** Makes up for the gaps since the class's last change. Call it on loading, before anything else is written. */
   async catchUp(): Promise<void> {
     const { store, outages, wallTime } = this.#deps;
-    const known = await outages.known();
+    await outages.refresh();
+    const { gaps, restoredAt } = outages.known;
     const changedAt = (await store.lastAt(classStream(this.#log.code))) ?? Infinity;
-    const missed = known.outages.filter(({ to }) => to > changedAt);
     // Only a server that stops in order logs that it does. A backup stops at its last change.
-    const stoppedAt = known.restoredAt > changedAt ? changedAt : missed[0]?.from;
+    const stoppedAt =
+      restoredAt > changedAt ? changedAt : gaps.find(({ to }) => changedAt < to && to <= wallTime())?.from;
+    this.#changedAt = changedAt;
+    // Until the log has a gap, only its last change says which ones it has missed. So nothing may be written before them.
+    await this.moveDeadlines();
     if (this.#log.decided.standstills?.at(-1)?.to === null)
       this.#log.append(null, () => [{ type: 'server-resumed', at: wallTime() }]);
     else if (stoppedAt !== undefined) this.noteStandstill({ from: Math.max(stoppedAt, changedAt), to: wallTime() });
-    for (const outage of missed) await this.moveDeadlines(outage);
   }
 
-  /** Resolves once the new deadlines are durable. */
-  async moveDeadlines(outage: HostDowntime): Promise<void> {
-    const extensionsOf = (assignment: number): readonly number[] =>
-      recordsIn(this.#names.register).flatMap((record) => extensionOf(record, assignment) ?? []);
-    const passed = deadlinesPassedIn(this.#log.decided, outage, extensionsOf);
-    if (passed.length === 0) return;
-    const extended = this.#names.change((register) => passed.reduce(withMovedExtensions, register));
-    this.#log.append(null, () => passed);
-    await Promise.all([extended, this.#log.writer.settled()]);
+  /** Moves the deadlines for the gaps that the class has missed. The records go first, because a crash then only repeats that step. */
+  async moveDeadlines(): Promise<void> {
+    const gaps = this.#missed(this.#log.decided);
+    if (gaps.length === 0 || this.#isMoving || this.#log.writer.stalled) return;
+    this.#isMoving = true;
+    try {
+      const columns = this.#log.decided.assignments.flatMap(({ gone }, i) => (gone ? [] : homeworkColumnId(i + 1)));
+      await this.#names.change((register) => withMovedExtensions(register, columns, gaps));
+      this.#log.append(null, () => [{ type: 'clock-jumped', gaps }]);
+      await this.#log.writer.settled();
+    } finally {
+      this.#isMoving = false;
+    }
+  }
+
+  #missed({ clockGaps }: ClassState): readonly ClockGap[] {
+    const { gaps } = this.#deps.outages.known;
+    const handled = clockGaps?.at(-1)?.id ?? this.#changedAt;
+    return gaps.slice(gaps.findLastIndex(({ id }) => id <= handled) + 1).filter(canMoveDeadlines);
   }
 }
 
-function withMovedExtensions(register: Register, passed: DeadlinesPassed): Register {
-  const column = homeworkColumnId(passed.assignment);
-  const moved = (record: StoredRecord): StoredRecord => {
-    const cell = record.adjustments?.[column];
-    if (cell?.until === undefined) return record;
-    const until = movedDeadline(passed, cell.until);
-    return { ...record, adjustments: { ...record.adjustments, [column]: { ...cell, until } } };
+function withMovedExtensions(register: Register, columns: readonly ColumnId[], gaps: readonly ClockGap[]): Register {
+  const changed = [...register.stored.values()].flatMap((record) => {
+    const moved = columns.reduce((now, column) => gaps.reduce((one, gap) => afterGap(one, column, gap), now), record);
+    return moved === record ? [] : moved;
+  });
+  return changed.length === 0 ? register : withRecords(register, changed);
+}
+
+function afterGap(record: StoredRecord, column: ColumnId, gap: ClockGap): StoredRecord {
+  const cell = record.adjustments?.[column];
+  const before = record.movedExtensions?.[column];
+  const after = cell?.until === undefined ? before : movedBy(gap, cell.until, before);
+  if (after === undefined || after === before) return record;
+  return {
+    ...record,
+    adjustments: { ...record.adjustments, [column]: { ...cell, until: after.until } },
+    movedExtensions: { ...record.movedExtensions, [column]: after },
   };
-  return { ...register, stored: new Map([...register.stored].map(([id, record]) => [id, moved(record)])) };
 }

@@ -20,7 +20,7 @@ import type { GameDigest } from '../../class/recap/game-digest.ts';
 import type { WorthShowing } from '../../class/recap/worth-showing.ts';
 
 /** Raise this whenever the same log would give another state, other shelves or other digests. A golden test says when. */
-export const SNAPSHOT_VERSION = 8;
+export const SNAPSHOT_VERSION = 9;
 const VERSION = `${SNAPSHOT_VERSION} ${Object.keys(NO_CLASS).join(' ')}`;
 /** Characters in one stored row. SQLite reads a whole row of names to compare its key, so a huge row slows every search. */
 const ROW = 16 * 1024;

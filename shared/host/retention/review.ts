@@ -1,6 +1,8 @@
 /** What the reviews of classes and of rooms have in common. */
 import type { ClassState } from '../../class/model/class.ts';
 import type { LegacyGrades } from '../../class/model/marks.ts';
+import { latestTimeOf } from '../base/clock-history.ts';
+import type { Downtimes } from '../base/outages.ts';
 import type { ServerStore } from '../base/store.ts';
 import type { DayLimits } from '../class/retention-policy.ts';
 import type { ReadingDeps } from '../class/snapshots.ts';
@@ -8,9 +10,9 @@ import type { ReadingDeps } from '../class/snapshots.ts';
 export interface Sweep extends ReadingDeps {
   readonly store: ServerStore;
   readonly limits: DayLimits;
-  /** Both in milliseconds since 1970. */
+  /** In milliseconds since 1970. It leaves out the clock's recent jumps ahead. */
   readonly now: number;
-  readonly restoredAt: number;
+  readonly downtimes: Downtimes;
   readonly isOver: (session: string) => Promise<boolean>;
   /** The streams now in memory. They may be written to at any moment. */
   readonly inUse: () => ReadonlySet<string>;
@@ -24,10 +26,10 @@ export interface Sweep extends ReadingDeps {
   readonly legacyGrades: (state: ClassState) => Promise<LegacyGrades>;
 }
 
-/** Restoring a backup counts as using everything in it. Null if there is no such stream. */
-export async function lastUse({ store, restoredAt }: Sweep, stream: string): Promise<number | null> {
+/** Restoring a backup counts as using everything in it, and correcting a clock that was behind as using what it dated. Null if there is no such stream. */
+export async function lastUse({ store, downtimes }: Sweep, stream: string): Promise<number | null> {
   const at = await store.lastAt(stream);
-  return at === null ? null : Math.max(at, restoredAt);
+  return at === null ? null : latestTimeOf(downtimes, Math.max(at, downtimes.restoredAt));
 }
 
 /** A write of this many takes a few milliseconds, which is how long it holds up a move. */

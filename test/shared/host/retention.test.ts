@@ -2,6 +2,7 @@ import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { foldClassLog } from '#shared/host/class/snapshots.ts';
 import { LIMITS, limitsFrom } from '#server/limits/limits.ts';
 import { systemClock } from '#server/system/system-clock.ts';
+import { NO_DOWNTIMES } from '#shared/host/base/outages.ts';
 import { deleteExpired } from '#shared/host/retention/sweep.ts';
 import { memoryStore } from '#shared/host/base/memory-store.ts';
 import type { ServerStore } from '#shared/host/base/store.ts';
@@ -52,7 +53,7 @@ async function deletedOn(day: number, rest = {}): Promise<readonly string[]> {
     clock: { soon: setImmediate },
     limits: LIMITS,
     now,
-    restoredAt: 0,
+    downtimes: NO_DOWNTIMES,
     loaded: () => null,
     isOver: (session) => Promise.resolve(session.startsWith('over')),
     inUse: () => new Set(),
@@ -237,10 +238,10 @@ describe('with classDays', () => {
   test('restoring a backup counts as use, of classes and of rooms', async () => {
     await teach(played('over'));
     await append('room/free', {});
-    const restoredAt = 200 * DAY;
-    expect(await deletedOn(200, { limits, restoredAt })).toEqual([]);
-    expect(await deletedOn(379, { limits, restoredAt })).toEqual(['room/free']);
-    expect(await deletedOn(380, { limits, restoredAt })).toContain('class/C');
+    const downtimes = { ...NO_DOWNTIMES, restoredAt: 200 * DAY };
+    expect(await deletedOn(200, { limits, downtimes })).toEqual([]);
+    expect(await deletedOn(379, { limits, downtimes })).toEqual(['room/free']);
+    expect(await deletedOn(380, { limits, downtimes })).toContain('class/C');
   });
 
   test('logging expired games doesn’t restart the class’s own period', async () => {

@@ -22,6 +22,7 @@ import { ClassPresence } from '#shared/host/class/class-presence.ts';
 import type { ClassDeps } from '#shared/host/class/deps.ts';
 import { packToLines, unpackFromLines } from '#shared/host/class/packed-text.ts';
 import { NO_LOG, readClass } from '#shared/host/class/snapshots.ts';
+import { NO_DOWNTIMES } from '#shared/host/base/outages.ts';
 import { deleteExpired } from '#shared/host/retention/sweep.ts';
 import { LIMITS } from '#server/limits/limits.ts';
 import { systemClock } from '#server/system/system-clock.ts';
@@ -220,7 +221,7 @@ describe('a snapshot', () => {
       clock: systemClock,
       limits: { ...LIMITS, classDays: 180 },
       now: 1e12,
-      restoredAt: 0,
+      downtimes: NO_DOWNTIMES,
       loaded: () => null,
       inUse: () => new Set(),
       isOver: () => Promise.resolve(true),

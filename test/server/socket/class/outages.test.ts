@@ -1,132 +1,19 @@
-/** Deadlines that pass while the server is off. */
-import { describe, expect, onTestFinished, test } from 'vitest';
+/** Students who are at work when the server stops. */
+import { describe, expect, test } from 'vitest';
 import { Dice } from '#shared/engine/game/dice.ts';
 import { BattleClass } from '../../../support/battle-class.ts';
-import { mortalStore } from '../../../support/mortal-store.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
-import { accepted, DAY, entry, TermClass } from '../../../support/term-class.ts';
 
 const MINUTE = 60_000;
 const HOUR = 60 * MINUTE;
-const RIGHT = [true, true, true];
 
-/** Ada has done the homework, and Bo hasn't. */
-async function homeworkDueIn(time) {
-  const clock = { now: () => 1000 * DAY };
-  const store = mortalStore(() => clock.now());
-  const term = await TermClass.open(store);
-  clock.now = () => term.now;
-  onTestFinished(() => term.close());
-  await term.upload([
-    { ...entry('Ada'), section: 'Mon' },
-    { ...entry('Bo'), section: 'Tue' },
-  ]);
-  const began = term.now;
-  await term.assign(began + time);
-  await term.homework(1, { name: 'Ada' }, RIGHT);
-  const restartAfter = (pause, change = () => undefined) =>
-    term.restart(() => {
-      term.now += pause;
-      change();
-      return Promise.resolve(store);
-    });
-  return {
-    term,
-    store,
-    began,
-    offFor: restartAfter,
-    /** The server's heartbeat goes on. */
-    onFor: (pause) => restartAfter(pause, () => store.setHeartbeat(term.now)),
-    homework: async () => (await term.desk()).assignments[0],
-    bo: async () => (await term.table())[1][1],
-  };
-}
-
-describe('a deadline that passes while the server is off', () => {
-  test.each([
-    ['by the length of the outage', 2 * HOUR, 5 * HOUR, 7 * HOUR],
-    ['to a week after the restart at most', 7 * DAY, 30 * DAY, 37 * DAY],
-  ])('moves %s, and the student can still do the work', async (_, due, pause, moved) => {
-    const { term, began, offFor, homework, bo } = await homeworkDueIn(due);
-    await offFor(pause);
-    expect(await homework()).toMatchObject({ until: began + moved, movedTo: began + moved });
-    expect(await bo()).toBe('pending');
-    await term.homework(1, { name: 'Bo' }, RIGHT);
-    expect(await bo()).toBe(100);
-  });
-
-  test('moves no further at later restarts, and then closes the homework as usual', async () => {
-    const { began, offFor, onFor, homework, bo } = await homeworkDueIn(7 * DAY);
-    await offFor(8 * DAY);
-    await offFor(DAY);
-    expect((await homework()).until).toBe(began + 15 * DAY);
-    await onFor(7 * DAY);
-    expect(await bo()).toBe('missing');
-  });
-
-  test('stays in a second outage, but gives nobody a 0 until the instructor closes the homework', async () => {
-    const { term, began, offFor, homework, bo } = await homeworkDueIn(7 * DAY);
-    await offFor(8 * DAY);
-    await offFor(8 * DAY);
-    expect(await homework()).toMatchObject({ until: began + 15 * DAY, lapsed: true });
-    expect(await bo()).toBe('pending');
-    await term.teach({ type: 'set-assignment', assignment: 1, open: false, until: began + 15 * DAY });
-    expect(await homework()).not.toHaveProperty('lapsed');
-    expect(await bo()).toBe('missing');
-  });
-
-  test('moves also if it is a section’s or a student’s own', async () => {
-    const { term, began, offFor, onFor, homework } = await homeworkDueIn(HOUR);
-    await term.teach({ type: 'set-section-deadline', assignment: 1, section: 'Mon', until: began + DAY });
-    const record = await term.recordOf('Bo');
-    await term.records({ type: 'adjust', record, columns: ['homework_1'], adjustment: { until: began + 2 * DAY } });
-    await onFor(2 * HOUR);
-    await offFor(3 * DAY);
-    expect(await homework()).toMatchObject({ until: began + HOUR, deadlines: [{ until: began + 4 * DAY }] });
-    expect((await term.book()).rows[1].adjusted.homework_1.adjustment.until).toBe(began + 5 * DAY);
-    accepted(await term.begin(1, { name: 'Bo' }));
-  });
-
-  test('moves when a sleeping laptop wakes, with the class still in memory', async () => {
-    const live = await BattleClass.open('sleep');
-    const until = live.server.wallTime() + HOUR;
-    await live.teach({
-      type: 'assign',
-      task: { kind: 'questions', concepts: ['promising'], count: 3 },
-      title: null,
-      until,
-    });
-    await live.server.sleep(10 * HOUR, false);
-    expect(live.classroom.state.assignments[0].until).toBe(until + 10 * HOUR);
-  });
-});
-
-describe('a deadline stays where it is after', () => {
-  test.each([
-    ['a restart of a few minutes', 10 * MINUTE, undefined],
-    ['an upgrade from a release that recorded no outages', 8 * DAY, null],
-    ['the restore of a backup', 8 * DAY, 'restored'],
-  ])('%s', async (_, pause, heartbeat) => {
-    const { store, began, offFor, homework, bo } = await homeworkDueIn(MINUTE);
-    await offFor(pause, () => heartbeat === undefined || store.setHeartbeat(heartbeat));
-    expect((await homework()).until).toBe(began + MINUTE);
-    expect(await bo()).toBe('missing');
-  });
-
-  test('an outage, if the instructor had closed the homework', async () => {
-    const { term, began, offFor, homework } = await homeworkDueIn(DAY);
-    await term.teach({ type: 'set-assignment', assignment: 1, open: false, until: began + DAY });
-    await offFor(2 * DAY);
-    expect(await homework()).toEqual(expect.not.objectContaining({ movedTo: expect.anything() }));
-  });
-
-  test('an outage, if the instructor sets it afterwards to a time within that outage', async () => {
-    const { term, began, offFor, homework } = await homeworkDueIn(DAY);
-    await offFor(2 * DAY);
-    await term.teach({ type: 'set-assignment', assignment: 1, open: true, until: began + DAY });
-    await offFor(MINUTE);
-    expect((await homework()).until).toBe(began + DAY);
-  });
+test('a deadline moves as soon as a sleeping laptop wakes', async () => {
+  const live = await BattleClass.open('sleep');
+  const until = live.server.wallTime() + HOUR;
+  const task = { kind: 'questions', concepts: ['promising'], count: 3 };
+  await live.teach({ type: 'assign', task, title: null, until });
+  await live.server.sleep(10 * HOUR, false);
+  expect(live.classroom.state.assignments[0].until).toBe(until + 10 * HOUR);
 });
 
 describe('wherever a crash or a stop falls, a student who does all that is open to them loses no mark', () => {

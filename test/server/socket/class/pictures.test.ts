@@ -10,6 +10,7 @@ import { inspectPicture } from '#shared/files/picture.ts';
 import { memoryStore } from '#shared/host/base/memory-store.ts';
 import { pictureListStream, classStream } from '#shared/host/base/stream-names.ts';
 import { DAY_MS } from '#shared/host/class/retention-policy.ts';
+import { NO_DOWNTIMES } from '#shared/host/base/outages.ts';
 import { deleteExpired } from '#shared/host/retention/sweep.ts';
 import { PROTOCOLS } from '#shared/protocols/registry.ts';
 import { isInstalled } from '../../../../tools/programs.ts';
@@ -134,7 +135,7 @@ test('pictures expire with their class, and not before', async () => {
     clock: systemClock,
     limits: LIMITS,
     now: Date.now() + 999 * DAY_MS,
-    restoredAt: 0,
+    downtimes: NO_DOWNTIMES,
     loaded: () => null,
   };
   await deleteExpired({ ...later, inUse: () => new Set([classStream(code)]) });
