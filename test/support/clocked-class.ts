@@ -1,5 +1,5 @@
 /** A class with homework on the real handlers, whose server is stopped, put to sleep and given wrong clocks in simulated time. */
-import { InProcessServer } from '../../tools/bench/support/in-process-server.ts';
+import { InProcessServer, type Line } from '../../tools/bench/support/in-process-server.ts';
 import { newToken } from '#server/system/random-ids.ts';
 import { cellOf } from '#shared/class/marks/gradebook.ts';
 import { mortalStore } from './mortal-store.ts';
@@ -44,7 +44,7 @@ export class ClockedClass {
   }
 
   /** The server stops, and its clock has moved by this much when it starts again. `meanwhile` runs before it reads its store. */
-  async restart(jump = 0, meanwhile = () => undefined) {
+  async restart(jump = 0, meanwhile: () => unknown = () => undefined) {
     const { heartbeat } = this.store;
     const { last } = heartbeat;
     heartbeat.last = async () => {
@@ -58,7 +58,7 @@ export class ClockedClass {
   }
 
   /** The clock moves by this much while the class stays in memory. `meanwhile` runs before the server's next heartbeat. */
-  async jump(by, meanwhile = () => undefined) {
+  async jump(by, meanwhile: () => unknown = () => undefined) {
     await this.server.sleep(by - HEARTBEAT_MS, false);
     await meanwhile();
     this.server.clock.advance(HEARTBEAT_MS);
@@ -70,7 +70,7 @@ export class ClockedClass {
     return this.jump(time, () => this.store.setHeartbeat(this.now + HEARTBEAT_MS));
   }
 
-  async #ask(name, request, line = undefined) {
+  async #ask(name, request, line?: Line) {
     const own = line ?? this.server.connect();
     const answer = await own.ask(name, request);
     if (line === undefined) own.close();

@@ -64,7 +64,7 @@ describe('after an outage', () => {
 
   test('a class that is loaded only after several makes up for each in turn', async () => {
     const term = await homeworkDueIn(2 * HOUR, 4 * HOUR);
-    for (const _ of Array(3)) {
+    for (let outage = 0; outage < 3; outage += 1) {
       await term.restart(DAY);
       await term.run(HOUR);
     }
@@ -286,7 +286,7 @@ test.each([
     await term.write('room/OLD', {});
     await term.restart(YEAR);
     const deleted = [];
-    for (const __ of Array(turns)) {
+    for (let turn = 0; turn < turns; turn += 1) {
       deleted.push(await term.server.host.deleteOld());
       await term.run(off === 0 ? HOUR : 3 * HOUR);
       await term.restart(off);
