@@ -77,17 +77,27 @@ export function isAssignedTo(state: ClassState, number: number, record: Assignee
   const chosen = state.assignments[number - 1]?.records;
   if (chosen === undefined || record === null || cameAfter(record, number)) return true;
   const hasWorked = (who: string): boolean => hasBegun(state, number, who) || isRestarted(state, number, who);
-  return record.parts.some(({ id }) => chosen.includes(id)) || knownAt(state, number, record).some(hasWorked);
+  return record.parts.some(({ id }) => chosen.includes(id)) || givenTo(state, number, record).some(hasWorked);
 }
 
-/** The pseudonyms whose work on an assignment can change what the student is given. An unknown device's never does. */
-function knownAt(state: ClassState, number: number, { pseudonyms, parts }: Assignee): readonly string[] {
+/**
+ * The pseudonyms whose work on an assignment shows that it was given to the student. A device that has only typed a name may do any
+ * assignment, and that changes neither whom it is for nor their concepts. Earlier releases didn't note under whose name work began.
+ */
+function givenTo(state: ClassState, number: number, { pseudonyms, parts }: Assignee): readonly string[] {
+  const chosen = state.assignments[number - 1]?.records ?? [];
   const unknown = parts.flatMap((part) => (part.unknown ? part.pseudonyms : []));
-  return pseudonyms.filter((who) => !unknown.includes(who) && startsAt(state, number, who)[0]?.by?.trust !== 'unknown');
+  return pseudonyms.filter((who) => {
+    const by = startsAt(state, number, who)[0]?.by;
+    return !unknown.includes(who) && (by === undefined || (by.trust !== 'unknown' && chosen.includes(by.record)));
+  });
 }
 
-export function knownSheets(state: ClassState, number: number, record: Assignee): readonly Worksheet[] {
-  return knownAt(state, number, record).flatMap((who) => state.worksheets.get(number)?.get(who) ?? []);
+/** The student's worksheets that have the concepts which they were given. */
+export function givenSheets(state: ClassState, number: number, record: Assignee): readonly Worksheet[] {
+  return givenTo(state, number, record)
+    .flatMap((who) => state.worksheets.get(number)?.get(who) ?? [])
+    .filter(({ by, concepts }) => by === undefined || concepts !== undefined);
 }
 
 /** Whether a device without proof came after the assignment was given. It then isn't told whom that is for. */
@@ -100,7 +110,7 @@ export function conceptsFor(
   record: Assignee | null,
 ): readonly Concept[] | undefined {
   if (state.assignments[number - 1]?.practice === undefined || record === null) return undefined;
-  const [sheet] = knownSheets(state, number, record);
+  const [sheet] = givenSheets(state, number, record);
   return sheet === undefined ? practiceFor(state, number, record) : sheet.concepts;
 }
 

@@ -45,7 +45,7 @@ export type Placement =
 /** How many devices may be added under one name, and how many of those may have done nothing. */
 const MAX_ADDED = { all: 64, idle: 5 };
 
-export function placeName(enrolled: Enrolled, typed: TypedNames, said: Introduction, joined?: Joined): Placement {
+export function placeName(enrolled: Enrolled, typed: TypedNames, said: Introduction, joined: Joined): Placement {
   const { state, register } = enrolled;
   const { name, namesake = false, returning } = said;
   const identity = identify(register, typed, said);
