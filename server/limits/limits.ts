@@ -57,8 +57,8 @@ export const LIMITS = {
   linksOpenedPerAddress: 3000,
   /** The longest that a link to a replay may last, in days. */
   linkDays: 30,
-  /** New students who may join one class from one address within a minute: a full class, plus some who rejoin. */
-  arrivalsPerClass: 500,
+  /** New devices that may join one class from one address within a minute: a full class on two devices each, plus some who rejoin. */
+  arrivalsPerClass: 1000,
   /** People who join one room from one address within a minute. They count in the same way. */
   joinsPerRoom: 120,
   /**

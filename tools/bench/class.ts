@@ -1,12 +1,13 @@
 /**
- * npm run --silent bench -- class [--students N] [--seconds N] [--busy] [--beside CHECKOUT]
+ * npm run --silent bench -- class [--students N] [--seconds N] [--busy] [--devices] [--beside CHECKOUT]
  *
  * A class joins from one address, plays battles and goes on to a discussion, under the server's default limits. Prints
  * tables, then one line of JSON.
  *
  * The stages last until everyone has joined (`atOnce`), has a battle (`start`), has played for `--seconds` (`play`), until the
  * dashboard has the shortlist (`discuss`), and until everyone has the first question (`ask`) and has voted (`vote`). `small` has the
- * same for a class of 40. `--busy` puts five busy processes on the server's core.
+ * same for a class of 40. `--busy` puts five busy processes on the server's core. `--devices` measures only a class that comes back on
+ * second devices.
  */
 import { parseArgs } from 'node:util';
 import { LIMITS } from '#server/limits/limits.ts';
@@ -36,6 +37,12 @@ const TARGETS: Targets = {
     most: 5,
     about: 'The bytes sent while 400 join gradually, relative to 100. In step with the class, it would be 4.',
   },
+  typedGrowth: {
+    most: 5,
+    about:
+      'The CPU time for 400 students who type their names on second devices, relative to 100. In step with the class, it would be 4.',
+  },
+  pairedGrowth: { most: 5, about: 'The same if they also pair those devices, and one in ten mistypes the code.' },
   drops: { most: 0, about: 'Connections that were lost, also with --busy.' },
   peakMB: { most: 400, about: 'The server’s highest resident memory.' },
 };
@@ -45,6 +52,7 @@ const { values } = parseArgs({
     students: { type: 'string' },
     seconds: { type: 'string', default: '180' },
     busy: { type: 'boolean', default: false },
+    devices: { type: 'boolean', default: false },
     beside: { type: 'string' },
   },
 });
@@ -107,14 +115,37 @@ async function joinGrowthIn(inHall: ReturnType<typeof hallsIn>) {
   return { joinMB: { 100: rounded(few / 1e6), 400: rounded(many / 1e6) }, joinGrowth: rounded(many / few) };
 }
 
+/** The CPU time for 400 students who come back on second devices, relative to 100. */
+async function deviceGrowthIn(inHall: ReturnType<typeof hallsIn>) {
+  const costsFor = async (pairs: boolean) => {
+    const stageFor = (students: number) =>
+      inHall(async (hall) => {
+        await hall.join(students, 0);
+        return shown(`${pairs ? 'paired' : 'typed'}, ${students}`, hall.comeBack(pairs));
+      });
+    const few = (await stageFor(100)).serverCpuMs;
+    const many = (await stageFor(400)).serverCpuMs;
+    return { cpuMs: { 100: few, 400: many }, growth: rounded(many / few) };
+  };
+  const typed = await costsFor(false);
+  const paired = await costsFor(true);
+  return { typedCpuMs: typed.cpuMs, typedGrowth: typed.growth, pairedCpuMs: paired.cpuMs, pairedGrowth: paired.growth };
+}
+
 if (values.beside !== undefined) requireBuilt(values.beside);
 const inOther = values.beside === undefined ? null : hallsIn(values.beside);
 await buildIfStale();
 const inOurs = hallsIn(ROOT);
 
+if (values.devices) {
+  report(await deviceGrowthIn(inOurs), TARGETS);
+  process.exit(0);
+}
+
 const others = values.students === undefined && {
   overHalfAMinute: await inOurs((hall) => shown('overHalfAMinute', hall.join(STUDENTS, 30))),
   ...(await shown('joinGrowth', joinGrowthIn(inOurs))),
+  ...(await deviceGrowthIn(inOurs)),
   small: await inOurs(meeting('This checkout', SMALL_CLASS)),
 };
 const ours = await inOurs(meeting('This checkout', STUDENTS));

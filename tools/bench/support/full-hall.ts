@@ -23,6 +23,8 @@ const TICK_MS = 200;
 const PROBE_MS = 1000;
 /** A server that only answers pings stays below this. */
 const REST = { ms: 1000, cpuMs: 100 };
+/** One student in this many mistypes their code once. */
+const TYPO_EVERY = 10;
 const STUCK_MS = 180_000;
 
 type Accepted<Name extends RequestName> = Extract<Answer<Name>, { ok: true }>;
@@ -89,6 +91,12 @@ class Page {
   }
 }
 
+interface FirstDevice {
+  readonly page: Page;
+  readonly name: string;
+  readonly token: string;
+}
+
 export class FullHall {
   readonly server: ServerProcess;
   /** The server's wire version. */
@@ -101,6 +109,7 @@ export class FullHall {
   readonly waits: { readonly name: RequestName; readonly ms: number }[] = [];
   readonly #pages: Page[] = [];
   readonly #students: { waiting: number; isPlaying: boolean; isAsked: boolean }[] = [];
+  readonly #devices: FirstDevice[] = [];
   readonly #timers: NodeJS.Timeout[] = [];
   readonly #plan: readonly MeetingStep[];
   #code = '';
@@ -150,6 +159,16 @@ export class FullHall {
     await this.join(students, seconds);
     await until(() => this.#students.every(({ waiting }) => waiting === students));
     return this.received;
+  }
+
+  /** Everybody opens the class on a second device at once, and types their name. With `pairs`, they then enter a code from the first. */
+  async comeBack(pairs: boolean) {
+    await this.#serverRests();
+    return this.#measure(async () => {
+      await Promise.all(this.#devices.map((first, i) => this.#comeBack(first, pairs, i % TYPO_EVERY === 0)));
+      await this.#serverRests();
+      return {};
+    });
   }
 
   /** Measures `begin` on a server that has come to rest. */
@@ -256,6 +275,22 @@ export class FullHall {
     return { page, dashboard };
   }
 
+  async #comeBack(first: FirstDevice, pairs: boolean, mistypes: boolean): Promise<void> {
+    const code = this.#code;
+    const { name } = first;
+    const token = newToken();
+    const page = new Page(this);
+    this.#pages.push(page);
+    await page.ask('look', { code });
+    await page.ask('claim', { code, name, token, again: false });
+    await page.ask('enterClass', { code, token });
+    if (!pairs) return;
+    const { pin } = await first.page.ask('offerPin', { code, token: first.token });
+    if (mistypes) await page.socket.emitWithAck('pair', { code, token, pin: '00000000' });
+    await page.ask('pair', { code, token, pin });
+    await page.ask('enterClass', { code, token });
+  }
+
   async #arrive(i: number): Promise<void> {
     const code = this.#code;
     const name = `Student ${i + 1}`;
@@ -265,6 +300,7 @@ export class FullHall {
     this.#pages.push(page);
     await page.ask('look', { code });
     await page.ask('attend', { code, name, token });
+    this.#devices.push({ page, name, token });
     const habit = habitOf(REHEARSAL_STUDENTS[i % REHEARSAL_STUDENTS.length] ?? { habit: 'correct' }, CONCEPTS);
     const options = { code, name, token, habit, seed: name, pace: () => PACE };
     const student = new SimulatedStudent(PROTOCOLS.filter(isTeachable), page, options);
