@@ -42,6 +42,12 @@ export default defineConfig({
     // The examples are served from the repository's own folder.
     fs: { allow: ['..'] },
     // The proxy passes on the page's origin, because the server requires it.
-    proxy: { '/socket.io': { target, ws: true }, '/forks': { target }, '/pictures': { target }, '/shared': { target } },
+    proxy: {
+      '/socket.io': { target, ws: true },
+      '/forks': { target },
+      '/keyring': { target },
+      '/pictures': { target },
+      '/shared': { target },
+    },
   },
 });

@@ -17,6 +17,7 @@ import { loadCatalogue } from './platform/i18n/catalogues.ts';
 import { language } from './platform/i18n/language.svelte.ts';
 import { terms } from './platform/i18n/terms.svelte.ts';
 import { notedDetour } from './platform/net/detour-note.ts';
+import { followKeyring } from './platform/net/keyring-cookie.ts';
 import { followOtherTabs } from './platform/net/other-tabs.ts';
 import { prefetchNextPages } from './pages/ahead.ts';
 import { SVG_SYMBOLS } from './ui/parts/symbols.ts';
@@ -56,7 +57,8 @@ function allowFontsWhenReady(app: HTMLElement): void {
 async function begin(): Promise<void> {
   await firstPaint();
   document.body.insertAdjacentHTML('beforeend', SVG_SYMBOLS);
-  await Promise.all([loadCatalogue(language.locale), terms.load()]);
+  const keyring = HAS_SERVER && !IS_EMBEDDED ? followKeyring() : null;
+  await Promise.all([loadCatalogue(language.locale), terms.load(), keyring]);
   if (IS_EMBEDDED) document.getElementById('first')?.remove();
   else followEarlyTap();
   const root = IS_EMBEDDED ? (await PAGES['/embed']()).default : App;

@@ -129,6 +129,7 @@ export function createApplication(options: ApplicationOptions): Application {
     log,
     clientOf,
     origins,
+    base,
   });
   const healthy = () => !host.stalled();
   const ready = () => cluster?.ready() ?? healthy();

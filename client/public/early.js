@@ -42,8 +42,13 @@
   // If this script came from the cache, the fonts are there too. Otherwise they wait: see client/ui/styles/fonts.css.
   if (performance.getEntriesByName(document.currentScript.src)[0]?.transferSize !== 0) page.dataset.systemFonts = '';
 
+  // Whether a cookie is about to bring this browser's classes back. As in client/platform/net/keyring-cookie.ts.
+  const keyCookie = `key.${encodeURIComponent(location.origin + (page.dataset.base ?? ''))}=`;
+  const hasCookies = !isEmbedded && window.origin !== 'null';
+  const isPurged = hasCookies && recall('keyring') === null && document.cookie.includes(keyCookie);
+
   // The home page reserves space for the links back to a room or a class.
-  if (recall('desks') || recall('recent')) page.dataset.leads = '';
+  if (recall('desks') || recall('recent') || isPurged) page.dataset.leads = '';
 
   // As in client/platform/i18n/language.svelte.ts.
   const preferred = [recall('language') ?? '', ...navigator.languages].map((tag) => tag.toLowerCase().split('-')[0]);
@@ -54,7 +59,8 @@
   const showJoinForm = () => {
     const [, kind, code] = /^\/(room|class)\/([1-9A-Z][0-9A-Z]{5})\/?$/.exec(address) ?? [];
     const template = document.querySelector(`template[data-join=${kind}][lang=${page.lang}]`);
-    const isNew = recall(`${kind}/${code}`) === null && location.hash === '';
+    const isKnown = recall(`${kind}/${code}`) !== null || (kind === 'class' && isPurged);
+    const isNew = !isKnown && location.hash === '';
     if (template === null || !isNew || isEmbedded || page.dataset.server === 'none') return;
     template.insertAdjacentHTML(
       'beforebegin',

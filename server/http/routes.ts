@@ -9,13 +9,16 @@ import type { Forks } from '#shared/host/room/fork.ts';
 import { tidyName } from '#shared/engine/room/names.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import { FIRST_FAULT, FORK_REQUEST, PICTURE_UPLOAD } from '#shared/wire/schemas.ts';
+import { KEYRING_BYTES, KEYRING_PATHS } from '#shared/wire/keyring.ts';
 import { SHARES, type ShareAnswers, type ShareRequests } from '#shared/wire/shares.ts';
 import type { DiskBudget } from '../limits/disk-budget.ts';
 import type { Limits } from '../limits/limits.ts';
 import type { RateLimits, SuccessLimiter } from '../limits/rate-limiters.ts';
 import { isSameOrigin } from '../limits/same-origin.ts';
+import type { Priority } from '../limits/scheduler.ts';
 import { peerOf, type ClientAddressOf } from '../system/client-address.ts';
 import { listGames, openGame } from './class-games.ts';
+import { RESTORE_REQUEST, restoreKeyring, SAVE_REQUEST, saveKeyring } from './keyring.ts';
 import { makeLink, shareOfferFor, openSignedLink, type ShareDeps } from './replay-links.ts';
 import { servePictures, uploadPicture } from './pictures.ts';
 import { PICTURE_LIMITS } from '#shared/files/picture.ts';
@@ -32,16 +35,18 @@ export interface RoutesOptions {
   readonly log: Logger;
   readonly clientOf: ClientAddressOf;
   readonly origins: readonly string[];
+  readonly base: string;
 }
 
 interface Route<Payload, Data> {
   readonly schema: v.GenericSchema<unknown, Payload>;
   /** The maximum size of a request. */
   readonly bytes: number;
+  readonly priority?: Priority;
   /** Seconds until this address may send a request of this size. 0 if it may now. */
-  readonly waitFor: (address: string, bytes: number) => Promise<number>;
+  readonly waitFor?: (address: string, bytes: number) => Promise<number>;
   readonly count?: (address: string) => Promise<unknown>;
-  readonly serve: (payload: Payload, address: string) => Promise<Data | Refused>;
+  readonly serve: (payload: Payload, address: string, response: Response) => Promise<Data | Refused> | Data | Refused;
 }
 
 /** Typed by request name, so that a validated payload has that request's type. */
@@ -76,16 +81,16 @@ const STATUS: Readonly<Record<string, number>> = {
 };
 
 export function createRoutes(options: RoutesOptions): Router {
-  const { forks, share, rateLimits, disk, limits, log, clientOf, origins } = options;
+  const { forks, share, rateLimits, disk, limits, log, clientOf, origins, base } = options;
   const router = Router();
 
   function post<Payload, Data extends object>(path: string, route: Route<Payload, Data>): void {
-    const { schema, bytes, waitFor, count, serve } = route;
+    const { schema, bytes, priority = 'background', waitFor = () => 0, count, serve } = route;
     router.post(
       path,
       // The request waits for its turn, and passes both checks, before its body is read.
       (request, response, next) => {
-        response.once('close', rateLimits.scheduler.addOne(clientOf(peerOf(request)), 'background', next));
+        response.once('close', rateLimits.scheduler.addOne(clientOf(peerOf(request)), priority, next));
       },
       (request, response, next) => {
         if (isSameOrigin(request, origins)) next();
@@ -104,7 +109,7 @@ export function createRoutes(options: RoutesOptions): Router {
         const address = clientOf(peerOf(request));
         const parsed = v.safeParse(schema, jsonIn(body.text), FIRST_FAULT);
         const result = parsed.success
-          ? await serve(parsed.output, address)
+          ? await serve(parsed.output, address, response)
           : badRequest(path, v.getDotPath(parsed.issues[0]));
         if (!('ok' in result)) await count?.(address);
         answer(response, 'ok' in result ? result : { ok: true, ...result });
@@ -137,6 +142,18 @@ export function createRoutes(options: RoutesOptions): Router {
     serve: (payload, address) => uploadPicture(payload, address, options),
   });
   router.get('/pictures/:id', servePictures(options.store));
+  post(KEYRING_PATHS.save, {
+    schema: SAVE_REQUEST,
+    bytes: 2 * KEYRING_BYTES,
+    serve: ({ keyring }, _address, response) => saveKeyring(keyring, response, base),
+  });
+  post(KEYRING_PATHS.restore, {
+    schema: RESTORE_REQUEST,
+    bytes: KEYRING_BYTES,
+    // A page is waiting for this, and a whole class may send it at once.
+    priority: 'normal',
+    serve: (_payload, _address, response) => restoreKeyring(response.req, base),
+  });
   const bytes = limits.messageBytes;
   const postShare = <Name extends keyof ShareRequests>(
     name: Name,

@@ -16,6 +16,7 @@ import { newCluster } from '../support/postgres.ts';
 import { readyAt } from '../support/server-process.ts';
 import { expect, test as watched } from './fixtures.ts';
 import { lookAround, LOOKS } from './support/look.ts';
+import { purge, untilSaved } from './support/purge.ts';
 
 const PEOPLE = {
   prof: verified('Prof Lamport', 'prof@staff.example.edu'),
@@ -190,6 +191,36 @@ test('an instructor finds a class on another device, when the callback reaches a
   await expect(laptop.getByRole('button', { name: SIGN_IN })).toBeVisible();
   await laptop.goto(`${home}/desk/${code}`);
   await expect(laptop.getByRole('heading', { name: 'You need the instructor link' })).toBeVisible();
+});
+
+test('after a purge, an instructor and a student are still signed in', async ({ page, browser, startSite }) => {
+  const { home, origin } = await startSite(false);
+  const code = await startClass(page, home);
+  const desk = Object.assign(new LiveInstructor(origin, 'beside'), { code });
+  await desk.enterClass(await page.evaluate((key) => localStorage.getItem(key), `/paxosdesk/${code}`));
+  await desk.request('roster', { students: [{ name: 'Ada Lovelace', id: '1', email: 'ada@example.edu' }], only: true });
+  desk.close();
+
+  const phone = await device(browser, `${home}/class/${code}`);
+  await logIn(phone, 'ada');
+  await untilSaved(phone.context(), home, `link/${code}`);
+  const purgedPhone = await purge(phone.context(), home);
+  await purgedPhone.goto(`${home}/class/${code}`);
+  await expect(purgedPhone.getByRole('main').getByText('Ada Lovelace').first()).toBeVisible();
+
+  const laptop = await device(browser, `${home}/desk`);
+  await logIn(laptop, 'prof');
+  await untilSaved(laptop.context(), home, code);
+  const purged = await purge(laptop.context(), home);
+  await purged.goto(`${home}/desk`);
+  await expect(purged.getByText('Signed in as prof@staff.example.edu')).toBeVisible();
+  await purged.locator(`a[href="/paxos/desk/${code}"]`).click();
+  await expect(purged.getByRole('tab', { name: 'Marks' })).toBeVisible();
+  await purged.goto(`${home}/desk`);
+  await press(purged, 'Sign out');
+  await expect
+    .poll(() => purged.context().cookies(`${home}/keyring/restore`))
+    .not.toContainEqual(expect.objectContaining({ name: expect.stringMatching(/^key/) }));
 });
 
 test('a server without a provider has no sign-in @ci', async ({ page, request: http }) => {

@@ -16,6 +16,7 @@ import { Rejoin } from '../../platform/net/rejoin.ts';
 import { Outbox } from '../../platform/net/outbox.svelte.ts';
 import type { QueuedCommand } from '../../platform/net/queued-command.ts';
 import type { Credential } from '../../platform/net/credentials.ts';
+import { noteAccepted, noteRevoked } from '../../platform/net/keyring.ts';
 import type { Offline, Reply } from '../../platform/net/response.ts';
 import { outboxStorage } from '../../platform/net/outbox-storage.ts';
 import { DebriefFollower } from '../../platform/net/debrief-follow.svelte.ts';
@@ -101,6 +102,7 @@ export class ClassModel {
       entered: (answer) => {
         const meeting = answer.class.role === 'student' ? answer.class.marks.meeting : 0;
         if (this.#isArriving) this.#arrival = { meeting, at: Date.now() };
+        noteAccepted(credential);
         this.#show(answer.class);
         this.#outbox.open();
         this.debrief.entered(answer.led);
@@ -282,6 +284,7 @@ export class ClassModel {
   }
 
   #end(trouble: RoomAccessError): void {
+    if (trouble === 'removed' || ['bad-token', 'unknown-class'].includes(trouble.code)) noteRevoked(this.#credential);
     this.trouble = trouble;
     this.close();
   }

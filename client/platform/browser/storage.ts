@@ -11,6 +11,8 @@ export interface KeyValueStorage {
 /** Prefixes keys with the base path, because other apps may share this origin. */
 const own = (key: string): string => BASE_PATH + key;
 
+const writeListeners = new Set<(key: string) => void>();
+
 /**
  * Web storage that never throws. If it is full or blocked, the failure is reported, and this page holds the value until
  * it is closed or another tab stores a newer one. `area` is a function because blocked storage throws on access.
@@ -39,6 +41,7 @@ function webStorage(area: () => Storage, prefix = ''): KeyValueStorage {
       }
       const isSaved = !held.has(key) || stored(key) === value;
       failedSaves.report(prefix + key, isSaved, rescue);
+      for (const listener of writeListeners) listener(prefix + key);
       return isSaved;
     },
     forget: (key) => {
@@ -49,6 +52,7 @@ function webStorage(area: () => Storage, prefix = ''): KeyValueStorage {
         // Blocked storage has nothing to delete. Otherwise the value is still there, which the next line reports.
       }
       failedSaves.report(prefix + key, stored(key) === null);
+      for (const listener of writeListeners) listener(prefix + key);
     },
   };
 }
@@ -77,6 +81,11 @@ export function keysUnder(prefix: string): readonly string[] {
   } catch {
     return [];
   }
+}
+
+/** Calls back when this page stores or deletes a key. A key of the tab's storage begins with `tab/`. */
+export function onWrite(listener: (key: string) => void): void {
+  writeListeners.add(listener);
 }
 
 /** Calls back when another tab changes this key. Returns a function that stops listening. */

@@ -1,13 +1,16 @@
 /** Signing out applies to every tab, including one that is restored later: each has its own copy of its tokens. */
 import { keysUnder, onStorageChange, recall, remember, tabStorage } from '../browser/storage.ts';
 import { roomCredentials } from './credentials.ts';
+import { discardSavedKeyring } from './keyring-cookie.ts';
 import { forgetOpenedDashboardLinks } from './link-secrets.ts';
 import { classCredentials } from './student-credentials.ts';
 
 /** The events that tabs tell each other. After `deleted`, any page may be showing data that is gone. */
 const NEWS = ['signed-out', 'deleted'] as const;
 
+/** Every sign-out ends with this. It also discards the cookie, from which a later tab could restore the tokens. */
 export function tellOtherTabs(news: (typeof NEWS)[number]): void {
+  discardSavedKeyring();
   const at = String(Date.now());
   if (remember(news, at)) tabStorage.remember(news, at);
 }

@@ -28,7 +28,7 @@ const KINDS = {
   ],
   places: () => [
     [...keysOf('class/', 'claim/', 'outbox/'), ...rooms(false)],
-    keysOf('link/', 'attempt/', 'person/', 'worksheet/', 'joining/', 'opened-link/', 'reason/'),
+    keysOf('link/', 'attempt/', 'person/', 'worksheet/', 'joining/', 'opened-link/', 'reason/', 'revoked/'),
   ],
   classes: () => [keysOf('desk/', 'account'), keysOf('desks', 'desk-saved/', 'desk-next/', 'desk-note/')],
 } satisfies Record<string, () => readonly [readonly string[], readonly string[]]>;

@@ -44,7 +44,7 @@ test.each([
   ['info', false],
   ['debug', true],
 ] as const)(
-  'at level %s the log includes IP addresses: %s; it never has player names, and the server sets no cookies',
+  'at level %s the log includes IP addresses: %s; it never has player names, and a health check sets no cookie',
   async (level, has) => {
     const lines: string[] = [];
     const log = newLog(level, { write: (line) => void lines.push(line) });
