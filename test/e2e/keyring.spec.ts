@@ -5,6 +5,9 @@ import { expect, NO_NETWORK, test } from './fixtures.ts';
 import { besideDesk, instructorAt, openInstructorLink } from './support/class.ts';
 import { purge, savedKeyring, untilSaved } from './support/purge.ts';
 
+/** Chromium says this of a page's messages while the test holds up its start. */
+const UNUSED_PRELOAD = /was preloaded using link preload but not used/;
+
 const press = (page, name) => page.getByRole('button', { name, exact: true }).click();
 const storedAt = (page, key) => page.evaluate((name) => localStorage.getItem(name), key);
 const isIn = (page, name) => expect(page.getByRole('main').getByText(`You’ve joined as ${name}`).first()).toBeVisible();
@@ -25,7 +28,7 @@ async function join(page, code, name) {
   await page.getByLabel('Your name').fill(name);
   await press(page, 'Join class');
   await isIn(page, name);
-  await untilSaved(page.context(), new URL(page.url()).origin, name);
+  await untilSaved(page.context(), new URL(page.url()).origin, encodeURIComponent(name));
 }
 
 async function signOut(page) {
@@ -42,7 +45,9 @@ test('after a purge, a student’s class and homework open as the same device, u
   page,
   context,
   baseURL,
+  tolerate,
 }) => {
+  tolerate(UNUSED_PRELOAD);
   const [code, other] = [await openClass(baseURL), await openClass(baseURL)];
   await join(page, other, 'Annabel');
   await join(page, code, 'Ann Lee');
@@ -120,7 +125,6 @@ test('a colleague’s link survives a purge, and leaves the cookie once it is re
   await tab.goto(`/desk/${code}`);
   await isTeaching(tab);
 
-  await page.getByRole('tab', { name: 'Settings' }).click();
   await besideDesk(page, async (owner) => {
     const revoke = { type: 'revoke', colleague: owner.desk.team[0].id };
     expect(await owner.request('team', { command: revoke })).toMatchObject({ ok: true });
@@ -175,21 +179,22 @@ test('a browser that has a token but no cookie gets one at its next visit, and w
   expect([requests, await context.cookies()]).toEqual([[], []]);
 
   await join(page, code, 'Ann Lee');
-  await page.goto('/healthz');
-  await page.evaluate(() => localStorage.removeItem('keyring'));
   await context.clearCookies();
+  await page.evaluate(() => localStorage.removeItem('keyring'));
   const saving = hold(page, '**/keyring/*');
   await page.goto(`/class/${code}`);
   await isIn(page, 'Ann Lee');
   await (await saving).continue();
-  await untilSaved(context, baseURL, 'Ann Lee');
+  await untilSaved(context, baseURL, code);
 });
 
 test('if the restore is late, the page starts without it and enters the class when it comes', async ({
   page,
   context,
   baseURL,
+  tolerate,
 }) => {
+  tolerate(UNUSED_PRELOAD);
   const code = await openClass(baseURL);
   await join(page, code, 'Ann Lee');
   const tab = await purge(context, baseURL);
