@@ -1,5 +1,6 @@
 /** Node and browsers have these; the language's own library does not declare them. WHATWG Encoding, 7.1 to 7.4. */
 declare class TextEncoder {
+  encode(text: string): Uint8Array;
   /** Writes UTF-8 as far as there is room; `written` counts bytes. */
   encodeInto(text: string, into: Uint8Array): { readonly read: number; readonly written: number };
 }

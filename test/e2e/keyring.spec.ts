@@ -48,7 +48,8 @@ test('after a purge, a student’s class and homework open as the same device, u
   tolerate,
 }) => {
   tolerate(UNUSED_PRELOAD);
-  const [code, other] = [await openClass(baseURL), await openClass(baseURL)];
+  const code = await openClass(baseURL);
+  const other = await openClass(baseURL);
   await join(page, other, 'Annabel');
   await join(page, code, 'Ann Lee');
   const before = await storedAt(page, `class/${code}`);

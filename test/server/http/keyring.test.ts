@@ -88,7 +88,8 @@ test('without its own key, or with a damaged cookie, a keyring reveals nothing',
 });
 
 test('saving an empty keyring deletes both cookies', async () => {
-  const [saved, deleted] = [await save(KEYRING), await save({})];
+  const saved = await save(KEYRING);
+  const deleted = await save({});
   expect(pairsIn(deleted)).toEqual(pairsIn(saved).map((pair) => pair.replace(/=.*/, '=')));
   expect(attributesIn(deleted)).toEqual(attributesIn(saved).map((attributes) => attributes.slice(1)));
   for (const line of deleted.headers.getSetCookie()) expect(line).toContain('Expires=Thu, 01 Jan 1970');
