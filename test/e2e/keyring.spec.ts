@@ -11,7 +11,7 @@ const UNUSED_PRELOAD = /was preloaded using link preload but not used/;
 const press = (page, name) => page.getByRole('button', { name, exact: true }).click();
 const storedAt = (page, key) => page.evaluate((name) => localStorage.getItem(name), key);
 const isIn = (page, name) => expect(page.getByRole('main').getByText(`You’ve joined as ${name}`).first()).toBeVisible();
-const isAsked = (page) => expect(page.getByLabel('Your name')).toBeVisible();
+const isAsked = (page) => expect(page.locator('#app').getByLabel('Your name')).toBeVisible();
 const isTeaching = (page) => expect(page.getByRole('tab', { name: 'Marks' })).toBeVisible();
 const needsLink = (page) => expect(page.getByRole('heading', { name: 'You need the instructor link' })).toBeVisible();
 
@@ -176,7 +176,7 @@ test('a browser that has a token but no cookie gets one at its next visit, and w
   context.on('request', (request) => request.url().includes('/keyring/') && requests.push(request.url()));
   const code = await openClass(baseURL);
   await page.goto(`/class/${code}`);
-  await expect(page.locator('#app').getByLabel('Your name')).toBeVisible();
+  await isAsked(page);
   expect([requests, await context.cookies()]).toEqual([[], []]);
 
   await join(page, code, 'Ann Lee');
