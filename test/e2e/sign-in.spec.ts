@@ -223,7 +223,7 @@ test('after a purge, an instructor and a student are still signed in', async ({ 
     .not.toContainEqual(expect.objectContaining({ name: expect.stringMatching(/^key/) }));
 });
 
-test('a server without a provider has no sign-in @ci', async ({ page, request: http }) => {
+test('a server without a provider has no sign-in', async ({ page, request: http }) => {
   expect((await http.get('/sign-in')).status()).toBe(404);
   await page.goto('/desk');
   await expect(page.getByLabel('Class code')).toBeVisible();
