@@ -1,4 +1,4 @@
-/** An upgrade changes no mark, status or average. See README.md in this folder. */
+/** An upgrade changes no mark, status or average, unless it was wrong. See README.md in this folder. */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import Papa from 'papaparse';
@@ -15,6 +15,8 @@ import { MARKS_FOLDER, readReleases } from './transcript.ts';
 import { shownSteps } from '#shared/class/state/shown-agenda.ts';
 import { FALLBACK_STEPS } from '#shared/class/model/agenda.ts';
 import { classStream } from '#shared/host/base/stream-names.ts';
+import { CONCEPTS } from '#shared/protocols/paxos/questions/concepts.ts';
+import { CORRECTED_CELLS, COUNTED_SOONER, WITH_WAITING_WORK } from './corrected-marks.ts';
 import { BREAKDOWN } from './known-differences.ts';
 import { columnTraits } from '#shared/class/marks/gradebook.ts';
 
@@ -77,21 +79,36 @@ function isSameAbsence(column: string, was: Row, now: Row): boolean {
 
 /** The list of attempts took Eve's name and her ID for two people, although the grades didn't. */
 const isSamePerson = (column: string, now: Row) =>
-  'session' in now && now['name'] === 'Eve' && /^(name|best)$/.test(column);
+  'session' in now && now['name'] === 'Eve' && /^(name|id|email|best)$/.test(column);
 
-/**
- * Up to 0.11.0, sealed homework stayed blank for everybody until section B's later deadline. It now counts from each student's own,
- * in its column and in their averages.
- */
-function isCountedSooner(change: string, before: Files, after: Files): boolean {
-  const isPendingIn = (files: Files, name: string, column: string) =>
-    rowsIn(files[column]).find((row) => whose(row) === name)?.['status'] === 'pending';
-  const [column] = ['homework_13', 'homework_16'].filter(
-    (one) => isPendingIn(before, 'Zoe', one) && !isPendingIn(after, 'Zoe', one) && isPendingIn(after, 'Abe', one),
+/** Whether a field of an exported row follows from one of the cells that `corrected-marks.ts` lists. */
+function correctedIn(commit: string, day: string, after: Files) {
+  const students = rowsIn(after['understanding']);
+  const sooner = COUNTED_SOONER[commit]?.[day];
+  const namesColumn = (text: string, id: string) => new RegExp(`\\b${id.replace('_', '[_ ]')}(_[a-z]+)?$`).test(text);
+  return (file: string, was: Row, now: Row, field: string): boolean => {
+    const student = students.find(({ name, id, email }) => [name, id, email].includes(now['name'] ?? whose(now)));
+    const name = student?.['name'] ?? '';
+    const isSooner = sooner !== undefined && student?.[`${sooner}_status`] !== 'pending';
+    const cells = Object.keys(CORRECTED_CELLS[commit]?.[name] ?? {});
+    const isAbout = (id: string) => file === id || namesColumn(field, id);
+    if (cells.some(isAbout)) return true;
+    if (isSooner && isAbout(sooner) && ['', 'pending'].includes(was[field])) return true;
+    if (CONCEPTS.includes(field)) return WITH_WAITING_WORK[commit]?.includes(name) ?? false;
+    const isAverage = field === 'grade' && /^(understanding|participation)$/.test(file);
+    return isAverage && (isSooner || cells.length > 0);
+  };
+}
+
+/** The cells of the term's spreadsheet that had a mark, and now have a lower one or none. */
+function fallenMarks(before: Files, after: Files): string[] {
+  const today = new Map(rowsIn(after['understanding']).map((row) => [whose(row), row]));
+  return rowsIn(before['understanding']).flatMap((was) =>
+    Object.keys(was)
+      .filter((field) => /_(understanding|participation)$/.test(field) && was[field] !== '')
+      .filter((field) => !(parseFloat(today.get(whose(was))?.[field]) >= parseFloat(was[field])))
+      .map((field) => `${whose(was)}: ${field}`),
   );
-  if (column === undefined || !/^\w+, (Zoe|Mia|Eve|Yan)\b/i.test(change)) return false;
-  const wasBlank = new RegExp(`${column.replace('_', '[_ ]')}.* was "(pending)?",`).test(change);
-  return wasBlank || /^(understanding|participation), \w+: grade /.test(change);
 }
 
 /** The columns under today's marking scheme, whose breakdown has been corrected. */
@@ -103,7 +120,7 @@ async function todaysWorkIn({ request }): Promise<string[]> {
 }
 
 /** Files may gain columns. Yan isn't on the roster, so he is in every spreadsheet today, and not in Canvas's file. */
-function changes(before: Files, after: Files, todaysWork: readonly string[] = []): string[] {
+function changes(before: Files, after: Files, todaysWork: readonly string[] = [], isCorrected = () => false): string[] {
   return Object.entries(before).flatMap(([file, text]) => {
     const today = new Map(rowsIn(after[file]).map((row) => [whose(row), row]));
     const rows = rowsIn(text).filter((row) => row['Student'] !== 'Yan');
@@ -117,6 +134,7 @@ function changes(before: Files, after: Files, todaysWork: readonly string[] = []
         // The weakest concepts are no mark, and follow today's rule for where a student stands.
         .filter((column) => column !== 'weakest')
         .filter((column) => !todaysWork.includes(file) || !new RegExp(`^(${BREAKDOWN})$`).test(column))
+        .filter((column) => !isCorrected(file, was, now, column))
         .map((column) => `${file}, ${whose(was)}: ${column} was "${was[column]}", is now "${now[column]}"`);
     });
     return [...cells, ...added.map((who) => `${file} has gained ${who}`)];
@@ -130,8 +148,9 @@ describe.each(Object.entries(DAYS))('marks exported %s', (day, start) => {
     async (_, name) => {
       const before = stored(name).files[day];
       const after = await exportedToday(name, start);
-      const changed = changes(before, after, await readToday(name, start, 0, todaysWorkIn));
-      expect(changed.filter((change) => !isCountedSooner(change, before, after))).toEqual([]);
+      const todaysWork = await readToday(name, start, 0, todaysWorkIn);
+      expect(changes(before, after, todaysWork, correctedIn(name, day, after))).toEqual([]);
+      expect(fallenMarks(before, after)).toEqual([]);
 
       const roster = ROSTER.map((student) => student.name);
       for (const [file, text] of Object.entries(after)) {
@@ -160,5 +179,44 @@ describe.each(Object.entries(DAYS))('marks exported %s', (day, start) => {
     const ned = (files: Files) => rowsIn(files['understanding']).find(({ name }) => name === 'Ned');
     expect(ned(after)).toMatchObject({ homework_1_status: 'pending', homework_11_status: 'pending' });
     expect(ned(after)).toMatchObject(ned(stored('6bffcfcf-721e2055').files[day]));
+  });
+});
+
+describe('the devices that release 0.11.0 stored', () => {
+  const name = '30dc7ffe';
+  const start = DAYS['after the deadline'];
+
+  test('give the corrected marks', async () => {
+    const rows = rowsIn((await exportedToday(name, start))['understanding']);
+    for (const [student, cells] of Object.entries(CORRECTED_CELLS[name])) {
+      const row = rows.find((one) => one['name'] === student);
+      const marksIn = (id) => [Number(row[`${id}_understanding`]), Number(row[`${id}_participation`])];
+      expect(Object.fromEntries(Object.keys(cells).map((id) => [id, marksIn(id)])), student).toEqual(cells);
+    }
+  });
+
+  test('flag each cell with two tries, a try that was paired after others were dropped, and work that waited under proof', async () => {
+    const { rows } = await readToday(name, start, 0, async ({ request }) => (await request('gradebook', {})).gradebook);
+    const flagged = rows.flatMap(({ name: student, conflicts = {} }) => {
+      const columns = Object.keys(conflicts).filter((id) => conflicts[id].flagged);
+      return columns.length === 0 ? [] : [[student, columns.join(' ')]];
+    });
+    expect(Object.fromEntries(flagged)).toMatchInlineSnapshot(`
+      {
+        "Admit Plain": "meeting_6 homework_15",
+        "Admit Work": "meeting_6 homework_15",
+        "Bulk Repeat": "homework_15",
+        "Eve": "homework_1 homework_2 homework_3 homework_4 homework_5 homework_6 homework_10 homework_11 homework_12",
+        "Joined Chosen": "meeting_6 homework_15",
+        "Joined Kept": "meeting_6 homework_15",
+        "Joined Open": "meeting_6 homework_15",
+        "Later Retry": "meeting_6 meeting_7",
+        "Link Foreign": "meeting_6 homework_15",
+        "Private Windows": "meeting_6",
+        "Waiting Proven": "homework_15 homework_16",
+        "Waiting Repeat": "homework_15",
+        "Waiting Ticket": "meeting_6",
+      }
+    `);
   });
 });

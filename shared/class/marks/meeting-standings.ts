@@ -20,6 +20,7 @@ import { isSealed } from './homework-deadlines.ts';
 import { scopesOfWeek, weekOf, type Week } from './weeks.ts';
 import { classNeeds } from './class-needs.ts';
 import { joinedAfterMeeting } from '../students/joining.ts';
+import { hasTry } from './tries.ts';
 
 /** A week of a class, as somebody may see it. */
 export interface WeekInView {
@@ -81,14 +82,29 @@ export function revisitedConcepts(protocols: Outlined, state: ClassState, regist
   });
 }
 
-export function standingsOfStudent(viewed: WeekInView, { pseudonyms }: Pick<StudentRecord, 'pseudonyms'>): Standings {
+type Learner = Pick<StudentRecord, 'pseudonyms'> & Partial<Pick<StudentRecord, 'parts'>>;
+
+const unknownIn = ({ parts }: Learner): readonly string[] =>
+  parts?.flatMap(({ unknown, pseudonyms }) => (unknown ? pseudonyms : [])) ?? [];
+
+/** The pseudonyms whose work in a meeting or homework shows where the student stands. An unknown device's try doesn't, beside a known one's. */
+export function tellingPseudonyms(state: ClassState, scope: Scope, learner: Learner): readonly string[] {
+  const { pseudonyms } = learner;
+  const unknown = unknownIn(learner);
+  const tries = unknown.length === 0 ? [] : pseudonyms.filter((who) => hasTry(state, scope, who));
+  const hasKnownTry = tries.some((who) => !unknown.includes(who));
+  return hasKnownTry ? pseudonyms.filter((who) => !unknown.includes(who) || !tries.includes(who)) : pseudonyms;
+}
+
+export function standingsOfStudent(viewed: WeekInView, learner: Learner): Standings {
   const { protocols, state } = viewed;
+  const { pseudonyms } = learner;
   const week = countedWeek(viewed, pseudonyms);
   const stages = [
-    ...stagesOf(viewed, week, pseudonyms),
+    ...stagesOf(viewed, week, learner),
     ...week.later.map((assignment) => ({ evidence: [], mastered: masteredBy(state, assignment, pseudonyms) })),
   ];
-  return standingsOf(protocols, stages, carriedInto(viewed, pseudonyms));
+  return standingsOf(protocols, stages, carriedInto(viewed, learner));
 }
 
 /** While a student sits in the meeting, any homework that they have done came before it, and so doesn't count yet. */
@@ -120,24 +136,25 @@ export function pastOf({ state, week }: WeekInView): Past {
   });
 }
 
-function carriedInto(viewed: WeekInView, pseudonyms: readonly string[]): Carried {
+function carriedInto(viewed: WeekInView, learner: Learner): Carried {
   const { weeks, carried } = pastOf(viewed);
-  const key = [...pseudonyms, ...(viewed.sealed ?? [])].join();
+  const key = [...learner.pseudonyms, ...unknownIn(learner), ...(viewed.sealed ?? [])].join();
   const own =
     carried.get(key) ??
-    weeks.reduce<Carried>((open, week) => carriedAfter(stagesOf(viewed, week, pseudonyms), open, week.meeting), {});
+    weeks.reduce<Carried>((open, week) => carriedAfter(stagesOf(viewed, week, learner), open, week.meeting), {});
   carried.set(key, own);
   return own;
 }
 
-function stagesOf(viewed: WeekInView, week: Week, pseudonyms: readonly string[]): readonly Stage[] {
+function stagesOf(viewed: WeekInView, week: Week, learner: Learner): readonly Stage[] {
   const { state } = viewed;
-  return scopesOfWeek(week)
-    .flatMap((scope) => storedScopes(state, scope))
-    .flatMap((scope) => [
+  return scopesOfWeek(week).flatMap((asked) => {
+    const pseudonyms = tellingPseudonyms(state, asked, learner);
+    return storedScopes(state, asked).flatMap((scope) => [
       ...pseudonyms.flatMap((who) => stageOf(viewed, scope, who) ?? []),
       ...('assignment' in scope ? [{ evidence: [], mastered: masteredBy(state, scope.assignment, pseudonyms) }] : []),
     ]);
+  });
 }
 
 function stageOf({ state, sealed }: WeekInView, scope: Scope, who: string): Stage | null {
