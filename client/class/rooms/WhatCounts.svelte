@@ -38,7 +38,12 @@
             }}
           />
           <span class="breaks">
-            <ActivityName activity={one} among={countables} />
+            {#if one.kind === 'game'}
+              {m.counts_games()}
+              <span class="small muted">· {m.counts_games_each()}</span>
+            {:else}
+              <ActivityName activity={one} among={countables} />
+            {/if}
             {#if isForFinishers}<span class="small muted">· {m.counts_finishers()}</span>{/if}
           </span>
         </label>

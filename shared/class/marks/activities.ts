@@ -10,11 +10,11 @@ import {
 } from '../model/evidence.ts';
 import type { ClassState, EventOf } from '../model/class.ts';
 import { hasLegacyGrades } from '../state/games.ts';
-import { countingStatusOf, type CountingStatus } from '../state/counting.ts';
+import { countingStatusOf, gamesCountingStatus, type CountingStatus } from '../state/counting.ts';
 import { participationOf } from './marks.ts';
 import { missCauseOf, type MissCause } from './misses.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
-import { isGame, markedWork } from '../state/turnout.ts';
+import { countedAs, isGame, markedWork } from '../state/turnout.ts';
 import { currentTraits } from '../model/step-traits.ts';
 import { ACTIVITY_RULES, countingAt, fullPortfolio } from '../steps/table.ts';
 import type { ActivityRules } from '../steps/step-rules.ts';
@@ -63,9 +63,13 @@ export type CountableActivity = CountingStatus & ActivityDetail;
 
 export function countableActivities(protocols: Outlined, state: ClassState, now: number): readonly CountableActivity[] {
   const current = countingAt(state, now);
-  const left = [...(state.closed?.keys() ?? [])].filter((activity) => !isGame(activity));
-  return [...new Set([...left, ...(current ? [current.activity] : [])])].flatMap((activity) => {
-    const counting = activity === current?.activity ? current : countingStatusOf(state, { activity, since: null }, now);
+  const statusOf = (activity: Activity): CountingStatus | null => {
+    if (activity === 'game') return gamesCountingStatus(state);
+    return activity === current?.activity ? current : countingStatusOf(state, { activity, since: null }, now);
+  };
+  const left = [...(state.closed?.keys() ?? [])].map(countedAs);
+  return [...new Set<Activity>([...left, 'game', ...(current ? [current.activity] : [])])].flatMap((activity) => {
+    const counting = statusOf(activity);
     const detail = describe(protocols, state, { sitting: state.meeting, activity, work: NO_WORK });
     return counting ? { ...counting, ...detail } : [];
   });

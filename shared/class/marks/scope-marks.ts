@@ -1,7 +1,7 @@
 import type { Outlined } from '../../engine/game/outline.ts';
-import { NO_WORK, isUnanswered, quizId, workIn, type Scope, type Work } from '../model/evidence.ts';
+import { NO_WORK, isUnanswered, quizId, workIn, type Evidence, type Scope, type Work } from '../model/evidence.ts';
 import { contentsOf, ownTask, requiredStreakOf, type Task, type Worksheet } from '../model/homework.ts';
-import type { Marks, SittingResult, SchemeField } from '../model/marks.ts';
+import type { Marks, SittingResult } from '../model/marks.ts';
 import type { ClassState } from '../model/class.ts';
 import { assignmentIn, hasSharedBlueprint, worksheetsAt } from '../state/assignments.ts';
 import { isGradedByTicket, schemeOf } from '../state/sittings.ts';
@@ -90,17 +90,24 @@ export function meetingMarks(protocols: Outlined, state: ClassState, meeting: nu
   return isOpen ? ungraded : { ...ungraded, uncounted: 'unfinished' };
 }
 
-/** A ticket that was ruled out after closing leaves an unanswered question, which only the first marking scheme counts. */
-const isOnlyPractice = ({ activities, evidence }: Work, { scheme }: SchemeField): boolean =>
-  Object.keys(activities).length === 0 &&
-  evidence.length > 0 &&
-  evidence.every((one) => one.practice ?? (scheme && isUnanswered(one)));
+/** Whether a student's work in the current sitting is all from activities that don't count, and so gives no marks. */
+function isOnlyPractice(state: ClassState, { activities, evidence, excused }: Work): boolean {
+  const { meeting, term } = state;
+  const isPractice = (one: Evidence): boolean => {
+    if (one.practice) return true;
+    if (one.source.kind === 'move') return term.counted?.[meeting]?.game === false;
+    // A ticket that was ruled out after closing leaves an unanswered question, which only the first marking scheme counts.
+    return schemeOf(state, { meeting }).scheme !== undefined && isUnanswered(one);
+  };
+  const hasWork = evidence.length > 0 || excused !== undefined;
+  return Object.keys(activities).length === 0 && hasWork && evidence.every(isPractice);
+}
 
 export function currentMarks(protocols: Outlined, state: ClassState): SittingResult['marks'] {
   const { meeting, term } = state;
   return Object.fromEntries(
     [...workIn(withMissedWork(state), { meeting })]
-      .filter(([, work]) => !isOnlyPractice(work, schemeOf(state, { meeting })))
+      .filter(([, work]) => !isOnlyPractice(state, work))
       .map(([student, work]) => {
         const { understanding, incomplete, partial, graded } = meetingMarks(protocols, state, meeting, work);
         const ungraded = term.counted?.[meeting] !== undefined && graded?.size === 0;

@@ -217,7 +217,7 @@ export type EvidenceEvent =
 
 export type ParticipatedEvent = Extract<EvidenceEvent, { type: 'participated' }>;
 
-/** Sets whether an activity counts. Turning it off removes it from the marks of the students who didn't take part. */
+/** Sets whether an activity counts. `withoutActivity` says whose marks it leaves when it is turned off. */
 export interface ActivityCounted {
   readonly type: 'activity-counted';
   readonly meeting: number;

@@ -1,7 +1,7 @@
 /** The evidence behind the marks, what counts, the rules by which a meeting is marked, and the choices in the gradebook. */
 import { sameName } from '../../engine/room/names.ts';
 import { mapped, withEntry, withItem, without } from '../collections.ts';
-import { offerActivity } from '../state/counting.ts';
+import { gamesCountingStatus, offerActivity } from '../state/counting.ts';
 import { logAsEvent, type ClassPart } from '../model/class-part.ts';
 import type { ClassEvent, ClassState, CommandOf } from '../model/class.ts';
 import { done, refuse, type ClassDecision } from '../model/decision.ts';
@@ -37,7 +37,14 @@ import type { Student } from '../model/people.ts';
 import { recordTicketOffer } from '../questions/quiz.ts';
 import { hasLegacyGrades, hasSittingBegun, sessionsIn } from '../state/games.ts';
 import { isGradedByTicket, schemeOf, sittingOf, sittingsOf } from '../state/sittings.ts';
-import { isParticipationMarked, isGame, isPlayActivity, withMissedWork, withoutActivity } from '../state/turnout.ts';
+import {
+  countedAs,
+  hasTurnout,
+  isParticipationMarked,
+  isGame,
+  withMissedWork,
+  withoutActivity,
+} from '../state/turnout.ts';
 import { countingAt, rulesOf, fullPortfolio } from '../steps/table.ts';
 
 type MarksRecord =
@@ -61,7 +68,7 @@ interface Marks {
     /** By scope and then by student or person, for the work that is on those shelves. */
     readonly trails?: ReadonlyMap<string, ReadonlyMap<string, ShelvedTrails>> | undefined;
     readonly marking: GradebookState;
-    /** Who took part in this sitting's `play` activities. The portfolio has these only while their activity counts. */
+    /** Who took part in this sitting's games. The portfolio has these only while their activity counts. */
     readonly turnout?: readonly ParticipatedEvent[] | undefined;
     /** The activities that this sitting has left, each with the students who were expected at it. */
     readonly closed?: ReadonlyMap<Activity, readonly Student[]> | undefined;
@@ -109,7 +116,7 @@ export const marksPart: ClassPart<Marks> = {
     'count-column': (state, command) => done(...decideCountColumn(state, command)),
     'count-activity'(state, { activity: named, on }, { protocol: { outline }, now }) {
       const { meeting, term, plan, closed = [] } = state;
-      const current = countingAt(state, now);
+      const current = named === 'game' ? gamesCountingStatus(state) : countingAt(state, now);
       const isOpen = current?.activity === named && !current.isPast;
       const earlier = isOpen ? undefined : [...closed].find(([one]) => one === named && !isGame(one));
       const activity = earlier?.[0] ?? current?.activity;
@@ -117,8 +124,8 @@ export const marksPart: ClassPart<Marks> = {
       if (term.counted?.[meeting]?.[activity] === on) return done();
       const counted = { type: 'activity-counted', meeting, activity, on } as const;
       const who = earlier?.[1] ?? rulesOf(plan.steps[plan.at]).activity?.expected(state) ?? [];
-      // For a step of games, `turnout` already records who missed it.
-      if (!on || who.length === 0 || isPlayActivity(activity)) return done(counted);
+      // For games, `turnout` already records who missed them.
+      if (!on || who.length === 0 || hasTurnout(activity)) return done(counted);
       const isLeftTicket = earlier !== undefined && activity === 'ticket';
       return done(
         counted,
@@ -163,7 +170,9 @@ export const marksPart: ClassPart<Marks> = {
     'activity-counted'({ term, portfolio, marking, turnout = [] }, event) {
       const { meeting, activity, on } = event;
       const counted = { ...term.counted, [meeting]: { ...term.counted?.[meeting], [activity]: on } };
-      const kept = turnout.filter((one) => one.activity === activity);
+      const kept = turnout.filter(
+        (one) => countedAs(one.activity) === activity && scopeKey(one.scope) === scopeKey({ meeting }),
+      );
       return {
         portfolio: on ? kept.reduce(evolvePortfolio, portfolio) : withoutActivity(portfolio, event),
         marking: withChangeCounted(marking),
@@ -230,7 +239,7 @@ function withGame(marking: GradebookState, session: string, scope: Scope, marked
 function withEvidence(state: ClassState, event: EvidenceEvent): Partial<ClassState> {
   // A game may end after one of its players was deleted.
   if ([event.who].flat().every((who) => state.deleted.has(who))) return {};
-  const isTurnout = event.type === 'participated' && isPlayActivity(event.activity);
+  const isTurnout = event.type === 'participated' && hasTurnout(event.activity);
   const isCurrent = scopeKey(event.scope) === scopeKey({ meeting: state.meeting });
   return {
     ...(isTurnout && isCurrent && { turnout: [...(state.turnout ?? []), event] }),

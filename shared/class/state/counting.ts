@@ -3,9 +3,10 @@
  * that, by leaving it open or by saying so, because otherwise one student's answer could lower a classmate's mark.
  */
 import type { ClassEvent, ClassState } from '../model/class.ts';
-import type { Activity } from '../model/evidence.ts';
+import { scopeKey, type Activity } from '../model/evidence.ts';
 import type { Student } from '../model/people.ts';
 import { timeSince } from './sittings.ts';
+import { isGame } from './turnout.ts';
 import { currentTraits } from '../model/step-traits.ts';
 
 /** An activity shorter than this counts against nobody, because the class may move on just after it has begun. */
@@ -43,6 +44,22 @@ export function countingStatusOf(state: ClassState, current: OpenActivity | null
     return { ...known, counts: decided ?? false, countsIn: null };
   const left = SHORTEST_ACTIVITY_MS - timeSince(state, since, now);
   return { ...known, counts: left <= 0, countsIn: left > 0 ? left : null };
+}
+
+/**
+ * Whether the games that are activities of their own count, such as nights and lessons. Null if the sitting has none. The first
+ * to be marked makes them count unless it was cut short, so a game that is still running is expected to.
+ */
+export function gamesCountingStatus(state: ClassState): CountingStatus | null {
+  const { term, meeting, played, marking, turnout = [] } = state;
+  const counted = term.counted?.[meeting];
+  if (counted === undefined) return null;
+  const isPending = played.some(({ session, activity }) => {
+    const game = marking.games.get(session);
+    return activity === undefined && game?.marked === false && scopeKey(game.scope) === scopeKey({ meeting });
+  });
+  const hasGames = isPending || counted.game !== undefined || turnout.some(({ activity }) => isGame(activity));
+  return hasGames ? { activity: 'game', counts: counted.game ?? isPending, countsIn: null } : null;
 }
 
 /**

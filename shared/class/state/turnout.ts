@@ -1,6 +1,6 @@
 /**
- * Tracks who took part in a step whose games count as one activity: battles, or optional play. This is kept apart from
- * the marks, so that the instructor can decide at any time whether the step counts.
+ * Tracks who took part in a sitting's games. This is kept apart from the marks, so that the instructor can decide at any
+ * time whether they count. A step of battles or of optional play is one `play` activity, and any other game is its own.
  */
 import { withEntry } from '../collections.ts';
 import {
@@ -26,25 +26,31 @@ export function playActivity(plan: Agenda, at = gamesAt(plan)): Activity | null 
   return traitsOf(step).games === 'battles' || (step && 'optional' in step) ? `play ${stepId(plan, at)}` : null;
 }
 
-export const isPlayActivity = (activity: Activity): boolean => activity.startsWith('play ');
+const isPlayActivity = (activity: Activity): boolean => activity.startsWith('play ');
 export const isGame = (activity: Activity): boolean => activity.startsWith('game ');
 
-/** Whether this participation is marked. A `play` activity must be counted by the instructor, except under the legacy rule. */
+/** The name under which an activity is counted or ruled out. Each room has its own games, so they all share one. */
+export const countedAs = (activity: Activity): Activity => (isGame(activity) ? 'game' : activity);
+
+export const hasTurnout = (activity: Activity): boolean => isPlayActivity(activity) || countedAs(activity) === 'game';
+
+/** Whether this participation is marked. A `play` activity is once it counts, and a game is unless it has been ruled out. */
 export function isParticipationMarked({ term }: ClassState, { scope, activity }: ParticipatedEvent): boolean {
   const counted = 'meeting' in scope ? term.counted?.[scope.meeting] : undefined;
-  return !isPlayActivity(activity) || counted === undefined || counted[activity] === true;
+  if (counted === undefined || !hasTurnout(activity)) return true;
+  return counted[countedAs(activity)] ?? isGame(activity);
 }
 
 /**
- * Takes an activity that no longer counts out of the marks of those who missed it, or of everybody if it is a `play`. A student
- * who was offered nothing else is left without marks, as before the offer.
+ * Takes an activity that no longer counts out of the marks of those who missed it, or of everybody if it has a turnout. A
+ * student who was offered nothing else is left without marks, as before the offer. Excuses stay, in case it counts again.
  */
 export function withoutActivity(portfolio: Portfolio, { meeting, activity }: ActivityCounted): Portfolio {
   const everyone = [...workIn(portfolio, { meeting })].flatMap(([who, work]) => {
     const rest = Object.entries(work.activities).filter(
-      ([one, done]) => one !== activity || (done === true && !isPlayActivity(activity)),
+      ([one, done]) => countedAs(one as Activity) !== activity || (done === true && !hasTurnout(activity)),
     );
-    return rest.length === 0 && work.evidence.every(isUnanswered)
+    return rest.length === 0 && work.evidence.every(isUnanswered) && work.excused === undefined
       ? []
       : [[who, { ...work, activities: Object.fromEntries(rest) }] as const];
   });
@@ -62,7 +68,7 @@ export function markedWork(state: ClassState, scope: Scope, who: string): Work {
   const isCurrent = scopeKey(scope) === scopeKey({ meeting });
   if (!isCurrent || !schemeOf(state, scope).scheme || Object.keys(work.activities).length === 0) return work;
   const missed = [...closed].flatMap(([activity, expected]) => {
-    const counts = term.counted?.[meeting]?.[isGame(activity) ? 'game' : activity] === true;
+    const counts = term.counted?.[meeting]?.[countedAs(activity)] === true;
     return counts && !(activity in work.activities) && !expected.includes(who) ? [[activity, false] as const] : [];
   });
   return missed.length === 0 ? work : { ...work, activities: { ...Object.fromEntries(missed), ...work.activities } };

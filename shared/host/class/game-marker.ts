@@ -171,7 +171,7 @@ export class GameMarker {
       return late.has(student) ? [] : [{ ...event, ...(miss && { misses: { [student]: miss } }) }];
     });
     const inMeeting = this.#log.decided.term.counted?.[scope.meeting];
-    const isFirst = inMeeting !== undefined && inMeeting.game !== true && !isCutShort && counted.length > 0;
+    const isFirst = inMeeting !== undefined && inMeeting.game === undefined && !isCutShort && counted.length > 0;
     return [
       ...observed,
       ...participated,

@@ -26,6 +26,12 @@ test.each([
   },
 );
 
+test('nights and single games share one checkbox', async () => {
+  const taught = ask({ kind: 'game', activity: 'game', at: null, counts: true });
+  await fireEvent.click(screen.getByRole('checkbox', { name: /^Nights and single games/, checked: true }));
+  expect(taught).toEqual([{ type: 'count-activity', activity: 'game', on: false }]);
+});
+
 test('two game steps get distinct labels, and an exit ticket graded only for finishers can be set to count for all', async () => {
   const taught = ask(
     { kind: 'play', activity: 'play a', counts: true },
