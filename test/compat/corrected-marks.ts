@@ -18,6 +18,8 @@ const DEVICES_OF_0_11_0 = {
     homework_1: [50, 100],
     homework_2: [50, 100],
     homework_3: [50, 100],
+    // Her own try is unfinished, and the homework is still open.
+    homework_4: [null, null],
     homework_5: [0, 100],
     homework_6: [0, 100],
     homework_7: [100, 100],

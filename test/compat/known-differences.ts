@@ -74,8 +74,46 @@ const DELAY_OUTLASTS_TAKEOVER: KnownDifference = {
   reason: "This turn ends after the restart, so today's rule times it: a bot's takeover doesn't end a person's delay.",
 };
 
+const NIGHTS_TICK: KnownDifference = {
+  checks: ['wire'],
+  at: /\.countables(\.|$)/,
+  reason: 'Nights and single games are listed too.',
+};
+
+const JOINED_LATE: KnownDifference = {
+  checks: ['wire'],
+  at: /^dean gradebook: answer\.gradebook\.rows\.\d+\.unassigned\.(0|length)$/,
+  reason: 'A meeting that had ended when a student joined is not assigned to them.',
+};
+
+/** Where the transcript has a second device under a name. */
+const SECOND_DEVICES: readonly KnownDifference[] = [
+  {
+    checks: ['wire'],
+    at: /^(namesake attend|borrowed claim|mentor enterClass): (answer\.name|.*\.(students\.\d+\.(name|record|key|listed)|ticket\.students))$/,
+    reason: "It is in the student's record and has their name at once, and the exit ticket counts them as one.",
+  },
+  {
+    checks: ['wire'],
+    at: /: (views\.mentor\.\w+\.(students\.(5\.|length)|absent\.\d\.)|(?<=^mentor enterClass: )answer\.class\.(students\.(5\.|length)|absent\.\d\.)|views\.(Hana|Ilya)\.\w+\.seats\.\d+\.(member|name)$)|^mentor admitClaims: answer\.admitted$/,
+    reason: "There is no bulk join, which gave up the first device's seat.",
+  },
+  {
+    checks: ['wire', 'stored'],
+    at: /^mentor (marks: answer\.marks\.s7\.activities\.offered|gradebook: answer\.gradebook\.rows\.5\.merged\.(0|length))$/,
+    reason: "Mona's devices pool their activities, and the second is no merged record.",
+  },
+  {
+    checks: ['wire'],
+    at: /^(phone|tutor) [\w ]+: (answer\.class|views\.(phone|tutor)\.\w+)\.(student|students\.length|absent\.(0|length))$/,
+    reason:
+      "Gus's second device is listed as locked out instead of absent, and keeps its own seat when it is approved.",
+  },
+];
+
 /** By the release's number. */
 const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
+  '0.11.0': [NIGHTS_TICK, JOINED_LATE, ...SECOND_DEVICES],
   '0.10.0': [KEPT_FOR_GOOD, DELAY_OUTLASTS_TAKEOVER, ONE_RULE, ONLY_PLAYED, TRUE_BREAKDOWN, TYPED_NAMES_MARKS],
   '0.9.0': [KEPT_FOR_GOOD, ONE_RULE, ONLY_PLAYED, TRUE_BREAKDOWN, LADDER_ROOM, TYPED_NAMES_MARKS],
   '0.8.0': [KEPT_FOR_GOOD, ONE_RULE, ONLY_PLAYED, TRUE_BREAKDOWN, LADDER_ROOM, TYPED_NAMES_MARKS],

@@ -190,7 +190,8 @@ describe('the devices that release 0.11.0 stored', () => {
     const rows = rowsIn((await exportedToday(name, start))['understanding']);
     for (const [student, cells] of Object.entries(CORRECTED_CELLS[name])) {
       const row = rows.find((one) => one['name'] === student);
-      const marksIn = (id) => [Number(row[`${id}_understanding`]), Number(row[`${id}_participation`])];
+      const marksIn = (id) =>
+        ['understanding', 'participation'].map((kind) => JSON.parse(row[`${id}_${kind}`] || 'null'));
       expect(Object.fromEntries(Object.keys(cells).map((id) => [id, marksIn(id)])), student).toEqual(cells);
     }
   });

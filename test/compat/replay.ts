@@ -84,7 +84,7 @@ interface Visit {
   /** The version that the clients announce. It defaults to today's. */
   readonly wireVersion?: number;
   /** Changes a request before it is sent. */
-  readonly upgrade?: (step: Step, earlier: readonly Step[]) => Step;
+  readonly upgrade?: (step: Step) => Step;
 }
 
 /** Starts today's server as the recorder starts a release's. Closes it and its store when the test ends. */
@@ -128,7 +128,7 @@ export async function replay(release: Release, transcript: readonly Step[], visi
   for (const [i, recorded] of transcript.entries()) {
     const { answer, frames = {}, views: changes = {}, ids: newIds, ...action } = recorded;
     const todays = JSON.parse(ids.translate(JSON.stringify(action))) as typeof action;
-    const step = await driver.perform(visit.upgrade?.(todays, steps) ?? todays);
+    const step = await driver.perform(visit.upgrade?.(todays) ?? todays);
     steps.push(step);
     ids.announce(newIds);
     // Each view that changed is compared in full.

@@ -1,11 +1,11 @@
-/** What 0.10.0 still sent for the sake of older programs. Its manual for current ones has none of it, so it may be missing. */
+/** What may be missing: what 0.10.0 still sent for the sake of older programs, and a class's `claims`, which the changelog withdraws. */
 import type { Difference } from './replay.ts';
 
 /** A class's view, in an answer or in a frame. */
 const CLASS = String.raw`: (answer\.class|views\.[^.]+\.\w+)\.`;
 
 const FIELDS = [
-  `${CLASS}(plan|round|step|ask|collecting|handedIn)$`,
+  `${CLASS}(plan|round|step|ask|collecting|handedIn|claims)$`,
   String.raw`${CLASS}sheets\.collecting$`,
   String.raw`${CLASS}asks\.\d+\.(ask|rooms|closed|shown|truths|asked\.\d+\.(room|seat)|guesses\.\d+\.guess)$`,
   String.raw`\.campaign\.(hunches|firstEdition|(nights|replaced)\.\d+\.players\.\d+\.hunches)$`,

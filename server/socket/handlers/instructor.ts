@@ -22,7 +22,7 @@ import { findMeeting } from '#shared/class/state/meeting-list.ts';
 import { meetingView } from '#shared/wire/meeting-view.ts';
 import { attendanceAt } from '#shared/class/marks/attendance.ts';
 import { recapView } from '#shared/host/class/recap-views.ts';
-import { ticketHolderFor } from '#shared/class/marks/meeting-work.ts';
+import { ticketHolderIn } from '#shared/class/marks/meeting-work.ts';
 
 /** In characters. This many can arrive over a slow link before the request times out. */
 const PART_SIZE = 250_000;
@@ -151,8 +151,8 @@ export const INSTRUCTOR_HANDLERS = {
   ticketAnswers: asInstructor(({ protocols, state, names }, { cell }, { sees }) => {
     const { outline } = meetingProtocol(protocols, state);
     const holderOf = (student: string): string => {
-      const device = names.deviceWith(state.students.get(student)?.token ?? '');
-      return device === null ? student : ticketHolderFor(state, device, student);
+      const record = names.recordOf(student);
+      return (record && ticketHolderIn(state, record)) ?? student;
     };
     const holders = new Map([...state.students.keys()].filter(sees).map((student) => [student, holderOf(student)]));
     const grid = ticketGrid(protocols, outline, state, holders);

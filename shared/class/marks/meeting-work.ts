@@ -60,7 +60,11 @@ export function countedVisit(
   const known = visits.filter(({ who }) => !partIn(record, who)?.unknown);
   const counted = visits.find(({ who }) => who === tried) ?? mostActive(known) ?? mostActive(visits) ?? first;
 
-  const attended = visits.map(({ who, sitting }) => ({ who, sitting: sitting.number }));
+  // The marks come from the sitting of the try that counts, unless an unknown device's would hide what a known one did in another.
+  const { number, marks } = counted.sitting;
+  const there = record.pseudonyms.filter((who) => who in marks).map((who) => ({ who, sitting: number }));
+  const elsewhere = visits.filter((one) => tried === undefined || (known.includes(one) && !known.includes(counted)));
+  const attended = [...there, ...elsewhere.map(({ who, sitting }) => ({ who, sitting: sitting.number }))];
   const pooled = pooledActivities(state, attended, record.pseudonyms);
   // The oldest meetings have marks, but no activities.
   if (Object.keys(pooled.activities).length === 0) return counted;

@@ -106,8 +106,10 @@ export const rosterPart: ClassPart<Roster> = {
       isStudent(state, student) ? done(...withdrawStudent(state, student, false)) : refuse('unknown-student'),
   },
   studentCommands: {
-    leave: (state, { keep }, { aliases }) =>
-      done(...aliases.flatMap((who) => (isStudent(state, who) ? withdrawStudent(state, who, keep !== true) : []))),
+    leave: (state, { keep }, { by, aliases }) =>
+      done(
+        ...aliases.flatMap((who) => (isStudent(state, who) ? withdrawStudent(state, who, who === by && !keep) : [])),
+      ),
   },
   internalCommands: {
     arrive(state, { token, student, fromHome }, { protocols }) {

@@ -33,7 +33,7 @@ export interface AskedQuestion {
   readonly answer: string | null;
 }
 
-/** `holders`: each student to list, with the pseudonym under which they took the ticket. */
+/** `holders`: each student to list, with the pseudonym under which they took the ticket. A student's devices share one. */
 export function ticketGrid(
   protocols: QuestionSources,
   outline: Outline,
@@ -43,11 +43,11 @@ export function ticketGrid(
   const { blueprint, own } = ticketOf(outline, state, '');
   const ownSlots = own.map((_, index) => ({ own: index }));
   const planned = blueprint && slotsOf(blueprint(protocols).map((concept) => ({ concept })));
-  const tickets = [...holders].map(([student, holder]) => {
+  const tickets = [...new Set(holders.values())].map((holder) => {
     const quiz = ticketOf(outline, state, holder);
     const posed = posedIn(state, quiz);
     const answers = posed.map((one) => quizAnswerTo(state, quiz, one));
-    return { student, slots: slotsOf(posed), answers, passed: answeredOrSkippedCount(state, quiz) };
+    return { holder, slots: slotsOf(posed), answers, passed: answeredOrSkippedCount(state, quiz) };
   });
   // A ticket from an earlier release has no blueprint, and picks its concepts for each student.
   const generated = [...(planned ?? []), ...tickets.flatMap(({ slots }) => slots.filter((one) => 'concept' in one))];
@@ -55,7 +55,7 @@ export function ticketGrid(
     [...generated, ...ownSlots].map((slot) => [keyOf(slot), { ...slot, tally: {} }]),
   );
   const order = [...(planned ?? []), ...ownSlots];
-  const rows = tickets.map(({ student, slots, answers, passed }) => {
+  const rows = tickets.map(({ holder, slots, answers, passed }) => {
     const cells = new Map<string, string>();
     for (const [i, answer] of answers.entries()) {
       if (answer === undefined) continue;
@@ -68,9 +68,11 @@ export function ticketGrid(
     // A phone asks for the first question by itself, so only an answer or a skip shows that a student has begun.
     const next = slots[passed] ?? (planned ? order[passed] : undefined);
     if (passed > 0) cells.set(keyOf(next), TICKET_CELLS.working);
-    return [student, [...columns.keys()].map((key) => cells.get(key) ?? TICKET_CELLS.blank).join('')] as const;
+    return [holder, [...columns.keys()].map((key) => cells.get(key) ?? TICKET_CELLS.blank).join('')] as const;
   });
-  return { columns: [...columns.values()], rows: Object.fromEntries(rows) };
+  const byHolder = new Map(rows);
+  const listed = [...holders].map(([student, holder]) => [student, byHolder.get(holder) ?? ''] as const);
+  return { columns: [...columns.values()], rows: Object.fromEntries(listed) };
 }
 
 /** The question in one column of a student's row. Null if they haven't been shown it. */

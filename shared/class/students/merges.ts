@@ -88,7 +88,7 @@ export function separatePseudonym(register: Register, who: string, now: Joined):
 }
 
 /**
- * Takes the pseudonyms and devices of these stored records into new ones, which `place` completes. What the instructor has entered,
+ * Takes the pseudonyms and devices of these stored records into ones of their own, which `place` completes. What the instructor has entered,
  * and any link, stay where they are.
  */
 export function withHoldingsMoved(
@@ -96,13 +96,14 @@ export function withHoldingsMoved(
   parts: readonly StoredRecord[],
   place: (moved: StoredRecord, first: RecordId) => StoredRecord,
 ): Register {
-  const idAt = (i: number): RecordId => `r${register.numbered + 1 + i}`;
+  let { numbered } = register;
+  const ids = parts.map(({ id, added }) => (added ? id : `r${(numbered += 1)}`));
+  const [first = ''] = ids;
   const moved = parts.map(({ pseudonyms, devices, since, lockedOut, precedence, joined }, i) =>
-    place({ id: idAt(i), pseudonyms, devices, since, lockedOut, precedence, joined, holder: idAt(0) }, idAt(0)),
+    place({ id: ids[i] ?? first, pseudonyms, devices, since, lockedOut, precedence, joined, holder: first }, first),
   );
   const emptied = parts.map((part) => ({ ...part, ...NO_HOLDING, pseudonyms: [] }));
-  const spent = parts.filter(({ added }) => added).map(({ id }) => id);
-  return withRecords({ ...register, numbered: register.numbered + parts.length }, [...emptied, ...moved], spent);
+  return withRecords({ ...register, numbered }, [...emptied, ...moved]);
 }
 
 /** Gives a pseudonym's device, and those paired with it, to another student. Without one, they become a student of their own. */

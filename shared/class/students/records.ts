@@ -365,7 +365,10 @@ export function personalLinkOf({ parts }: StudentRecord): string | null {
 }
 
 export function nameIn({ listed, parts }: Pick<StudentRecord, 'listed' | 'parts'>, nameOf: NameOf): string | null {
-  const typed = parts.flatMap(({ pseudonyms }) => pseudonyms.flatMap((who) => nameOf(who) ?? []));
+  const isMerged = ({ added, into }: StoredRecord): boolean => (added ? into !== parts[0].id : into !== undefined);
+  const typed = parts
+    .toSorted((a, b) => Number(isMerged(a)) - Number(isMerged(b)))
+    .flatMap(({ pseudonyms }) => pseudonyms.flatMap((who) => nameOf(who) ?? []));
   return listed?.entry.name ?? typed[0] ?? parts[0].entry?.name ?? null;
 }
 

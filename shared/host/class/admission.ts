@@ -181,8 +181,8 @@ export class Admission {
     const { own, record, part } = device;
     const { decided } = this.#log;
     if (this.#names.provisionalField(device).provisional === undefined) return {};
-    if (part.doubt !== undefined) return { flagged: true };
     if (own.pseudonyms.some((who) => hasWorked(decided, who))) {
+      if (part.doubt !== undefined) return { flagged: true };
       const doubted = (register: Register) => withDoubt(register, partsHeldWith(record, part), 'namesake');
       return (await this.#enrolment.edit(doubted)) ?? { flagged: true };
     }

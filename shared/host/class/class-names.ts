@@ -123,8 +123,8 @@ export class ClassNames {
   }
 
   /** What a device is called. Only proof gets the roster's spelling. */
-  nameOfDevice({ student, own, record, hasProof }: Device): string | null {
-    const typed = this.of(student ?? own.pseudonyms[0] ?? '');
+  nameOfDevice({ student, held, record, hasProof }: Device): string | null {
+    const typed = this.of(student ?? held.pseudonyms[0] ?? '');
     return typed ?? (hasProof ? nameIn(record, this.of) : null);
   }
 
