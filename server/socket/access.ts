@@ -7,6 +7,7 @@ import type { Classroom } from '#shared/host/class/classroom.ts';
 import { refused, type Refused } from '#shared/wire/refusal.ts';
 import type { RequestName, Requests } from '#shared/wire/schemas.ts';
 import type { ClassViewer } from '#shared/host/class/class-presence.ts';
+import { meetingSummaries } from '#shared/class/state/meeting-list.ts';
 import { teacherByToken } from '#shared/class/state/students.ts';
 import type { Sitting } from '#shared/class/model/sections.ts';
 
@@ -235,7 +236,16 @@ export function checkAccess<Name extends RequestName>(
   sender: RequestSender | null,
 ): Refused | null {
   const need = lookUp(REQUESTS, name, payload, sender);
-  return typeof need === 'string' ? null : checkRequirement(need, sender);
+  return (typeof need === 'string' ? null : checkRequirement(need, sender)) ?? checkScope(payload, sender);
+}
+
+/** Standings are worked out week by week up to a request's `scope`, so no handler is given one that the class doesn't have. */
+function checkScope(payload: Requests[RequestName], sender: RequestSender | null): Refused | null {
+  if (sender === null || !('scope' in payload)) return null;
+  const { scope } = payload;
+  const { state } = sender.classroom;
+  if ('meeting' in scope) return scope.meeting > meetingSummaries(state).length ? refused('unknown-meeting') : null;
+  return scope.assignment > state.assignments.length ? refused('unknown-assignment') : null;
 }
 
 function checkRequirement(need: AccessRequirement, sender: RequestSender | null): Refused | null {
