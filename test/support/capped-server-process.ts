@@ -6,8 +6,8 @@ import type { Order, Report } from './capped-server.ts';
 import { startServer, type LiveServer } from './live-server.ts';
 import { recordWrites, type Write } from './store-writes.ts';
 
-/** Every limit on how often something may be done, so that none answers in place of a handler. */
-const RATES = Object.keys(LIMITS).filter((name) => /Per[A-Z]|AtOnce$|InAll$/.test(name));
+/** The rate limits are lifted, so that none answers in place of a handler. `forkBytes` also sets the one for forks. */
+const RATES = Object.keys(LIMITS).filter((name) => /Per[A-Z]|AtOnce$|InAll$|^forkBytes$/.test(name));
 const limits = Object.fromEntries(RATES.map((name) => [name, 1e12]));
 
 let server: LiveServer | undefined;
