@@ -86,7 +86,12 @@ export async function classStages(): Promise<readonly Stage[]> {
   const course = { kind: 'course', items: [PUZZLE, WORKSHOP], concepts: ['promising'] };
   await term.teach({ type: 'assign', task: course, title: null, until: term.now + DAY });
   await term.teach({ type: 'assign', lesson: LESSONS[0].id, own: false, title: null, until: null });
-  await term.teach({ type: 'assign', task: { kind: 'own', questions: [QUESTION], sealed: false }, title: null, until: null });
+  await term.teach({
+    type: 'assign',
+    task: { kind: 'own', questions: [QUESTION], sealed: false },
+    title: null,
+    until: null,
+  });
   const worksheet = await term.homework(1, { name: 'Dan' }, [false]);
   const attempt = accepted(
     await term.phone.request('attempt', {

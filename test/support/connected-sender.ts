@@ -11,12 +11,12 @@ export class ConnectedSender {
   readonly line: LivePlayer;
   /** Each refusal so far, with the request's name. */
   readonly refusals: { readonly name: string; readonly code: string }[] = [];
-  readonly origin: string;
+  readonly #origin: string;
 
   constructor(origin: string, sender: Sender) {
     this.sender = sender;
     this.line = new LivePlayer(origin, sender.name);
-    this.origin = origin;
+    this.#origin = origin;
   }
 
   async enter(): Promise<void> {
@@ -55,6 +55,6 @@ export class ConnectedSender {
 
   async #post(route: string, payload: unknown): Promise<Reply> {
     const headers = { 'Content-Type': 'application/json' };
-    return (await fetch(this.origin + route, { method: 'POST', headers, body: JSON.stringify(payload) })).json();
+    return (await fetch(this.#origin + route, { method: 'POST', headers, body: JSON.stringify(payload) })).json();
   }
 }

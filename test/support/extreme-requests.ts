@@ -99,6 +99,8 @@ const KNOWLEDGE: Knowledge = {
     who: ['s1', 's2', 'p1', 'r1'],
     record: ['r1'],
     records: ['r1'],
+    'merge.from': ['rp2'],
+    into: ['r1'],
     column: ['upload_1'],
     columns: ['meeting_1', 'homework_1'],
     meeting: [1, 'later'],

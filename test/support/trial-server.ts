@@ -36,11 +36,12 @@ export class TrialServer {
     const gradebook = () => this.#sender('co-instructor').ask('gradebook', {});
     const before = await gradebook();
     await this.#check();
+    await this.#start(stage.senders);
+    if (name !== 'deleteClass') expect(await gradebook()).toEqual({ ...before, ok: true });
     // The request may have opened a room or a class.
     const { code, token } = replies.findLast((reply) => reply.ok && 'token' in reply) ?? {};
-    const newcomers = token === undefined ? [] : [{ name: 'newcomer', code, token, isInClass: true, room: code }];
-    await this.#start([...stage.senders, ...newcomers]);
-    if (name !== 'deleteClass') expect(await gradebook()).toEqual({ ...before, ok: true });
+    if (token !== undefined)
+      await this.#connect({ name: 'newcomer', code, token, isInClass: true, room: code }).enter();
     await Promise.all(this.#connected.filter(({ line }) => line.room?.you.host).map(playGame));
     for (const one of this.#connected.filter(({ sender }) => ['co-instructor', 'newcomer'].includes(sender.name)))
       if (one.line.class?.role === 'instructor') await this.#holdMeeting(one);
@@ -56,6 +57,12 @@ export class TrialServer {
     return this.#connected.find(({ sender }) => sender.name === name);
   }
 
+  #connect(sender: Sender): ConnectedSender {
+    const one = new ConnectedSender(this.#report.origin, sender);
+    this.#connected.push(one);
+    return one;
+  }
+
   #disconnect(): void {
     for (const { line } of this.#connected.splice(0)) line.close();
     this.#stage = null;
@@ -64,11 +71,9 @@ export class TrialServer {
   /** Without a stage, the server starts again with what it has stored. */
   async #start(senders: readonly Sender[], stage?: Stage): Promise<void> {
     this.#disconnect();
-    const { errors, ...report } = await this.#server.start(stage?.saved);
-    expect(errors).toEqual([]);
-    this.#report = report;
-    this.#connected = senders.map((sender) => new ConnectedSender(report.origin, sender));
-    await Promise.all(this.#connected.map((one) => one.enter()));
+    this.#report = await this.#server.start(stage?.saved);
+    expect(this.#report.errors).toEqual([]);
+    await Promise.all(senders.map((sender) => this.#connect(sender).enter()));
     // A restart pauses the games.
     await this.#sender('room host').command('act', { type: 'resume' });
     this.#stage = stage ?? null;
@@ -90,8 +95,7 @@ export class TrialServer {
   async #holdMeeting(teacher: ConnectedSender): Promise<void> {
     const { code, meeting, agenda, assignments } = teacher.line.class;
     const token = newToken();
-    const student = new ConnectedSender(teacher.origin, { name: 'latecomer', code, token, isInClass: true });
-    this.#connected.push(student);
+    const student = this.#connect({ name: 'latecomer', code, token, isInClass: true });
     await student.ask('attend', { code, name: 'Latecomer', token });
     await student.enter();
     await student.ask('beginWorksheet', { code, assignment: assignments.length || 1, as: token, token: newToken() });
