@@ -1,6 +1,8 @@
 /** A class with a roster and two homeworks, for tests about its students' devices. */
 import { onTestFinished } from 'vitest';
 import { newToken } from '#server/system/random-ids.ts';
+import { snapshotStream } from '#shared/host/base/stream-names.ts';
+import { eventually } from './eventually.ts';
 import { accepted, entry, TermClass } from './term-class.ts';
 
 export const RIGHT = [true, true, true];
@@ -26,14 +28,25 @@ export async function deviceClass(limits?: object) {
     term.homework(assignment, { name, returning: true }, answers);
   const adjust = (record: string, column: string, adjustment: object) =>
     term.records({ type: 'adjust', record, columns: [column], adjustment });
-  const claims = async () => (await term.desk()).claims;
-  /** Answers the first claim. */
-  const answer = async (admit: boolean, instead?: 'work' | 'device') =>
-    term.instructor.request('answerClaim', { claim: (await claims())[0].claim, admit, ...(instead && { instead }) });
-  const admitAll = async () => {
-    const listed = (await claims()).map(({ claim, student }) => ({ claim, student }));
-    return accepted(await term.instructor.request('admitClaims', { claims: listed })).admitted;
-  };
+  /** The flagged cells, each as its record and its column. */
+  const flags = async () => ((await term.desk()).flagged ?? []).map(({ record, column }) => `${record} ${column}`);
+  const conflictIn = async (record: string, column: string) =>
+    (await term.book()).rows.find((row) => row.record === record)?.conflicts?.[column];
+  /** Looks at all the work in a cell, and may choose the try that counts. */
+  async function settle(record: string, column: string, counts?: string) {
+    const seen = (await conflictIn(record, column)).entries.map(({ who }) => who);
+    await term.records({ type: 'settle', record, column, seen, ...(counts && { counts }) });
+  }
+  const historyOf = async (record: string, column: string) =>
+    accepted(await term.instructor.request('markHistory', { record, column })).changes;
+  /** Restarts the server once the class has a snapshot. Only a long log is worth one. */
+  async function reopenFromSnapshot() {
+    const stored = async () => JSON.stringify([...(await term.store.names(snapshotStream(term.code)))]);
+    const before = await stored();
+    for (let i = 0; i < 200; i += 1) await term.teach({ type: 'lock', on: i % 2 === 0 });
+    await eventually(async () => (await stored()) !== before, 'the snapshot');
+    await term.restart();
+  }
   /** The understanding marks that a device is shown, by column. */
   const shownTo = async (token: string) => {
     const { rows } = await term.ownTerm(token);
@@ -41,5 +54,5 @@ export async function deviceClass(limits?: object) {
   };
   /** A student's cells in the instructor's gradebook. */
   const cellsOf = async (name: string) => (await term.table()).find((row) => row[0] === name)?.slice(1);
-  return { term, ask, join, type, adjust, claims, answer, admitAll, shownTo, cellsOf };
+  return { term, ask, join, type, adjust, flags, conflictIn, settle, historyOf, reopenFromSnapshot, shownTo, cellsOf };
 }

@@ -5,8 +5,8 @@ import type { Store } from '#shared/host/base/store.ts';
 import { LiveInstructor } from './live-class.ts';
 import { accepted, entry, TermClass } from './term-class.ts';
 
-/** Ada (`r1`, `s1`, `p1`) is in Mon, and Zebulon (`r2`, `s2`, `p2`) in Tue. Both have played in Mon's meeting. */
-export async function teamClass(store?: Store) {
+/** Ada (`r1`, `s1`, `p1`) is in Mon, and Zebulon (`r2`, `s2`, `p2`) in Tue. Both had a seat in Mon's meeting, and if `isPlayed`, Ada made a move. */
+export async function teamClass(store?: Store, { isPlayed = false } = {}) {
   const term = await TermClass.open(store);
   onTestFinished(() => term.close());
   const owner = term.instructor;
@@ -20,6 +20,11 @@ export async function teamClass(store?: Store) {
   await term.teach({ type: 'seat', all: true });
   const [room] = (await term.desk()).rooms;
   await owner.begin(room);
+  if (isPlayed) {
+    await term.enter(tokens[0]);
+    await term.phone.enterRoom();
+    await term.phone.do({ type: 'prepare', to: ['A1'], n: 1 });
+  }
   accepted(await owner.request('act', { id: newToken(), command: { type: 'end' }, room }));
   await owner.until(() => owner.desk.played.length > 0, 'the game');
   await term.step('ticket');

@@ -74,7 +74,8 @@ function instructorsRequests({ room, session }: Pick<School, 'room' | 'session'>
   return [
     ...commands.map((command, i): Asking => ['teach', { id: `command-${i}-${student}`, command }]),
     ['relink', { token: newToken() }],
-    ['answerClaim', { claim: 1, admit: true }],
+    ['records', { command: { type: 'let-in', students: [student] } }],
+    ['records', { command: { type: 'discard-work', record: `r${student}`, who: student } }],
     ['nameStudent', { student, name: 'Mallory' }],
     ['nameStudent', { student, name: null }],
     ['roster', { students: listed('Mallory'), only: true }],

@@ -405,11 +405,12 @@ describe('in a class', () => {
       tieAccount: null,
       accountLink: null,
       waitingAccounts: null,
+      // The row for `claim` sends it too.
+      answerClaim: null,
       // One line for each game that somebody has paid for.
       deleteSession: null,
       // They add to no log.
       look: null,
-      offerPin: null,
       enter: null,
       enterClass: null,
       record: null,
@@ -478,18 +479,7 @@ describe('in a class', () => {
         await guest.request('claim', { code: room, name: 'guest', token: newToken(), again: false });
         await host.request('answerClaim', { claim: i + 1, admit: true, room });
       },
-      answerClaim: async () => {
-        await guest.request('claim', { code, name: 'Student 1', token: newToken(), again: false });
-        await instructor.enterClass(instructor.token);
-        await instructor.request('answerClaim', { claim: instructor.desk.claims.at(-1)?.claim ?? 1, admit: true });
-      },
-      admitClaims: async (i) => {
-        if (i === 0) await guest.request('attend', { code, name: 'Away', token: newToken() });
-        await guest.request('claim', { code, name: 'Away', token: newToken(), again: false });
-        await instructor.enterClass(instructor.token);
-        const claims = instructor.desk.claims.map(({ claim, student }) => ({ claim, student }));
-        await instructor.request('admitClaims', { claims });
-      },
+      offerPin: () => guest.request('offerPin', { code, token: students[0].token }),
       join: (i) => guest.request('join', { code: room, name: `guest ${i}` }),
       attend: (i) => guest.request('attend', { code, name: `guest ${i}`, token: newToken() }),
       roster: (i) => instructor.request('roster', { students: [], only: i % 2 === 0 }),

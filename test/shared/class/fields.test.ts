@@ -12,11 +12,11 @@ const STATE = `
   sections meeting sittings confirmedSitting plans taught labels upcoming schedule planEdits term students absent left deleted
   arrived rooms members round played expired missions battles scores tracksRules turnout closed lessons assignments drafts lastDraft start attempts
   attemptRooms unscored worksheets earlierWork quizzes warmUp namedWarmUps people portfolio shelves marking
-  keepDays discussions tallies highlight plan standstills asks sheets chronicles trails hands dealtWith`;
+  keepDays discussions tallies highlight plan standstills asks sheets chronicles trails hands dealtWith tries overdue pins`;
 
 const DESK = `
   role you otherSection team code name meetings planEdits meeting recess absent locked rehearsal settings
-  marching students claims rooms unreadable damaged played lessons assignments drafts warmUp ticket sealed counting countables battles
+  marching students flagged lockedOut rooms unreadable damaged played lessons assignments drafts warmUp ticket sealed counting countables battles
   marking keeping warnings discussion highlight agenda roster records sections sittings linksOnly rosterOnly
   recoverable waitingAccounts lan stalled asks revisit sheets`;
 

@@ -10,7 +10,7 @@ import { requestSchemas } from '#shared/wire/schemas.ts';
 const DENIALS = ['not-entered', 'not-instructor', 'not-permitted', 'other-section'];
 
 /** By what they need. A command is named `request type`. Student `n` is their target, and those that destroy come last. */
-function requests({ code = '', room = '', session = '', claim = 1, n = 1 }) {
+function requests({ code = '', room = '', session = '', n = 1 }) {
   const student = `s${n}`;
   const record = `r${n}`;
   const column = 'meeting_1';
@@ -52,7 +52,14 @@ function requests({ code = '', room = '', session = '', claim = 1, n = 1 }) {
       ownTerm: {},
       follow: { stance: 'follows' },
     },
-    room: { 'act pause': {}, 'arrange fill': {}, record: {}, ending: {}, debrief: {} },
+    room: {
+      'act pause': {},
+      'arrange fill': {},
+      record: {},
+      ending: {},
+      debrief: {},
+      answerClaim: { claim: 1, admit: false, room },
+    },
     read: {
       records: {},
       gradebook: {},
@@ -71,13 +78,15 @@ function requests({ code = '', room = '', session = '', claim = 1, n = 1 }) {
       evidence: { scope: { meeting: 1 }, who: record },
       studentWork: { record },
       markHistory: { record, column },
-      answerClaim: { claim, admit: false },
-      admitClaims: { claims: [{ claim, student: `s${n}` }] },
+      'records let-in': { students: [student] },
     },
     mark: {
       'uploads add': { title: 'Lab', marks: [{ record, mark: 50 }] },
       'uploads update': { column: 'upload_1', marks: [{ record, mark: 60 }] },
       'records approve': { who: student },
+      'records settle': { record, column, seen: [student], counts: student },
+      'records move-work': { record, who: `s${n + 8}`, to: record },
+      'records discard-work': { record, who: `s${n + 8}` },
       'records excuse': { record, meeting: 1, activity: 'ticket', on: true },
       'records adjust': { record, columns: [column], adjustment: { understanding: 70 } },
       'records edit': { record, cells: [{ column, seen: {}, changes: { excused: true } }] },
@@ -231,8 +240,7 @@ test.each([
     const scene = await teamClass();
     const { term, room, session } = scene;
     const { code } = term;
-    await term.phone.request('claim', { code, name: ['Ada', 'Zebulon'][n - 1], token: newToken(), again: false });
-    const [{ claim }] = (await term.desk()).claims;
+    await term.homework(1, { name: ['Ada', 'Zebulon'][n - 1], returning: true }, [true]);
     const sender = await (role ? scene.invite('Tam', role, sections) : scene.connect(token(scene)));
     if (next) await scene.team({ ...next, colleague: 't1' });
 
@@ -246,7 +254,7 @@ test.each([
       .soft(['bad-token', ...DENIALS].includes((await upload.json()).code), 'pictures')
       .toBe(!may.includes('manage'));
 
-    for (const [need, group] of Object.entries(requests({ code, room, session, claim, n }))) {
+    for (const [need, group] of Object.entries(requests({ code, room, session, n }))) {
       for (const [label, fields] of Object.entries(group)) {
         const answer = await send(sender, label, fields);
         expect.soft(['bad-request', 'too-fast', 'store-down'], label).not.toContain(answer.code);

@@ -364,15 +364,16 @@ describe('the instructor', () => {
   test('can close an assignment, which refuses new attempts but still scores a running one', async () => {
     const player = await playing();
     await instructor.rule({ type: 'set-assignment', assignment: 1, open: false, until: null });
-    expect(await begin(stranger())).toMatchObject({ code: 'assignment-closed' });
+    for (const who of [{ as: player.token }, { name: 'Wang' }])
+      expect(await begin(stranger(), who)).toMatchObject({ code: 'assignment-closed' });
     const looked = await stranger().request('assignment', { code, assignment: 1 });
     expect(looked).toMatchObject({ ok: true, assignment: { open: false } });
     await end(player);
     await scored(1);
     await instructor.rule({ type: 'set-assignment', assignment: 1, open: true, until: today + 1000 });
-    expect(await begin(stranger())).toMatchObject({ ok: true });
+    expect(await begin(stranger(), { as: player.token })).toMatchObject({ ok: true });
     today += 1000;
-    expect(await begin(stranger())).toMatchObject({ code: 'assignment-closed' });
+    expect(await begin(stranger(), { as: player.token })).toMatchObject({ code: 'assignment-closed' });
   });
 
   test('can delete an assignment with its names, while a running game goes on', async () => {

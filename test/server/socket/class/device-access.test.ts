@@ -23,11 +23,20 @@ const DEVICES = {
   link: ({ term }) => term.signIn('r1'),
   pairedWithLink: async ({ term }) => term.pair(await term.signIn('r1')),
   unansweredLink: ({ term }) => term.linkOf('r1'),
-  waiting: async ({ join }) => (await join(ANA)).token,
-  admittedWithList: async ({ term, join, admitAll }) => {
+  unknown: async ({ join }) => (await join(ANA)).token,
+  pairedWithUnknown: async ({ term, join }) => term.pair((await join(ANA)).token),
+  letIn: async ({ term, join }) => {
+    await term.teach({ type: 'lock', on: true });
     const { token } = await join(ANA);
+    await term.records({ type: 'let-in', students: ['s2'] });
+    await term.teach({ type: 'lock', on: false });
     await term.restart();
-    expect(await admitAll()).toBe(1);
+    return token;
+  },
+  settled: async ({ term, type, settle }) => {
+    const token = await type(ANA, 1, [false]);
+    await settle('r1', 'homework_1');
+    await term.restart();
     return token;
   },
   signedOut: async ({ term, first }) => {
@@ -40,7 +49,7 @@ const DEVICES = {
 
 const PROVEN = ['approved', 'link', 'pairedWithLink'];
 const OWN = ['first', 'paired', ...PROVEN];
-const APART = ['waiting', 'admittedWithList'];
+const APART = ['unknown', 'pairedWithUnknown', 'letIn', 'settled'];
 const IN = [...OWN, ...APART];
 const ALL = Object.keys(DEVICES);
 const NONE = [];

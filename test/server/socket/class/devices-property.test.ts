@@ -1,5 +1,5 @@
 /**
- * Devices join, pair, sign in and leave, and the instructor merges and approves, in any order. A device without proof never sees or
+ * Devices join, pair, sign in and leave, and the instructor merges, approves and moves work, in any order. A device without proof never sees or
  * changes another's work or the instructor's notes, and no work is lost or counted twice.
  */
 import { expect, test } from 'vitest';
@@ -67,17 +67,23 @@ class Model {
       if (await this.#enter(device)) await this.scene.term.study(device.token, { type: 'leave', keep: true });
     },
     namesake: ({ token }: Device) => this.scene.ask('namesake', { token }),
-    answerClaim: async () => {
-      const [claim] = await this.scene.claims();
-      if (claim === undefined) return;
-      const verdict = this.dice.pick([[true], [true, 'work'], [true, 'device'], [false]] as const);
-      const before = await this.#devicesOf(claim.record);
-      if (!(await this.scene.answer(...verdict)).ok || claim.joined) return;
-      const after = await this.#devicesOf(claim.record);
-      for (const device of after) device.isVouchedFor ||= !before.includes(device);
-      if (verdict[0]) this.#unite(after);
+    settle: async () => {
+      const [flag] = this.dice.shuffled(await this.scene.flags());
+      if (flag === undefined) return;
+      const [record, column] = flag.split(' ');
+      const { entries } = await this.scene.conflictIn(record, column);
+      const tries = entries.filter(({ at }) => at !== undefined).map(({ who }) => who);
+      await this.scene.settle(record, column, this.dice.pick([undefined, ...tries]));
+      expect(await this.scene.flags()).not.toContain(flag);
     },
-    admitAll: () => this.scene.admitAll(),
+    moveWork: async () => {
+      const [from, other] = this.dice.shuffled(await this.scene.term.records());
+      const [device] = this.dice.shuffled(from.devices ?? []);
+      if (device === undefined) return;
+      const to = this.dice.pick([undefined, other.record]);
+      const command = { type: 'move-work', record: from.record, who: device.who, to };
+      await this.scene.term.instructor.request('records', { command });
+    },
     approve: async () => {
       const [who] = this.dice.shuffled((await this.scene.term.records()).flatMap(({ unapproved = [] }) => unapproved));
       if (who === undefined) return;
@@ -101,9 +107,15 @@ class Model {
     const book = await term.book();
     const pseudonyms = records.flatMap(({ aliases }) => aliases.map(({ who }) => who));
     expect(new Set(pseudonyms).size, 'each pseudonym is in one record').toBe(pseudonyms.length);
-    expect(book.rows.map(({ record }) => record)).toEqual(records.flatMap((one) => (one.waitsFor ? [] : one.record)));
-    const flagged = book.rows.filter(({ waiting }) => waiting).map(({ record }) => record);
-    expect(flagged).toEqual(expect.arrayContaining(records.flatMap(({ waitsFor }) => waitsFor ?? [])));
+    expect(book.rows.map(({ record }) => record)).toEqual(records.map(({ record }) => record));
+    for (const { aliases, marks, conflicts } of book.rows) {
+      for (const assignment of ASSIGNMENTS) {
+        const tries = aliases.map(({ who }) => who).filter((who) => this.answered.has(`${assignment} ${who}`));
+        const listed = conflicts?.[`homework_${assignment}`]?.entries.map(({ who }) => who);
+        if (tries.length > 0) expect(marks[assignment - 1], 'one of the tries counts').not.toBeNull();
+        if (tries.length > 1) expect(listed, 'no second try goes unnoticed').toEqual(expect.arrayContaining(tries));
+      }
+    }
     for (const [key, count] of this.answered) {
       const [assignment, who] = key.split(' ');
       expect(pseudonyms, 'no work is lost').toContain(who);
@@ -134,7 +146,7 @@ class Model {
     const { term, ask } = this.scene;
     const assignment = this.dice.pick(ASSIGNMENTS);
     const counted = async () => accepted(await term.instructor.request('marks', { scope: { assignment } })).counted;
-    const before = await counted();
+    const before = Object.entries(await counted()).filter(([, who]) => this.answered.has(`${assignment} ${who}`));
     const { ok, token } = await term.begin(assignment, said);
     if (!ok) return;
     const { quiz } = accepted(await ask('worksheet', { assignment, token, command: { type: 'pose' } })).worksheet;
@@ -145,7 +157,11 @@ class Model {
     if (command === null) return;
     accepted(await ask('worksheet', { assignment, token, command }));
     this.answered.set(`${assignment} ${who}`, quiz.answered + 1);
-    expect(await counted(), 'no work replaces that which counted').toMatchObject(before);
+    const after = await counted();
+    for (const [record] of before.filter(([record, earlier]) => after[record] !== earlier))
+      expect(await this.scene.flags(), 'no try replaces another without a flag').toContain(
+        `${record} homework_${assignment}`,
+      );
   }
 
   async #enter(device: Device): Promise<boolean> {

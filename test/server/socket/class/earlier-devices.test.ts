@@ -2,12 +2,11 @@
 import { expect, test } from 'vitest';
 import { classStream, rosterStream, snapshotStream } from '#shared/host/base/stream-names.ts';
 import { deviceClass, NOTE, RIGHT, WRONG } from '../../../support/device-class.ts';
-import { eventually } from '../../../support/eventually.ts';
 import { accepted } from '../../../support/term-class.ts';
 
 const ANA = 'Ana García';
 const BEN = 'Ben Okafor';
-const NEW_FIELDS = ['device', 'devices', 'confirmed', 'since'];
+const NEW_FIELDS = ['device', 'devices', 'confirmed', 'since', 'joined'];
 
 /** Restarts the server on the class as that release would have stored it. */
 function upgrade(term) {
@@ -16,7 +15,10 @@ function upgrade(term) {
     JSON.stringify(JSON.parse(text), (key, value) => (fields.includes(key) ? undefined : value));
   return term.restart(async () => {
     const stream = classStream(code);
-    const lines = (await store.read(stream)).flatMap((chunk) => chunk.lines.map((line) => earlier(line, ['device'])));
+    const lines = (await store.read(stream))
+      .flatMap((chunk) => chunk.lines)
+      .filter((line) => !/"type":"(try-begun|pin-offered)"/.test(line))
+      .map((line) => earlier(line, ['device', 'by']));
     const names = await store.names(stream);
     const rows = [...(await store.names(rosterStream(code)))].map(([row, text]) => [row, earlier(text, NEW_FIELDS)]);
     for (const one of [stream, snapshotStream(code)]) await store.remove(one);
@@ -56,18 +58,14 @@ test.each([
   expect(await cellsOf(ANA)).toEqual([100, 'pending']);
 });
 
-test('a snapshot keeps the device that has taken over a homework, and the claims', async () => {
-  const { term, type, claims, cellsOf } = await deviceClass();
+test('a snapshot keeps the device that has taken over a homework, and the flags', async () => {
+  const { term, type, flags, reopenFromSnapshot, cellsOf } = await deviceClass();
   await type(ANA, 1, [true]);
   await upgrade(term);
   const laptop = await type(ANA, 1, [true]);
-  await type(ANA, 2, RIGHT);
-  // Only a long log is worth a snapshot.
-  for (let i = 0; i < 170; i += 1) await term.teach({ type: 'lock', on: i % 2 === 0 });
-  const before = await claims();
-  await eventually(async () => (await term.store.names(snapshotStream(term.code))).size > 0, 'the snapshot');
-  await term.restart();
-  expect(await claims()).toEqual(before);
+  await type(ANA, 1, WRONG);
+  await reopenFromSnapshot();
+  expect(await flags()).toEqual(['r1 homework_1']);
   await type(ANA, 1, WRONG);
   await term.homework(1, { as: laptop }, [true]);
   expect(await cellsOf(ANA)).toEqual([100, 'pending']);

@@ -52,6 +52,12 @@ async function matched(people?: readonly { name: string | null; record: string }
   return (people ?? students).map((one) => [one.name, records.find(({ record }) => record === one.record)?.id]);
 }
 
+/** Each record's pseudonyms. */
+async function pseudonyms() {
+  const { records } = await instructor.request('records', {});
+  return records.map(({ aliases }) => aliases.map(({ who }) => who));
+}
+
 async function restart(): Promise<void> {
   const { token } = instructor;
   await server.close();
@@ -87,10 +93,10 @@ describe('with a roster', () => {
     },
   );
 
-  test('a namesake on a new device waits under their own entry, and cannot become a third student', async () => {
+  test('a namesake’s new device goes to their own entry, and cannot become a third student', async () => {
     await bothJoin();
     expect(await attend('王伟', { identifier: '001', namesake: true })).toMatchObject({ provisional: true });
-    expect((await desk()).claims).toMatchObject([{ student: 's2' }]);
+    expect(await pseudonyms()).toEqual([['s2', 's3'], ['s1'], []]);
   });
 
   test('the replies to a join do not reveal whether an id belongs to another student', async () => {
@@ -174,12 +180,11 @@ describe('with a roster', () => {
 });
 
 describe('without a roster', () => {
-  test('somebody else with a taken name gets a number, and can claim that place later', async () => {
+  test('somebody else with a taken name gets a number, and can type that name on another device', async () => {
     await attend('Ann');
     expect(await attend('Ann', { namesake: true })).toMatchObject({ ok: true, name: 'Ann (2)' });
-    expect((await desk()).claims).toEqual([]);
     await attend('Ann (2)');
-    expect((await desk()).claims).toMatchObject([{ student: 's2' }]);
+    expect(await pseudonyms()).toEqual([['s1'], ['s2', 's3']]);
   });
 
   test('a namesake in a room outside a class gets a number too', async () => {
@@ -209,7 +214,7 @@ describe('in assignments', () => {
     for (const identifier of ['002', '001', 'two@x.edu']) await attempt('王伟', { identifier, returning: false });
     await restart();
     expect((await matched(await attempts())).map(([, id]) => id).slice(0, 2)).toEqual(['002', '001']);
-    expect((await desk()).claims).toMatchObject([{ student: 'p1' }]);
+    expect(await pseudonyms()).toEqual([['p2'], ['p1', 'p3'], []]);
   });
 
   test('without a roster, a known name is refused until the student says they are returning or a namesake', async () => {
@@ -218,6 +223,9 @@ describe('in assignments', () => {
     expect(await attempt('Ann', { namesake: true })).toMatchObject({ number: 1, name: 'Ann (2)' });
     await attempt('Ann (2)');
     await attempt('Ann');
-    expect((await desk()).claims.map(({ student }) => student)).toEqual(['p2', 'p1']);
+    expect(await pseudonyms()).toEqual([
+      ['p1', 'p4'],
+      ['p2', 'p3'],
+    ]);
   });
 });

@@ -33,17 +33,29 @@ const enterRoom = ({ code, token }: { code: string; token: string }) =>
   term.phone.request('enter', { code, token, session: null, have: 0 });
 
 describe('a merged student', () => {
-  test('has one exit ticket under both names', async () => {
+  test('has one exit ticket on the devices with proof', async () => {
+    const first = await term.attend('Robert Lee');
+    const second = await term.attend('Bob');
+    await mergeBob();
+    await term.records({ type: 'approve', who: 's1' });
+    await term.step('ticket');
+    await term.ticket(second, NONE);
+    await term.study(second, { type: 'leave' });
+    await term.ticket(first, ALL);
+    expect([await term.table(), (await term.desk()).flagged]).toEqual([[['Robert Lee', 0]], undefined]);
+  });
+
+  test('can take a second exit ticket on a device without proof, which is flagged and does not count', async () => {
     const first = await term.attend('Robert Lee');
     const second = await term.attend('Bob');
     await mergeBob();
     await term.step('ticket');
     await term.ticket(second, NONE);
-    await term.study(second, { type: 'leave' });
-    expect(await term.enter(first)).toMatchObject({ quiz: null, earlierTicket: true });
-    const pose = { id: newToken(), command: { type: 'pose' } };
-    expect(await term.phone.request('study', pose)).toMatchObject({ code: 'not-offered' });
-    expect(await term.table()).toEqual([['Robert Lee', 0]]);
+    await term.ticket(first, ALL);
+    expect([await term.table(), (await term.desk()).flagged]).toMatchObject([
+      [['Robert Lee', 0]],
+      [{ column: 'meeting_1' }],
+    ]);
   });
 
   test('keeps the longer of two unfinished worksheets', async () => {

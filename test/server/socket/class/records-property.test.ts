@@ -22,7 +22,7 @@ interface Student {
   token: string | null;
 }
 
-/** Honest students in two sections, an assistant, and a careless instructor who admits every device and undoes every wrong merge. */
+/** Honest students in two sections, an assistant, and a careless instructor who undoes every wrong merge. */
 class Model {
   readonly students: Student[] = NAMES.map((name, i) => ({ id: `70${i}`, name, token: null }));
   /** Whose pseudonym each one really is. */
@@ -69,7 +69,6 @@ class Model {
       const said = await this.#introduction(student);
       if (said.as !== undefined) await this.#signIn(student, said.as);
       await term.homework(assignment, said.identifier ? { ...said, returning: true } : said, this.#answers(3));
-      await this.#admitClaims();
       for (const sheet of await results()) {
         if (before.some(({ person, done }) => person === sheet.person && done === sheet.done)) continue;
         this.#claim(sheet.person, student);
@@ -325,9 +324,7 @@ class Model {
     const request = { code, name, token: newToken(), ...said };
     const reply = await phone.request('attend', request);
     if (reply.code === 'name-taken') accepted(await phone.request('claim', { ...request, again: false }));
-    const { token } = reply.code === 'name-taken' ? request : accepted(reply);
-    await this.#admitClaims();
-    return token;
+    return (reply.code === 'name-taken' ? request : accepted(reply)).token;
   }
 
   async #signIn(student: Student, link: string): Promise<string> {
@@ -335,11 +332,6 @@ class Model {
     const { token } = accepted(await phone.request('signIn', { code, link, mine: true }));
     this.#claim((await this.term.enter(token)).student, student);
     return token;
-  }
-
-  async #admitClaims(): Promise<void> {
-    for (const { claim, joined } of (await this.term.desk()).claims)
-      accepted(await this.term.instructor.request('answerClaim', { claim, admit: !joined }));
   }
 }
 

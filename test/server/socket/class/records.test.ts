@@ -109,14 +109,15 @@ describe('merging student records', () => {
     expect(await term.instructor.request('records', { command })).toMatchObject({ code: 'both-listed' });
   });
 
-  test('keeps the finished worksheet, and the abandoned one cannot be resumed to replace it', async () => {
-    const token = await term.homework(1, { name: 'Robert Lee' }, [false]);
+  test('keeps the finished worksheet and flags the cell, even if the abandoned one is resumed', async () => {
+    await term.homework(1, { name: 'Robert Lee' }, [false]);
     await term.records({ type: 'merge', from: await term.recordOf('Bob'), into: await term.recordOf('Robert Lee') });
-    expect(await term.phone.request('worksheet', { code: term.code, assignment: 1, token })).toMatchObject({
-      code: 'bad-token',
-    });
-    await term.homework(1, { name: 'Robert Lee' }, NONE);
     expect((await term.table())[0]?.[3]).toBe(100);
+    await term.homework(1, { name: 'Robert Lee' }, NONE);
+    expect([(await term.table())[0]?.[3], (await term.desk()).flagged]).toEqual([
+      100,
+      [{ record: 'r1', column: 'homework_1' }],
+    ]);
   });
 
   test('splitting gives one name a record of its own', async () => {
@@ -125,20 +126,18 @@ describe('merging student records', () => {
       ['Robert Lee', 'missing'],
       ['Ann Wu', 'missing'],
       ['Robert Lee', 100],
-      ['Bob', 'missing'],
+      ['Bob', 'unassigned'],
     ]);
   });
 });
 
 test.each(['001', 'LEE@x.edu', 'lee, robert'])(
-  'a student who returns as %s on another device is one press from the same record',
+  'a student who returns as %s on another device works in the same record',
   async (name) => {
     await term.upload([ROBERT]);
     await term.assign();
     await term.attend('Robert Lee');
     await term.homework(1, { name }, ALL);
-    const [{ claim }] = (await term.desk()).claims;
-    accepted(await term.instructor.request('answerClaim', { claim, admit: true }));
     expect(await term.table()).toEqual([['Robert Lee', 100]]);
   },
 );
@@ -163,8 +162,8 @@ describe('the roster', () => {
     await term.upload([ANN, entry('Robert Lee', '077')], 'add');
     expect(await term.table()).toEqual([
       ['Robert Lee', 100],
-      ['Ann Wu', 'missing'],
-      ['Robert Lee', 'missing'],
+      ['Ann Wu', 'unassigned'],
+      ['Robert Lee', 'unassigned'],
     ]);
   });
 
@@ -353,7 +352,7 @@ describe('overrides, excusals and extensions', () => {
     expect((await term.table())[1]?.[2]).toBe(0);
     await term.records({ type: 'adjust', record, columns: ['homework_1'], adjustment: { until: term.now + DAY } });
     expect((await term.table())[1]?.[2]).toBe('pending');
-    expect(await term.begin(1, { name: 'Robert Lee' })).toMatchObject({ code: 'assignment-closed' });
+    expect(await term.begin(1, { as: await term.deviceOf('Robert Lee') })).toMatchObject({ code: 'assignment-closed' });
     const card = await term.phone.request('assignment', {
       code: term.code,
       assignment: 1,

@@ -9,62 +9,65 @@ async function strandedClass(size, prepare = async (_) => {}) {
   await live.arrive(size, 'idle');
   await prepare(live);
   for (const person of live.people) live.disconnect(person);
-  /** Returns a function that fetches the new device's view. */
+  /** Joins on a new device, which stays connected. */
   async function rejoin({ name }) {
     const line = live.server.connect();
     const token = newToken();
     await line.ask('attend', { code: live.code, name, token });
+    await line.ask('enterClass', { code: live.code, token });
     await live.pass(1);
-    return async () => (await line.ask('enterClass', { code: live.code, token })).class;
+    return token;
   }
-  const listed = () => live.desk.view.claims.map(({ claim, student }) => ({ claim, student }));
-  const doubts = () => live.desk.view.claims.map(({ student, doubt }) => [student, doubt]);
-  async function admit(claims = listed()) {
-    const { admitted } = await live.desk.ask('admitClaims', { claims });
-    await live.pass(1);
-    return admitted;
-  }
-  return { live, rejoin, listed, doubts, admit };
+  return { live, rejoin };
 }
 
-test('one request puts thirty students back in their own records, under their own names, and lists each once', async () => {
-  const { live, rejoin, admit } = await strandedClass(30, (one) => one.next());
-  const views = [];
-  for (const person of live.people) views.push(await rejoin(person));
-  expect(await admit()).toBe(30);
-  for (const [i, view] of views.entries()) {
-    const { name, provisional, proven } = await view();
-    expect([name, provisional, proven]).toEqual([live.people[i].name, undefined, undefined]);
-  }
-  const { students, absent, claims } = live.desk.view;
-  expect(students.map(({ record }) => record)).toEqual(live.people.map(({ student }) => `r${student}`));
-  expect([absent, claims]).toEqual([[], []]);
-});
-
-test('admitting all skips a claim that is newer than the list, mismatched, contested, or for a student who is back', async () => {
-  const { live, rejoin, listed, doubts, admit } = await strandedClass(5);
-  const [ann, bob, cem, dan, eve] = live.people;
-  for (const person of [ann, bob, cem, dan]) await rejoin(person);
-  const seen = listed().map((one) => (one.student === dan.student ? { ...one, student: eve.student } : one));
-  for (const person of [bob, eve]) await rejoin(person);
-  live.connect(cem);
-  await live.pass(1);
-  expect(await admit(seen)).toBe(1);
-  expect(doubts()).toEqual([
-    ['s2', 'contested'],
-    ['s3', 'connected'],
-    ['s4', undefined],
-    ['s2', 'contested'],
-    ['s5', undefined],
-  ]);
-  expect(await admit(seen)).toBe(0);
-});
-
-test('admitting all skips a student who has used a personal link, and admits one who never opened theirs', async () => {
-  const { live, rejoin, doubts, admit } = await strandedClass(2, async ({ desk, server, code }) => {
-    const [{ link }] = (await desk.ask('links', {})).links;
-    await server.connect().ask('signIn', { code, link, mine: true });
-  });
+test('thirty students are back in their own records with nobody doing anything, and nothing is flagged', async () => {
+  const { live, rejoin } = await strandedClass(30, (one) => one.next());
   for (const person of live.people) await rejoin(person);
-  expect([await admit(), doubts()]).toEqual([1, [['s1', 'personal']]]);
+  const { gradebook } = await live.desk.ask('gradebook', {});
+  expect(gradebook.rows.map(({ name, aliases }) => [name, aliases.length])).toEqual(
+    live.people.map(({ name }) => [name, 2]),
+  );
+  const { students, absent, flagged } = live.desk.view;
+  expect(students.slice(-30).map(({ record, place }) => [record, place !== null])).toEqual(
+    live.people.map(({ student }) => [`r${student}`, true]),
+  );
+  expect([absent, flagged]).toEqual([[], undefined]);
 });
+
+test('at the next meeting, each student is listed once, whether absent or present', async () => {
+  const { live, rejoin } = await strandedClass(3);
+  const tokens = [];
+  for (const person of live.people) tokens.push(await rejoin(person));
+  await live.next();
+  await live.teach({ type: 'next-meeting', from: 1 });
+  await live.server.connect().ask('enterClass', { code: live.code, token: tokens[0] });
+  await live.pass(1);
+  const { students, absent } = live.desk.view;
+  expect([students, absent].map((all) => all.map(({ record }) => record))).toEqual([['rs1'], ['rs2', 'rs3']]);
+});
+
+test.each(['before', 'during'])(
+  'a student who pairs her laptop %s the battles, and leaves both devices open, has one seat',
+  async (when) => {
+    const live = await BattleClass.open('one seat');
+    const [phone] = await live.arrive(3, 'idle');
+    const laptop = { ...phone, student: 's4', token: newToken(), received: [] };
+    live.people.push(laptop);
+    live.connect(laptop);
+    await live.pass(2);
+    if (when === 'during') await live.next();
+    const ask = (name, fields) => live.server.connect().ask(name, { code: live.code, ...fields });
+    const { pin } = await ask('offerPin', { token: phone.token });
+    expect(await ask('pair', { token: laptop.token, pin })).toMatchObject({ ok: true });
+    await live.pass(2);
+    if (when === 'before') await live.next();
+    await live.pass(5);
+    const seated = live.desk.view.students.filter(({ record, place }) => record === 'rs1' && place !== null);
+    expect(seated).toHaveLength(1);
+    for (const { token } of [phone, laptop])
+      expect((await ask('enterClass', { token })).class).toMatchObject({ place: seated[0].place });
+    const members = live.rooms.flatMap(({ state }) => [...state.members.values()]);
+    expect(members.length - live.rooms.length, 'the people in the rooms, apart from their host').toBe(3);
+  },
+);

@@ -181,7 +181,7 @@ describe('a latecomer', () => {
     await term.restart();
     expect([await participation(term), (await term.table())[2]]).toEqual([
       [33, 50, 0],
-      ['Cy', 'missing'],
+      ['Cy', 'unassigned'],
     ]);
     await excuse(term, 'vote 1');
     expect(await participation(term)).toEqual([33, 100, 0]);

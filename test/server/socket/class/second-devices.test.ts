@@ -1,10 +1,8 @@
 /** How a student takes their work to another device without the instructor: by a code, a personal link or a campus account. */
 import { describe, expect, test } from 'vitest';
-import { fakeClock } from '../../../../tools/bench/support/fake-clock.ts';
 import { newToken } from '#server/system/random-ids.ts';
 import { MARKING_SCHEME } from '#shared/class/model/marks.ts';
 import { withDevices } from '#shared/class/students/devices.ts';
-import { PAIRING_MS, Pairing } from '#shared/host/class/pairing.ts';
 import { campusClass } from '../../../support/campus-class.ts';
 import { deviceClass, NOTE, RIGHT, WRONG } from '../../../support/device-class.ts';
 import { accepted, entry, STEPS } from '../../../support/term-class.ts';
@@ -14,7 +12,7 @@ const BEN = 'Ben Okafor';
 
 describe('a code from the first device', () => {
   test('gives a new device the same student, seat and unfinished homework, also after a restart', async () => {
-    const { term, adjust, claims, cellsOf } = await deviceClass();
+    const { term, adjust, flags, cellsOf } = await deviceClass();
     const phone = await term.attend(ANA);
     await term.teach({ type: 'seat', all: true });
     await term.homework(1, { as: phone }, [true]);
@@ -25,7 +23,7 @@ describe('a code from the first device', () => {
     expect(await term.enter(laptop)).toEqual(await term.enter(phone));
     await term.enter(laptop);
     await term.phone.enterRoom();
-    expect([await cellsOf(ANA), await claims()]).toEqual([[100, 'pending'], []]);
+    expect([await cellsOf(ANA), await flags()]).toEqual([[100, 'pending'], []]);
     expect(JSON.stringify(await term.ownTerm(laptop))).not.toContain(NOTE);
   });
 
@@ -37,36 +35,14 @@ describe('a code from the first device', () => {
     expect(await term.phone.enterClass(term.code, laptop)).toMatchObject({ code: 'bad-token' });
   });
 
-  test('works for one device, which may retry, and not after its own device was signed out', async () => {
-    const { term, ask } = await deviceClass();
-    const phone = await term.attend(ANA);
-    const { pin } = await ask('offerPin', { token: phone });
-    const tokens = [newToken(), newToken()];
-    const answers = await Promise.all([...tokens, tokens[0]].map((token) => ask('pair', { token, pin })));
-    expect(answers.map(({ code }) => code)).toEqual([term.code, 'bad-pin', term.code]);
-    const next = await ask('offerPin', { token: phone });
-    await term.study(phone, { type: 'leave' });
-    expect(await ask('pair', { token: tokens[1], pin: next.pin })).toMatchObject({ code: 'bad-pin' });
-  });
-
-  test('expires after five minutes, or when the device shows another', () => {
-    const clock = fakeClock();
-    const pairing = new Pairing(null, null, clock);
-    for (const pin of ['old', 'new']) pairing.offer({ token: 'phone' }, () => pin);
-    clock.advance(PAIRING_MS - 1);
-    expect(['old', 'new'].map((pin) => pairing.isValid(pin, 'laptop'))).toEqual([false, true]);
-    clock.advance(1);
-    expect(pairing.isValid('new', 'laptop')).toBe(false);
-  });
-
-  test('joins the work that waits to homework which the record has not begun, or has merely opened', async () => {
-    const { term, ask, type, claims, cellsOf } = await deviceClass();
+  test('lets both devices continue the second’s homework, which the first has not begun or has merely opened', async () => {
+    const { term, ask, type, flags, cellsOf } = await deviceClass();
     const phone = await term.attend(ANA);
     const opened = await term.homework(1, { as: phone }, []);
     const laptop = await type(ANA, 1, RIGHT);
     await term.homework(2, { as: laptop }, RIGHT);
     await term.pair(phone, laptop);
-    expect([await cellsOf(ANA), await claims()]).toEqual([[100, 100], []]);
+    expect([await cellsOf(ANA), await flags()]).toEqual([[100, 100], []]);
     expect(await ask('worksheet', { assignment: 1, token: opened })).toMatchObject({ code: 'bad-token' });
     expect(await term.enter(laptop)).toMatchObject({ name: ANA });
   });
@@ -77,19 +53,19 @@ describe('a code from the first device', () => {
   ])(
     'gives no second try at homework that the record has %s, unless the instructor chooses it',
     async (_, given, cell) => {
-      const { term, ask, type, claims, answer, cellsOf } = await deviceClass();
+      const { term, ask, type, flags, settle, cellsOf } = await deviceClass();
       const phone = await type(ANA, 1, given);
       const laptop = await term.pair(phone, await type(ANA, 1, RIGHT));
       expect(await cellsOf(ANA)).toEqual([cell, 'pending']);
-      expect(await claims()).toMatchObject([{ joined: true, repeated: ['homework_1'] }]);
+      expect(await flags()).toEqual(['r1 homework_1']);
       expect(await ask('worksheet', { assignment: 1, token: laptop })).toMatchObject({ code: 'bad-token' });
-      accepted(await answer(true));
-      expect([await cellsOf(ANA), await claims()]).toEqual([[100, 'pending'], []]);
+      await settle('r1', 'homework_1', 'p2');
+      expect([await cellsOf(ANA), await flags()]).toEqual([[100, 'pending'], []]);
     },
   );
 
   test('gives no second try at an exit ticket', async () => {
-    const { term, join, claims, cellsOf } = await deviceClass();
+    const { term, join, flags, cellsOf } = await deviceClass();
     const phone = await term.attend(ANA);
     const { token: tab } = await join(ANA);
     await term.teach({ type: 'go', from: 0, to: 1, scheme: MARKING_SCHEME });
@@ -98,11 +74,11 @@ describe('a code from the first device', () => {
     await term.pair(phone, tab);
     await term.nextMeeting();
     expect((await cellsOf(ANA))[0]).not.toBe(100);
-    expect(await claims()).toMatchObject([{ repeated: ['meeting_1'] }]);
+    expect(await flags()).toEqual(['r1 meeting_1']);
   });
 
   test('gives no second try at an exit ticket that was done in another section’s sitting', async () => {
-    const { term, join, claims, cellsOf } = await deviceClass();
+    const { term, join, flags, cellsOf } = await deviceClass();
     const phone = await term.attend(ANA);
     const { token: tab } = await join(ANA);
     for (const [section, token] of [
@@ -117,10 +93,10 @@ describe('a code from the first device', () => {
       await term.step('end');
     }
     await term.pair(phone, tab);
-    expect([(await cellsOf(ANA))[0], await claims()]).toMatchObject([0, [{ repeated: ['meeting_1'] }]]);
+    expect([(await cellsOf(ANA))[0], await flags()]).toEqual([0, ['r1 meeting_1']]);
   });
 
-  test('joins no other student’s device, and no first device to one that waits', async () => {
+  test('joins no other student’s device, and no first device to an unknown one', async () => {
     const { term, ask, join } = await deviceClass();
     const ana = await term.attend(ANA);
     const { pin } = await ask('offerPin', { token: (await join(ANA)).token });
@@ -156,8 +132,8 @@ describe('a personal link', () => {
     expect((await term.records())[0]).not.toHaveProperty('unapproved');
   });
 
-  test('leaves work that is not theirs waiting, and its device sees nothing that they do', async () => {
-    const { term, type, shownTo, claims, cellsOf } = await deviceClass();
+  test('gives the student her own try at work that she says is not hers, which is flagged, and its device sees nothing of hers', async () => {
+    const { term, type, shownTo, flags, cellsOf } = await deviceClass();
     const impostor = await type(ANA, 1, WRONG);
     const link = await term.signIn('r1', false);
     await term.homework(1, { as: link }, RIGHT);
@@ -167,18 +143,37 @@ describe('a personal link', () => {
       [0, null],
     ]);
     expect([(await term.enter(link)).name, await term.enter(impostor)]).toMatchObject([ANA, { provisional: true }]);
-    expect(await claims()).toMatchObject([{ proven: true, repeated: ['homework_1'] }]);
+    expect(await flags()).toEqual(['r1 homework_1']);
   });
 
-  test('joins the waiting work of the device that opens it, without giving a second try', async () => {
-    const { term, ask, type, claims, cellsOf } = await deviceClass();
+  test('takes no work out of the record when the student says that it is not hers, but flags it', async () => {
+    const { term, type, flags, conflictIn, cellsOf } = await deviceClass();
+    await type(ANA, 1, WRONG);
+    await term.signIn('r1', false);
+    expect([await cellsOf(ANA), await flags()]).toEqual([[0, 'pending'], ['r1 homework_1']]);
+    expect((await conflictIn('r1', 'homework_1')).entries).toMatchObject([{ who: 'p1', doubt: 'disowned' }]);
+  });
+
+  test('lets the student disown work only once, so that it gives no third try', async () => {
+    const { term, ask, type, cellsOf } = await deviceClass();
+    await type(ANA, 1, WRONG);
+    const link = await term.signIn('r1', false);
+    await term.homework(1, { as: link }, [true, false, false]);
+    const token = await type(ANA, 1, RIGHT);
+    for (const mine of [false, true]) accepted(await ask('signIn', { link, token, mine }));
+    await term.homework(1, { as: link }, RIGHT);
+    expect(await cellsOf(ANA)).toEqual([33, 'pending']);
+  });
+
+  test('pairs with the unknown device that opens it, without giving a second try', async () => {
+    const { term, ask, type, flags, cellsOf } = await deviceClass();
     const link = await term.signIn('r1');
     await term.homework(1, { as: link }, WRONG);
     const token = await type(ANA, 1, RIGHT);
     await term.homework(2, { as: token }, RIGHT);
     accepted(await ask('signIn', { link, token, mine: true }));
     expect(await cellsOf(ANA)).toEqual([0, 100]);
-    expect(await claims()).toMatchObject([{ joined: true, repeated: ['homework_1'] }]);
+    expect(await flags()).toEqual(['r1 homework_1']);
   });
 });
 
@@ -191,5 +186,6 @@ test('a campus account is proof, and is asked about the work under its student�
   expect(await ask('signIn', { code: term.code, link, preview: true })).toMatchObject({ typed: { name: 'Ada' } });
   accepted(await ask('signIn', { code: term.code, link, mine: false }));
   expect(await term.enter(link)).toMatchObject({ proven: true, name: 'Ada' });
-  expect(await term.table()).toEqual([['Ada', 'pending']]);
+  await term.homework(1, { as: link }, RIGHT);
+  expect(await term.table()).toEqual([['Ada', 100]]);
 });

@@ -207,7 +207,8 @@ test('a section’s deadline may be earlier or later than the class’s, and sur
   await term.teach({ type: 'rename-section', section: 'B', to: 'Thursday' });
   await term.records({ type: 'adjust', record: 'r2', columns: ['homework_1'], adjustment: { until: day(4) } });
   term.now = day(1.5);
-  expect(await term.begin(1, { name: 'Ann' })).toMatchObject({ code: 'assignment-closed' });
+  expect(await term.begin(1, { as: links.Ann })).toMatchObject({ code: 'assignment-closed' });
+  await term.homework(1, { name: 'Ann' }, RIGHT);
   term.now = day(2.5);
   expect((await term.enter(links.Bo)).homework).toMatchObject([{ until: day(3) }]);
   await term.homework(1, { as: links.Bo }, RIGHT);

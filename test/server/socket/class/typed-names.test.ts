@@ -13,12 +13,12 @@ const BEN = 'Ben Okafor';
 
 describe('the first device to type a name', () => {
   test('keeps one token for its homework and its meetings, also after a restart', async () => {
-    const { term, type, shownTo, claims } = await deviceClass();
+    const { term, type, shownTo, flags } = await deviceClass();
     const token = await type(ANA, 1, RIGHT);
     await term.restart();
     await term.homework(2, { as: token }, WRONG);
     expect(await shownTo(token)).toEqual([100, 0]);
-    expect([(await term.enter(token)).name, await claims()]).toEqual([ANA, []]);
+    expect([(await term.enter(token)).name, await flags()]).toEqual([ANA, []]);
   });
 
   test('is shown no uploaded mark, override or note until the instructor approves it', async () => {
@@ -53,7 +53,7 @@ describe('the first device to type a name', () => {
     });
   });
 
-  test('gets an extension without its note, and so does a second device', async () => {
+  test('gets an extension without its note, which a second device’s work also meets', async () => {
     const { term, type, adjust, cellsOf } = await deviceClass();
     await term.teach({ type: 'set-assignment', assignment: 1, open: false, until: null });
     await adjust('r1', 'homework_1', { until: term.now + DAY, note: NOTE });
@@ -77,7 +77,6 @@ describe('another device that types a name in use', () => {
     const link = await term.signIn('r1');
     await term.teach({ type: 'lock', on: true });
     await type('ana garcia', 1, WRONG);
-    expect(await cellsOf(ANA)).toEqual(['pending', 'pending']);
     await term.homework(1, { as: link }, RIGHT);
     expect(await cellsOf(ANA)).toEqual([100, 'pending']);
   });
@@ -115,7 +114,7 @@ describe('another device that types a name in use', () => {
       expect(await term.phone.request('evidence', { scope: { assignment: 1 }, who })).toMatchObject({ ok: false });
   });
 
-  test('gets a seat and the homework at once, and is told that its work waits', async () => {
+  test('gets a seat and the homework at once, and is told that the name is in use', async () => {
     const { term, join, shownTo, cellsOf } = await deviceClass();
     await term.attend(BEN);
     const { token, provisional } = await join(BEN);
@@ -123,27 +122,71 @@ describe('another device that types a name in use', () => {
     expect([provisional, await term.enter(token)]).toMatchObject([true, { provisional, place: { role: 'player' } }]);
     await term.homework(1, { as: token }, RIGHT);
     expect(await shownTo(token)).toEqual([100, null]);
-    expect(await cellsOf(BEN)).toEqual(['pending', 'pending']);
+    expect(await cellsOf(BEN)).toEqual([100, 'pending']);
   });
 
-  test('becomes another student by saying so, unless the name’s owner has shown proof', async () => {
-    const { term, ask, type, claims, cellsOf } = await deviceClass();
+  test('becomes another student by saying so, but once it has handed in work that only flags the work', async () => {
+    const { term, ask, type, flags, cellsOf } = await deviceClass();
     await term.attend(BEN);
-    await term.signIn('r1');
-    accepted(await ask('namesake', { token: await type(BEN, 1, RIGHT) }));
-    expect([await claims(), await cellsOf(`${BEN} (2)`)]).toEqual([[], [100, 'pending']]);
-    expect(await ask('namesake', { token: await type(ANA, 1, RIGHT) })).toMatchObject({ code: 'ask-instructor' });
+    const token = await type(BEN, 1, []);
+    expect(await ask('namesake', { token })).toEqual({ ok: true });
+    await term.homework(1, { as: token }, RIGHT);
+    expect(await ask('namesake', { token: await type(BEN, 1, WRONG) })).toEqual({ ok: true, flagged: true });
+    expect([await cellsOf(BEN), await cellsOf(`${BEN} (2)`), await flags()]).toEqual([
+      [0, 'pending'],
+      [100, 'pending'],
+      ['r2 homework_1'],
+    ]);
   });
 
-  test('displaces an idle one when five wait, even if many come at once, but never one that has worked', async () => {
-    const { term, join, type, claims, shownTo } = await deviceClass();
-    await term.attend(ANA);
+  test('is not shown the student’s extension, and cannot sign her out or ask for her deletion', async () => {
+    const { term, ask, join, adjust } = await deviceClass();
+    const phone = await term.attend(ANA);
+    const until = term.now + 9 * DAY;
+    await term.teach({ type: 'set-assignment', assignment: 1, open: true, until: term.now + DAY });
+    await adjust('r1', 'homework_1', { until });
+    async function isShownTo(as) {
+      const token = await term.homework(1, { as }, []);
+      const sent = [
+        await ask('assignment', { assignment: 1, as }),
+        await ask('assignment', { assignment: 1, as: token }),
+        await ask('worksheet', { assignment: 1, token }),
+        await term.ownTerm(as),
+        term.phone.desk,
+      ];
+      return sent.map((one) => JSON.stringify(one).includes(String(until)));
+    }
+    const { token: stranger } = await join(ANA);
+    expect([await isShownTo(phone), await isShownTo(stranger)]).toEqual([Array(5).fill(true), Array(5).fill(false)]);
+    await term.study(stranger, { type: 'leave' });
+    expect((await term.records())[0]).not.toHaveProperty('asksDeletion');
+    expect(await term.enter(phone)).toMatchObject({ student: 's1' });
+    await term.study(phone, { type: 'leave' });
+    expect((await term.records())[0]).toHaveProperty('asksDeletion');
+  });
+
+  test('displaces the earliest of five idle ones, even if many come at once, but never one that has worked', async () => {
+    const { term, join, type, shownTo } = await deviceClass();
+    const phone = await term.attend(ANA);
     const worker = await type(ANA, 1, RIGHT);
-    await Promise.all(Array.from({ length: 15 }, () => join(ANA)));
-    expect(await claims()).toHaveLength(5);
-    expect(await shownTo(worker)).toEqual([100, null]);
+    const idle = await Promise.all(Array.from({ length: 15 }, () => join(ANA)));
+    const isIn = async ({ token }) => (await term.phone.enterClass(term.code, token)).ok;
+    for (const [i, device] of idle.entries()) expect(await isIn(device), `device ${i}`).toBe(i >= 10);
+    expect([await isIn({ token: phone }), await shownTo(worker)]).toEqual([true, [100, null]]);
     const stored = await term.store.names(`class/${term.code}`);
-    expect(stored.size, 'the names of the displaced are deleted').toBe(7);
+    expect(stored.size, 'the names of the displaced are deleted').toBe(8);
+  });
+
+  test('is refused once 64 have handed in work, which all stays, while the student can still add a device', async () => {
+    const { term, join, type, conflictIn, cellsOf } = await deviceClass();
+    const phone = await term.attend(ANA);
+    for (let i = 0; i < 64; i += 1) await type(ANA, 1, [false]);
+    for (const answer of [await join(ANA), await term.begin(2, { name: ANA, returning: true })])
+      expect(answer).toMatchObject({ code: 'too-many-devices' });
+    expect([(await conflictIn('r1', 'homework_1')).entries.length, (await term.table()).length]).toEqual([64, 2]);
+    await term.homework(1, { as: await term.pair(phone) }, RIGHT);
+    await term.homework(2, { as: await term.signIn('r1') }, RIGHT);
+    expect(await cellsOf(ANA)).toEqual([100, 100]);
   });
 
   test('is deleted with the student', async () => {
