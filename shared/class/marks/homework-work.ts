@@ -7,7 +7,7 @@ import { hasEvidence, NO_WORK, scopeKey, workIn, type Work } from '../model/evid
 import { contentsOf, ownTask, requiredStreakOf, type Task, type Worksheet } from '../model/homework.ts';
 import { masteryOf } from '../model/mastery.ts';
 import type { Person } from '../model/people.ts';
-import { assignmentIn, knownSheets, practiceFor } from '../state/assignments.ts';
+import { assignmentIn, givenSheets, practiceFor } from '../state/assignments.ts';
 import { overdueOf, withoutLateWork } from '../state/overdue.ts';
 import type { StudentRecord } from '../students/records.ts';
 import { extensionOf } from './homework-deadlines.ts';
@@ -115,7 +115,7 @@ type Concepts = readonly Concept[] | undefined;
 function conceptsToMaster(state: ClassState, assignment: number, record: StudentRecord, own: Worksheet): Concepts[] {
   const practice = practiceFor(state, assignment, record);
   const given = [
-    ...knownSheets(state, assignment, record).map(({ concepts }) => concepts),
+    ...givenSheets(state, assignment, record).map(({ concepts }) => concepts),
     ...(practice ? [practice] : []),
   ];
   return given.length > 0 ? given : [own.concepts];
