@@ -29,14 +29,15 @@ export function ownTermOf(enrolled: Enrolled, book: Gradebook, device: Device, n
   const ids = cells.map(({ column }) => column.id);
   const withheld = cells.filter(({ isWithheld }) => isWithheld).map(({ column }) => column.id);
   const adjusted = Object.entries(row.adjusted ?? {}).filter(([id]) => ids.includes(id) && !withheld.includes(id));
-  const { pending = [], unassigned, ungraded, damaged } = row;
+  const { pending = [], ungraded, damaged } = row;
+  const unassigned = row.unassigned?.filter((id) => ids.includes(id) && !withheld.includes(id)) ?? [];
   const identity = { record: shownIdOf(device), name, id: null, email: null, username: null, aliases: [], merged: [] };
   const shown: GradebookRow = {
     ...identity,
     marks: cells.map(({ marks }) => marks),
     adjusted: Object.fromEntries(adjusted),
     pending: pending.filter((id) => ids.includes(id)),
-    ...(unassigned && { unassigned: unassigned.filter((id) => ids.includes(id) && !withheld.includes(id)) }),
+    ...(unassigned.length > 0 && { unassigned }),
     ...(ungraded && { ungraded }),
     ...(damaged && { damaged }),
     ...(withheld.length > 0 && { withheld }),
@@ -47,7 +48,8 @@ export function ownTermOf(enrolled: Enrolled, book: Gradebook, device: Device, n
 
 /**
  * Whether a device may be shown a 0 for work that it hasn't done. Another device may have done it, or the instructor may have
- * replaced the 0. With a roster, all that came before the device is withheld, or an override would show that a name is listed.
+ * replaced the 0. With a roster, all that began before the device came is withheld, or a 0 or an override would show that a
+ * name is listed.
  */
 function mayShowMissing({ state, register }: Enrolled, device: Device, column: GradebookColumn): boolean {
   const { own, record, hasProof } = device;
@@ -57,5 +59,5 @@ function mayShowMissing({ state, register }: Enrolled, device: Device, column: G
   if (rosterOf(register).length === 0) return true;
   if (column.kind === 'homework') return !cameAfter(own, column.assignment);
   const attended = own.pseudonyms.flatMap((who) => sittingsAttended(state, who));
-  return column.kind === 'meeting' && attended.some(({ meeting }) => meeting <= column.meeting);
+  return column.kind === 'meeting' && attended.some(({ meeting }) => meeting < column.meeting);
 }

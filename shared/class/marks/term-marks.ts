@@ -114,10 +114,12 @@ export function gradebookOf(
     records.every(
       (one) => overridden(marksOf(one), one.adjustments[heading.id]) === null && (!isRequired || isPending(one, null)),
     );
+  // A student isn't told when another's extension ends, unless their own marks are sealed until then.
+  const extended = columns.some(({ heading }) => heading.sealed) ? records : [...shown.values()];
   const deadlines = [
     ...state.assignments.flatMap(({ until, gone }) => (gone ? [] : (until ?? []))),
     ...state.assignments.flatMap((one) => one.deadlines?.map(({ until }) => until) ?? []),
-    ...records.flatMap(({ adjustments }) => Object.values(adjustments).flatMap(({ until }) => until ?? [])),
+    ...extended.flatMap(({ adjustments }) => Object.values(adjustments).flatMap(({ until }) => until ?? [])),
   ].filter((until) => until > now);
   return {
     columns: columns.map((column) => ({
