@@ -174,7 +174,7 @@ function joined(shelved: Work | undefined, own: Work): Work {
   return {
     ...(shelved.solutions && { solutions: shelved.solutions }),
     ...((shelved.misses ?? own.misses) && { misses: { ...shelved.misses, ...own.misses } }),
-    ...withShelvedActivities(own, shelved),
     evidence: firstAttempts(shelved.evidence, own.evidence),
+    ...withShelvedActivities(own, shelved),
   };
 }
