@@ -39,12 +39,14 @@ export async function deviceClass(limits?: object) {
   }
   const historyOf = async (record: string, column: string) =>
     accepted(await term.instructor.request('markHistory', { record, column })).changes;
-  /** Restarts the server once the class has a snapshot. Only a long log is worth one. */
+  /** Restarts the server once the class has a snapshot. One is taken when homework is assigned after a long stretch of log. */
   async function reopenFromSnapshot() {
     const stored = async () => JSON.stringify([...(await term.store.names(snapshotStream(term.code)))]);
     const before = await stored();
-    for (let i = 0; i < 200; i += 1) await term.teach({ type: 'lock', on: i % 2 === 0 });
+    await Promise.all(Array.from({ length: 170 }, (_, i) => term.teach({ type: 'lock', on: i % 2 === 0 })));
+    await term.assign();
     await eventually(async () => (await stored()) !== before, 'the snapshot');
+    await term.teach({ type: 'drop-assignment', assignment: (await term.desk()).assignments.at(-1).assignment });
     await term.restart();
   }
   /** The understanding marks that a device is shown, by column. */

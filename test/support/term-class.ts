@@ -79,7 +79,13 @@ export class TermClass {
       ...this.options,
     });
     this.#instructor = instructorAt(this.#server);
-    this.#phone = new LiveStudent(this.#server.origin, `phone-${newToken().slice(0, 8)}`);
+    this.reconnectPhone();
+  }
+
+  /** Pairing two devices may close a connection that has entered as one of them. */
+  reconnectPhone(): void {
+    this.#phone?.close();
+    this.#phone = new LiveStudent(this.origin, `phone-${newToken().slice(0, 8)}`);
   }
 
   async close(): Promise<void> {
@@ -197,6 +203,7 @@ export class TermClass {
 
   /** Makes the device with `token` the student's who has the device `first`, and returns its token. */
   async pair(first: string, token = newToken()): Promise<string> {
+    this.reconnectPhone();
     const { pin } = accepted(await this.phone.request('offerPin', { code: this.code, token: first }));
     return accepted(await this.phone.request('pair', { code: this.code, token, pin })).token;
   }

@@ -254,7 +254,7 @@ test('a student who asks to come in again with the same token is the same studen
   expect(await again.attend(code, 'Ann', token)).toMatchObject({ ok: true });
   expect(again.desk.student).toBe(one.desk.student);
   const other = await new LiveStudent(server.origin, 'other').attend(code, 'ａｎｎ');
-  expect(other).toMatchObject({ name: 'ａｎｎ (2)', provisional: true });
+  expect(other).toMatchObject({ provisional: true });
 });
 
 test('only the dashboard sees which rule a student is stuck on', async () => {

@@ -33,8 +33,9 @@ const DEVICES = {
     await term.restart();
     return token;
   },
-  settled: async ({ term, type, settle }) => {
-    const token = await type(ANA, 1, [false]);
+  settled: async ({ term, join, settle }) => {
+    const { token } = await join(ANA);
+    await term.homework(1, { as: token }, [false]);
     await settle('r1', 'homework_1');
     await term.restart();
     return token;

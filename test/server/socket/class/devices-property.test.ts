@@ -44,6 +44,7 @@ class Model {
     },
     homework: (device: Device) => this.#work(device, { as: device.token }),
     pair: async (issuer: Device) => {
+      this.scene.term.reconnectPhone();
       const { pin } = await this.scene.ask('offerPin', { token: issuer.token });
       if (pin === undefined) return;
       const device = this.dice.pick([true, false]) ? this.#add(newToken()) : this.dice.pick(this.devices);
@@ -52,6 +53,7 @@ class Model {
       device.isVouchedFor ||= issuer.isVouchedFor;
     },
     link: async (earlier: Device) => {
+      this.scene.term.reconnectPhone();
       const record = this.dice.pick(['r1', 'r2']);
       const link = await this.scene.term.linkOf(record);
       const mine = this.dice.pick([true, false]);

@@ -17,7 +17,8 @@ async function secondWeek() {
   await term.step('ticket');
   await term.ticket(ana, Array(5).fill(true));
   await term.nextMeeting();
-  await term.uploads({ type: 'add', title: 'Lab', missingIsZero: true, marks: [{ record: 'r1', mark: 100 }] });
+  const column = await term.uploads({ type: 'add', title: 'Lab', marks: [{ record: 'r1', mark: 100 }] });
+  await term.uploads({ type: 'set', column, changes: { missingIsZero: true } });
   term.now += 7 * DAY;
   return scene;
 }

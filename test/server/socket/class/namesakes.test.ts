@@ -211,7 +211,9 @@ describe('in assignments', () => {
   test('namesakes on the roster have their own attempts', async () => {
     await upload(ROSTER);
     expect(await attempt('王伟')).toMatchObject({ code: 'which-student' });
-    for (const identifier of ['002', '001', 'two@x.edu']) await attempt('王伟', { identifier, returning: false });
+    for (const identifier of ['002', '001']) await attempt('王伟', { identifier, returning: false });
+    expect(await attempt('王伟', { identifier: 'two@x.edu', returning: false })).toMatchObject({ code: 'name-taken' });
+    await attempt('王伟', { identifier: 'two@x.edu', returning: true });
     await restart();
     expect((await matched(await attempts())).map(([, id]) => id).slice(0, 2)).toEqual(['002', '001']);
     expect(await pseudonyms()).toEqual([['p2'], ['p1', 'p3'], []]);

@@ -29,7 +29,7 @@ async function meeting() {
   }
   async function vote(token) {
     const { discussion } = await term.enter(token);
-    await term.study(token, { type: 'vote', discussion: discussion.discussion, option: 'a' });
+    await term.study(token, { type: 'vote', discussion: discussion.number, option: 'a' });
   }
   /** Goes through the meeting, in which Ben does everything. Each argument is the device that does that activity for Ana, if any. */
   async function hold(firstVote, secondVote, ticket) {
@@ -188,27 +188,41 @@ describe('in a meeting with two sittings', () => {
   });
 });
 
-test('a student whose phone dies during the battles, and who plays on from a laptop, has taken part', async () => {
-  const live = await BattleClass.open('pooled', { sets: true });
-  const [phone] = await live.arrive(6);
-  await live.next();
-  await live.play(1);
-  live.disconnect(phone);
-  const laptop = { ...phone, student: 's7', token: newToken(), received: [] };
-  live.people.push(laptop);
-  live.connect(laptop);
-  await live.play(3);
-  await live.next();
-  await live.pass(5);
-  const ask = (who) => live.desk.ask('evidence', { scope, who });
-  const games = async (who) => (await ask(who)).activities.filter(({ kind, done }) => kind === 'game' && done).length;
-  const participation = async () => (await live.desk.ask('gradebook', {})).gradebook.rows[0].marks[0].participation;
-  console.log(
-    JSON.stringify([await ask('rs1'), await ask('s1'), await ask('s7'), await ask('s2')].map((x) => x.activities)),
-  );
-  expect([await participation(), (await ask('rs1')).marks.participation]).toEqual([100, 100]);
-  expect(await games('rs1')).toBeGreaterThan(1);
-  await live.teach({ type: 'next-meeting', from: 1 });
-  await live.restart();
-  expect([await participation(), (await ask('rs1')).marks.participation]).toEqual([100, 100]);
+describe('in games', () => {
+  /** A meeting of two games. The first student plays the first on her phone, and the second on a laptop if she has one. */
+  async function participation(hasLaptop: boolean) {
+    const live = await BattleClass.open('pooled');
+    const game = { kind: 'play', lesson: null };
+    const steps = [{ kind: 'arrive' }, game, game, { kind: 'end' }].map((one) => ({ minutes: null, ...one }));
+    await live.teach({ type: 'set-steps', steps });
+    const [phone] = await live.arrive(6);
+    await live.next();
+    await live.pass(60);
+    live.disconnect(phone);
+    if (hasLaptop) {
+      const laptop = { ...phone, student: 's7', token: newToken(), received: [] };
+      live.people.push(laptop);
+      live.connect(laptop);
+    }
+    await live.pass(2);
+    await live.next();
+    await live.pass(60);
+ console.log(JSON.stringify([live.desk.view.students.map(s=>[s.student,s.place]), [...live.server.refusals]]));
+    await live.next();
+    await live.pass(5);
+    async function marks() {
+      const { gradebook } = await live.desk.ask('gradebook', {});
+      const shown = await live.desk.ask('evidence', { scope, who: 'rs1' });
+      console.log(JSON.stringify([shown.activities, await live.activitiesOf(phone), await live.activitiesOf({student: 's7'})]));
+      return [gradebook.rows[0].marks[0].participation, shown.marks.participation];
+    }
+    const inMeeting = await marks();
+    await live.teach({ type: 'next-meeting', from: 1 });
+    await live.restart();
+    return [...inMeeting, ...(await marks())];
+  }
+
+  test('a game on a laptop stands in for the one that a student’s dead phone has missed', async () => {
+    expect([await participation(false), await participation(true)]).toEqual([Array(4).fill(50), Array(4).fill(100)]);
+  });
 });

@@ -175,16 +175,16 @@ describe('a latecomer', () => {
     await next(term);
     expect((await term.enter(bo)).marks.participation).toBe(33);
     await term.attend('Cy');
-    expect(await participation(term)).toEqual([33, 33, 0]);
+    expect(await participation(term)).toEqual([33, 33, null]);
     await excuse(term, 'warm-up');
     await term.nextMeeting();
     await term.restart();
     expect([await participation(term), (await term.table())[2]]).toEqual([
-      [33, 50, 0],
+      [33, 50, null],
       ['Cy', 'unassigned'],
     ]);
     await excuse(term, 'vote 1');
-    expect(await participation(term)).toEqual([33, 100, 0]);
+    expect(await participation(term)).toEqual([33, 100, null]);
   });
 
   test('is not marked as missing an activity that is excluded in the wrap-up', async () => {

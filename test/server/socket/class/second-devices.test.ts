@@ -158,11 +158,11 @@ describe('a personal link', () => {
     const { term, ask, type, cellsOf } = await deviceClass();
     await type(ANA, 1, WRONG);
     const link = await term.signIn('r1', false);
-    await term.homework(1, { as: link }, [true, false, false]);
+    await term.homework(1, { as: link }, WRONG);
     const token = await type(ANA, 1, RIGHT);
     for (const mine of [false, true]) accepted(await ask('signIn', { link, token, mine }));
     await term.homework(1, { as: link }, RIGHT);
-    expect(await cellsOf(ANA)).toEqual([33, 'pending']);
+    expect(await cellsOf(ANA)).toEqual([0, 'pending']);
   });
 
   test('pairs with the unknown device that opens it, without giving a second try', async () => {

@@ -245,6 +245,17 @@ describe('trying names reveals nothing', () => {
     for (const name of [ANA, BEN]) expect(await transcriptOf(name)).toBe(stranger);
   });
 
+  test('about who is on the roster, when a meeting has just ended', async () => {
+    const { term } = await deviceClass();
+    const ben = await term.attend(BEN);
+    await term.step('ticket');
+    await term.ticket(ben, RIGHT);
+    await term.step('end');
+    const tokens = [await term.attend(ANA), await term.attend('Nobody')];
+    const rowOf = async (token) => ({ ...(await term.ownTerm(token)).rows[0], record: '', name: '' });
+    expect(await rowOf(tokens[0])).toEqual(await rowOf(tokens[1]));
+  });
+
   test('about whose identifier is in use', async () => {
     const { term } = await deviceClass();
     await term.attend('001');

@@ -31,8 +31,9 @@ describe('with nobody doing anything about it', () => {
   test('the instructor’s marks, evidence and gradebook agree with what the student’s link shows', async () => {
     const { term, type, shownTo, cellsOf } = await deviceClass();
     await type(ANA, 1, []);
-    await type(ANA, 1, [true, true, false]);
+    await type(ANA, 1, [true, true]);
     await type(ANA, 1, RIGHT);
+    await term.teach({ type: 'set-assignment', assignment: 1, open: false, until: null });
     const scope = { assignment: 1 };
     const link = await term.signIn('r1');
     expect([await cellsOf(ANA), await shownTo(link)]).toEqual([
@@ -43,7 +44,7 @@ describe('with nobody doing anything about it', () => {
     expect([counted, marks.p2]).toMatchObject([{ r1: 'p2' }, { understanding: 67, participation: 100 }]);
     for (const asker of [term.instructor, term.phone]) {
       const shown = accepted(await asker.request('evidence', { scope, who: 'r1' }));
-      expect(shown).toMatchObject({ marks: { understanding: 67, participation: 100 }, evidence: { length: 3 } });
+      expect(shown).toMatchObject({ marks: { understanding: 67, participation: 100 }, evidence: { length: 2 } });
     }
   });
 });
@@ -63,6 +64,7 @@ describe('homework with unlimited tries', () => {
       for (let runs = {}; runs[concept] !== 2;) {
         const quiz = await send({ type: 'pose' });
         ({ runs } = (await send(pick(quiz, quiz.current.question.concept === concept))).mastery);
+        term.now += 60_000;
       }
       return token;
     }
@@ -98,7 +100,7 @@ describe('homework with unlimited tries', () => {
   test('keeps a run of right answers that another device’s wrong answers would have broken', async () => {
     const { term, type, marks } = await untilMastered();
     const phone = await type(ANA, 3, [true, true]);
-    await type(ANA, 3, [false, false, false]);
+    await type(ANA, 3, [false]);
     await term.homework(3, { as: phone }, [true, true]);
     expect(await marks()).toEqual({ understanding: 100, participation: 100 });
   });
@@ -106,22 +108,22 @@ describe('homework with unlimited tries', () => {
 
 describe('of several tries', () => {
   test('the earliest on a device with proof counts, and else on a known one, and else on any', async () => {
-    const { term, join, type, cellsOf } = await deviceClass();
+    const { term, join, type, conflictIn, cellsOf } = await deviceClass();
     const phone = await term.attend(ANA);
     const { token: approved } = await join(ANA);
     await term.records({ type: 'approve', who: 's2' });
-    const mark = async () => (await cellsOf(ANA))[0];
-    await type(ANA, 1, [true, false, false]);
+    const counted = async () => (await conflictIn('r1', 'homework_1')).entries.find(({ counts }) => counts).who;
+    await type(ANA, 1, WRONG);
     await type(ANA, 1, RIGHT);
-    expect(await mark()).toBe(33);
-    await term.homework(1, { as: phone }, [true, true, false]);
-    expect(await mark()).toBe(67);
+    expect(await counted()).toBe('p1');
+    await term.homework(1, { as: phone }, [false]);
+    expect(await counted()).toBe('p3');
     // A device with proof continues the known devices' work, so it gets no try of its own here.
-    await term.homework(1, { as: approved }, RIGHT);
-    expect(await mark()).toBe(67);
+    await term.homework(1, { as: approved }, [false, false]);
+    expect([await counted(), await cellsOf(ANA)]).toEqual(['p3', [0, 'pending']]);
     await term.homework(2, { as: approved }, WRONG);
     await term.homework(2, { as: phone }, RIGHT);
-    expect(await cellsOf(ANA)).toEqual([67, 0]);
+    expect(await cellsOf(ANA)).toEqual([0, 0]);
   });
 
   test('the earliest is the one that was answered first, not opened or finished first', async () => {
@@ -211,9 +213,9 @@ describe('a lesson on two devices', () => {
 
 describe('a personal link that has not been opened', () => {
   test.each([
-    ['closed', { assignment: 2 }, 'assignment-closed'],
-    ['unknown', { assignment: 9 }, 'unknown-assignment'],
-  ])('changes nothing when it is refused for a homework that is %s', async (_, { assignment }, code) => {
+    ['closed', 2, 'assignment-closed'],
+    ['unknown', 9, 'unknown-assignment'],
+  ])('changes nothing when it is refused for a homework that is %s', async (_, assignment, code) => {
     const { term, type, shownTo } = await deviceClass();
     const phone = await type(ANA, 1, RIGHT);
     await term.teach({ type: 'set-assignment', assignment: 2, open: false, until: null });
