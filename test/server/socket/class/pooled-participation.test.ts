@@ -207,13 +207,11 @@ describe('in games', () => {
     await live.pass(2);
     await live.next();
     await live.pass(60);
- console.log(JSON.stringify([live.desk.view.students.map(s=>[s.student,s.place]), [...live.server.refusals]]));
     await live.next();
     await live.pass(5);
     async function marks() {
       const { gradebook } = await live.desk.ask('gradebook', {});
       const shown = await live.desk.ask('evidence', { scope, who: 'rs1' });
-      console.log(JSON.stringify([shown.activities, await live.activitiesOf(phone), await live.activitiesOf({student: 's7'})]));
       return [gradebook.rows[0].marks[0].participation, shown.marks.participation];
     }
     const inMeeting = await marks();
