@@ -12,7 +12,7 @@ const STATE = `
   sections meeting sittings confirmedSitting plans taught labels upcoming schedule planEdits term students absent left deleted
   arrived rooms members round played expired missions battles scores tracksRules turnout closed lessons assignments drafts lastDraft start attempts
   attemptRooms unscored worksheets earlierWork quizzes warmUp namedWarmUps people portfolio shelves marking
-  keepDays discussions tallies highlight plan standstills clockGaps asks sheets chronicles trails hands dealtWith`;
+  keepDays discussions tallies highlight plan standstills clockGaps asks sheets chronicles trails hands dealtWith tries overdue pins`;
 
 const DESK = `
   role you otherSection team code name meetings planEdits meeting recess absent locked rehearsal settings

@@ -341,7 +341,14 @@ function expectExportsToAgree(book: Gradebook): void {
     gradeItemTitle('K7Q4MX', 'average', null),
     ...book.columns.map((one) => columnTitle('K7Q4MX', one, null)),
   ];
-  const grades = (row: GradebookRow) => columns.map((_, i) => cellOf(book, row, i, book.gradeBy).grade ?? '');
+  const gradeAt = (row: GradebookRow, i: number, unassigned: string) => {
+    const { state, grade } = cellOf(book, row, i, book.gradeBy);
+    return state === 'unassigned' ? unassigned : (grade ?? '');
+  };
+  const linesOf = (rows: readonly GradebookRow[], unassigned = '') =>
+    rows.map((row) =>
+      [row.id, averageOf(book, row, book.gradeBy), ...columns.map((_, i) => gradeAt(row, i, unassigned))].join(),
+    );
   const file = (format: 'spreadsheet' | 'moodle' | 'canvas', fields: (mapBy?: string) => readonly string[]) => {
     const { text, mapBy } = gradeFile(book, { format, code: 'K7Q4MX', columns, withAverage: true });
     const { data } = Papa.parse<Record<string, string>>(text, { header: true, delimiter: ',', skipEmptyLines: true });
@@ -353,15 +360,14 @@ function expectExportsToAgree(book: Gradebook): void {
       )
       .sort();
   };
-  const all = book.rows.map((row) => [row.id, averageOf(book, row, book.gradeBy), ...grades(row)].join());
-  const listed = all.filter((_, i) => book.rows[i].key !== undefined);
+  const listed = book.rows.filter(({ key }) => key !== undefined);
   const maximum = ['', ...titles.map(() => 100)].join();
-  expect(file('spreadsheet', () => ['id', 'grade', ...columns])).toEqual(all.sort());
-  expect(file('canvas', () => ['SIS User ID', ...titles])).toEqual([maximum, ...listed].sort());
+  expect(file('spreadsheet', () => ['id', 'grade', ...columns])).toEqual(linesOf(book.rows).sort());
+  expect(file('canvas', () => ['SIS User ID', ...titles])).toEqual([maximum, ...linesOf(listed, 'EX')].sort());
   // Moodle's file has one kind of identifier, and an address that only one student happens to have is as good as an id.
   const office = book.rows.find(({ email }) => email === 'office@x.edu')?.id ?? '';
   const moodle = file('moodle', (mapBy = '') => [mapBy, ...titles]).map((line) => line.replace('office', office));
-  expect(moodle.sort()).toEqual(listed.sort());
+  expect(moodle.sort()).toEqual(linesOf(listed).sort());
 }
 
 const COMMON = [

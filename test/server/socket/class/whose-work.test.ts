@@ -1,6 +1,9 @@
 /** Work under a student's name is theirs at once, from any device. The expectations follow docs/instructors/students.md. */
 import { describe, expect, test } from 'vitest';
+import { moveId } from '#shared/protocols/paxos/puzzles/moves.ts';
+import { PUZZLES } from '#shared/protocols/paxos/puzzles/puzzles.ts';
 import { deviceClass, RIGHT, WRONG } from '../../../support/device-class.ts';
+import { shortestWin } from '../../../support/puzzles.ts';
 import { assignLesson } from '../../../support/quick-lesson.ts';
 import { accepted, DAY, pick } from '../../../support/term-class.ts';
 
@@ -95,6 +98,20 @@ describe('homework with unlimited tries', () => {
     await reopenFromSnapshot();
     const shown = accepted(await term.instructor.request('evidence', { scope: { assignment: 3 }, who: 'r1' }));
     expect([await marks(), shown.marks]).toMatchObject([whole, whole]);
+  });
+
+  test('counts each puzzle that any device has solved, and only once', async () => {
+    const { term, ask, flags } = await deviceClass();
+    const puzzles = ['accept-everything', 'no-report'];
+    await term.teach({ type: 'assign', task: { kind: 'puzzles', puzzles }, title: null, until: null });
+    const marks = [];
+    for (const puzzle of [puzzles[0], ...puzzles]) {
+      const { token } = accepted(await term.begin(3, { name: ANA, returning: true }));
+      const command = { type: 'solve', puzzle, moves: shortestWin(PUZZLES[puzzle]).map(moveId) };
+      accepted(await ask('worksheet', { assignment: 3, token, command }));
+      marks.push((await term.book()).rows[0].marks[2].understanding);
+    }
+    expect([marks, await flags()]).toEqual([[50, 50, 100], []]);
   });
 
   test('keeps a run of right answers that another device’s wrong answers would have broken', async () => {
