@@ -96,7 +96,9 @@ function atHand(state: ClassState): string {
   const rest = { ...state, portfolio: null, quizzes: null, shelves: null, trails: null };
   return textOf([
     // A snapshot drops a field that is undefined, which changes its place once it is set again.
-    Object.entries(rest).filter(([, value]) => value !== undefined).sort(([a], [b]) => a.localeCompare(b)),
+    Object.entries(rest)
+      .filter(([, value]) => value !== undefined)
+      .sort(([a], [b]) => a.localeCompare(b)),
     homework,
     sittingResultsOf(PROTOCOLS, state),
     assignmentViews(PROTOCOLS, state),

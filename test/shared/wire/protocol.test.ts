@@ -62,7 +62,9 @@ test('the reference’s examples connect with the current WIRE_VERSION', () => {
 });
 
 test('the reference lists the HTTP requests for share links', () => {
-  const paths = rowsOf('Path').flatMap((row) => quoted(row['Path'])).filter((path) => path.startsWith('/share'));
+  const paths = rowsOf('Path')
+    .flatMap((row) => quoted(row['Path']))
+    .filter((path) => path.startsWith('/share'));
   expect(paths).toEqual(Object.keys(SHARES).map((name) => `/${name}`));
 });
 

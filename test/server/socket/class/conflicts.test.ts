@@ -87,15 +87,16 @@ describe('a cell with two tries', () => {
     expect(await actions('r1', 'homework_1')).toEqual(['approve']);
   });
 
-  test('leaves each device’s exit ticket in its own row of the instructor’s grid', async () => {
+  test('is in the instructor’s grid of the exit ticket once, with the try that counts', async () => {
     const { term, join } = await deviceClass();
     const { token: first } = await join(ANA);
     const { token: second } = await join(ANA);
     await term.step('ticket');
-    await term.enter(first);
-    await term.ticket(second, [true, true]);
-    const { rows } = accepted(await term.instructor.request('ticketAnswers', {}));
-    expect(rows.s1).not.toEqual(rows.s2);
+    await term.ticket(second, [false]);
+    await term.ticket(first, [true, true]);
+    const { rows, columns } = accepted(await term.instructor.request('ticketAnswers', {}));
+    expect(rows).toEqual({ s1: 'rr?--', s2: 'rr?--' });
+    expect(Object.values(columns[0].tally)).toEqual([1]);
   });
 });
 
