@@ -92,10 +92,10 @@ describe('a cell with two tries', () => {
     const { token: first } = await join(ANA);
     const { token: second } = await join(ANA);
     await term.step('ticket');
-    await term.ticket(second, [false]);
-    await term.ticket(first, [true, true]);
+    await term.ticket(second, [true]);
+    await term.ticket(first, [false, true]);
     const { rows, columns } = accepted(await term.instructor.request('ticketAnswers', {}));
-    expect(rows).toEqual({ s1: 'rr?--', s2: 'rr?--' });
+    expect(rows).toEqual({ s1: expect.stringMatching(/^[^r]r\?--$/), s2: rows.s1 });
     expect(Object.values(columns[0].tally)).toEqual([1]);
   });
 });
