@@ -120,10 +120,10 @@ describe('with a second server on the same store', () => {
 
 describe('a whole class that pairs from one address gets in at once', () => {
   test.each([
-    { how: 'with their names, even if each mistypes once', size: 400, mistypes: 1, isNamed: true },
-    { how: 'without their names, if one in ten mistypes once', size: 400, mistypes: 10, isNamed: false },
-  ])('$how', async ({ size, mistypes, isNamed }) => {
-    const { offers, pair } = await hall(size);
+    ['with their names, even if each mistypes once', 1, true],
+    ['without their names, if one in ten mistypes once', 10, false],
+  ])('%s', async (_, mistypes, isNamed) => {
+    const { offers, pair } = await hall(400);
     for (const [i, { pin, name }] of offers.entries()) {
       const said = isNamed && { name };
       if (i % mistypes === 0) expect(await pair({ pin: mistyped(pin), ...said })).toMatchObject({ code: 'bad-pin' });
@@ -134,9 +134,9 @@ describe('a whole class that pairs from one address gets in at once', () => {
 
 describe('guessing', () => {
   test.each([
-    [4, 'paired'],
-    [5, 'bad-pin'],
-  ])('%i times under a student’s name leaves her code: %s', async (guesses, outcome) => {
+    ['four times under a student’s name leaves her code valid', 4, 'paired'],
+    ['five times under a student’s name cancels her code, and nobody else’s', 5, 'bad-pin'],
+  ])('%s', async (_, guesses, outcome) => {
     const { term, offer, enter, pin } = await offered();
     const ben = await offer(await term.attend(BEN));
     for (let i = 1; i <= guesses; i += 1) expect(await enter(mistyped(pin, i), { name: 'ana garcia' })).toBe('bad-pin');
