@@ -177,7 +177,10 @@ export interface Attempt {
   readonly result: LessonResult | null;
 }
 
-export type Starter = Omit<TryStart, 'at'>;
+export interface Starter extends Omit<TryStart, 'at'> {
+  /** The assignment is for some students only, and theirs was among them, perhaps through a merge that has been undone since. */
+  readonly isChosen?: true;
+}
 
 export interface AttemptStart extends WorkTerms {
   readonly by?: Starter;

@@ -16,6 +16,7 @@ import {
   type Attempt,
   type AttemptStart,
   type HomeworkDraft,
+  type Starter,
   type Task,
   type Worksheet,
   type WorkTerms,
@@ -80,16 +81,20 @@ export function isAssignedTo(state: ClassState, number: number, record: Assignee
   return record.parts.some(({ id }) => chosen.includes(id)) || givenTo(state, number, record).some(hasWorked);
 }
 
+export function starterOf(state: ClassState, number: number, record: Assignee | null, by: Starter): Starter {
+  const chosen = state.assignments[number - 1]?.records ?? [];
+  return record?.parts.some(({ id }) => chosen.includes(id)) ? { ...by, isChosen: true } : by;
+}
+
 /**
  * The pseudonyms whose work on an assignment shows that it was given to the student. A device that has only typed a name may do any
  * assignment, and that changes neither whom it is for nor their concepts. Earlier releases didn't note under whose name work began.
  */
 function givenTo(state: ClassState, number: number, { pseudonyms, parts }: Assignee): readonly string[] {
-  const chosen = state.assignments[number - 1]?.records ?? [];
   const unknown = parts.flatMap((part) => (part.unknown ? part.pseudonyms : []));
   return pseudonyms.filter((who) => {
     const by = startsAt(state, number, who)[0]?.by;
-    return !unknown.includes(who) && (by === undefined || (by.trust !== 'unknown' && chosen.includes(by.record)));
+    return !unknown.includes(who) && (by === undefined || (by.trust !== 'unknown' && by.isChosen === true));
   });
 }
 

@@ -230,7 +230,7 @@ export class GameMarker {
     const acted = hasActed(protocol, role, record);
     const isTry = acted && evidence.length > 0 && !hasEvidence(workIn(portfolio, scope).get(who));
     return [
-      ...(isTry && by ? [{ type: 'try-begun', scope, who, at, ...by } as const] : []),
+      ...(isTry && by ? [{ type: 'try-begun', scope, who, at, trust: by.trust, record: by.record } as const] : []),
       ...(isTry ? [{ type: 'observed', scope, who, evidence } as const] : []),
       { type: 'participated', scope, who: [who], activity: 'homework', done: acted },
       { type: 'participated', scope, who: [who], activity: 'homework end', done: acted && !own.leftEarly },

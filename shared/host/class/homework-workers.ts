@@ -3,7 +3,7 @@ import { extensionOf } from '../../class/marks/homework-deadlines.ts';
 import type { CommandOf } from '../../class/model/class.ts';
 import { type Starter, type Worksheet, type WorkTerms } from '../../class/model/homework.ts';
 import type { Person } from '../../class/model/people.ts';
-import { isAssignedTo, worksheetByToken } from '../../class/state/assignments.ts';
+import { isAssignedTo, starterOf, worksheetByToken } from '../../class/state/assignments.ts';
 import {
   deviceIn,
   isAdmissible,
@@ -145,7 +145,10 @@ export class HomeworkWorkers {
     return {
       person,
       device: token,
-      by: { trust: fields?.unknown ? 'unknown' : 'known', record: record?.id ?? `r${person}` },
+      by: starterOf(decided, assignment, record, {
+        trust: fields?.unknown ? 'unknown' : 'known',
+        record: record?.id ?? `r${person}`,
+      }),
       terms: this.termsOf(record, fields, assignment),
       held: null,
       isExpected: Boolean(record?.listed),
@@ -165,7 +168,7 @@ export class HomeworkWorkers {
     if (!isAssignedTo(decided, assignment, held)) return refused('not-assigned');
     const worker = {
       device: token,
-      by: { trust: trustOf(record, part), record: record.id },
+      by: starterOf(decided, assignment, record, { trust: trustOf(record, part), record: record.id }),
       terms: this.termsOf(record, part, assignment),
       held,
       isExpected: hasProof || record.listed !== null,
