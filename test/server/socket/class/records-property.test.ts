@@ -22,7 +22,7 @@ interface Student {
   token: string | null;
 }
 
-/** Honest students in two sections, an assistant, and a careless instructor who admits every device and undoes every wrong merge. */
+/** Honest students in two sections, an assistant, and a careless instructor who undoes every wrong merge. */
 class Model {
   readonly students: Student[] = NAMES.map((name, i) => ({ id: `70${i}`, name, token: null }));
   /** Whose pseudonym each one really is. */
@@ -69,7 +69,6 @@ class Model {
       const said = await this.#introduction(student);
       if (said.as !== undefined) await this.#signIn(student, said.as);
       await term.homework(assignment, said.identifier ? { ...said, returning: true } : said, this.#answers(3));
-      await this.#admitClaims();
       for (const sheet of await results()) {
         if (before.some(({ person, done }) => person === sheet.person && done === sheet.done)) continue;
         this.#claim(sheet.person, student);
@@ -325,9 +324,7 @@ class Model {
     const request = { code, name, token: newToken(), ...said };
     const reply = await phone.request('attend', request);
     if (reply.code === 'name-taken') accepted(await phone.request('claim', { ...request, again: false }));
-    const { token } = reply.code === 'name-taken' ? request : accepted(reply);
-    await this.#admitClaims();
-    return token;
+    return (reply.code === 'name-taken' ? request : accepted(reply)).token;
   }
 
   async #signIn(student: Student, link: string): Promise<string> {
@@ -335,11 +332,6 @@ class Model {
     const { token } = accepted(await phone.request('signIn', { code, link, mine: true }));
     this.#claim((await this.term.enter(token)).student, student);
     return token;
-  }
-
-  async #admitClaims(): Promise<void> {
-    for (const { claim, joined } of (await this.term.desk()).claims)
-      accepted(await this.term.instructor.request('answerClaim', { claim, admit: !joined }));
   }
 }
 
@@ -349,7 +341,14 @@ function expectExportsToAgree(book: Gradebook): void {
     gradeItemTitle('K7Q4MX', 'average', null),
     ...book.columns.map((one) => columnTitle('K7Q4MX', one, null)),
   ];
-  const grades = (row: GradebookRow) => columns.map((_, i) => cellOf(book, row, i, book.gradeBy).grade ?? '');
+  const gradeAt = (row: GradebookRow, i: number, unassigned: string) => {
+    const { state, grade } = cellOf(book, row, i, book.gradeBy);
+    return state === 'unassigned' ? unassigned : (grade ?? '');
+  };
+  const linesOf = (rows: readonly GradebookRow[], unassigned = '') =>
+    rows.map((row) =>
+      [row.id, averageOf(book, row, book.gradeBy), ...columns.map((_, i) => gradeAt(row, i, unassigned))].join(),
+    );
   const file = (format: 'spreadsheet' | 'moodle' | 'canvas', fields: (mapBy?: string) => readonly string[]) => {
     const { text, mapBy } = gradeFile(book, { format, code: 'K7Q4MX', columns, withAverage: true });
     const { data } = Papa.parse<Record<string, string>>(text, { header: true, delimiter: ',', skipEmptyLines: true });
@@ -361,15 +360,14 @@ function expectExportsToAgree(book: Gradebook): void {
       )
       .sort();
   };
-  const all = book.rows.map((row) => [row.id, averageOf(book, row, book.gradeBy), ...grades(row)].join());
-  const listed = all.filter((_, i) => book.rows[i].key !== undefined);
+  const listed = book.rows.filter(({ key }) => key !== undefined);
   const maximum = ['', ...titles.map(() => 100)].join();
-  expect(file('spreadsheet', () => ['id', 'grade', ...columns])).toEqual(all.sort());
-  expect(file('canvas', () => ['SIS User ID', ...titles])).toEqual([maximum, ...listed].sort());
+  expect(file('spreadsheet', () => ['id', 'grade', ...columns])).toEqual(linesOf(book.rows).sort());
+  expect(file('canvas', () => ['SIS User ID', ...titles])).toEqual([maximum, ...linesOf(listed, 'EX')].sort());
   // Moodle's file has one kind of identifier, and an address that only one student happens to have is as good as an id.
   const office = book.rows.find(({ email }) => email === 'office@x.edu')?.id ?? '';
   const moodle = file('moodle', (mapBy = '') => [mapBy, ...titles]).map((line) => line.replace('office', office));
-  expect(moodle.sort()).toEqual(listed.sort());
+  expect(moodle.sort()).toEqual(linesOf(listed).sort());
 }
 
 const COMMON = [
