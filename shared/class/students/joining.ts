@@ -7,11 +7,9 @@ import { currentTraits } from '../model/step-traits.ts';
 import { deadlineFor } from '../state/assignments.ts';
 import { isGuest, sittingOf, sittingsOf } from '../state/sittings.ts';
 
-/** Undefined if nothing can have ended yet. */
-export function joinedNow({ meeting, plan, assignments, marking }: ClassState, at: number): Joined | undefined {
+export function joinedNow({ meeting, plan, assignments, marking }: ClassState, at: number): Joined {
   const sittings = currentTraits(plan).isWrapUp ? meeting : meeting - 1;
   const uploads = marking.uploads?.length ?? 0;
-  if (sittings + assignments.length + uploads === 0) return undefined;
   const closed = assignments.flatMap(({ open, gone }, i) => (open || gone ? [] : i + 1));
   return { at, sittings, uploads, homework: assignments.length, ...(closed.length > 0 && { closed }) };
 }

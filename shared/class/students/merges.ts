@@ -73,7 +73,7 @@ export function unmergeRecord(register: Register, id: RecordId): Register {
  * Gives a pseudonym a record of its own. If it had one before a merge, it gets that back with its adjustments. Otherwise the devices
  * that it shared with other pseudonyms are signed out, because nothing says whose they are.
  */
-export function separatePseudonym(register: Register, who: string, now: Joined | undefined): Register {
+export function separatePseudonym(register: Register, who: string, now: Joined): Register {
   const { parts = [] } = recordOf(register, who) ?? {};
   const source = partWith(register, who);
   if (source === null) return register;
@@ -106,12 +106,7 @@ export function withHoldingsMoved(
 }
 
 /** Gives a pseudonym's device, and those paired with it, to another student. Without one, they become a student of their own. */
-export function withWorkMoved(
-  register: Register,
-  who: string,
-  to: StudentRecord | null,
-  now: Joined | undefined,
-): Register {
+export function withWorkMoved(register: Register, who: string, to: StudentRecord | null, now: Joined): Register {
   const record = recordOf(register, who);
   const part = partWith(register, who);
   if (record === null || part === null) return register;

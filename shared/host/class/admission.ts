@@ -76,7 +76,7 @@ export class Admission {
     }
   }
 
-  joinedNow(): Joined | undefined {
+  joinedNow(): Joined {
     return joinedNow(this.#log.decided, this.#deps.wallTime());
   }
 

@@ -301,7 +301,7 @@ export class Enrolment {
     return this.edit((register) => separatePseudonym(register, who, this.#joinedNow()));
   }
 
-  #joinedNow(): Joined | undefined {
+  #joinedNow(): Joined {
     return joinedNow(this.#log.decided, this.#deps.wallTime());
   }
 
