@@ -25,7 +25,7 @@ test('namesakes on the roster share a computer, in a class and in an assignment'
   async function joinWith(tab: Page, id: string): Promise<void> {
     await tab.getByLabel('Your name').fill('Wang Wei');
     await press(tab, 'Join class');
-    if (tab !== page) await press(tab, 'I’m someone else with this name');
+    if (tab !== page) await press(tab, 'No, I’m someone else with this name');
     await tab.getByLabel(/^Student ID/).fill(id);
     await tab.keyboard.press('Enter');
   }
@@ -66,9 +66,9 @@ test('namesakes on the roster share a computer, in a class and in an assignment'
   await press(tab, 'Not you? Switch');
   await tab.getByLabel('Your name or student number').fill('Ann');
   await tab.keyboard.press('Enter');
-  await expect(tab.getByText('Was that you?')).toBeVisible();
+  await expect(tab.getByText('Have you used this name here before?')).toBeVisible();
   await look(tab, 'door-assignment', 'phone-light-en');
-  await press(tab, 'I’m someone else with this name');
+  await press(tab, 'No, I’m someone else with this name');
   await tab.waitForURL(/\/room\//);
   expect(await instructor.request('results', { assignment: 1 })).toMatchObject({
     attempts: [{ name: 'Ann' }, { name: 'Ann (2)' }],
@@ -82,7 +82,7 @@ test('namesakes share a computer in a plain room', async ({ page, baseURL }) => 
   await page.getByLabel('Room or class code').fill(host.code);
   await page.getByLabel('Your name').fill('Ada');
   await press(page, 'Join');
-  await press(page, 'I’m someone else with this name');
+  await press(page, 'No, I’m someone else with this name');
   await page.waitForURL(/\/room\//);
 
   let tab = await reopen(page, `/room/${host.code}`);
@@ -91,7 +91,7 @@ test('namesakes share a computer in a plain room', async ({ page, baseURL }) => 
   await press(tab, 'Join room');
   await expect(tab.getByRole('button', { name: 'I’m Ada (2)' })).toBeVisible();
   await look(tab, 'door-name-taken', 'phone-light-en');
-  await press(tab, 'I’m someone else with this name');
+  await press(tab, 'No, I’m someone else with this name');
   await expect(tab.getByRole('region', { name: 'Seats' })).toBeVisible();
   tab = await reopen(tab, `/room/${host.code}`);
   await expect(tab.getByText('You’ve joined as Ada (3)')).toBeVisible();

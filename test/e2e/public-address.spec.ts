@@ -11,7 +11,7 @@ import { LiveStudent } from '../support/live-class.ts';
 import { PATIENT_SERVER } from '../support/patience.ts';
 import { CLI, readyAt } from '../support/server-process.ts';
 import { expect, NO_NETWORK, test as watched } from './fixtures.ts';
-import { besideDesk, instructorAt } from './support/class.ts';
+import { besideDesk, goOnWithoutCode, instructorAt } from './support/class.ts';
 import { skipDawn } from './support/dawn.ts';
 import { LAPTOP, lookAround, LOOKS } from './support/look.ts';
 import { Person } from './support/person.ts';
@@ -155,12 +155,9 @@ test('a class, its replay and its homework work through a tunnel, and thirty stu
     await page.goto(`/desk/${code}`);
   });
 
-  const names = [...Array.from({ length: 29 }, (_, i) => `Student ${i + 1}`), 'Twice', 'Linked'];
-  for (const name of names) {
-    const phone = new LiveStudent(laptop.forwarded, name);
-    await phone.attend(code, name);
-    phone.close();
-  }
+  const phone = new LiveStudent(laptop.forwarded, 'Linked');
+  await phone.attend(code, 'Linked');
+  phone.close();
   let link;
   await besideDesk(page, async (desk) => {
     ({ link } = (await desk.request('links', {})).links.at(-1));
@@ -172,23 +169,11 @@ test('a class, its replay and its homework work through a tunnel, and thirty stu
   await expect(wall.getByText(second).first()).toBeVisible();
   await expect(page.getByRole('region', { name: 'Go and see' }).getByRole('button', { name: /^Phones/ })).toBeVisible();
   const annAgain = await joinByProjector(browser, wall, code, 'Ann');
-  await expect(annAgain.page.getByText('Your work here is saved separately')).toBeVisible();
-  for (const name of [...names, 'Twice']) {
-    const phone = new LiveStudent(laptop.forwarded, name);
-    await phone.attend(code, name);
-    phone.close();
-  }
-
-  await test.step('two presses join the work of thirty students, and leave the conflict and the personal link', async () => {
-    await expect(page.getByText('32 students’ names are in use on a second device.')).toBeVisible();
-    await instructor.button('Compare them').click();
-    const list = page.getByRole('dialog');
-    await expect(list.getByRole('group', { name: 'Twice' }).first()).toContainText('More than two devices');
-    await expect(list.getByRole('group', { name: 'Linked' })).toContainText('known to be this student’s');
-    await lookAround(page, 'second-devices');
-    await instructor.button(/^(Join the work of all 30|全部并入（30 人）)$/).click();
-    await expect(list.getByRole('group')).toHaveCount(3);
-    await expect(annAgain.page.getByText('Your work here is saved separately')).toHaveCount(0);
+  await goOnWithoutCode(annAgain.page);
+  await expect(annAgain.button('Class')).toBeVisible();
+  await besideDesk(page, async (desk) => {
+    const { records } = await desk.request('records', {});
+    expect(records.map(({ name }) => name)).toEqual(['Ann', 'Linked']);
   });
 
   await test.step('a personal link with the old name is pasted at the new one', async () => {

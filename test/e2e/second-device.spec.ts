@@ -1,21 +1,31 @@
 /** One name on a phone and on a laptop: the same student's, or a classmate's. */
 import { LiveInstructor } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { attend, besideDesk, confirmOption, instructorAt } from './support/class.ts';
-import { LAPTOP, look } from './support/look.ts';
+import { attend, besideDesk, confirmOption, goOnWithoutCode, instructorAt } from './support/class.ts';
+import { change, LAPTOP, look, lookAround } from './support/look.ts';
 
 const PHONE = { width: 390, height: 664 };
 const HOMEWORK = {
   type: 'assign',
   title: 'Week 1',
   until: null,
-  task: { kind: 'questions', concepts: ['promising'], count: 2 },
+  task: { kind: 'questions', concepts: ['promising'], count: 3 },
 };
+const TICKET = ['arrive', 'ticket', 'end'].map((kind) => ({ kind, minutes: 3 }));
+const QUESTION = 'Have you used this name here before?';
+const EARLIER_TRY = 'that try counts instead';
 
 const press = (page, name) => page.getByRole('button', { name, exact: true }).click();
 
+/** Looks around, and then returns to English at the page's own size. */
+async function inspect(page, state) {
+  const viewport = page.viewportSize();
+  await lookAround(page, state);
+  await change(page, { viewport, locale: 'en-US', colorScheme: 'light' });
+}
+
 async function laptopAt(browser, address) {
-  const page = await (await browser.newContext({ viewport: LAPTOP })).newPage();
+  const page = await (await browser.newContext({ viewport: LAPTOP, locale: 'en-US' })).newPage();
   await page.goto(address);
   return page;
 }
@@ -25,7 +35,58 @@ async function answerOne(page) {
   await expect(page.getByRole('button', { name: /^Next/ })).toBeVisible();
 }
 
-test('a student adds her laptop with a code from her phone, and the code works only once', async ({
+/** Types a name into the homework's form on a new device. */
+async function homeworkAs(browser, code, name) {
+  const page = await laptopAt(browser, `/class/${code}/assignment/1`);
+  await page.getByLabel('Your name or student number').fill(name);
+  await press(page, 'Open homework');
+  return page;
+}
+
+/** Types a name into the home page's form on a new device. */
+async function joinAs(browser, code, name) {
+  const page = await laptopAt(browser, '/');
+  await page.getByLabel('Room or class code').fill(code);
+  await page.getByLabel('Your name').fill(name);
+  await press(page, 'Join');
+  return page;
+}
+
+async function showPin(page) {
+  await press(page, 'Add a device');
+  return page
+    .getByRole('dialog')
+    .getByText(/^\d{4} \d{4}$/)
+    .innerText();
+}
+
+async function enterPin(page, pin) {
+  await page.getByLabel('8-digit code').fill(pin);
+  await press(page, 'Connect this device');
+}
+
+/** Ana, and then somebody on another device under her name, each answer one question of the homework. */
+async function twoTries(page, browser) {
+  await page.setViewportSize(LAPTOP);
+  const instructor = await instructorAt(page);
+  await besideDesk(page, (desk) => desk.rule(HOMEWORK));
+  const first = await homeworkAs(browser, instructor.code, 'Ana');
+  await answerOne(first);
+  const second = await homeworkAs(browser, instructor.code, 'Ana');
+  await goOnWithoutCode(second);
+  await expect(second.getByText(EARLIER_TRY)).toBeVisible();
+  await answerOne(second);
+  return { instructor, first, second };
+}
+
+/** How many devices each student has, by name. */
+async function deviceCounts(page) {
+  let records;
+  await besideDesk(page, async (desk) => ({ records } = await desk.request('records', {})));
+  return Object.fromEntries(records.map(({ name, devices }) => [name, devices?.length ?? 0]));
+}
+
+test('a student continues her homework on a laptop with a code from her phone, which works only once', async ({
   browser,
   baseURL,
 }) => {
@@ -33,67 +94,233 @@ test('a student adds her laptop with a code from her phone, and the code works o
   const code = await instructor.openClass();
   await instructor.rule(HOMEWORK);
   const { page: phone } = await attend(browser, code, 'Ana', { viewport: PHONE });
+  await phone.getByRole('link', { name: 'Week 1' }).click();
+  await press(phone, 'Open homework');
+  await answerOne(phone);
+  await press(phone, 'Next question');
+  await expect(phone.getByText('Question 2 of 3')).toBeVisible();
 
-  const laptop = await laptopAt(browser, `/class/${code}/assignment/1`);
-  await laptop.getByLabel('Your name or student number').fill('ana');
-  await press(laptop, 'Open homework');
-  await expect(laptop.getByText('This name is in use on another device.')).toBeVisible();
-  await look(laptop, 'device-name-in-use', 'laptop');
+  const laptop = await homeworkAs(browser, code, 'ana');
+  await expect(laptop.getByText(QUESTION)).toBeVisible();
+  await inspect(laptop, 'device-homework-question');
 
+  await phone.goto(`/class/${code}`);
   await press(phone, 'Class');
-  await press(phone, 'Add a device');
-  const pin = await phone
-    .getByRole('dialog')
-    .getByText(/^\d{4} \d{4}$/)
-    .innerText();
+  const pin = await showPin(phone);
   await look(phone, 'device-add', 'phone');
-  await press(laptop, 'Use a code from my other device');
-  await laptop.getByLabel('8-digit code').fill(pin);
-  await look(laptop, 'device-enter', 'laptop');
-  await press(laptop, 'Connect this device');
+  await laptop.getByRole('button', { name: /^Yes.* with a code/ }).click();
+  await enterPin(laptop, pin);
   await expect(laptop.getByText('Continue as Ana')).toBeVisible();
-  await look(laptop, 'device-paired', 'laptop');
+  await press(laptop, 'Open homework');
+  await expect(laptop.getByText('Question 2 of 3')).toBeVisible();
+  await answerOne(laptop);
 
   const stranger = await laptopAt(browser, `/class/${code}#pin-${pin.replace(' ', '')}`);
   await press(stranger, 'Connect this device');
   await expect(stranger.getByRole('alert')).toContainText('has been used');
-  expect(instructor.desk.claims).toEqual([]);
+  expect(instructor.desk.flagged).toBeUndefined();
   instructor.close();
 });
 
-test('a second device does homework at once, and the instructor settles whose it is', async ({ page, browser }) => {
+test('a student who changes devices during a meeting is one student, with a code or without', async ({
+  page,
+  browser,
+}) => {
   await page.setViewportSize(LAPTOP);
   const instructor = await instructorAt(page);
   const { code } = instructor;
-  await besideDesk(page, (desk) => desk.rule(HOMEWORK));
+  await besideDesk(page, (desk) => desk.rule({ type: 'set-steps', steps: TICKET }));
   const { page: phone } = await attend(browser, code, 'Ana', { viewport: PHONE });
-  await phone.getByRole('link', { name: 'Week 1' }).click();
-  await press(phone, 'Open homework');
-  await answerOne(phone);
 
-  const { page: other } = await attend(browser, code, 'Ana', { viewport: PHONE });
-  await expect(other.getByText('Your work here is saved separately')).toBeVisible();
-  await look(other, 'device-apart', 'phone');
-  await press(other, 'Use a code from my other device');
-  await look(other, 'device-apart-dialog', 'phone');
-  await other.keyboard.press('Escape');
-  await other.getByRole('link', { name: 'Week 1' }).click();
-  await press(other, 'Open homework');
-  await answerOne(other);
-  await look(other, 'device-apart-homework', 'phone');
+  const laptop = await joinAs(browser, code, 'Ana');
+  await test.step('without a code, she is listed once', async () => {
+    await expect(laptop.getByText(QUESTION)).toBeVisible();
+    await inspect(laptop, 'device-class-question');
+    await goOnWithoutCode(laptop);
+    await expect(laptop.getByRole('heading', { name: 'You’re in' })).toBeVisible();
+    await expect(page.getByRole('region', { name: '1 student is online' }).getByRole('listitem')).toHaveText(['Ana']);
+    await instructor.tab('Students');
+    await expect(instructor.button(/^Ana/)).toHaveCount(1);
+    await inspect(page, 'device-students');
+    const wall = await page.context().newPage();
+    await wall.goto(`/desk/${code}/wall`);
+    await expect(wall.getByRole('listitem')).toHaveText(['Ana']);
+    await wall.close();
+  });
+
+  await test.step('the exit ticket that she begins on the laptop is hers', async () => {
+    await instructor.tab('Teach');
+    await instructor.next('Start exit ticket').click();
+    await expect(laptop.getByText(EARLIER_TRY)).toBeVisible();
+    await inspect(laptop, 'device-ticket');
+    await answerOne(laptop);
+    await expect(page.getByText('0 of 1 finished').first()).toBeVisible();
+    await expect(page.getByRole('row', { name: /Ana/ })).toHaveCount(1);
+    await look(page, 'device-ticket-dashboard', 'laptop');
+  });
+
+  await test.step('with a code, a third device continues that ticket', async () => {
+    await press(laptop, 'Next question');
+    await press(laptop, 'Class');
+    await press(laptop, 'Use a code from my other device');
+    await inspect(laptop, 'device-unknown-dialog');
+    await press(phone, 'Class');
+    await enterPin(laptop, await showPin(phone));
+    await expect(laptop.getByRole('dialog')).toHaveCount(0);
+    await laptop.close();
+    await phone.reload();
+    await press(phone, 'Class');
+    const tablet = await joinAs(browser, code, 'Ana');
+    await tablet.getByRole('button', { name: /^Yes.* with a code/ }).click();
+    await enterPin(tablet, await showPin(phone));
+    await expect(tablet.getByText(/Question 2 of/)).toBeVisible();
+    await answerOne(tablet);
+    await expect(page.getByRole('row', { name: /Ana/ })).toHaveCount(1);
+    await expect(instructor.button('Review')).toHaveCount(0);
+  });
+});
+
+test('late work on an unknown device counts once its student has an extension', async ({ browser, baseURL }) => {
+  const instructor = new LiveInstructor(baseURL, 'Ms Wu');
+  const code = await instructor.openClass();
+  await instructor.rule(HOMEWORK);
+  await attend(browser, code, 'Ana', { viewport: PHONE });
+  const laptop = await joinAs(browser, code, 'Ana');
+  await goOnWithoutCode(laptop);
+  await expect(laptop.getByRole('heading', { name: 'You’re in' })).toBeVisible();
+  await instructor.rule({ type: 'set-assignment', assignment: 1, open: false, until: null });
+
+  await laptop.goto(`/class/${code}/assignment/1`);
+  await expect(laptop.getByText(/counts only .*extension/)).toBeVisible();
+  await inspect(laptop, 'device-late');
+  await press(laptop, 'Open homework');
+  await answerOne(laptop);
+  await inspect(laptop, 'device-late-question');
+
+  const row = async () => (await instructor.request('gradebook', {})).gradebook.rows[0];
+  const { record, marks } = await row();
+  expect(marks.at(-1)).toBeNull();
+  const adjustment = { until: Date.now() + 3_600_000 };
+  await instructor.request('records', { command: { type: 'adjust', record, columns: ['homework_1'], adjustment } });
+  expect((await row()).marks.at(-1)).toMatchObject({ participation: 50 });
+  instructor.close();
+});
+
+test('in a locked class, a new device waits until the instructor lets it in', async ({ page, browser }) => {
+  await page.setViewportSize(LAPTOP);
+  const instructor = await instructorAt(page);
+  await attend(browser, instructor.code, 'Ana', { viewport: PHONE });
+  await besideDesk(page, (desk) => desk.rule({ type: 'lock', on: true }));
+
+  const laptop = await joinAs(browser, instructor.code, 'Ana');
+  await goOnWithoutCode(laptop);
+  await expect(laptop.getByText('Your instructor has been asked to let this device in.')).toBeVisible();
+  await inspect(laptop, 'device-locked-out');
+  await expect(page.getByText('Ana is waiting on a new device')).toBeVisible();
+  await inspect(page, 'device-let-in');
+  await press(page, 'Let in');
+  await expect(laptop.getByRole('heading', { name: 'You’re in' })).toBeVisible();
+  await expect(instructor.button('Let in')).toHaveCount(0);
+});
+
+test('from the notice, the instructor chooses one of two tries, and can change that in the gradebook', async ({
+  page,
+  browser,
+}) => {
+  const { instructor } = await twoTries(page, browser);
+  const tries = page.getByRole('dialog').getByRole('listitem').filter({ hasText: '1 of 3 done' });
+  await instructor.tab('Marks');
+  await expect(instructor.button(/flagged/)).toBeVisible();
+  await inspect(page, 'device-gradebook');
+
+  await press(page, 'Review');
+  await expect(tries).toContainText(['Counts', 'Count this try instead']);
+  await inspect(page, 'device-flagged');
+  await press(page, 'Count this try instead');
+  await expect(page.getByText('No mark is flagged.')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(instructor.button(/flagged|^Review$/)).toHaveCount(0);
+
+  await page.getByRole('row', { name: /Ana/ }).getByRole('button').last().click();
+  await expect(tries).toContainText(['Count this try instead', 'Counts']);
+  await inspect(page, 'device-cell');
+  await press(page, 'Count this try instead');
+  await expect(tries).toContainText(['Counts', 'Count this try instead']);
+});
+
+test('from the notice, the instructor deletes an impostor’s work', async ({ page, browser }) => {
+  const { instructor, second } = await twoTries(page, browser);
+  await press(page, 'Review');
+  await instructor.button('Not Ana’s…').last().click();
+  await expect(page.getByText(/all the device’s work: Homework 1/)).toBeVisible();
+  await press(page, 'Delete its work');
+  await press(page, 'Yes, delete it for good');
+  await expect(page.getByText('its work is deleted')).toBeVisible();
+  await expect(page.getByText('No mark is flagged.')).toBeVisible();
+  expect(await deviceCounts(page)).toEqual({ Ana: 1 });
+  await second.reload();
+  await expect(second.getByLabel('Your name or student number')).toBeVisible();
+});
+
+test('a namesake says so after answering, and from the gradebook’s cell becomes a new student', async ({
+  page,
+  browser,
+}) => {
+  const { instructor, second } = await twoTries(page, browser);
+  await second.goto(`/class/${instructor.code}`);
+  await press(second, 'Class');
+  await press(second, 'Use a code from my other device');
+  await press(second, 'I’m another student with this name');
+  await expect(second.getByText('your instructor has been asked to move it')).toBeVisible();
 
   await instructor.tab('Marks');
-  await expect(page.getByRole('button', { name: /second device/ }).first()).toBeVisible();
-  await look(page, 'device-gradebook', 'laptop');
-  await press(page, 'Compare them');
-  await expect(page.getByRole('dialog')).toContainText('Each device has made its own try at this work.');
-  await look(page, 'device-claims', 'laptop');
-  await press(page, 'Two students: the second is Ana');
-  await expect(page.getByRole('dialog')).toHaveCount(0);
-  await expect(page.getByRole('button', { name: /second device/ })).toHaveCount(0);
-  await other.reload();
-  await expect(other.getByText('Week 1').first()).toBeVisible();
-  await expect(other.getByText('Your work here is saved separately')).toHaveCount(0);
+  await instructor.button(/flagged/).click();
+  await expect(page.getByRole('dialog')).toContainText('Says it’s another student with this name');
+  await instructor.button('Not Ana’s…').last().click();
+  await press(page, 'Make it a new student');
+  await expect(page.getByRole('dialog')).toContainText('That device is now a student of its own');
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('row', { name: /Ana \(2\)/ })).toBeVisible();
+  await expect(instructor.button(/flagged/)).toHaveCount(0);
+});
+
+test('from a student’s devices, the instructor gives one to a classmate', async ({ page, browser }) => {
+  const { instructor } = await twoTries(page, browser);
+  await attend(browser, instructor.code, 'Bo', { viewport: PHONE });
+  await instructor.tab('Students');
+  await instructor.button(/^Ana/).click();
+  await page.locator('summary', { hasText: 'Devices' }).click();
+  await inspect(page, 'device-list');
+  await instructor.button('Not Ana’s…').last().click();
+  await page.getByLabel('Or give it to another student').selectOption('Bo');
+  await inspect(page, 'device-not-theirs');
+  await press(page, 'Give');
+  await expect(page.getByText('That device’s work now belongs to Bo.')).toBeVisible();
+  expect(await deviceCounts(page)).toEqual({ Ana: 1, Bo: 2 });
+});
+
+test('a student who joins in the second week is not marked or counted absent for the first', async ({
+  page,
+  browser,
+}) => {
+  await page.setViewportSize(LAPTOP);
+  const instructor = await instructorAt(page);
+  await besideDesk(page, (desk) => desk.rule({ type: 'set-steps', steps: TICKET }));
+  const { page: phone } = await attend(browser, instructor.code, 'Ana', { viewport: PHONE });
+  await instructor.next('Start exit ticket').click();
+  await answerOne(phone);
+  await instructor.next('Wrap up').click();
+  await instructor.next('Show the key points').click();
+  await instructor.next('End the meeting').click();
+  await instructor.button('Start Meeting 2').click();
+  await attend(browser, instructor.code, 'Bo', { viewport: PHONE });
+
+  await instructor.tab('Marks');
+  await expect(page.getByRole('row', { name: /Bo/ })).toContainText('Not assigned');
+  await inspect(page, 'late-joiner');
+  await instructor.tab('Meetings');
+  await expect(page.getByRole('tabpanel')).toContainText('1 of 1');
+  await look(page, 'late-joiner-meetings', 'laptop');
 });
 
 test('a note reaches a typed name only after the instructor has approved its device', async ({ page, browser }) => {
@@ -132,18 +359,17 @@ test('the owner of a personal link is asked about the work under her typed name'
   await instructor.request('roster', { students: [{ name: 'Ana García', id: '7', email: null }], only: false });
   await instructor.rule(HOMEWORK);
   const { links } = await instructor.request('links', {});
-  const impostor = await laptopAt(browser, `/class/${code}/assignment/1`);
-  await impostor.getByLabel('Your name or student number').fill('ana garcia');
-  await press(impostor, 'Open homework');
-  await answerOne(impostor);
+  await answerOne(await homeworkAs(browser, code, 'ana garcia'));
 
   const ana = await laptopAt(browser, `/class/${code}/assignment/1#${links[0].link}`);
   await ana.setViewportSize(PHONE);
   await expect(ana.getByRole('main')).toContainText('They took part in Week 1.');
   await look(ana, 'device-was-this-you', 'phone');
   await press(ana, 'No, that wasn’t me');
+  await expect(ana.getByText(/your own try will count instead/)).toBeVisible();
+  await inspect(ana, 'device-tried-elsewhere');
   await press(ana, 'Open homework');
   await expect(ana.getByText('Question 1 of')).toBeVisible();
-  expect(instructor.desk.claims).toMatchObject([{ proven: true }]);
+  expect(instructor.desk.flagged).toMatchObject([{ column: 'homework_1' }]);
   instructor.close();
 });

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { expect, NO_NETWORK, test } from './fixtures.ts';
-import { attend, besideDesk, instructorAt, confirmOption } from './support/class.ts';
+import { attend, besideDesk, instructorAt, confirmOption, goOnWithoutCode } from './support/class.ts';
 import { LAPTOP, look } from './support/look.ts';
 import { picture } from './support/picture.ts';
 
@@ -81,8 +81,7 @@ test('two meetings and a homework, from the home page to the gradebook @picture 
     await expect(phone.getByRole('link', { name: /questions$/ })).toBeVisible();
     await phone.getByLabel('Your name').fill('Bo');
     await phone.keyboard.press('Enter');
-    await instructor.button('Compare them').click();
-    await instructor.button('Same student').click();
+    await goOnWithoutCode(phone);
     await expect(page.getByRole('heading', { name: '1 of 2 online' })).toBeVisible();
     await look(page, 'term-second', 'laptop');
     await runMeeting(phone);
@@ -198,6 +197,7 @@ test('homework assigned from two dashboards is created once, and opens by class 
     await phone.getByLabel('Room or class code').fill(code);
     await phone.getByLabel('Your name').fill('Ada');
     await phone.keyboard.press('Enter');
+    await goOnWithoutCode(phone);
     await expect(phone.getByRole('link', { name: /questions$/ })).toHaveCount(1);
     await look(phone, 'term-second-device', 'phone');
     await phone.getByRole('link', { name: /questions$/ }).click();

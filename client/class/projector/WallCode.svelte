@@ -4,13 +4,14 @@
   import { formatCode } from '../../platform/net/credentials.ts';
   import { asTyped, inviteAddress, joinLink } from '../../platform/net/invite-address.svelte.ts';
   import QrCode from '../../ui/parts/QrCode.svelte';
+  import { onlineStudents } from '../../ui/words/identities.ts';
   import { nameGridFor } from './name-size.ts';
   import WallName from './WallName.svelte';
 
   let { view }: { view: DashboardView } = $props();
 
   const home = $derived(inviteAddress(view.lan));
-  const present = $derived(view.students.filter(({ is }) => is === 'here'));
+  const present = $derived(onlineStudents(view.students));
   const names = $derived(present.map(({ name }) => name ?? m.room_nameless()));
   let width = $state(0);
   let height = $state(0);

@@ -4,6 +4,7 @@
   import { m } from '#messages';
   import { isOnServerMachine } from '../../platform/net/invite-address.svelte.ts';
   import Icon from '../../ui/parts/Icon.svelte';
+  import { oncePerStudent } from '../../ui/words/identities.ts';
   import { listed } from '../../ui/words/text.ts';
   import type { DashboardProps } from '../model/class-model.svelte.ts';
   import { hidden } from '../model/hidden.svelte.ts';
@@ -73,7 +74,7 @@
   const isDeserted = $derived(view.students.length > 0 && view.students.every(({ is }) => is !== 'here'));
   /** Seated students are left out while there are room cards, because each card reports its own absent players. */
   const offline = $derived(
-    view.students.filter(({ is, place }) => is !== 'here' && (cards.length === 0 || place === null)),
+    oncePerStudent(view.students).filter(({ is, place }) => is !== 'here' && (cards.length === 0 || place === null)),
   );
   const offlineWords = $derived.by(() => {
     if (hidden.names) return m.people_offline_count({ count: offline.length });

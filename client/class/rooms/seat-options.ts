@@ -4,6 +4,7 @@ import { seatsIn } from '#shared/class/state/seating.ts';
 import type { DashboardView, StudentOfClass } from '#shared/wire/class-view.ts';
 import type { SeatView } from '#shared/wire/room-view.ts';
 import { m } from '#messages';
+import { oncePerStudent } from '../../ui/words/identities.ts';
 import type { Cast } from '../../ui/words/protocol-words.ts';
 
 interface OptionGroup {
@@ -12,7 +13,7 @@ interface OptionGroup {
 }
 
 export function waitingStudents({ students }: DashboardView): readonly StudentOfClass[] {
-  return students.filter(({ place }) => place === null);
+  return oncePerStudent(students).filter(({ place }) => place === null);
 }
 
 export function nameWords({ name }: Pick<StudentOfClass, 'name'>): string {

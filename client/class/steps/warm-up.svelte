@@ -6,6 +6,7 @@
   import { atMove } from './warm-up/attempt-frame.ts';
   import PuzzleDashboard from './warm-up/PuzzleDashboard.svelte';
   import WallAttempt from './warm-up/WallAttempt.svelte';
+  import { oncePerStudent } from '../../ui/words/identities.ts';
   import { sentences } from '../../ui/words/text.ts';
   import Meter from '../results/Meter.svelte';
 
@@ -66,7 +67,7 @@
   {#if kit !== undefined}
     {@const id = view.warmUp.puzzle}
     {@const { solved, shown } = view.warmUp}
-    {@const all = view.students.length}
+    {@const all = Math.max(solved, oncePerStudent(view.students).length)}
     {#if shown === null}
       <div class="alone">
         <div class="count">

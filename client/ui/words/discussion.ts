@@ -4,6 +4,7 @@ import type { DiscussionView } from '#shared/class/questions/discussion-views.ts
 import type { DashboardView, Student } from '#shared/wire/class-view.ts';
 import { m } from '#messages';
 import { ruleWords } from './by-id.ts';
+import { onlineStudents } from './identities.ts';
 
 const ALPHABETS = ['ABCDEF', 'PQRSTU', 'JKLMNO'] as const;
 /** A capital on its own, as in "server B". "A" doesn't count where it begins a sentence, as an article would. */
@@ -38,7 +39,7 @@ export function stageWords(stage: DiscussionStage): string {
 /** How many of the students who are present have voted in the latest round. */
 export function votedWords(discussion: DashboardView['discussion'], students: DashboardView['students']): string {
   const count = (discussion?.stage === 'second-vote' ? discussion.voted.second : discussion?.voted.first) ?? 0;
-  return m.discuss_voted({ count, all: Math.max(count, students.filter(({ is }) => is === 'here').length) });
+  return m.discuss_voted({ count, all: Math.max(count, onlineStudents(students).length) });
 }
 
 function namesWords(students: readonly Student[], view: DashboardView): string {

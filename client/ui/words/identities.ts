@@ -3,7 +3,7 @@ import type { RecordView } from '#shared/class/students/records.ts';
 import { grouped, memo } from '#shared/class/collections.ts';
 import { identifiersOf, rosterKeysOf, type Identifiers, type RosterEntry } from '#shared/class/students/roster.ts';
 import { plainKey } from '#shared/engine/room/names.ts';
-import type { DashboardView } from '#shared/wire/class-view.ts';
+import type { DashboardView, StudentOfClass } from '#shared/wire/class-view.ts';
 import { m } from '#messages';
 
 /** Adds the first identifier, if there is one: "Wang Wei · 0012". */
@@ -45,6 +45,19 @@ export function rollOf({ roster, students }: Pick<DashboardView, 'roster' | 'stu
   return [...rosterLabels(roster)].map(([key, label]) => ({ label, students: come.get(key) ?? [] }));
 }
 
+type Device = Pick<StudentOfClass, 'record' | 'is'>;
+
+/** A class's `students` are devices. This keeps one for each student: the latest that is connected, or else the latest. */
+export function oncePerStudent<One extends Device>(devices: readonly One[]): readonly One[] {
+  return [...grouped(devices, ({ record }) => [record]).values()].flatMap(
+    (own) => own.findLast(({ is }) => is === 'here') ?? own.slice(-1),
+  );
+}
+
+export function onlineStudents<One extends Device>(devices: readonly One[]): readonly One[] {
+  return oncePerStudent(devices).filter(({ is }) => is === 'here');
+}
+
 /** Everyone who is expected, and how many of them have the class open. Without a roster, earlier students are expected. */
 export function attendanceOf(view: Pick<DashboardView, 'roster' | 'students' | 'absent' | 'sittings'>): {
   here: number;
@@ -53,7 +66,7 @@ export function attendanceOf(view: Pick<DashboardView, 'roster' | 'students' | '
   const { roster, students } = view;
   const count = (some: DashboardView['absent']): number => new Set(some.map(({ record }) => record)).size;
   return {
-    here: count(students.filter(({ is }) => is === 'here')),
+    here: onlineStudents(students).length,
     all:
       (view.sittings?.at(-1)?.expected ?? roster.length) +
       count(roster.length === 0 ? allStudents(view) : students.filter(({ listed }) => !listed)),

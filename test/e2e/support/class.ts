@@ -189,6 +189,11 @@ export async function attend(
   return person;
 }
 
+/** Answers the form's question about a name that is in use, without pairing. */
+export async function goOnWithoutCode(page: Page): Promise<void> {
+  await page.getByRole('button', { name: /^Yes.* without a code/ }).click();
+}
+
 /** Presses a clicker's key on the projector, late enough not to count as a bounce. */
 export async function useClicker(wall: Page, key = 'PageDown'): Promise<void> {
   await expect(wall.getByRole('main')).toHaveAttribute('data-settled', 'true');

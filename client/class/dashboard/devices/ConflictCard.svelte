@@ -65,7 +65,7 @@
     <ol class="stack-2 one-column">
       {#each entries as entry (entry.who)}
         {const { who, at, counts } = $derived(entry)}
-        <li class={['card stack-2 one-column pad-3', { counts }]}>
+        <li class={['card stack-2 one-column pad-4', { counts }]}>
           <div id="{uid}-{who}">
             <p class="spread">
               <b>{progressWords(entry)}</b>

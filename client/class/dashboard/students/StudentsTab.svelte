@@ -19,6 +19,7 @@
   import PersonalLinks from './PersonalLinks.svelte';
   import { watchRecords } from '../../model/records.svelte.ts';
   import {
+    countStudents,
     FILTERS,
     matchesSearch,
     groupsOf,
@@ -147,7 +148,7 @@
     onchange={({ currentTarget }) => (filter = currentTarget.value as StudentFilter)}
   >
     {#each Object.entries(FILTERS) as [value, passes] (value)}
-      <option {value}>{FILTER_WORDS[value as StudentFilter]()} ({rows.filter(passes).length})</option>
+      <option {value}>{FILTER_WORDS[value as StudentFilter]()} ({countStudents(rows.filter(passes))})</option>
     {/each}
   </select>
   <SectionFilter {view} bind:section />
@@ -155,7 +156,7 @@
     {#if records.refusal !== null}
       {refusalWords(records.refusal)}
     {:else if found.length > 0}
-      {isWhole ? '' : m.people_count({ count: found.length })}
+      {isWhole ? '' : m.people_count({ count: countStudents(found) })}
     {:else if records.all !== null}
       {isWhole ? m.people_none() : m.students_none()}
     {/if}

@@ -7,7 +7,7 @@ import type { DashboardView, StudentOfClass } from '#shared/wire/class-view.ts';
 import { grouped } from '#shared/class/collections.ts';
 import { plainKey } from '#shared/engine/room/names.ts';
 import { m } from '#messages';
-import { withIdentifier } from '#client/ui/words/identities.ts';
+import { oncePerStudent, withIdentifier } from '#client/ui/words/identities.ts';
 import { needsHelp, type PersonInRoom } from '../../rooms/people.ts';
 import { nameWords, roomWords } from '../../rooms/seat-options.ts';
 import { byName } from '../../model/by-name.ts';
@@ -22,6 +22,8 @@ export interface StudentEntry {
   readonly name: string;
   /** Missing for someone who hasn't come to this meeting. */
   readonly present?: Omit<StudentOfClass, keyof PersonInRoom> & PersonInRoom;
+  /** The student has another row, for the device that they are using. */
+  readonly isSpare?: boolean;
   /** Missing until the records have arrived. */
   readonly stored?: RecordView | undefined;
 }
@@ -35,12 +37,12 @@ interface Group {
 export const FILTERS = {
   all: () => true,
   help: ({ present }) => present !== undefined && needsHelp(present),
-  away: ({ present }) => present?.is !== 'here',
+  away: ({ present, isSpare }) => !isSpare && present?.is !== 'here',
   review: ({ stored }) => stored?.asksDeletion === true || stored?.unlisted !== undefined,
 } satisfies Record<string, (row: StudentEntry) => boolean>;
 export type StudentFilter = keyof typeof FILTERS;
 
-/** `people` are in the order of `students`. */
+/** A row for each student, and one more for any other device of theirs that has a seat. `people` are in the order of `students`. */
 export function studentListRows(
   { students }: DashboardView,
   people: readonly PersonInRoom[],
@@ -62,14 +64,22 @@ export function studentListRows(
       ),
     };
   };
+  const inUse = new Set(oncePerStudent(students));
   return [
-    ...students.map((one, i) => ({
-      ...rowOf(one.student, one),
-      ...(people[i] && { present: { ...one, ...people[i] } }),
-    })),
+    ...students.flatMap((one, i) =>
+      inUse.has(one) || one.place !== null
+        ? {
+            ...rowOf(one.student, one),
+            ...(people[i] && { present: { ...one, ...people[i] } }),
+            ...(!inUse.has(one) && { isSpare: true }),
+          }
+        : [],
+    ),
     ...records.filter(({ record }) => !come.has(record)).map((one) => rowOf(one.record, one)),
   ].sort(byName);
 }
+
+export const countStudents = (rows: readonly StudentEntry[]): number => new Set(rows.map(({ record }) => record)).size;
 
 export function matchesSearch({ name, stored }: StudentEntry, search: string): boolean {
   return stored === undefined ? plainKey(name).includes(plainKey(search)) : fitsSearch(stored, search);

@@ -21,11 +21,13 @@
   const protocols = offeredProtocols();
   const shuffle = String(Math.random());
 
+  const records = $derived(new Map(students.map(({ student, record }) => [student, record])));
   const columns = $derived(
     questions.flatMap(({ number, question, votes }, i) =>
       (['first', 'second'] as const).flatMap((round) => {
         const isOpen = number === open.number && round === open.round;
-        const picks = new Map(votes.map((vote) => [vote.student, vote[round]]));
+        const cast = votes.filter((vote) => vote[round] !== null);
+        const picks = new Map(cast.map((vote) => [records.get(vote.student), vote[round]]));
         if (round === 'second' && !isOpen && votes.every(({ second }) => second === null)) return [];
         const name = round === 'first' ? m.discuss_first() : m.discuss_second();
         const heading = questions.length === 1 ? name : m.answers_vote_column({ number: i + 1, round: name });
@@ -36,7 +38,7 @@
 
   function cellsOf(student: Student): readonly AnswerCell[] {
     return columns.map(({ question, picks, isOpen }) => {
-      const option = picks.get(student) ?? null;
+      const option = picks.get(records.get(student)) ?? null;
       if (option === null) return { state: isOpen ? 'working' : 'blank' };
       return { state: option === question.key ? 'right' : 'wrong', letter: optionLabel(protocols, question, option) };
     });
@@ -59,7 +61,7 @@
   <AnswerDialog
     name={row.name}
     heading={column.heading}
-    asked={{ question: column.question, answer: column.picks.get(row.student) ?? null }}
+    asked={{ question: column.question, answer: column.picks.get(records.get(row.student)) ?? null }}
     bind:showsAnswers
     onclose={() => (cell = null)}
   />

@@ -13,6 +13,7 @@
   import PositionView from '#client/learning/questions/PositionView.svelte';
   import { answerWords, explanationWords, questionWords, splitText } from '#client/learning/questions/words.ts';
   import { moverWords, originWords } from '#client/ui/words/discussion.ts';
+  import { onlineStudents } from '#client/ui/words/identities.ts';
   import { sentences } from '#client/ui/words/text.ts';
   import TickBox from '#client/ui/parts/TickBox.svelte';
   import ReasonList from './ReasonList.svelte';
@@ -61,7 +62,7 @@
   const shot = $derived(film?.shot ?? null);
   const isFilming = $derived(shot !== null && stage === 'first-vote');
   const round = $derived(isFilming ? null : votingRoundOf(stage));
-  const present = $derived(view.students.filter(({ is }) => is === 'here').length);
+  const present = $derived(onlineStudents(view.students).length);
   /** Once the projector shows the key, there is no reason to hide it here. */
   const keyed = $derived(outcome?.question ?? (showsAnswers ? (notes?.question ?? null) : null));
   const origin = $derived(keyed && notes?.origin);

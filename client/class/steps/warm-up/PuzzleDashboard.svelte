@@ -6,6 +6,7 @@
   import { PuzzleSearch } from '#client/learning/puzzles/search.svelte.ts';
   import { PolledValue } from '#client/ui/parts/ticking.svelte.ts';
   import { puzzleTitle } from '#client/ui/words/by-id.ts';
+  import { oncePerStudent } from '#client/ui/words/identities.ts';
   import { byName } from '../../model/by-name.ts';
   import NamesSwitch from '../../rooms/NamesSwitch.svelte';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
@@ -32,7 +33,7 @@
   let top = $state<HTMLElement>();
   let picked = $state<string | null>(null);
 
-  const { students } = $derived(view);
+  const students = $derived(oncePerStudent(view.students));
   const attempts = watchAttempts(() => ({ model, students }));
   const rows = $derived(
     students
@@ -90,7 +91,7 @@
 
 <StepLayout {model} {view} {onroom} {people} {board} bind:picked heading={puzzleTitle(puzzle)}>
   {#snippet status()}
-    <span class="chip">{m.quiz_solved({ count: solved, all: Math.max(solved, view.students.length) })}</span>
+    <span class="chip">{m.quiz_solved({ count: solved, all: Math.max(solved, students.length) })}</span>
   {/snippet}
   {#snippet actions()}
     <NamesSwitch />
