@@ -108,7 +108,7 @@ test('a student continues her homework on a laptop with a code from her phone, w
   await press(phone, 'Class');
   const pin = await showPin(phone);
   await look(phone, 'device-add', 'phone');
-  await laptop.getByRole('button', { name: /^Yes.* with a code/ }).click();
+  await press(laptop, 'Yes, connect my other device');
   await enterPin(laptop, pin);
   await expect(laptop.getByText('Continue as Ana')).toBeVisible();
   await press(laptop, 'Open homework');
@@ -171,7 +171,7 @@ test('a student who changes devices during a meeting is one student, with a code
     await phone.reload();
     await press(phone, 'Class');
     const tablet = await joinAs(browser, code, 'Ana');
-    await tablet.getByRole('button', { name: /^Yes.* with a code/ }).click();
+    await press(tablet, 'Yes, connect my other device');
     await enterPin(tablet, await showPin(phone));
     await expect(tablet.getByText(/Question 2 of/)).toBeVisible();
     await answerOne(tablet);
@@ -310,6 +310,12 @@ test('a student who joins in the second week is not marked or counted absent for
   await instructor.next('Start exit ticket').click();
   await answerOne(phone);
   await instructor.next('Wrap up').click();
+  // A ticket that was open so briefly counts only if the instructor says so.
+  const counts = page.getByRole('checkbox', { name: 'Exit ticket' });
+  await counts.click();
+  await expect(counts).not.toBeChecked();
+  await counts.click();
+  await expect(counts).toBeChecked();
   await instructor.next('Show the key points').click();
   await instructor.next('End the meeting').click();
   await instructor.button('Start Meeting 2').click();
@@ -366,7 +372,7 @@ test('the owner of a personal link is asked about the work under her typed name'
   await expect(ana.getByRole('main')).toContainText('They took part in Week 1.');
   await look(ana, 'device-was-this-you', 'phone');
   await press(ana, 'No, that wasn’t me');
-  await expect(ana.getByText(/your own try will count instead/)).toBeVisible();
+  await expect(ana.getByText('your own try counts instead')).toBeVisible();
   await inspect(ana, 'device-tried-elsewhere');
   await press(ana, 'Open homework');
   await expect(ana.getByText('Question 1 of')).toBeVisible();

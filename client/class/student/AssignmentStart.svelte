@@ -225,7 +225,9 @@
           {/if}
         {:else}
           <li class="item-line"><Icon name="eye" />{taskRulesWords(card.task)}</li>
-          <li class="item-line"><Icon name="play" />{m.homework_continue()}</li>
+          {#if !live.isLate}
+            <li class="item-line"><Icon name="play" />{m.homework_continue()}</li>
+          {/if}
         {/if}
       </ul>
       {#if questions.current?.code !== 'name-taken'}

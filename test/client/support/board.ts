@@ -20,7 +20,6 @@ export function deskView(rest: Partial<DashboardView> = {}): DashboardView {
     code: 'CLASS1',
     locked: false,
     settings: CLASS_DEFAULTS,
-    claims: [],
     students: [],
     rooms: [],
     unreadable: [],

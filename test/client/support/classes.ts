@@ -61,7 +61,6 @@ export function deskView(rooms: readonly string[], rest: Partial<DashboardView> 
     locked: false,
     settings: CLASS_DEFAULTS,
     students: [],
-    claims: [],
     rooms,
     unreadable: [],
     played: [],

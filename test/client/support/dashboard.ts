@@ -38,7 +38,6 @@ export function deskView(rest: Partial<DashboardView> = {}): DashboardView {
     locked: false,
     settings: CLASS_DEFAULTS,
     students: STUDENTS,
-    claims: [],
     rooms: [ROOM, OTHER],
     unreadable: [],
     played: [],

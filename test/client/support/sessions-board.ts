@@ -72,7 +72,6 @@ export const desk = (rest: Partial<DashboardView> = {}): DashboardView => ({
   asks: [],
   discussion: null,
   agenda: agenda(),
-  claims: [],
   roster: [],
   records: { changes: 0, requests: 0, unlisted: 0 },
   rosterOnly: false,

@@ -10,7 +10,9 @@
   import { m } from '#messages';
   import { withRetry, type Failure } from '#client/platform/net/retry-when-busy.ts';
   import Fault from '#client/ui/parts/Fault.svelte';
-  import { deadlineWords } from '#client/ui/words/dates.ts';
+  import Icon from '#client/ui/parts/Icon.svelte';
+  import { dateWords } from '#client/ui/words/dates.ts';
+  import { columnWords } from '#client/ui/words/gradebook.ts';
   import { markKindWords } from '#client/ui/words/marks.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { deviceWords } from './device-words.ts';
@@ -22,7 +24,8 @@
     book: Gradebook;
     row: GradebookRow;
     column: GradebookColumn;
-    heading: string;
+    /** By default, the student and the column. */
+    heading?: string;
     ondone: (words: string) => void;
   }
   let { model, book, row, column, heading, ondone }: Props = $props();
@@ -33,11 +36,13 @@
   const { flagged, entries }: Conflict = $derived(conflictAt(row, column) ?? { entries: [] });
   const hasChoice = $derived(entries.length > 1 && entries.some(({ counts }) => counts));
 
+  const cellName = $derived(m.assign_about({ what: row.name ?? m.room_nameless(), title: columnWords(column) }));
+
   function progressWords({ done, size, marks }: ConflictEntry): string {
     const isMarked = marks !== null && !(book.gradeBy === 'understanding' && (marks.ungraded ?? marks.incomplete));
     return [
       done !== undefined && size !== undefined && m.conflict_progress({ done, size }),
-      isMarked && m.history_mark({ kind: markKindWords(book.gradeBy), mark: marks[book.gradeBy] }),
+      isMarked && m.conflict_mark({ kind: markKindWords(book.gradeBy), mark: marks[book.gradeBy] }),
     ]
       .filter(Boolean)
       .join(' · ');
@@ -55,23 +60,25 @@
     } as const;
     const reply = await withRetry(() => model.request('records', { command }));
     refusal = reply.ok ? null : reply;
-    if (reply.ok) ondone(m.conflict_settled({ cell: heading }));
+    if (reply.ok) ondone(m.conflict_settled({ cell: cellName }));
   }
 </script>
 
 {#if entries.length > 0}
-  <section class="stack-2 one-column ruled" aria-labelledby={uid}>
-    <h3 class="heading-3 breaks" id={uid}><bdi>{heading}</bdi></h3>
-    <ol class="stack-2 one-column">
+  <section class="stack-2 one-column" aria-labelledby={uid}>
+    <h3 class="heading-3 breaks" id={uid}><bdi>{heading ?? cellName}</bdi></h3>
+    <ol>
       {#each entries as entry (entry.who)}
         {const { who, at, counts } = $derived(entry)}
-        <li class={['card stack-2 one-column pad-4', { counts }]}>
+        <li class="stack-2 one-column ruled">
           <div id="{uid}-{who}">
             <p class="spread">
               <b>{progressWords(entry)}</b>
-              {#if counts}<b>{m.conflict_counts()}</b>{/if}
+              {#if counts}
+                <span class="chip soft-good"><Icon name="check" />{m.conflict_counts()}</span>
+              {/if}
             </p>
-            <p class="small muted">{[at && deadlineWords(at), deviceWords(entry)].filter(Boolean).join(' · ')}</p>
+            <p class="small muted">{[at && dateWords(at), deviceWords(entry)].filter(Boolean).join(' · ')}</p>
           </div>
           {#if model.may('marker')}
             <NotTheirs {model} student={row} {who} describedby="{uid}-{who}" {ondone}>
@@ -95,9 +102,3 @@
     <Fault of={refusal} />
   </section>
 {/if}
-
-<style>
-  .counts {
-    box-shadow: inset 3px 0 var(--ink);
-  }
-</style>

@@ -30,7 +30,7 @@
   });
 </script>
 
-<div class="screen-only" role="status">
+<div class="screen-only" role="status" style:--words="8rem">
   {#if waiting.length > 0}
     {const name = $derived(hidden.names || waiting.length > 1 ? null : waiting[0]?.name)}
     <Notice icon="person">

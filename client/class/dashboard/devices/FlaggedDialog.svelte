@@ -3,7 +3,6 @@
   import { m } from '#messages';
   import Dialog from '#client/ui/parts/Dialog.svelte';
   import Fault from '#client/ui/parts/Fault.svelte';
-  import { columnWords } from '#client/ui/words/gradebook.ts';
   import { byName } from '../../model/by-name.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { watchGradebook } from '../../results/watch-gradebook.svelte.ts';
@@ -32,7 +31,7 @@
   }
 </script>
 
-<Dialog title={m.conflict_title()} {onclose}>
+<Dialog title={m.conflict_title()} {onclose} low>
   <div class="no-gap no-outline" tabindex="-1" role="status" bind:this={outcome}>
     {#if done !== ''}<p class="bold breaks">{done}</p>{/if}
     {#if cells.length === 0}<p class="quiet">{book === undefined ? m.keep_coming() : m.conflict_none()}</p>{/if}
@@ -40,8 +39,7 @@
   <Fault of={fetched.refusal} />
   {#if book !== undefined}
     {#each cells as { row, column } (`${row.record} ${column.id}`)}
-      {const heading = $derived(m.assign_about({ what: row.name ?? m.room_nameless(), title: columnWords(column) }))}
-      <ConflictCard {model} {book} {row} {column} {heading} ondone={(words: string) => void finish(words)} />
+      <ConflictCard {model} {book} {row} {column} ondone={(words: string) => void finish(words)} />
     {/each}
   {/if}
 </Dialog>

@@ -26,6 +26,7 @@
   let { model, student, who, describedby, ondone, children }: Props = $props();
 
   let isOpen = $state(false);
+  let panel = $state<HTMLElement>();
   let refusal = $state.raw<Failure | null>(null);
   const records = untrack(() => watchRecords(model, () => isOpen));
 
@@ -49,6 +50,12 @@
   function give({ record: to, name: other }: RecordView): void {
     void run({ type: 'move-work', record, who, to }, m.devices_given({ name: other ?? m.room_nameless() }));
   }
+
+  // On a phone, the choices would otherwise open below the edge of the dialog.
+  const isLoaded = $derived(device !== undefined);
+  $effect(() => {
+    if (isLoaded) panel?.scrollIntoView({ block: 'nearest' });
+  });
 </script>
 
 <div class="wrap-2">
@@ -63,7 +70,7 @@
   </button>
 </div>
 {#if isOpen}
-  <div class="callout stack-2 one-column">
+  <div class="callout stack-2 one-column" bind:this={panel}>
     {#if device === undefined}
       <p class="quiet" role="status">{m.keep_coming()}</p>
     {:else if devices?.length === 1 && student.key === undefined}

@@ -20,14 +20,15 @@
 </script>
 
 <div class="stack-2 one-column">
-  <ol class="stack-2 one-column">
+  <ol>
     {#each devices as device, i (device.who)}
       {const { who } = $derived(device)}
+      {const typed = $derived(aliases.find((one) => one.who === who)?.name ?? null)}
       <li class="stack-2 one-column ruled">
         <div class="breaks" id="{uid}-{who}">
           <p>
-            <b>{m.devices_number({ number: i + 1 })}</b> ·
-            <PersonName name={aliases.find((one) => one.who === who)?.name ?? null} />
+            <b>{m.devices_number({ number: i + 1 })}</b>
+            {#if typed !== student.name}· <PersonName name={typed} />{/if}
           </p>
           <p class="small muted">{[deviceWords(device), workWords(device)].filter(Boolean).join(' · ')}</p>
         </div>

@@ -65,12 +65,21 @@
   let replayError = $state<string | null>(null);
   let form = $state<AdjustmentForm>();
   let excuseRefusal = $state.raw<Failure | null>(null);
+  let settled = $state('');
+  let outcome = $state<HTMLElement>();
 
   /** If the form has unsaved changes, opens it so that its warning is visible. */
   function mayClose(): boolean {
     if (form?.mayClose() !== false) return true;
     isChanging = true;
     return false;
+  }
+
+  /** The button that settled the conflict has gone, so the focus moves to the outcome. */
+  async function finish(words: string): Promise<void> {
+    settled = words;
+    await Promise.all([work.refresh(), refresh()]);
+    outcome?.focus();
   }
 
   async function excuse(activity: Activity, on: boolean): Promise<void> {
@@ -164,13 +173,14 @@
   {#if adjustment?.note !== undefined}
     <p class="breaks"><bdi>{adjustment.note}</bdi></p>
   {/if}
+  <p class="bold breaks no-gap no-outline" tabindex="-1" role="status" bind:this={outcome}>{settled}</p>
   <ConflictCard
     {model}
     {book}
     {row}
     {column}
     heading={m.conflict_heading()}
-    ondone={() => void Promise.all([work.refresh(), refresh()])}
+    ondone={(words: string) => void finish(words)}
   />
   {#if model.may('marker')}
     <Fold heading={m.book_change()} kept bind:open={isChanging}>

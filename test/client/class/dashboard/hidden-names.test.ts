@@ -18,14 +18,14 @@ afterEach(() => {
   setHiddenOnScreen('names', false);
 });
 
-const claims = [{ claim: 4, student: 's1', since: 3 }];
+const flagged = [{ record: 'rs1', column: 'homework_1' }];
 const damaged = [{ record: 'rs1', name: 'Ann', remains: '{"name":"Ann' }];
 const proposed = [{ concept: 'promising', records: ['rs1'] }];
 const records = [{ record: 'rs1', name: 'Ann', id: null, email: null, username: null, aliases: [] }];
 
 test.each([
   ['who is here', WhoIsHere, {}, /Ann/],
-  ['the way to the second devices', DashboardNotices, { view: deskView({ claims }) }, /aria-haspopup/],
+  ['the way to the flagged marks', DashboardNotices, { view: deskView({ flagged }) }, /aria-haspopup/],
   ['a damaged record', DamagedRecords, { damaged }, /Ann/],
   ['the students who need practice', AssignDialog, { proposed, onclose: vi.fn() }, /Ann/],
   ['the way to the accounts that wait', DashboardNotices, { view: deskView({ waitingAccounts: 1 }) }, /aria-haspopup/],

@@ -87,9 +87,8 @@ test('another roster entry is not offered for merging, and a refusal is shown', 
   const request = await dialogOf(ROBERT);
   expect(screen.queryByRole('option', { name: /Ann/ })).toBeNull();
   request.mockResolvedValueOnce(refused('bad-token'));
-  await press('This is someone else');
-  await press('Yes, move all of this homework out, from every device');
-  expect(request).toHaveBeenCalledWith('records', { command: { type: 'split', who: 'p4' } });
+  await press('Delete student');
+  await press('Yes, delete Robert Lee permanently');
   await screen.findByText(/Your access has expired/);
 });
 

@@ -71,7 +71,7 @@ test.each([
   const summary = { ...nothing, phase, session: 'g1', slips: [{ seat: 'A1', rule: 'G3' }] };
   const room = { code: 'ROOM01', number: 1, now: 0, away: [], summary, protocol: paxos };
   const students = STUDENTS.with(1, { ...STUDENTS[1], stuck: { session: 'g1', rule: 'G4', since: 0 } });
-  expect([...runningMistakes({ students, claims: [] }, [room])]).toEqual(expected);
+  expect([...runningMistakes({ students }, [room])]).toEqual(expected);
 });
 
 const STEPS = withIds(AGENDAS[50]);

@@ -57,7 +57,7 @@ test.each(GAMES.flatMap((game) => ['P1', 'A2'].map((seat) => [...game, seat])))(
         model: { view },
         summary: roomSummaryOf(view, watched, trace, now),
       };
-      for (const { seat, trouble } of studentStatuses({ students, claims: [] }, [room]))
+      for (const { seat, trouble } of studentStatuses({ students }, [room]))
         if (trouble?.kind === 'task' || trouble?.kind === 'covered') listed.add(seat);
     }
     expect([...listed]).toEqual([idle]);

@@ -82,7 +82,7 @@ function roomWith(
 }
 
 const people = (events: readonly GameEvent[], game?: Game) =>
-  studentStatuses({ students: STUDENTS, claims: [] }, [roomWith(events, game)]);
+  studentStatuses({ students: STUDENTS }, [roomWith(events, game)]);
 const at = (seat: Seat, all: readonly PersonInRoom[]) => all.find((one) => one.seat === seat);
 const troubles = (all: readonly PersonInRoom[]) =>
   sortedHelpQueue(all).map(({ seat, trouble }) => [
@@ -153,8 +153,7 @@ describe('a student needs help', () => {
     const on = (session: string) => ({ session, rule: 'O4', since: 5000 }) as const;
     const room = roomWith(PROMISED, { stage: RESTING, now: 20_000 });
     const trouble = (session: string) =>
-      studentStatuses({ students: STUDENTS.map((one) => ({ ...one, stuck: on(session) })), claims: [] }, [room])[0]
-        ?.trouble;
+      studentStatuses({ students: STUDENTS.map((one) => ({ ...one, stuck: on(session) })) }, [room])[0]?.trouble;
     expect(trouble(room.summary?.session ?? '')).toMatchObject({ kind: 'errs', rule: 'O4', ms: 15_000 });
     expect(trouble('another game')).toBeNull();
   });
@@ -222,7 +221,7 @@ test('a student without a seat has no room or activity, and one replaced by a bo
   const gone = { ...first, place: null, is: 'gone' } as const;
   const students = [{ ...first, place: null }, second, gone];
   const room = roomWith([], { seats: { P2: { bot: true } } });
-  expect(studentStatuses({ students, claims: [] }, [room]).map(({ doing, room: at }) => [doing, at?.number])).toEqual([
+  expect(studentStatuses({ students }, [room]).map(({ doing, room: at }) => [doing, at?.number])).toEqual([
     [null, undefined],
     ['bot', 4],
     [null, undefined],

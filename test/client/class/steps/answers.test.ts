@@ -21,6 +21,7 @@ const question = generateQuestion(PROTOCOLS, 'choosing', 'seed');
 const [wrong] = Object.keys(question.explanation.misconceptions);
 const students = ['Ada', 'Bo', 'Cy', 'Di', 'Ed'].map((name, i) => ({
   student: `s${i + 1}`,
+  record: `r${i + 1}`,
   name,
   is: 'here',
   place: null,

@@ -105,7 +105,7 @@ test('a taken name shows a question, and not an error', async () => {
   await settled();
   line().take('attend').answer(refused('name-taken'));
   await flush();
-  expect(screen.getByRole('status').textContent).toMatch(/This name has joined before. Was that you/);
+  expect(screen.getByRole('status').textContent).toMatch(/Have you used this name here before/);
   expect(screen.queryByRole('alert')).toBeNull();
   expect(screen.getByLabelText('Your name').getAttribute('aria-invalid')).toBe('false');
 });
@@ -186,7 +186,7 @@ test('a name that this browser has used is questioned, instead of becoming a sec
   await look(false);
   await enterAsAnn();
   await flush();
-  expect(screen.getByRole('status').textContent).toMatch(/Was that you/);
+  expect(screen.getByRole('status').textContent).toMatch(/Have you used this name here before/);
 });
 
 test('a player asks to rejoin a room with one press, and enters automatically once the host agrees', async () => {
@@ -285,7 +285,7 @@ test('somebody else with a taken name joins, and the browser keeps their numbere
   (await attendance()).answer(refused('name-taken', { name: 'Ann', names: 'Ann\nAnn (2)' }));
   await flush();
   expect(button('I’m Ann (2)')).toBeTruthy();
-  await press(button('I’m someone else with this name'));
+  await press(button('No, I’m someone else with this name'));
   const { request, answer } = await attendance();
   expect(request).toMatchObject({ name: 'Ann', namesake: true });
   answer({ ok: true, code: CODE, token: request.token, name: 'Ann (3)' });
