@@ -4,6 +4,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { refused } from '#shared/wire/refusal.ts';
 import { studentView } from '../support/classes.ts';
 import { FakeLine, settled } from '../support/fake-socket.ts';
+import { takeEntry } from '#client/game/room/joining/handed-over.ts';
 import JoinForm from '#client/pages/home/JoinForm.svelte';
 import { forgetRoomCredential, recallName, roomCredentials } from '#client/platform/net/credentials.ts';
 import { classCredentials } from '#client/platform/net/student-credentials.ts';
@@ -159,7 +160,6 @@ async function turnedAway(card, refusal) {
 }
 
 test.each([
-  ['name-taken', {}, /Was that you/],
   ['which-student', {}, /Student ID, email/],
   ['class-locked', {}, /locked/],
 ])('after the refusal %s from a class with %j, the form links to every open homework', async (refusal, card, words) => {
@@ -169,6 +169,12 @@ test.each([
   expect(classCredentials.recall(CODE)).toBeNull();
   await fireEvent.input(screen.getByLabelText('Room or class code'), { target: { value: 'AAAAAA' } });
   expect(links()).toEqual([]);
+});
+
+test('a name that is in use leads to the class’s own form, which can pair this device', async () => {
+  await turnedAway({}, 'name-taken');
+  expect(goToClass.mock.calls).toEqual([[CODE]]);
+  expect(takeEntry()).toEqual({ name: 'Ann', isPressed: true });
 });
 
 test('homework opens under the newly typed name, and not as the browser’s last student', async () => {
