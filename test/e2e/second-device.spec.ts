@@ -159,7 +159,7 @@ test('a student who changes devices during a meeting is one student, with a code
     await look(page, 'device-ticket-dashboard', 'laptop');
   });
 
-  await test.step('with a code, a third device continues that ticket', async () => {
+  await test.step('once it is paired with her phone, a third device continues that ticket with a code', async () => {
     await press(laptop, 'Next question');
     await press(laptop, 'Class');
     await press(laptop, 'Use a code from my other device');
@@ -291,7 +291,9 @@ test('from a student’s devices, the instructor gives one to a classmate', asyn
   await instructor.button(/^Ana/).click();
   await page.locator('summary', { hasText: 'Devices' }).click();
   await inspect(page, 'device-list');
+  await page.setViewportSize(PHONE);
   await instructor.button('Not Ana’s…').last().click();
+  await expect(instructor.button(/^Give$/)).toBeInViewport();
   await page.getByLabel('Or give it to another student').selectOption('Bo');
   await inspect(page, 'device-not-theirs');
   await press(page, 'Give');
@@ -325,8 +327,7 @@ test('a student who joins in the second week is not marked or counted absent for
   await expect(page.getByRole('row', { name: /Bo/ })).toContainText('Not assigned');
   await inspect(page, 'late-joiner');
   await instructor.tab('Meetings');
-  await expect(page.getByRole('tabpanel')).toContainText('1 of 1');
-  await look(page, 'late-joiner-meetings', 'laptop');
+  await expect(page.getByRole('tabpanel')).toContainText('1 of 1 came');
 });
 
 test('a note reaches a typed name only after the instructor has approved its device', async ({ page, browser }) => {
