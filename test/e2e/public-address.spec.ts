@@ -89,7 +89,7 @@ test('at the public address, starting a class asks for the password that the com
   await expect(page.getByRole('tab', { name: 'Marks' })).toBeVisible();
 });
 
-test('a class, its replay and its homework work through a tunnel, and thirty students return when its name changes', async ({
+test('a class, its replay and its homework work through a tunnel, and a student returns as herself when its name changes', async ({
   browser,
   page,
   context,
