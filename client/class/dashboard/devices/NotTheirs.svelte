@@ -9,7 +9,7 @@
   import { byName } from '../../model/by-name.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { watchRecords } from '../../model/records.svelte.ts';
-  import PickForm from '../students/PickForm.svelte';
+  import PickForm from '#client/ui/parts/PickForm.svelte';
   import { workWords } from './device-words.ts';
 
   /** Takes a device away from a student, with all its work. */

@@ -11,7 +11,7 @@
   import { byName } from '../../model/by-name.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { watchRecords } from '../../model/records.svelte.ts';
-  import PickForm from './PickForm.svelte';
+  import PickForm from '#client/ui/parts/PickForm.svelte';
   import Fault from '#client/ui/parts/Fault.svelte';
 
   /** The instructor says which student each waiting account is. */

@@ -9,7 +9,7 @@
   import { useCast } from '#client/ui/parts/cast.ts';
   import SureButton from '#client/ui/parts/SureButton.svelte';
   import TextField from '#client/ui/parts/TextField.svelte';
-  import PickForm from './PickForm.svelte';
+  import PickForm from '#client/ui/parts/PickForm.svelte';
   import { movesFor, nameWords, placeWords, swapsFor } from '../../rooms/seat-options.ts';
 
   interface Props extends DashboardProps {

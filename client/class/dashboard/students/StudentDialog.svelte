@@ -17,7 +17,7 @@
   import { refusalWords } from '#client/ui/words/refusals.ts';
   import StudentDevices from '../devices/StudentDevices.svelte';
   import SeatActions from './SeatActions.svelte';
-  import PickForm from './PickForm.svelte';
+  import PickForm from '#client/ui/parts/PickForm.svelte';
   import { watchRecords } from '../../model/records.svelte.ts';
   import RestartHomework from './RestartHomework.svelte';
   import { mergesFor, type MergeCommand } from './search.ts';

@@ -26,7 +26,12 @@ function notices(fields) {
 /** Opens the list of flagged marks, which has Ann's homework. */
 async function review(entries) {
   const shown = notices({ flagged: [CELL] });
-  const ann = row('Ann', { record: 'r1', marks: [mark(40)], conflicts: { homework_1: { flagged: true, entries } } });
+  const ann = row('Ann', {
+    record: 'r1',
+    key: undefined,
+    marks: [mark(40)],
+    conflicts: { homework_1: { flagged: true, entries } },
+  });
   const devices = entries.map(({ who, trust }) => ({ who, pseudonyms: [who], trust, work: ['homework_1'] }));
   const records = [{ ...ann, devices }];
   shown.request.mockResolvedValue({ ok: true, gradebook: bookOf([ann], [homework(1)]), records });

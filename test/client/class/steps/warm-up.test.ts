@@ -55,8 +55,8 @@ test('a phone sends one progress report for a burst of puzzle moves, and resends
 test('the dashboard labels puzzle boards with students’ roster names, and not the names that they typed', async () => {
   const roster = [{ name: 'Cara Singh', id: null, email: null, username: null }];
   const students = [
-    { student: 's1', name: 'Cara', key: rosterKeysOf(roster)[0], place: null },
-    { student: 's2', name: 'Guest', key: 'none', place: null },
+    { student: 's1', record: 'r1', name: 'Cara', key: rosterKeysOf(roster)[0], place: null },
+    { student: 's2', record: 'r2', name: 'Guest', key: 'none', place: null },
   ];
   const view = withRosterNames(deskView({ roster, students }));
   const { model, request } = fakeModel(view);
@@ -68,7 +68,7 @@ test('the dashboard labels puzzle boards with students’ roster names, and not 
 });
 
 test('a student who is stuck in the puzzle is listed with their board, and can be sent a hint', async () => {
-  const students = ['Ann', 'Bo'].map((name) => ({ student: name, name, place: null, is: 'here' }));
+  const students = ['Ann', 'Bo'].map((name) => ({ student: name, record: name, name, place: null, is: 'here' }));
   const view = deskView({ students });
   const { model, request } = fakeModel(view);
   const attempts = [
