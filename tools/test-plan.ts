@@ -6,9 +6,12 @@ import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { ROOT } from './command.ts';
 
+/** The conformance tests of the game's rules. */
+const RULES = 'conformance/{*,{explore,naive,scenarios,two-armies}/*}';
+
 /** `npm test`: the referee, and a sample of every other layer. Only folders of cheap tests are listed whole. */
 const QUICK = [
-  'conformance/**/*',
+  RULES,
   'shared/{engine,wire}/**/*',
   'shared/protocols/paxos/{general-rules,officer-rules,scripts/*,march/rules,play/bots,play/help-fog,replay/why,table/table}',
   'shared/protocols/{raft/puzzles,two-phase-commit/{referee,scenes}}',
@@ -44,7 +47,7 @@ const AREAS: Readonly<Record<string, readonly string[]>> = {
     'shared/host/{march,campaign,missions}',
     'e2e/{march*,campaign,two-phase-commit,one-raid}',
   ],
-  referee: ['conformance/**/*', 'shared/{engine,protocols,wire}/**/*'],
+  referee: [RULES, 'shared/{engine,protocols,wire}/**/*'],
   rooms: [
     '{shared/host,shared/simulation,server/socket}/*',
     'client/{game,protocols/paxos,ui/board}/**/*',
@@ -58,6 +61,7 @@ const AREAS: Readonly<Record<string, readonly string[]>> = {
   ],
   meetings: ['{shared,client}/class/**/*', 'e2e/{class*,demo,desk-places,discussion,quiz,rehearsal,*material,slide*}'],
   term: [
+    'conformance/whose-work/*',
     'server/{socket,sign-in}/**/*',
     'e2e/{assignment,course-homework,keyring,*-links,meetings,namesakes,second-device,sections,sign-*,team,term,two-instructors,upload-marks}',
   ],

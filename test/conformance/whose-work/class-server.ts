@@ -1,0 +1,105 @@
+/** A class on the server's real handlers, in simulated time. */
+import { isDeepStrictEqual } from 'node:util';
+import { InProcessServer, type Line } from '../../../tools/bench/support/in-process-server.ts';
+import { newToken } from '#server/system/random-ids.ts';
+import { mortalStore } from '../../support/mortal-store.ts';
+import { accepted } from '../../support/term-class.ts';
+
+const HEARTBEAT_MS = 2000;
+
+/** Ends a step that the server has refused, or that has nothing to act on. */
+export class StepEnded extends Error {}
+
+export function skip(): never {
+  throw new StepEnded();
+}
+
+export class ClassServer {
+  /** What has gone wrong in a request itself, such as a refusal that changed something. */
+  readonly faults: string[] = [];
+  code = '';
+  readonly #token = newToken();
+  readonly #store = mortalStore(() => this.now);
+  readonly #server = new InProcessServer('whose work', this.#store);
+  #lines: Line[] = [];
+  #desk?: Line;
+
+  static async open(): Promise<ClassServer> {
+    const server = new ClassServer();
+    await server.#server.settle();
+    server.code = accepted(await server.connect().ask('openClass', { token: server.#token })).code;
+    return server;
+  }
+
+  get now(): number {
+    return this.#server.wallTime();
+  }
+
+  connect(): Line {
+    const line = this.#server.connect();
+    this.#lines.push(line);
+    return line;
+  }
+
+  hangUp(): void {
+    for (const line of this.#lines.splice(0)) line.close();
+    this.#desk = undefined;
+  }
+
+  async desk(): Promise<Line> {
+    if (this.#desk !== undefined) return this.#desk;
+    this.#desk = this.connect();
+    accepted(await this.#desk.ask('enterClass', { code: this.code, token: this.#token }));
+    return this.#desk;
+  }
+
+  /** Sends a request of the instructor's that must succeed. */
+  async request(name: string, payload = {}) {
+    const desk = await this.desk();
+    return accepted(await desk.ask(name, payload));
+  }
+
+  async teach(command: object): Promise<void> {
+    await this.request('teach', { id: newToken(), command });
+  }
+
+  async book() {
+    return (await this.request('gradebook')).gradebook;
+  }
+
+  /** Sends a request that may be refused. It must then have changed nothing, and the step ends. */
+  async attempt(line: Line, name: string, payload: object) {
+    const snapshot = async () => [await this.book(), await this.request('records')];
+    const before = await snapshot();
+    const answer = await line.ask(name, payload);
+    if (answer.ok) return answer;
+    if (answer.code === 'bad-request') this.faults.push(`${name} is malformed: ${JSON.stringify(payload)}`);
+    if (!isDeepStrictEqual(await snapshot(), before)) {
+      this.faults.push(`Statement 6: ${name} was refused with ${answer.code}, but changed the class`);
+    }
+    return skip();
+  }
+
+  /** A short time passes, in which every timer rings. */
+  async wait(time: number): Promise<void> {
+    this.#server.clock.advance(time);
+    await this.#server.settle();
+  }
+
+  /** A long time passes while the server runs. Only its last heartbeats are simulated. */
+  async run(time: number): Promise<void> {
+    await this.#server.sleep(time - HEARTBEAT_MS, false);
+    this.#store.setHeartbeat(this.now + HEARTBEAT_MS);
+    await this.wait(HEARTBEAT_MS);
+  }
+
+  async restartAfter(pause: number): Promise<void> {
+    await this.#server.restart(pause);
+    await this.#server.settle();
+  }
+
+  close(): Promise<void> {
+    this.hangUp();
+    return this.#server.host.stop();
+  }
+}
