@@ -187,8 +187,9 @@ function apply(term: Term, fact: Timed<Fact>): void {
     case 'outage':
       return postpone(term, fact.from, at);
     case 'did': {
-      const isLate = homework !== undefined && at > term.deadlineOf(term.ownerOf(device.student), fact.column);
-      const { student, trust, doubt: why } = device;
+      const student = term.ownerOf(device.student);
+      const isLate = homework !== undefined && at > term.deadlineOf(student, fact.column);
+      const { trust, doubt: why } = device;
       term.work.push({ ...fact, student, handedInAs: student, trust, doubt: why, isLate });
     }
   }
@@ -217,11 +218,12 @@ function typeName(term: Term, device: string, name: string, at: number): void {
 }
 
 /**
- * The link's first use makes her known devices unknown, and she is asked about them. Later she is asked about the browser in
+ * A link that is her first proof makes her known devices unknown, and she is asked about them. Later she is asked about the browser in
  * which she opens it, or else again about those. What she calls hers is paired with the link, as is a browser not asked about.
  */
 function openLink(term: Term, { device, student, mine, browser }: Fact & { type: 'linked' }): void {
-  const known = term.devices.has(device) ? [] : term.devicesOf(student).filter(({ trust }) => trust === 'known');
+  const hasProof = term.devicesOf(student).some(({ trust }) => trust === 'proof');
+  const known = hasProof ? [] : term.devicesOf(student).filter(({ trust }) => trust === 'known');
   for (const one of known) Object.assign(one, { trust: 'unknown', isUnclaimed: true });
   const link = term.devices.getOrInsert(device, { student, trust: 'proof' });
   const here = term.devices.get(browser);
@@ -262,9 +264,9 @@ function discard(term: Term, device: Device): void {
 /** To another student, it is an unknown device. To a new one, it is the first. */
 function move(term: Term, device: Device, student: string, at: number): void {
   const isNew = !term.students.has(student);
-  // The first device of a student on the roster has no time of its own at which it was first seen.
-  const isOnRoster = device.isFirst && term.students.get(device.student).isListed;
-  if (isNew) enrol(term, student, isOnRoster ? at : device.since);
+  // A name's first device was first seen when the student was, unless the first roster has put that at the start.
+  const since = device.isFirst ? term.students.get(device.student).since : device.since;
+  if (isNew) enrol(term, student, since === 0 ? at : since);
   for (const work of term.workOn(device)) {
     Object.assign(work, { student, doubt: undefined, isMoved: !isNew && student !== work.handedInAs });
   }

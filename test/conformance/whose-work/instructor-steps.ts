@@ -98,10 +98,12 @@ export async function approve(driver: Driver, { device }: StepOf<'approve'>): Pr
 async function typedDevice(driver: Driver, device: string): Promise<{ record: string; who: string }> {
   const who = pseudonymOf(driver, device);
   const { term } = driver;
-  const { student, trust } = term.devices.get(device);
-  // A record off the roster is named after its own first device, and would take the name of one that was merged into it.
-  const hasMerged = term.students.values().some(({ mergedInto }) => mergedInto === student);
-  if (trust === 'proof' || (hasMerged && !term.students.get(student).isListed)) skip();
+  const { student, trust, isFirst } = term.devices.get(device);
+  // A name follows its first device, and the manual doesn't say what is left of a merge when that device goes.
+  const isInMerge = term.students
+    .keys()
+    .some((other) => other !== student && term.ownerOf(other) === term.ownerOf(student));
+  if (trust === 'proof' || (isFirst && isInMerge)) skip();
   return { record: await driver.recordOf(term.ownerOf(student)), who };
 }
 

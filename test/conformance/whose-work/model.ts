@@ -2,7 +2,7 @@
  * Whose work counts, written from the manual (docs/instructors/students.md and marking.md) and not from the server's code, so
  * that it doesn't share that code's mistakes. It works out each cell of the gradebook afresh, from all that has been done.
  */
-import { type Homework, type Student, type Term, type Work } from './history.ts';
+import type { Homework, Student, Term, Work } from './history.ts';
 
 const TICKET_SIZE = 5;
 /** With this many answers, a ticket is complete. No homework here has as many questions. */
@@ -59,7 +59,7 @@ function rankOf([{ trust, doubt, isMoved }]: Try): number {
   return RANKS.indexOf(isMoved ? 'moved' : trust);
 }
 
-const earliest = (tries: readonly Try[]): Try => lowest(tries, ([{ at }]) => at).at(0) ?? [];
+const earliest = (tries: readonly Try[]): Try => lowest(tries, ([{ at }]) => at)[0];
 
 /** Of two visits to a meeting, the first with four answers counts, or else the last. */
 function ofVisits(tries: readonly Try[]): Try {
@@ -69,6 +69,7 @@ function ofVisits(tries: readonly Try[]): Try {
 }
 
 function tryThatCounts(tries: readonly Try[], chosen: string | undefined): Try {
+  if (tries.length === 0) return [];
   // A device that comes to two sittings is as well known as at its first answer.
   const ofDevices = groupsOf(tries, ([{ who }]) => who).map((own) =>
     ofVisits(own).map((answer) => ({ ...answer, trust: own[0][0].trust })),
