@@ -93,7 +93,7 @@ export function hasNoDevice(enrolled: Enrolled, record: StudentRecord): boolean 
 }
 
 /** Whether the pseudonym has answered, solved or played anything, or has been marked for a meeting. */
-export function hasWorked({ portfolio, term, attemptRooms }: ClassState, who: string): boolean {
+function hasWorked({ portfolio, term, attemptRooms }: ClassState, who: string): boolean {
   return (
     [...portfolio.values()].some((scope) => scope.has(who)) ||
     term.ended.some(({ marks, unmarked }) => who in marks || unmarked?.includes(who)) ||

@@ -12,7 +12,6 @@ import {
 } from '../../class/students/devices.ts';
 import { isIdentifierOf, isRespelling } from '../../class/students/identify.ts';
 import {
-  hasWorked,
   idleGuestIn,
   isClassFull,
   placeName,
@@ -32,6 +31,7 @@ import { withDoubt } from '../../class/students/doubts.ts';
 import { typedUnder, withLinkShown, type Inheritance } from '../../class/students/inheritance.ts';
 import { joinedNow } from '../../class/students/joining.ts';
 import { withWorkMoved } from '../../class/students/merges.ts';
+import { deviceViews } from '../../class/marks/conflicts.ts';
 
 export type PlacedName = Extract<Placement, Newcomer>;
 
@@ -181,7 +181,7 @@ export class Admission {
     const { own, record, part } = device;
     const { decided } = this.#log;
     if (this.#names.provisionalField(device).provisional === undefined) return {};
-    if (own.pseudonyms.some((who) => hasWorked(decided, who))) {
+    if (deviceViews(decided, own).some(({ work }) => work.length > 0)) {
       if (part.doubt !== undefined) return { flagged: true };
       const doubted = (register: Register) => withDoubt(register, partsHeldWith(record, part), 'namesake');
       return (await this.#enrolment.edit(doubted)) ?? { flagged: true };
