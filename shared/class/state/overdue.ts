@@ -2,7 +2,7 @@
 import { withEntry, withoutEntry } from '../collections.ts';
 import type { ClassEvent, ClassState } from '../model/class.ts';
 import { NO_WORK, scopeKey, workIn } from '../model/evidence.ts';
-import type { WorkTerms } from '../model/homework.ts';
+import type { Worksheet, WorkTerms } from '../model/homework.ts';
 import type { Person } from '../model/people.ts';
 import type { Overdue } from '../model/tries.ts';
 import { assignmentIn, isAcceptingWork } from './assignments.ts';
@@ -32,7 +32,7 @@ export function noteLateness(
 export function withoutLateWork(state: ClassState, assignment: number, person: Person, overdue: Overdue): ClassState {
   const { answers, solved, activities } = overdue;
   const everyone = workIn(state.portfolio, { assignment });
-  const sheets = state.worksheets.get(assignment) ?? new Map();
+  const sheets = state.worksheets.get(assignment) ?? new Map<Person, Worksheet>();
   const work = everyone.get(person) ?? NO_WORK;
   const sheet = sheets.get(person);
   const isEmpty = Object.keys(activities).length === 0;
