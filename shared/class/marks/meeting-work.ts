@@ -68,7 +68,8 @@ export function countedVisit(
   const pooled = pooledActivities(state, attended, record.pseudonyms);
   // The oldest meetings have marks, but no activities.
   if (Object.keys(pooled.activities).length === 0) return counted;
-  const { allExcused: _, ...ticket } = counted.marks;
+  const ticket = { ...counted.marks };
+  delete ticket.allExcused;
   return { ...counted, marks: { ...ticket, ...participationOf(pooled) }, pooled };
 }
 
