@@ -86,6 +86,12 @@ const JOINED_LATE: KnownDifference = {
   reason: 'A meeting that had ended when a student joined is not assigned to them.',
 };
 
+const OTHERS_EXTENSION: KnownDifference = {
+  checks: ['wire', 'stored'],
+  at: /^zoe ownTerm: answer\.gradebook\.staleIn$/,
+  reason: "A student isn't told when somebody else's extension ends.",
+};
+
 /** Where the transcript has a second device under a name. */
 const SECOND_DEVICES: readonly KnownDifference[] = [
   {
@@ -113,13 +119,22 @@ const SECOND_DEVICES: readonly KnownDifference[] = [
 
 /** By the release's number. */
 const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
-  '0.11.0': [NIGHTS_TICK, JOINED_LATE, ...SECOND_DEVICES],
-  '0.10.0': [KEPT_FOR_GOOD, DELAY_OUTLASTS_TAKEOVER, ONE_RULE, ONLY_PLAYED, TRUE_BREAKDOWN, TYPED_NAMES_MARKS],
-  '0.9.0': [KEPT_FOR_GOOD, ONE_RULE, ONLY_PLAYED, TRUE_BREAKDOWN, LADDER_ROOM, TYPED_NAMES_MARKS],
-  '0.8.0': [KEPT_FOR_GOOD, ONE_RULE, ONLY_PLAYED, TRUE_BREAKDOWN, LADDER_ROOM, TYPED_NAMES_MARKS],
-  '0.7.0': [KEPT_FOR_GOOD, ONE_RULE, ONLY_PLAYED, LADDER_ROOM, TYPED_NAMES_MARKS],
-  '0.6.0': [KEPT_FOR_GOOD, ONE_RULE, LADDER_ROOM, TYPED_NAMES_MARKS],
+  '0.11.0': [OTHERS_EXTENSION, NIGHTS_TICK, JOINED_LATE, ...SECOND_DEVICES],
+  '0.10.0': [
+    OTHERS_EXTENSION,
+    KEPT_FOR_GOOD,
+    DELAY_OUTLASTS_TAKEOVER,
+    ONE_RULE,
+    ONLY_PLAYED,
+    TRUE_BREAKDOWN,
+    TYPED_NAMES_MARKS,
+  ],
+  '0.9.0': [OTHERS_EXTENSION, KEPT_FOR_GOOD, ONE_RULE, ONLY_PLAYED, TRUE_BREAKDOWN, LADDER_ROOM, TYPED_NAMES_MARKS],
+  '0.8.0': [OTHERS_EXTENSION, KEPT_FOR_GOOD, ONE_RULE, ONLY_PLAYED, TRUE_BREAKDOWN, LADDER_ROOM, TYPED_NAMES_MARKS],
+  '0.7.0': [OTHERS_EXTENSION, KEPT_FOR_GOOD, ONE_RULE, ONLY_PLAYED, LADDER_ROOM, TYPED_NAMES_MARKS],
+  '0.6.0': [OTHERS_EXTENSION, KEPT_FOR_GOOD, ONE_RULE, LADDER_ROOM, TYPED_NAMES_MARKS],
   '0.5.0': [
+    OTHERS_EXTENSION,
     KEPT_FOR_GOOD,
     ONE_RULE,
     LADDER_ROOM,
@@ -130,7 +145,7 @@ const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
       reason: "A running night of the march's first edition ends when its room loads, and is marked at once.",
     },
   ],
-  '0.4.0': [KEPT_FOR_GOOD, ONE_RULE, LADDER_ROOM, CANVAS_NAMESAKES],
+  '0.4.0': [OTHERS_EXTENSION, KEPT_FOR_GOOD, ONE_RULE, LADDER_ROOM, CANVAS_NAMESAKES],
   '0.3.0': [
     KEPT_FOR_GOOD,
     ONE_RULE,
