@@ -87,7 +87,7 @@ const JOINED_LATE: KnownDifference = {
 };
 
 const OTHERS_EXTENSION: KnownDifference = {
-  checks: ['wire', 'stored'],
+  checks: ['stored'],
   at: /^zoe ownTerm: answer\.gradebook\.staleIn$/,
   reason: "A student isn't told when somebody else's extension ends.",
 };
