@@ -130,6 +130,8 @@ export interface AssignmentTerms extends SchemeField, GeneratorField {
   /** The deadlines that release 0.11.0 let pass in an outage. Unfinished work counts only once the instructor has set the terms. */
   readonly lapsed?: readonly number[];
   readonly open: boolean;
+  /** How often it has been opened again after being closed by hand. */
+  readonly reopened?: number;
   /** The meeting that it follows, which may since have been removed. It affects no mark. */
   readonly meeting?: MeetingKey | null;
   /** The only students who get it. Missing if it is for the whole class. */

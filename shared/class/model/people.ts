@@ -21,8 +21,8 @@ export interface Joined {
   readonly sittings: number;
   readonly uploads: number;
   readonly homework: number;
-  /** The assignments that had been closed by hand. */
-  readonly closed?: readonly number[];
+  /** The assignments that had been closed by hand, each with the number of times that it had been reopened. */
+  readonly closed?: Readonly<Record<number, number>>;
 }
 
 /** Where a student is: on a seat, beside another player on it, watching, or the commander of the red army. */

@@ -1,6 +1,7 @@
 /** A try is one pseudonym's answers to work that can be done only once. docs/instructors/students.md says which try counts. */
 import { type Scope, type Work } from './evidence.ts';
 import type { RecordId, Trust } from './people.ts';
+import type { Section } from './sections.ts';
 
 export interface TryStart {
   /** Milliseconds since 1970. It is only shown: the log's order says which try was first. */
@@ -19,8 +20,9 @@ export interface TryBegun extends TryStart {
 
 /** An unknown device went on with homework after its student's time was up. This is what it had done until then. */
 export interface Overdue {
-  /** Milliseconds since 1970. All its work counts if the student gets an extension beyond this. */
+  /** Milliseconds since 1970. All its work counts if the student gets an extension or a deadline beyond this. */
   readonly at: number;
+  readonly section?: Section;
   readonly answers: number;
   readonly solved: number;
   readonly activities: Work['activities'];

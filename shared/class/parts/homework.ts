@@ -242,8 +242,9 @@ export const homeworkPart: ClassPart<Assignments> = {
       return { assignments: [...state.assignments, { ...homework, ...terms }] };
     },
     'assignment-set'(state, { assignment, open, until }) {
-      const settled = state.assignments[assignment - 1]?.lapsed && { lapsed: [] };
-      return withTerms(state, assignment, { open, until, ...settled });
+      const { lapsed, open: wasOpen, reopened = 0 } = state.assignments[assignment - 1] ?? {};
+      const counted = open && !wasOpen && { reopened: reopened + 1 };
+      return withTerms(state, assignment, { open, until, ...(lapsed && { lapsed: [] }), ...counted });
     },
     'assignment-moved': (state, { assignment, meeting }) => withTerms(state, assignment, { meeting }),
     'assignment-dropped': (state, { assignment }) => withTerms(state, assignment, { open: false, gone: true }),

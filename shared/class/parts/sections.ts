@@ -10,7 +10,7 @@ import {
   type SectionEdits,
   type SectionLookup,
 } from '../model/sections.ts';
-import { assignmentIn } from '../state/assignments.ts';
+import { assignmentIn, deadlinesAfter } from '../state/assignments.ts';
 import { isGuest, sittingOf, sittingsIn } from '../state/sittings.ts';
 import { withTerms } from './homework.ts';
 
@@ -144,10 +144,8 @@ export const sectionsPart: ClassPart<Sections> = {
     'sitting-corrected': (state, { sitting, section }) => ({
       sittings: sittingsIn(state).with(sitting - 1, { ...sittingOf(state, sitting), section }),
     }),
-    'section-deadline-set'(state, { assignment, section, until }) {
-      const others = state.assignments[assignment - 1]?.deadlines?.filter((one) => one.section !== section) ?? [];
-      return withTerms(state, assignment, { deadlines: until === null ? others : [...others, { section, until }] });
-    },
+    'section-deadline-set': (state, event) =>
+      withTerms(state, event.assignment, { deadlines: deadlinesAfter(state, event) }),
   },
 };
 

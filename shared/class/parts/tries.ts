@@ -4,6 +4,8 @@ import type { ClassPart } from '../model/class-part.ts';
 import { scopeKey } from '../model/evidence.ts';
 import type { Person } from '../model/people.ts';
 import { type Overdue, type TryBegun, type TryStart } from '../model/tries.ts';
+import { deadlinesAfter } from '../state/assignments.ts';
+import { overdueAfter } from '../state/overdue.ts';
 
 interface Tries {
   state: {
@@ -43,6 +45,9 @@ export const triesPart: ClassPart<Tries> = {
     },
   },
   follows: {
+    'assignment-set': (state, { assignment, open, until }) => overdueAfter(state, assignment, { open, until }),
+    'section-deadline-set': (state, event) =>
+      overdueAfter(state, event.assignment, { deadlines: deadlinesAfter(state, event) }),
     'homework-restarted': ({ tries, overdue }, { assignment, people }) => ({
       tries: tries && mapped(tries, (all, key) => (key === scopeKey({ assignment }) ? without(all, people) : all)),
       overdue: overdue && mapped(overdue, (all, number) => (number === assignment ? without(all, people) : all)),

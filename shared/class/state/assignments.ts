@@ -23,7 +23,7 @@ import {
 } from '../model/homework.ts';
 import type { RecordId, Person } from '../model/people.ts';
 import type { ClassState } from '../model/class.ts';
-import type { Section } from '../model/sections.ts';
+import type { Section, SectionDeadline } from '../model/sections.ts';
 
 /** A generated set that is long enough to tell a misconception from a slip: about two questions on each non-core concept. */
 export function questionSet(concepts: readonly Concept[]): Extract<Task, { kind: 'questions' }> {
@@ -217,6 +217,15 @@ export function deadlineFor(
   section: Section | null,
 ): number | null {
   return deadlines?.find((one) => one.section === section)?.until ?? until;
+}
+
+/** The sections' deadlines once this one has been set. Null restores the class's. */
+export function deadlinesAfter(
+  { assignments }: Assigning,
+  { assignment, section, until }: { assignment: number; section: Section; until: number | null },
+): readonly SectionDeadline[] {
+  const others = assignments[assignment - 1]?.deadlines?.filter((one) => one.section !== section) ?? [];
+  return until === null ? others : [...others, { section, until }];
 }
 
 export function attemptRefusal(

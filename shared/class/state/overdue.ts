@@ -2,7 +2,7 @@
 import { withEntry, withoutEntry } from '../collections.ts';
 import type { ClassEvent, ClassState } from '../model/class.ts';
 import { NO_WORK, scopeKey, workIn } from '../model/evidence.ts';
-import type { Worksheet, WorkTerms } from '../model/homework.ts';
+import type { AssignmentTerms, Worksheet, WorkTerms } from '../model/homework.ts';
 import type { Person } from '../model/people.ts';
 import type { Overdue } from '../model/tries.ts';
 import { assignmentIn, isAcceptingWork } from './assignments.ts';
@@ -25,7 +25,21 @@ export function noteLateness(
   if (overdueOf(state, assignment, person, extension)) return [];
   const { evidence, shelved, activities } = workIn(state.portfolio, { assignment }).get(person) ?? NO_WORK;
   const solved = state.worksheets.get(assignment)?.get(person)?.solved.length ?? 0;
-  return [{ ...event, overdue: { at, answers: shelved?.answered ?? evidence.length, solved, activities } }];
+  const answers = shelved?.answered ?? evidence.length;
+  return [{ ...event, overdue: { at, ...(section && { section }), answers, solved, activities } }];
+}
+
+/** The work that is still late after this change to an assignment's terms. */
+export function overdueAfter(
+  state: ClassState,
+  assignment: number,
+  change: Partial<AssignmentTerms>,
+): Pick<ClassState, 'overdue'> {
+  const terms = assignmentIn(state, assignment);
+  const people = state.overdue?.get(assignment);
+  if (terms === null || people === undefined) return {};
+  const late = [...people].filter(([, { at, section }]) => !isAcceptingWork({ ...terms, ...change }, at, 0, section));
+  return { overdue: withEntry(state.overdue, assignment, new Map(late)) };
 }
 
 /** The state without this person's late work. Somebody who did nothing in time hasn't begun. */

@@ -10,8 +10,11 @@ import { isGuest, sittingOf, sittingsOf } from '../state/sittings.ts';
 export function joinedNow({ meeting, plan, assignments, marking }: ClassState, at: number): Joined {
   const sittings = currentTraits(plan).isWrapUp ? meeting : meeting - 1;
   const uploads = marking.uploads?.length ?? 0;
-  const closed = assignments.flatMap(({ open, gone }, i) => (open || gone ? [] : i + 1));
-  return { at, sittings, uploads, homework: assignments.length, ...(closed.length > 0 && { closed }) };
+  const closed = assignments.flatMap(({ open, gone, reopened = 0 }, i) =>
+    open || gone ? [] : [[i + 1, reopened] as const],
+  );
+  const joined = { at, sittings, uploads, homework: assignments.length };
+  return closed.length === 0 ? joined : { ...joined, closed: Object.fromEntries(closed) };
 }
 
 /** Whether every sitting of the meeting that this section could come to was over. */
@@ -33,6 +36,6 @@ export function joinedAfterHomework(
   { extension = 0, section }: { readonly extension: number | undefined; readonly section: Section | null },
 ): boolean {
   if (joined === undefined || number > joined.homework || extension > joined.at) return false;
-  const wasClosed = !assignment.open && joined.closed?.includes(number) === true;
-  return wasClosed || (deadlineFor(assignment, section) ?? Infinity) <= joined.at;
+  const staysClosed = joined.closed?.[number] === (assignment.reopened ?? 0);
+  return staysClosed || (deadlineFor(assignment, section) ?? Infinity) <= joined.at;
 }

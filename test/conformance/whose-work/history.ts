@@ -13,7 +13,7 @@ export interface Task {
   /** The concepts, the puzzles, or one item for each question. */
   readonly items: readonly string[];
   /** The concepts of each student, if the homework is only for some. */
-  readonly practice?: Readonly<Record<string, readonly string[]>>;
+  practice?: Readonly<Record<string, readonly string[]>>;
 }
 
 /** Coming to a meeting, taking part in an activity, an answer, a solved puzzle or a finished attempt at a lesson. */
@@ -84,7 +84,7 @@ export interface Work extends Timed<Deed> {
   /** The instructor has moved it here from another student. */
   isMoved?: boolean;
   /** It was handed in after the student's deadline, as only an unknown device can. */
-  readonly isLate: boolean;
+  isLate: boolean;
 }
 
 export interface Homework extends Task {
@@ -180,6 +180,8 @@ function apply(term: Term, fact: Timed<Fact>): void {
     case 'rescheduled':
       homework.until = fact.until;
       homework.closedAt = fact.isOpen ? undefined : (homework.closedAt ?? at);
+      for (const work of term.work.filter(({ column }) => column === fact.column))
+        work.isLate &&= !fact.isOpen || work.at >= fact.until;
       return;
     case 'extended':
       term.students.get(fact.student).extensions.set(fact.column, fact.until ?? -Infinity);
@@ -261,13 +263,16 @@ function discard(term: Term, device: Device): void {
   for (const [name, shared] of term.devices) if (shared === device) term.devices.delete(name);
 }
 
-/** To another student, it is an unknown device. To a new one, it is the first. */
+/** To another student, it is an unknown device. To a new one, it is the first, and keeps the practice that it was given. */
 function move(term: Term, device: Device, student: string, at: number): void {
   const isNew = !term.students.has(student);
   // A name's first device was first seen when the student was, unless the first roster has put that at the start.
   const since = device.isFirst ? term.students.get(device.student).since : device.since;
   if (isNew) enrol(term, student, since === 0 ? at : since);
   for (const work of term.workOn(device)) {
+    const homework = term.homework.get(work.column);
+    const given = isNew && work.trust !== 'unknown' && homework?.practice?.[work.handedInAs];
+    if (given) homework.practice = { ...homework.practice, [student]: given };
     Object.assign(work, { student, doubt: undefined, isMoved: !isNew && student !== work.handedInAs });
   }
   Object.assign(device, { student, trust: isNew ? 'known' : 'unknown', doubt: undefined, isUnclaimed: false });

@@ -34,8 +34,8 @@ function lowest<T>(items: readonly T[], scoreOf: (item: T) => number): T[] {
 }
 
 /**
- * Work is the name's, from any device. After the deadline, an unknown device's counts only with an extension,
- * or once that device has gone on in time, as it can when the homework is reopened.
+ * Work is the name's, from any device. After the deadline, an unknown device's counts only with an extension
+ * or a later deadline, or once that device has gone on in time.
  */
 export function workIn(term: Term, name: string, column: string): Work[] {
   const extension = term.extensionOf(name, column);
@@ -74,7 +74,7 @@ function tryThatCounts(tries: readonly Try[], chosen: string | undefined): Try {
   const ofDevices = groupsOf(tries, ([{ who }]) => who).map((own) =>
     ofVisits(own).map((answer) => ({ ...answer, trust: own[0][0].trust })),
   );
-  const ofRecords = groupsOf(ofDevices, ([{ student }]) => student).map((own) => ofVisits(lowest(own, rankOf)));
+  const ofRecords = groupsOf(ofDevices, ([{ student }]) => student).map((own) => earliest(lowest(own, rankOf)));
   // A merge keeps the more complete try, or else the earlier. One on an unknown device comes after both.
   const trusted = lowest(ofRecords, (one) => Math.max(rankOf(one), RANKS.indexOf('known')));
   const complete = lowest(trusted, (answers) => -Math.min(answers.length, FULL_TICKET));

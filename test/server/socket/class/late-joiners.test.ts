@@ -53,6 +53,18 @@ test('a late student gets 0 for the work that she misses after joining', async (
   expect(await cellsOf('Cy')).toEqual(['unassigned', 'missing', 'unassigned', 'missing', 'unassigned']);
 });
 
+test('homework that was closed when a student joined is hers once it has been reopened', async () => {
+  const { term, cellsOf } = await secondWeek();
+  const setOpen = (open) => term.teach({ type: 'set-assignment', assignment: 2, open, until: null });
+  await term.homework(2, { name: ANA }, RIGHT);
+  await setOpen(false);
+  await term.upload([entry('Cy', '003')], 'add');
+  expect((await cellsOf('Cy'))[2]).toBe('unassigned');
+  await setOpen(true);
+  await setOpen(false);
+  expect((await cellsOf('Cy'))[2]).toBe('missing');
+});
+
 test('an extension assigns earlier homework to a late student, and her work in it counts', async () => {
   const { term, adjust, cellsOf } = await secondWeek();
   await term.upload([entry('Cy', '003'), entry('Di', '004')], 'add');

@@ -76,6 +76,31 @@ describe.each(Object.keys(KINDS))('%s that an unknown device does after the dead
     expect(await mark()).toBe('missing');
   });
 
+  test('counts once the class’s deadline is moved past it, even if the homework is then closed', async () => {
+    const { term, work, mark, until } = await overdue(kind);
+    await work(LAPTOP);
+    const setTerms = (open, days) =>
+      term.teach({ type: 'set-assignment', assignment: 3, open, until: until + days * DAY });
+    await setTerms(true, 0.5);
+    expect(await mark()).toBe('missing');
+    await setTerms(true, 3);
+    await setTerms(false, 3);
+    expect(await mark()).toBe(100);
+  });
+
+  test('counts once the deadline of her own section is moved past it', async () => {
+    const { term, work, mark } = await overdue(kind);
+    for (const section of ['Mon', 'Thu']) await term.teach({ type: 'add-section', section });
+    await term.teach({ type: 'move-to-section', records: ['r1'], section: 'Mon' });
+    await work(LAPTOP);
+    const postpone = (section) =>
+      term.teach({ type: 'set-section-deadline', assignment: 3, section, until: term.now + DAY });
+    await postpone('Thu');
+    expect(await mark()).toBe('missing');
+    await postpone('Mon');
+    expect(await mark()).toBe(100);
+  });
+
   test('does not count if her extension had run out', async () => {
     const { term, work, extend, mark } = await overdue(kind);
     await extend(1);
